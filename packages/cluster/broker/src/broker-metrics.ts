@@ -89,6 +89,11 @@ export function* brokerSamples(of: {
   yield* of.logins.samples();
   yield* of.clientQuotas.samples();
   for (const [topic, each] of replicas.topicCounters()) yield* topicSamples(topicMetrics, topic, each);
+  yield counter(
+    'moldau_broker_slow_follower_removals_total',
+    'ISR changes that removed a follower because it alone kept acknowledgements waiting',
+    counters.slowFollowerRemovals,
+  );
   yield counter('moldau_broker_truncations_total', 'Logs truncated to match their leader', counters.truncations);
   yield counter(
     'moldau_broker_truncations_below_high_watermark_total',

@@ -33,6 +33,7 @@ import { registrationFacts } from './lifecycle/registration-facts.ts';
 import { Shutdown } from './lifecycle/shutdown.ts';
 import { StorageEvents } from './lifecycle/storage-events.ts';
 import { DiskReads } from './partition/disk-reads.ts';
+import { FollowerPaces } from './partition/follower-paces.ts';
 import { Lease } from './partition/lease.ts';
 import type { Partition } from './partition/partition.ts';
 import type { PartitionContext } from './partition/partition-context.ts';
@@ -166,6 +167,13 @@ export class Broker {
       },
       zoneOf: (id) => zonesIn(image())(id),
       lagMsMax: () => brokerDynamicConfig(image(), nodeId).replicaLagTimeMsMax,
+      paces: new FollowerPaces(() => brokerDynamicConfig(image(), nodeId).replicaSlowTimeMsMax),
+      restless: new Set(),
+      foundSlow: ({ brokerId, cause }) => {
+        logger.warn('follower is slow and leaves the ISR', { brokerId, cause });
+        // The process that has stopped answering may also be the one that sends this broker its metadata.
+        observer.followActive();
+      },
       isFed: (partition) => client.isFed(partition),
       propose: (partition) => proposer.propose(partition),
       changed: (partition) => replicas.changed(partition),
@@ -263,6 +271,7 @@ export class Broker {
       registration,
       reports,
       proposer,
+      partitions,
       replicas,
       client,
       server,

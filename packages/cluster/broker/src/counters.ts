@@ -4,6 +4,7 @@ import { Durations } from './durations.ts';
 export class BrokerCounters {
   isrShrinks = 0;
   isrExpands = 0;
+  slowFollowerRemovals = 0;
   failedIsrUpdates = 0;
   replicationBytesIn = 0;
   replicationBytesOut = 0;

@@ -126,6 +126,7 @@ test('follower fetch: a waiting reader gets a record soon after its acknowledgem
   expect(textsOf(only(await reader.answer(fetch, 12, waiting)))).toEqual(['x']);
   expect(world.scheduler.nowMs - acknowledgedMs).toBeLessThan(20);
   // A record that is not on all in-sync replicas is returned by no replica.
+  world.controller.setClusterConfig('replica.slow.time.max.ms', '0');
   world.network.partition('broker-1', 'broker-3');
   const held = reader.send(fetch, 12, fetchRequest({ offset: 1, maxWaitMs: 1000 }));
   await send(writer, 'y', 1);

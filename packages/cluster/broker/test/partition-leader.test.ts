@@ -1,5 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { FollowerPaces } from '../src/partition/follower-paces.ts';
 import { type BrokerView, type LeaderStart, PartitionLeader } from '../src/partition/partition-leader.ts';
 
 const LAG_MS = 1000;
@@ -22,6 +23,7 @@ function leaderOf(start: Partial<LeaderStart> = {}): PartitionLeader {
     highWatermark: 90,
     countedEnd: 100,
     isEnough: (isr) => isr.length >= 2,
+    paces: new FollowerPaces(() => 300),
     nowMs: 0,
     ...start,
   });
@@ -197,6 +199,7 @@ test('partition leader: a follower without a subscription leaves after the lag t
   const source = report(leader, 3, 100);
   leader.tick(5000, 0);
   leader.detach(3, source);
+  expect(leader.decide(registered, 5000, LAG_MS)).toBeUndefined();
   leader.tick(5900, 0);
   expect(leader.decide(registered, 5900, LAG_MS)).toBeUndefined();
   leader.tick(6100, 0);
@@ -220,6 +223,7 @@ test('partition leader: a lagging follower does not join again before it has cau
   const source = report(leader, 2, 90);
   leader.advance();
   leader.setCountedEnd(100);
+  expect(leader.decide(registered, 0, LAG_MS)).toBeUndefined();
   leader.tick(1500, 0);
   expect(leader.decide(registered, 1500, LAG_MS)?.isr.map((member) => member.brokerId)).toEqual([1]);
   leader.commit([1], 8);
@@ -247,8 +251,10 @@ test('partition leader: a follower that was caught up while no records came stay
   const leader = leaderOf();
   const second = report(leader, 2, 100);
   report(leader, 3, 100);
-  for (let now = 500; now <= 10_000; now += 500) leader.tick(now, 0);
+  expect(leader.isAtRest).toBe(true);
   leader.setCountedEnd(120);
+  expect(leader.decide(registered, 10_000, LAG_MS)).toBeUndefined();
+  expect(leader.isAtRest).toBe(false);
   leader.progress(2, second, { countedEnd: 110, nowMs: 10_100 });
   expect(leader.decide(registered, 10_100, LAG_MS)).toBeUndefined();
 });
@@ -259,6 +265,20 @@ test('partition leader: a stall of the leader does not count as lag', () => {
   report(leader, 3, 99);
   leader.tick(2500, 2000);
   expect(leader.decide(registered, 2500, LAG_MS)).toBeUndefined();
+});
+
+test('partition leader: it is at rest unless a member lacks something or a follower waits to join', () => {
+  const leader = leaderOf({ isr: [1, 2] });
+  const isAtRest = (): boolean => leader.decide(() => undefined, 0, LAG_MS) === undefined && leader.isAtRest;
+  expect(isAtRest()).toBe(false);
+  const second = report(leader, 2, 100);
+  expect(isAtRest()).toBe(true);
+  const third = report(leader, 3, 100);
+  expect(isAtRest()).toBe(false);
+  leader.detach(3, third);
+  expect(isAtRest()).toBe(true);
+  leader.detach(2, second);
+  expect(isAtRest()).toBe(false);
 });
 
 test('partition leader: an older partition epoch changes nothing', () => {
@@ -317,8 +337,10 @@ function violates(steps: readonly Step[]): string | undefined {
     if (each.kind === 'append') {
       end += 10;
       leader.setCountedEnd(end);
-    } else if (each.kind === 'tick') leader.tick(now, 0);
-    else if (each.kind === 'reject') {
+    } else if (each.kind === 'tick') {
+      leader.tick(now, 0);
+      leader.removeSlow(registered, [], now);
+    } else if (each.kind === 'reject') {
       if (proposed !== undefined) leader.reject('INELIGIBLE_REPLICA', now);
       proposed = undefined;
     } else if (each.kind === 'answer' || each.kind === 'lose') {
@@ -349,7 +371,7 @@ function violates(steps: readonly Step[]): string | undefined {
       }
     }
     leader.advance();
-    const fresh = leader.decide(registered, now, LAG_MS);
+    const fresh = leader.decide(registered, now, LAG_MS) ?? leader.proposal;
     if (fresh !== undefined && fresh.partitionEpoch === partitionEpoch) proposed = fresh.isr.map((m) => m.brokerId);
     for (const isr of proposed === undefined ? [committed] : [committed, proposed]) {
       for (const id of isr) {

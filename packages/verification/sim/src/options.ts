@@ -95,6 +95,8 @@ const WRONG_CLOCK_SHARE = 0.3;
 const TRANSACTIONS_SHARE = 0.6;
 /** Share of seeds with a compacted topic. */
 const COMPACTED_SHARE = 0.6;
+/** Share of seeds with faults in which a slow follower leaves the ISR before the lag time. */
+const SLOW_FOLLOWER_SHARE = 0.5;
 const LOG_DIRECTORIES_MAX = 3;
 
 /** Which clients use the Kafka protocol, and how groups are set up. */
@@ -169,6 +171,8 @@ export interface SimOptions extends KafkaClientOptions, LoopOptions {
   readonly segmentBytes: number;
   /** Number of data directories of each broker (`log.dirs`). */
   readonly logDirectories: number;
+  /** `replica.slow.time.max.ms`. */
+  readonly slowFollowerMs: number;
   /** Counters that start just below their ends. */
   readonly ends: readonly End[];
   /** The brokers with their racks, instead of the usual ones. No seed draws it. */
@@ -206,6 +210,7 @@ export function drawOptions(seed: number, only?: readonly FaultKind[]): SimOptio
     ...drawTransactions(seed),
     ...drawLoop(seed),
     tombstoneMs: drawCompaction(seed),
+    slowFollowerMs: faultEveryMs.size > 0 ? drawSlowFollowers(seed) : 0,
     ends: drawEnds(seed),
     logDirectories: 1 + Math.floor(new SimRandom(seed).fork('directories').between(0, LOG_DIRECTORIES_MAX)),
   };
@@ -247,6 +252,11 @@ function drawMembers(random: SimRandom, share: number): number {
 function drawReassignments(seed: number): number {
   const random = new SimRandom(seed).fork('reassignments');
   return random.chance(REASSIGNING_SHARE) ? Math.round(random.between(300, 3_000)) : 0;
+}
+
+function drawSlowFollowers(seed: number): number {
+  const random = new SimRandom(seed).fork('slow followers');
+  return random.chance(SLOW_FOLLOWER_SHARE) ? Math.round(random.between(20, 300)) : 0;
 }
 
 function drawWrongClock(seed: number): number {

@@ -166,6 +166,14 @@ export class MetadataObserver {
     }
   }
 
+  /** Moves the stream to the active controller, if it comes from another node. */
+  followActive(): void {
+    const { active } = this.#link;
+    if (active === undefined || active.address === this.#feedAddress) return;
+    // Without a stream, the next one is about to be opened.
+    if (this.#stream !== undefined && this.#snapshot === undefined) this.#reopen();
+  }
+
   /**
    * Returns the current time of the active controller's clock in Unix milliseconds, or slightly less. Undefined until a
    * batch at or after `offset` has arrived: older batches may have been written at any time.

@@ -12,6 +12,7 @@ import type { BrokerCounters } from '../counters.ts';
 import type { DataDirectories } from '../directories/data-directories.ts';
 import type { GroupLag } from '../lag/group-lag.ts';
 import type { Lease } from '../partition/lease.ts';
+import type { PartitionContext } from '../partition/partition-context.ts';
 import type { ReplicaManager } from '../partition/replica-manager.ts';
 import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';
 import type { ReplicationClient } from '../replication/replication-client.ts';
@@ -42,6 +43,7 @@ export interface BrokerParts extends OpenedBroker {
   readonly registration: Registration;
   readonly reports: ReplicaReports;
   readonly proposer: IsrProposer;
+  readonly partitions: PartitionContext;
   readonly replicas: ReplicaManager;
   /** The follower's side of replication. */
   readonly client: ReplicationClient;

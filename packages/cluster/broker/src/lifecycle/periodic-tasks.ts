@@ -2,7 +2,7 @@ import type { Recurring } from '../recurring.ts';
 import type { BrokerParts } from './broker-parts.ts';
 import type { DirectoryUpkeep } from './directory-upkeep.ts';
 
-/** Interval at which timeouts of acks=all and of groups are checked. A timeout is late by at most this. */
+/** Interval at which timeouts of acks=all, of slow followers and of groups are checked. A timeout is late by at most this. */
 const ACK_SWEEP_MS = 100;
 /** Interval at which the lag of followers is checked. The permitted lag is `replica.lag.time.max.ms`. */
 const LAG_CHECK_MS = 1000;
@@ -13,15 +13,19 @@ const REOPEN_MS = 10_000;
 /** Starts the periodic work of a broker, which runs until `recurring` stops. */
 export function startPeriodicTasks(recurring: Recurring, parts: BrokerParts, upkeep: DirectoryUpkeep): void {
   recurring.every(ACK_SWEEP_MS, (stalledMs) => sweep(parts, stalledMs));
-  recurring.every(LAG_CHECK_MS, (stalledMs) => checkLag(parts, stalledMs));
+  recurring.every(LAG_CHECK_MS, () => checkLag(parts));
   recurring.every(parts.config.retentionCheckMs ?? RETENTION_CHECK_MS, () => upkeep.applyRetention());
   recurring.every(REOPEN_MS, () => upkeep.retryOffline());
 }
 
 function sweep(parts: BrokerParts, stalledMs: number): void {
-  const { audit, coordinators, ports, replicas, share } = parts;
+  const { audit, coordinators, partitions, ports, share } = parts;
   const nowMs = ports.clock.nowMs();
-  for (const partition of replicas.led()) partition.expireAcks(nowMs);
+  partitions.paces.tick(nowMs, stalledMs);
+  for (const partition of partitions.restless) {
+    partition.tick(nowMs, stalledMs);
+    if (partition.isAtRest) partitions.restless.delete(partition);
+  }
   // Deadlines that are moved by a stall must not drift with the usual delay of timers.
   const lostMs = stalledMs >= ACK_SWEEP_MS ? stalledMs : 0;
   coordinators.sweep({ stalledMs, lostMs });
@@ -29,12 +33,16 @@ function sweep(parts: BrokerParts, stalledMs: number): void {
   audit.sweep();
 }
 
-function checkLag(parts: BrokerParts, stalledMs: number): void {
-  const { ports, quotas, replicas, reports, timeline } = parts;
+function checkLag(parts: BrokerParts): void {
+  const { directories, partitions, quotas, replicas, reports, timeline } = parts;
   timeline.events.tick(quotas.waiting());
-  const nowMs = ports.clock.nowMs();
-  for (const partition of replicas.led()) {
-    partition.tick(nowMs, stalledMs);
+  // On a full disk, leaders without records resign too.
+  const isFull = directories.online.some((directory) => {
+    const [anyLog] = directory.logs();
+    return anyLog?.isFull;
+  });
+  for (const partition of isFull ? replicas.led() : partitions.restless) {
+    partition.progressed();
     const { log, leader, topicId, partition: number } = partition;
     // An unclean election may have chosen a damaged replica, which accepts no appends. An in-sync follower can lead
     // instead.

@@ -55,6 +55,8 @@ export class StorageEvents {
     this.#recordDamage(log, 'a read found invalid records');
     reports.add(topicId, number, 'damaged');
     const partition = replicas.byLog(log);
+    // A damaged leader is reported again until it is replaced.
+    partition?.progressed();
     // If a truncation found the damage, the follower subscribes again after it and reports the damage then.
     if (partition?.role.kind !== 'follower' || partition.isChanging) return;
     client.unfollow(partition);

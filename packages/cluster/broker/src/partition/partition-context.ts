@@ -2,9 +2,10 @@ import type { Clock, NodeId, PartitionId } from '@moldau/base';
 import type { ZoneOf } from '@moldau/metadata';
 import type { BrokerCounters } from '../counters.ts';
 import type { Turn } from '../turn.ts';
+import type { FollowerPaces } from './follower-paces.ts';
 import type { Lease } from './lease.ts';
 import type { Partition } from './partition.ts';
-import type { BrokerView, IsrChange } from './partition-leader.ts';
+import type { BrokerView, IsrChange, SlowFollower } from './partition-leader.ts';
 
 /** Dependencies that all partitions of a broker share. */
 export interface PartitionContext {
@@ -20,6 +21,11 @@ export interface PartitionContext {
   /** Zone of a broker in the applied metadata. */
   readonly zoneOf: ZoneOf;
   readonly lagMsMax: () => number;
+  readonly paces: FollowerPaces;
+  /** The only partitions that periodic tasks visit. A partition adds itself, and is removed when it is at rest. */
+  readonly restless: Set<Partition>;
+  /** Called once when a follower begins to leave ISRs for being slow. */
+  readonly foundSlow: (follower: SlowFollower) => void;
   /** For a follower: whether it receives the appends of its leader. */
   readonly isFed: (partition: Partition) => boolean;
   /** Sends the partition's open proposal to the controller. */

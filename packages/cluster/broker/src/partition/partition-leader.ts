@@ -8,6 +8,8 @@ import {
   type PartitionEpoch,
 } from '@moldau/base';
 import { secondsText } from '@moldau/metadata';
+import type { FollowerPaces } from './follower-paces.ts';
+import { Straggler } from './straggler.ts';
 
 // The state of a leader during one leader epoch, and the two decisions that depend on it: how far the high watermark
 // may advance, and which ISR to propose. This code does not wait, read a clock or send messages.
@@ -41,6 +43,8 @@ export interface LeaderStart {
   readonly countedEnd: Offset;
   /** Whether an ISR meets the topic's minimums of replicas and zones. Asked only when the ISR or the rule changes. */
   readonly isEnough: IsEnough;
+  /** Shared by all partitions that this broker leads. */
+  readonly paces: FollowerPaces;
   readonly nowMs: number;
 }
 
@@ -57,6 +61,16 @@ export interface IsrChange {
   readonly brokerId: NodeId;
   readonly hasJoined: boolean;
   readonly cause: string;
+  /** It leaves because it alone kept acknowledgements waiting. */
+  readonly isSlow?: true;
+}
+
+/** A follower that is proposed for removal because it alone keeps acknowledgements waiting. */
+export interface SlowFollower {
+  readonly brokerId: NodeId;
+  readonly cause: string;
+  /** False if it has already left another partition for this. */
+  readonly isNew: boolean;
 }
 
 /** How a leader has learnt that a follower is gone. */
@@ -76,6 +90,12 @@ interface Follower {
   startOffset: Offset | undefined;
   /** The last time at which the follower is known to have had all records of the leader. */
   caughtUpMs: number;
+  /** It had all records when the leader last looked, and so until the event that makes the leader look again. */
+  hadEverything: boolean;
+  /** When the current subscription was accepted; undefined until the leader has looked. */
+  attachedMs: number | undefined;
+  /** It has left the ISR for being slow, and has neither returned nor restarted since. */
+  wasSlow: boolean;
   /** When the follower reaches this offset, it was caught up at `markMs`. */
   mark: Offset;
   markMs: number;
@@ -85,12 +105,19 @@ interface Follower {
 
 /** Time after a rejected proposal before the next one. The rejection shows that this broker's metadata is outdated. */
 const REJECTED_REST_MS = 500;
+/** Time that a follower has to subscribe to a new leader before it can count as slow. It tries at least every 500 ms. */
+const SUBSCRIBE_MS_MAX = 1000;
+/** The removal of a slow follower leaves at least this many copies, whatever `min.insync.replicas` allows. */
+const COPIES_MIN = 2;
 
 export class PartitionLeader {
   readonly leaderEpoch: LeaderEpoch;
   readonly epochStart: Offset;
   readonly #nodeId: NodeId;
   readonly #followers = new Map<NodeId, Follower>();
+  readonly #paces: FollowerPaces;
+  readonly #straggler = new Straggler();
+  readonly #startedMs: number;
   #replicas: readonly NodeId[];
   #isr: readonly NodeId[];
   #partitionEpoch: PartitionEpoch;
@@ -102,6 +129,7 @@ export class PartitionLeader {
   #highWatermark: Offset;
   #countedEnd: Offset;
   #restUntilMs = 0;
+  #awaitsReturn = false;
 
   constructor(start: LeaderStart) {
     assert(start.isr.includes(start.nodeId), 'a leader is in its ISR', { ...start });
@@ -109,6 +137,8 @@ export class PartitionLeader {
     this.leaderEpoch = start.leaderEpoch;
     this.epochStart = start.epochStart;
     this.#nodeId = start.nodeId;
+    this.#paces = start.paces;
+    this.#startedMs = start.nowMs;
     this.#replicas = start.replicas;
     this.#isr = start.isr;
     this.#partitionEpoch = start.partitionEpoch;
@@ -140,6 +170,11 @@ export class PartitionLeader {
     return this.#proposal;
   }
 
+  /** Whether the high watermark waits for a slow follower that is about to return. The next {@link decide} may end that. */
+  get awaitsReturn(): boolean {
+    return this.#awaitsReturn;
+  }
+
   /** Whether the committed ISR has enough replicas and zones for acknowledgements. */
   get hasMinIsr(): boolean {
     return this.#hasMinIsr;
@@ -150,6 +185,17 @@ export class PartitionLeader {
    */
   get reachedEpochStart(): boolean {
     return this.#highWatermark >= this.epochStart;
+  }
+
+  /**
+   * Whether the passing of time changes nothing: each member has a subscription and all records, and no other follower
+   * waits to join.
+   */
+  get isAtRest(): boolean {
+    for (const [brokerId, { hadEverything, source }] of this.#followers) {
+      if (this.#isr.includes(brokerId) ? !hadEverything : source !== undefined) return false;
+    }
+    return !this.#awaitsReturn;
   }
 
   /** The members of the committed and the proposed ISR. */
@@ -182,7 +228,10 @@ export class PartitionLeader {
   attach(brokerId: NodeId, subscription: { readonly source: object; readonly brokerEpoch: BrokerEpoch }): void {
     const follower = this.#followers.get(brokerId);
     if (follower === undefined) return;
+    if (follower.brokerEpoch !== undefined && follower.brokerEpoch !== subscription.brokerEpoch)
+      follower.wasSlow = false;
     follower.source = subscription.source;
+    follower.attachedMs = undefined;
     follower.brokerEpoch = subscription.brokerEpoch;
     follower.gone = undefined;
     follower.startOffset = undefined;
@@ -201,14 +250,21 @@ export class PartitionLeader {
     if (follower?.source !== source) return;
     const { countedEnd, nowMs } = report;
     if (follower.countedEnd !== undefined && countedEnd <= follower.countedEnd) return;
+    const isFirst = follower.countedEnd === undefined;
+    if (isFirst) this.#paces.subscribed(brokerId, { roundTripMs: nowMs - (follower.attachedMs ?? nowMs), nowMs });
+    if (follower.hadEverything) follower.caughtUpMs = nowMs;
     follower.countedEnd = countedEnd;
     if (countedEnd >= follower.mark) {
       // `caughtUpMs` may already be later than the mark, if the follower had everything while no records arrived.
       follower.caughtUpMs = Math.max(follower.caughtUpMs, follower.markMs);
       follower.mark = this.#countedEnd;
       follower.markMs = nowMs;
+      // The lag of a follower that fetches old records says nothing about its pace.
+      if (!isFirst && (follower.wasSlow || this.#isr.includes(brokerId)))
+        this.#paces.reported(brokerId, { lagMs: nowMs - follower.caughtUpMs, nowMs });
     }
-    if (countedEnd >= this.#countedEnd) follower.caughtUpMs = nowMs;
+    follower.hadEverything = this.#hasEverything(follower);
+    if (follower.hadEverything) follower.caughtUpMs = nowMs;
   }
 
   /** Sets the flushed log start offset of a follower, from the attached subscription. */
@@ -252,21 +308,21 @@ export class PartitionLeader {
   }
 
   /**
-   * Called periodically. A follower with a subscription and all records counts as caught up now, no matter when it
-   * reported.
+   * Called periodically, unless the leader {@link isAtRest}.
    *
    * @param stalledMs how late this call is; a stall of the leader must not count as lag of its followers
    */
   tick(nowMs: number, stalledMs: number): void {
-    for (const follower of this.#followers.values()) {
+    for (const follower of this.#followers.values())
       follower.caughtUpMs = Math.min(nowMs, follower.caughtUpMs + stalledMs);
-      if (this.#hasEverything(follower)) follower.caughtUpMs = nowMs;
-    }
+    this.#straggler.excuse(stalledMs, nowMs);
+    this.#look(nowMs);
   }
 
   /** Advances the high watermark as far as the maximal ISR allows. @returns whether it moved */
   advance(): boolean {
     if (!this.hasMinIsr) return false;
+    if (this.#awaitsReturn) return false;
     let lowest: Offset = this.#countedEnd;
     for (const brokerId of this.maximalIsr()) {
       const end = this.countedEndOf(brokerId);
@@ -280,25 +336,69 @@ export class PartitionLeader {
 
   /**
    * Returns the next ISR to propose if a change is due and no proposal is open. The result becomes the open proposal.
+   * Called in each turn that has changed an end or a subscription.
    */
   decide(
     brokers: (brokerId: NodeId) => BrokerView | undefined,
     nowMs: number,
     lagMsMax: number,
   ): IsrProposal | undefined {
-    if (this.#proposal !== undefined) return undefined;
+    this.#look(nowMs);
+    this.#awaitsReturn = false;
+    if (this.#proposal !== undefined || !this.#mayChange(nowMs, lagMsMax)) return undefined;
     const staying = this.#isr.filter((id) => id === this.#nodeId || !this.#mustLeave(id, nowMs, lagMsMax));
-    const joining =
+    // A slow follower returns at once if it is needed.
+    const isDelayed = (id: NodeId): boolean =>
+      this.#followers.get(id)?.wasSlow === true && this.#paces.isDelayed(id, nowMs) && this.#isSafe(staying);
+    const candidates =
       nowMs < this.#restUntilMs
         ? []
-        : this.#replicas.filter((id) => !this.#isr.includes(id) && this.#mayJoin(id, brokers(id), nowMs, lagMsMax));
-    if (staying.length === this.#isr.length && joining.length === 0) return undefined;
+        : this.#replicas.filter(
+            (id) => !this.#isr.includes(id) && !isDelayed(id) && this.#mayJoin(id, brokers(id), nowMs, lagMsMax),
+          );
+    const joining = candidates.filter((id) => (this.countedEndOf(id) ?? -1) >= this.#highWatermark);
+    if (staying.length === this.#isr.length && joining.length === 0) {
+      this.#awaitsReturn = candidates.some((id) => this.#isAboutToReturn(id, nowMs));
+      return undefined;
+    }
     const leaving = this.#isr.filter((id) => !staying.includes(id));
     this.#proposedChanges = [
       ...leaving.map((brokerId) => ({ brokerId, hasJoined: false, cause: this.#whyLeaves(brokerId, nowMs, lagMsMax) })),
       ...joining.map((brokerId) => ({ brokerId, hasJoined: true, cause: 'it has caught up with the leader' })),
     ];
     return this.#propose({ staying, joining }, brokers);
+  }
+
+  /**
+   * Proposes the ISR without a follower that alone has kept acknowledgements waiting for longer than its limit. Called
+   * only after {@link tick}, when the reports that arrived during a stall have been read.
+   *
+   * @param adding the replicas that a reassignment adds
+   */
+  removeSlow(
+    brokers: (brokerId: NodeId) => BrokerView | undefined,
+    adding: readonly NodeId[],
+    nowMs: number,
+  ): SlowFollower | undefined {
+    const { brokerId } = this.#straggler;
+    const follower = brokerId === undefined ? undefined : this.#followers.get(brokerId);
+    if (brokerId === undefined || follower === undefined || this.#proposal !== undefined) return undefined;
+    const limitMs = this.#paces.limitMs(brokerId);
+    if (this.#straggler.waitedMs(nowMs) < limitMs || nowMs < this.#restUntilMs) return undefined;
+    if (follower.brokerEpoch === undefined && nowMs - this.#startedMs < SUBSCRIBE_MS_MAX) return undefined;
+    // Another running replica that is outside may have left for the same reason, also under an earlier leader.
+    const isOutside = (id: NodeId): boolean =>
+      !this.#isr.includes(id) && !adding.includes(id) && brokers(id)?.fenced === false;
+    const staying = this.#isr.filter((id) => id !== brokerId);
+    if (this.#replicas.some(isOutside) || !this.#isSafe(staying)) return undefined;
+    if (this.#propose({ staying, joining: [] }, brokers) === undefined) return undefined;
+    follower.wasSlow = true;
+    const isNew = this.#paces.left(brokerId, nowMs);
+    const cause =
+      `acknowledgements waited ${secondsText(limitMs)} for it alone (replica.slow.time.max.ms); ` +
+      `it may return ${secondsText(this.#paces.returnDelayMs(brokerId))} after its next report`;
+    this.#proposedChanges = [{ brokerId, hasJoined: false, cause, isSlow: true }];
+    return { brokerId, cause, isNew };
   }
 
   /** Returns the changes of the open proposal if this ISR of the metadata is its result, otherwise none. */
@@ -342,6 +442,7 @@ export class PartitionLeader {
     if (partitionEpoch <= this.#partitionEpoch) return;
     assert(isr.includes(this.#nodeId), 'the leader of an epoch stays in its ISR', { isr: isr.join(), partitionEpoch });
     this.#isr = isr;
+    for (const [brokerId, follower] of this.#followers) if (isr.includes(brokerId)) follower.wasSlow = false;
     this.#hasMinIsr = this.#isEnough(isr);
     this.#partitionEpoch = partitionEpoch;
     // The proposal is based on an older partition epoch, so it is either this commit or will never be committed.
@@ -390,10 +491,44 @@ export class PartitionLeader {
       startOffset: undefined,
       // A new leader has not heard from the ISR members yet, so they count as caught up.
       caughtUpMs: this.#isr.includes(brokerId) ? nowMs : -Infinity,
+      hadEverything: false,
+      attachedMs: undefined,
+      wasSlow: false,
       mark: this.#countedEnd,
       markMs: nowMs,
       gone: undefined,
     });
+  }
+
+  /** Notes the time of what has changed since the last look. So a partition without changes needs no periodic call. */
+  #look(nowMs: number): void {
+    for (const follower of this.#followers.values()) {
+      if (follower.hadEverything) follower.caughtUpMs = nowMs;
+      follower.hadEverything = this.#hasEverything(follower);
+      if (follower.source !== undefined) follower.attachedMs ??= nowMs;
+    }
+    this.#straggler.observe(this, this.#countedEnd, nowMs);
+  }
+
+  /** Returns false in most turns, without an allocation. */
+  #mayChange(nowMs: number, lagMsMax: number): boolean {
+    for (const id of this.#isr) if (id !== this.#nodeId && this.#mustLeave(id, nowMs, lagMsMax)) return true;
+    return this.#isr.length < this.#replicas.length;
+  }
+
+  /** Whether these members can do without a slow follower. */
+  #isSafe(isr: readonly NodeId[]): boolean {
+    return isr.length >= COPIES_MIN && this.#isEnough(isr);
+  }
+
+  /**
+   * Under steady load the high watermark moves on before a distant follower has reached it. So it waits for one that
+   * has left for being slow and is within its limit again, as it would for a member.
+   */
+  #isAboutToReturn(brokerId: NodeId, nowMs: number): boolean {
+    const follower = this.#followers.get(brokerId);
+    const limitMs = this.#paces.limitMs(brokerId);
+    return follower?.wasSlow === true && Number.isFinite(limitMs) && nowMs - follower.caughtUpMs <= limitMs;
   }
 
   #mustLeave(brokerId: NodeId, nowMs: number, lagMsMax: number): boolean {
@@ -424,15 +559,14 @@ export class PartitionLeader {
   }
 
   /**
-   * A follower may join only if it would not have to leave at once. Reaching the high watermark is not sufficient: with
-   * too few in-sync replicas the high watermark stands still, and a follower that lags may still reach it.
+   * Whether a follower may join once it has reached the high watermark. That alone is not sufficient: with too few
+   * in-sync replicas the high watermark stands still, and a follower that would have to leave at once may still reach it.
    */
   #mayJoin(brokerId: NodeId, broker: BrokerView | undefined, nowMs: number, lagMsMax: number): boolean {
     const follower = this.#followers.get(brokerId);
     if (follower?.source === undefined || follower.countedEnd === undefined) return false;
     if (broker === undefined || broker.fenced || broker.shuttingDown) return false;
     if (broker.epoch !== follower.brokerEpoch) return false;
-    if (follower.countedEnd < this.#highWatermark) return false;
     return follower.countedEnd >= this.epochStart && this.#keepsUp(follower, nowMs, lagMsMax);
   }
 }

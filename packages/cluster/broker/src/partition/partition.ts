@@ -240,6 +240,7 @@ export class Partition implements TurnTask {
       highWatermark: Math.min(this.log.highWatermark, this.log.endOffset),
       countedEnd: this.countedEnd,
       isEnough: this.#isEnough,
+      paces: this.#context.paces,
       nowMs: this.#context.clock.nowMs(),
     });
     this.#role = { kind: 'leader', state };
@@ -367,6 +368,8 @@ export class Partition implements TurnTask {
 
   removeFollower(reader: PartitionReader): void {
     this.#followers.delete(reader);
+    // The follower's lag begins now.
+    this.progressed();
   }
 
   addConsumer(reader: PartitionReader): void {
@@ -376,6 +379,7 @@ export class Partition implements TurnTask {
   /** Notifies the consumers when this replica may serve again. */
   holdConsumers(): void {
     this.#consumersWait = true;
+    this.#context.restless.add(this);
   }
 
   removeConsumer(reader: PartitionReader): void {
@@ -387,31 +391,40 @@ export class Partition implements TurnTask {
     this.#context.turn.settle(this);
   }
 
-  /** Called periodically. Proposes an ISR without lagging followers, and notifies consumers that wait. */
+  /** Whether {@link tick} has nothing to do until the next turn of this partition. */
+  get isAtRest(): boolean {
+    const { leader, log } = this;
+    if (leader === undefined) return true;
+    if (this.acks.size > 0 || this.deletions.size > 0 || this.#consumersWait) return false;
+    return leader.isAtRest && log.damagedAt === undefined;
+  }
+
+  /** Called periodically. Ends requests at their deadlines, removes a slow follower, and notifies consumers that wait. */
   tick(nowMs: number, stalledMs: number): void {
-    this.leader?.tick(nowMs, stalledMs);
-    if (this.#role.kind === 'leader') this.#context.turn.settle(this);
+    this.acks.expired(nowMs, (wait) => wait.answerTo.produced(wait, this, 'REQUEST_TIMED_OUT'));
+    this.deletions.expired(nowMs, (wait) => wait.failed('REQUEST_TIMED_OUT'));
+    const leader = this.leader;
+    if (leader === undefined) return;
+    leader.tick(nowMs, stalledMs);
+    const slow = leader.removeSlow(this.#context.broker, this.#state.addingReplicas, nowMs);
+    if (slow !== undefined) this.#context.propose(this);
+    if (slow?.isNew) this.#context.foundSlow(slow);
+    if (leader.awaitsReturn) this.progressed();
     if (!this.#consumersWait || !this.servesAsLeader()) return;
     this.#consumersWait = false;
     for (const reader of this.#consumers) reader.moved();
-  }
-
-  expireAcks(nowMs: number): void {
-    this.acks.expired(nowMs, (wait) => wait.answerTo.produced(wait, this, 'REQUEST_TIMED_OUT'));
-    this.deletions.expired(nowMs, (wait) => wait.failed('REQUEST_TIMED_OUT'));
   }
 
   /** Runs at the end of a turn with changes of this partition. */
   runTurn(): void {
     const leader = this.leader;
     if (leader === undefined) return;
+    this.#context.restless.add(this);
     leader.setCountedEnd(this.countedEnd);
     const advanced = leader.advance();
     const { highWatermark } = leader;
-    if (advanced) {
-      this.log.setHighWatermark(highWatermark);
-      for (const reader of this.#consumers) reader.moved();
-    }
+    if (advanced) this.log.setHighWatermark(highWatermark);
+    if (advanced || this.log.startOffset !== this.#broadcastStart) for (const reader of this.#consumers) reader.moved();
     // Also when it has not moved: a duplicate may wait for an offset that was reached before.
     this.acks.reached(highWatermark, this.#acknowledge);
     // Waiting longer would only end in a timeout, so the requests fail at once.
@@ -427,8 +440,10 @@ export class Partition implements TurnTask {
     }
     const { broker, clock, lagMsMax } = this.#context;
     const nowMs = clock.nowMs();
+    const { awaitsReturn } = leader;
     const resignation = this.log.isFull ? leader.resign(broker, nowMs) : undefined;
     if ((resignation ?? leader.decide(broker, nowMs, lagMsMax())) !== undefined) this.#context.propose(this);
+    if (awaitsReturn && !leader.awaitsReturn) this.progressed();
   }
 
   async #change(work: () => Promise<void>): Promise<void> {
@@ -472,6 +487,7 @@ export class Partition implements TurnTask {
     if (leader === undefined) return;
     this.#count(leader.isr, this.#state.isr);
     for (const change of leader.changesIn(this.#state.isr, this.#state.partitionEpoch)) {
+      if (change.isSlow) this.#context.counters.slowFollowerRemovals++;
       // The controller records the replicas that it has removed because their directory failed.
       if (!isReplicaOffline(this.#state, change.brokerId))
         this.#context.events.isrChanged(this.topic, this.partition, change);

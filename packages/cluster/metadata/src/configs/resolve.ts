@@ -134,3 +134,10 @@ export function brokerConfigValue(image: ClusterImage, brokerId: NodeId, name: s
     present(configDefinition('broker', name), name),
   );
 }
+
+/** Whether a broker config has a value other than by its default. */
+export function isBrokerConfigSet(image: ClusterImage, brokerId: NodeId, name: string): boolean {
+  const definition = present(configDefinition('broker', name), name);
+  const synonyms = synonymsOf(image, { type: 'broker', name: String(brokerId) }, definition);
+  return synonyms.some(({ source }) => source !== 'default');
+}

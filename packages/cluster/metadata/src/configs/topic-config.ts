@@ -12,7 +12,7 @@ import {
   throttledReplicas,
 } from '@moldau/settings';
 import { type ClusterImage, type ConfigsImage, configResourceKey } from '../image/cluster-image.ts';
-import { brokerConfigValue, clusterConfigValue, topicConfigValue } from './resolve.ts';
+import { brokerConfigValue, clusterConfigValue, isBrokerConfigSet, topicConfigValue } from './resolve.ts';
 
 /** See the config `durability`. */
 export type Durability = 'flushed' | 'replicated';
@@ -129,6 +129,8 @@ export function topicDurability(image: ClusterImage, topic: string): Durability 
 /** Dynamic configs of a broker in force, typed. */
 export interface BrokerDynamicConfig {
   readonly replicaLagTimeMsMax: number;
+  /** 0: no follower leaves the ISR before the lag time. */
+  readonly replicaSlowTimeMsMax: number;
   /** Whether a leader directs consumers to a replica in their rack (KIP-392). */
   readonly replicaSelector: 'leader' | 'rack-aware';
   /** New connections of Kafka clients per second. */
@@ -158,8 +160,12 @@ export function brokerDynamicConfig(image: ClusterImage, brokerId: NodeId): Brok
 function resolveBrokerConfig(image: ClusterImage, brokerId: NodeId): BrokerDynamicConfig {
   const number = (name: string): number => integerValue(brokerConfigValue(image, brokerId, name));
   const selector = brokerConfigValue(image, brokerId, 'replica.selector.class');
+  const isSet = (name: string): boolean => isBrokerConfigSet(image, brokerId, name);
+  // An operator who has set only the lag time expects that followers get that long.
+  const lagTimeWins = isSet('replica.lag.time.max.ms') && !isSet('replica.slow.time.max.ms');
   return {
     replicaLagTimeMsMax: number('replica.lag.time.max.ms'),
+    replicaSlowTimeMsMax: lagTimeWins ? 0 : number('replica.slow.time.max.ms'),
     connectionCreationRateMax: number('max.connection.creation.rate'),
     leaderThrottledRate: number('leader.replication.throttled.rate'),
     followerThrottledRate: number('follower.replication.throttled.rate'),

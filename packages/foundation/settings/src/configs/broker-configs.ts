@@ -19,6 +19,14 @@ export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
     doc: 'A follower that has not caught up with its leader for this many ms leaves the ISR.',
   },
   {
+    name: 'replica.slow.time.max.ms',
+    defaultName: 'replica.slow.time.max.ms',
+    type: long(0, INT32_MAX),
+    defaultValue: '300',
+    scopes: ['broker', 'cluster'],
+    doc: 'A follower for which alone acknowledgements have waited this many ms, and three times as long as usual, leaves the ISR if two copies and the minimums remain. 0: never. The default does not apply where replica.lag.time.max.ms is set.',
+  },
+  {
     name: 'replica.selector.class',
     defaultName: 'replica.selector.class',
     type: { kind: 'choice', values: [LEADER_SELECTOR, RACK_AWARE_SELECTOR] },

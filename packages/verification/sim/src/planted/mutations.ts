@@ -212,6 +212,38 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'progress-credited-to-reused-subscription': [
     { file: 'cluster/broker/src/partition/partition-leader.ts', find: 'follower.countedEnd = undefined', replace: '' },
   ],
+  /** A slow follower is removed although only the leader remains. */
+  'slow-follower-leaves-one-copy': [
+    { file: 'cluster/broker/src/partition/partition-leader.ts', find: 'isr.length >= COPIES_MIN &&', replace: '' },
+  ],
+  /** A slow follower is removed although the rest has too few replicas or zones. */
+  'slow-follower-leaves-below-minimum': [
+    {
+      file: 'cluster/broker/src/partition/partition-leader.ts',
+      find: 'COPIES_MIN && this.#isEnough(isr)',
+      replace: 'COPIES_MIN',
+    },
+  ],
+  /** A second slow follower is removed while the first is outside the ISR. */
+  'two-slow-followers-leave': [
+    {
+      file: 'cluster/broker/src/partition/partition-leader.ts',
+      find: 'this.#replicas.some(isOutside)',
+      replace: 'false',
+    },
+  ],
+  /** A slow follower returns without a delay. */
+  'slow-follower-returns-at-once': [
+    { file: 'cluster/broker/src/partition/partition-leader.ts', find: '!isDelayed(id) &&', replace: '' },
+  ],
+  /** A stall of the leader counts against the follower that it waits for. */
+  'leader-stall-counts-as-slowness': [
+    {
+      file: 'cluster/broker/src/partition/partition-leader.ts',
+      find: 'this.#straggler.excuse(stalledMs, nowMs);',
+      replace: '',
+    },
+  ],
   /** A follower serves consumers up to its log end offset. */
   'follower-shows-unreplicated': [
     {

@@ -35,6 +35,7 @@ export function bootController(ports: Ports, nodeId: NodeId, options: SimOptions
     initialVoters: CONTROLLER_IDS.map((voter) => ({ nodeId: voter, address: controllerAddress(voter) })),
     initialConfigs: new Map([
       ['replica.lag.time.max.ms', '2000'],
+      ['replica.slow.time.max.ms', String(options.slowFollowerMs)],
       // Also for the log of the groups.
       ['log.cleaner.backoff.ms', '500'],
       ['log.cleaner.min.cleanable.ratio', '0.1'],

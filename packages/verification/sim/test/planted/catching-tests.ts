@@ -101,6 +101,36 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
     failure: /broker \d of ISR/,
   },
   {
+    bug: 'slow-follower-leaves-one-copy',
+    file: 'cluster/broker/test/slow-follower.test.ts',
+    name: 'it stays to keep',
+    failure: /\[ '1' \] to deeply equal \[\]/,
+  },
+  {
+    bug: 'slow-follower-leaves-below-minimum',
+    file: 'cluster/broker/test/slow-follower.test.ts',
+    name: 'it stays to keep',
+    failure: /\[ '12' \] to deeply equal \[\]/,
+  },
+  {
+    bug: 'two-slow-followers-leave',
+    file: 'cluster/broker/test/slow-follower.test.ts',
+    name: 'a second one stays',
+    failure: /\[ '1245', '125' \] to deeply equal \[ '1245' \]/,
+  },
+  {
+    bug: 'slow-follower-returns-at-once',
+    file: 'cluster/broker/test/slow-follower.test.ts',
+    name: 'its delay doubles',
+    failure: /to deeply equal \[ 1, 2, 4/,
+  },
+  {
+    bug: 'leader-stall-counts-as-slowness',
+    file: 'cluster/broker/test/slow-follower.test.ts',
+    name: 'a stall of the leader does not count',
+    failure: /\[ '12' \] to deeply equal \[\]/,
+  },
+  {
     bug: 'new-directory-believes-its-clock',
     file: 'cluster/broker/test/new-directory-clock.sim.test.ts',
     name: 'wall clock is weeks ahead keeps records',
