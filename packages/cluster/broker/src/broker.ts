@@ -47,6 +47,7 @@ import { ReplicationServer } from './replication/replication-server.ts';
 import { BatchPreparation } from './service/batch-preparation.ts';
 import { ClientGroups } from './service/client-groups.ts';
 import { ClientTransactions } from './service/client-transactions.ts';
+import { Departures } from './service/departures.ts';
 import { InFlightBytes } from './service/in-flight-bytes.ts';
 import { ProducerIds } from './service/producer-ids.ts';
 import type { RequestContext } from './service/request-context.ts';
@@ -93,6 +94,7 @@ export class Broker {
     const counters = new BrokerCounters();
     const diskReads = new DiskReads();
     const turn = new Turn(timers, stopProcess);
+    const departures = new Departures(ports);
     const recurring = new Recurring(ports);
 
     // Security.
@@ -207,6 +209,8 @@ export class Broker {
       diskReads,
       quotas,
       partition: replica,
+      peerLost: (id) => departures.doubt(id),
+      peerConnected: (id) => departures.endDoubt(id),
       ledPartitions: () => replicas.led(),
       brokerAddress,
       brokerEpoch: (id) => image().brokers.get(id)?.brokerEpoch,
@@ -254,6 +258,7 @@ export class Broker {
       quotas: clientQuotas,
       observer,
       link,
+      departures,
       producerIds,
       groups: (caller) => new ClientGroups(coordinators.groups, authorizer.admit(caller)),
       transactions: (caller) => new ClientTransactions(coordinators.transactions, authorizer.admit(caller), image()),
@@ -271,6 +276,7 @@ export class Broker {
       registration,
       reports,
       proposer,
+      departures,
       partitions,
       replicas,
       client,

@@ -17,10 +17,12 @@ export function applyMetadata(
   image: ClusterImage,
   delta: ClusterDelta,
 ): void {
-  const { client, clientQuotas, config, coordinators, replicas, timeline } = parts;
+  const { client, clientQuotas, config, coordinators, departures, replicas, timeline } = parts;
   for (const { brokerId, before, after } of delta.brokers) {
     if (brokerId === config.nodeId) continue;
     if (before?.grpcAddress !== after?.grpcAddress) client.reconnect(brokerId);
+    const wasServing = before?.fenced === false && !before.shuttingDown;
+    if (wasServing && after?.fenced === true && activation.isActive) departures.fenced(brokerId);
     if (after?.fenced !== false) {
       client.fenced(brokerId);
       coordinators.fenced(brokerId);

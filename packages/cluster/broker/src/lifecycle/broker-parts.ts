@@ -18,6 +18,7 @@ import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';
 import type { ReplicationClient } from '../replication/replication-client.ts';
 import type { ReplicationQuotas } from '../replication/replication-quotas.ts';
 import type { ReplicationServer } from '../replication/replication-server.ts';
+import type { Departures } from '../service/departures.ts';
 import type { ShareDelivery } from '../share-delivery/share-delivery.ts';
 import type { BrokerTimeline } from '../timeline/broker-timeline.ts';
 
@@ -43,6 +44,7 @@ export interface BrokerParts extends OpenedBroker {
   readonly registration: Registration;
   readonly reports: ReplicaReports;
   readonly proposer: IsrProposer;
+  readonly departures: Departures;
   readonly partitions: PartitionContext;
   readonly replicas: ReplicaManager;
   /** The follower's side of replication. */

@@ -28,6 +28,9 @@ export interface ReplicationServerContext {
   readonly diskReads: DiskReads;
   readonly quotas: ReplicationQuotas;
   readonly partition: (topicId: string, partition: number) => Partition | undefined;
+  /** The last live stream of a broker has ended; a live stream of it has begun. */
+  readonly peerLost: (brokerId: NodeId) => void;
+  readonly peerConnected: (brokerId: NodeId) => void;
   readonly ledPartitions: () => Iterable<Partition>;
   readonly brokerAddress: (brokerId: NodeId) => string | undefined;
   readonly brokerEpoch: (brokerId: NodeId) => BrokerEpoch | undefined;
@@ -71,7 +74,10 @@ export class ReplicationServer {
       countBytesOut: (bytes) => {
         partitions.counters.replicationBytesOut += bytes;
       },
-      opened: (stream) => this.#streams.add(stream),
+      opened: (stream) => {
+        this.#streams.add(stream);
+        if (stream.kind === 'live') this.#context.peerConnected(stream.brokerId);
+      },
       closed: (stream, reason) => this.#streamClosed(stream, reason),
     };
   }
@@ -82,6 +88,7 @@ export class ReplicationServer {
     this.#context.logger.info('stream of a follower ended', { brokerId, kind, reason: reason.code });
     // The catch-up stream of a dead process may end last, so every end leads to a check.
     if (this.#isLive(brokerId)) return;
+    this.#context.peerLost(brokerId);
     this.#probe(brokerId).catch((error: unknown) => {
       this.#context.logger.error('probing a follower failed', { brokerId, err: error });
     });

@@ -8,6 +8,7 @@ import type { Durations } from '../durations.ts';
 import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';
 import type { ClientGroups } from './client-groups.ts';
 import type { ClientTransactions } from './client-transactions.ts';
+import type { Departures } from './departures.ts';
 import type { InFlightBytes } from './in-flight-bytes.ts';
 import type { ProducerIds } from './producer-ids.ts';
 import type { RequestContext } from './request-context.ts';
@@ -24,6 +25,7 @@ export interface Services {
   readonly quotas: ClientQuotaManager;
   readonly observer: MetadataObserver;
   readonly link: ControllerLink;
+  readonly departures: Departures;
   readonly producerIds: ProducerIds;
   readonly groups: GroupsOf;
   /** @throws RequestError as {@link Authorizer.admit} does */

@@ -6,7 +6,7 @@ import { checkCurrent, unknownTopic } from '../../service/leadership.ts';
 import type { RequestContext } from '../../service/request-context.ts';
 import { clusterOperations, OPERATIONS_NOT_REQUESTED, topicOperations } from '../authorized-operations.ts';
 import { createMissing } from '../auto-creation.ts';
-import { type KafkaContext, liveKafkaNodes } from '../kafka-context.ts';
+import { type KafkaContext, type KafkaNode, kafkaNode, liveKafkaNodes } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { partitionFacts } from '../partition-facts.ts';
 
@@ -39,9 +39,42 @@ export function metadataHandler(context: KafkaContext): KafkaHandler {
             (name) => topicByName(image, name) === undefined && access.allows('describeTopic', name),
           )
         : [];
-    const respond = (denied: ReadonlySet<string>): MetadataResponse =>
-      describe(context, request, { wanted, listener, access, denied });
+    const respond = (denied: ReadonlySet<string>): MetadataResponse | Promise<MetadataResponse> =>
+      withCertainLeaders(context, () => describe(context, request, { wanted, listener, access, denied }));
     return missing.length === 0 ? respond(new Set()) : createMissing(context, call, access, missing).then(respond);
+  });
+}
+
+/**
+ * Delays a response that would name a leader which may just have died. A client asks at the moment when it loses its
+ * leader. If it gets the same one, it asks again only after its own interval, which is longer than the election.
+ */
+function withCertainLeaders(
+  { departures }: KafkaContext,
+  describeNow: () => MetadataResponse,
+): MetadataResponse | Promise<MetadataResponse> {
+  const response = describeNow();
+  const doubts = departures.doubtsAbout((brokerId) =>
+    response.topics.some(({ partitions }) => partitions.some(({ leaderId }) => leaderId === brokerId)),
+  );
+  return doubts?.then(describeNow) ?? response;
+}
+
+/**
+ * Returns the recently fenced brokers with a replica in these topics. They stay in the list of brokers, so that a client
+ * does not learn of a new leader and of the end of the old one at once. librdkafka then handles the two in different
+ * threads, and the old broker's thread may discard the new leader (`rd_kafka_broker_fail`).
+ */
+function departedNodes(
+  { departures, requests }: KafkaContext,
+  topics: readonly Topic[],
+  listener: string,
+): KafkaNode[] {
+  return departures.recentlyFenced().flatMap((brokerId) => {
+    const broker = requests.image().brokers.get(brokerId);
+    const isNamed = ({ partitions }: Topic): boolean =>
+      partitions.some(({ replicaNodes }) => replicaNodes.includes(brokerId));
+    return broker?.fenced === true && topics.some(isNamed) ? (kafkaNode(broker, listener) ?? []) : [];
   });
 }
 
@@ -61,12 +94,13 @@ function describe(context: KafkaContext, request: MetadataRequest, asking: Askin
   const image = context.requests.image();
   const brokers = liveKafkaNodes(image, asking.listener);
   const { nodeId } = context.requests;
+  const topics = describeTopics(context.requests, asking, request.includeTopicAuthorizedOperations);
   return {
-    brokers,
+    brokers: [...brokers, ...departedNodes(context, topics, asking.listener)],
     clusterId: image.clusterId === '' ? null : image.clusterId,
     // Every broker forwards requests to the controller, so this one can be named if it is in the list.
     controllerId: brokers.some((broker) => broker.nodeId === nodeId) ? nodeId : (brokers[0]?.nodeId ?? -1),
-    topics: describeTopics(context.requests, asking, request.includeTopicAuthorizedOperations),
+    topics,
     clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
       ? clusterOperations(asking.access)
       : OPERATIONS_NOT_REQUESTED,
