@@ -1,8 +1,11 @@
 import { present } from '@moldau/base';
 import type { fetch, RequestOf } from '@moldau/kafka-protocol';
+import { EMPTY_IMAGE } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { FetchSessions } from '../src/kafka/fetch-sessions.ts';
 import { BrokerWorld } from './support/broker-world.ts';
+
+const CONDITIONS = { image: EMPTY_IMAGE, isConfirmed: true, isCommittedOnly: false, rackId: '' };
 
 test('fetch sessions: another principal can neither use nor close a session', () => {
   const { clock, random } = new BrokerWorld('sessions').client;
@@ -10,7 +13,7 @@ test('fetch sessions: another principal can neither use nor close a session', ()
   const topics = [{ topic: 'orders', partitions: [{ partition: 0 }] }];
   const open = (principal: string, sessionId: number, sessionEpoch: number) => {
     const request: unknown = { sessionId, sessionEpoch, topics, forgottenTopicsData: [] };
-    return sessions.open(request as RequestOf<typeof fetch>, 12, principal);
+    return sessions.open(request as RequestOf<typeof fetch>, 12, principal, CONDITIONS);
   };
   const first = open('User:ann', 0, 0);
   const sessionId = first.kind === 'full' ? (first.session?.sessionId ?? 0) : 0;
@@ -25,7 +28,7 @@ test('fetch sessions: epoch 1 follows the highest epoch', () => {
   const topics = [{ topic: 'orders', partitions: [{ partition: 0 }] }];
   const open = (sessionId: number, sessionEpoch: number) => {
     const request: unknown = { sessionId, sessionEpoch, topics, forgottenTopicsData: [] };
-    return sessions.open(request as RequestOf<typeof fetch>, 12, 'User:ann');
+    return sessions.open(request as RequestOf<typeof fetch>, 12, 'User:ann', CONDITIONS);
   };
   const first = open(0, 0);
   const session = present(first.kind === 'full' ? first.session : undefined, 'a new session');

@@ -8,13 +8,18 @@ import {
   type TopicId,
 } from '@moldau/base';
 import type { fetch, RequestOf } from '@moldau/kafka-protocol';
+import type { ClusterImage } from '@moldau/metadata';
+import type { Partition, PartitionReader } from '../partition/partition.ts';
 
 // Fetch sessions (KIP-227): a consumer of many partitions sends only what changes, and the response contains only what
 // is new. If the broker has dropped a session, the consumer sends one full request; nothing else is lost.
+//
+// A partition that the consumer has read to its end sleeps: requests skip it until it moves. A request therefore costs
+// the same however many idle partitions its session has.
 
 /** Maximum number of sessions of a broker (Kafka's `max.incremental.fetch.session.cache.slots`). */
 const SESSIONS_MAX = 1000;
-/** Maximum number of partitions in all sessions together, about 300 bytes each. */
+/** Maximum number of partitions in all sessions together, about 400 bytes each. */
 const PARTITIONS_MAX = 250_000;
 /** A session unused for this long may be replaced by a new one. */
 const EVICT_AFTER_MS = 120_000;
@@ -45,16 +50,52 @@ export interface SentOffsets {
   readonly logStartOffset: Offset;
 }
 
+/** What decides the response for a partition, besides the partition itself. */
+export interface ReadConditions {
+  readonly image: ClusterImage;
+  /** Whether the broker is in contact with the active controller. Otherwise its partitions may have other leaders. */
+  readonly isConfirmed: boolean;
+  readonly isCommittedOnly: boolean;
+  readonly rackId: string;
+}
+
+/** Waits for news of a partition that sleeps. */
+class Sleeper implements PartitionReader {
+  readonly wanted: WantedPartition;
+  readonly partition: Partition;
+  readonly #session: FetchSession;
+  readonly #key: string;
+
+  constructor(session: FetchSession, key: string, wanted: WantedPartition, partition: Partition) {
+    this.wanted = wanted;
+    this.#session = session;
+    this.#key = key;
+    this.partition = partition;
+  }
+
+  moved(): void {
+    this.#session.wake(this.#key);
+  }
+
+  leadershipEnded(): void {
+    this.#session.wake(this.#key);
+  }
+}
+
 export class FetchSession {
   readonly sessionId: number;
   /** The only one who may use the session: its responses name its topics. */
   readonly principal: string;
   readonly usesTopicIds: boolean;
   /** In reading order. A partition that returned records moves to the end. */
-  readonly partitions: Map<string, WantedPartition> = new Map();
+  readonly #awake = new Map<string, WantedPartition>();
+  readonly #asleep = new Map<string, Sleeper>();
   readonly lastSent: Map<string, SentOffsets> = new Map();
   epoch = 1;
   usedMs: number;
+  /** The request that waits for records. It is told of partitions that wake up. */
+  waiting: { add(wanted: WantedPartition): void } | undefined;
+  #conditions: ReadConditions | undefined;
 
   constructor(sessionId: number, principal: string, usesTopicIds: boolean, nowMs: number) {
     this.principal = principal;
@@ -63,11 +104,69 @@ export class FetchSession {
     this.usedMs = nowMs;
   }
 
-  moveBehind(key: string): void {
-    const wanted = this.partitions.get(key);
+  get size(): number {
+    return this.#awake.size + this.#asleep.size;
+  }
+
+  has(key: string): boolean {
+    return this.#awake.has(key) || this.#asleep.has(key);
+  }
+
+  set(key: string, wanted: WantedPartition): void {
+    this.#dropSleeper(key);
+    this.#awake.set(key, wanted);
+  }
+
+  delete(key: string): void {
+    this.#dropSleeper(key);
+    this.#awake.delete(key);
+    this.lastSent.delete(key);
+  }
+
+  clear(): void {
+    for (const key of this.#asleep.keys()) this.#dropSleeper(key);
+    this.#awake.clear();
+  }
+
+  /** Begins a request, and returns the partitions that it must read. */
+  begin(now: ReadConditions): WantedPartition[] {
+    const last = this.#conditions;
+    this.#conditions = now;
+    this.waiting = undefined;
+    const isSame =
+      last?.image === now.image && last.isCommittedOnly === now.isCommittedOnly && last.rackId === now.rackId;
+    if (!isSame || !now.isConfirmed) for (const key of this.#asleep.keys()) this.wake(key);
+    return [...this.#awake.values()];
+  }
+
+  /** Lets a partition sleep whose consumer knows everything, unless a later request has begun. */
+  sleep(key: string, partition: Partition, under: ReadConditions): void {
+    const wanted = this.#awake.get(key);
+    if (wanted === undefined || under !== this.#conditions || !under.isConfirmed) return;
+    const sleeper = new Sleeper(this, key, wanted, partition);
+    this.#awake.delete(key);
+    this.#asleep.set(key, sleeper);
+    partition.addConsumer(sleeper);
+  }
+
+  wake(key: string): void {
+    const wanted = this.#asleep.get(key)?.wanted;
     if (wanted === undefined) return;
-    this.partitions.delete(key);
-    this.partitions.set(key, wanted);
+    this.set(key, wanted);
+    this.waiting?.add(wanted);
+  }
+
+  moveBehind(key: string): void {
+    const wanted = this.#awake.get(key);
+    if (wanted === undefined) return;
+    this.#awake.delete(key);
+    this.#awake.set(key, wanted);
+  }
+
+  #dropSleeper(key: string): void {
+    const sleeper = this.#asleep.get(key);
+    sleeper?.partition.removeConsumer(sleeper);
+    this.#asleep.delete(key);
   }
 }
 
@@ -99,7 +198,7 @@ export class FetchSessions {
     this.#random = random;
   }
 
-  open(request: FetchRequest, apiVersion: number, principal: string): OpenedFetch {
+  open(request: FetchRequest, apiVersion: number, principal: string, conditions: ReadConditions): OpenedFetch {
     const { sessionId, sessionEpoch } = request;
     const usesTopicIds = apiVersion >= TOPIC_IDS_FROM_VERSION;
     if (apiVersion < SESSIONS_FROM_VERSION) return { kind: 'full', wanted: wantedOf(request), session: undefined };
@@ -107,14 +206,14 @@ export class FetchSessions {
       this.#remove(this.#own(sessionId, principal));
       const wanted = wantedOf(request);
       const session = sessionEpoch === FIRST_EPOCH ? this.#create(wanted, principal, usesTopicIds) : undefined;
-      return { kind: 'full', wanted, session };
+      return { kind: 'full', wanted: session?.begin(conditions) ?? wanted, session };
     }
     const session = this.#own(sessionId, principal);
     if (session === undefined) return { kind: 'rejected', code: 'FETCH_SESSION_ID_NOT_FOUND' };
     if (session.epoch !== sessionEpoch) return { kind: 'rejected', code: 'INVALID_FETCH_SESSION_EPOCH' };
     if (session.usesTopicIds !== usesTopicIds) return { kind: 'rejected', code: 'FETCH_SESSION_TOPIC_ID_ERROR' };
     this.#update(session, request);
-    if (session.partitions.size === 0) {
+    if (session.size === 0) {
       this.#remove(session);
       return { kind: 'full', wanted: [], session: undefined };
     }
@@ -122,7 +221,7 @@ export class FetchSessions {
     session.usedMs = this.#clock.nowMs();
     this.#sessions.delete(session.sessionId);
     this.#sessions.set(session.sessionId, session);
-    return { kind: 'incremental', wanted: [...session.partitions.values()], session };
+    return { kind: 'incremental', wanted: session.begin(conditions), session };
   }
 
   /** Forgets a new session that the client does not learn of. */
@@ -149,32 +248,29 @@ export class FetchSessions {
       sessionId = randomInteger(this.#random, 1, SESSION_ID_END);
     }
     const session = new FetchSession(sessionId, principal, usesTopicIds, nowMs);
-    for (const each of wanted) session.partitions.set(partitionKey(each), each);
+    for (const each of wanted) session.set(partitionKey(each), each);
     this.#sessions.set(sessionId, session);
-    this.#partitions += session.partitions.size;
+    this.#partitions += session.size;
     return session;
   }
 
   #update(session: FetchSession, request: FetchRequest): void {
-    const before = session.partitions.size;
+    const before = session.size;
     for (const { topic: name, topicId, partitions } of request.forgottenTopicsData) {
-      for (const partition of partitions) {
-        const key = partitionKey({ name, topicId, partition });
-        session.partitions.delete(key);
-        session.lastSent.delete(key);
-      }
+      for (const partition of partitions) session.delete(partitionKey({ name, topicId, partition }));
     }
     for (const each of wantedOf(request)) {
-      const isRoom = this.#partitions + session.partitions.size - before < PARTITIONS_MAX;
+      const isRoom = this.#partitions + session.size - before < PARTITIONS_MAX;
       const key = partitionKey(each);
-      if (isRoom || session.partitions.has(key)) session.partitions.set(key, each);
+      if (isRoom || session.has(key)) session.set(key, each);
     }
-    this.#partitions += session.partitions.size - before;
+    this.#partitions += session.size - before;
   }
 
   #remove(session: FetchSession | undefined): void {
     if (session === undefined || !this.#sessions.delete(session.sessionId)) return;
-    this.#partitions -= session.partitions.size;
+    this.#partitions -= session.size;
+    session.clear();
   }
 }
 

@@ -51,6 +51,8 @@ export interface FetchBounds {
   readonly bytesMax: number;
   /** Only records of ended transactions are read. */
   readonly isCommittedOnly: boolean;
+  /** Further partitions may be added while the request waits. */
+  readonly isInSession: boolean;
 }
 
 /** One partition of the request, and the records read from it. */
@@ -97,6 +99,13 @@ export class PartitionFetch implements PartitionReader {
     return this.#cursor?.position ?? this.wanted.offset;
   }
 
+  /** Whether the response has only offsets, and nothing else can follow before this leader tells its consumers. */
+  isIdle(isCommittedOnly: boolean): boolean {
+    const { partition, wanted } = this;
+    if (partition?.leader === undefined || this.refused !== undefined || this.readInstead !== undefined) return false;
+    return this.bytes === 0 && wanted.offset >= readableEnd(partition, isCommittedOnly);
+  }
+
   moved(): void {
     this.#owner.dirty(this);
   }
@@ -119,7 +128,7 @@ export class PartitionFetch implements PartitionReader {
 
 export class Fetching implements TurnTask {
   queued = false;
-  readonly partitions: readonly PartitionFetch[];
+  readonly partitions: PartitionFetch[];
   readonly #context: KafkaContext;
   readonly #call: KafkaCall;
   readonly #access: Access;
@@ -132,6 +141,7 @@ export class Fetching implements TurnTask {
   /** A batch did not fit beside the disk reads in progress. It is tried again when they have finished. */
   #isHeldBack = false;
   #dirty = new Set<PartitionFetch>();
+  #added: WantedPartition[] = [];
   #bytes = 0;
   #isLate = false;
   #timer: Timer | undefined;
@@ -149,13 +159,12 @@ export class Fetching implements TurnTask {
       Math.max(RESPONSE_BYTES_MIN, context.inFlight.room * FREE_BYTES_FRACTION),
     );
     const bytesMax = Math.max(1, Math.min(bounds.bytesMax, room));
-    const { isCommittedOnly } = bounds;
+    const { isCommittedOnly, isInSession } = bounds;
     const waitMs = Math.max(0, Math.min(bounds.waitMs, WAIT_MS_MAX));
-    this.#bounds = { waitMs, bytesMax, bytesMin: Math.min(bounds.bytesMin, bytesMax), isCommittedOnly };
+    this.#bounds = { waitMs, bytesMax, bytesMin: Math.min(bounds.bytesMin, bytesMax), isCommittedOnly, isInSession };
     this.#reads = context.requests.diskReads.open((partition) => this.dirty(partition));
     call.hold(wanted.length * PARTITION_BYTES);
-    const usesIds = call.apiVersion >= TOPIC_IDS_FROM_VERSION;
-    this.partitions = wanted.map((each) => this.#open(each, usesIds));
+    this.partitions = wanted.map((each) => this.#open(each));
   }
 
   /** Total size of the records that were read. */
@@ -184,6 +193,13 @@ export class Fetching implements TurnTask {
     });
   }
 
+  /** Adds a partition to a request that waits. It is read at the end of the turn. */
+  add(wanted: WantedPartition): void {
+    if (this.#isClosed) return;
+    this.#added.push(wanted);
+    this.#context.requests.turn.send(this);
+  }
+
   dirty(partition: PartitionFetch): void {
     if (this.#isClosed) return;
     this.#dirty.add(partition);
@@ -206,6 +222,13 @@ export class Fetching implements TurnTask {
     if (this.#isClosed) return;
     const dirty = this.#dirty;
     this.#dirty = new Set();
+    for (const wanted of this.#added.splice(0)) {
+      this.#call.hold(PARTITION_BYTES);
+      const added = this.#open(wanted);
+      added.partition?.addConsumer(added);
+      this.partitions.push(added);
+      dirty.add(added);
+    }
     for (const partition of dirty) {
       if (this.#isFull()) break;
       this.#read(partition);
@@ -217,7 +240,8 @@ export class Fetching implements TurnTask {
     if (this.#isEnough()) this.#finish();
   }
 
-  #open(wanted: WantedPartition, usesIds: boolean): PartitionFetch {
+  #open(wanted: WantedPartition): PartitionFetch {
+    const usesIds = this.#call.apiVersion >= TOPIC_IDS_FROM_VERSION;
     const { requests } = this.#context;
     const topic = topicFor(requests, this.#access, 'consume', usesIds ? { topicId: wanted.topicId } : wanted);
     if ('code' in topic)
@@ -325,7 +349,7 @@ export class Fetching implements TurnTask {
     if (this.#bytes >= this.#bounds.bytesMin || this.#isLate || this.#bounds.waitMs === 0) return true;
     const hasNews = ({ refused, readInstead, doesNotFit }: PartitionFetch): boolean =>
       refused !== undefined || readInstead !== undefined || doesNotFit;
-    return this.partitions.length === 0 || this.partitions.some(hasNews);
+    return (this.partitions.length === 0 && !this.#bounds.isInSession) || this.partitions.some(hasNews);
   }
 
   #late(): void {

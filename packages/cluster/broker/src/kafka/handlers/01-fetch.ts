@@ -1,6 +1,12 @@
 import { errorNumber, NO_ERROR, type TopicId } from '@moldau/base';
 import { fetch, type ResponseInput } from '@moldau/kafka-protocol';
-import { type FetchSession, FetchSessions, type OpenedFetch, partitionKey } from '../fetch-sessions.ts';
+import {
+  type FetchSession,
+  FetchSessions,
+  type OpenedFetch,
+  partitionKey,
+  type ReadConditions,
+} from '../fetch-sessions.ts';
 import { Fetching, type PartitionFetch } from '../fetching.ts';
 import { type KafkaContext, LeaderHints } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
@@ -17,28 +23,37 @@ export function fetchHandler(context: KafkaContext): KafkaHandler {
   const { clock } = context.requests;
   const sessions = new FetchSessions(clock, context.random);
   return kafkaHandler(fetch, (request, call) => {
-    const opened = sessions.open(request, call.apiVersion, call.principal);
+    const conditions: ReadConditions = {
+      image: context.requests.image(),
+      isConfirmed: context.authorizer.metadataState() === 'current',
+      isCommittedOnly: request.isolationLevel === READ_COMMITTED,
+      rackId: request.rackId,
+    };
+    const opened = sessions.open(request, call.apiVersion, call.principal, conditions);
     if (opened.kind === 'rejected') return { errorCode: errorNumber(opened.code), responses: [] };
-    const isCommittedOnly = request.isolationLevel === READ_COMMITTED;
+    const { session } = opened;
     const fetching = new Fetching(context, call, opened.wanted, {
       rackId: request.rackId,
       waitMs: request.maxWaitMs,
       bytesMin: request.minBytes,
       bytesMax: Math.min(request.maxBytes, context.quotas.responseBytesMax(call)),
-      isCommittedOnly,
+      isCommittedOnly: conditions.isCommittedOnly,
+      isInSession: session !== undefined,
     });
+    if (session !== undefined) session.waiting = fetching;
     const answer = (): FetchResponse => {
+      if (session?.waiting === fetching) session.waiting = undefined;
       if (fetching.bytes > 0 && !call.throttle.fits(call, fetching.bytes)) return withoutRecords(opened);
-      return respond(new LeaderHints(context.requests, call.listener), opened, fetching, isCommittedOnly);
+      return respond(new LeaderHints(context.requests, call.listener), opened, fetching, conditions);
     };
     /**
      * The response for a client above its quota, which fetches the same records again after the throttle time
      * (KIP-219).
      */
-    const withoutRecords = ({ kind, session }: OpenedSession): FetchResponse => {
+    const withoutRecords = (of: OpenedSession): FetchResponse => {
       // Clients begin a new session after an empty response to a full request.
-      if (kind === 'full') sessions.forget(session);
-      return { errorCode: NO_ERROR, sessionId: kind === 'full' ? 0 : session.sessionId, responses: [] };
+      if (of.kind === 'full') sessions.forget(session);
+      return { errorCode: NO_ERROR, sessionId: of.kind === 'full' ? 0 : of.session.sessionId, responses: [] };
     };
     const waiting = fetching.run();
     return waiting === undefined ? answer() : waiting.then(answer);
@@ -49,7 +64,7 @@ function respond(
   hints: LeaderHints,
   opened: OpenedSession,
   fetching: Fetching,
-  isCommittedOnly: boolean,
+  conditions: ReadConditions,
 ): FetchResponse {
   const topics = new Map<string, { topic: string; topicId: TopicId; partitions: PartitionData[] }>();
   for (const each of fetching.partitions) {
@@ -57,7 +72,9 @@ function respond(
       each.partition.counters.bytesOut += each.bytes;
       each.partition.counters.offsetsOut += each.offsets;
     }
-    const data = partitionData(each, hints, isCommittedOnly);
+    const data = partitionData(each, hints, conditions.isCommittedOnly);
+    if (each.partition !== undefined && each.isIdle(conditions.isCommittedOnly))
+      opened.session?.sleep(partitionKey(each.wanted), each.partition, conditions);
     if (opened.session !== undefined && !isTold(opened.session, each, data, opened.kind)) continue;
     const { name, topicId } = each.wanted;
     const key = `${name} ${topicId}`;
