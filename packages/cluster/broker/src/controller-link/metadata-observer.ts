@@ -46,6 +46,9 @@ const RETRY_MS_MIN = 20;
 const RETRY_MS_MAX = 500;
 /** Maximum number of deltas that wait for the next write of the store. Beyond it, the whole image is written. */
 const UNSAVED_MAX = 256;
+/** A change of more partitions than this is saved after a delay: the broker needs its processor to act on it first. */
+const SAVED_AT_ONCE_MAX = 1000;
+const SAVE_DELAY_MS = 5000;
 
 interface OffsetWait {
   readonly offset: MetadataOffset;
@@ -86,6 +89,7 @@ export class MetadataObserver {
   #unsaved: ClusterDelta[] = [];
   #unsavedReplaces = false;
   #saving: Promise<void> | undefined;
+  #saveTimer: Timer | undefined;
   #closed = false;
 
   constructor(
@@ -185,6 +189,7 @@ export class MetadataObserver {
 
   async close(): Promise<void> {
     this.#closed = true;
+    this.#saveTimer?.cancel();
     this.#stream?.close();
     for (const wait of this.#waits) this.#settle(wait, false);
     while (this.#saving !== undefined) await this.#saving;
@@ -311,13 +316,20 @@ export class MetadataObserver {
     this.#settleWaits();
     if (this.#unsaved.length < UNSAVED_MAX) this.#unsaved.push(delta);
     else this.#unsavedReplaces = true;
-    this.#saving ??= this.#save();
+    if (this.#saveTimer !== undefined) return;
+    if (delta.partitions.length <= SAVED_AT_ONCE_MAX) this.#saving ??= this.#save();
+    else {
+      this.#saveTimer = this.#timers.after(SAVE_DELAY_MS, () => {
+        this.#saveTimer = undefined;
+        this.#saving ??= this.#save();
+      });
+    }
   }
 
   /** Writes one after the other. Each write includes everything applied since the last one. */
   async #save(): Promise<void> {
     try {
-      while (this.#unsaved.length > 0 && !this.#closed) {
+      while (this.#unsaved.length > 0 && this.#saveTimer === undefined && !this.#closed) {
         const deltas = this.#unsaved;
         const replaces = this.#unsavedReplaces;
         this.#unsaved = [];

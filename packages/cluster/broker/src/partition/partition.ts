@@ -512,6 +512,7 @@ export class Partition implements TurnTask {
  * Returns the brokers whose replica has a new incarnation. This happens when a snapshot skips the removal in between.
  */
 function replacedReplicas(before: PartitionState, after: PartitionState): NodeId[] {
+  if (before.replicas === after.replicas) return [];
   const incarnations = new Map(before.replicas.map(({ brokerId, incarnationId }) => [brokerId, incarnationId]));
   return after.replicas
     .filter(({ brokerId, incarnationId }) => (incarnations.get(brokerId) ?? incarnationId) !== incarnationId)

@@ -35,7 +35,7 @@ interface AssignedReplica {
   readonly topicId: TopicId;
   readonly number: number;
   /** A replica that was removed and assigned again has a new incarnation. */
-  readonly incarnation: number;
+  readonly incarnationId: string;
   partition: Partition | undefined;
   /** Whether the log is being opened or deleted. Changes of metadata wait until that has ended. */
   busy: boolean;
@@ -189,15 +189,23 @@ export class ReplicaManager {
       if (hosted !== undefined) this.#drop(topicId, number);
       return;
     }
-    const incarnation = incarnationNumber(own.incarnationId);
-    if (hosted !== undefined && hosted.incarnation !== incarnation) {
+    const { incarnationId } = own;
+    if (hosted !== undefined && hosted.incarnationId !== incarnationId) {
       // The new incarnation is handled when the old log has been opened and deleted.
       this.#drop(topicId, number);
       hosted = this.#hosted.get(key);
       if (hosted !== undefined) return;
     }
     if (hosted === undefined) {
-      hosted = { topicId, number, incarnation, partition: undefined, busy: false, directory: undefined, place: 'here' };
+      hosted = {
+        topicId,
+        number,
+        incarnationId,
+        partition: undefined,
+        busy: false,
+        directory: undefined,
+        place: 'here',
+      };
       this.#hosted.set(key, hosted);
       if (!this.#wasActivated) this.#find(hosted);
     }
@@ -211,7 +219,8 @@ export class ReplicaManager {
    * Finds out whether a replica from an earlier run, or from before its directory failed, is in an online directory.
    */
   #find(hosted: AssignedReplica): void {
-    const { topicId, number, incarnation, directory } = hosted;
+    const { topicId, number, directory } = hosted;
+    const incarnation = incarnationNumber(hosted.incarnationId);
     const isHere = this.#directories.online.some(
       (online) => online.get(topicId, number)?.name.incarnation === incarnation,
     );
@@ -238,8 +247,10 @@ export class ReplicaManager {
     const image = this.#image;
     if (image === undefined || partition.isChanging) return;
     const config = topicConfig(image, partition.topic);
-    // Configs may have changed while the log was being opened or while the broker was inactive.
-    partition.log.setConfig(toLogConfig(image, partition.topic, config));
+    // Configs may have changed while the log was being opened or while the broker was inactive. Those of an internal
+    // topic also depend on the features.
+    if (config !== partition.config || isInternalTopic(partition.topic))
+      partition.log.setConfig(toLogConfig(image, partition.topic, config));
     partition.update(state, config);
     if (state.leader === this.#nodeId) {
       if (partition.role.kind === 'follower') this.#events.unfollows(partition);
@@ -296,7 +307,8 @@ export class ReplicaManager {
   }
 
   async #openLog(hosted: AssignedReplica, config: LogConfig): Promise<PartitionLog | undefined> {
-    const { topicId, number, incarnation } = hosted;
+    const { topicId, number } = hosted;
+    const incarnation = incarnationNumber(hosted.incarnationId);
     const found = this.#directories.online.flatMap((directory) => {
       const log = directory.get(topicId, number);
       return log === undefined ? [] : [{ directory, log }];
@@ -462,6 +474,6 @@ function toLogConfig(image: ClusterImage, topic: string, config: TopicConfig): L
 function incarnationNumber(incarnationId: string): number {
   if (incarnationId === '') return 0;
   return uuidToBytes(incarnationId)
-    .subarray(0, 6)
+    .slice(0, 6)
     .reduce((sum, byte) => sum * 256 + byte, 0);
 }

@@ -27,6 +27,9 @@ import type { Turn, TurnTask } from '../turn.ts';
 import type { FollowerReplica } from './follower-replica.ts';
 import type { ReplicationQuotas } from './replication-quotas.ts';
 
+/** Items of each kind in one message, so that the leader's event loop stays free for others between two messages. */
+const ITEMS_MAX = 2_000;
+
 export interface FollowerStreamContext {
   readonly clusterId: ClusterId;
   readonly nodeId: NodeId;
@@ -44,7 +47,7 @@ export interface FollowerStreamContext {
   readonly closed: (stream: FollowerStream, reason: RpcCloseReason, replicas: readonly FollowerReplica[]) => void;
 }
 
-/** The follower's side of one stream to a leader broker. All updates of one turn leave in one message. */
+/** The follower's side of one stream to a leader broker. The updates of one turn leave in one message, if they fit. */
 export class FollowerStream implements TurnTask {
   queued = false;
   readonly leader: NodeId;
@@ -55,8 +58,9 @@ export class FollowerStream implements TurnTask {
   readonly #stream: RpcStream<FollowerMessage>;
   readonly #replicas = new Map<number, FollowerReplica>();
   readonly #progressed = new Set<FollowerReplica>();
-  #subscribe: Subscribe[] = [];
-  #unsubscribe: number[] = [];
+  /** Requests that are not sent yet, by their number. */
+  readonly #subscribe = new Map<number, Subscribe>();
+  readonly #unsubscribe: number[] = [];
   readonly #numbers = new WrappingNumbers();
   #closed = false;
 
@@ -88,16 +92,14 @@ export class FollowerStream implements TurnTask {
     const isThrottled = this.#context.quotas.ofFollower(replica) !== undefined;
     const request = replica.subscribe(this.#numbers.next(this.#replicas), isThrottled);
     this.#replicas.set(request.subscription, replica);
-    this.#subscribe.push(request);
+    this.#subscribe.set(request.subscription, request);
     this.#context.turn.send(this);
   }
 
   /** Ends the subscription of a replica that leaves this stream. */
   release(replica: FollowerReplica): void {
     if (!this.#forget(replica)) return;
-    const unsent = this.#subscribe.findIndex((request) => request.subscription === replica.number);
-    if (unsent >= 0) this.#subscribe.splice(unsent, 1);
-    else this.#unsubscribe.push(replica.number);
+    if (!this.#subscribe.delete(replica.number)) this.#unsubscribe.push(replica.number);
     this.#context.turn.send(this);
   }
 
@@ -125,15 +127,27 @@ export class FollowerStream implements TurnTask {
     if (this.#closed || !this.#stream.ready()) return;
     const progress: Progress[] = [];
     for (const replica of this.#progressed) {
+      if (progress.length === ITEMS_MAX) break;
       const report = this.#report(replica);
+      this.#progressed.delete(replica);
       if (report !== undefined) progress.push(report);
     }
-    this.#progressed.clear();
-    if (progress.length + this.#subscribe.length + this.#unsubscribe.length === 0) return;
-    const unsubscribe = this.#unsubscribe.map((subscription) => ({ subscription }));
-    this.#stream.send(FollowerMessage.create({ subscribe: this.#subscribe, unsubscribe, progress }));
-    this.#subscribe = [];
-    this.#unsubscribe = [];
+    const unsubscribe = this.#unsubscribe.splice(0, ITEMS_MAX).map((subscription) => ({ subscription }));
+    // The old subscription of a replica ends before its new one begins.
+    const subscribe = this.#unsubscribe.length === 0 ? this.#takeSubscribes() : [];
+    if (progress.length + subscribe.length + unsubscribe.length === 0) return;
+    this.#stream.send(FollowerMessage.create({ subscribe, unsubscribe, progress }));
+    if (this.#progressed.size + this.#subscribe.size + this.#unsubscribe.length > 0) this.#context.turn.send(this);
+  }
+
+  #takeSubscribes(): Subscribe[] {
+    const taken: Subscribe[] = [];
+    for (const [number, request] of this.#subscribe) {
+      if (taken.length === ITEMS_MAX) break;
+      this.#subscribe.delete(number);
+      taken.push(request);
+    }
+    return taken;
   }
 
   #report(replica: FollowerReplica): Progress | undefined {

@@ -24,6 +24,8 @@ import type { ReplicationQuotas } from './replication-quotas.ts';
 /** Short enough for a leader that learns of its election late, or for a listener that restarts. */
 const RETRY_MS_MIN = 10;
 const RETRY_MS_MAX = 500;
+/** Each attempt to reach a leader subscribes all its replicas. With many, the attempts must leave time for other work. */
+const REPLICAS_PER_RETRY_MS = 50;
 
 export interface ReplicationClientContext {
   readonly clusterId: ClusterId;
@@ -339,7 +341,7 @@ export class ReplicationClient {
       replica.kind = 'live';
     }
     // One timer for all replicas, so that they share one new connection.
-    this.#ports.timers.after(backoff.next(), () => {
+    this.#ports.timers.after(backoff.next() + Math.floor(replicas.length / REPLICAS_PER_RETRY_MS), () => {
       for (const replica of replicas) if (replica.stage === 'waiting') this.#subscribe(replica);
     });
   }
