@@ -33,8 +33,10 @@ import {
 import type { MetadataRecord } from '@moldau/proto';
 import type { Entry } from '@moldau/raft';
 import type { Decision } from './managers/decision.ts';
+import { countPartitions } from './managers/replication.ts';
 import type { CommittedLog } from './metadata-feed/committed-log.ts';
 import type { ElectionCause, LeadershipChange, QuorumListener, QuorumNode } from './quorum-node.ts';
+import { stallAllowanceMs } from './stall-allowance.ts';
 import type { BatchCause } from './timeline/batch-events.ts';
 import type { BatchOrigin } from './timeline/controller-timeline.ts';
 
@@ -72,6 +74,8 @@ export class MetadataWriter implements QuorumListener {
   #quorum: QuorumNode | undefined;
   #committed: ClusterImage = EMPTY_IMAGE;
   #leading: Leading | undefined;
+  /** Partitions in the committed image. */
+  #partitionCount = 0;
   #batchesWritten = 0;
   #recordsWritten = 0;
 
@@ -107,6 +111,10 @@ export class MetadataWriter implements QuorumListener {
 
   get leading(): boolean {
     return this.#leading !== undefined;
+  }
+
+  get stallMsMax(): number {
+    return stallAllowanceMs(this.#partitionCount);
   }
 
   get inFlightCount(): number {
@@ -197,6 +205,7 @@ export class MetadataWriter implements QuorumListener {
       offset: image.offset,
     });
     this.#committed = image;
+    this.#partitionCount = countPartitions(image).partitions;
     this.#log.reset(image);
     this.#reactions.onSnapshot(image);
   }
@@ -224,7 +233,7 @@ export class MetadataWriter implements QuorumListener {
     if (own?.offset === index && this.#leading?.term === term) {
       this.#leading.inFlight.shift();
       this.#append(at, payload, own.image);
-      this.#reactions.onApplied(own.image, own.delta, own.origin);
+      this.#applied(own.image, own.delta, own.origin);
       own.settle.done();
       return;
     }
@@ -233,11 +242,17 @@ export class MetadataWriter implements QuorumListener {
       const batch = decodeBatch(payload);
       const { image, delta } = applyBatch(this.#committed, batch, at);
       this.#append(at, payload, image);
-      this.#reactions.onApplied(image, delta, { timestampMs: batch.timestampMs, cause: undefined });
+      this.#applied(image, delta, { timestampMs: batch.timestampMs, cause: undefined });
       return;
     }
     this.#append(at, new Uint8Array(), advanceImage(this.#committed, at));
     if (this.#leading?.inFlight.length === 0) this.#leading.projected = this.#committed;
+  }
+
+  #applied(image: ClusterImage, delta: ClusterDelta, origin: BatchOrigin): void {
+    for (const { before } of delta.partitions) if (before === undefined) this.#partitionCount++;
+    for (const { partitions } of delta.topicsDeleted) this.#partitionCount -= partitions.length;
+    this.#reactions.onApplied(image, delta, origin);
   }
 
   #append(

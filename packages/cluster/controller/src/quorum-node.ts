@@ -97,6 +97,8 @@ export type LeadershipChange =
 
 /** The state machine above the log. All calls are synchronous. An exception stops the process. */
 export interface QuorumListener {
+  /** How long one decision or snapshot of the present state may block the leader. Followers wait that much longer. */
+  readonly stallMsMax: number;
   /**
    * Receives each committed entry once per run, in order, after the snapshot. Entries of other kinds than `data` only
    * advance the offset.

@@ -4,8 +4,8 @@ import { ControllerService } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { TestBroker, World } from './world.ts';
 
-test('metadata cost: fencing a broker with 6,667 of 10,000 partitions takes one batch and one copy of the image', async () => {
-  const world = new World(1, [11, 12, 13]);
+test('metadata cost: fencing a broker with 6,667 of 10,000 partitions takes one batch and one copy of the image, and may stall a node', async () => {
+  const world = new World(1, [11, 12, 13], { raftLimits: { electionTimeoutMsMax: 1_100 } });
   await world.startAll();
   const active = await world.activeNode();
   const brokers = [1, 2, 3].map((id) => new TestBroker(world, id));
@@ -62,4 +62,12 @@ test('metadata cost: fencing a broker with 6,667 of 10,000 partitions takes one 
   const samples = [...(active.controller?.metrics.samples() ?? [])];
   const value = (name: string): number | undefined => samples.find((sample) => sample.name === name)?.value;
   expect(value('moldau_controller_image_copies_total')).toBe(value('moldau_controller_batches_applied_total'));
+
+  // Such a batch may block a node for longer than its timeout. The others wait for it.
+  first.process.stall(4_020);
+  await world.run(5_000);
+  expect(active.image.offset).toBe(offset + 1);
+  active.process.stall(1_200);
+  await world.run(3_000);
+  expect([world.active?.nodeId, active.image.offset]).toEqual([active.nodeId, offset + 1]);
 });

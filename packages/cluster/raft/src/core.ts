@@ -76,6 +76,8 @@ export class RaftCore {
   role: FollowerRole | ElectionRole | LeaderRole;
   nowMs: number;
   resigned = false;
+  /** See {@link Raft.setPatience}. */
+  patienceMs = 0;
   snapshot: SnapshotMeta | undefined;
   incoming: IncomingSnapshot | undefined;
   #hardState: HardState;

@@ -93,6 +93,14 @@ export class Raft {
     return core.outputs.splice(0);
   }
 
+  /**
+   * Sets how much longer than the election timeout a follower waits for a silent leader, which may be busy with one
+   * large step. It only delays elections, so each replica may have its own value.
+   */
+  setPatience(durationMs: number): void {
+    this.#core.patienceMs = durationMs;
+  }
+
   /** When the next `tick` is due. Earlier ticks have no effect. */
   get nextDeadlineMs(): number {
     const { role } = this.#core;
@@ -235,7 +243,7 @@ export class Raft {
       return;
     }
     // A message from the leader received since the stall has already moved the deadline.
-    const latestMs = core.nowMs + core.config.limits.electionTimeoutMsMax;
+    const latestMs = core.nowMs + core.config.limits.electionTimeoutMsMax + core.patienceMs;
     role.electionDeadlineMs = Math.min(role.electionDeadlineMs + durationMs, latestMs);
     if (role.kind === 'follower') role.leaderContactMs = Math.min(core.nowMs, role.leaderContactMs + durationMs);
   }

@@ -49,7 +49,12 @@ export class BrokerLiveness {
   delay(durationMs: number, nowMs: number): void {
     const latestMs = nowMs + this.#sessionTimeoutMs;
     for (const session of this.#sessions.values())
-      session.deadlineMs = Math.min(session.deadlineMs + durationMs, latestMs);
+      if (session.deadlineMs < latestMs) session.deadlineMs = Math.min(session.deadlineMs + durationMs, latestMs);
+  }
+
+  /** Extends all sessions, because the brokers will be busy for this time. */
+  extend(durationMs: number): void {
+    for (const session of this.#sessions.values()) session.deadlineMs += durationMs;
   }
 
   /** Returns the brokers whose session had expired at that time. */

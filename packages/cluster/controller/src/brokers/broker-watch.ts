@@ -24,6 +24,7 @@ import {
 import { type ClusterDelta, type ClusterImage, secondsText } from '@moldau/metadata';
 import type { HeartbeatRequest, HeartbeatResponse } from '@moldau/proto';
 import type { ControllerTimes } from '../config.ts';
+import { stallAllowanceMs } from '../stall-allowance.ts';
 import { BrokerLiveness } from './broker-liveness.ts';
 
 /** The parts of the controller that the watch needs. */
@@ -143,8 +144,9 @@ export class BrokerWatch {
 
   /** Follows a committed batch: updates the sessions, and informs the brokers that changed. */
   applied(delta: ClusterDelta): void {
-    if (delta.brokers.length === 0) return;
-    this.#liveness.follow(this.#cluster.committed, this.#ports.clock.nowMs());
+    if (delta.brokers.length > 0) this.#liveness.follow(this.#cluster.committed, this.#ports.clock.nowMs());
+    const deleted = delta.topicsDeleted.reduce((sum, { partitions }) => sum + partitions.length, 0);
+    this.#liveness.extend(stallAllowanceMs(delta.partitions.length + deleted));
     for (const { brokerId } of delta.brokers) this.#respond(brokerId);
   }
 

@@ -382,6 +382,7 @@ export class RaftQuorumNode implements QuorumNode {
     const raft = this.#raft;
     if (raft === undefined || this.#closed) return [];
     try {
+      raft.setPatience(this.#listener.stallMsMax);
       const outputs = raft.step(input, this.#ports.clock.nowMs());
       // Do this first: no caller may continue as leader while the other outputs of the new term are performed.
       if (this.#leading && raft.status.role !== 'leader') this.#lead(false);

@@ -10,7 +10,8 @@ import {
 } from '@moldau/metadata';
 import { ProblemStart } from '@moldau/proto';
 
-type Starts = Map<PartitionProblem, number>;
+/** A list in place of a map, because all partitions of a cluster may have one. */
+type Starts = readonly { readonly kind: PartitionProblem; readonly sinceMs: number }[];
 
 /**
  * Knows since when brokers are fenced and partitions lack a leader or replicas. The times are those of the batches, so
@@ -49,7 +50,7 @@ export class ProblemStarts {
     for (const [topicId, partitions] of this.#topics) {
       const alike = new Map<string, ProblemStart & { readonly partitions: PartitionId[] }>();
       for (const [partition, starts] of partitions) {
-        for (const [kind, sinceMs] of starts) {
+        for (const { kind, sinceMs } of starts) {
           const create = () => ({ kind, sinceMs, topicId, brokerId: 0, partitions: [] });
           getOrCreate(alike, `${kind} ${sinceMs}`, create).partitions.push(partition);
         }
@@ -62,18 +63,28 @@ export class ProblemStarts {
   #judge(image: ClusterImage, topicId: TopicId, partitions: readonly PartitionId[], timeMs: number): void {
     const [before, after] = [problemsIn(this.#image, topicId), problemsIn(image, topicId)];
     const known = this.#topics.get(topicId) ?? new Map<PartitionId, Starts>();
+    // Neighbours mostly have the same problems, and then share one list.
+    let last: Starts = [];
     for (const partition of partitions) {
-      const starts: Starts = new Map();
-      for (const problem of after(partition)) {
-        const sinceMs = before(partition).includes(problem) ? known.get(partition)?.get(problem) : timeMs;
-        if (sinceMs !== undefined) starts.set(problem, sinceMs);
+      const starts: Starts[number][] = [];
+      for (const kind of after(partition)) {
+        const isOld = before(partition).includes(kind);
+        const start = isOld ? known.get(partition)?.find((each) => each.kind === kind) : { kind, sinceMs: timeMs };
+        if (start !== undefined) starts.push(start);
       }
-      if (starts.size > 0) known.set(partition, starts);
+      if (!sameStarts(starts, last)) last = starts;
+      if (starts.length > 0) known.set(partition, last);
       else known.delete(partition);
     }
     if (known.size > 0) this.#topics.set(topicId, known);
     else this.#topics.delete(topicId);
   }
+}
+
+function sameStarts(left: Starts, right: Starts): boolean {
+  const isSame = ({ kind, sinceMs }: Starts[number], index: number): boolean =>
+    right[index]?.kind === kind && right[index].sinceMs === sinceMs;
+  return left.length === right.length && left.every(isSame);
 }
 
 function problemsIn(image: ClusterImage, topicId: TopicId): (partition: PartitionId) => readonly PartitionProblem[] {

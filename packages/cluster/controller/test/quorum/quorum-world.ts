@@ -31,6 +31,7 @@ class ListState implements QuorumListener {
   /** Number of entries applied when leadership began. */
   appliedAtLeadership = -1;
   snapshotsLoaded = 0;
+  readonly stallMsMax = 0;
   leaderships: number[] = [];
 
   onSnapshot(bytes: Uint8Array): void {

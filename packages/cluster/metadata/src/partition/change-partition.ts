@@ -90,7 +90,20 @@ function decide(
       : inOrder(partition.isr, order, target);
   const isEnough = meetsMinimum(isr, wanted.assignment, context);
   const elr = elected.unclean || isEnough ? [] : known.filter((id) => !isr.includes(id));
-  return { ...partition, replicas, addingReplicas, removingReplicas, isr, elr, leader: elected.leader };
+  const { topicId, leaderEpoch, partitionEpoch } = partition;
+  const { leader } = elected;
+  return {
+    topicId,
+    partition: partition.partition,
+    replicas,
+    isr,
+    elr,
+    leader,
+    leaderEpoch,
+    partitionEpoch,
+    addingReplicas,
+    removingReplicas,
+  };
 }
 
 interface Candidates {
@@ -124,6 +137,7 @@ function elect(
 /** Returns the members of `target`. Remaining members keep their order, so that an unchanged ISR needs no record. */
 function inOrder(before: readonly NodeId[], order: readonly NodeId[], target: readonly NodeId[]): NodeId[] {
   const staying = before.filter((id) => target.includes(id));
+  if (staying.length === target.length) return staying;
   return [...staying, ...order.filter((id) => target.includes(id) && !staying.includes(id))];
 }
 

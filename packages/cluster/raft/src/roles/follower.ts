@@ -17,7 +17,7 @@ export function follow(core: RaftCore, leader: Replica): FollowerRole {
   });
   role.leader = leader;
   role.leaderContactMs = core.nowMs;
-  role.electionDeadlineMs = core.randomElectionDeadlineMs();
+  role.electionDeadlineMs = core.randomElectionDeadlineMs() + core.patienceMs;
   return role;
 }
 
