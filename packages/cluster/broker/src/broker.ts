@@ -172,7 +172,7 @@ export class Broker {
       paces: new FollowerPaces(() => brokerDynamicConfig(image(), nodeId).replicaSlowTimeMsMax),
       restless: new Set(),
       foundSlow: ({ brokerId, cause }) => {
-        logger.warn('follower is slow and leaves the ISR', { brokerId, cause });
+        logger.warn('follower is slow and leaves the ISR', { followerId: brokerId, cause });
         // The process that has stopped answering may also be the one that sends this broker its metadata.
         observer.followActive();
       },

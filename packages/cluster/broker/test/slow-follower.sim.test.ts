@@ -87,7 +87,7 @@ test('slow follower: it returns later each time, and the metric, the log and the
   );
   expect((await world.events(1, 'isr-shrunk')).map(({ cause }) => cause).toSorted()).toEqual(causes);
   const logged = world.ring.events().filter(({ event }) => event === 'follower is slow and leaves the ISR');
-  expect(logged.map(({ fields }) => fields)).toMatchObject(causes.map((cause) => ({ brokerId: 3, cause })));
+  expect(logged.map(({ fields }) => fields)).toMatchObject(causes.map((cause) => ({ followerId: 3, cause })));
   const samples = [...world.broker(1).metrics.samples()];
   expect(samples.find(({ name }) => name === 'moldau_broker_slow_follower_removals_total')?.value).toBe(3);
 });
