@@ -32,6 +32,8 @@ const CHECKED_FILE_KINDS = {
   compactedCheckpoint: { code: 2, version: 4 },
   /** Version 5 of a checkpoint: some logs have transactions. Reads of a `checkpoint` accept it too. */
   transactionalCheckpoint: { code: 2, version: 5 },
+  /** Version 6 of a checkpoint: small logs may be in the shared file. Reads of a `checkpoint` accept it too. */
+  sharingCheckpoint: { code: 2, version: 6 },
   clean: { code: 3, version: 1 },
   damaged: { code: 4, version: 1 },
   /** Version 2: no epochs; the highest producer id that expired. */
@@ -59,8 +61,12 @@ export async function readCheckedFile(ports: FilePorts, path: string, kind: Chec
     if (isMissing(error)) return { kind: 'missing' };
     throw error;
   }
+  return parseCheckedFile(bytes, kind, ports.checksum);
+}
+
+export function parseCheckedFile(bytes: Uint8Array, kind: CheckedFileKind, checksum: Checksum): CheckedFile {
   try {
-    return { kind: 'valid', payload: decode(bytes, kind, ports.checksum) };
+    return { kind: 'valid', payload: decode(bytes, kind, checksum) };
   } catch (error) {
     if (error instanceof MalformedBytesError) return { kind: 'invalid', fault: error.message };
     throw error;
@@ -120,6 +126,15 @@ export async function readIfThere(disk: Disk, path: string, lane: DiskLane): Pro
   }
 }
 
+/** The file may be gone already: after a crash the same work is done again. */
+export async function removeIfThere(disk: Disk, path: string): Promise<void> {
+  try {
+    await disk.removeFile(path);
+  } catch (error) {
+    if (!isMissing(error)) throw error;
+  }
+}
+
 function encodeHeader(kind: CheckedFileKind, payload: Uint8Array, checksum: Checksum): Uint8Array {
   const { code, version } = CHECKED_FILE_KINDS[kind];
   const writer = new ByteWriter(HEADER_BYTES).uint32(MAGIC).int8(code).int8(version).int16(0);
@@ -141,7 +156,7 @@ function decode(bytes: Uint8Array, kind: CheckedFileKind, checksum: Checksum): U
   const known = CHECKED_FILE_KINDS[kind];
   if (magic !== MAGIC || code !== known.code) throw new MalformedBytesError(`not a ${kind} file`);
   const isLaterCheckpoint =
-    kind === 'checkpoint' && version > known.version && version <= CHECKED_FILE_KINDS.transactionalCheckpoint.version;
+    kind === 'checkpoint' && version > known.version && version <= CHECKED_FILE_KINDS.sharingCheckpoint.version;
   if (version !== known.version && !isLaterCheckpoint)
     throw new MalformedBytesError(
       `version ${version} of a ${kind} file is not supported; this program reads ${known.version}`,

@@ -3,6 +3,8 @@ export type { CleanerLimits } from './directory/cleaner.ts';
 export type { LogDirectoryEvents, LogDirectoryPorts, LogObserver } from './directory/directory-core.ts';
 export { LogDirectory, type LogDirectoryOptions } from './directory/log-directory.ts';
 export { checkSetUp, DirectoryRejectedError } from './directory/meta.ts';
+export { sharedBatchesOf } from './directory/shared-contents.ts';
+export { isSharedFileName } from './directory/shared-file.ts';
 export type { DirectoryVerdict } from './directory/verdict.ts';
 export type { EpochEntry } from './epoch-history.ts';
 export type { Frame, FrameSequence } from './journal/frame.ts';

@@ -62,6 +62,18 @@ export interface LogDirectoryConfig {
   readonly checkpointBytes: number;
   /** Maximum time between two checkpoints when there were appends. Default 30 s. */
   readonly checkpointMs: number;
+  /**
+   * Memory for the batches that small logs keep in the shared file instead of segments. Each append counts 512 bytes
+   * more. Default 96 MiB; at most 512 MiB, since positions in the file have 32 bits.
+   */
+  readonly sharedBytesMax: number;
+  /** The most that one log may have of that memory. Default 64 KiB. */
+  readonly sharedLogBytesMax: number;
+  /**
+   * A clean stop writes segments and producer state for all logs if at most this many need it. With more, it leaves the
+   * small ones as they are, since each costs a few syncs. Default 200.
+   */
+  readonly stopLogsMax: number;
   /** Size at which the journal starts a new file. A checkpoint trims whole files only. Default 16 MiB. */
   readonly journalFileBytesMax: number;
   /**
@@ -86,6 +98,9 @@ export const LOG_DIRECTORY_CONFIG_DEFAULT: LogDirectoryConfig = {
   directBytesMin: 48 * 1024,
   checkpointBytes: 32 * MIB,
   checkpointMs: 30_000,
+  sharedBytesMax: 96 * MIB,
+  sharedLogBytesMax: 64 * 1024,
+  stopLogsMax: 200,
   journalFileBytesMax: 16 * MIB,
   unwrittenBytesMax: 256 * MIB,
   freeBytesMin: 256 * MIB,

@@ -48,7 +48,7 @@ export async function replaceRedundantFile(
   await replaceCheckedFile(ports, { directory, name: copyOf(name) }, kind, payload);
 }
 
-function copyOf(name: string): string {
+export function copyOf(name: string): string {
   return `${name}.copy`;
 }
 

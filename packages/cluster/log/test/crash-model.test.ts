@@ -74,6 +74,8 @@ interface SentBatch {
 class Run {
   readonly world: LogWorld;
   readonly models: Model[] = [];
+  /** Number of times that a log was in the shared file after a start. */
+  sharedStarts = 0;
   readonly #logConfig: LogConfig;
   #directory: LogDirectory | undefined;
   #incarnation = 0;
@@ -84,6 +86,10 @@ class Run {
     // Depending on the seed, all, some or none of the appends go directly to segments. The segments are small or large.
     this.world.config = { ...TINY, directBytesMin: [1, 120, 300, Infinity][seed % 4] ?? 0 };
     this.#logConfig = { ...SMALL_LOG, segmentBytesMax: seed % 3 === 0 ? 400 : 2_000 };
+    // In three of five seeds, logs use the shared file. They leave it for their size, for the budget, or hardly ever.
+    const sharing = [{ sharedLogBytesMax: 3_000 }, { sharedBytesMax: 4_000 }, {}][seed % 5];
+    this.world.config = { ...this.world.config, ...sharing };
+    this.world.isPooling = sharing !== undefined;
     // With a slow disk, crashes interrupt flushes and checkpoints.
     this.world.disk.slowness = 1 + (seed % 20);
   }
@@ -94,7 +100,7 @@ class Run {
       await this.#create(each);
       this.#append(this.log(each), this.model(each), 1);
     }
-    // Gives each log a segment, which direct writes need.
+    // Gives each log a segment, which direct writes need, or a place in the shared file.
     await this.#stop('clean');
     for (const step of steps) await this.#step(step);
     await this.#stop('power');
@@ -248,6 +254,7 @@ class Run {
       log.advanceStartOffset(model.startOffset);
       const expected = model.records.filter((record) => record.offset >= log.startOffset);
       expect(await readAll(this.world, log)).toEqual(expected);
+      if (log.isSharing) this.sharedStarts++;
       for (const entry of log.epochs.entries) {
         const first = expected.find((record) => record.offset >= entry.startOffset);
         if (first !== undefined) expect(first.epoch).toBeGreaterThanOrEqual(entry.epoch);
@@ -263,7 +270,13 @@ const historyArbitrary = fc.tuple(fc.nat(), fc.array(stepArbitrary, { minLength:
 
 describe('data directory with random crashes', () => {
   test('loses nothing flushed and restores nothing truncated', async () => {
-    const property = fc.asyncProperty(historyArbitrary, ([seed, steps]) => new Run(seed).perform(steps));
+    let sharedStarts = 0;
+    const property = fc.asyncProperty(historyArbitrary, async ([seed, steps]) => {
+      const run = new Run(seed);
+      await run.perform(steps);
+      sharedStarts += run.sharedStarts;
+    });
     await fc.assert(property, { numRuns: 200 });
+    expect(sharedStarts).toBeGreaterThan(200);
   }, 300_000);
 });

@@ -32,6 +32,7 @@ export const SMALL: LogDirectoryConfig = {
   checkpointBytes: 3_000,
   freeBytesMin: 1_000,
   openSegmentsMax: 3,
+  stopLogsMax: 0,
 };
 
 export const SMALL_LOG = { ...LOG_CONFIG_DEFAULT, segmentBytesMax: 1_500, retentionMs: -1 };
@@ -50,6 +51,8 @@ export class LogWorld {
   readonly offline: unknown[] = [];
   readonly damaged: PartitionLog[] = [];
   config: LogDirectoryConfig = SMALL;
+  /** Whether the feature level allows the shared file. */
+  isPooling = false;
   /** Ports of the last process. */
   running: LogDirectoryPorts | undefined;
   /** Wraps the disk, so that a test can observe its operations. */
@@ -86,6 +89,7 @@ export class LogWorld {
     const directory = await this.settle(this.opening(options));
     if (options.isReported !== false) await this.settle(directory.reported());
     directory.allowDirectWrites();
+    if (this.isPooling) directory.allowPooledFiles();
     return directory;
   }
 

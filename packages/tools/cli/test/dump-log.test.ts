@@ -82,6 +82,13 @@ test('dump-log: skips a damaged batch and continues with the next valid one', as
   ]);
 });
 
+test('dump-log: offsets out of order are a fault in a segment, but not in the shared file', async () => {
+  const parts = [batch(5, ['a']), batch(0, ['b'])];
+  expect(await dump(await segment(parts))).toMatchObject({ code: 1 });
+  const shared = await dump(await segment(parts, 'shared-3'));
+  expect(shared).toMatchObject({ code: 0, items: [{ baseOffset: 5 }, { baseOffset: 0 }] });
+});
+
 test('dump-log: a file that is not a segment is rejected with a hint', async () => {
   const { code, errors } = await dump(await segment([new Uint8Array(500)], '00000000000000000005.index'));
   expect(code).toBe(1);

@@ -9,6 +9,7 @@ import {
   writeEpochs,
   writeReplicaName,
 } from '../journal/partition-frames.ts';
+import type { SharedPart } from '../partition/sharing.ts';
 import type { SegmentFacts } from '../segment/segment.ts';
 
 /**
@@ -29,13 +30,19 @@ import type { SegmentFacts } from '../segment/segment.ts';
  *     from version 4 on:
  *     u32  count of compacted logs; each:
  *          u32 number, i64 end of the compacted part, for each segment i64 generation
- *     version 5 only:
+ *     from version 5 on:
  *     u32  count of logs with transactions; each:
  *          u32 number, for each segment u32 count of aborted transactions
+ *     version 6 only:
+ *     i64  generation of the shared file, u32 its size
+ *     u32  count of logs in it; each:
+ *          u32 number, i64 end offset, i64 time of its first write by the age clock
+ *          u32 count of extents; each: u32 position, u32 bytes, u32 their CRC-32C
  *
  * Segment times are stored as wall-clock times, for older versions that do not know the age clock. Those versions do
  * not write the last two fields either. Version 4 is written as soon as a log has been compacted: an older program, which would
  * look for the replaced segments, rejects it. For the same reason, version 5 is written as long as a log has transactions.
+ * Version 6 is written from the time that the shared file is allowed, so a start knows that it may use the file.
  */
 export interface Checkpoint extends CheckpointHead {
   readonly logs: readonly CheckpointedLog[];
@@ -47,12 +54,33 @@ export interface CheckpointHead {
   readonly nextLogNumber: LogNumber;
   /** Time of the age clock, as for the times of the segments. */
   readonly writtenMs: number;
+  /** undefined until the feature level allows the shared file. */
+  readonly sharedFile: SharedFileId | undefined;
+}
+
+export interface SharedFileId {
+  readonly generation: number;
+  /** Later bytes are ignored. 0: there is no file. */
+  readonly sizeBytes: number;
+}
+
+/** Whole batches of one log in the shared file. */
+export interface Extent {
+  readonly positionBytes: number;
+  readonly sizeBytes: number;
+  readonly crc: number;
+}
+
+export interface SharedRecords extends SharedPart {
+  /** In the order of their offsets. */
+  readonly extents: readonly Extent[];
 }
 
 export interface CheckpointedLog {
   readonly number: LogNumber;
   readonly name: ReplicaName;
   readonly startOffset: Offset;
+  /** End of the segments. The batches in the shared file follow it. */
   readonly endOffset: Offset;
   readonly highWatermark: Offset;
   readonly damagedAt: Offset | undefined;
@@ -62,11 +90,12 @@ export interface CheckpointedLog {
   /** Compaction has removed the superseded records below this offset; 0 for a log that was never compacted. */
   readonly compactedEnd: Offset;
   readonly hasTransactions: boolean;
+  readonly shared: SharedRecords | undefined;
 }
 
 export const CHECKPOINT_FILE_NAME = 'checkpoint';
 
-type CheckpointKind = 'checkpoint' | 'compactedCheckpoint' | 'transactionalCheckpoint';
+type CheckpointKind = 'checkpoint' | 'compactedCheckpoint' | 'transactionalCheckpoint' | 'sharingCheckpoint';
 
 export interface EncodedCheckpoint {
   readonly kind: CheckpointKind;
@@ -74,7 +103,7 @@ export interface EncodedCheckpoint {
 }
 
 /** Some logs, encoded for each list of the file. */
-export type EncodedLogs = Readonly<Record<'all' | 'compacted' | 'transactional', EncodedList>>;
+export type EncodedLogs = Readonly<Record<'all' | 'compacted' | 'transactional' | 'shared', EncodedList>>;
 
 interface EncodedList {
   readonly count: number;
@@ -102,6 +131,7 @@ export function encodeLogs(logs: readonly CheckpointedLog[], lagMs: number): Enc
         for (const { abortedCount } of segments) writer.uint32(abortedCount);
       },
     ),
+    shared: encodeList(logs.filter(isSharing), writeShared),
   };
 }
 
@@ -119,15 +149,23 @@ export function joinCheckpoint(head: CheckpointHead, logs: readonly EncodedLogs[
       .int64(head.writtenMs + lagMs)
       .finish(),
   ];
-  const kind = lowestKind({ hasTransactions: countOf('transactional') > 0, isCompacted: countOf('compacted') > 0 });
+  const kind = lowestKind(head, {
+    hasTransactions: countOf('transactional') > 0,
+    isCompacted: countOf('compacted') > 0,
+  });
   if (kind !== 'checkpoint') parts.push(...partsOf('compacted'));
-  if (kind === 'transactionalCheckpoint') parts.push(...partsOf('transactional'));
+  if (kind === 'transactionalCheckpoint' || kind === 'sharingCheckpoint') parts.push(...partsOf('transactional'));
+  const { sharedFile } = head;
+  if (sharedFile !== undefined) {
+    parts.push(new ByteWriter(12).int64(sharedFile.generation).uint32(sharedFile.sizeBytes).finish());
+    parts.push(...partsOf('shared'));
+  }
   return { kind, payload: concatBytes(parts) };
 }
 
-function encodeList(
-  logs: readonly CheckpointedLog[],
-  write: (writer: ByteWriter, log: CheckpointedLog) => void,
+function encodeList<Log extends CheckpointedLog>(
+  logs: readonly Log[],
+  write: (writer: ByteWriter, log: Log) => void,
 ): EncodedList {
   if (logs.length === 0) return EMPTY_LIST;
   const writer = new ByteWriter(logs.length * 96);
@@ -154,13 +192,30 @@ function writeLog(writer: ByteWriter, log: CheckpointedLog, lagMs: number): void
   }
 }
 
-/** Returns the kind with the lowest version that can describe the checkpoint. */
-export function checkpointKind({ logs }: Pick<Checkpoint, 'logs'>): CheckpointKind {
-  const hasTransactions = logs.some((log) => log.hasTransactions);
-  return lowestKind({ hasTransactions, isCompacted: logs.some(isCompacted) });
+type SharingLog = CheckpointedLog & { readonly shared: SharedRecords };
+
+function isSharing(log: CheckpointedLog): log is SharingLog {
+  return log.shared !== undefined;
 }
 
-function lowestKind(logs: Readonly<Record<'hasTransactions' | 'isCompacted', boolean>>): CheckpointKind {
+function writeShared(writer: ByteWriter, { shared }: SharingLog): void {
+  writer.int64(shared.endOffset).int64(shared.sinceMs).uint32(shared.extents.length);
+  for (const { positionBytes, sizeBytes, crc } of shared.extents)
+    writer.uint32(positionBytes).uint32(sizeBytes).uint32(crc);
+}
+
+/** Returns the kind with the lowest version that can describe the checkpoint. */
+export function checkpointKind(checkpoint: Checkpoint): CheckpointKind {
+  const { logs } = checkpoint;
+  const hasTransactions = logs.some((log) => log.hasTransactions);
+  return lowestKind(checkpoint, { hasTransactions, isCompacted: logs.some(isCompacted) });
+}
+
+function lowestKind(
+  { sharedFile }: CheckpointHead,
+  logs: Readonly<Record<'hasTransactions' | 'isCompacted', boolean>>,
+): CheckpointKind {
+  if (sharedFile !== undefined) return 'sharingCheckpoint';
   if (logs.hasTransactions) return 'transactionalCheckpoint';
   return logs.isCompacted ? 'compactedCheckpoint' : 'checkpoint';
 }
@@ -175,37 +230,43 @@ export function decodeCheckpoint(payload: Uint8Array): Checkpoint {
   const nextLogNumber = reader.uint32();
   const logs: CheckpointedLog[] = [];
   for (let left = reader.uint32(); left > 0; left--) logs.push(readLog(reader));
-  if (reader.remaining === 0) return { sequence, nextLogNumber, logs, writtenMs: newestTime(logs) };
+  if (reader.remaining === 0)
+    return { sequence, nextLogNumber, logs, writtenMs: newestTime(logs), sharedFile: undefined };
   const writtenMs = reader.int64();
   const lagMs = reader.int64() - writtenMs;
-  const compacted = reader.remaining === 0 ? logs : withCompaction(logs, reader);
-  const whole = reader.remaining === 0 ? compacted : withTransactions(compacted, reader);
-  return { sequence, nextLogNumber, logs: whole.map((log) => shiftTimesBack(log, lagMs)), writtenMs };
+  const byNumber = new Map(logs.map((log) => [log.number, shiftTimesBack(log, lagMs)]));
+  /** Reads a list that adds fields to some logs. Lower versions end before it. */
+  const readList = (read: (reader: ByteReader, log: CheckpointedLog) => Partial<CheckpointedLog>): void => {
+    for (let left = reader.remaining === 0 ? 0 : reader.uint32(); left > 0; left--) {
+      const number = reader.uint32();
+      const log = byNumber.get(number);
+      if (log === undefined) throw new MalformedBytesError(`a checkpoint has no log ${number}`);
+      byNumber.set(number, { ...log, ...read(reader, log) });
+    }
+  };
+  readList(readCompaction);
+  readList(readTransactions);
+  const sharedFile = reader.remaining === 0 ? undefined : { generation: reader.int64(), sizeBytes: reader.uint32() };
+  readList(readShared);
+  return { sequence, nextLogNumber, logs: [...byNumber.values()], writtenMs, sharedFile };
 }
 
-function withCompaction(logs: readonly CheckpointedLog[], reader: ByteReader): CheckpointedLog[] {
-  const byNumber = new Map(logs.map((log) => [log.number, log]));
-  for (let left = reader.uint32(); left > 0; left--) {
-    const number = reader.uint32();
-    const compactedEnd = reader.int64();
-    const log = byNumber.get(number);
-    if (log === undefined) throw new MalformedBytesError(`a checkpoint has no log ${number}`);
-    const segments = log.segments.map((segment) => ({ ...segment, generation: reader.int64() }));
-    byNumber.set(number, { ...log, compactedEnd, segments });
-  }
-  return [...byNumber.values()];
+function readCompaction(reader: ByteReader, log: CheckpointedLog): Partial<CheckpointedLog> {
+  const compactedEnd = reader.int64();
+  return { compactedEnd, segments: log.segments.map((segment) => ({ ...segment, generation: reader.int64() })) };
 }
 
-function withTransactions(logs: readonly CheckpointedLog[], reader: ByteReader): CheckpointedLog[] {
-  const byNumber = new Map(logs.map((log) => [log.number, log]));
-  for (let left = reader.uint32(); left > 0; left--) {
-    const number = reader.uint32();
-    const log = byNumber.get(number);
-    if (log === undefined) throw new MalformedBytesError(`a checkpoint has no log ${number}`);
-    const segments = log.segments.map((segment) => ({ ...segment, abortedCount: reader.uint32() }));
-    byNumber.set(number, { ...log, hasTransactions: true, segments });
-  }
-  return [...byNumber.values()];
+function readTransactions(reader: ByteReader, log: CheckpointedLog): Partial<CheckpointedLog> {
+  const segments = log.segments.map((segment) => ({ ...segment, abortedCount: reader.uint32() }));
+  return { hasTransactions: true, segments };
+}
+
+function readShared(reader: ByteReader): Partial<CheckpointedLog> {
+  const [endOffset, sinceMs] = [reader.int64(), reader.int64()];
+  const extents: Extent[] = [];
+  for (let left = reader.uint32(); left > 0; left--)
+    extents.push({ positionBytes: reader.uint32(), sizeBytes: reader.uint32(), crc: reader.uint32() });
+  return { shared: { endOffset, sinceMs, extents } };
 }
 
 function shiftTimesBack(log: CheckpointedLog, lagMs: number): CheckpointedLog {
@@ -248,5 +309,5 @@ function readLog(reader: ByteReader): CheckpointedLog {
   }
   const damage = damagedAt < 0 ? undefined : damagedAt;
   const offsets = { startOffset, endOffset, highWatermark, damagedAt: damage, compactedEnd: 0 };
-  return { number, name, ...offsets, epochs, segments, hasTransactions: false };
+  return { number, name, ...offsets, epochs, segments, hasTransactions: false, shared: undefined };
 }

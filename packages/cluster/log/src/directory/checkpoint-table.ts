@@ -1,4 +1,4 @@
-import { type Timers, yieldToIo } from '@moldau/base';
+import { present, type Timers, yieldToIo } from '@moldau/base';
 import type { LogNumber } from '../journal/partition-frames.ts';
 import {
   type CheckpointedLog,
@@ -7,6 +7,7 @@ import {
   type EncodedLogs,
   encodeLogs,
   joinCheckpoint,
+  type SharedRecords,
 } from './checkpoint-file.ts';
 
 /** Number of consecutive log numbers on a page. A page is encoded in well under a millisecond. */
@@ -36,6 +37,12 @@ export class CheckpointTable {
 
   set(log: CheckpointedLog): void {
     this.#pageToChange(log.number).logs.set(log.number, log);
+  }
+
+  setShared(number: LogNumber, shared: SharedRecords | undefined): void {
+    const { logs } = this.#pageToChange(number);
+    const log = present(logs.get(number), 'the checkpointed log of an extent');
+    if (log.shared !== shared) logs.set(number, { ...log, shared });
   }
 
   delete(number: LogNumber): void {

@@ -5,9 +5,11 @@ import type { LogNumber } from '../journal/partition-frames.ts';
 import type { LogCapture } from '../partition/log-types.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
 import { replaceRedundantFile } from '../redundant-file.ts';
-import { CHECKPOINT_FILE_NAME } from './checkpoint-file.ts';
+import { CHECKPOINT_FILE_NAME, type CheckpointedLog } from './checkpoint-file.ts';
 import { CheckpointTable } from './checkpoint-table.ts';
 import type { DirectoryCore } from './directory-core.ts';
+import { SharedBudget } from './shared-budget.ts';
+import type { SharedFile } from './shared-file.ts';
 
 /**
  * Number of logs that a checkpoint writes at the same time. The disk runs at most two of its operations at once, so a
@@ -20,6 +22,7 @@ interface Capture {
   /** undefined when the files of the log need no change. */
   readonly changes: LogCapture | undefined;
   readonly startOffset: Offset;
+  /** End of the segments after this checkpoint. */
   readonly endOffset: Offset;
   /**
    * Must be captured too: after a later truncation, the high watermark may reach this offset again with other records.
@@ -35,7 +38,7 @@ interface Capture {
  * Copies the journal's content to the segments and trims the journal. A checkpoint waits for running flushes, captures
  * the changed logs in one step, waits until the journal holds what was captured, writes and syncs the segments, and then names
  * them in the checkpoint file. Only then is the journal before the capture no longer needed, since the files have also
- * followed its truncations and deletions.
+ * followed its truncations and deletions. The batches of small logs go to the shared file instead of segments.
  *
  * Apart from the direct writes of flushes, only checkpoints change the files of replicas, one at a time. {@link
  * Checkpointer.alone} is for code that removes or moves these files.
@@ -43,16 +46,37 @@ interface Capture {
 export class Checkpointer {
   readonly #core: DirectoryCore;
   readonly #table: CheckpointTable;
+  readonly #sharedFile: SharedFile;
+  readonly #budget: SharedBudget;
   readonly #nextLogNumber: () => LogNumber;
   #queue: Promise<void> = Promise.resolve();
   #isAsked = false;
   #isStopped = false;
   #count = 0;
 
-  constructor(core: DirectoryCore, nextLogNumber: () => LogNumber) {
+  constructor(
+    core: DirectoryCore,
+    recovered: { readonly sharedFile: SharedFile; readonly logs: readonly PartitionLog[] },
+    nextLogNumber: () => LogNumber,
+  ) {
     this.#core = core;
     this.#table = new CheckpointTable(core.ports.timers);
     this.#nextLogNumber = nextLogNumber;
+    this.#sharedFile = recovered.sharedFile;
+    this.#budget = new SharedBudget(core.config.sharedBytesMax);
+    for (const log of recovered.logs) this.#budget.set(log, log.sharedMemoryBytes);
+    core.tails.setSharedBytes(this.#budget.bytes);
+  }
+
+  /** Number of logs in the shared file, and its size. */
+  get shared(): { readonly logCount: number; readonly sizeBytes: number } {
+    return { logCount: this.#budget.logCount, sizeBytes: this.#sharedFile.id.sizeBytes };
+  }
+
+  /** Lets the next checkpoint write the shared file anew: in any case, or only if it holds garbage. That needs free space. */
+  renewSharedFile(when: 'always' | 'garbage'): void {
+    if (this.#core.isFull) return;
+    if (when === 'always' || this.#sharedFile.garbageBytes > 0) this.#sharedFile.askForRenewal();
   }
 
   get count(): number {
@@ -68,8 +92,12 @@ export class Checkpointer {
     });
   }
 
-  /** Runs a checkpoint of everything that was appended before the call. */
-  run(): Promise<void> {
+  /**
+   * Runs a checkpoint of everything that was appended before the call.
+   *
+   * @param options `isHurried`: a start or a stop waits for it, so logs stay in the shared file if they can
+   */
+  run(options: { readonly isHurried: boolean } = { isHurried: false }): Promise<void> {
     return this.withoutCheckpoint(async () => {
       this.#isAsked = false;
       if (this.#core.isOffline || this.#isStopped) return;
@@ -77,7 +105,7 @@ export class Checkpointer {
       const logs = this.#core.census.takeUnsaved();
       for (const log of logs) log.journalAppends();
       const sequence = this.#core.frames.nextSequence;
-      const captures = this.#capture(logs);
+      const captures = this.#capture(logs, options.isHurried);
       await this.#core.settled();
       await this.#write(captures, sequence);
       await this.#core.frames.trim(sequence);
@@ -88,7 +116,7 @@ export class Checkpointer {
 
   /** Runs a checkpoint without a journal, because the journal was corrupt. The logs hold its intact part. */
   runWithoutJournal(sequence: FrameSequence): Promise<void> {
-    return this.withoutCheckpoint(() => this.#write(this.#capture(this.#core.census.takeUnsaved()), sequence));
+    return this.withoutCheckpoint(() => this.#write(this.#capture(this.#core.census.takeUnsaved(), true), sequence));
   }
 
   /**
@@ -108,16 +136,22 @@ export class Checkpointer {
     return done;
   }
 
-  #capture(logs: ReadonlySet<PartitionLog>): Capture[] {
+  #capture(logs: Set<PartitionLog>, isHurried: boolean): Capture[] {
     this.#core.checkpointStarts();
+    const nowMs = this.#core.ageClock.nowMs();
+    this.#budget.decide(logs, nowMs, isHurried);
     const captures: Capture[] = [];
     for (const log of logs) {
+      const shared = this.#budget.has(log) ? log.share(nowMs) : undefined;
+      if (shared === undefined) this.#sharedFile.remove(log.number);
+      else this.#sharedFile.add(log.number, shared);
       if (log.isClosed) {
         this.#table.delete(log.number);
         continue;
       }
-      const changes = log.capture();
-      const { startOffset, endOffset, highWatermark, damagedAt, compactedEnd, hasTransactions } = log;
+      const changes = shared === undefined ? log.capture() : undefined;
+      const endOffset = shared?.segmentsEnd ?? log.endOffset;
+      const { startOffset, highWatermark, damagedAt, compactedEnd, hasTransactions } = log;
       const epochs = [...log.epochs.entries];
       captures.push({
         log,
@@ -142,14 +176,37 @@ export class Checkpointer {
       }
     };
     await Promise.all(Array.from({ length: CONCURRENCY }, writeNext));
-    for (const { log, changes: _, ...captured } of captures)
-      this.#table.set({ number: log.number, name: log.name, ...captured, segments: log.segmentFacts() });
+    const moved = await this.#sharedFile.write();
+    for (const capture of captures) this.#table.set(this.#entryOf(capture));
+    for (const number of moved) this.#table.setShared(number, this.#sharedFile.recordsOf(number));
     const { ageClock, ports } = this.#core;
-    const head = { sequence, nextLogNumber: this.#nextLogNumber(), writtenMs: ageClock.nowMs() };
+    const sharedFile = this.#core.isSharingAllowed ? this.#sharedFile.id : undefined;
+    const head = { sequence, nextLogNumber: this.#nextLogNumber(), writtenMs: ageClock.nowMs(), sharedFile };
     const { kind, payload } = await this.#table.encode(head, ports.clock.wallMs());
     const target = { directory: this.#core.path, name: CHECKPOINT_FILE_NAME };
     await replaceRedundantFile(ports, target, kind, payload);
+    await this.#sharedFile.removeReplaced();
     this.#count++;
+    this.#core.tails.setSharedBytes(this.#budget.bytes);
     this.#core.checkpointEnds();
+  }
+
+  #entryOf(capture: Capture): CheckpointedLog {
+    const { log, startOffset, endOffset, highWatermark, damagedAt, epochs, compactedEnd, hasTransactions } = capture;
+    const { number, name } = log;
+    const [segments, shared] = [log.segmentFacts(), this.#sharedFile.recordsOf(number)];
+    return {
+      number,
+      name,
+      startOffset,
+      endOffset,
+      highWatermark,
+      damagedAt,
+      epochs,
+      compactedEnd,
+      hasTransactions,
+      segments,
+      shared,
+    };
   }
 }

@@ -22,7 +22,7 @@ export type LogDirectoryPorts = Pick<
 
 /** Observes all changes of the logs in a directory. The simulation compares them with the expected content. */
 export interface LogObserver {
-  /** Called when the directory is open and all recovered records are in the segments. */
+  /** Called when the directory is open and all recovered records are in the segments or the shared file. */
   opened(directory: LogDirectory): void;
   /** Called for each change in order, before it is durable. */
   changed(log: PartitionLog, frame: PartitionFrame): void;
@@ -107,6 +107,7 @@ export class DirectoryCore implements LogHost {
   /** Whether the cluster's feature level allows direct writes. */
   #isDirectAllowed = false;
   #isPoolingAllowed = false;
+  #isSharingAllowed = false;
   /** During a checkpoint, only the checkpoint writes to the segments. */
   #isCheckpointing = false;
   #failure: { readonly reason: unknown } | undefined;
@@ -230,6 +231,24 @@ export class DirectoryCore implements LogHost {
     this.#isPoolingAllowed = true;
   }
 
+  /** Whether small logs may use the shared file. A start learns this from the checkpoint, before the level is known. */
+  get isSharingAllowed(): boolean {
+    return this.#isSharingAllowed;
+  }
+
+  allowSharing(): void {
+    this.#isSharingAllowed = true;
+  }
+
+  get sharedLogBytesMax(): number {
+    return this.#isSharingAllowed ? this.config.sharedLogBytesMax : 0;
+  }
+
+  needsSegment(log: PartitionLog): void {
+    this.changed(log);
+    this.#onCheckpointDue();
+  }
+
   journal(log: PartitionLog, frame: Exclude<PartitionFrame, AppendFrame>): void {
     assert(!this.#isClosed, 'changes need an open directory', { path: this.path });
     log.journalAppends();
@@ -288,8 +307,9 @@ export class DirectoryCore implements LogHost {
     this.tails.released(bytes);
   }
 
-  replayed(log: PartitionLog, bytes: number): void {
-    this.#holds(log, bytes);
+  replayed(log: PartitionLog, bytes: number, isShared: boolean): void {
+    if (isShared) this.tails.added(log, bytes + CHUNK_OVERHEAD_BYTES);
+    else this.#holds(log, bytes);
   }
 
   durable(): Promise<void> {

@@ -12,6 +12,7 @@ import { type RecoveryPorts, recoverLog } from './log-recovery.ts';
 import { DirectoryRejectedError, JOURNAL_NAME } from './meta.ts';
 import { Redo } from './redo.ts';
 import { parseReplicaDirectoryName, replicaDirectoryName } from './replica-directory.ts';
+import { isSharedFileName, readSharedFile, SharedFile, sharedFilePath } from './shared-file.ts';
 import { Strays } from './strays.ts';
 
 export const CLEAN_FILE_NAME = 'clean';
@@ -32,6 +33,9 @@ export interface RecoveredDirectory {
   readonly nextSequence: FrameSequence;
   readonly nextLogNumber: number;
   readonly logs: readonly PartitionLog[];
+  readonly sharedFile: SharedFile;
+  /** The feature level has allowed the shared file in an earlier run. */
+  readonly isSharingAllowed: boolean;
   /** A log is damaged that was not damaged at the last checkpoint. */
   readonly damagedNow: boolean;
 }
@@ -57,7 +61,10 @@ export async function recoverDirectory(
 ): Promise<RecoveredDirectory> {
   const { checkpoint, damaged } = await readCheckpoint(ports, ports.directory);
   ports.host.ageClock.continueFrom(checkpoint.writtenMs);
-  const redo = new Redo(checkpoint, ports.host.ageClock.nowMs());
+  const extents = await readSharedFile(ports, ports.directory, checkpoint);
+  const sharedFile = new SharedFile(ports, ports.directory, checkpoint.sharedFile);
+  if ([...extents.values()].some(({ rest }) => rest.length > 0)) sharedFile.askForRenewal();
+  const redo = new Redo(checkpoint, extents, ports.host.ageClock.nowMs());
   const options = {
     directory: `${ports.directory}/${JOURNAL_NAME}`,
     // Above 0, so that every checkpoint except the first, empty one requires a journal.
@@ -83,6 +90,7 @@ export async function recoverDirectory(
   // segments than the frames describe.
   if (opening.kind === 'open') await opening.log.settle();
   const directories = await settleDirectories(ports, redo);
+  await removeUnnamedSharedFiles(ports, checkpoint);
   const logs: PartitionLog[] = [];
   let damagedNow = false;
   const waiting = redo.logs.values();
@@ -91,12 +99,15 @@ export async function recoverDirectory(
       const hasDirectory = directories.has(replicaDirectoryName(next.name));
       const log = await recoverLog(ports, next, { isJournalSound: !isJournalLost, hasDirectory });
       if (log.damagedAt !== undefined && !damagedBefore.has(next.number)) damagedNow = true;
+      if (log.isSharing && next.shared !== undefined)
+        sharedFile.restore(next.number, next.shared, extents.get(next.number)?.intact ?? []);
       logs.push(log);
     }
   };
   await Promise.all(Array.from({ length: CONCURRENCY }, recoverNext));
   const isCheckpointDamaged = damaged === 'file';
-  const found = { isJournalLost, isCheckpointDamaged, nextLogNumber: redo.nextLogNumber, logs, damagedNow };
+  const sharing = { sharedFile, isSharingAllowed: checkpoint.sharedFile !== undefined };
+  const found = { isJournalLost, isCheckpointDamaged, nextLogNumber: redo.nextLogNumber, logs, damagedNow, ...sharing };
   if (opening.kind === 'open') {
     return { ...found, journal: opening.log, corruption: undefined, nextSequence: opening.log.nextSequence };
   }
@@ -112,12 +123,23 @@ async function readCheckpoint(
   const { file, damaged } = await readRedundantFile(ports, target, 'checkpoint');
   if (file.kind === 'valid') {
     const checkpoint = decodeCheckpoint(file.payload);
-    // An older copy may name segments that a compaction has replaced. The recovery removes their files.
+    // An older copy may name segments or a shared file that were replaced. The recovery removes these files.
     const kind = checkpointKind(checkpoint);
     if (damaged === 'copy' && kind !== 'checkpoint') await replaceRedundantFile(ports, target, kind, file.payload);
     return { checkpoint, damaged };
   }
   throw checkpointRejected(directory, file.kind === 'missing' ? 'it is missing' : file.fault);
+}
+
+/**
+ * A crash during a checkpoint leaves the next generation behind, or the last one. The name of the checkpoint must be
+ * durable before this runs.
+ */
+async function removeUnnamedSharedFiles({ disk, directory }: RecoveryPorts, { sharedFile }: Checkpoint): Promise<void> {
+  const named =
+    sharedFile !== undefined && sharedFile.sizeBytes > 0 ? sharedFilePath(directory, sharedFile) : undefined;
+  for (const { name } of await disk.list(directory))
+    if (isSharedFileName(name) && `${directory}/${name}` !== named) await disk.removeFile(`${directory}/${name}`);
 }
 
 function checkpointRejected(directory: string, fault: string): DirectoryRejectedError {

@@ -32,7 +32,9 @@ export function directorySamples(
     gauge('size_bytes', 'Batches of all logs', sizeBytes),
     gauge('producers', 'Idempotent producers that are known, each counted in every partition', producerCount),
     gauge('tail_bytes', 'Memory of the batches that are kept there', core.tails.bytes),
-    gauge('unwritten_bytes', 'Memory of appended batches that are not in their segments yet', core.unwrittenBytes),
+    gauge('unwritten_bytes', 'Memory of appended batches that wait for a checkpoint', core.unwrittenBytes),
+    gauge('shared_partitions', 'Logs that have batches in the shared file', checkpoints.shared.logCount),
+    gauge('shared_bytes', 'Size of the shared file', checkpoints.shared.sizeBytes),
     gauge('free_bytes', 'Room for appends before they are rejected', Math.max(0, core.space.leftBytes)),
     ...(space === undefined
       ? []

@@ -33,13 +33,14 @@ import { directorySamples } from './directory-samples.ts';
 import { checkSetUp, type DirectoryMeta, JOURNAL_NAME, openMeta, repairMeta } from './meta.ts';
 import { parseReplicaDirectoryName, replicaDirectoryName } from './replica-directory.ts';
 import { Scrubber } from './scrubber.ts';
+import { isSharedFileName } from './shared-file.ts';
 import { Strays } from './strays.ts';
 import { type DirectoryVerdict, UnreportedVerdict, worseVerdict } from './verdict.ts';
 
 /** The checkpoint stores the next log number in 32 bits. */
 const LOG_NUMBER_END = 2 ** 32 - 1;
 
-/** Interval for the deletion of old strays, and maximum time between two checkpoints. */
+/** Interval for the deletion of old strays and of garbage in the shared file, and maximum time between two checkpoints. */
 const HOUR_MS = 60 * 60 * 1000;
 
 export interface LogDirectoryOptions {
@@ -90,7 +91,7 @@ export class LogDirectory {
     this.#lock = lock;
     this.#logs = opened.logs;
     this.#nextLogNumber = opened.recovered.nextLogNumber;
-    this.#checkpoints = new Checkpointer(core, () => this.#nextLogNumber);
+    this.#checkpoints = new Checkpointer(core, opened.recovered, () => this.#nextLogNumber);
     const repairDirectory = (): Promise<void> => repairMeta(core.ports, core.path, opened.meta);
     this.#scrubber = new Scrubber(core, opened.logs, this.#checkpoints, repairDirectory);
     this.#cleaner = new Cleaner(core, this.#checkpoints);
@@ -105,7 +106,7 @@ export class LogDirectory {
 
   /**
    * Opens the directory, or sets up an empty one. When this resolves, everything recovered is durable and in the
-   * segments, and the directory serves.
+   * segments or the shared file, and the directory serves.
    *
    * @throws DirectoryRejectedError when the directory belongs to another cluster or node, is empty although it must
    *   exist, or is damaged; DiskError with code ELOCKED while another process uses the directory
@@ -230,6 +231,7 @@ export class LogDirectory {
     const nowMs = this.#core.ports.clock.nowMs();
     if (nowMs < this.#hourEndsMs) return;
     this.#hourEndsMs = nowMs + HOUR_MS;
+    this.#checkpoints.renewSharedFile('garbage');
     this.#strayWork = this.#removeStrays().catch((error: unknown) => this.#core.report(error));
     // Needed even without appends: the next start continues from the time in the checkpoint.
     this.#checkpoints.ask();
@@ -256,6 +258,10 @@ export class LogDirectory {
   /** Allows reused and shared files, which versions below level 11 cannot open. */
   allowPooledFiles(): void {
     this.#core.allowPooledFiles();
+    if (this.#core.isSharingAllowed || this.#isClosed) return;
+    this.#core.allowSharing();
+    // The checkpoint tells the next start, which would otherwise write a segment for each log in the journal.
+    this.#checkpoints.ask();
   }
 
   /**
@@ -275,7 +281,7 @@ export class LogDirectory {
   }
 
   /**
-   * With `clean`, flushes, brings all segments up to date and leaves the marker of a clean stop if the verdict of this
+   * With `clean`, flushes, runs a checkpoint and leaves the marker of a clean stop if the verdict of this
    * start is reported. Otherwise, or when the directory is offline, only closes the files and releases the lock, as
    * after a crash.
    */
@@ -296,8 +302,11 @@ export class LogDirectory {
   }
 
   async #writeCleanMarker(): Promise<void> {
-    for (const log of this.#logs.values()) log.askForState();
-    await this.#checkpoints.run();
+    const behind = [...this.#logs.values()].filter((log) => log.isStateBehind);
+    // A small log may have this much in its segments since its last state, and as much again in the shared file.
+    const smallBytes = behind.length > this.#core.config.stopLogsMax ? 2 * this.#core.sharedLogBytesMax : 0;
+    for (const log of behind) log.askForState(smallBytes);
+    await this.#checkpoints.run({ isHurried: true });
     await this.#core.frames.close();
     if (!this.#isReported) return;
     const target = { directory: this.path, name: CLEAN_FILE_NAME };
@@ -315,6 +324,7 @@ export class LogDirectory {
   }
 
   async #start(opened: RecoveredDirectory): Promise<void> {
+    if (opened.isSharingAllowed) this.#core.allowSharing();
     let journal = opened.journal;
     if (journal === undefined) {
       // Write the checkpoint first, since it marks the logs as damaged. After a crash in between, the next start finds
@@ -325,7 +335,7 @@ export class LogDirectory {
     }
     this.#core.start(journal, () => this.#checkpoints.ask());
     await this.#core.space.measure();
-    if (this.verdict !== 'clean' || opened.isCheckpointDamaged) await this.#checkpoints.run();
+    if (this.verdict !== 'clean' || opened.isCheckpointDamaged) await this.#checkpoints.run({ isHurried: true });
     await removeNote(this.#core);
     this.#scrubber.start();
   }
@@ -398,14 +408,22 @@ interface Opened {
 async function openLocked(core: DirectoryCore, options: LogDirectoryOptions): Promise<Opened> {
   const { ports, path } = core;
   const entries = await ports.disk.list(path);
-  const isEmpty = !entries.some(({ name }) => name === JOURNAL_NAME || parseReplicaDirectoryName(name) !== undefined);
+  const isEmpty = !entries.some(
+    ({ name }) => name === JOURNAL_NAME || isSharedFileName(name) || parseReplicaDirectoryName(name) !== undefined,
+  );
   const { clusterId, nodeId } = options;
   const unreported = new UnreportedVerdict(ports, path);
   const before = await unreported.read();
   const meta = await openMeta(ports, path, { clusterId, nodeId }, isEmpty, unreported);
   const isNew = meta.isNew || (isEmpty && !entries.some(({ name }) => name === CHECKPOINT_FILE_NAME));
   if (isNew) {
-    const checkpoint = { sequence: 0, nextLogNumber: 0, logs: [], writtenMs: core.ageClock.nowMs() };
+    const checkpoint = {
+      sequence: 0,
+      nextLogNumber: 0,
+      logs: [],
+      writtenMs: core.ageClock.nowMs(),
+      sharedFile: undefined,
+    };
     const { kind, payload } = encodeCheckpoint(checkpoint, ports.clock.wallMs());
     await replaceRedundantFile(ports, { directory: path, name: CHECKPOINT_FILE_NAME }, kind, payload);
   }

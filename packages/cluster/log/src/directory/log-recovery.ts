@@ -50,8 +50,8 @@ interface Findings {
 }
 
 /**
- * Recovers one log: cuts its segments at the base, rebuilds the producer state, and puts the appends from the journal
- * into the tail.
+ * Recovers one log: cuts its segments at the base, rebuilds the producer state, and puts the appends from the shared
+ * file and the journal into the tail.
  */
 export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Findings): Promise<PartitionLog> {
   const { isJournalSound, hasDirectory } = found;
@@ -64,7 +64,7 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Fin
   const heldEnd = redo.segments.find((each) => each.baseOffset >= redo.base)?.baseOffset ?? redo.segmentsEnd;
   const held = { facts: kept, endOffset: heldEnd, hasDirectory };
   const segments = new SegmentStore(ports, ports.openSegments, directory, held);
-  if (missing !== undefined || redo.reset !== undefined) await segments.makeDirectory();
+  if (missing !== undefined || redo.reset !== undefined || redo.lost !== undefined) await segments.makeDirectory();
   await segments.removeUnnamed(names);
   if (redo.reset === undefined && redo.base < redo.segmentsEnd && missing === undefined) {
     const { startOffset, base } = redo;
@@ -80,42 +80,59 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Fin
   if (damage === undefined && isJournalSound && !ports.isClean) await segments.cutTornTail();
   const endOffset = damage?.offset ?? redo.base;
   epochs.truncateTo(endOffset);
+  const { lost } = redo;
+  const damagedAt = damage?.offset ?? lost?.offset;
+  const areFilesBehind = redo.areFilesBehind || damagedAt !== undefined || stateFiles.hasObsolete;
   const parts = { number: redo.number, name: redo.name, directory, segments, stateFiles };
   const log = new PartitionLog(ports.host, parts, UNTIL_CONFIGURED, {
     startOffset: Math.min(redo.startOffset, endOffset),
     endOffset,
     highWatermark: 0,
-    damagedAt: damage?.offset ?? redo.damagedAt,
+    damagedAt: damagedAt ?? redo.damagedAt,
     isSoundBefore: redo.damagedAt === undefined,
     epochs: epochs.entries,
     producers: scan.producers.encode(),
     bytesSinceState: scan.bytesRead,
-    areFilesBehind: redo.areFilesBehind || damage !== undefined || stateFiles.hasObsolete,
+    areFilesBehind,
     compactedEnd: Math.min(redo.compactedEnd, endOffset),
     aborted: scan.aborted.filter(({ markerOffset }) => markerOffset < endOffset),
     abortedEnd: Math.min(redo.abortedEnd, endOffset),
   });
-  if (damage === undefined) log.replay(redo);
-  else await saveUnappendable(ports.disk, directory, redo.operations);
+  if (damagedAt === undefined) log.replay({ ...redo, shared: areFilesBehind ? undefined : redo.shared });
+  else {
+    const operations = redo.operations.filter((operation) => isBelow(operation, damagedAt));
+    if (damage === undefined)
+      log.replay({ operations, startOffset: redo.startOffset, end: damagedAt, shared: undefined });
+    await saveUnappendable(ports.disk, directory, redo, damagedAt);
+  }
   log.setHighWatermark(Math.min(Math.max(redo.highWatermark, log.startOffset), log.endOffset));
   return log;
 }
 
+function isBelow(operation: RedoOperation, offset: Offset): boolean {
+  return operation.kind === 'epoch' ? operation.startOffset < offset : operation.endOffset <= offset;
+}
+
 /**
- * Saves the appends from the journal to a file of their own when the segments end before them. A log cannot have holes,
- * so they cannot be appended. They are intact, though, and may be the only copy of these records, so they are kept
- * before the journal is trimmed.
+ * Saves the appends from the shared file and the journal to a file of their own when the log ends before them. A log
+ * cannot have holes, so they cannot be appended. Most are intact, though, and may be the only copy of these records, so
+ * they are kept before the journal is trimmed.
  */
-async function saveUnappendable(disk: Disk, directory: string, operations: readonly RedoOperation[]): Promise<void> {
-  const appends = operations.filter((operation) => operation.kind === 'append');
-  const [first] = appends;
+async function saveUnappendable(disk: Disk, directory: string, redo: LogRedo, damagedAt: Offset): Promise<void> {
+  const appends = redo.operations
+    .filter((operation) => operation.kind === 'append')
+    .filter((append) => !isBelow(append, damagedAt));
+  const { offset: baseOffset = 0, parts = [] } = redo.lost ?? {};
+  const pieces = [...parts.map((batches) => ({ baseOffset, batches })), ...appends];
+  pieces.sort((left, right) => left.baseOffset - right.baseOffset);
+  const [first] = pieces;
   if (first === undefined) return;
   const path = `${directory}/${segmentName({ baseOffset: first.baseOffset, generation: 0 })}.log.damaged`;
   const file = await disk.open(path, { lane: 'checkpoint', mode: 'createOrOpen' });
   try {
     await file.truncate(0);
     let position = 0;
-    for (const { batches } of appends) {
+    for (const { batches } of pieces) {
       await file.write(position, [batches]);
       position += batches.length;
     }

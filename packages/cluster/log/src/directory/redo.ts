@@ -1,4 +1,5 @@
 import { assert, type Offset } from '@moldau/base';
+import { splitBatches } from '@moldau/records';
 import type { EpochEntry } from '../epoch-history.ts';
 import type {
   JournalFrame,
@@ -7,10 +8,12 @@ import type {
   ReplicaName,
   WrittenFrame,
 } from '../journal/partition-frames.ts';
+import { endOf } from '../partition/append-checks.ts';
 import type { RedoOperation } from '../partition/log-types.ts';
 import { sliceBatches } from '../partition/tail.ts';
 import { newestMsOf, type SegmentFacts } from '../segment/segment.ts';
-import type { Checkpoint } from './checkpoint-file.ts';
+import type { Checkpoint, CheckpointedLog, SharedRecords } from './checkpoint-file.ts';
+import type { FoundExtents } from './shared-file.ts';
 
 /**
  * The changes that a journal adds to a checkpoint, collected before any file is changed.
@@ -18,6 +21,7 @@ import type { Checkpoint } from './checkpoint-file.ts';
  * Each log has one offset called the base. Below it the segments hold the log; above it their content is ignored. A
  * truncation below the base lowers it, and a direct write to the segments raises it. So it does not matter how far the
  * segments had followed the journal before the crash: they are cut at the base, and the collected appends follow.
+ * The batches in the shared file are the first of these appends.
  */
 export interface LogRedo {
   readonly number: LogNumber;
@@ -44,6 +48,9 @@ export interface LogRedo {
   compactedEnd: Offset;
   /** The journal has changed more than the tail, so the next checkpoint must visit the files. */
   areFilesBehind: boolean;
+  readonly shared: SharedRecords | undefined;
+  /** Set when the shared file is damaged: the offset from which its batches are lost, and their bytes as found. */
+  lost: { readonly offset: Offset; readonly parts: readonly Uint8Array[] } | undefined;
 }
 
 export class Redo {
@@ -53,7 +60,7 @@ export class Redo {
   readonly #nowMs: number;
 
   /** @param nowMs time of the age clock */
-  constructor(checkpoint: Checkpoint, nowMs: number) {
+  constructor(checkpoint: Checkpoint, extents: ReadonlyMap<LogNumber, FoundExtents>, nowMs: number) {
     this.#nowMs = nowMs;
     this.nextLogNumber = checkpoint.nextLogNumber;
     for (const log of checkpoint.logs) {
@@ -61,9 +68,9 @@ export class Redo {
         ...log,
         segmentsEnd: log.endOffset,
         base: log.endOffset,
-        end: log.endOffset,
+        end: log.shared?.endOffset ?? log.endOffset,
         abortedEnd: log.endOffset,
-        operations: [],
+        ...sharedOperations(log, extents.get(log.number)),
         reset: undefined,
         areFilesBehind: false,
       });
@@ -113,6 +120,7 @@ export class Redo {
         log.reset = { epochs: frame.epochs, producers: frame.producers };
         log.damagedAt = undefined;
         log.compactedEnd = 0;
+        log.lost = undefined;
         return;
       case 'start':
         log.startOffset = Math.max(log.startOffset, frame.startOffset);
@@ -140,8 +148,28 @@ export class Redo {
       damagedAt: undefined,
       compactedEnd: 0,
       areFilesBehind: false,
+      shared: undefined,
+      lost: undefined,
     });
   }
+}
+
+/** The epochs come first. Batches alone would not show where an epoch begins that has a gap before its first one. */
+function sharedOperations(log: CheckpointedLog, found: FoundExtents | undefined): Pick<LogRedo, 'operations' | 'lost'> {
+  const { shared } = log;
+  if (shared === undefined) return { operations: [], lost: undefined };
+  assert(found !== undefined, 'the extents of a log in the shared file were read', { log: log.number });
+  const operations = log.epochs
+    .filter(({ startOffset }) => startOffset >= log.endOffset && startOffset < shared.endOffset)
+    .map((entry): RedoOperation => ({ kind: 'epoch', ...entry }));
+  let endOffset = log.endOffset;
+  for (const batches of found.intact) {
+    const split = splitBatches(batches);
+    const baseOffset = split[0]?.header.baseOffset ?? endOffset;
+    endOffset = endOf(split, endOffset);
+    operations.push({ kind: 'append', baseOffset, endOffset, batches });
+  }
+  return { operations, lost: found.rest.length === 0 ? undefined : { offset: endOffset, parts: found.rest } };
 }
 
 function append(log: LogRedo, frame: Extract<PartitionFrame, { kind: 'append' }>): void {
@@ -173,6 +201,7 @@ function written(log: LogRedo, frame: WrittenFrame, nowMs: number): void {
   log.base = frame.endOffset;
   log.end = frame.endOffset;
   log.operations = [];
+  log.lost = undefined;
 }
 
 function truncate(log: LogRedo, endOffset: Offset): void {
@@ -181,6 +210,7 @@ function truncate(log: LogRedo, endOffset: Offset): void {
   log.highWatermark = Math.min(log.highWatermark, endOffset);
   log.compactedEnd = Math.min(log.compactedEnd, endOffset);
   log.abortedEnd = Math.min(log.abortedEnd, endOffset);
+  if (endOffset <= (log.lost?.offset ?? -1)) log.lost = undefined;
   if (endOffset <= log.base) {
     log.base = endOffset;
     log.operations = [];

@@ -88,6 +88,7 @@ export class Scrubber {
     await this.#withoutCheckpoint(this.#repairDirectory);
     if (this.#isOver) return;
     // The checkpoint writes its own files again, and the files that were found out of date.
+    this.#checkpoints.renewSharedFile('always');
     this.#checkpoints.ask();
     this.#passCount++;
   }

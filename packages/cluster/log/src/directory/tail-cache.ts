@@ -12,7 +12,7 @@ const SKIPPED_MAX = 16;
 
 /**
  * Limits the memory of the tails of all logs in a directory. The oldest append of any log is dropped first, as soon as
- * its segment has it.
+ * its segment has it. Logs in the shared file have a budget of their own, and drop their appends when they leave it.
  */
 export class TailCache {
   readonly #bytesMax: number;
@@ -21,6 +21,7 @@ export class TailCache {
   #head = 0;
   #compactAt = COMPACT_MIN;
   #bytes = 0;
+  #sharedBytes = 0;
 
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
@@ -37,10 +38,15 @@ export class TailCache {
 
   /** @param bytes additional memory of the tail, including overhead */
   added(log: PartitionLog, bytes: number): void {
-    this.#queue.push(log);
+    if (!log.isSharing) this.#queue.push(log);
     this.#bytes += bytes;
     this.shrink();
     if (this.#queue.length >= this.#compactAt) this.#compact();
+  }
+
+  /** Sets the memory of the batches in the shared file, which does not count towards the limit. */
+  setSharedBytes(bytes: number): void {
+    this.#sharedBytes = bytes;
   }
 
   released(bytes: number): void {
@@ -50,8 +56,8 @@ export class TailCache {
   shrink(): void {
     let passedCount = 0;
     for (let log = this.#queue[this.#head]; log !== undefined; log = this.#queue[this.#head]) {
-      if (log.memoryBytes > 0) {
-        if (this.#bytes <= this.#bytesMax || passedCount === SKIPPED_MAX) break;
+      if (isCached(log)) {
+        if (this.#bytes - this.#sharedBytes <= this.#bytesMax || passedCount === SKIPPED_MAX) break;
         const freed = log.dropOldest();
         this.#bytes -= freed;
         if (freed === 0) {
@@ -66,8 +72,12 @@ export class TailCache {
 
   /** Removes the entries of logs that have nothing in memory, including deleted logs. */
   #compact(): void {
-    this.#queue = this.#queue.slice(this.#head).filter((log) => log.memoryBytes > 0);
+    this.#queue = this.#queue.slice(this.#head).filter(isCached);
     this.#head = 0;
     this.#compactAt = Math.max(COMPACT_MIN, this.#queue.length * 2);
   }
+}
+
+function isCached(log: PartitionLog): boolean {
+  return log.memoryBytes > 0 && !log.isSharing;
 }

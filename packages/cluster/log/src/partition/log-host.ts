@@ -20,6 +20,8 @@ export interface LogHost {
   readonly checksum: Checksum;
   readonly logger: Logger;
   readonly producerExpiryMs: number;
+  /** Memory up to which a log may keep its batches in the shared file; 0 while the feature level forbids it. */
+  readonly sharedLogBytesMax: number;
   /** The disk has too little free space. Appends are rejected until it has more. */
   readonly isFull: boolean;
   /** Returns why appends are rejected now: {@link ended}, or the disk is full or too slow. */
@@ -36,8 +38,10 @@ export interface LogHost {
   written(chunks: readonly Chunk[], savedBytes: number): void;
   /** Requests a flush of the new log start offset, since a caller may wait for it. */
   startMoved(log: PartitionLog): void;
-  /** Counts batches from the journal, which are already durable, towards the memory of the tails. */
-  replayed(log: PartitionLog, bytes: number): void;
+  /** Counts batches from the journal or the shared file, which are already durable, towards the memory of the tails. */
+  replayed(log: PartitionLog, bytes: number, isShared: boolean): void;
+  /** Requests a checkpoint, because the batches of the log have been in the shared file for too long. */
+  needsSegment(log: PartitionLog): void;
   /** Reports any change of the log, its config or its files. Checkpoints, retention and metrics look at no other logs. */
   changed(log: PartitionLog): void;
   /** Reports that the tail has dropped batches of this size. */

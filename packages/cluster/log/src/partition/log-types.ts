@@ -4,6 +4,7 @@ import type { LogNumber, ReplicaName } from '../journal/partition-frames.ts';
 import type { AbortedTransaction } from '../segment/aborted-transactions.ts';
 import type { SegmentJob, SegmentStore } from '../segment/segment-store.ts';
 import type { Rejection } from './log-host.ts';
+import type { SharedPart } from './sharing.ts';
 import type { ReplicaState, StateFiles } from './state-files.ts';
 
 export type AppendResult =
@@ -70,6 +71,8 @@ export interface LogCapture {
   readonly states: readonly ReplicaState[];
   /** State of the last reset at that moment. */
   readonly resetState: ReplicaState | undefined;
+  /** The log leaves the shared file with this checkpoint. */
+  readonly wasSharing: boolean;
 }
 
 export interface LogEpochs {
@@ -82,11 +85,13 @@ export interface LogEpochs {
   endOffsetFor(epoch: LeaderEpoch): { epoch: LeaderEpoch; endOffset: Offset } | undefined;
 }
 
-/** The changes in the journal that the segments of a log do not hold. */
+/** The changes in the shared file and the journal that the segments of a log do not hold. */
 export interface LogReplay {
   readonly operations: readonly RedoOperation[];
   readonly startOffset: Offset;
   readonly end: Offset;
+  /** The first appends, if they stay in the shared file. */
+  readonly shared: SharedPart | undefined;
 }
 
 /** One change from the journal that recovery applies again. */

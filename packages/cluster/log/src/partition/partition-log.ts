@@ -53,8 +53,9 @@ import {
   type SegmentBatches,
   type SegmentDamage,
 } from './segment-reads.ts';
+import { type SharedCapture, type SharedPart, sharedUntilMs } from './sharing.ts';
 import type { ReplicaState, StateFiles } from './state-files.ts';
-import { type ReadLimits, Tail } from './tail.ts';
+import { memoryOf, type ReadLimits, Tail } from './tail.ts';
 import type { FoundByTimestamp } from './timestamps.ts';
 
 /** Size of one read of {@link PartitionLog.verify}. */
@@ -69,7 +70,7 @@ const STATE_INTERVAL_BYTES = 4 * 1024 * 1024;
 /**
  * The log of one replica. Appends are synchronous and visible at once. The next flush writes small appends to the
  * journal and large ones directly to the last segment. A later direct write or a checkpoint copies the journaled ones
- * to the segments. One owner changes the log, and makes no other change while a truncation or reset is not durable
+ * to the segments, or to the shared file while they are few. One owner changes the log, and makes no other change while a truncation or reset is not durable
  * yet.
  */
 export class PartitionLog {
@@ -99,6 +100,8 @@ export class PartitionLog {
   #resetState: ReplicaState | undefined;
   /** The next checkpoint must visit the files, even if it has no batches for them. */
   #areFilesBehind: boolean;
+  /** The tail holds these batches too, since reads do not use the shared file. */
+  #shared: SharedPart | undefined;
   /** Appends that have not been passed to the journal yet. */
   #pending: AppendFrame[] = [];
   #pendingBytes = 0;
@@ -198,7 +201,7 @@ export class PartitionLog {
   }
 
   get unwrittenBytes(): number {
-    return this.#tail.from(this.#at.written).reduce((sum, chunk) => sum + chunk.bytes.length, 0);
+    return this.unwrittenChunks.reduce((sum, chunk) => sum + chunk.bytes.length, 0);
   }
 
   get segmentCount(): number {
@@ -500,6 +503,9 @@ export class PartitionLog {
     const { producerCount } = this;
     this.#producers.expire(nowMs, this.#host.producerExpiryMs);
     if (isClamped || this.producerCount < producerCount) this.#host.changed(this);
+    if (this.#shared === undefined) return;
+    // A time in the future, after a step back of the clock, would delay the segment.
+    if (this.#shared.sinceMs > nowMs || this.sharedUntilMs(nowMs) <= nowMs) this.#host.needsSegment(this);
   }
 
   // The following members are for the data directory only.
@@ -516,7 +522,62 @@ export class PartitionLog {
   /** Time of the age clock before which {@link applyRetention} has no more work, unless the log changes. */
   get retentionDueMs(): number {
     const producersMs = this.#producers.oldestAppendMs + this.#host.producerExpiryMs;
-    return Math.min(expiryMs(this.#segments.segments, this.#config), producersMs);
+    const sharedMs = this.#shared === undefined ? Number.POSITIVE_INFINITY : this.sharedUntilMs(this.#shared.sinceMs);
+    return Math.min(expiryMs(this.#segments.segments, this.#config), producersMs, sharedMs);
+  }
+
+  /** Whether the last checkpoint left batches of this log in the shared file. */
+  get isSharing(): boolean {
+    return this.#shared !== undefined;
+  }
+
+  /** Memory of the batches that are in the shared file. */
+  get sharedMemoryBytes(): number {
+    const endOffset = this.#shared?.endOffset ?? -1;
+    return this.unwrittenChunks.reduce((sum, chunk) => sum + (chunk.endOffset <= endOffset ? memoryOf(chunk) : 0), 0);
+  }
+
+  /** The appends that no segment holds yet. */
+  get unwrittenChunks(): readonly Chunk[] {
+    return this.#tail.from(this.#at.written);
+  }
+
+  /**
+   * Returns the memory that the log would keep if a checkpoint left its batches in the shared file; 0 when it has none,
+   * or must write its own files. Only appends are shared, and only those that would neither close a segment nor make one
+   * expire.
+   */
+  memoryToShare(nowMs: number): number {
+    const isPlain = !this.#areFilesBehind && this.#damagedAt === undefined && !this.#isClosed;
+    if (!isPlain || this.#bytesSinceState >= STATE_INTERVAL_BYTES) return 0;
+    const chunks = this.unwrittenChunks;
+    const memory = chunks.reduce((sum, chunk) => sum + memoryOf(chunk), 0);
+    if (memory === 0 || memory > this.#host.sharedLogBytesMax) return 0;
+    const { segmentBytesMax, retentionBytes } = this.#config;
+    const bytes = this.unwrittenBytes;
+    if (retentionBytes >= 0 && bytes >= retentionBytes) return 0;
+    if (this.segmentCount === 0) return bytes <= segmentBytesMax ? memory : 0;
+    return this.#segments.segmentWithRoom(chunks, { limits: this.#config, nowMs }) === undefined ? 0 : memory;
+  }
+
+  /** Returns the age-clock time at which the unwritten batches must go to a segment. */
+  sharedUntilMs(nowMs: number): number {
+    const [first] = this.unwrittenChunks;
+    return first === undefined ? Number.POSITIVE_INFINITY : sharedUntilMs(this.#config, first, this.#shared, nowMs);
+  }
+
+  /** Captures the appends since the last checkpoint for the shared file, in place of {@link capture}. */
+  share(nowMs: number): SharedCapture {
+    const { written, captured, end } = this.#at;
+    assert(!this.#areFilesBehind && captured === written, 'the files of a log in the shared file are current');
+    const chunks = this.#tail.from(this.#shared?.endOffset ?? written);
+    const sinceMs = Math.min(this.#shared?.sinceMs ?? nowMs, nowMs);
+    // Retention has not seen yet when the log must leave the file.
+    if (sinceMs !== this.#shared?.sinceMs) this.#host.changed(this);
+    this.#shared = { endOffset: end, sinceMs };
+    this.#backlogBytes = 0;
+    this.#dropBelow(written);
+    return { endOffset: end, sinceMs, segmentsEnd: written, chunks };
   }
 
   /** Whether the log is to be compacted, and has closed segments with records that no compaction has covered. */
@@ -589,9 +650,20 @@ export class PartitionLog {
     await withoutCheckpoint(() => this.#repairStates());
   }
 
-  /** Lets the next checkpoint save the producer state, unless a file has it already. */
-  askForState(): void {
-    if (this.#bytesSinceState > 0 || this.#stateFiles.newestOffset !== this.#at.end) this.#stateFallsBehind();
+  /**
+   * Lets the next checkpoint write all batches to the segments and save the producer state, unless a file has it already.
+   *
+   * @param unlessBelowBytes nothing is done if a start can rebuild the state from fewer bytes of batches than this
+   */
+  askForState(unlessBelowBytes = 0): void {
+    const readableFrom = Math.max(this.#at.start, this.#segments.segments[0]?.baseOffset ?? this.#at.written);
+    if (this.#bytesSinceState < unlessBelowBytes && this.#stateFiles.newestOffset >= readableFrom) return;
+    if (this.isStateBehind) this.#stateFallsBehind();
+  }
+
+  /** Whether no file has the producer state as of the log end. */
+  get isStateBehind(): boolean {
+    return this.#bytesSinceState > 0 || this.#stateFiles.newestOffset !== this.#at.end;
   }
 
   /** Bytes appended since the last flush began. */
@@ -614,12 +686,12 @@ export class PartitionLog {
   /**
    * Writes the pending appends, and earlier ones that wait for a checkpoint, directly to the last segment during the
    * journal's next flush. Must not be called during a checkpoint. Returns false when the segment cannot take them: it
-   * has no room, or the next checkpoint must change its end first.
+   * has no room, or the next checkpoint must change its end first, or take the log out of the shared file.
    */
   extendSegment(): boolean {
     const { captured, end: endOffset, flushed: durableEnd } = this.#at;
     const isSettled = captured === this.#at.written && this.#cutTo === undefined && !this.#isWiped;
-    if (!isSettled || this.#damagedAt !== undefined || this.#isClosed) return false;
+    if (!isSettled || this.isSharing || this.#damagedAt !== undefined || this.#isClosed) return false;
     const chunks = this.#tail.from(captured);
     const job = { limits: this.#config, nowMs: this.#host.ageClock.nowMs() };
     const segment = this.#segments.segmentWithRoom(chunks, job);
@@ -678,7 +750,7 @@ export class PartitionLog {
    * the {@link write} of this one.
    */
   capture(): LogCapture | undefined {
-    const isStateDue = this.#bytesSinceState >= STATE_INTERVAL_BYTES;
+    const isStateDue = this.#isStateDue;
     if (!isStateDue && !this.#areFilesBehind && this.#at.captured === this.#at.end) return undefined;
     const states: ReplicaState[] = this.#isWiped && this.#resetState !== undefined ? [this.#resetState] : [];
     if (isStateDue) {
@@ -694,7 +766,8 @@ export class PartitionLog {
       limits: this.#config,
       nowMs: this.#host.ageClock.nowMs(),
     };
-    const capture = { isWiped: this.#isWiped, job, states, resetState: this.#resetState };
+    const capture = { isWiped: this.#isWiped, job, states, resetState: this.#resetState, wasSharing: this.isSharing };
+    this.#shared = undefined;
     this.#areFilesBehind = false;
     this.#isCutting = this.#isWiped || this.#cutTo !== undefined;
     this.#isWiped = false;
@@ -713,6 +786,7 @@ export class PartitionLog {
     if (this.hasFiles) await this.#writeFiles(capture);
     this.#isCutting = false;
     this.#at.written = this.#at.captured;
+    if (capture.wasSharing) this.#dropBelow(this.#at.written);
     this.#aborts.saved(this.#at.captured, this.memoryStart);
     this.#host.changed(this);
   }
@@ -723,15 +797,17 @@ export class PartitionLog {
   }
 
   /**
-   * Recovery: applies the durable changes that the journal adds to the segments. After a truncation the log may end
+   * Recovery: applies the durable changes that the shared file and the journal add to the segments. After a truncation the log may end
    * after its last batch. The log start offset may lie in records that only the journal holds.
    */
-  replay({ operations, startOffset, end }: LogReplay): void {
+  replay({ operations, startOffset, end, shared }: LogReplay): void {
+    this.#shared = shared;
     for (const operation of operations) {
       if (operation.kind === 'epoch') this.#epochs.begin(operation.epoch, operation.startOffset);
       else {
-        this.#take(operation.batches, splitBatches(operation.batches));
-        this.#host.replayed(this, operation.batches.length);
+        // A view would keep the whole file of the journal in memory.
+        this.#take(copyIfOversized(operation.batches), splitBatches(operation.batches));
+        this.#host.replayed(this, operation.batches.length, operation.endOffset <= (shared?.endOffset ?? -1));
       }
     }
     this.#at.recovered(startOffset, end);
@@ -775,6 +851,24 @@ export class PartitionLog {
     // log.
     this.#stateFiles.truncateTo(capture.resetState === this.#resetState ? this.#at.captured : -1);
     await this.#stateFiles.tidy();
+  }
+
+  /**
+   * A stop with many small logs saves no state for them. So they save theirs earlier, when
+   * their files are written anyway: when they leave the shared file, and when they lose the batches after the last one.
+   */
+  get #isStateDue(): boolean {
+    // While the state is rebuilt after a truncation, it has too many batches or too few.
+    if (this.#stableMax !== Number.POSITIVE_INFINITY) return false;
+    const { sharedLogBytesMax } = this.#host;
+    if (sharedLogBytesMax > 0 && this.#stateFiles.newestOffset < this.#at.start) return true;
+    return this.#bytesSinceState >= (this.isSharing ? sharedLogBytesMax : STATE_INTERVAL_BYTES);
+  }
+
+  /** Drops the chunks below this offset, which the segments must hold, from the tail. */
+  #dropBelow(end: Offset): void {
+    for (let freed = this.#tail.dropOldest(end); freed > 0; freed = this.#tail.dropOldest(end))
+      this.#host.released(freed);
   }
 
   #filesFallBehind(): void {
@@ -836,8 +930,7 @@ export class PartitionLog {
     const replaced = this.#segments.replace(sources, compacted);
     this.#replacedCount++;
     // Readers of the memory would still get the removed records.
-    for (let freed = this.#tail.dropOldest(end); freed > 0; freed = this.#tail.dropOldest(end))
-      this.#host.released(freed);
+    this.#dropBelow(end);
     // The next checkpoint saves the state of producers, which some of the removed batches contained.
     this.#stateFallsBehind();
     return replaced;

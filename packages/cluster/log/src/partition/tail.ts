@@ -209,7 +209,7 @@ function releaseUnread(chunk: Chunk): void {
   if (chunk.isDropped === true && (chunk.readers ?? 0) === 0) release(chunk.bytes);
 }
 
-function memoryOf(chunk: Chunk): number {
+export function memoryOf(chunk: Chunk): number {
   return chunk.bytes.length + CHUNK_OVERHEAD_BYTES;
 }
 

@@ -27,6 +27,7 @@ const SEARCH_WINDOW_BYTES = 1024 * 1024;
  * changes nothing. After a fault it continues with the next valid batch. A segment that is being written may end in an
  * incomplete batch.
  *
+ * @param options `isMixed`: the file is the shared file, with the batches of several logs
  * @returns the size of the file and its faults; a valid file has none
  * @throws DiskError
  */
@@ -34,6 +35,7 @@ export async function dumpSegment(
   ports: { readonly disk: Disk; readonly checksum: Checksum },
   path: string,
   visit: (batch: DumpedBatch) => Promise<void>,
+  { isMixed = false }: { readonly isMixed?: boolean } = {},
 ): Promise<{ readonly sizeBytes: number; readonly faults: readonly SegmentFault[] }> {
   const { checksum } = ports;
   const file = await ports.disk.open(path, { lane: 'bulk', mode: 'existing' });
@@ -41,7 +43,7 @@ export async function dumpSegment(
   try {
     const sizeBytes = await file.size();
     for (let startBytes = 0; startBytes < sizeBytes; ) {
-      const range = { startBytes, endBytes: sizeBytes };
+      const range = { startBytes, endBytes: sizeBytes, isMixed };
       const scan = await scanSegment(file, range, checksum, async (bytes, header, positionBytes) => {
         await visit({ header, positionBytes, bytes });
         return true;

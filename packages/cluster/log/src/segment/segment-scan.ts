@@ -42,6 +42,8 @@ export interface ScanRange {
    * No batch may end after this offset: the base offset of the next segment, or the end of the log. Default: unknown.
    */
   readonly endOffset?: Offset;
+  /** The batches belong to several logs, so their offsets and epochs have no order. Default: false. */
+  readonly isMixed?: boolean;
 }
 
 /**
@@ -118,6 +120,7 @@ class Place {
 
   /** @param next offset and epoch of the next batch; undefined at the end */
   faultOf(header: BatchHeader, next: BatchPlace | undefined): string | undefined {
+    if (this.#range.isMixed === true) return undefined;
     const { baseOffset, leaderEpoch } = header;
     const endOffset = batchEndOffset(header);
     const isFirst = this.#endOffset < 0;

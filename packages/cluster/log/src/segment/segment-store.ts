@@ -1,6 +1,6 @@
 import { assert, type Checksum, type Disk, type DiskFile, isMissing, type Offset } from '@moldau/base';
 import { batchEndOffset } from '@moldau/records';
-import { readIfThere } from '../checked-file.ts';
+import { readIfThere, removeIfThere } from '../checked-file.ts';
 import {
   ABORTED_ENTRY_BYTES,
   type AbortedTransaction,
@@ -595,15 +595,6 @@ function hasRoom(segment: Segment, bytes: number, sizeBytes: number, { limits, n
   if (segment.generation > 0) return false;
   if (sizeBytes + bytes > limits.segmentBytesMax) return false;
   return nowMs - segment.createdMs < limits.segmentMsMax;
-}
-
-/** The file may be gone already: after a crash the same work is done again. */
-async function removeIfThere(disk: Disk, path: string): Promise<void> {
-  try {
-    await disk.removeFile(path);
-  } catch (error) {
-    if (!isMissing(error)) throw error;
-  }
 }
 
 async function renameIfThere(disk: Disk, source: string, target: string): Promise<void> {

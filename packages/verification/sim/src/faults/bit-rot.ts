@@ -1,5 +1,5 @@
 /**
- * Flips single bits in files: segments, their indexes and state files, journals, snapshots and small files.
+ * Flips single bits in files: segments, their indexes and state files, shared files, journals, snapshots and small files.
  *
  * The last file of frames (of a broker's journal or a controller's log) is excluded. No later frame names its last
  * frames as durable, so damage there looks like a write torn by a loss of power: recovery silently cuts it, and this
@@ -14,9 +14,11 @@ import { CONTROLLER_DIRECTORY, logDirectories } from '../world/nodes.ts';
 import type { Fault, FaultContext } from './fault.ts';
 
 const SEGMENT = /\.log$/;
+const SHARED = /\/shared-\d+$/;
 /** Kinds of files, by name. Each kind is hit equally often, however many files it has. */
 const KINDS: readonly RegExp[] = [
   SEGMENT,
+  SHARED,
   /\.index$/,
   /\.state$/,
   /\.frames$/,
@@ -50,7 +52,7 @@ export function flipRandomBit(
   machine: Machine<unknown>,
   { path, size, start = 0 }: FilePart,
 ): void {
-  if (SEGMENT.test(path)) machine.rottenPaths.add(path);
+  if (SEGMENT.test(path) || SHARED.test(path)) machine.rottenPaths.add(path);
   const position = Math.floor(random.between(start, size));
   const bit = Math.floor(random.between(0, 8));
   world.ring.add(machine.host, 'info', 'bit flipped', { path, position, bit });

@@ -405,7 +405,15 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'segment-not-synced': [
     { file: 'cluster/log/src/segment/segment-store.ts', find: 'chunks, job, true)', replace: 'chunks, job, false)' },
   ],
-  /** The remains of such a write after a crash are not compared with its checksum. */
+  /** A checkpoint names batches in the shared file that were not synced. */
+  'shared-file-not-synced': [
+    { file: 'cluster/log/src/directory/shared-file.ts', find: 'file.writeDurably(', replace: 'file.write(' },
+  ],
+  /** A log whose batches in the shared file are damaged starts without them, and reports nothing. */
+  'shared-damage-not-reported': [
+    { file: 'cluster/log/src/directory/redo.ts', find: 'found.rest.length === 0', replace: 'true' },
+  ],
+  /** The remains of a direct write after a crash are not compared with its checksum. */
   'torn-segment-taken-for-whole': [
     {
       file: 'cluster/log/src/directory/confirm-written.ts',

@@ -1,4 +1,5 @@
-import type { NodeId, Offset, ProducerId } from '@moldau/base';
+import { assert, type NodeId, type Offset, type ProducerId, pureChecksum } from '@moldau/base';
+import { sharedBatchesOf } from '@moldau/log';
 import {
   type BatchHeader,
   isControl,
@@ -30,7 +31,7 @@ export function directoriesInUse(world: World): Set<string> {
 }
 
 /**
- * Returns the differences between the replicas of each partition. After a clean stop all records are in the segments,
+ * Returns the differences between the replicas of each partition. After a clean stop all records are in the segments or the shared file,
  * and the replicas hold the same batches byte for byte, starting where retention has left off. Each replica compacts its
  * own log, so those of a compacted topic only agree on the last committed value of each key.
  */
@@ -70,7 +71,7 @@ export function replicaDifferences(world: World, inUse: ReadonlySet<string>): st
   return differences;
 }
 
-/** One batch in a segment on disk. */
+/** One batch on disk. */
 export interface StoredBatch {
   readonly header: BatchHeader;
   readonly baseOffset: number;
@@ -79,7 +80,7 @@ export interface StoredBatch {
 }
 
 /**
- * Returns the batches in the segments of the broker's replica whose directory name starts with `directory`. Undefined
+ * Returns the batches on the disk of the broker's replica whose directory name starts with `directory`. Undefined
  * if the broker does not have the replica open, or if one of its bits was flipped, perhaps unnoticed: the replica may
  * then differ.
  */
@@ -94,7 +95,11 @@ export function storedBatches(
   const directories = [...inUse].filter((path) => own.some((prefix) => path.startsWith(prefix)));
   const isIn = (path: string): boolean => directories.some((each) => path.startsWith(`${each}/`));
   if (machine === undefined || directories.length === 0 || [...machine.rottenPaths].some(isIn)) return undefined;
-  return batchesOf(machine.disk, isIn);
+  const shared = directories.map((each) => sharedBatchesOf(each, (path) => machine.disk.contents(path), pureChecksum));
+  if (shared.every((parts) => parts !== undefined))
+    return [...segmentsOf(machine.disk, isIn), ...shared.flat()].flatMap(batchesOf);
+  assert(machine.rottenPaths.size > 0, 'only a flipped bit damages the shared file or the checkpoint', { brokerId });
+  return undefined;
 }
 
 /** Returns the batches without markers, and without those of aborted and open transactions. */
@@ -114,22 +119,23 @@ export function committedBatches(batches: readonly StoredBatch[]): StoredBatch[]
   return batches.filter((batch) => !isControl(batch.header) && !unsettled.has(batch));
 }
 
-function batchesOf(disk: SimDisk, isIn: (path: string) => boolean): StoredBatch[] {
-  const segments = disk
+function segmentsOf(disk: SimDisk, isIn: (path: string) => boolean): Uint8Array[] {
+  return disk
     .files()
     .filter(({ path }) => isIn(path) && path.endsWith('.log'))
     .map(({ path }) => path)
-    .sort();
-  return segments.flatMap((path) => {
-    const bytes = disk.contents(path) ?? new Uint8Array(0);
-    const batches = splitBatches(bytes);
-    return batches.map(({ header, position }, index) => ({
-      header,
-      baseOffset: header.baseOffset,
-      endOffset: header.baseOffset + header.lastOffsetDelta + 1,
-      bytes: bytes.subarray(position, batches[index + 1]?.position ?? bytes.length),
-    }));
-  });
+    .sort()
+    .map((path) => disk.contents(path) ?? new Uint8Array(0));
+}
+
+function batchesOf(bytes: Uint8Array): StoredBatch[] {
+  const batches = splitBatches(bytes);
+  return batches.map(({ header, position }, index) => ({
+    header,
+    baseOffset: header.baseOffset,
+    endOffset: header.baseOffset + header.lastOffsetDelta + 1,
+    bytes: bytes.subarray(position, batches[index + 1]?.position ?? bytes.length),
+  }));
 }
 
 /**

@@ -84,6 +84,10 @@ export function bootBroker(
       ...(options.segmentBytes % 2 === 0 && { directBytesMin: 200 }),
       checkpointBytes: options.segmentBytes * 2,
       checkpointMs: 1_500,
+      // Logs enter and leave the shared file all the time. In two of three seeds they stay in it over a clean stop.
+      sharedBytesMax: options.segmentBytes * 2,
+      sharedLogBytesMax: options.segmentBytes,
+      ...(options.segmentBytes % 3 !== 2 && { stopLogsMax: 0 }),
       scrubMs: 3_000,
       journalFileBytesMax: options.segmentBytes,
       freeBytesMin: FREE_BYTES_MIN,

@@ -1,8 +1,10 @@
 import type { NodeId, Ports } from '@moldau/base';
+import { pureChecksum } from '@moldau/base';
 import type { Broker } from '@moldau/broker';
 import { Client } from '@moldau/client';
 import type { Controller } from '@moldau/controller';
 import { fetch } from '@moldau/kafka-protocol';
+import { sharedBatchesOf } from '@moldau/log';
 import type { ClusterImage } from '@moldau/metadata';
 import { isChecksumRight, splitBatches, wholeBatchesBytes } from '@moldau/records';
 import { LogRing, Scheduler, SimDisk, SimNetwork, SimRandom } from '@moldau/sim-host';
@@ -139,13 +141,14 @@ export class DamageCluster {
     );
   }
 
-  /** Returns the content of the replica's segments, concatenated. */
+  /** Returns the content of the replica's segments and of its intact part of the shared file, concatenated. */
   stored({ brokerId, directory }: Replica): Buffer {
     const disk = this.brokers.get(brokerId)?.disk;
     const segments = (disk?.files() ?? []).filter(
       ({ path }) => path.startsWith(`${directory}/`) && path.endsWith('.log'),
     );
-    return Buffer.concat(segments.map(({ path }) => disk?.contents(path) ?? NO_BYTES));
+    const shared = sharedBatchesOf(directory, (path) => disk?.contents(path), pureChecksum) ?? [];
+    return Buffer.concat([...segments.map(({ path }) => disk?.contents(path) ?? NO_BYTES), ...shared]);
   }
 
   /** Reads all partitions from one broker like a Kafka consumer, whether it leads them or not. */

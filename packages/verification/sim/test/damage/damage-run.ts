@@ -23,6 +23,7 @@ const REPAIRED_MS_MAX = 20_000;
 /** Kinds of files, by name. Each kind is hit equally often, however many files it has. */
 const KINDS = {
   segment: /\/\d{20}\.log$/,
+  shared: /\/shared-\d+$/,
   index: /\.index$/,
   state: /\.state$/,
   journal: /\/journal\/\d{20}\.frames$/,

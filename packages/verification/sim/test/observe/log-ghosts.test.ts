@@ -46,7 +46,14 @@ function seen(
 ): SeenLog {
   const segments = facts.map((each) => ({ generation: 0, ...each }));
   const name = { topicId: 'T', partition: 0, incarnation: 'i1' };
-  return { name, directory: DIRECTORY, startOffset: 0, endOffset, segmentFacts: () => segments } as unknown as SeenLog;
+  return {
+    name,
+    directory: DIRECTORY,
+    startOffset: 0,
+    endOffset,
+    segmentFacts: () => segments,
+    unwrittenChunks: [],
+  } as unknown as SeenLog;
 }
 
 const append = (offset: number, value: string): PartitionFrame =>

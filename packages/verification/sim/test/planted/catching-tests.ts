@@ -194,7 +194,20 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
     bug: 'segment-not-synced',
     file: 'cluster/log/test/crash-model.test.ts',
     name: 'loses nothing flushed',
+    // The lost bytes count as damage, or as a torn flush if they belong to the last one.
+    failure: /'damaged' to be 'crashed-intact'|to be greater than or equal to/,
+  },
+  {
+    bug: 'shared-file-not-synced',
+    file: 'cluster/log/test/shared-file.test.ts',
+    name: 'a loss of power after any event',
     failure: /'damaged' to be 'crashed-intact'/,
+  },
+  {
+    bug: 'shared-damage-not-reported',
+    file: 'cluster/log/test/shared-file.test.ts',
+    name: 'a missing file',
+    failure: /'clean' to be 'damaged'/,
   },
   {
     bug: 'torn-segment-taken-for-whole',

@@ -1,7 +1,8 @@
 import { stat } from 'node:fs/promises';
+import { basename } from 'node:path';
 import { MalformedBytesError } from '@moldau/base';
 import { NodeDisk, NodeTimers, nativeChecksum, nodeCompression, systemClock } from '@moldau/host';
-import { dumpSegment, type SegmentFault } from '@moldau/log';
+import { type DumpedBatch, dumpSegment, isSharedFileName, type SegmentFault } from '@moldau/log';
 import { type BatchHeader, decompressedRecords, isControl, isTransactional, readRecords } from '@moldau/records';
 import { CliError, EXIT } from '../../cli-error.ts';
 import type { Context, OpenListing } from '../../context.ts';
@@ -36,7 +37,7 @@ interface RecordRow {
 const ERRORS_MAX = 100;
 
 const SEGMENT_HINT =
-  'a segment is log/<topic id>-<partition>-<incarnation>/<offset>.log in the data directory of a broker';
+  'a segment is log/<topic id>-<partition>-<incarnation>/<offset>.log in the data directory of a broker; small partitions are in log/shared-<number>';
 const TORN_HINT =
   'the last bytes of a segment in use may be incomplete; a broker truncates or refetches them when it starts';
 const DAMAGE_HINT = 'a broker that reads this reports the replica as damaged and fetches it again from the leader';
@@ -52,10 +53,11 @@ export async function dumpLog(
   const advance = context.progress('batch', { isDrawn: context.io.stdout.isTTY !== true });
   const ports = { disk: new NodeDisk(), checksum: nativeChecksum };
   let batches = 0;
-  const { faults } = await dumpSegment(ports, file, async ({ header, positionBytes, bytes }) => {
+  const visit = async ({ header, positionBytes, bytes }: DumpedBatch): Promise<void> => {
     await dump.add(header, positionBytes, bytes);
     advance({ count: ++batches, share: positionBytes / sizeBytes });
-  });
+  };
+  const { faults } = await dumpSegment(ports, file, visit, { isMixed: isSharedFileName(basename(file)) });
   const errors = faults.map((fault) => faultError(file, fault, sizeBytes));
   return await dump.end([...dump.errors(), ...errors]);
 }

@@ -1,5 +1,5 @@
 /**
- * Keeps the ghost's copy of each log: every change given to the log, and after a start the recovered log. The latter is
+ * Keeps the ghost's copy of each log: every change given to the log, and after a start the recovered log. Its segments are
  * read from the simulated disk, without asking the broker.
  */
 
@@ -34,7 +34,14 @@ interface LogHost {
 /** The parts of a log that its observer needs. */
 export type SeenLog = Pick<
   PartitionLog,
-  'name' | 'directory' | 'startOffset' | 'endOffset' | 'highWatermark' | 'damagedAt' | 'segmentFacts'
+  | 'name'
+  | 'directory'
+  | 'startOffset'
+  | 'endOffset'
+  | 'highWatermark'
+  | 'damagedAt'
+  | 'segmentFacts'
+  | 'unwrittenChunks'
 >;
 
 export interface SeenDirectory {
@@ -87,7 +94,7 @@ export function logGhosts(world: LogContext, brokerId: NodeId): SeenLogObserver 
   };
 }
 
-/** Rebuilds the ghost's copy from the segments, which hold the whole recovered log when it starts to serve. */
+/** Rebuilds the ghost's copy from the segments, and from the batches that the log has recovered from the shared file. */
 function recover(world: LogContext, brokerId: NodeId, log: SeenLog, ghost: ReplicaLog): void {
   const host = world.brokers.get(brokerId);
   const segments = log.segmentFacts();
@@ -97,7 +104,7 @@ function recover(world: LogContext, brokerId: NodeId, log: SeenLog, ghost: Repli
   for (const [index, { baseOffset, generation, sizeBytes }] of segments.entries()) {
     const path = `${log.directory}/${segmentName({ baseOffset, generation })}.log`;
     const bytes = host?.disk.contents(path);
-    const end = segments[index + 1]?.baseOffset ?? log.endOffset;
+    const end = segments[index + 1]?.baseOffset ?? log.unwrittenChunks[0]?.baseOffset ?? log.endOffset;
     if (host?.rottenPaths.has(path)) {
       // The log still claims to hold records that have rotted unnoticed. It verifies records before it returns them.
       ghost.recall(before, baseOffset, end);
@@ -105,6 +112,7 @@ function recover(world: LogContext, brokerId: NodeId, log: SeenLog, ghost: Repli
       if (bytes !== undefined) ghost.complete(intactPrefix(bytes.subarray(0, sizeBytes)));
     } else if (bytes !== undefined) ghost.append(bytes.subarray(0, sizeBytes));
   }
+  for (const { bytes } of log.unwrittenChunks) ghost.append(bytes);
   ghost.advanceStart(log.startOffset);
   ghost.endAt(log.endOffset);
 }

@@ -1,0 +1,184 @@
+import { assert, byteLength, type Checksum, concatBytes, type DiskFile } from '@moldau/base';
+import { type FilePorts, readIfThere, removeIfThere } from '../checked-file.ts';
+import type { LogNumber } from '../journal/partition-frames.ts';
+import type { SharedCapture } from '../partition/sharing.ts';
+import type { Checkpoint, Extent, SharedFileId, SharedRecords } from './checkpoint-file.ts';
+
+const NAME_PATTERN = /^shared-\d+$/;
+
+/** Size at which gathered extents are written and synced. A flush of the journal may have to wait for one such write. */
+const WRITE_BYTES = 512 * 1024;
+
+/** The extents of one log as a start finds them. */
+export interface FoundExtents {
+  /** Those before the first damaged one. */
+  readonly intact: readonly Uint8Array[];
+  /** The first damaged one and all after it, as far as the file has them. */
+  readonly rest: readonly Uint8Array[];
+}
+
+interface SharingLog {
+  records: SharedRecords;
+  /** All its batches. These are the bytes of the log's tail, not copies. */
+  readonly parts: Uint8Array[];
+  /** Number of parts that the extents hold. */
+  writtenCount: number;
+}
+
+/**
+ * The file that holds the batches of small logs in place of their segments. A checkpoint appends one extent for each log
+ * that has new ones. The file has batches and nothing else: the checkpoint names each extent with its checksum, so damage
+ * concerns only the log whose extent it is in. Only a start reads the file, since the tails hold all that it has.
+ *
+ * The extents of a log become garbage when it gets segments or is deleted. When more than half of the file is garbage, a
+ * checkpoint writes the next generation from memory. So a byte is written here at most twice on average. Bytes that a
+ * checkpoint names are never written over, and a file is removed after the checkpoint that no longer names it.
+ */
+export class SharedFile {
+  readonly #ports: FilePorts;
+  readonly #directory: string;
+  readonly #logs = new Map<LogNumber, SharingLog>();
+  readonly #grown = new Set<LogNumber>();
+  #id: SharedFileId;
+  /** Size of the batches of all logs, and of those that the file does not hold yet. */
+  #liveBytes = 0;
+  #unwrittenBytes = 0;
+  #isRenewalAsked = false;
+  #replacedPath: string | undefined;
+
+  constructor(ports: FilePorts, directory: string, id: SharedFileId | undefined) {
+    this.#ports = ports;
+    this.#directory = directory;
+    this.#id = id ?? { generation: 0, sizeBytes: 0 };
+  }
+
+  get id(): SharedFileId {
+    return this.#id;
+  }
+
+  get garbageBytes(): number {
+    return this.#id.sizeBytes + this.#unwrittenBytes - this.#liveBytes;
+  }
+
+  recordsOf(number: LogNumber): SharedRecords | undefined {
+    return this.#logs.get(number)?.records;
+  }
+
+  /** Recovery: keeps the extents of a log. */
+  restore(number: LogNumber, records: SharedRecords, parts: readonly Uint8Array[]): void {
+    this.#logs.set(number, { records, parts: [...parts], writtenCount: parts.length });
+    this.#liveBytes += byteLength(parts);
+  }
+
+  /** Takes the new batches of a log for the next {@link write}. */
+  add(number: LogNumber, { endOffset, sinceMs, chunks }: SharedCapture): void {
+    const log = this.#logs.get(number) ?? { records: { endOffset, sinceMs, extents: [] }, parts: [], writtenCount: 0 };
+    log.records = { endOffset, sinceMs, extents: log.records.extents };
+    this.#logs.set(number, log);
+    for (const { bytes } of chunks) {
+      log.parts.push(bytes);
+      this.#liveBytes += bytes.length;
+      this.#unwrittenBytes += bytes.length;
+      this.#grown.add(number);
+    }
+  }
+
+  /** Turns the extents of a log, if it has any, into garbage. */
+  remove(number: LogNumber): void {
+    this.#liveBytes -= byteLength(this.#logs.get(number)?.parts ?? []);
+    this.#logs.delete(number);
+  }
+
+  /** Lets the next {@link write} make a new generation, which has neither garbage nor damage. */
+  askForRenewal(): void {
+    this.#isRenewalAsked = true;
+  }
+
+  /** Writes the added batches. Durable when resolved. Returns the logs whose extents have changed. */
+  async write(): Promise<readonly LogNumber[]> {
+    const isRenewed = this.#id.sizeBytes > 0 && (this.#isRenewalAsked || this.garbageBytes > this.#liveBytes);
+    const numbers = [...(isRenewed ? this.#logs.keys() : this.#grown)];
+    this.#isRenewalAsked = false;
+    this.#grown.clear();
+    if (isRenewed) {
+      this.#replacedPath = sharedFilePath(this.#directory, this.#id);
+      this.#id = { generation: this.#id.generation + 1, sizeBytes: 0 };
+    }
+    if (numbers.length === 0) return numbers;
+    const { disk } = this.#ports;
+    const isNew = this.#id.sizeBytes === 0;
+    const file = await disk.open(sharedFilePath(this.#directory, this.#id), {
+      lane: 'checkpoint',
+      mode: 'createOrOpen',
+    });
+    try {
+      await this.#append(file, numbers, isRenewed);
+    } finally {
+      await file.close();
+    }
+    if (isNew) await disk.syncDirectory(this.#directory);
+    this.#unwrittenBytes = 0;
+    return numbers;
+  }
+
+  /** Removes the last generation. Call this when the checkpoint and its copy name the new one. */
+  async removeReplaced(): Promise<void> {
+    const path = this.#replacedPath;
+    this.#replacedPath = undefined;
+    if (path !== undefined) await removeIfThere(this.#ports.disk, path);
+  }
+
+  async #append(file: DiskFile, numbers: readonly LogNumber[], isRenewed: boolean): Promise<void> {
+    let gathered: Uint8Array[] = [];
+    let positionBytes = this.#id.sizeBytes;
+    for (const [index, number] of numbers.entries()) {
+      const log = this.#logs.get(number);
+      assert(log !== undefined, 'a log stays in the shared file while a checkpoint writes it', { number });
+      const parts = log.parts.slice(isRenewed ? 0 : log.writtenCount);
+      const crc = parts.reduce((sum, part) => this.#ports.checksum.crc32c(part, sum), 0);
+      const extent = { positionBytes, sizeBytes: byteLength(parts), crc };
+      log.records = { ...log.records, extents: isRenewed ? [extent] : [...log.records.extents, extent] };
+      log.writtenCount = log.parts.length;
+      gathered.push(...parts);
+      positionBytes += extent.sizeBytes;
+      if (positionBytes - this.#id.sizeBytes < WRITE_BYTES && index < numbers.length - 1) continue;
+      await file.writeDurably(this.#id.sizeBytes, [concatBytes(gathered)]);
+      this.#id = { ...this.#id, sizeBytes: positionBytes };
+      gathered = [];
+    }
+  }
+}
+
+export function sharedFilePath(directory: string, { generation }: SharedFileId): string {
+  return `${directory}/shared-${generation}`;
+}
+
+export function isSharedFileName(name: string): boolean {
+  return NAME_PATTERN.test(name);
+}
+
+/** Reads and checks the extents that the checkpoint names. If the file is missing, all of them are damaged. */
+export async function readSharedFile(
+  ports: FilePorts,
+  directory: string,
+  { sharedFile, logs }: Checkpoint,
+): Promise<Map<LogNumber, FoundExtents>> {
+  const found = new Map<LogNumber, FoundExtents>();
+  if (sharedFile === undefined || sharedFile.sizeBytes === 0) return found;
+  const bytes = await readIfThere(ports.disk, sharedFilePath(directory, sharedFile), 'bulk');
+  for (const { number, shared } of logs)
+    if (shared !== undefined) found.set(number, findExtents(bytes, shared.extents, ports.checksum));
+  return found;
+}
+
+/** Returns copies, since views would keep the whole file in memory. */
+export function findExtents(file: Uint8Array, extents: readonly Extent[], checksum: Checksum): FoundExtents {
+  const intact: Uint8Array[] = [];
+  const rest: Uint8Array[] = [];
+  for (const { positionBytes, sizeBytes, crc } of extents) {
+    const bytes = file.slice(positionBytes, positionBytes + sizeBytes);
+    const isIntact = rest.length === 0 && bytes.length === sizeBytes && checksum.crc32c(bytes) === crc;
+    (isIntact ? intact : rest).push(bytes);
+  }
+  return { intact, rest };
+}
