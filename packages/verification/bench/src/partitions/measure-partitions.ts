@@ -1,9 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Client, createClient, type Producer } from '@moldau/client';
 import { partitionsOf } from '@moldau/harness';
+import { httpRequest } from '@moldau/host/http';
 import { DevError, type LocalCluster } from '@moldau/local-cluster';
 import { usageOf } from '../against/process-usage.ts';
-import { percentile } from '../raw/figures.ts';
+import { KIB, percentile } from '../raw/figures.ts';
 import { createPartitions, RECORDS_PER_SECOND, sendSteadily, sendToEach, type Target } from './loads.ts';
 import { FEW_PARTITIONS, type PartitionsOptions } from './partitions-options.ts';
 
@@ -101,7 +102,9 @@ async function measureFailover(run: Run, all: readonly Target[]): Promise<void> 
   cluster.start(name);
   await cluster.untilReady([name]);
   report('restart: ready', (performance.now() - startedMs) / 1000, 's');
-  const isInSync = async (): Promise<boolean> => (await fetch(`http://127.0.0.1:${adminPort}/readyz?in-sync`)).ok;
+  const url = new URL(`http://127.0.0.1:${adminPort}/readyz?in-sync`);
+  const isInSync = async (): Promise<boolean> =>
+    (await httpRequest(url, { timeoutMs: DEADLINE_MS, responseBytesMax: 64 * KIB })).status === 200;
   await until('the restarted broker in every ISR', IN_SYNC_POLL_MS, isInSync);
   report('restart: in every ISR', (performance.now() - startedMs) / 1000, 's');
 }
