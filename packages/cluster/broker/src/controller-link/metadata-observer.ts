@@ -30,8 +30,11 @@ import {
 } from '@moldau/proto';
 import type { ControllerLink } from './controller-link.ts';
 
-/** Number of bytes that a quorum node may send before the broker grants more. */
-const WINDOW_BYTES = 8 * 1024 * 1024;
+/**
+ * Number of bytes that a quorum node may send before the broker grants more. They may all be applied in one turn, which
+ * delays heartbeats: this much creates 5,000 partitions.
+ */
+const WINDOW_BYTES = 1024 * 1024;
 /** Added to the size of each entry, so that empty entries use up the window too. */
 const ENTRY_BYTES = 64;
 /**
@@ -263,7 +266,6 @@ export class MetadataObserver {
   }
 
   #onMessage({ part }: FollowMetadataResponse): void {
-    this.#heardMs = this.#clock.nowMs();
     this.#rejection = undefined;
     this.#backoff.reset();
     try {
@@ -277,6 +279,8 @@ export class MetadataObserver {
       this.#stopProcess(error);
       return;
     }
+    // The time that a large batch took to apply is no silence of the sender.
+    this.#heardMs = this.#clock.nowMs();
     if (this.#usedBytes < WINDOW_BYTES / 2) return;
     this.#stream?.send(this.#request(this.#usedBytes));
     this.#usedBytes = 0;

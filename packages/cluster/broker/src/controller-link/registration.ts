@@ -259,6 +259,8 @@ class HeartbeatSession {
   readonly #sentMs = new Map<number, number>();
   readonly #sequences = new WrappingNumbers();
   #answeredMs: number;
+  /** Intervals since the last response. A stall of this process is one interval, however long it takes. */
+  #silentIntervals = 0;
   #sessionTimeoutMs: number | undefined;
   #timer: Timer | undefined;
   #ended = false;
@@ -288,7 +290,9 @@ class HeartbeatSession {
       this.#context.timers.afterPoll(() => {
         if (this.#ended) return;
         const silentMs = this.#context.clock.nowMs() - this.#answeredMs;
-        const isSilent = silentMs > SILENT_HEARTBEATS_MAX * heartbeatMs(this.#sessionTimeoutMs);
+        const isSilent =
+          ++this.#silentIntervals >= SILENT_HEARTBEATS_MAX &&
+          silentMs > SILENT_HEARTBEATS_MAX * heartbeatMs(this.#sessionTimeoutMs);
         if (isSilent || this.#sentMs.size > UNANSWERED_MAX) this.end('lost');
         else this.#tick();
       });
@@ -302,6 +306,7 @@ class HeartbeatSession {
   #onMessage(response: HeartbeatResponse): void {
     if (this.#ended) return;
     this.#answeredMs = this.#context.clock.nowMs();
+    this.#silentIntervals = 0;
     const sentMs = this.#sentMs.get(response.sequence);
     // A response also stands for the heartbeats before it. Their sequences may be higher, because sequences wrap.
     for (const sequence of this.#sentMs.keys()) if (this.#sentMs.has(response.sequence)) this.#sentMs.delete(sequence);

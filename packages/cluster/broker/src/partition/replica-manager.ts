@@ -1,13 +1,13 @@
 import {
   assert,
   DiskError,
+  getOrCreate,
   type Logger,
   NO_LEADER,
   type NodeId,
   type PartitionId,
   type Ports,
   type TopicId,
-  topicPartitionKey,
   uuidToBytes,
 } from '@moldau/base';
 import type { LogConfig, LogDirectory, PartitionLog } from '@moldau/log';
@@ -75,7 +75,7 @@ export class ReplicaManager {
   readonly #context: PartitionContext;
   readonly #directories: DataDirectories;
   readonly #events: ReplicaManagerEvents;
-  readonly #hosted = new Map<string, AssignedReplica>();
+  readonly #hosted = new Map<TopicId, Map<PartitionId, AssignedReplica>>();
   readonly #byLog = new Map<PartitionLog, Partition>();
   readonly #counters = new Map<string, TopicCounters>();
   readonly #replicaCounts = new Map<LogDirectory, number>();
@@ -104,7 +104,7 @@ export class ReplicaManager {
   }
 
   get(topicId: TopicId, partition: number): Partition | undefined {
-    return this.#hosted.get(topicPartitionKey(topicId, partition))?.partition;
+    return this.#hosted.get(topicId)?.get(partition)?.partition;
   }
 
   byLog(log: PartitionLog): Partition | undefined {
@@ -126,10 +126,10 @@ export class ReplicaManager {
   /** Starts to act on metadata, which now includes the own registration. */
   activate(image: ClusterImage): void {
     this.#image = image;
-    for (const hosted of this.#hosted.values()) if (hosted.place !== 'here') this.#find(hosted);
+    for (const hosted of this.#assigned()) if (hosted.place !== 'here') this.#find(hosted);
     for (const topic of image.topics.values()) for (const state of topic.partitions) this.#want(state);
     this.#wasActivated = true;
-    for (const { topicId, number } of [...this.#hosted.values()]) {
+    for (const { topicId, number } of this.#assigned()) {
       if (partitionOf(image, topicId, number) === undefined) this.#drop(topicId, number);
     }
     this.#putStraysAside(image);
@@ -163,12 +163,12 @@ export class ReplicaManager {
 
   /** Sets the replicas of a failed data directory offline. */
   directoryOffline(directory: LogDirectory): void {
-    for (const hosted of this.#hosted.values()) if (hosted.directory === directory) this.#setOffline(hosted);
+    for (const hosted of this.#assigned()) if (hosted.directory === directory) this.#setOffline(hosted);
   }
 
   /** Creates a lost replica again, after the controller has confirmed its loss. */
   lossReported(topicId: TopicId, partition: PartitionId): void {
-    const hosted = this.#hosted.get(topicPartitionKey(topicId, partition));
+    const hosted = this.#hosted.get(topicId)?.get(partition);
     if (hosted?.place !== 'lost') return;
     hosted.place = 'here';
     const state = this.#image && partitionOf(this.#image, topicId, partition);
@@ -183,8 +183,7 @@ export class ReplicaManager {
   #want(state: PartitionState): void {
     const { topicId, partition: number } = state;
     const own = state.replicas.find((replica) => replica.brokerId === this.#nodeId);
-    const key = topicPartitionKey(topicId, number);
-    let hosted = this.#hosted.get(key);
+    let hosted = this.#hosted.get(topicId)?.get(number);
     if (own === undefined) {
       if (hosted !== undefined) this.#drop(topicId, number);
       return;
@@ -193,7 +192,7 @@ export class ReplicaManager {
     if (hosted !== undefined && hosted.incarnationId !== incarnationId) {
       // The new incarnation is handled when the old log has been opened and deleted.
       this.#drop(topicId, number);
-      hosted = this.#hosted.get(key);
+      hosted = this.#hosted.get(topicId)?.get(number);
       if (hosted !== undefined) return;
     }
     if (hosted === undefined) {
@@ -206,7 +205,7 @@ export class ReplicaManager {
         directory: undefined,
         place: 'here',
       };
-      this.#hosted.set(key, hosted);
+      getOrCreate(this.#hosted, topicId, () => new Map()).set(number, hosted);
       if (!this.#wasActivated) this.#find(hosted);
     }
     if (hosted.place === 'offline' && this.#countsOn(state)) this.#events.fault(topicId, number, 'offline');
@@ -294,7 +293,7 @@ export class ReplicaManager {
           // The replica was deleted meanwhile.
           this.#drop(topicId, number);
         } else {
-          this.#hosted.delete(topicPartitionKey(topicId, number));
+          this.#remove(hosted);
         }
       },
       (error: unknown) => {
@@ -334,21 +333,20 @@ export class ReplicaManager {
   }
 
   #drop(topicId: TopicId, number: number): void {
-    const key = topicPartitionKey(topicId, number);
-    const hosted = this.#hosted.get(key);
+    const hosted = this.#hosted.get(topicId)?.get(number);
     if (hosted === undefined || hosted.busy) return;
     if (hosted.partition !== undefined) this.#forget(hosted.partition);
     hosted.partition = undefined;
     const { directory } = hosted;
     if (directory === undefined || !this.#directories.online.includes(directory)) {
-      this.#hosted.delete(key);
+      this.#remove(hosted);
       return;
     }
     hosted.busy = true;
     directory.delete(topicId, number).then(
       () => {
         hosted.busy = false;
-        this.#hosted.delete(key);
+        this.#remove(hosted);
         this.#replicaCounts.set(directory, this.#replicasIn(directory) - 1);
         // The replica may have been assigned again meanwhile, as a new incarnation.
         const state = this.#image && partitionOf(this.#image, topicId, number);
@@ -360,6 +358,16 @@ export class ReplicaManager {
         this.#logger.error('replica cannot be deleted', { topicId, partition: number, err: error });
       },
     );
+  }
+
+  #assigned(): AssignedReplica[] {
+    return [...this.#hosted.values()].flatMap((ofTopic) => [...ofTopic.values()]);
+  }
+
+  #remove({ topicId, number }: AssignedReplica): void {
+    const ofTopic = this.#hosted.get(topicId);
+    ofTopic?.delete(number);
+    if (ofTopic?.size === 0) this.#hosted.delete(topicId);
   }
 
   #setOffline(hosted: AssignedReplica): void {
