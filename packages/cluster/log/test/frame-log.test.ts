@@ -1,4 +1,4 @@
-import { type Disk, pureChecksum, utf8Encode } from '@moldau/base';
+import { type Disk, DiskError, pureChecksum, type Random, utf8Encode } from '@moldau/base';
 import { Scheduler, SimDisk, SimProcess, SimRandom } from '@moldau/sim-host';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -9,11 +9,13 @@ const DIRECTORY = '/journal';
 class FrameWorld {
   readonly scheduler: Scheduler;
   readonly disk: SimDisk;
+  salts: Random;
   readonly #random: SimRandom;
   readonly #process: SimProcess;
 
   constructor(seed: number) {
     this.#random = new SimRandom(seed);
+    this.salts = this.#random;
     this.scheduler = new Scheduler(this.#random.fork('scheduler'));
     this.disk = new SimDisk(this.#random.fork('disk'));
     this.#process = new SimProcess(this.scheduler, { name: 'node' });
@@ -29,7 +31,7 @@ class FrameWorld {
 
   async open(options: Partial<FrameLogOptions> = {}): Promise<{ opening: FrameLogOpening; frames: Frame[] }> {
     const frames: Frame[] = [];
-    const ports = { disk: this.mount(), checksum: pureChecksum, random: this.#random };
+    const ports = { disk: this.mount(), checksum: pureChecksum, random: this.salts };
     const opening = await this.settle(
       FrameLog.open(ports, { directory: DIRECTORY, ...options }, (frame) => frames.push(frame)),
     );
@@ -242,6 +244,148 @@ describe('frame log recovery', () => {
     world.disk.flipBit(world.paths()[0] ?? '', 32 + 37 + 5);
     const { opening, frames } = await world.open();
     expect([opening.kind, frames.map(textOf)]).toEqual(['open', ['1:sound']]);
+  });
+});
+
+const REUSE = { reuse: true };
+const SMALL_FILES = { fileBytesMax: 2_000 };
+
+/** Writes frames of equal size, each in its own flush, so that they lie exactly on those of a file's earlier life. */
+async function writeFrames(log: FrameLog, count: number, bytes = 168): Promise<void> {
+  for (let left = count; left > 0; left--) {
+    append(log, String(log.nextSequence).padEnd(bytes));
+    await log.flush();
+  }
+}
+
+function sparesOf(world: FrameWorld): string[] {
+  return world.paths().filter((path) => path.endsWith('.spare'));
+}
+
+/** Frames 10 to 19 fill a new file. Frames 20 to 22 lie over the first three of frames 0 to 9. */
+async function withReusedFile(world: FrameWorld): Promise<{ log: FrameLog; path: string }> {
+  const { log } = await world.openSound(SMALL_FILES);
+  await world.settle(writeFrames(log, 20));
+  await world.settle(log.trim(10, REUSE));
+  await world.settle(writeFrames(log, 3));
+  const path = world.paths().at(-1) ?? '';
+  expect(world.disk.contents(path)).toHaveLength(2_032);
+  return { log, path };
+}
+
+describe('reused files', () => {
+  test('a busy log creates, extends and removes no file', async () => {
+    const world = new FrameWorld(1);
+    const { log } = await world.openSound(SMALL_FILES);
+    const round = async (): Promise<number> => {
+      await world.settle(writeFrames(log, 20));
+      await world.settle(log.trim(log.durableEnd, REUSE));
+      return world.disk.usedBytes();
+    };
+    await round();
+    world.disk.capacityBytes = await round();
+    world.disk.inject({ operation: 'removeFile', code: 'EIO' });
+    for (let left = 5; left > 0; left--) expect(await round()).toBe(3 * 2_032);
+  });
+
+  test('a log keeps four files at most, and none when it is quiet or may not reuse them', async () => {
+    const world = new FrameWorld(1);
+    const { log } = await world.openSound(SMALL_FILES);
+    const sparesAfter = async (frames: number, reuse: boolean): Promise<number> => {
+      await world.settle(writeFrames(log, frames));
+      await world.settle(log.trim(log.durableEnd, { reuse }));
+      return sparesOf(world).length;
+    };
+    expect([await sparesAfter(30, false), await sparesAfter(70, true), await sparesAfter(1, false)]).toEqual([0, 4, 0]);
+    expect(await sparesAfter(20, true)).toBe(2);
+    expect([await sparesAfter(0, true), await sparesAfter(0, true), await sparesAfter(0, true)]).toEqual([2, 2, 0]);
+  });
+
+  test('the next run uses the spare files', async () => {
+    const world = new FrameWorld(1);
+    const first = await world.openSound(SMALL_FILES);
+    await world.settle(writeFrames(first.log, 20));
+    await world.settle(first.log.trim(10, REUSE));
+    world.crash();
+    expect(sparesOf(world)).toHaveLength(1);
+    await world.settle(writeFrames((await world.openSound(SMALL_FILES)).log, 1));
+    expect(sparesOf(world)).toEqual([]);
+  });
+
+  test.each(['another', 'the same'])('earlier frames with %s salt are neither frames nor corruption', async (salt) => {
+    const world = new FrameWorld(1);
+    if (salt === 'the same') world.salts = { uint32: () => 7, bytes: (count) => new Uint8Array(count) };
+    await withReusedFile(world);
+    world.crash();
+    const { log, texts } = await world.openSound(SMALL_FILES);
+    expect([texts.length, log.nextSequence]).toEqual([13, 23]);
+  });
+
+  test('a file that ends in earlier content may be followed by another', async () => {
+    const world = new FrameWorld(1);
+    const { log } = await withReusedFile(world);
+    log.append(1, [], { write: () => Promise.resolve(), durable: () => undefined });
+    await world.settle(log.settle());
+    world.crash();
+    expect(world.paths()).toHaveLength(3);
+    expect((await world.openSound(SMALL_FILES)).log.nextSequence).toBe(24);
+  });
+
+  test.each([
+    ['the header', 21, { kind: 'corrupt', sequence: 20 }],
+    ['a frame that a later one names as durable', 32 + 250, { kind: 'corrupt', sequence: 21, durableEnd: 22 }],
+    ['the last flush', 32 + 450, { kind: 'open', log: { nextSequence: 22 } }],
+    ['the earlier content', 32 + 650, { kind: 'open', log: { nextSequence: 23 } }],
+  ])('a changed byte in %s', async (_, position, expected) => {
+    const world = new FrameWorld(1);
+    const { path } = await withReusedFile(world);
+    world.kill();
+    world.disk.flipBit(path, position);
+    expect((await world.open(SMALL_FILES)).opening).toMatchObject(expected);
+  });
+
+  test('a frame behind a torn one does not come back when the torn one is written again', async () => {
+    const world = new FrameWorld(1);
+    const { log, path } = await withReusedFile(world);
+    append(log, 'running');
+    const running = log.flush();
+    for (const text of ['torn', 'cut']) append(log, text);
+    await world.settle(Promise.all([running, log.flush()]));
+    world.kill();
+    world.disk.flipBit(path, 32 + 600 + 39 + 33);
+    const again = await world.openSound(SMALL_FILES);
+    append(again.log, 'torn');
+    await world.settle(again.log.flush());
+    world.crash();
+    expect((await world.openSound(SMALL_FILES)).texts.slice(-2)).toEqual(['1:running', '1:torn']);
+  });
+
+  test('a crash or a failure at any step of the reuse loses no flushed frame', async () => {
+    let rounds = 0;
+    for (let after = 0; rounds < 2; after++) {
+      for (let seed = 0; seed < 12; seed++) {
+        const world = new FrameWorld(after * 12 + seed);
+        const { log } = await world.openSound(SMALL_FILES);
+        await world.settle(writeFrames(log, 5, 700));
+        world.disk.inject({ after, code: 'EIO' });
+        const work = async (): Promise<void> => {
+          for (rounds = 0; ; rounds++)
+            await Promise.all([log.trim(log.durableEnd, REUSE), writeFrames(log, 3, 600 + seed * 20)]);
+        };
+        await expect(world.settle(work())).rejects.toBeInstanceOf(DiskError);
+        let { durableEnd } = log;
+        for (const isKill of [seed % 2 === 0, false]) {
+          if (isKill) world.kill();
+          else world.crash();
+          const next = await world.openSound(SMALL_FILES);
+          const first = next.log.nextSequence - next.texts.length;
+          expect(next.log.nextSequence).toBeGreaterThanOrEqual(durableEnd);
+          expect(next.texts.map((text) => text.trim())).toEqual(next.texts.map((_, index) => `1:${first + index}`));
+          await world.settle(writeFrames(next.log, 4, 700));
+          durableEnd = next.log.durableEnd;
+        }
+      }
+    }
   });
 });
 

@@ -3,6 +3,7 @@ import {
   encodeFileHeader,
   encodeFrameHeader,
   FILE_HEADER_BYTES,
+  type FileHeader,
   FRAME_HEADER_BYTES,
   FRAME_PAYLOAD_BYTES_MAX,
   type Frame,
@@ -17,12 +18,13 @@ import {
   fileName,
   recoverFiles,
 } from './frame-recovery.ts';
+import { SpareFiles } from './spare-files.ts';
 
 export type FrameLogOpening =
   | {
       readonly kind: 'open';
       readonly log: FrameLog;
-      /** Size of the torn tail that was cut. Its frames were written, but never synced or acknowledged. */
+      /** Size of the cut tail: frames that were never synced or acknowledged, and the rest of a reused file. */
       readonly cutBytes: number;
     }
   | FrameLogCorruption;
@@ -77,6 +79,7 @@ export class FrameLog {
   readonly #fileBytesMax: number;
   /** Oldest first. Frames are written to the last one. */
   readonly #files: FrameLogFile[];
+  readonly #spares: SpareFiles;
   #file: DiskFile | undefined;
   #salt: number;
   #endBytes: number;
@@ -97,10 +100,16 @@ export class FrameLog {
   #failure: unknown;
   #closed = false;
 
-  private constructor(ports: FrameLogPorts, options: FrameLogOptions, tail: FrameLogTail) {
+  private constructor(
+    ports: FrameLogPorts,
+    options: Required<Pick<FrameLogOptions, 'directory' | 'fileBytesMax'>>,
+    tail: FrameLogTail,
+    spares: SpareFiles,
+  ) {
     this.#ports = ports;
     this.#directory = options.directory;
-    this.#fileBytesMax = options.fileBytesMax ?? FILE_BYTES_MAX_DEFAULT;
+    this.#fileBytesMax = options.fileBytesMax;
+    this.#spares = spares;
     this.#files = [...tail.files];
     this.#file = tail.file;
     this.#salt = tail.salt;
@@ -127,7 +136,9 @@ export class FrameLog {
     await ports.disk.makeDirectory(options.directory);
     const found = await recoverFiles(ports, options, onFrame);
     if (found.kind === 'corrupt') return found;
-    const log = new FrameLog(ports, options, found);
+    const { directory, fileBytesMax = FILE_BYTES_MAX_DEFAULT } = options;
+    const spares = await SpareFiles.open(ports.disk, directory, fileBytesMax);
+    const log = new FrameLog(ports, { directory, fileBytesMax }, found, spares);
     // An open log always has a file. So a log without files has lost them.
     await log.#fileToWrite();
     return { kind: 'open', log, cutBytes: found.cutBytes };
@@ -148,7 +159,7 @@ export class FrameLog {
     return this.#waitingBytes;
   }
 
-  /** Total size of all files on the disk. */
+  /** Total size of the frames and headers on the disk. */
   get sizeBytes(): number {
     return this.#files.reduce((sum, file) => sum + file.sizeBytes, 0) + this.#endBytes;
   }
@@ -195,19 +206,15 @@ export class FrameLog {
   /**
    * Removes the files that hold only frames below `sequence`. The oldest file goes first, so that the remaining files
    * are a suffix of the log after a crash. The file being written stays.
+   *
+   * @param options `reuse`: a busy log keeps some of the files and writes over them, in a format that needs level 11 of
+   * `metadata.version`. Default false: their space is freed, and that of files which earlier trims have kept.
    */
-  async trim(sequence: FrameSequence): Promise<void> {
+  async trim(sequence: FrameSequence, { reuse = false }: { readonly reuse?: boolean } = {}): Promise<void> {
     assert(sequence <= this.#durableEnd, 'only durable frames are trimmed', { sequence, durableEnd: this.#durableEnd });
-    let removed = false;
-    for (;;) {
-      const oldest = this.#files[0];
-      const endSequence = this.#files[1]?.firstSequence;
-      if (oldest === undefined || endSequence === undefined || endSequence > sequence) break;
-      this.#files.shift();
-      await this.#ports.disk.removeFile(oldest.path);
-      removed = true;
-    }
-    if (removed) await this.#ports.disk.syncDirectory(this.#directory);
+    const firstNeeded = this.#files.findLastIndex(({ firstSequence }) => firstSequence <= sequence);
+    const trimmed = this.#files.splice(0, Math.max(0, firstNeeded)).map(({ path }) => path);
+    await this.#spares.retire(trimmed, reuse);
   }
 
   /** Flushes the waiting frames and closes the file. Closing a failed log only closes the file. */
@@ -246,6 +253,7 @@ export class FrameLog {
       }
       const frames = this.#waiting;
       this.#waiting = [];
+      this.#spares.count(this.#waitingBytes);
       this.#waitingBytes = 0;
       try {
         // settle() may ask for a flush without frames: the header of a new file then names the frames before it as
@@ -318,7 +326,7 @@ export class FrameLog {
    */
   async #fileToWrite(isNew = false): Promise<DiskFile> {
     if (this.#file !== undefined && this.#endBytes < this.#fileBytesMax && !isNew) return this.#file;
-    const { disk, checksum, random } = this.#ports;
+    const { disk, random } = this.#ports;
     assert(this.#writtenEnd === this.#durableEnd, 'a new file starts after all frames before it are durable');
     const previous = this.#file;
     const last = this.#files.at(-1);
@@ -327,11 +335,12 @@ export class FrameLog {
     }
     const path = `${this.#directory}/${fileName(this.#writtenEnd)}`;
     const salt = random.uint32();
-    const file = await disk.open(path, { lane: 'journal', mode: 'create' });
+    const spare = this.#spares.take();
+    const header = { firstSequence: this.#writtenEnd, previousCrc: this.#endCrc, salt, isReused: spare !== undefined };
+    if (spare !== undefined) await this.#reuse(spare, path, header);
+    const file = await disk.open(path, { lane: 'journal', mode: header.isReused ? 'existing' : 'create' });
     this.#file = file;
-    const header = { firstSequence: this.#writtenEnd, previousCrc: this.#endCrc, salt };
-    await file.write(0, [encodeFileHeader(header, checksum)]);
-    await file.sync();
+    if (!header.isReused) await this.#writeHeader(file, header);
     await disk.syncDirectory(this.#directory);
     await previous?.close();
     this.#files.push({ path, firstSequence: this.#writtenEnd, sizeBytes: 0 });
@@ -339,6 +348,18 @@ export class FrameLog {
     this.#endBytes = FILE_HEADER_BYTES;
     this.#namedEnd = this.#writtenEnd;
     return file;
+  }
+
+  /** The header is durable before the file gets its name. With its old header the file would count as corrupt. */
+  async #reuse(spare: string, path: string, header: FileHeader): Promise<void> {
+    const file = await this.#ports.disk.open(spare, { lane: 'journal', mode: 'existing' });
+    await this.#writeHeader(file, header).finally(() => file.close());
+    await this.#ports.disk.rename(spare, path);
+  }
+
+  async #writeHeader(file: DiskFile, header: FileHeader): Promise<void> {
+    await file.write(0, [encodeFileHeader(header, this.#ports.checksum)]);
+    await file.sync();
   }
 }
 

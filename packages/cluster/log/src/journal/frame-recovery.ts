@@ -116,10 +116,10 @@ export async function recoverFiles(
     if (nextFile === undefined) return finishLast(ports, options, { file, bytes, scan, intact }, onFrame);
     for (const frame of scan.frames) onFrame(frame);
     await file.close();
-    if (scan.endSequence !== nextFile.firstSequence || scan.endBytes !== bytes.length) {
+    if (scan.endSequence !== nextFile.firstSequence || (scan.endBytes !== bytes.length && !scan.isReused)) {
       return lostFrames(path, scan.endBytes, scan.endSequence, nextFile.firstSequence);
     }
-    intact.push({ path, firstSequence: expected.firstSequence, sizeBytes: bytes.length });
+    intact.push({ path, firstSequence: expected.firstSequence, sizeBytes: scan.endBytes });
     expected = { firstSequence: scan.endSequence, previousCrc: scan.endCrc };
   }
   assert(false, 'the loop returns at the last file');
@@ -132,7 +132,10 @@ interface LastFile {
   readonly intact: readonly FrameLogFile[];
 }
 
-/** Cuts the torn tail. Writes again and syncs the frames that nothing names as durable. */
+/**
+ * Cuts the torn tail, also in a reused file: torn frames have the present salt, and new frames could chain to them.
+ * Writes again and syncs the frames that nothing names as durable.
+ */
 async function finishLast(
   ports: FrameLogPorts,
   options: FrameLogOptions,

@@ -1,5 +1,6 @@
 import { type Checksum, pureChecksum } from '@moldau/base';
 import {
+  claimedDurableEnd,
   decodeFileHeader,
   decodeFrame,
   FILE_HEADER_BYTES,
@@ -19,6 +20,7 @@ import { RangeChecksums } from './range-checksums.ts';
  */
 export interface FileScan {
   readonly salt: number;
+  readonly isReused: boolean;
   /** Chained frames from the start of the file to the first missing or invalid frame. */
   readonly frames: readonly Frame[];
   /** End of those frames, in bytes from the start of the file. */
@@ -57,36 +59,41 @@ export function scanFile(bytes: Uint8Array, expected: ScanExpectation, checksum:
     sequence = frame.sequence + 1;
     durableEnd = Math.max(durableEnd, frame.durableEnd);
   }
-  const later = durableEndBehind(bytes, position, header.salt);
   return {
     salt: header.salt,
+    isReused: header.isReused,
     frames,
     endBytes: position,
     endCrc: crc,
     endSequence: sequence,
-    durableEnd: Math.max(durableEnd, later),
+    durableEnd: durableEndBehind(bytes, position, { salt: header.salt, durableEnd }),
   };
 }
 
 /**
- * The highest durable end that a valid frame after `position` names; 0 if there is none. In the payload of a torn
- * frame, every few bytes may look like the start of a long frame. Checking one of them costs no more than reading a
- * header.
+ * The highest durable end that a valid frame after `position` names, or the known one. In the payload of a torn frame,
+ * every few bytes may look like the start of a long frame. Checking one of them costs no more than reading a header.
+ * The frames of a file's earlier life name lower ends than its header, so they are not even checked.
  */
-function durableEndBehind(bytes: Uint8Array, position: number, salt: number): FrameSequence {
+function durableEndBehind(
+  bytes: Uint8Array,
+  position: number,
+  known: Pick<FileScan, 'salt' | 'durableEnd'>,
+): FrameSequence {
   let ranges: RangeChecksums | undefined;
   const checksumOf = (start: number, end: number): number => {
     // Most tails have no such bytes. The pure checksum is used because the pieces are short: each native call costs
     // more than it saves.
     ranges ??= new RangeChecksums(bytes.subarray(position), pureChecksum);
-    return ranges.crc32c(start - position, end - position, salt);
+    return ranges.crc32c(start - position, end - position, known.salt);
   };
-  let durableEnd = 0;
+  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+  let { durableEnd } = known;
   for (let at = position; at + FRAME_HEADER_BYTES <= bytes.length; at++) {
-    if (!mayBeFrame(bytes, at)) continue;
+    if (!mayBeFrame(bytes, at) || claimedDurableEnd(view, at) <= durableEnd) continue;
     const frame = decodeFrame(bytes, at, checksumOf);
     if (frame === undefined) continue;
-    durableEnd = Math.max(durableEnd, frame.durableEnd);
+    durableEnd = frame.durableEnd;
     at += FRAME_HEADER_BYTES + frame.payload.length - 1;
   }
   return durableEnd;

@@ -5,7 +5,7 @@ import type { Checksum } from '@moldau/base';
  *
  *     file header, 32 bytes                        frame, 32 bytes + payload
  *      0  u32  magic "MJNL"                         0  u32  crc: CRC-32C of [4, end), started from the file's salt
- *      4  u16  version                              4  u32  length of the payload
+ *      4  u16  version: 1, or 2 if reused           4  u32  length of the payload
  *      6  u16  zero                                 8  u32  crc of the frame before it (the chain)
  *      8  i64  sequence of the first frame         12  u16  magic 0x4d46
  *     16  u32  crc of the last frame before it     14  u8   type, the owner's
@@ -16,7 +16,7 @@ import type { Checksum } from '@moldau/base';
  *
  * The CRC proves a frame on its own, and the chain proves its position. So recovery can look for later frames after
  * invalid bytes. The salt is random and stays on the disk, so a client cannot send a record whose bytes look like a
- * valid frame.
+ * valid frame. A reused file gets a new salt, so the frames of its earlier life are invalid bytes too.
  */
 export const FILE_HEADER_BYTES = 32;
 export const FRAME_HEADER_BYTES = 32;
@@ -29,6 +29,7 @@ export const FRAME_PAYLOAD_BYTES_MAX: number = 32 * 1024 * 1024;
 
 const FILE_MAGIC = 0x4d4a4e4c;
 const FILE_VERSION = 1;
+const REUSED_FILE_VERSION = 2;
 const FRAME_MAGIC = 0x4d46;
 
 /** Position of a frame in the whole log: 0, 1, 2, ... across files. */
@@ -38,6 +39,8 @@ export interface FileHeader {
   readonly firstSequence: FrameSequence;
   readonly previousCrc: number;
   readonly salt: number;
+  /** The frames are written over an earlier content, whose rest follows them. */
+  readonly isReused: boolean;
 }
 
 export interface FrameHeader {
@@ -58,7 +61,7 @@ export function encodeFileHeader(header: FileHeader, checksum: Checksum): Uint8A
   const bytes = new Uint8Array(FILE_HEADER_BYTES);
   const view = new DataView(bytes.buffer);
   view.setUint32(0, FILE_MAGIC);
-  view.setUint16(4, FILE_VERSION);
+  view.setUint16(4, header.isReused ? REUSED_FILE_VERSION : FILE_VERSION);
   setInt64(view, 8, header.firstSequence);
   view.setUint32(16, header.previousCrc);
   view.setUint32(20, header.salt);
@@ -66,13 +69,14 @@ export function encodeFileHeader(header: FileHeader, checksum: Checksum): Uint8A
   return bytes;
 }
 
-/** Returns undefined when the bytes are not a valid header of this version. */
+/** Returns undefined when the bytes are not a valid header of a known version. */
 export function decodeFileHeader(bytes: Uint8Array, checksum: Checksum): FileHeader | undefined {
   if (bytes.length < FILE_HEADER_BYTES) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  if (view.getUint32(0) !== FILE_MAGIC || view.getUint16(4) !== FILE_VERSION) return undefined;
+  const isReused = view.getUint16(4) === REUSED_FILE_VERSION;
+  if (view.getUint32(0) !== FILE_MAGIC || !(isReused || view.getUint16(4) === FILE_VERSION)) return undefined;
   if (view.getUint32(24) !== checksum.crc32c(bytes.subarray(0, 24))) return undefined;
-  return { firstSequence: getInt64(view, 8), previousCrc: view.getUint32(16), salt: view.getUint32(20) };
+  return { firstSequence: getInt64(view, 8), previousCrc: view.getUint32(16), salt: view.getUint32(20), isReused };
 }
 
 /**
@@ -102,6 +106,11 @@ export function encodeFrameHeader(
 /** Checks two bytes only, which keeps a search through megabytes of torn tail cheap. */
 export function mayBeFrame(bytes: Uint8Array, position: number): boolean {
   return bytes[position + 12] === FRAME_MAGIC >> 8 && bytes[position + 13] === (FRAME_MAGIC & 255);
+}
+
+/** Returns the durable end in the header at `position`, without a check of the frame. */
+export function claimedDurableEnd(view: DataView, position: number): FrameSequence {
+  return getInt64(view, position + 24);
 }
 
 /** Returns the CRC-32C of a range of the searched bytes, started from the salt of their file. */

@@ -3,10 +3,8 @@ import { pick } from '../pick.ts';
 import { logDirectories } from '../world/nodes.ts';
 import { type FilePart, flipRandomBit } from './bit-rot.ts';
 import type { Fault } from './fault.ts';
+import { FRAMES_START, writtenFrames } from './written-frames.ts';
 
-/** Header of a file of frames, and header of a frame, in bytes. */
-const FRAMES_START = 32;
-const FRAME_HEADER_BYTES = 32;
 /** Share of these faults in which all brokers end, as when a rack is restarted. */
 const ALL_SHARE = 0.4;
 /** Longest delay between the starts of brokers that ended together. */
@@ -49,24 +47,14 @@ export const directoryRotten: Fault = {
  * write.
  */
 function closedFrames(disk: SimDisk, directory: string): FilePart | undefined {
-  const files = disk.files().filter(({ path }) => path.startsWith(`${directory}/journal/`));
+  const files = disk.files().filter(({ path }) => path.startsWith(`${directory}/journal/`) && path.endsWith('.frames'));
   const path = files
     .map((file) => file.path)
     .sort()
     .at(-1);
-  const bytes = path === undefined ? undefined : disk.contents(path);
-  if (path === undefined || bytes === undefined) return undefined;
-  const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
-  const frames: { readonly sequence: bigint; readonly end: number }[] = [];
-  let durableEnd = 0n;
-  for (let position = FRAMES_START; position + FRAME_HEADER_BYTES <= bytes.length; ) {
-    const end = position + FRAME_HEADER_BYTES + view.getUint32(position + 4);
-    if (end > bytes.length) break;
-    const named = view.getBigInt64(position + 24);
-    if (named > durableEnd) durableEnd = named;
-    frames.push({ sequence: view.getBigInt64(position + 16), end });
-    position = end;
-  }
+  if (path === undefined) return undefined;
+  const frames = writtenFrames(disk, path);
+  const durableEnd = frames.at(-1)?.durableEnd ?? 0n;
   const last = frames.findLast(({ sequence }) => sequence < durableEnd);
   return last && { path, start: FRAMES_START, size: last.end };
 }

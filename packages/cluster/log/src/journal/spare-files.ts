@@ -1,0 +1,74 @@
+import type { Disk } from '@moldau/base';
+
+const SUFFIX = '.spare';
+
+/** A checkpoint of a busy directory trims two or three files. */
+const SPARES_MAX = 4;
+
+/** A log is quiet between two trims if it writes less than this share of a file. */
+const QUIET_SHARE = 1 / 16;
+
+/** Quiet trims in a row that end the reuse. One is not enough: under load, a trim may follow another at once. */
+const QUIET_TRIMS_MAX = 3;
+
+/**
+ * The trimmed files of a busy frame log, which it writes over. Such a file has its blocks, so a sync writes no metadata
+ * of the file system. Its pages are in the page cache, and nothing is deleted under load. No file is filled in advance:
+ * a log has spare files only after it has needed them, and a quiet log has none.
+ */
+export class SpareFiles {
+  readonly #disk: Disk;
+  readonly #directory: string;
+  readonly #quietBytesMax: number;
+  /** These names are durable. Otherwise a loss of power could give a file with a new header its old name back. */
+  readonly #paths: string[];
+  #bytesSinceTrim = 0;
+  #quietTrims: number;
+
+  private constructor(disk: Disk, directory: string, fileBytesMax: number, paths: string[]) {
+    this.#disk = disk;
+    this.#directory = directory;
+    this.#quietBytesMax = fileBytesMax * QUIET_SHARE;
+    this.#paths = paths;
+    this.#quietTrims = paths.length > 0 ? 0 : QUIET_TRIMS_MAX;
+  }
+
+  /** Finds the spare files of an earlier run. The recovery of the log has synced their names. */
+  static async open(disk: Disk, directory: string, fileBytesMax: number): Promise<SpareFiles> {
+    const entries = await disk.list(directory);
+    const paths = entries.filter(({ name }) => name.endsWith(SUFFIX)).map(({ name }) => `${directory}/${name}`);
+    return new SpareFiles(disk, directory, fileBytesMax, paths);
+  }
+
+  /** Counts bytes that the log has written. */
+  count(bytes: number): void {
+    this.#bytesSinceTrim += bytes;
+  }
+
+  /** Returns the path of a spare file, which then belongs to the caller. */
+  take(): string | undefined {
+    return this.#paths.pop();
+  }
+
+  /**
+   * Takes the files of one trim out of the log, in their order, and keeps or removes each. Without `reuse` it also
+   * removes the files that it has kept before. Durable when resolved.
+   */
+  async retire(trimmed: readonly string[], reuse: boolean): Promise<void> {
+    this.#quietTrims = this.#bytesSinceTrim < this.#quietBytesMax ? this.#quietTrims + 1 : 0;
+    this.#bytesSinceTrim = 0;
+    const countMax = reuse && this.#quietTrims < QUIET_TRIMS_MAX ? SPARES_MAX : 0;
+    const leaving = [...this.#paths.splice(countMax), ...trimmed];
+    const kept: string[] = [];
+    for (const path of leaving) {
+      if (this.#paths.length + kept.length < countMax) {
+        await this.#disk.rename(path, path + SUFFIX);
+        kept.push(path + SUFFIX);
+      } else {
+        await this.#disk.removeFile(path);
+      }
+    }
+    if (leaving.length > 0) await this.#disk.syncDirectory(this.#directory);
+    this.#paths.push(...kept);
+  }
+}
