@@ -14,3 +14,11 @@ export function collectByAllMemory(): void {
     setFlagsFromString('--external-memory-accounted-in-global-limit');
   }
 }
+
+/**
+ * Makes the main thread collect new objects alone. Their space is small, and few of them survive. With helper threads a
+ * collection waits until each helper has got a core, which on a busy machine takes longer than the work.
+ */
+export function scavengeAlone(): void {
+  setFlagsFromString('--no-parallel-scavenge');
+}
