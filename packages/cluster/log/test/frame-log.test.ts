@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { type Disk, DiskError, pureChecksum, type Random, utf8Encode } from '@moldau/base';
 import { Scheduler, SimDisk, SimProcess, SimRandom } from '@moldau/sim-host';
 import fc from 'fast-check';
@@ -319,6 +320,16 @@ describe('reused files', () => {
     world.crash();
     const { log, texts } = await world.openSound(SMALL_FILES);
     expect([texts.length, log.nextSequence]).toEqual([13, 23]);
+  });
+
+  // The first version with level 11 wrote the sample. Its frame 9 lies over the first of frames 3 to 5.
+  test('a stored log with a reused and a spare file opens', async () => {
+    const world = new FrameWorld(1);
+    const sample = `${import.meta.dirname}/samples/reused-journal`;
+    world.disk.tree.makeDirectory(DIRECTORY);
+    for (const name of readdirSync(sample))
+      world.disk.tree.createFile(`${DIRECTORY}/${name}`).image.write(0, readFileSync(`${sample}/${name}`));
+    expect((await world.openSound()).texts).toEqual(['1:frame-6', '1:frame-7', '1:frame-8', '1:frame-9']);
   });
 
   test('a file that ends in earlier content may be followed by another', async () => {

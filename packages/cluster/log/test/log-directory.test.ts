@@ -557,6 +557,30 @@ describe('unreported verdict', () => {
   });
 });
 
+test.each([false, true])('spare journal files: level 11 is %s, and a full disk gets them back', async (isPooling) => {
+  const world = new LogWorld(1);
+  world.isPooling = isPooling;
+  const freeBytesMin = 100_000;
+  world.config = { ...SMALL, journalFileBytesMax: 1_000, freeBytesMin };
+  const directory = await world.open();
+  const log = await world.settle(directory.create(REPLICA));
+  log.beginEpoch(0);
+  const hasSpares = (): boolean => world.disk.files().some(({ path }) => path.endsWith('.spare'));
+  let hadSpares = false;
+  for (let batch = 0; batch < 30; batch++) {
+    appended(log, batchOf(values(10)));
+    await world.pass(50);
+    hadSpares ||= hasSpares();
+  }
+  expect([hadSpares, hasSpares()]).toEqual([isPooling, isPooling]);
+  appended(log, batchOf(values(10)));
+  await world.pass(1_500);
+  world.disk.capacityBytes = world.disk.usedBytes() + freeBytesMin - 1;
+  Array.from(directory.samples());
+  await world.pass(SMALL.checkpointMs);
+  expect([hasSpares(), world.offline]).toEqual([false, []]);
+});
+
 function journalOf(world: LogWorld): string {
   const file = world.disk.files().find(({ path }) => path.endsWith('.frames'));
   if (file === undefined) throw new Error('there is a journal');

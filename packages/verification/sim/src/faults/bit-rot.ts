@@ -12,6 +12,7 @@ import { pick } from '../pick.ts';
 import type { Machine } from '../world/machine.ts';
 import { CONTROLLER_DIRECTORY, logDirectories } from '../world/nodes.ts';
 import type { Fault, FaultContext } from './fault.ts';
+import { writtenFrames } from './written-frames.ts';
 
 const SEGMENT = /\.log$/;
 const SHARED = /\/shared-\d+$/;
@@ -26,8 +27,6 @@ const KINDS: readonly RegExp[] = [
   /\/(checkpoint|meta|clean|damaged|meta\.json)$/,
 ];
 const FRAMES = /\.frames$/;
-/** A larger file of frames holds at least one frame. */
-const FRAMES_HEADER_BYTES_MAX = 64;
 
 export const bitRot: Fault = {
   kind: 'bit-rot',
@@ -72,17 +71,17 @@ export interface FilePart extends File {
 function rottingFiles(disk: SimDisk, directories: readonly string[]): File[] {
   const isIn = (path: string): boolean => directories.some((directory) => path.startsWith(`${directory}/`));
   const files = disk.files().filter(({ path, size }) => isIn(path) && size > 0);
-  return files.filter((file) => !FRAMES.test(file.path) || isFollowed(file, files));
+  return files.filter((file) => !FRAMES.test(file.path) || isFollowed(disk, file, files));
 }
 
 /** A later file that holds frames has a durable name, and proves that this whole file was durable. */
-function isFollowed({ path }: File, files: readonly File[]): boolean {
+function isFollowed(disk: SimDisk, { path }: File, files: readonly File[]): boolean {
   const folder = path.slice(0, path.lastIndexOf('/') + 1);
   return files.some(
     (other) =>
       other.path.startsWith(folder) &&
       FRAMES.test(other.path) &&
       other.path > path &&
-      other.size > FRAMES_HEADER_BYTES_MAX,
+      writtenFrames(disk, other.path).length > 0,
   );
 }

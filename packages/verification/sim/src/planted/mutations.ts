@@ -453,6 +453,22 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: 'if (false)',
     },
   ],
+  /** A reused journal file gets its name before its new header is durable. */
+  'reused-file-named-before-header': [
+    {
+      file: 'cluster/log/src/journal/frame-log.ts',
+      find: 'await file.sync();\n  }\n}',
+      replace: 'if (!header.isReused) await file.sync();\n  }\n}',
+    },
+  ],
+  /** A trimmed journal file is written over while a loss of power may still give it its old name back. */
+  'spare-file-used-before-its-name': [
+    {
+      file: 'cluster/log/src/journal/spare-files.ts',
+      find: 'if (leaving.length > 0)',
+      replace: 'if (leaving.length > kept.length)',
+    },
+  ],
   /** A duplicate is answered with the log end offset instead of its original offset. */
   'duplicate-answered-with-new-offset': [
     {

@@ -216,6 +216,18 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
     failure: /'damaged' to be 'crashed-intact'/,
   },
   {
+    bug: 'reused-file-named-before-header',
+    file: 'cluster/log/test/frame-log.test.ts',
+    name: 'at any step of the reuse',
+    failure: /corrupt: /,
+  },
+  {
+    bug: 'spare-file-used-before-its-name',
+    file: 'cluster/log/test/frame-log.test.ts',
+    name: 'at any step of the reuse',
+    failure: /corrupt: /,
+  },
+  {
     bug: 'corruption-cut-as-torn-tail',
     file: 'cluster/log/test/damage.test.ts',
     name: 'not cut like a torn tail',
