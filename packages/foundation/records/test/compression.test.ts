@@ -169,7 +169,11 @@ describe.each(CODECS)('codec %s', (_, compress, decompress) => {
   });
 
   test('short literals and matches at all distances survive', () => {
-    const piece = fc.tuple(fc.uint8Array({ maxLength: 70 }), fc.integer({ min: 1, max: 40 }), fc.nat(150));
+    const piece = fc.tuple(
+      fc.oneof(fc.uint8Array({ maxLength: 70 }), fc.uint8Array({ maxLength: 300, size: 'max' })),
+      fc.integer({ min: 1, max: 40 }),
+      fc.nat(150),
+    );
     const property = fc.property(fc.array(piece, { minLength: 5, maxLength: 40 }), (pieces) => {
       const plain: number[] = [];
       for (const [literals, distance, length] of pieces) {

@@ -9,9 +9,11 @@ import type { GrowingBytes } from './growing-bytes.ts';
 
 const STRIDE_BYTES = 16;
 /** A stride is copied in pieces of this size, so it may overlap with a source that lies at least so far back. */
-const DISTANCE_MIN = 4;
+const DISTANCE_MIN = 8;
 /** Longest match in these loops: a multiple of a stride, and more than snappy has. */
 const MATCH_BYTES_MAX = 128;
+/** Longest literal of LZ4 whose length has one more byte. */
+const LZ4_LITERAL_BYTES_MAX = 15 + 254;
 /** Longest literal of snappy whose length fits its tag. */
 const SNAPPY_LITERAL_BYTES_MAX = 60;
 
@@ -30,15 +32,20 @@ export function lz4InStrides(view: DataView, start: number, end: number, out: Gr
   let position = start;
   while (position < lastPosition && length < lastLength) {
     const token = view.getUint8(position);
-    const literals = token >>> 4;
-    if (literals === 15) break;
-    let next = position + 3 + literals;
+    let literals = token >>> 4;
+    let from = position + 1;
+    if (literals === 15) {
+      literals += view.getUint8(from++);
+      if (literals > LZ4_LITERAL_BYTES_MAX || from + literals >= lastPosition || length + literals >= lastLength) break;
+    }
+    let next = from + 2 + literals;
     const distance = view.getUint16(next - 2, true);
     const to = length + literals;
     let matchBytes = (token & 15) + 4;
     if ((token & 15) === 15) matchBytes += view.getUint8(next++);
     if (matchBytes > MATCH_BYTES_MAX || distance < DISTANCE_MIN || to - distance < floor) break;
-    copyStride(view, position + 1, target, length);
+    copyStride(view, from, target, length);
+    for (let at = STRIDE_BYTES; at < literals; at += STRIDE_BYTES) copyStride(view, from + at, target, length + at);
     length = to + matchBytes;
     copyStride(target, to - distance, target, to);
     for (let at = to + STRIDE_BYTES; at < length; at += STRIDE_BYTES) copyStride(target, at - distance, target, at);
@@ -86,8 +93,6 @@ export function snappyInStrides(
 }
 
 function copyStride(source: DataView, from: number, target: DataView, to: number): void {
-  target.setInt32(to, source.getInt32(from, true), true);
-  target.setInt32(to + 4, source.getInt32(from + 4, true), true);
-  target.setInt32(to + 8, source.getInt32(from + 8, true), true);
-  target.setInt32(to + 12, source.getInt32(from + 12, true), true);
+  target.setBigInt64(to, source.getBigInt64(from, true), true);
+  target.setBigInt64(to + 8, source.getBigInt64(from + 8, true), true);
 }
