@@ -98,6 +98,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
   /** Paused by the limit on bytes in flight, of all connections together or of this one. */
   #isHeld = false;
   #isPaused = false;
+  #isSendQueued = false;
   #requests = 0;
   #heardMs: number;
   #endingMs = 0;
@@ -238,6 +239,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       if (this.#awaitsLogin && this.#requests > LOGIN_REQUESTS_MAX) this.#reject('too many requests before the login');
       else if (this.sasl?.expectsBareFrame) this.#serveBare(this.sasl, frame);
       else this.#serve(frame);
+      if (this.#outgoing.count > 0) this.#context.turn.send(this);
     }
     this.#countUnfinishedBytes(this.#state === 'open' ? this.#splitter.heldBytes : 0);
     this.#applyBackPressure();
@@ -294,8 +296,9 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     sasl
       .authenticate(frame)
       .then((response) => {
-        if (this.#state === 'open')
-          this.#answered(exchange, response.kind === 'reply' ? encodeBareFrame(response.authBytes) : []);
+        if (this.#state !== 'open') return;
+        this.#answered(exchange, response.kind === 'reply' ? encodeBareFrame(response.authBytes) : []);
+        this.#sendSoon();
       })
       .catch(this.#context.stopProcess);
   }
@@ -327,7 +330,10 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
         return;
       }
       answer
-        .then((response) => this.#answer(handler, exchange, response))
+        .then((response) => {
+          this.#answer(handler, exchange, response);
+          this.#sendSoon();
+        })
         .catch((error: unknown) => this.#failed(handler, error));
     } catch (error) {
       this.#failed(handler, error);
@@ -376,7 +382,22 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       this.#outgoing.push({ parts, taken: () => answered.release(), sent: () => answered.sent() }, bytes);
     }
     if (this.sasl?.isFailed && this.#exchanges.length === 0) this.#end();
-    this.#context.turn.send(this);
+  }
+
+  /**
+   * Sends the responses that were waited for, after all others that are ready with them. Most become ready at the end
+   * of a turn, when the high watermark moves, so the next end of a turn is a whole pass of the event loop away.
+   */
+  #sendSoon(): void {
+    if (this.#isSendQueued) return;
+    this.#isSendQueued = true;
+    const send = (): void => {
+      this.#isSendQueued = false;
+      if (this.#state !== 'open') return;
+      this.#send();
+      if (this.#isPaused || this.#outgoing.count > 0) this.#context.turn.send(this);
+    };
+    Promise.resolve().then(send).catch(this.#context.stopProcess);
   }
 
   #send(): void {

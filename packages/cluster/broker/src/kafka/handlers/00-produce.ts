@@ -92,8 +92,8 @@ class Producing {
         const slot: Slot = { index, topicId: 'code' in known ? topic.topicId : known.topicId, result: undefined };
         if ('code' in known) this.#reject(slot, known);
         // Copy the batch: the log keeps it for a while. Without the copy, each batch would keep the whole request in
-        // memory.
-        else this.#produce(slot, withoutPadding(records ?? NO_RECORDS).slice());
+        // memory. slice() would fill the copy with zeros first.
+        else this.#produce(slot, new Uint8Array(withoutPadding(records ?? NO_RECORDS)));
         return slot;
       });
       this.#topics.push({ topic, slots });
