@@ -1,6 +1,6 @@
 import { errorNumber } from '@moldau/base';
-import { ControllerService } from '@moldau/proto';
-import { expect, test } from 'vitest';
+import { ControllerService, LeaderMessage } from '@moldau/proto';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 
 async function cluster(seed: string, configs: Readonly<Record<string, string>> = {}): Promise<[BrokerWorld, string]> {
@@ -42,6 +42,42 @@ test('replication: many batches arrive in order on all replicas', async () => {
   expect(consumer.count()).toBeLessThan(200);
   consumer.credit(1, 1_000_000);
   await world.until(() => consumer.count() === 200);
+});
+
+/** Returns a function that lists the pushes of each message that leaders have sent from now on. */
+function watchPushes(): () => LeaderMessage['push'][] {
+  const encode = vi.spyOn(LeaderMessage, 'encode');
+  onTestFinished(() => encode.mockRestore());
+  return () => encode.mock.calls.map(([{ push }]) => push);
+}
+
+test('replication: a high watermark travels with the records of another partition', async () => {
+  const [world, first] = await cluster('carried');
+  const second = world.controller.createTopic('u', [[1, 2, 3]]);
+  await world.until(() => world.replica(1, second)?.serves === true);
+  const producer = world.producer(1);
+  await producer.produce(second, ['warm']);
+  await world.run(100);
+  const messages = watchPushes();
+  producer.send(first, batchOf(['a']));
+  for (let turns = 0; turns < 50; turns++) {
+    producer.send(second, batchOf(['b']));
+    await world.run(1);
+  }
+  expect([2, 3].map((id) => world.replica(id, first)?.highWatermark)).toEqual([1, 1]);
+  expect(messages().filter((pushes) => pushes.every(({ records }) => records.length === 0))).toEqual([]);
+});
+
+test('replication: the small batches of a turn leave in one push', async () => {
+  const [world, topicId] = await cluster('joined');
+  const producer = world.producer(1);
+  await producer.produce(topicId, ['warm']);
+  await world.run(100);
+  const messages = watchPushes();
+  for (let batch = 0; batch < 50; batch++) producer.send(topicId, batchOf(['a']));
+  await world.until(() => agree(world, topicId, [1, 2, 3], 51));
+  expect(messages().length).toBeLessThan(100);
+  expect(new Set(messages().map((pushes) => pushes.length))).toEqual(new Set([1]));
 });
 
 test('replication: a killed follower delays acknowledgements by less than 0.2 s and joins the ISR again', async () => {

@@ -1,6 +1,7 @@
 import {
   type BrokerEpoch,
   type Clock,
+  concatBytes,
   type ErrorCode,
   type Logger,
   type NodeId,
@@ -12,14 +13,7 @@ import {
   type Timers,
 } from '@moldau/base';
 import type { ReadResult } from '@moldau/log';
-import {
-  type FollowerMessage,
-  type LeaderMessage,
-  type Progress,
-  Push,
-  type StreamKind,
-  type Subscribe,
-} from '@moldau/proto';
+import type { FollowerMessage, LeaderMessage, Progress, Push, StreamKind, Subscribe } from '@moldau/proto';
 import type { DiskReads, StreamReads } from '../partition/disk-reads.ts';
 import { compareLogs } from '../partition/divergence.ts';
 import type { Partition } from '../partition/partition.ts';
@@ -33,10 +27,13 @@ import type { ReplicationQuotas } from './replication-quotas.ts';
  * Large enough to make the cost per message negligible, and small enough that messages of other partitions follow soon.
  */
 const PUSH_BYTES_MAX = 1024 * 1024;
-/** Time that a new high watermark waits for a push that can carry it. */
+/** Time that a new high watermark waits for a message that can carry it. */
 const HIGH_WATERMARK_WAIT_MS = 5;
+/** Appends below this average size are joined: a copy costs less than a push and an append of the follower for each. */
+const JOINED_BYTES_MAX = 8 * 1024;
 /** Maximum number of subscriptions of one stream. */
 const SUBSCRIPTIONS_MAX = 100_000;
+const NO_RECORDS = new Uint8Array(0);
 
 export interface LeaderStreamContext {
   readonly clusterId: string;
@@ -157,9 +154,13 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
     }
     this.#reads.resume();
     const push = this.#collect();
-    if (push.length > 0 || this.#answers.count > 0) this.#stream.send({ ...this.#answers.take(), push });
+    if (push.length > 0 || this.#answers.count > 0) {
+      this.#addHighWatermarks(push);
+      this.#stream.send({ ...this.#answers.take(), push });
+    }
     // The message contains a copy.
     for (const read of this.#taken.splice(0)) read.release();
+    if (this.#behind.size > 0) this.#scheduleHighWatermarks();
     if (this.#isPaused && !this.#answers.isFull) {
       this.#isPaused = false;
       this.#stream.resume();
@@ -306,9 +307,9 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
       this.#dirty.delete(subscription);
       if (subscription.creditBytes > 0)
         bytes += this.#take(subscription, Math.min(PUSH_BYTES_MAX - bytes, subscription.creditBytes), pushes);
-      if (subscription.isBehind) this.#behind.add(subscription);
+      const isOpen = this.#subscriptions.get(subscription.number) === subscription;
+      if (isOpen && subscription.isBehind) this.#behind.add(subscription);
     }
-    if (this.#behind.size > 0) this.#scheduleHighWatermarks();
     this.#context.countBytesOut(bytes);
     return pushes;
   }
@@ -352,34 +353,30 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
     // over.
     const handOver = this.kind === 'catch-up' && !needsDisk;
     if (read !== undefined) this.#push(subscription, read, handOver, pushes);
-    else if (handOver) pushes.push(this.#pushOf(subscription, undefined, true));
+    else if (handOver) pushes.push(this.#pushOf(subscription, NO_RECORDS, true));
     if (handOver) this.#end(number);
     else if (cursor.position < endOffset) this.#dirty.add(subscription);
     return read?.bytes ?? 0;
   }
 
-  /** Creates one push for each part of the read, which avoids copying the parts together. */
+  /** Creates one push for each large part of the read, which avoids copying the parts together. */
   #push(subscription: LeaderSubscription, read: ReadResult, handOver: boolean, pushes: Push[]): void {
     this.#taken.push(read);
     subscription.creditBytes -= read.bytes;
-    for (const [index, part] of read.parts.entries()) {
-      pushes.push(this.#pushOf(subscription, part, handOver && index === read.parts.length - 1));
+    const isJoined = read.parts.length > 1 && read.bytes < read.parts.length * JOINED_BYTES_MAX;
+    const parts = isJoined ? [concatBytes(read.parts)] : read.parts;
+    for (const [index, part] of parts.entries()) {
+      pushes.push(this.#pushOf(subscription, part, handOver && index === parts.length - 1));
     }
   }
 
-  #pushOf(subscription: LeaderSubscription, records: Uint8Array | undefined, handOver: boolean): Push {
+  #pushOf(subscription: LeaderSubscription, records: Uint8Array, handOver: boolean): Push {
     const { leader, partition, number } = subscription;
     subscription.sentHighWatermark = leader.highWatermark;
     subscription.sentStart = partition.log.startOffset;
     this.#behind.delete(subscription);
-    const push = Push.create({
-      subscription: number,
-      leaderEpoch: leader.leaderEpoch,
-      highWatermark: leader.highWatermark,
-      logStart: partition.log.startOffset,
-      handOver,
-    });
-    return records === undefined ? push : { ...push, records };
+    const { leaderEpoch, highWatermark } = leader;
+    return { subscription: number, leaderEpoch, highWatermark, logStart: partition.log.startOffset, records, handOver };
   }
 
   #sendToCatchUp(subscription: LeaderSubscription): void {
@@ -388,12 +385,20 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
     this.#answers.accept(number, { partition, leader, catchUp: true });
   }
 
+  /** Adds the high watermarks that wait to a message that leaves anyway. */
+  #addHighWatermarks(pushes: Push[]): void {
+    for (const subscription of this.#behind) pushes.push(this.#pushOf(subscription, NO_RECORDS, false));
+    this.#highWatermarkTimer?.cancel();
+    this.#highWatermarkTimer = undefined;
+  }
+
   #scheduleHighWatermarks(): void {
     this.#highWatermarkTimer ??= this.#context.timers.after(HIGH_WATERMARK_WAIT_MS, () => {
       this.#highWatermarkTimer = undefined;
       if (this.#closed) return;
       if (!this.#stream.ready()) return this.#scheduleHighWatermarks();
-      const push = [...this.#behind].map((subscription) => this.#pushOf(subscription, undefined, false));
+      const push: Push[] = [];
+      this.#addHighWatermarks(push);
       if (push.length > 0) this.#stream.send({ accepted: [], diverging: [], startAt: [], rejected: [], push });
     });
   }
