@@ -1,13 +1,21 @@
 import type { ChildProcess } from 'node:child_process';
 
+/** One listener serves all children, because Node warns of more than ten. */
+const children = new Set<ChildProcess>();
+
 /**
  * Kills the child when this process exits for any reason, a bug included. Only kill -9 of this process leaves it
  * running.
  */
 export function killOnExit(child: ChildProcess): void {
-  const kill = (): void => {
-    child.kill('SIGKILL');
-  };
-  process.once('exit', kill);
-  child.once('exit', () => process.off('exit', kill));
+  if (children.size === 0) process.once('exit', killChildren);
+  children.add(child);
+  child.once('exit', () => {
+    children.delete(child);
+    if (children.size === 0) process.off('exit', killChildren);
+  });
+}
+
+function killChildren(): void {
+  for (const child of children) child.kill('SIGKILL');
 }
