@@ -948,6 +948,9 @@ importers:
 
   packages/verification/bench:
     dependencies:
+      '@grpc/grpc-js':
+        specifier: 'catalog:'
+        version: 1.14.7
       '@moldau/base':
         specifier: workspace:*
         version: link:../../foundation/base

@@ -124,7 +124,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'cli',
       'harness',
     ],
-    npm: ['playwright-core'],
+    npm: ['@grpc/grpc-js', 'playwright-core'],
   },
   cli: {
     workspace: [

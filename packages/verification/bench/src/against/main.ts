@@ -5,22 +5,26 @@ import path from 'node:path';
 import { KAFKA_VERSION, runScript } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 import { AGAINST_USAGE, type AgainstOptions, againstOptions } from './against-options.ts';
+import type { Contestant } from './contestants/contestant.ts';
+import { floor } from './contestants/floor.ts';
 import { kafka } from './contestants/kafka.ts';
 import { moldau, type Variant } from './contestants/moldau.ts';
 import { SECURITIES } from './contestants/moldau-security.ts';
 import { nats } from './contestants/nats.ts';
 import { htmlPage } from './report/html.ts';
+import { markdownText } from './report/markdown.ts';
 import { tableText } from './report/table.ts';
-import type { Results } from './results.ts';
+import type { Measured, Results } from './results.ts';
 import { NATS_VERSION, Rivals } from './rivals.ts';
-import { ROWS } from './rows.ts';
+import { ROW_GROUPS, ROWS, THROUGHPUT } from './rows/rows.ts';
 import { measureAll } from './run.ts';
 
 await runScript({ usage: AGAINST_USAGE, read: againstOptions, run: main });
 
 async function main(options: AgainstOptions): Promise<number> {
   if (options.list) {
-    for (const { name, figures } of ROWS) process.stdout.write(`${name.padEnd(24)}${figures[0]?.title}\n`);
+    for (const { name, figures } of ROWS) process.stdout.write(`${name.padEnd(25)}${figures[0]?.title}\n`);
+    for (const [name, rows] of ROW_GROUPS) process.stdout.write(`${name.padEnd(25)}${rows.join(',')}\n`);
     return 0;
   }
   if (process.platform !== 'linux')
@@ -29,35 +33,41 @@ async function main(options: AgainstOptions): Promise<number> {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
     process.on(signal, () => stop.abort(new DevError(`stopped by ${signal}`)));
   }
+  const setup = setupOf(options);
+  let results: Results = { ...setup, isComplete: false, figures: [], warmUps: [] };
+  // A file that cannot be written must fail now, not after the first warm-up.
+  writeFiles(options, results);
   mkdirSync(options.data, { recursive: true });
   const data = mkdtempSync(path.join(options.data, '.moldau-bench-'));
   try {
-    const results = await resultsOf(options, data, stop.signal);
-    process.stdout.write(`\n${tableText(results)}`);
-    if (options.json !== undefined) writeFileSync(options.json, `${JSON.stringify(results, undefined, 2)}\n`);
-    if (options.html !== undefined) writeFileSync(options.html, htmlPage(results));
+    const measured = await measureAll({
+      ...options,
+      contestants: contestantsOf(options, new Rivals(stop.signal)),
+      firstLoad: THROUGHPUT,
+      data,
+      signal: stop.signal,
+      onMeasured: (line, soFar) => {
+        results = { ...results, ...soFar };
+        writeFiles(options, results);
+        process.stderr.write(`${(performance.now() / 1000).toFixed(0).padStart(4)} s  ${line}\n`);
+      },
+    });
+    results = { ...setup, ...measured, isComplete: true };
+    writeFiles(options, results);
     return 0;
   } finally {
     rmSync(data, { recursive: true });
+    process.stdout.write(`\n${tableText(results)}\n${markdownText(results)}`);
   }
 }
 
-async function resultsOf(options: AgainstOptions, data: string, signal: AbortSignal): Promise<Results> {
-  const startedAt = new Date().toISOString();
-  const rivals = new Rivals(signal);
-  const makers = { kafka, nats };
-  const figures = await measureAll({
-    contestants: [
-      ...variantsOf(options).map((variant) => moldau(variant, rivals)),
-      ...options.rivals.map((name) => makers[name](rivals)),
-    ],
-    rows: options.rows,
-    rounds: options.rounds,
-    times: options.times,
-    data,
-    signal,
-    onMeasured: (line) => process.stderr.write(`${line}\n`),
-  });
+function writeFiles({ json, html, markdown }: AgainstOptions, results: Results): void {
+  if (json !== undefined) writeFileSync(json, `${JSON.stringify(results, undefined, 2)}\n`);
+  if (html !== undefined) writeFileSync(html, htmlPage(results));
+  if (markdown !== undefined) writeFileSync(markdown, markdownText(results));
+}
+
+function setupOf({ rounds, times, rivals }: AgainstOptions): Omit<Results, keyof Measured | 'isComplete'> {
   return {
     machine: {
       cpu: cpus()[0]?.model ?? 'unknown',
@@ -65,16 +75,25 @@ async function resultsOf(options: AgainstOptions, data: string, signal: AbortSig
       memoryBytes: totalmem(),
       node: process.version,
     },
-    versions: { kafka: KAFKA_VERSION, nats: NATS_VERSION },
-    startedAt,
-    rounds: options.rounds,
-    seconds: options.times.durationMs / 1000,
-    warmUpSeconds: options.times.warmUpMs / 1000,
-    figures,
+    versions: { kafka: KAFKA_VERSION, ...(rivals.includes('nats') && { nats: NATS_VERSION }) },
+    startedAt: new Date().toISOString(),
+    rounds,
+    seconds: times.durationMs / 1000,
+    firstWarmUpSeconds: times.firstWarmUpMs / 1000,
+    warmUpSeconds: times.warmUpMs / 1000,
   };
 }
 
-function variantsOf({ security, validation }: AgainstOptions): Variant[] {
+function contestantsOf(options: AgainstOptions, rivals: Rivals): Contestant[] {
+  const makers = { kafka, nats };
+  return [
+    ...variantsOf(options).map((variant) => moldau(variant, rivals)),
+    ...options.rivals.map((name) => makers[name](rivals)),
+    ...(options.rivals.length > 0 ? [floor] : []),
+  ];
+}
+
+function variantsOf({ flushed, security, validation }: AgainstOptions): Variant[] {
   const others: Variant[] = [...(security ? SECURITIES : []), ...(validation ? (['unvalidated'] as const) : [])];
-  return others.length === 0 ? ['flushed', 'replicated'] : ['flushed', ...others];
+  return others.length === 0 && !flushed ? ['flushed', 'replicated'] : ['flushed', ...others];
 }

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { DevError } from '@moldau/local-cluster';
 
 /** Memory and processor time of processes, as the kernel reports them. */
@@ -12,13 +12,44 @@ export interface Usage {
 /** Unit of processor time in /proc. Linux uses the same on every machine. */
 const TICKS_PER_SECOND = 100;
 
-/** @throws the system's error if one of the processes has ended */
+/** Option without which Java ends idle compiler threads, whose processor time could then not be read. */
+export const KEEP_COMPILER_THREADS = '-XX:-UseDynamicNumberOfCompilerThreads';
+
+/** @throws DevError if one of the processes has ended */
 export function usageOf(pids: readonly number[]): Usage {
-  const seconds = pids.map((pid) => processorSeconds(readFileSync(`/proc/${pid}/stat`, 'utf8')));
   return {
-    processorSeconds: seconds.reduce((sum, one) => sum + one, 0),
-    residentBytes: pids.map((pid) => residentBytes(readFileSync(`/proc/${pid}/status`, 'utf8'))),
+    processorSeconds: secondsOf(pids),
+    residentBytes: pids.map((pid) => residentBytes(readProc(`${pid}/status`))),
   };
+}
+
+/** Returns the processor time of processes, or of threads (`PID/task/TID`). @throws DevError if one has ended */
+export function secondsOf(tasks: readonly (number | string)[]): number {
+  return tasks.reduce<number>((sum, task) => sum + processorSeconds(readProc(`${task}/stat`)), 0);
+}
+
+/** Returns the threads of Java's two compilers as `PID/task/TID`; none for another program. */
+export function compilerThreadsOf(pid: number): string[] {
+  const threads = unlessEnded(() => readdirSync(`/proc/${pid}/task`)) ?? [];
+  return threads
+    .map((thread) => `${pid}/task/${thread}`)
+    .filter((task) => /^C[12] Compiler/.test(unlessEnded(() => readFileSync(`/proc/${task}/comm`, 'utf8')) ?? ''));
+}
+
+function readProc(file: string): string {
+  const text = unlessEnded(() => readFileSync(`/proc/${file}`, 'utf8'));
+  if (text === undefined) throw new DevError(`process ${Number.parseInt(file, 10)} ended while it was measured`);
+  return text;
+}
+
+function unlessEnded<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof Error && 'code' in error && (error.code === 'ENOENT' || error.code === 'ESRCH'))
+      return undefined;
+    throw error;
+  }
 }
 
 /**

@@ -1,5 +1,6 @@
-import type { FigureKind } from './rows.ts';
+import type { FigureKind } from './rows/row.ts';
 import { type Summary, summarize } from './statistics.ts';
+import type { Curve } from './warm-up.ts';
 
 /** Values of one contestant for one figure. */
 export interface Entry {
@@ -17,8 +18,22 @@ export interface FigureResult extends FigureKind {
   readonly entries: readonly Entry[];
 }
 
+/** The warm-up of one contestant with the load of one row. */
+export interface WarmUp extends Curve {
+  readonly row: string;
+  readonly contestant: string;
+  readonly system: string;
+}
+
+export interface Measured {
+  readonly figures: readonly FigureResult[];
+  readonly warmUps: readonly WarmUp[];
+}
+
 /** Results of a run, from which all reports are made. */
-export interface Results {
+export interface Results extends Measured {
+  /** False while the run goes on, and if it was interrupted. */
+  readonly isComplete: boolean;
   readonly machine: {
     readonly cpu: string;
     readonly cores: number;
@@ -29,8 +44,9 @@ export interface Results {
   readonly startedAt: string;
   readonly rounds: number;
   readonly seconds: number;
+  /** Limits of a cluster's first warm-up, and of that of a row. */
+  readonly firstWarmUpSeconds: number;
   readonly warmUpSeconds: number;
-  readonly figures: readonly FigureResult[];
 }
 
 /** An entry, compared with the baseline. */
@@ -40,16 +56,19 @@ export interface Comparison extends Entry {
   readonly ratio: number | undefined;
   /** Target for Moldau's ratio to Kafka. */
   readonly goal: string | undefined;
+  /** Moldau's median as a multiple of the floor's. */
+  readonly floorRatio: number | undefined;
 }
 
-/** Returns the entry with which all others are compared: Kafka if it takes part, otherwise the first rival. */
+/** Returns the entry with which all others are compared: Kafka if it takes part, otherwise NATS. */
 export function baselineOf({ entries }: FigureResult): Entry | undefined {
-  return entries.find(({ system }) => system === 'kafka') ?? entries.find(({ system }) => system !== 'moldau');
+  return entries.find(({ system }) => system === 'kafka') ?? entries.find(({ system }) => system === 'nats');
 }
 
 export function compare(figure: FigureResult): Comparison[] {
   const baseline = baselineOf(figure);
   const base = baseline && summarize(baseline.values)?.median;
+  const floor = summarize(figure.entries.find(({ system }) => system === 'floor')?.values ?? [])?.median;
   return figure.entries.map((entry) => {
     const summary = summarize(entry.values);
     const hasGoal = figure.goal !== undefined && entry.system === 'moldau' && baseline?.system === 'kafka';
@@ -58,6 +77,7 @@ export function compare(figure: FigureResult): Comparison[] {
       summary,
       ratio: summary && base && entry !== baseline ? summary.median / base : undefined,
       goal: hasGoal ? `${figure.better === 'more' ? '>=' : '<='} ${figure.goal}x` : undefined,
+      floorRatio: summary && floor && entry.system === 'moldau' ? summary.median / floor : undefined,
     };
   });
 }

@@ -1,4 +1,5 @@
 import { ensureInstalled, ensureJars, KAFKA_VERSION } from '@moldau/harness';
+import { KafkaLoad } from './clients/kafka-load.ts';
 
 export const NATS_VERSION = '2.15.3';
 const NATS_TOOL_VERSION = '0.5.0';
@@ -22,6 +23,7 @@ export class Rivals {
   readonly #signal: AbortSignal;
   #jars: Promise<string> | undefined;
   #nats: Promise<string> | undefined;
+  #load: KafkaLoad | undefined;
 
   constructor(signal: AbortSignal) {
     this.#signal = signal;
@@ -31,6 +33,12 @@ export class Rivals {
   kafkaClassPath(): Promise<string> {
     this.#jars ??= ensureJars({ name: 'kafka', packages: JARS, signal: this.#signal });
     return this.#jars;
+  }
+
+  /** Returns the process with Kafka's client, and starts it if it does not run. @throws DevError */
+  async kafkaLoad(): Promise<KafkaLoad> {
+    if (this.#load?.pid === undefined) this.#load = await KafkaLoad.start(await this.kafkaClassPath(), this.#signal);
+    return this.#load;
   }
 
   /** Returns the directory with `nats-server` and `nats`. @throws DevError if they cannot be installed */

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { htmlPage } from '../../src/against/report/html.ts';
+import { markdownText } from '../../src/against/report/markdown.ts';
 import { numberText } from '../../src/against/report/numbers.ts';
 import { tableText } from '../../src/against/report/table.ts';
 import type { Entry, FigureResult, Results } from '../../src/against/results.ts';
@@ -7,6 +8,7 @@ import { summarize } from '../../src/against/statistics.ts';
 
 const moldau: Entry = { contestant: 'Moldau, flushed', system: 'moldau', values: [30, 10, 20] };
 const kafka: Entry = { contestant: 'Kafka, replicated', system: 'kafka', values: [10, 12, 8] };
+const floor: Entry = { contestant: 'floor', system: 'floor', values: [40] };
 const reason =
   'not installed: go cannot be run: spawn go ENOENT <&> "quoted", and so on until the line is much too long for it';
 const nats: Entry = { contestant: 'NATS, flushed', system: 'nats', values: [], missing: reason };
@@ -17,6 +19,7 @@ function results(...entries: Entry[]): Results {
     unit: 'MB/s',
     better: 'more',
     goal: 2.5,
+    floorGoal: 0.8,
     row: 'throughput',
     entries,
   };
@@ -26,7 +29,10 @@ function results(...entries: Entry[]): Results {
     startedAt: '2026-01-02T03:04:05Z',
     rounds: 3,
     seconds: 10,
+    firstWarmUpSeconds: 240,
     warmUpSeconds: 30,
+    isComplete: true,
+    warmUps: [],
     figures: [figure],
   };
 }
@@ -81,4 +87,48 @@ test('page: escapes values and loads nothing from elsewhere', () => {
   expect(page.match(/<svg /g)).toHaveLength(2);
   // The median is 20, and the highest value 30.
   expect(page).toContain('<rect width="65.33%"');
+});
+
+const UNSTEADY: Results = {
+  ...results(moldau, kafka, floor),
+  isComplete: false,
+  warmUps: [
+    {
+      row: 'throughput',
+      contestant: kafka.contestant,
+      system: 'kafka',
+      points: Array.from({ length: 24 }, (_, i) => ({
+        atSeconds: i + 1,
+        megabytesPerSecond: 100 + 2 * i,
+        secondsPerGigabyte: 20,
+        compilerPercent: 0,
+      })),
+      stillChanging: 'throughput rises by 9 %',
+    },
+  ],
+};
+
+test('table: has the curve of a warm-up in twelve columns, and the ratio to the floor', () => {
+  const text = tableText(UNSTEADY).replaceAll(/ +/g, ' ');
+  expect(text).toContain(' until second 2 4 6 8 10 12 14 16 18 20 22 24\n MB/s 101 105 109 ');
+  expect(text).toContain('goal to floor\n Moldau, flushed 20.0 10.0 30.0 2.00x >= 2.5x 0.500x\n');
+});
+
+test('page: draws the curve of a warm-up', () => {
+  expect(htmlPage(UNSTEADY)).toMatch(/<polyline class="kafka" points="4.2,32.9 [^"]* 100.0,2.0"/);
+});
+
+test.each([tableText, htmlPage, markdownText])('reports: %o says that a warm-up reached its limit', (report) => {
+  expect(report(UNSTEADY)).toContain('NOT steady at the limit of 24 s: throughput rises by 9 %');
+});
+
+test('Markdown: has medians with ranges, missing rounds, and the ratios to Kafka and the floor', () => {
+  expect(markdownText(UNSTEADY).split('\n').slice(2, 7)).toEqual([
+    '| median (range) | Moldau, flushed | Kafka, replicated | floor | Moldau, flushed to Kafka, replicated | goal |',
+    '|---|---|---|---|---|---|',
+    '| producing, MB/s | 20.0 (10.0 to 30.0) | 10.0 (8.00 to 12.0) | 40.0 (1 of 3 rounds) | 2.00x; 0.500x the floor | ≥ 2.5x; ≥ 0.8x the floor |',
+    '',
+    '- The run is not complete.',
+  ]);
+  expect(markdownText(results(moldau, nats))).toContain('- throughput, NATS, flushed: not installed');
 });

@@ -1,19 +1,22 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { createTopics, decodeResponse, metadata } from '@moldau/kafka-protocol';
+import { createTopics, decodeResponse, deleteTopics, metadata, produce } from '@moldau/kafka-protocol';
 import { DevError } from '@moldau/local-cluster';
 import { KafkaPeer } from '../../connections/kafka-peer.ts';
 import { BROKERS, READY_DEADLINE_MS, READY_POLL_MS } from '../contestants/contestant.ts';
 
 const CREATE_TOPICS_VERSION = 5;
+const DELETE_TOPICS_VERSION = 5;
 const METADATA_VERSION = 9;
+const PRODUCE_VERSION = 9;
 const RESPONSE_DEADLINE_MS = 60_000;
 /** UNKNOWN_TOPIC_OR_PARTITION: the broker has not received the metadata of the topic yet. */
 const UNKNOWN_TOPIC = 3;
 
-/** Creates topics and reads the metadata of any cluster with the Kafka protocol. */
+/** Creates and deletes topics, and reads the metadata of any cluster with the Kafka protocol. */
 export class KafkaAdmin {
   readonly #bootstrap: readonly string[];
   readonly #signal: AbortSignal;
+  readonly #created: string[] = [];
 
   constructor(bootstrap: readonly string[], signal: AbortSignal) {
     this.#bootstrap = bootstrap;
@@ -52,6 +55,39 @@ export class KafkaAdmin {
     if (created?.errorCode !== 0) {
       throw new DevError(`topic ${name} was not created: ${created?.errorMessage ?? `error ${created?.errorCode}`}`);
     }
+    this.#created.push(name);
+  }
+
+  /** Deletes the topics that it has created. @throws DevError */
+  async deleteTopics(): Promise<void> {
+    const [address = ''] = this.#bootstrap;
+    const request = { topicNames: this.#created.splice(0), timeoutMs: RESPONSE_DEADLINE_MS };
+    if (request.topicNames.length === 0) return;
+    const response = await sendAdminRequest(address, this.#signal, (peer) =>
+      peer.ask(deleteTopics, DELETE_TOPICS_VERSION, request),
+    );
+    const { responses } = decodeResponse(deleteTopics, DELETE_TOPICS_VERSION, response);
+    const kept = responses.find(({ errorCode }) => errorCode !== 0);
+    if (kept)
+      throw new DevError(`topic ${kept.name} was not deleted: ${kept.errorMessage ?? `error ${kept.errorCode}`}`);
+  }
+
+  /** Offers a batch for partition 0 to each broker. Returns whether one of them appended it. @throws DevError */
+  async accepts(topic: string, batch: Uint8Array): Promise<boolean> {
+    const topicData = [{ name: topic, partitionData: [{ index: 0, records: batch }] }];
+    for (const address of this.#bootstrap) {
+      const response = await sendAdminRequest(address, this.#signal, (peer) =>
+        peer.ask(produce, PRODUCE_VERSION, { acks: -1, timeoutMs: RESPONSE_DEADLINE_MS, topicData }),
+      );
+      const { responses } = decodeResponse(produce, PRODUCE_VERSION, response);
+      if (responses[0]?.partitionResponses[0]?.errorCode === 0) return true;
+    }
+    return false;
+  }
+
+  /** Offers the batch until a broker appends it. @throws DevError after a deadline */
+  untilAccepted(topic: string, batch: Uint8Array): Promise<void> {
+    return this.#until(`no broker accepts a batch for ${topic}`, () => this.accepts(topic, batch));
   }
 
   async untilInSync(name: string): Promise<void> {
@@ -97,16 +133,21 @@ async function sendAdminRequest(
   signal: AbortSignal,
   ask: (peer: KafkaPeer) => Promise<Uint8Array>,
 ): Promise<Uint8Array> {
-  const peer = await KafkaPeer.open(address);
   const late = AbortSignal.any([signal, AbortSignal.timeout(RESPONSE_DEADLINE_MS)]);
+  let peer: KafkaPeer | undefined;
   try {
+    peer = await KafkaPeer.open(address);
     return await Promise.race([
       ask(peer),
       new Promise<never>((_, reject) => {
         late.addEventListener('abort', () => reject(new DevError(`${address} does not answer`)));
       }),
     ]);
+  } catch (error) {
+    // A broker that has ended is a result of its system, and must not end the whole run.
+    if (error instanceof Error && 'syscall' in error) throw new DevError(`${address} failed: ${error.message}`);
+    throw error;
   } finally {
-    peer.close();
+    peer?.close();
   }
 }

@@ -1,31 +1,29 @@
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { runTool } from '@moldau/harness';
+import type { Rivals } from '../rivals.ts';
 import { KafkaAdmin } from './kafka-admin.ts';
-import { latencies, ProducerWindow, readersRate } from './kafka-tools-output.ts';
+import type { LoadFields } from './kafka-load.ts';
+import { latencies, progressIn } from './kafka-load-output.ts';
 import {
   BATCH_BYTES,
+  type Compression,
   type FillLoad,
   type Latencies,
   type LatencyLoad,
+  LEAD_IN_MS,
   type LoadClient,
   PARTITIONS,
-  PRODUCED_BYTES_PER_SECOND_MAX,
   type ProduceLoad,
-  type Rate,
+  producedBytesMax,
   RECORD_BYTES,
+  type Window,
 } from './load-client.ts';
-import { payloadLines } from './payloads.ts';
+import { compressedBatch, payloadLines } from './payloads.ts';
 
-const LATENCY_PROGRAM = fileURLToPath(new URL('KafkaLatency.java', import.meta.url));
-const READERS_PROGRAM = fileURLToPath(new URL('KafkaReaders.java', import.meta.url));
-const PRODUCER = 'org.apache.kafka.tools.ProducerPerformance';
-/** Time allowed besides the load: to start Java, join a group and finish the last records. */
+/** Time allowed besides the load: to connect, and to finish the last records. */
 const OVERHEAD_MS = 120_000;
-/** Minimum rate of writing and reading. A slower system counts as hanging. */
+/** Minimum rate of writing. A slower system counts as hanging. */
 const BYTES_PER_MS_MIN = 2_000;
-const INTERVAL_MS = 250;
 /** Maximum number of partitions in one request: Kafka's controller writes all changes of a request at once. */
 const TOPIC_PARTITIONS_MAX = 1_000;
 /**
@@ -33,132 +31,144 @@ const TOPIC_PARTITIONS_MAX = 1_000;
  * the same record again.
  */
 const PAYLOADS = 5_000;
+/** What Kafka's ConsumerPerformance sets. */
+const READER_SETTINGS = { 'client.receive.buffer.bytes': 2 * 1024 * 1024, 'client.check.crcs': 'false' };
 
 export interface KafkaClientOptions {
   readonly bootstrap: readonly string[];
   /** Another listener for the load, and the properties file with which clients connect to it. */
   readonly listener?: { readonly bootstrap: readonly string[]; readonly configFile: string } | undefined;
-  /** Class path with Kafka's tools. */
-  readonly classPath: string;
-  /** Directory for input files of the tools. */
+  readonly rivals: Rivals;
+  /** Directory for input files of the load. */
   readonly directory: string;
   /** Configuration of every topic. */
   readonly topicConfigs: ReadonlyMap<string, string>;
   readonly signal: AbortSignal;
 }
 
-/** Load from Kafka's Java client. Uses Kafka's own performance classes where they measure the required figure. */
+/** Load from Kafka's Java client. */
 export class KafkaClient implements LoadClient {
   readonly #options: KafkaClientOptions;
   readonly #admin: KafkaAdmin;
-  #topics = 0;
+  /** Topics of loads by their number of partitions. A load continues in the topic of the one before. */
+  readonly #loadTopics = new Map<number, string>();
+  #names = 0;
 
   constructor(options: KafkaClientOptions) {
     this.#options = options;
     this.#admin = new KafkaAdmin(options.bootstrap, options.signal);
   }
 
-  async produce(load: ProduceLoad): Promise<Rate> {
-    const topic = await this.#freshTopic(load.partitions);
-    const totalMs = load.warmUpMs + load.durationMs;
-    const records = Math.ceil((PRODUCED_BYTES_PER_SECOND_MAX * totalMs) / 1000 / load.recordBytes);
-    const window = new ProducerWindow(load);
-    await this.#java(totalMs, (line) => window.add(line), [
-      ...this.#producing(topic, records, load.recordBytes),
-      `acks=${load.acks}`,
-      `batch.size=${load.batchBytes}`,
-      `compression.type=${load.compression}`,
-    ]);
-    return window.rate;
+  async pids(): Promise<number[]> {
+    const { pid } = await this.#options.rivals.kafkaLoad();
+    return pid === undefined ? [] : [pid];
   }
 
-  async measureLatency(load: LatencyLoad): Promise<Latencies> {
-    const topic = await this.#freshTopic(load.partitions);
-    const counts = [RECORD_BYTES, load.recordsPerSecond, load.consumers, load.warmUpMs, load.durationMs];
-    const { listener } = this.#options;
-    const { bootstrap } = listener ?? this.#options;
-    const argv = [LATENCY_PROGRAM, bootstrap.join(','), topic, ...counts.map(String)];
-    if (listener) argv.push(listener.configFile);
-    return latencies(await this.#java(load.warmUpMs + load.durationMs, undefined, argv));
+  async produce(load: ProduceLoad, window: Window): Promise<void> {
+    await this.#measure(window, {
+      kind: 'produce',
+      topic: await this.#loadTopic(load.partitions),
+      payloadFile: this.#payloadFile(load.recordBytes),
+      bytesMax: producedBytesMax(window.durationMs),
+      transactionMs: load.transactionMs,
+      'client.transactional.id': load.transactionMs === undefined ? undefined : this.#newName(),
+      'client.acks': load.acks,
+      'client.batch.size': load.batchBytes,
+      'client.compression.type': load.compression,
+    });
+  }
+
+  async measureLatency({ partitions, recordsPerSecond, consumers }: LatencyLoad, window: Window): Promise<Latencies> {
+    const output = await this.#measure(window, {
+      kind: 'latency',
+      topic: await this.#loadTopic(partitions),
+      recordBytes: RECORD_BYTES,
+      recordsPerSecond,
+      consumers,
+      // Without linger, no record waits in the client for others to share its batch.
+      'client.linger.ms': 0,
+    });
+    return latencies(output);
   }
 
   async fill({ topic, records }: FillLoad): Promise<void> {
     await this.#admin.createTopic(topic, PARTITIONS, this.#options.topicConfigs);
-    const argv = [...this.#producing(topic, records, RECORD_BYTES), 'acks=all', `batch.size=${BATCH_BYTES}`];
-    await this.#java((records * RECORD_BYTES) / BYTES_PER_MS_MIN, undefined, argv);
+    const payloadFile = this.#payloadFile(RECORD_BYTES);
+    const fields = { kind: 'fill', topic, records, payloadFile, 'client.batch.size': BATCH_BYTES };
+    await this.#run(fields, (records * RECORD_BYTES) / BYTES_PER_MS_MIN, () => undefined);
+  }
+
+  async read({ topic }: FillLoad, readers: number, window: Window): Promise<void> {
+    await this.#measure(window, { kind: 'read', topic, readers, ...READER_SETTINGS });
+  }
+
+  async validatesBatches(compression: Compression): Promise<boolean> {
+    const topic = await this.#newTopic(1);
+    // The right batch shows that the other is refused for its content.
+    await this.#admin.untilAccepted(topic, await compressedBatch(compression, 1));
+    return !(await this.#admin.accepts(topic, await compressedBatch(compression, 2)));
   }
 
   async addPartitions(count: number): Promise<void> {
     for (let left = count; left > 0; left -= TOPIC_PARTITIONS_MAX) {
-      await this.#freshTopic(Math.min(left, TOPIC_PARTITIONS_MAX));
+      await this.#newTopic(Math.min(left, TOPIC_PARTITIONS_MAX));
     }
   }
 
   async createTopicMs(): Promise<number> {
     const startedAtMs = performance.now();
-    await this.#admin.requestTopic(`bench-${++this.#topics}`, 1, this.#options.topicConfigs);
+    await this.#admin.requestTopic(this.#newName(), 1, this.#options.topicConfigs);
     return performance.now() - startedAtMs;
   }
 
-  async read({ topic, records }: FillLoad, readers: number): Promise<Rate> {
-    const output = await this.#java((readers * records * RECORD_BYTES) / BYTES_PER_MS_MIN, undefined, [
-      READERS_PROGRAM,
-      String(readers),
-      ...this.#connecting(),
-      '--topic',
-      topic,
-      '--num-records',
-      String(records),
-      '--hide-header',
-    ]);
-    return readersRate(output, readers);
+  deleteTopics(): Promise<void> {
+    this.#loadTopics.clear();
+    return this.#admin.deleteTopics();
   }
 
   untilInSync(topic: string): Promise<void> {
     return this.#admin.untilInSync(topic);
   }
 
-  async #freshTopic(partitions: number): Promise<string> {
-    const topic = `bench-${++this.#topics}`;
+  async #loadTopic(partitions: number): Promise<string> {
+    const topic = this.#loadTopics.get(partitions) ?? (await this.#newTopic(partitions));
+    this.#loadTopics.set(partitions, topic);
+    return topic;
+  }
+
+  async #newTopic(partitions: number): Promise<string> {
+    const topic = this.#newName();
     await this.#admin.createTopic(topic, partitions, this.#options.topicConfigs);
     return topic;
   }
 
-  #connecting(): string[] {
-    const { listener } = this.#options;
-    const { bootstrap } = listener ?? this.#options;
-    return ['--bootstrap-server', bootstrap.join(','), ...(listener ? ['--command-config', listener.configFile] : [])];
+  #newName(): string {
+    return `bench-${++this.#names}`;
   }
 
-  /** Returns the arguments for ProducerPerformance. Properties of its producer can follow them. */
-  #producing(topic: string, records: number, recordBytes: number): string[] {
-    const payloads = path.join(this.#options.directory, 'payloads');
-    writeFileSync(payloads, payloadLines(PAYLOADS, recordBytes));
-    return [
-      PRODUCER,
-      ...this.#connecting(),
-      '--topic',
-      topic,
-      '--num-records',
-      String(records),
-      '--payload-file',
-      payloads,
-      '--throughput',
-      '-1',
-      '--reporting-interval',
-      String(INTERVAL_MS),
-      '--command-property',
-    ];
+  #payloadFile(recordBytes: number): string {
+    const file = path.join(this.#options.directory, `payloads-${recordBytes}`);
+    if (!existsSync(file)) writeFileSync(file, payloadLines(PAYLOADS, recordBytes));
+    return file;
   }
 
-  #java(loadMs: number, onLine: ((line: string) => boolean) | undefined, argv: readonly string[]): Promise<string> {
-    const { classPath, signal } = this.#options;
-    return runTool({
-      program: 'java',
-      argv: ['-Xmx1g', '-Dorg.slf4j.simpleLogger.defaultLogLevel=error', '-cp', classPath, ...argv],
-      deadlineMs: loadMs + OVERHEAD_MS,
-      signal,
-      ...(onLine && { onLine }),
+  /** Runs a load with a window. Returns what it printed besides its progress. */
+  async #measure(window: Window, fields: LoadFields): Promise<string> {
+    const { durationMs, intervalMs } = window;
+    const lines: string[] = [];
+    await this.#run({ ...fields, leadInMs: LEAD_IN_MS, durationMs, intervalMs }, durationMs, (line) => {
+      const progress = progressIn(line);
+      if (progress) window.onProgress(progress);
+      else lines.push(line);
     });
+    return lines.join('\n');
+  }
+
+  async #run(fields: LoadFields, loadMs: number, onLine: (line: string) => void): Promise<void> {
+    const { listener, rivals } = this.#options;
+    const { bootstrap } = listener ?? this.#options;
+    const connecting = { 'client.bootstrap.servers': bootstrap.join(','), configFile: listener?.configFile };
+    const load = await rivals.kafkaLoad();
+    await load.run({ ...fields, ...connecting }, loadMs + OVERHEAD_MS, onLine);
   }
 }

@@ -1,22 +1,25 @@
 import path from 'node:path';
 import { runTool } from '@moldau/harness';
-import { DevError } from '@moldau/local-cluster';
 import { BROKERS } from '../contestants/contestant.ts';
 import {
   BATCH_BYTES,
   type FillLoad,
   type Latencies,
   type LatencyLoad,
-  type LoadClient,
+  LEAD_IN_MS,
+  NoSuchLoadError,
   PARTITIONS,
-  PRODUCED_BYTES_PER_SECOND_MAX,
   type ProduceLoad,
-  type Rate,
+  producedBytesMax,
   RECORD_BYTES,
+  type Window,
 } from './load-client.ts';
 import { natsMessagesPerSecond, natsPercentiles } from './nats-tool-output.ts';
+import { PartialClient } from './partial-client.ts';
 
 const SUBJECT = 'bench';
+/** Name that the tool gives its stream. */
+const STREAM = 'benchstream';
 /**
  * Records of a first trial. Its rate determines how many records the measured load needs to last as long as required.
  */
@@ -30,7 +33,6 @@ const OVERHEAD_MS = 120_000;
 /** Minimum rate of writing and reading. A slower system counts as hanging. */
 const BYTES_PER_MS_MIN = 1_000;
 const STREAM_BYTES_MAX = '100GB';
-const NO_SUCH_LOAD = 'the NATS tool does not support this load';
 
 export interface NatsClientOptions {
   readonly servers: readonly string[];
@@ -42,67 +44,63 @@ export interface NatsClientOptions {
 }
 
 /** Load from the benchmark of NATS's command line, on one stream. A stream is one log, like a partition. */
-export class NatsClient implements LoadClient {
+export class NatsClient extends PartialClient {
   readonly #options: NatsClientOptions;
+  #hasStream = false;
 
   constructor(options: NatsClientOptions) {
+    super();
     this.#options = options;
   }
 
-  async produce({ recordBytes, warmUpMs, durationMs, onWindow, ...load }: ProduceLoad): Promise<Rate> {
-    const isPlain = load.acks === 'all' && load.compression === 'none' && load.batchBytes === BATCH_BYTES;
-    if (!isPlain || load.partitions !== PARTITIONS) throw new DevError(NO_SUCH_LOAD);
-    const lasting = (ms: number, perSecond: number): number => {
-      const most = PRODUCED_BYTES_PER_SECOND_MAX / recordBytes;
-      return Math.ceil((Math.min(perSecond, most) * ms) / 1000);
-    };
-    const cold = await this.#publish(TRIAL_RECORDS, recordBytes);
-    const warm = await this.#publish(lasting(warmUpMs, cold), recordBytes);
-    onWindow();
-    const records = lasting(durationMs, warm);
+  async produce({ recordBytes, ...load }: ProduceLoad, window: Window): Promise<void> {
+    const isPlain = load.acks === undefined && load.compression === undefined && load.transactionMs === undefined;
+    const hasUsualBatches = load.batchBytes === undefined || load.batchBytes === BATCH_BYTES;
+    if (!isPlain || !hasUsualBatches || load.partitions !== PARTITIONS) throw new NoSuchLoadError();
+    const lasting = (ms: number, perSecond: number): number =>
+      Math.ceil(Math.min((perSecond * ms) / 1000, producedBytesMax(ms) / recordBytes));
+    const trial = await this.#publish(TRIAL_RECORDS, recordBytes);
+    const records = lasting(window.durationMs, await this.#publish(lasting(LEAD_IN_MS, trial), recordBytes));
+    window.onProgress({ bytes: 0, elapsedMs: 0 });
     const perSecond = await this.#publish(records, recordBytes);
-    onWindow();
-    return { bytes: records * recordBytes, elapsedMs: (records / perSecond) * 1000 };
+    window.onProgress({ bytes: records * recordBytes, elapsedMs: (records / perSecond) * 1000 });
   }
 
-  async measureLatency({
-    recordsPerSecond,
-    partitions,
-    consumers,
-    warmUpMs,
-    durationMs,
-  }: LatencyLoad): Promise<Latencies> {
-    if (consumers > 0) throw new DevError('the NATS tool does not measure latency to consumers of a stream');
-    if (partitions !== PARTITIONS) throw new DevError(NO_SUCH_LOAD);
+  async measureLatency({ recordsPerSecond, partitions, consumers }: LatencyLoad, window: Window): Promise<Latencies> {
+    if (consumers > 0) throw new NoSuchLoadError('the NATS tool does not measure latency to consumers of a stream');
+    if (partitions !== PARTITIONS) throw new NoSuchLoadError();
     const clients = Math.ceil((recordsPerSecond * PUBLISHERS_PER_1000_RECORDS) / 1000);
     const load = async (ms: number): Promise<string> => {
       const rate = ['--throughput', String(recordsPerSecond), '--duration', `${ms}ms`, '--clients', String(clients)];
       return await this.#bench(['pub', 'sync', SUBJECT, ...this.#stream(), ...rate], ms);
     };
-    await load(warmUpMs);
-    return { acknowledged: natsPercentiles(await load(durationMs)) };
+    await load(LEAD_IN_MS);
+    window.onProgress({ bytes: 0, elapsedMs: 0 });
+    const output = await load(window.durationMs);
+    const records = (natsMessagesPerSecond(output) * window.durationMs) / 1000;
+    window.onProgress({ bytes: records * RECORD_BYTES, elapsedMs: window.durationMs });
+    return { acknowledged: natsPercentiles(output) };
   }
 
-  async fill({ records }: FillLoad): Promise<void> {
+  override async fill({ records }: FillLoad): Promise<void> {
     await this.#publish(records, RECORD_BYTES);
   }
 
-  addPartitions(): Promise<void> {
-    return Promise.reject(new DevError(NO_SUCH_LOAD));
-  }
-
-  createTopicMs(): Promise<number> {
-    return Promise.reject(new DevError(NO_SUCH_LOAD));
-  }
-
-  async read({ records }: FillLoad, readers: number): Promise<Rate> {
+  /** Reads the stream once, however long that takes. */
+  override async read({ records }: FillLoad, readers: number, window: Window): Promise<void> {
     const bytes = records * RECORD_BYTES * readers;
     const counts = ['--msgs', String(records), '--clients', String(readers), '--size', String(RECORD_BYTES)];
+    window.onProgress({ bytes: 0, elapsedMs: 0 });
     const output = await this.#bench(['ordered', ...counts], bytes / BYTES_PER_MS_MIN);
-    return { bytes, elapsedMs: ((records * readers) / natsMessagesPerSecond(output)) * 1000 };
+    window.onProgress({ bytes, elapsedMs: ((records * readers) / natsMessagesPerSecond(output)) * 1000 });
   }
 
-  async untilInSync(): Promise<void> {
+  async deleteTopics(): Promise<void> {
+    if (this.#hasStream) await this.#nats(['stream', 'rm', STREAM, '--force'], 0);
+    this.#hasStream = false;
+  }
+
+  override async untilInSync(): Promise<void> {
     await this.#options.untilInSync();
   }
 
@@ -113,15 +111,21 @@ export class NatsClient implements LoadClient {
     return natsMessagesPerSecond(await this.#bench(argv, (records * recordBytes) / BYTES_PER_MS_MIN));
   }
 
+  /** Returns the arguments that create the stream. */
   #stream(): string[] {
+    this.#hasStream = true;
     return ['--create', '--replicas', String(BROKERS), '--storage', 'file', '--maxbytes', STREAM_BYTES_MAX];
   }
 
   #bench(argv: readonly string[], loadMs: number): Promise<string> {
+    return this.#nats(['bench', 'js', ...argv, '--no-progress'], loadMs);
+  }
+
+  #nats(argv: readonly string[], loadMs: number): Promise<string> {
     const { programs, servers, signal } = this.#options;
     return runTool({
       program: path.join(programs, 'nats'),
-      argv: ['--no-context', '--server', servers.join(','), 'bench', 'js', ...argv, '--no-progress'],
+      argv: ['--no-context', '--server', servers.join(','), ...argv],
       deadlineMs: loadMs + OVERHEAD_MS,
       signal,
     });

@@ -1,12 +1,14 @@
 import { randomInt } from 'node:crypto';
+import { nativeChecksum, nodeCompression } from '@moldau/host';
+import { atOnce, BATCH_HEADER_BYTES, BatchBuilder, compressLz4, DEFAULT_LEVELS, withRecords } from '@moldau/records';
+import type { Compression } from './load-client.ts';
 
 const FIELDS = ['symbol', 'price', 'volume', 'time', 'venue', 'account', 'order', 'side', 'currency', 'status'];
 const NUMBER_END = 1_000_000;
 
 /**
- * Returns text that resembles JSON: one record per line, each with this number of bytes. ProducerPerformance picks
- * records from it. Without it, the tool generates every byte of every record at random, and on a small machine takes
- * processor time from the measured brokers.
+ * Returns text that resembles JSON: one record per line, each with this number of bytes. The producer takes its records
+ * from it, because generating each one would take processor time from the measured brokers.
  */
 export function payloadLines(count: number, recordBytes: number): string {
   return Array.from({ length: count }, () => {
@@ -16,4 +18,20 @@ export function payloadLines(count: number, recordBytes: number): string {
     }
     return record.slice(0, recordBytes);
   }).join('\n');
+}
+
+/** Returns a compressed batch with one record. Its checksum is right, whatever number of records its header claims. */
+export async function compressedBatch(codec: Compression, claimedRecords: number): Promise<Uint8Array> {
+  const records = batchOf(1).subarray(BATCH_HEADER_BYTES);
+  const level = DEFAULT_LEVELS[codec];
+  const compressed =
+    codec === 'lz4' ? atOnce(compressLz4(records, level)) : await nodeCompression.compress(codec, records, level);
+  return withRecords(batchOf(claimedRecords), compressed, codec, nativeChecksum);
+}
+
+function batchOf(records: number): Uint8Array {
+  const builder = new BatchBuilder();
+  const nowMs = Date.now();
+  for (let i = 0; i < records; i++) builder.append({ key: null, value: new Uint8Array(1), headers: [] }, nowMs);
+  return builder.finish(nativeChecksum);
 }

@@ -5,7 +5,9 @@ export interface Contestant {
   /** Name in tables. */
   readonly name: string;
   /** System to which it belongs. A system can take part with several durability settings. */
-  readonly system: 'moldau' | 'kafka' | 'nats';
+  readonly system: 'moldau' | 'kafka' | 'nats' | 'floor';
+  /** Whether it opens compressed batches and checks their records. The rows with a codec verify that. */
+  readonly validatesBatches: boolean;
   /**
    * Starts three nodes that store records, with their files in an empty directory.
    *

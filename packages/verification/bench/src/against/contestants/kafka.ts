@@ -6,6 +6,7 @@ import { runTool } from '@moldau/harness';
 import { findFreePorts } from '@moldau/local-cluster';
 import { KafkaAdmin } from '../clients/kafka-admin.ts';
 import { KafkaClient } from '../clients/kafka-client.ts';
+import { KEEP_COMPILER_THREADS } from '../process-usage.ts';
 import type { Rivals } from '../rivals.ts';
 import { BROKERS, type Cluster, type Contestant } from './contestant.ts';
 import { NodeProcess } from './node-process.ts';
@@ -13,6 +14,8 @@ import { NodeProcess } from './node-process.ts';
 const CONTROLLERS = 3;
 const FIRST_CONTROLLER_ID = 11;
 const FORMAT_DEADLINE_MS = 60_000;
+/** Java options for a tool that ends before optimized code would pay. */
+const SHORT_RUN_OPTIONS = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
 /** Java options of Kafka's own start script. */
 export const JAVA_OPTIONS: readonly string[] = [
   '-Xms1G',
@@ -34,6 +37,7 @@ export function kafka(rivals: Rivals): Contestant {
   return {
     name: 'Kafka, replicated',
     system: 'kafka',
+    validatesBatches: true,
     start: async (directory, signal) => {
       const classPath = await rivals.kafkaClassPath();
       const ports = await findFreePorts(CONTROLLERS + BROKERS);
@@ -45,7 +49,7 @@ export function kafka(rivals: Rivals): Contestant {
           new NodeProcess({
             name,
             program: 'java',
-            argv: [...JAVA_OPTIONS, '-cp', classPath, 'kafka.Kafka', file],
+            argv: [...JAVA_OPTIONS, KEEP_COMPILER_THREADS, '-cp', classPath, 'kafka.Kafka', file],
             logFile: log,
           }),
       );
@@ -54,7 +58,7 @@ export function kafka(rivals: Rivals): Contestant {
       return new KafkaCluster(
         processes,
         new KafkaAdmin(bootstrap, signal),
-        new KafkaClient({ bootstrap, classPath, directory, topicConfigs: new Map(), signal }),
+        new KafkaClient({ bootstrap, rivals, directory, topicConfigs: new Map(), signal }),
       );
     },
   };
@@ -86,6 +90,9 @@ function plan(directory: string, ports: readonly number[]): KafkaNode[] {
       `offsets.topic.replication.factor=${BROKERS}`,
       // The same as in Moldau's local cluster. With a single consumer, the delay would only cost time.
       'group.initial.rebalance.delay.ms=0',
+      // By default the files of a deleted topic stay for a minute, in which the loads would fill the disk.
+      'log.segment.delete.delay.ms=100',
+      'log.initial.task.delay.ms=100',
     ];
     const file = path.join(home, 'server.properties');
     writeFileSync(file, `${properties.join('\n')}\n`);
@@ -99,7 +106,17 @@ export async function format(
 ): Promise<void> {
   await runTool({
     program: 'java',
-    argv: ['-cp', classPath, 'kafka.tools.StorageTool', 'format', '--cluster-id', clusterId, '--config', file],
+    argv: [
+      ...SHORT_RUN_OPTIONS,
+      '-cp',
+      classPath,
+      'kafka.tools.StorageTool',
+      'format',
+      '--cluster-id',
+      clusterId,
+      '--config',
+      file,
+    ],
     deadlineMs: FORMAT_DEADLINE_MS,
     signal,
   });

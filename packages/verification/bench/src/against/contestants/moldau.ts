@@ -6,6 +6,8 @@ import { BROKERS, type Cluster, CONTROLLERS, type Contestant } from './contestan
 import { SECURITIES, type Security, setUpSecurity } from './moldau-security.ts';
 
 const RESTARTED = 'broker-1';
+/** By default a slow follower leaves the ISR for a while. Moldau would then wait for two copies, and Kafka for three. */
+const KEEP_SLOW_FOLLOWERS = ['replica.slow.time.max.ms', '0'] as const;
 
 /** Each differs from `flushed`, which has the defaults, in one respect. */
 export type Variant = 'flushed' | 'replicated' | 'unvalidated' | Security;
@@ -16,8 +18,10 @@ export function moldau(variant: Variant, rivals: Rivals): Contestant {
   return {
     name: `Moldau, ${variant}`,
     system: 'moldau',
+    validatesBatches: variant !== 'unvalidated',
     start: async (directory, signal) => {
-      const classPath = await rivals.kafkaClassPath();
+      // The installation must not count as time until the cluster is ready.
+      await rivals.kafkaClassPath();
       const locks = security && (await setUpSecurity(security, directory));
       const cluster = await LocalCluster.start({
         data: directory,
@@ -26,6 +30,7 @@ export function moldau(variant: Variant, rivals: Rivals): Contestant {
         port: 0,
         restart: false,
         ...locks?.cluster,
+        settings: new Map([KEEP_SLOW_FOLLOWERS, ...(locks?.cluster.settings ?? [])]),
       });
       const topicConfigs = new Map([['durability', variant === 'replicated' ? variant : 'flushed']]);
       if (variant === 'unvalidated') topicConfigs.set('batch.validation.enable', 'false');
@@ -36,7 +41,7 @@ export function moldau(variant: Variant, rivals: Rivals): Contestant {
           await new KafkaAdmin(bootstrap, signal).untilReady();
           await locks?.createUser(bootstrap);
         },
-        new KafkaClient({ bootstrap, listener: locks?.listener, classPath, directory, topicConfigs, signal }),
+        new KafkaClient({ bootstrap, listener: locks?.listener, rivals, directory, topicConfigs, signal }),
       );
     },
   };

@@ -14,6 +14,7 @@ export function nats(rivals: Rivals): Contestant {
   return {
     name: 'NATS, flushed',
     system: 'nats',
+    validatesBatches: false,
     start: async (directory, signal) => {
       const programs = await rivals.natsPrograms();
       const ports = await findFreePorts(3 * BROKERS);
