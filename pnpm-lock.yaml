@@ -108,6 +108,9 @@ importers:
       '@bradenmacdonald/s3-lite-client':
         specifier: ^1.0.0
         version: 1.0.0
+      '@grpc/grpc-js':
+        specifier: ^1.14.0
+        version: 1.14.7
       '@hono/zod-openapi':
         specifier: ^1.1.0
         version: 1.6.3(hono@4.13.27)(zod@4.6.7)
@@ -357,6 +360,9 @@ importers:
 
   packages/foundation/host:
     dependencies:
+      '@grpc/grpc-js':
+        specifier: 'catalog:'
+        version: 1.14.7
       '@moldau/base':
         specifier: workspace:*
         version: link:../base
@@ -376,9 +382,6 @@ importers:
         specifier: 'catalog:'
         version: 10.4.0
     devDependencies:
-      '@grpc/grpc-js':
-        specifier: 'catalog:'
-        version: 1.14.7
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../../verification/sim-host

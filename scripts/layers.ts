@@ -83,7 +83,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     inferred: true,
     browser: true,
   },
-  host: { workspace: ['base'], npm: ['@node-rs/crc32', 'jose', 'level', 'node-forge', 'pino'] },
+  host: { workspace: ['base'], npm: ['@grpc/grpc-js', '@node-rs/crc32', 'jose', 'level', 'node-forge', 'pino'] },
   server: {
     workspace: [
       'base',
@@ -196,7 +196,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
 /** Additional packages that tests may import. */
 export const TEST_LAYER: Layer = {
   workspace: ['host', 'registry', 'sim', 'sim-host', 'testing'],
-  npm: ['@grpc/grpc-js', 'ajv', 'avsc', 'protobufjs', 'fast-check', 'vitest'],
+  npm: ['ajv', 'avsc', 'protobufjs', 'fast-check', 'vitest'],
 };
 
 /** Imports that are allowed in only one file of a package: the rest of the client does not depend on Node. */

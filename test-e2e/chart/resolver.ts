@@ -15,7 +15,7 @@ async function lookUp(name: string): Promise<dns.LookupAddress[]> {
   return addresses.map((address) => ({ address, family: 4 }));
 }
 
-// The Rpc port uses the first, and node:net the second.
+// grpc-js uses the first, and node:net the second.
 Object.assign(dns.promises, { lookup: lookUp });
 Object.assign(dns, {
   lookup(name: string, { all }: dns.LookupOptions, done: (error: unknown, ...found: unknown[]) => void): void {

@@ -1,7 +1,7 @@
 import { present } from '@moldau/base';
 import protobuf from 'protobufjs/minimal.js';
 
-/** Fields of at least this size are copied at most once, when the message is finished. */
+/** Fields of at least this size are copied only once, when the message is finished. */
 const SPLICE_BYTES_MIN = 4 * 1024;
 
 interface Splice {
@@ -56,24 +56,16 @@ export class MessageWriter extends protobuf.BufferWriter {
   override finish(): ReturnType<protobuf.BufferWriter['finish']> {
     if (this.#splices.length === 0) return super.finish();
     const whole = protobuf.BufferWriter.alloc(this.pos + this.#splicedBytes);
-    let to = 0;
-    for (const part of this.parts()) {
-      whole.set(part, to);
-      to += part.length;
-    }
-    return whole;
-  }
-
-  /** Returns the message without a copy: the large fields, and the bytes around them. */
-  parts(): Uint8Array[] {
-    const parts: Uint8Array[] = [];
     let from = 0;
+    let to = 0;
     for (const { at, bytes } of this.#splices) {
-      parts.push(this.buf.subarray(from, at), bytes);
+      whole.set(this.buf.subarray(from, at), to);
+      whole.set(bytes, to + at - from);
+      to += at - from + bytes.length;
       from = at;
     }
-    if (from < this.pos) parts.push(this.buf.subarray(from, this.pos));
-    return parts;
+    whole.set(this.buf.subarray(from, this.pos), to);
+    return whole;
   }
 }
 

@@ -138,22 +138,3 @@ test('nested messages: a large message may contain more of them, if they have a 
   const item = ProduceItem.encode(ProduceItem.create({ topicId: 'a'.repeat(22), correlation: 7 }));
   expect(ProduceRequest.decode(repeated(10, item, 200_000)).items).toHaveLength(200_000);
 });
-
-test('message codec: the parts of a message are its bytes, and its large fields are not copied', () => {
-  fc.assert(
-    fc.property(
-      fc.array(fc.constantFrom(0, 100, 4_095, 4_096, 70_000), { maxLength: 5 }),
-      fc.boolean(),
-      (sizes, handOver) => {
-        const fields = sizes.map((size, index) => new Uint8Array(size).fill(index + 1));
-        const message = LeaderMessage.create({ push: fields.map((records) => Push.create({ records, handOver })) });
-        const parts = LeaderMessage.encodeParts?.(message) ?? [];
-        const { push } = LeaderMessage.decode(Buffer.concat(parts));
-        expect(
-          push.map((each, index) => [Buffer.compare(each.records, fields[index] ?? Uint8Array.of(0)), each.handOver]),
-        ).toEqual(sizes.map(() => [0, handOver]));
-        expect(fields.map((field) => parts.includes(field))).toEqual(sizes.map((size) => size >= 4_096));
-      },
-    ),
-  );
-});

@@ -63,14 +63,10 @@ for (const name of ['_write', '_writev']) {
     if (!askers.has(socket as Socket)) counts.socketWrites++;
   });
 }
-// The parts of a large message are written while the stream is corked.
-for (const name of ['write', 'uncork']) {
-  watch(Duplex.prototype, name, (_, self) => {
-    const stream = self as Duplex;
-    // Node does not export the class of these streams either.
-    if (stream.constructor.name.endsWith('Http2Stream') && stream.writableCorked === 0) counts.socketWrites++;
-  });
-}
+watch(Duplex.prototype, 'write', (_, stream) => {
+  // Node does not export the class of these streams either.
+  if ((stream as Duplex).constructor.name.endsWith('Http2Stream')) counts.socketWrites++;
+});
 
 /** Field that Node's types do not contain. */
 interface CollectionEntry extends PerformanceEntry {

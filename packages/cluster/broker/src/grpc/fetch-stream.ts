@@ -13,7 +13,6 @@ import type { Access } from '../authorization/access.ts';
 import { type StreamReads, takeNext } from '../partition/disk-reads.ts';
 import { LogCursor } from '../partition/log-cursor.ts';
 import type { Partition, PartitionReader, ReadFrom } from '../partition/partition.ts';
-import { sendReads } from '../partition/send-reads.ts';
 import type { QuotaClient } from '../quotas/client-limit.ts';
 import type { ClientQuotaManager } from '../quotas/client-quota-manager.ts';
 import type { ClientThrottle } from '../quotas/client-throttle.ts';
@@ -178,7 +177,9 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
     if (!isReady) return;
     const pushes = this.#ends.splice(0, ENDS_PER_MESSAGE_MAX);
     if (!this.#throttle.isPaused) this.#throttle.timed(this.#client, () => this.#takeDirty(pushes));
-    if (pushes.length > 0) sendReads(this.#stream, { pushes }, this.#taken.splice(0));
+    if (pushes.length > 0) this.#stream.send({ pushes });
+    // The message contains a copy.
+    for (const read of this.#taken.splice(0)) read.release();
     if (this.#isPaused && this.#ends.length <= ENDS_WAITING_MAX) {
       this.#isPaused = false;
       this.#stream.resume();

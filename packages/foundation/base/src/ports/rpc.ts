@@ -4,8 +4,6 @@ import type { AbortSignalLike } from '../abort.ts';
 export interface Codec<T> {
   /** The caller owns the returned bytes and may release their memory after they are sent. */
   encode(message: T): Uint8Array;
-  /** Returns the same bytes in parts. Large byte fields of the message are parts themselves, and are not copied. */
-  encodeParts?(message: T): Uint8Array[];
   decode(bytes: Uint8Array): T;
 }
 
@@ -69,11 +67,8 @@ export interface RpcStream<Outgoing> {
   /**
    * Queues a message, encoding it before the call returns. Returns false when the transport's buffer is above its
    * limit: send nothing more until `onReady`. A message to a closed stream is dropped.
-   *
-   * @param sent lends the byte fields of the message to the transport, which saves a copy. They must not change until
-   *   `sent` is called. It is not called if the stream ends first.
    */
-  send(message: Outgoing, sent?: () => void): boolean;
+  send(message: Outgoing): boolean;
   /** Whether the transport accepts more now. */
   ready(): boolean;
   /** Stops `onMessage` until {@link resume}. Flow control then stops the peer, too. */
@@ -146,11 +141,7 @@ export function unaryHandler<Request, Response>(
  *
  * @throws Error, never an InvariantError
  */
-export function encodeResponse<Response, Encoded>(
-  path: string,
-  codec: { encode(response: Response): Encoded },
-  response: Response,
-): Encoded {
+export function encodeResponse<Response>(path: string, codec: Codec<Response>, response: Response): Uint8Array {
   try {
     return codec.encode(response);
   } catch (error) {

@@ -1,20 +1,25 @@
 /**
- * Admits the calls of a listener with TLS or logins. No message of a call is read before that, so a caller that is not
- * admitted can fill only the initial flow-control window of its streams.
+ * Admits the calls of a listener with TLS or logins. grpc-js reads no message of a call until its interceptors have
+ * passed on the metadata, so a caller that is not admitted can fill only the initial flow-control window of its streams.
  */
-import type { Http2Session, ServerHttp2Session } from 'node:http2';
+import type { ServerHttp2Session } from 'node:http2';
+import { type Metadata, ServerInterceptingCall, type ServerInterceptor } from '@grpc/grpc-js';
 import {
   type ArrivingCall,
   admitCall,
   type Caller,
   InvariantError,
   type Logger,
+  present,
   type RpcCloseReason,
   RpcError,
   type RpcListenOptions,
 } from '@moldau/base';
 import { type Arrival, connectionKey, type TlsListenerOptions } from '../tls/tls-acceptor.ts';
-import { widen } from './session.ts';
+import { AUTHORIZATION_HEADER } from './call-credentials.ts';
+import { rejectionStatus } from './close-reason.ts';
+import { widen } from './grpc-options.ts';
+import { stopForBug } from './stop-for-bug.ts';
 
 interface Connection {
   readonly arrival: Arrival;
@@ -27,6 +32,7 @@ export class Admission {
   readonly #logger: Logger;
   readonly #hasTls: boolean;
   readonly #connections = new Map<string, Connection>();
+  readonly #callers = new WeakMap<Metadata, Caller>();
 
   constructor(options: RpcListenOptions, logger: Logger, tls: TlsListenerOptions | undefined) {
     this.#options = {
@@ -59,15 +65,33 @@ export class Admission {
     else if (!this.#hasTls) widen(session);
   }
 
-  /** Returns the caller, or why the call is rejected. */
-  async admit(call: Omit<ArrivingCall, 'tls'>, session: Http2Session): Promise<Caller | RpcCloseReason> {
-    const connection = this.#connections.get(connectionKey(session.socket));
-    try {
-      return await this.#admit({ ...call, tls: connection?.arrival.tls }, connection);
-    } catch (error) {
-      return this.#reasonOf(error);
-    }
+  /** Returns the caller of a call that {@link interceptor} has passed on. */
+  callerOf(metadata: Metadata): Caller {
+    return present(this.#callers.get(metadata), 'a served call was admitted');
   }
+
+  readonly interceptor: ServerInterceptor = ({ path }, call) => {
+    let isCancelled = false;
+    const onReceiveMetadata = (metadata: Metadata, serve: (metadata: Metadata) => void): void => {
+      const connection = this.#connections.get(connectionKey(call.getConnectionInfo()));
+      const authorization = metadata.get(AUTHORIZATION_HEADER)[0]?.toString();
+      this.#admit({ path, peer: call.getPeer(), authorization, tls: connection?.arrival.tls }, connection)
+        .then(
+          (caller) => {
+            // A handler that starts now would never hear of the cancellation.
+            if (isCancelled) return;
+            this.#callers.set(metadata, caller);
+            serve(metadata);
+          },
+          (error: unknown) => call.sendStatus(rejectionStatus(this.#reasonOf(error))),
+        )
+        .catch(stopForBug);
+    };
+    const onCancel = (): void => {
+      isCancelled = true;
+    };
+    return new ServerInterceptingCall(call, { start: (next) => next({ onReceiveMetadata, onCancel }) });
+  };
 
   async #admit(call: ArrivingCall, connection: Connection | undefined): Promise<Caller> {
     if (!this.#hasTls) return await admitCall(call, this.#options);

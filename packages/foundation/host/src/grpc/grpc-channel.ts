@@ -1,10 +1,16 @@
-import type { ClientHttp2Session } from 'node:http2';
+import {
+  type CallOptions,
+  Client,
+  connectivityState,
+  Metadata,
+  type ServiceError,
+  type StatusObject,
+} from '@grpc/grpc-js';
 import {
   type AbortSignalLike,
-  authorizationFailure,
   boundedDelayMs,
   dialAddress,
-  exponentialBackoffMs,
+  parseAddress,
   type RpcChannel,
   type RpcConnectOptions,
   RpcError,
@@ -14,24 +20,22 @@ import {
   type UnaryMethod,
 } from '@moldau/base';
 import type { TlsDialer } from '../tls/tls-dialer.ts';
-import { type CallEvents, ClientCall, CONNECTION_LOST } from './client-call.ts';
+import { callCredentials } from './call-credentials.ts';
 import { ClientStream } from './client-stream.ts';
-import { dial, rememberingLookup } from './dial.ts';
-import { encodeMessage } from './message-sender.ts';
-import { keepAlive } from './session.ts';
-import { CLIENT_ID_HEADER, CONTENT_TYPE, encodeTimeout, TIMEOUT_HEADER } from './status.ts';
-import { stopForBug } from './stop-for-bug.ts';
+import { reasonOf, requestErrorOf } from './close-reason.ts';
+import { DialCredentials } from './dial-credentials.ts';
+import { CLIENT_OPTIONS } from './grpc-options.ts';
+import { asBuffer, asBytes, same } from './message-bytes.ts';
+
+/** Header with the client id of the caller. */
+export const CLIENT_ID_HEADER = 'moldau-client-id';
 
 /**
- * A dial without a response fails after this time. The kernel retries only after 1, 3, 7, 15, 31 and 63 s: after an
- * outage of 22 s a connection would take another 9 s. With this limit the kernel retries at least every 2 s. Long
- * enough for a peer whose event loop stalls for a while.
+ * A dial without a response is repeated after this time. grpc-js has no deadline for it and waits for the kernel, which
+ * retries only after 1, 3, 7, 15, 31 and 63 s: after an outage of 22 s a connection would take another 9 s. With this
+ * limit the kernel retries at least every 2 s. Long enough for a peer whose event loop stalls for a while.
  */
 const DIAL_MS_MAX = 5_000;
-
-/** Limits of the pause after a failed dial, in which calls fail for the same reason. */
-const RECONNECT_PAUSE_MS_MIN = 20;
-const RECONNECT_PAUSE_MS_MAX = 200;
 
 const CANCELLED = { code: 'cancelled', message: 'the channel was closed' } as const;
 
@@ -42,57 +46,59 @@ interface ChannelOptions extends Omit<RpcConnectOptions, 'purpose'> {
 
 export class GrpcChannel implements RpcChannel {
   readonly address: string;
-  readonly #options: ChannelOptions;
-  readonly #lookup = rememberingLookup();
-  readonly #closed = new AbortController();
-  readonly #calls = new Set<ClientCall>();
-  #session: ClientHttp2Session | undefined;
-  /** The running dial, or a failed one until its pause has ended. */
-  #dialling: Promise<ClientHttp2Session> | undefined;
-  #failedDials = 0;
+  readonly #clientId: string;
+  readonly #dialer: TlsDialer | undefined;
+  readonly #callOptions: CallOptions;
+  readonly #dialMsMax: number;
+  /** Functions that cancel the open calls and streams. */
+  readonly #open = new Set<() => void>();
+  #client: Client;
+  /** Runs while the client is connecting. */
+  #dialTimer: ReturnType<typeof setTimeout> | undefined;
+  #closed = false;
 
   constructor(address: string, options: ChannelOptions) {
     this.address = address;
-    this.#options = options;
+    this.#clientId = encodeURIComponent(options.clientId);
+    this.#dialer = options.dialer;
+    this.#callOptions = options.authorization ? { credentials: callCredentials(options.authorization) } : {};
+    this.#dialMsMax = options.dialMsMax ?? DIAL_MS_MAX;
+    this.#client = this.#newClient();
   }
 
   call<Request, Response>(
-    { path, request: requestCodec, response: responseCodec }: UnaryMethod<Request, Response>,
+    method: UnaryMethod<Request, Response>,
     request: Request,
-    { timeoutMs, signal }: { readonly timeoutMs: number; readonly signal?: AbortSignalLike },
+    options: { readonly timeoutMs: number; readonly signal?: AbortSignalLike },
   ): Promise<Response> {
-    if (signal?.aborted) return Promise.reject(new RpcError(CANCELLED));
-    const encoded = encodeMessage(requestCodec, request);
-    const waitMs = boundedDelayMs(Math.max(0, timeoutMs));
+    if (this.#closed || options.signal?.aborted) return Promise.reject(new RpcError(CANCELLED));
+    const bytes = asBuffer(method.request.encode(request));
+    this.#watchDial();
     return new Promise((resolve, reject) => {
-      let response: Uint8Array | undefined;
-      const events: CallEvents = {
-        onMessage: (bytes) => {
-          if (response !== undefined) call.cancel({ code: 'unimplemented', message: `${path} has several responses` });
-          response = bytes;
-        },
-        onReady: () => undefined,
-        onOver: (reason, error) => {
-          clearTimeout(timer);
-          signal?.removeEventListener('abort', cancel);
-          if (reason.code !== 'ended') return reject(error ?? new RpcError(reason));
-          if (response === undefined)
-            return reject(new RpcError({ code: 'unimplemented', message: `${path} has no response` }));
-          try {
-            resolve(responseCodec.decode(response));
-          } catch (cause) {
-            reject(new RpcError({ code: 'failed', message: `the response of ${path} cannot be read: ${cause}` }));
-          }
-        },
+      let cancelled = false;
+      const settle = (error: ServiceError | null, response: Buffer | undefined): void => {
+        this.#open.delete(cancel);
+        options.signal?.removeEventListener('abort', cancel);
+        if (cancelled) reject(new RpcError({ code: 'cancelled', message: `${method.path} was cancelled` }));
+        else if (error !== null) reject(callError(error));
+        else settleResponse(method, response, resolve, reject);
       };
-      const call = this.#begin(path, events, performance.now() + waitMs);
-      const cancel = (): void => call.cancel({ code: 'cancelled', message: `${path} was cancelled` });
-      const expire = (): void =>
-        call.cancel({ code: 'deadline', message: `Deadline exceeded after ${(waitMs / 1_000).toFixed(3)}s` });
-      const timer = setTimeout(expire, waitMs);
-      signal?.addEventListener('abort', cancel, { once: true });
-      call.sender.send(encoded);
-      call.sender.end();
+      const deadline = Date.now() + boundedDelayMs(options.timeoutMs);
+      const call = this.#client.makeUnaryRequest(
+        method.path,
+        same<Buffer>,
+        same,
+        bytes,
+        this.#metadata(),
+        { ...this.#callOptions, deadline },
+        settle,
+      );
+      const cancel = (): void => {
+        cancelled = true;
+        call.cancel();
+      };
+      this.#open.add(cancel);
+      options.signal?.addEventListener('abort', cancel, { once: true });
     });
   }
 
@@ -100,102 +106,92 @@ export class GrpcChannel implements RpcChannel {
     method: StreamMethod<Request, Response>,
     events: RpcStreamEvents<Response>,
   ): RpcStream<Request> {
-    return new ClientStream((callEvents) => this.#begin(method.path, callEvents), method, events);
+    if (this.#closed) {
+      queueMicrotask(() => events.onClose(CANCELLED));
+      return CLOSED_STREAM;
+    }
+    this.#watchDial();
+    const call = this.#client.makeBidiStreamRequest(
+      method.path,
+      same<Buffer>,
+      same<Buffer>,
+      this.#metadata(),
+      this.#callOptions,
+    );
+    const stream = new ClientStream(call, method, events, () => this.#open.delete(cancel));
+    const cancel = (): void => stream.cancel();
+    this.#open.add(cancel);
+    return stream;
   }
 
   close(): void {
-    for (const call of [...this.#calls]) call.cancel(CANCELLED);
-    this.#closed.abort();
-    this.#session?.close();
+    if (this.#closed) return;
+    this.#closed = true;
+    clearTimeout(this.#dialTimer);
+    for (const cancel of [...this.#open]) cancel();
+    this.#client.close();
   }
 
-  /** A connection keeps the process alive only while it has calls. */
-  #begin(path: string, events: CallEvents, deadlineMs?: number): ClientCall {
-    const call = new ClientCall(events, () => {
-      this.#calls.delete(call);
-      if (this.#calls.size === 0) this.#session?.unref();
+  #newClient(): Client {
+    const credentials = new DialCredentials(parseAddress(this.address).host, this.#dialer);
+    return new Client(dialAddress(this.address), credentials, CLIENT_OPTIONS);
+  }
+
+  #isConnected(): boolean {
+    return this.#client.getChannel().getConnectivityState(false) === connectivityState.READY;
+  }
+
+  #watchDial(): void {
+    if (this.#dialTimer !== undefined || this.#isConnected()) return;
+    const client = this.#client;
+    // No deadline here, because grpc-js would measure it by the wall clock.
+    client.waitForReady(Number.POSITIVE_INFINITY, () => {
+      if (client !== this.#client) return;
+      clearTimeout(this.#dialTimer);
+      this.#dialTimer = undefined;
     });
-    this.#calls.add(call);
-    if (this.#closed.signal.aborted) call.cancel(CANCELLED);
-    else {
-      this.#start(call, path, deadlineMs).catch((error: unknown) => {
-        if (error instanceof RpcError) call.cancel({ code: error.code, message: error.message });
-        else stopForBug(error);
-      });
-    }
-    return call;
+    // Read everything that arrived during a stall of this process before judging the dial.
+    this.#dialTimer = setTimeout(() => setImmediate(() => this.#dialAnew(client)), this.#dialMsMax);
   }
 
-  /** @throws RpcError */
-  async #start(call: ClientCall, path: string, deadlineMs: number | undefined): Promise<void> {
-    const { authorization, clientId, dialer } = this.#options;
-    let session = await this.#connected();
-    const login = authorization && { authorization: await headerOf(authorization) };
-    if (login !== undefined && !call.isOver) session = await this.#connected();
-    if (call.isOver) return;
-    if (!isUsable(session)) throw new RpcError(CONNECTION_LOST);
-    session.ref();
-    const stream = session.request({
-      ':method': 'POST',
-      ':scheme': dialer === undefined ? 'http' : 'https',
-      ':authority': dialAddress(this.address),
-      ':path': path,
-      'content-type': CONTENT_TYPE,
-      te: 'trailers',
-      [CLIENT_ID_HEADER]: encodeURIComponent(clientId),
-      ...(deadlineMs !== undefined && { [TIMEOUT_HEADER]: encodeTimeout(deadlineMs - performance.now()) }),
-      ...login,
-    });
-    // A connection has 2^30 stream ids. The next call dials again.
-    stream.once('error', ({ code }: NodeJS.ErrnoException) => {
-      if (code === 'ERR_HTTP2_OUT_OF_STREAMS') session.close();
-    });
-    call.start(stream);
+  /** Calls that wait for the old client are cancelled. The next call dials again. */
+  #dialAnew(client: Client): void {
+    if (this.#closed || client !== this.#client || this.#dialTimer === undefined) return;
+    this.#dialTimer = undefined;
+    this.#client = this.#newClient();
+    client.close();
   }
 
-  #connected(): ClientHttp2Session | Promise<ClientHttp2Session> {
-    if (this.#session !== undefined && isUsable(this.#session)) return this.#session;
-    this.#dialling ??= this.#dial();
-    return this.#dialling;
-  }
-
-  async #dial(): Promise<ClientHttp2Session> {
-    const { dialer, dialMsMax: timeoutMs = DIAL_MS_MAX } = this.#options;
-    const { signal } = this.#closed;
-    const startMs = performance.now();
-    const allowNext = (): void => {
-      this.#dialling = undefined;
-    };
-    try {
-      const session = await dial({ address: this.address, dialer, lookup: this.#lookup, timeoutMs, signal });
-      session.unref();
-      if (signal.aborted) session.close();
-      keepAlive(session, () => this.#calls.size > 0);
-      this.#session = session;
-      this.#failedDials = 0;
-      allowNext();
-      return session;
-    } catch (error) {
-      const bounds = { msMin: RECONNECT_PAUSE_MS_MIN, msMax: RECONNECT_PAUSE_MS_MAX };
-      const leftMs = startMs + exponentialBackoffMs(bounds, ++this.#failedDials) - performance.now();
-      if (leftMs > 0) setTimeout(allowNext, leftMs).unref();
-      else allowNext();
-      throw error;
-    }
+  #metadata(): Metadata {
+    const metadata = new Metadata();
+    metadata.set(CLIENT_ID_HEADER, this.#clientId);
+    return metadata;
   }
 }
 
-function isUsable(session: ClientHttp2Session): boolean {
-  return !session.closed && !session.destroyed;
+const CLOSED_STREAM: RpcStream<unknown> = {
+  send: () => false,
+  ready: () => false,
+  pause: () => undefined,
+  resume: () => undefined,
+  close: () => undefined,
+};
+
+function callError(error: StatusObject): Error {
+  return requestErrorOf(error) ?? new RpcError(reasonOf(error));
 }
 
-/** @throws RpcError */
-async function headerOf(authorization: () => Promise<string>): Promise<string> {
+function settleResponse<Response>(
+  method: UnaryMethod<unknown, Response> | UnaryMethod<never, Response>,
+  response: Buffer | undefined,
+  resolve: (response: Response) => void,
+  reject: (error: unknown) => void,
+): void {
   try {
-    const value = await authorization();
-    if (/[^ -~]/.test(value)) throw new Error('they contain a character that is not printable ASCII');
-    return value;
+    resolve(method.response.decode(asBytes(response ?? Buffer.alloc(0))));
   } catch (error) {
-    throw new RpcError(authorizationFailure(error));
+    reject(
+      new RpcError({ code: 'failed', message: `the response of ${method.path} cannot be read: ${String(error)}` }),
+    );
   }
 }

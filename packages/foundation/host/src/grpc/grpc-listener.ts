@@ -1,26 +1,61 @@
-import dns from 'node:dns';
-import { once } from 'node:events';
-import { createServer, type Http2Server, type ServerHttp2Session } from 'node:http2';
-import type { AddressInfo } from 'node:net';
+import type { Http2Server, ServerHttp2Session } from 'node:http2';
 import {
+  logVerbosity,
+  type Metadata,
+  Server,
+  ServerCredentials,
+  type ServerDuplexStream,
+  type ServerUnaryCall,
+  type sendUnaryData,
+  setLogVerbosity,
+} from '@grpc/grpc-js';
+import {
+  anonymousCaller,
+  assert,
+  boundedDelayMs,
+  type Caller,
   type Clock,
   ConnectionCount,
   type ConnectionLimits,
   dialAddress,
+  encodeResponse,
   formatAddress,
+  InvariantError,
   ListenError,
+  LOGIN_EXPIRED,
   type Logger,
   parseAddress,
+  RequestError,
+  type RpcContext,
+  type RpcHandler,
   type RpcListener,
   type RpcListenOptions,
 } from '@moldau/base';
 import { TlsAcceptor, type TlsListenerOptions } from '../tls/tls-acceptor.ts';
 import { Admission } from './admission.ts';
-import { Service } from './service.ts';
-import { keepAlive, SESSION_OPTIONS, STREAMS_PER_CONNECTION_MAX, widen } from './session.ts';
+import { failedStatus, requestErrorStatus } from './close-reason.ts';
+import { CLIENT_ID_HEADER } from './grpc-channel.ts';
+import { SERVER_OPTIONS, widen } from './grpc-options.ts';
+import { asBuffer, asBytes, same } from './message-bytes.ts';
+import { ServerStream } from './server-stream.ts';
+import { stopForBug } from './stop-for-bug.ts';
 
 /** Interval between log lines about refused connections, which come in large numbers. */
 const REJECTIONS_TOLD_MS = 10_000;
+
+type UnaryHandler = Extract<RpcHandler, { readonly handle: unknown }>;
+type StreamHandler = Extract<RpcHandler, { readonly open: unknown }>;
+type UnaryCall = ServerUnaryCall<Buffer, Buffer>;
+
+// Disable the output of grpc-js. Its errors also reach this code, which logs them or passes them to the caller.
+setLogVerbosity(logVerbosity.NONE);
+
+interface CallLike {
+  readonly metadata: Metadata;
+  getPath(): string;
+  getPeer(): string;
+  getDeadline(): Date | number;
+}
 
 export interface ListenOptions extends RpcListenOptions {
   readonly tls: TlsListenerOptions | undefined;
@@ -29,19 +64,12 @@ export interface ListenOptions extends RpcListenOptions {
 
 export class GrpcListener implements RpcListener {
   readonly address: string;
-  readonly #servers: readonly Http2Server[];
-  readonly #sessions: ReadonlySet<ServerHttp2Session>;
+  readonly #server: Server;
   readonly #acceptor: TlsAcceptor | undefined;
 
-  private constructor(
-    servers: readonly Http2Server[],
-    sessions: ReadonlySet<ServerHttp2Session>,
-    address: string,
-    acceptor: TlsAcceptor | undefined,
-  ) {
+  private constructor(server: Server, address: string, acceptor: TlsAcceptor | undefined) {
     this.#acceptor = acceptor;
-    this.#servers = servers;
-    this.#sessions = sessions;
+    this.#server = server;
     this.address = address;
   }
 
@@ -49,20 +77,20 @@ export class GrpcListener implements RpcListener {
   static async listen(clock: Clock, logger: Logger, options: ListenOptions): Promise<GrpcListener> {
     const { tls, authenticate } = options;
     const admission = (tls ?? authenticate) && new Admission(options, logger, tls);
-    const service = new Service(clock, logger, options, admission);
+    const server = new Server({
+      ...SERVER_OPTIONS,
+      ...(admission && { interceptors: [admission.interceptor] }),
+      ...(tls && { 'grpc.max_concurrent_streams': tls.limits.callsMax }),
+    });
+    const service = new Service(clock, logger, options.listener, admission);
+    for (const handler of options.handlers) service.register(server, handler);
+    const port = await bind(server, options.address);
     const connections = new ConnectionCount(options.connectionLimits);
-    const sessions = new Set<ServerHttp2Session>();
     let toldMs = Number.NEGATIVE_INFINITY;
     const onSession = (session: ServerHttp2Session): void => {
-      const { remoteAddress: peer = '', remotePort } = session.socket;
+      const peer = session.socket.remoteAddress ?? '';
       if (connections.enter(peer)) {
-        sessions.add(session);
-        session.once('close', () => {
-          sessions.delete(session);
-          connections.leave(peer);
-        });
-        session.on('stream', (stream, headers) => service.serve(stream, headers, `${peer}:${remotePort}`));
-        keepAlive(session, () => true);
+        session.once('close', () => connections.leave(peer));
         if (admission === undefined) widen(session);
         else admission.onSession(session);
         return;
@@ -77,50 +105,143 @@ export class GrpcListener implements RpcListener {
       });
     };
     const acceptor = tls && new TlsAcceptor(tls, 'h2');
-    const settings = { maxConcurrentStreams: tls?.limits.callsMax ?? STREAMS_PER_CONNECTION_MAX };
-    const { servers, port } = await bind(options.address, () => {
-      const server = createServer({ ...SESSION_OPTIONS, settings }).on('session', onSession);
-      acceptor?.guard(server, (arrival) => admission?.onArrival(arrival));
-      return server;
-    });
-    const address = formatAddress({ host: parseAddress(options.address).host, port });
-    return new GrpcListener(servers, sessions, address, acceptor);
+    const http2Servers = http2ServersOf(server, logger);
+    assert(tls === undefined || http2Servers.length > 0, 'grpc-js shows the servers that TLS is added to');
+    for (const http2Server of http2Servers) {
+      http2Server.on('session', onSession);
+      acceptor?.guard(http2Server, (arrival) => admission?.onArrival(arrival));
+    }
+    return new GrpcListener(server, formatAddress({ host: parseAddress(options.address).host, port }), acceptor);
   }
 
-  async close(options: { readonly graceMs: number }): Promise<void> {
+  close(options: { readonly graceMs: number }): Promise<void> {
     this.#acceptor?.close();
-    const closed = Promise.all(this.#servers.map((server) => new Promise((resolve) => server.close(resolve))));
-    for (const session of this.#sessions) session.close();
-    let timer: NodeJS.Timeout | undefined;
-    const graceOver = new Promise((resolve) => {
-      timer = setTimeout(resolve, options.graceMs);
+    return new Promise((resolve) => {
+      const timer = setTimeout(() => {
+        this.#server.forceShutdown();
+        resolve();
+      }, options.graceMs);
+      this.#server.tryShutdown(() => {
+        clearTimeout(timer);
+        resolve();
+      });
     });
-    await Promise.race([closed, graceOver]);
-    clearTimeout(timer);
-    for (const session of this.#sessions) session.destroy();
   }
 }
 
-/**
- * Listens on each address of the host. One is enough, because a name may have an address of a family that is turned off.
- *
- * @throws ListenError
- */
-async function bind(address: string, create: () => Http2Server): Promise<{ servers: Http2Server[]; port: number }> {
-  let { host, port } = parseAddress(dialAddress(address));
-  const servers: Http2Server[] = [];
-  const errors: Error[] = [];
-  const failed = (error: Error): [] => {
-    errors.push(error);
-    return [];
-  };
-  for (const found of await dns.promises.lookup(host, { all: true }).catch(failed)) {
-    const server = create().listen({ host: found.address, port });
-    await once(server, 'listening').catch(failed);
-    if (!server.listening) continue;
-    servers.push(server);
-    ({ port } = server.address() as AddressInfo);
+class Service {
+  readonly #clock: Clock;
+  readonly #logger: Logger;
+  readonly #listener: string;
+  readonly #admission: Admission | undefined;
+
+  constructor(clock: Clock, logger: Logger, listener: string, admission: Admission | undefined) {
+    this.#admission = admission;
+    this.#clock = clock;
+    this.#logger = logger;
+    this.#listener = listener;
   }
-  if (servers.length === 0) throw ListenError.of(address, errors[0] ?? new Error('the host has no address'));
-  return { servers, port };
+
+  register(server: Server, handler: RpcHandler): void {
+    const { path } = handler.method;
+    if ('handle' in handler) {
+      const serve = (call: UnaryCall, response: sendUnaryData<Buffer>): void => {
+        this.#serveUnary(handler, call, response).catch(stopForBug);
+      };
+      server.register(path, serve, same<Buffer>, same<Buffer>, 'unary');
+    } else {
+      const serve = (call: ServerDuplexStream<Buffer, Buffer>): void => this.#serveStream(handler, call);
+      server.register(path, serve, same<Buffer>, same<Buffer>, 'bidi');
+    }
+  }
+
+  /** Rejects only when an invariant is broken. */
+  async #serveUnary({ method, handle }: UnaryHandler, call: UnaryCall, respond: sendUnaryData<Buffer>): Promise<void> {
+    const gone = new AbortController();
+    call.on('cancelled', () => gone.abort());
+    let request: unknown;
+    try {
+      request = method.request.decode(asBytes(call.request));
+    } catch (error) {
+      this.#logger.warn('request cannot be read', { path: method.path, peer: call.getPeer(), err: error });
+      respond(failedStatus(`a request of ${method.path} cannot be read`));
+      return;
+    }
+    try {
+      const response = await handle(request, this.#context(call, gone.signal));
+      respond(null, asBuffer(encodeResponse(method.path, method.response, response)));
+    } catch (error) {
+      if (error instanceof RequestError) {
+        respond(requestErrorStatus(error));
+        return;
+      }
+      if (error instanceof InvariantError) throw error;
+      this.#logger.error('request handler failed', { path: method.path, peer: call.getPeer(), err: error });
+      respond(failedStatus(`the handler of ${method.path} failed: see the log of that node`));
+    }
+  }
+
+  #serveStream({ method, open }: StreamHandler, call: ServerDuplexStream<Buffer, Buffer>): void {
+    const gone = new AbortController();
+    const stream = new ServerStream(call, method, this.#logger, () => gone.abort());
+    stream.start((side) => open(side, this.#context(call, gone.signal)));
+    const { expiresAtMs } = this.#callerOf(call);
+    if (expiresAtMs === undefined || gone.signal.aborted) return;
+    // A login that lasts longer than a timer is checked again with the next stream.
+    const leftMs = boundedDelayMs(Math.max(0, expiresAtMs - this.#clock.nowMs()));
+    const expiry = setTimeout(() => stream.close(LOGIN_EXPIRED), leftMs);
+    gone.signal.addEventListener('abort', () => clearTimeout(expiry));
+  }
+
+  #callerOf(call: CallLike): Caller {
+    return this.#admission === undefined ? anonymousCaller(call.getPath()) : this.#admission.callerOf(call.metadata);
+  }
+
+  #context(call: CallLike, signal: AbortSignal): RpcContext {
+    // grpc-js measures the deadline by the wall clock, so use only the remaining time.
+    const leftMs = Number(call.getDeadline()) - Date.now();
+    const { principal, isNode, isToken = false } = this.#callerOf(call);
+    return {
+      peer: call.getPeer(),
+      principal,
+      isNode,
+      isToken,
+      clientId: clientIdOf(call.metadata),
+      listener: this.#listener,
+      deadlineMs: this.#clock.nowMs() + leftMs,
+      signal,
+    };
+  }
+}
+
+function clientIdOf(metadata: Metadata): string {
+  const header = String(metadata.get(CLIENT_ID_HEADER)[0] ?? '');
+  try {
+    return decodeURIComponent(header);
+  } catch {
+    return header;
+  }
+}
+
+function bind(server: Server, address: string): Promise<number> {
+  return new Promise((resolve, reject) => {
+    server.bindAsync(dialAddress(address), ServerCredentials.createInsecure(), (error, port) => {
+      if (error === null) resolve(port);
+      else reject(ListenError.of(address, error));
+    });
+  });
+}
+
+/**
+ * grpc-js has no option for the flow-control windows of its servers, for the number of connections, or for TLS and
+ * plaintext on one port. Without this access a listener without TLS still works, but uploads over long distances are
+ * slow and the number of connections is unlimited.
+ */
+function http2ServersOf(server: Server, logger: Logger): Http2Server[] {
+  const servers: unknown = Reflect.get(server, 'http2Servers');
+  if (servers instanceof Map && servers.size > 0) return [...(servers as Map<Http2Server, unknown>).keys()];
+  logger.warn(
+    'flow-control windows stay at 64 KiB and connections are unlimited: this version of grpc-js hides its servers',
+  );
+  return [];
 }

@@ -2,9 +2,13 @@
  * The server's side of a stream. States: open -> closed. After a close by this side queued messages are still sent, but
  * this side gets no more events.
  *
- * The end of the caller's half proves nothing, because Node also reports it when the connection is lost. Only a caller
- * that sent a reason (close-message.ts) has closed; otherwise the stream is broken.
+ * The end of the caller's half proves nothing, because grpc-js also reports it when the connection is lost. Only a
+ * caller that sent a reason (message-bytes) has closed; otherwise the stream is broken.
+ *
+ * A reason of this side travels in the trailers of status OK: grpc-js drops messages that precede any other status, and
+ * a close must follow the sent messages.
  */
+import type { ServerDuplexStream } from '@grpc/grpc-js';
 import {
   encodeResponse,
   InvariantError,
@@ -14,26 +18,35 @@ import {
   type RpcStreamEvents,
   type StreamMethod,
 } from '@moldau/base';
-import { assertIsMessage, decodeClose } from './close-message.ts';
-import { type Encoded, encodeMessage } from './message-sender.ts';
-import type { ServerCall } from './server-call.ts';
-import { closeStatus, ENDED, OK_STATUS } from './status.ts';
+import { closeTrailers, ENDED } from './close-reason.ts';
+import { asBytes, decodeClose, memoryOf } from './message-bytes.ts';
+import { SendBuffer } from './send-buffer.ts';
 
 const CALLER_GONE: RpcCloseReason = { code: 'broken', message: 'the caller is gone' };
 
 export class ServerStream implements RpcStream<unknown> {
-  readonly #call: ServerCall;
+  readonly #call: ServerDuplexStream<Buffer, Buffer>;
   readonly #method: StreamMethod<unknown, unknown>;
   readonly #logger: Logger;
+  readonly #buffer: SendBuffer;
+  readonly #onClosed: () => void;
   #events: RpcStreamEvents<unknown> | undefined;
   #closed = false;
   #peerReason: RpcCloseReason | undefined;
 
-  constructor(call: ServerCall, method: StreamMethod<unknown, unknown>, logger: Logger) {
+  constructor(
+    call: ServerDuplexStream<Buffer, Buffer>,
+    method: StreamMethod<unknown, unknown>,
+    logger: Logger,
+    onClosed: () => void,
+  ) {
     this.#call = call;
     this.#method = method;
     this.#logger = logger;
-    call.signal.addEventListener('abort', () => this.#finish(this.#peerReason ?? CALLER_GONE));
+    this.#onClosed = onClosed;
+    this.#buffer = new SendBuffer(call, () => {
+      if (!this.#closed) this.#guarded((events) => events.onReady());
+    });
   }
 
   /**
@@ -46,65 +59,69 @@ export class ServerStream implements RpcStream<unknown> {
       this.#fail(error);
       return;
     }
-    this.#call.read({
-      onMessage: (bytes) => this.#receive(bytes),
-      onEnd: () => this.#call.end(OK_STATUS),
-      onReady: () => {
-        if (!this.#closed) this.#guarded((events) => events.onReady());
-      },
-    });
+    this.#call.on('data', (buffer: Buffer) => this.#receive(asBytes(buffer)));
+    this.#call.on('end', () => this.#peerEnded());
+    this.#call.on('cancelled', () => this.#finish(this.#peerReason ?? CALLER_GONE));
+    if (this.#call.cancelled) this.#finish(CALLER_GONE);
   }
 
-  send(message: unknown, sent?: () => void): boolean {
+  send(message: unknown): boolean {
     if (this.#closed) return false;
-    const { path, response } = this.#method;
-    let encoded: Encoded;
+    let bytes: Uint8Array;
     try {
-      encoded = encodeResponse(path, { encode: () => encodeMessage(response, message, sent) }, message);
+      bytes = encodeResponse(this.#method.path, this.#method.response, message);
     } catch (error) {
       this.#fail(error);
       return false;
     }
-    assertIsMessage(encoded.parts);
-    this.#call.send(encoded);
-    return this.#call.ready;
+    this.#buffer.send(bytes);
+    return this.#buffer.ready;
   }
 
   ready(): boolean {
-    return this.#call.ready;
+    return !this.#closed && this.#buffer.ready;
   }
 
   pause(): void {
-    this.#call.reader.pause();
+    if (!this.#closed) this.#call.pause();
   }
 
   resume(): void {
-    this.#call.reader.resume();
+    this.#call.resume();
   }
 
   close(reason?: RpcCloseReason): void {
+    if (this.#closed) return;
+    this.#call.end(reason === undefined ? undefined : closeTrailers(reason));
     this.#finish(reason ?? ENDED);
-    this.#call.end(reason === undefined ? OK_STATUS : closeStatus(reason));
   }
 
   #receive(bytes: Uint8Array): void {
-    if (this.#peerReason !== undefined) return;
+    if (this.#closed || this.#peerReason !== undefined) return;
     this.#peerReason = decodeClose(bytes);
     if (this.#peerReason !== undefined) return;
     let message: unknown;
     try {
       message = this.#method.request.decode(bytes);
     } catch (error) {
-      this.#logger.warn('message cannot be read', { path: this.#method.path, peer: this.#call.peer, err: error });
+      this.#logger.warn('message cannot be read', { path: this.#method.path, peer: this.#call.getPeer(), err: error });
       this.close({ code: 'failed', message: `a message of ${this.#method.path} cannot be read` });
       return;
     }
-    this.#guarded((events) => events.onMessage(message, bytes));
+    this.#guarded((events) => events.onMessage(message, memoryOf(bytes)));
+  }
+
+  #peerEnded(): void {
+    if (this.#closed) return;
+    this.#call.end();
+    this.#finish(this.#peerReason ?? CALLER_GONE);
   }
 
   #finish(reason: RpcCloseReason): void {
     if (this.#closed) return;
     this.#closed = true;
+    this.#call.resume();
+    this.#onClosed();
     // Call back in a turn of its own, never from within the call that closes the stream.
     queueMicrotask(() => this.#guarded((events) => events.onClose(reason)));
   }
@@ -121,7 +138,7 @@ export class ServerStream implements RpcStream<unknown> {
 
   #fail(error: unknown): void {
     if (error instanceof InvariantError) throw error;
-    this.#logger.error('stream handler failed', { path: this.#method.path, peer: this.#call.peer, err: error });
+    this.#logger.error('stream handler failed', { path: this.#method.path, peer: this.#call.getPeer(), err: error });
     this.close({ code: 'failed', message: `the handler of ${this.#method.path} failed` });
   }
 }

@@ -63,7 +63,7 @@ export class StreamEnd<Outgoing, Incoming> implements RpcStream<Outgoing> {
     return this.#options.life.alive && !this.#closed && this.#closing === undefined;
   }
 
-  send(message: Outgoing, sent?: () => void): boolean {
+  send(message: Outgoing): boolean {
     if (!this.#open) return false;
     const { role, path, outgoing } = this.#options;
     let bytes: Uint8Array;
@@ -73,7 +73,6 @@ export class StreamEnd<Outgoing, Incoming> implements RpcStream<Outgoing> {
       this.#fail(error);
       return false;
     }
-    sent?.();
     this.#outstandingBytes += bytes.length;
     this.#full ||= !this.ready();
     this.#options.wire.send({ kind: 'message', bytes });

@@ -204,20 +204,6 @@ function streamSuite(make: () => Promise<RpcWorld>): void {
       await end(served);
     }));
 
-  test('a sender that lends its bytes may change them when they are sent', () =>
-    within(make, async (world) => {
-      const ear = new EventRecorder();
-      const served = await serveOne(world, ear);
-      const lent = toyCodec.encode({ text: BLOCK });
-      const request = { ...toyCodec, encodeParts: () => [lent.subarray(0, 3), lent.subarray(3)] };
-      const stream = served.channel.open({ ...TALK, request }, new EventRecorder());
-      await new Promise<void>((sent) => stream.send({ text: BLOCK }, sent));
-      lent.fill(0);
-      await ear.until(() => ear.heard.length === 1);
-      expect(ear.heard[0] === BLOCK).toBe(true);
-      await end(served);
-    }));
-
   test('an undecodable message or a handler that throws ends the stream as "failed"', () =>
     within(make, async (world) => {
       const throwing = streamHandler(TALK, () => {

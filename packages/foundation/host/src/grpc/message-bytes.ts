@@ -1,4 +1,6 @@
 /**
+ * Converts between the bytes of a message codec and the Buffers of grpc-js.
+ *
  * Only a server can send trailers. When a caller closes a stream, it therefore sends the reason as the last message.
  * That message begins with a zero byte, which no protobuf message does, because field number 0 is illegal.
  *
@@ -10,12 +12,38 @@
  * ```
  */
 import { assert, type RpcCloseReason, utf8Decode, utf8Encode } from '@moldau/base';
-import { closeReason } from './status.ts';
+import { closeReason } from './close-reason.ts';
 
 const CLOSE_MARK = 0;
+/** gRPC's prefix of a message: a compression flag and the length. */
+const FRAME_PREFIX_BYTES = 5;
 
-export function assertIsMessage(parts: readonly Uint8Array[]): void {
-  assert(parts[0]?.[0] !== CLOSE_MARK, 'a message does not begin with a zero byte');
+/** Returns the same memory as a Buffer. */
+export function asBuffer(bytes: Uint8Array): Buffer {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+}
+
+/** Returns the same memory as a plain array, because `slice` of a Buffer shares memory where callers expect a copy. */
+export function asBytes(buffer: Buffer): Uint8Array {
+  return new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.byteLength);
+}
+
+/**
+ * Returns the memory that belongs to a message alone: the whole buffer if it contains only the message and its frame
+ * prefix, otherwise the message itself.
+ */
+export function memoryOf(message: Uint8Array): Uint8Array {
+  const isAlone =
+    message.byteOffset <= FRAME_PREFIX_BYTES && message.byteOffset + message.length === message.buffer.byteLength;
+  return isAlone ? new Uint8Array(message.buffer) : message;
+}
+
+export function same<T>(value: T): T {
+  return value;
+}
+
+export function assertIsMessage(bytes: Uint8Array): void {
+  assert(bytes[0] !== CLOSE_MARK, 'a message does not begin with a zero byte', { length: bytes.length });
 }
 
 export function encodeClose(reason: RpcCloseReason): Buffer {
