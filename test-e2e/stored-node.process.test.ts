@@ -76,3 +76,13 @@ test('stored node: a directory of level 10 opens with the configs of that level'
   );
   expect(await client.producer().send('orders', { value: null })).toMatchObject({ offset: 1n });
 });
+
+// The sample is such a directory after `topic create` with two partitions, a record into the first, a checkpoint and a kill.
+test('stored node: a directory of level 11 opens with a partition in the shared file and an empty one', async () => {
+  const directory = path.join(nodes.root, 'shared');
+  cpSync(path.join(import.meta.dirname, 'samples/level-11'), directory, { recursive: true });
+  const { grpc } = await nodes.untilReady('shared', nodes.start('shared', combined(await freePort(), directory)));
+  await using client = createClient({ bootstrap: [grpc] });
+  expect(await client.producer().send('orders', { value: null, partition: 1 })).toMatchObject({ offset: 0n });
+  expect((await moldau(['-b', grpc, 'consume', 'orders', '-p', '0', '--until-end'])).out).toBe('kept\n');
+});

@@ -7,12 +7,13 @@ import { endTransaction, send } from './transactions/transaction-world.ts';
 /**
  * Writes a data directory as a killed process leaves it to the given folder, for `samples/`. It has records in a
  * segment, later records in the journal (or, with a version that supports direct writes, in the segment), and a
- * truncation. Partition 1 is compacted, and partition 2 has transactions. Up to the line that creates partition 1, the program runs
+ * truncation. Partition 1 is compacted, and partition 2 has transactions. Small logs are in the shared file. Up to the line that creates partition 1, the program runs
  * with any version: `npm run program -- packages/cluster/log/test/sample-run.ts FOLDER`.
  */
 const [, , folder = 'sample'] = process.argv;
 const world = new LogWorld('sample');
 world.config = { ...SMALL, directBytesMin: 100 };
+world.isPooling = true;
 const first = await world.open();
 const log = await world.settle(first.create({ topicId: TOPIC, partition: 0, incarnation: 1, config: SMALL_LOG }));
 log.beginEpoch(0);

@@ -20,9 +20,9 @@ async function load(world: LogWorld, sample: string): Promise<void> {
   world.kill();
 }
 
-// Commit 375fce7 wrote `level-1`. The first versions with direct writes to segments, with compaction and with
-// transactions wrote the others.
-test.each(['level-1', 'level-2', 'level-5', 'level-6'])(
+// Commit 375fce7 wrote `level-1`. The first versions with direct writes to segments, with compaction, with
+// transactions and with the shared file wrote the others.
+test.each(['level-1', 'level-2', 'level-5', 'level-6', 'level-11'])(
   'samples: a data directory of %s opens with all records after a kill',
   async (sample) => {
     const world = new LogWorld(sample);
@@ -72,5 +72,15 @@ test('samples: a log of level-6 has its transactions', async () => {
     { producerId: 8, producerEpoch: 1, lastSequence: -1, coordinatorEpoch: 0 },
     { producerId: 7, producerEpoch: 2, lastSequence: 0, transactionStart: 6 },
   ]);
+  expect(await committed(world, log)).toEqual(['committed']);
+});
+
+test('samples: a log of level-11 has its transactions, which begin in the shared file', async () => {
+  const world = new LogWorld('shared');
+  await load(world, 'level-11');
+  const log = (await world.open()).get(TOPIC, 2);
+  if (log === undefined) throw new Error('the log is gone');
+  log.setHighWatermark(log.endOffset);
+  expect([log.segmentCount, log.endOffset, log.lastStableOffset]).toEqual([0, 7, 6]);
   expect(await committed(world, log)).toEqual(['committed']);
 });
