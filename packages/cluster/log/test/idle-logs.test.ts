@@ -106,3 +106,17 @@ describe('idle logs', () => {
     expect(world.offline).toEqual([]);
   });
 });
+
+test('shared file: many logs keep their records through a checkpoint in slices, with appends meanwhile', async () => {
+  const world = new LogWorld(6);
+  world.isPooling = true;
+  const directory = await created(world, LOG_COUNT, SMALL_LOG);
+  for (let round = 0; round < 3; round++) {
+    for (const log of directory.logs()) appended(log, batchOf(['value']));
+    await world.pass(round < 2 ? 3 : 1_000);
+  }
+  world.crash();
+  const again = await world.open();
+  const found = [...again.logs()].filter((log) => log.endOffset === 3 && !log.hasFiles);
+  expect([again.verdict, found.length]).toEqual(['crashed-intact', LOG_COUNT]);
+});

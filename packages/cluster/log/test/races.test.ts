@@ -170,3 +170,13 @@ test('read: fails with the right error when the log is deleted while its segment
   expect(await world.settle(asked)).toMatch(/this replica is gone/);
   expect(world.offline).toEqual([]);
 });
+
+test('a checkpoint saves no producer state while a truncation rebuilds it', async () => {
+  const world = new LogWorld('rebuild');
+  const { log } = await filled(world, 5);
+  for (const baseSequence of [0, 1]) appended(log, batchOf(['sent'], { producerId: 7, baseSequence }));
+  const truncation = log.truncateTo(log.endOffset - 1);
+  log.askForState();
+  expect(log.capture()?.states).toEqual([]);
+  await world.settle(truncation);
+});

@@ -1,9 +1,10 @@
-import type { Offset } from '@moldau/base';
+import { type Offset, yieldToIo } from '@moldau/base';
 import type { EpochEntry } from '../epoch-history.ts';
 import type { FrameSequence } from '../journal/frame.ts';
 import type { LogNumber } from '../journal/partition-frames.ts';
 import type { LogCapture } from '../partition/log-types.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
+import type { SharedCapture } from '../partition/sharing.ts';
 import { replaceRedundantFile } from '../redundant-file.ts';
 import { CHECKPOINT_FILE_NAME, type CheckpointedLog } from './checkpoint-file.ts';
 import { CheckpointTable } from './checkpoint-table.ts';
@@ -17,8 +18,13 @@ import type { SharedFile } from './shared-file.ts';
  */
 const CONCURRENCY = 8;
 
+/** Number of logs after which a checkpoint returns to the event loop. They take about 2 ms. */
+const SLICE_LOGS = 512;
+
 interface Capture {
   readonly log: PartitionLog;
+  /** undefined for a log that is not in the shared file after this checkpoint. */
+  readonly shared: SharedCapture | undefined;
   /** undefined when the files of the log need no change. */
   readonly changes: LogCapture | undefined;
   readonly startOffset: Offset;
@@ -145,7 +151,6 @@ export class Checkpointer {
     for (const log of logs) {
       const shared = this.#budget.has(log) ? log.share(nowMs) : undefined;
       if (shared === undefined) this.#sharedFile.remove(log.number);
-      else this.#sharedFile.add(log.number, shared);
       if (log.isClosed) {
         this.#table.delete(log.number);
         continue;
@@ -156,6 +161,7 @@ export class Checkpointer {
       const epochs = [...log.epochs.entries];
       captures.push({
         log,
+        shared,
         changes,
         startOffset,
         endOffset,
@@ -177,9 +183,12 @@ export class Checkpointer {
       }
     };
     await Promise.all(Array.from({ length: CONCURRENCY }, writeNext));
+    await this.#inSlices(captures, ({ log, shared }) => {
+      if (shared !== undefined) this.#sharedFile.add(log.number, shared);
+    });
     const moved = await this.#sharedFile.write();
-    for (const capture of captures) this.#table.set(this.#entryOf(capture));
-    for (const number of moved) this.#table.setShared(number, this.#sharedFile.recordsOf(number));
+    await this.#inSlices(captures, (capture) => this.#table.set(this.#entryOf(capture)));
+    await this.#inSlices(moved, (number) => this.#table.setShared(number, this.#sharedFile.recordsOf(number)));
     const { ageClock, ports } = this.#core;
     const sharedFile = this.#core.isSharingAllowed ? this.#sharedFile.id : undefined;
     const head = { sequence, nextLogNumber: this.#nextLogNumber(), writtenMs: ageClock.nowMs(), sharedFile };
@@ -190,6 +199,13 @@ export class Checkpointer {
     this.#count++;
     this.#core.tails.setSharedBytes(this.#budget.bytes);
     this.#core.checkpointEnds();
+  }
+
+  async #inSlices<T>(items: readonly T[], visit: (item: T) => void): Promise<void> {
+    for (const [index, item] of items.entries()) {
+      if (index > 0 && index % SLICE_LOGS === 0) await yieldToIo(this.#core.ports.timers);
+      visit(item);
+    }
   }
 
   #entryOf(capture: Capture): CheckpointedLog {
