@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { type Client, createClient, type Producer } from '@moldau/client';
+import { type Client, createClient } from '@moldau/client';
 import { partitionsOf } from '@moldau/harness';
 import { httpRequest } from '@moldau/host/http';
 import { DevError, type LocalCluster } from '@moldau/local-cluster';
@@ -12,8 +12,8 @@ type Report = (name: string, value: number, unit: string) => void;
 
 interface Run {
   readonly cluster: LocalCluster;
-  readonly client: Client;
-  readonly producer: Producer;
+  /** Returns a client that is closed at the end. */
+  readonly newClient: (bootstrap?: readonly string[]) => Client;
   readonly seconds: number;
   readonly report: Report;
 }
@@ -22,40 +22,61 @@ const VICTIM = 3;
 const POLL_MS = 20;
 /** A broker visits all its replicas to tell whether it is in sync. */
 const IN_SYNC_POLL_MS = 250;
+/** Within this time after a load, each broker has written one last checkpoint. */
+const WRITE_BACK_MS = 32_000;
 const DEADLINE_MS = 120_000;
 
-/** Measures a cluster that is ready and has no topics. It is stopped at the end. */
+/** Measures a cluster that is ready and has no topics. */
 export async function measurePartitions(
   cluster: LocalCluster,
   { partitions, seconds }: PartitionsOptions,
   report: Report,
 ): Promise<void> {
-  await using client = createClient({ bootstrap: cluster.bootstrap, clientId: 'bench' });
-  const producer = client.producer();
-  const run: Run = { cluster, client, producer, seconds, report };
-  const few = await createPartitions(client, 'few', FEW_PARTITIONS);
+  const clients: Client[] = [];
+  const newClient = (bootstrap: readonly string[] = cluster.bootstrap): Client => {
+    const client = createClient({ bootstrap, clientId: 'bench' });
+    clients.push(client);
+    return client;
+  };
+  const run: Run = { cluster, newClient, seconds, report };
+  try {
+    await measureRunning(run, partitions);
+  } finally {
+    await Promise.all(clients.map((client) => client.close()));
+  }
+  await timed(run, 'clean stop of one broker', () => stopCleanly(cluster, `broker-${VICTIM}`));
+}
+
+async function measureRunning(run: Run, partitions: number): Promise<void> {
+  const { cluster, newClient, seconds, report } = run;
+  const few = await createPartitions(newClient, 'few', FEW_PARTITIONS);
   // The nodes compile their code meanwhile.
-  await sendSteadily(producer, few, seconds);
+  await sendSteadily(few, seconds);
   await measureLoad(run, few);
   const bytesBefore = brokerBytes(cluster);
   const all = [...few];
   await timed(run, `create ${partitions} partitions`, async () => {
-    for (const target of await createPartitions(client, 'many', partitions - few.length)) all.push(target);
+    for (const target of await createPartitions(newClient, 'many', partitions - few.length)) all.push(target);
   });
-  await timed(run, 'the first record into each', () => sendToEach(producer, all));
-  await timed(run, 'another record into each', () => sendToEach(producer, all));
+  await timed(run, 'the first record into each', () => sendToEach(all));
+  await timed(run, 'another record into each', () => sendToEach(all));
   await measureLoad(run, all);
   await measureRest(run);
   report('resident memory of a replica', (brokerBytes(cluster) - bytesBefore) / (3 * partitions) / 1000, 'kB');
   await measureFailover(run, all);
-  await producer.close();
-  await timed(run, 'clean stop of one broker', () => cluster.stop(`broker-${VICTIM}`));
-  await timed(run, 'clean stop of the other nodes', () => cluster.close());
 }
 
-async function measureLoad({ cluster, producer, seconds, report }: Run, targets: readonly Target[]): Promise<void> {
+/** @throws DevError if the node gave up its clean stop */
+async function stopCleanly(cluster: LocalCluster, name: string): Promise<void> {
+  const node = cluster.node(name);
+  await cluster.stop(name);
+  if (!node.lastWords.includes('"clean":true,"event":"stopped"'))
+    throw new DevError(`${name} did not stop cleanly:\n${node.lastWords}`);
+}
+
+async function measureLoad({ cluster, seconds, report }: Run, targets: readonly Target[]): Promise<void> {
   const before = processorSeconds(cluster);
-  const latencies = await sendSteadily(producer, targets, seconds);
+  const latencies = await sendSteadily(targets, seconds);
   const name = `${RECORDS_PER_SECOND} records/s over ${targets.length} partitions`;
   report(`${name}: all nodes`, (100 * (processorSeconds(cluster) - before)) / seconds, '% of a core');
   for (const share of [0.5, 0.99]) report(`${name}: p${share * 100}`, percentile(latencies, share), 'ms');
@@ -63,8 +84,7 @@ async function measureLoad({ cluster, producer, seconds, report }: Run, targets:
 
 async function measureRest({ cluster, seconds, report }: Run): Promise<void> {
   const ofEach = (): number[] => pidsOf(cluster).map((pid) => usageOf([pid]).processorSeconds);
-  // The nodes write back what the load has left.
-  await delay(seconds * 1000);
+  await delay(WRITE_BACK_MS);
   const before = ofEach();
   await delay(seconds * 1000);
   const shares = ofEach().map((now, index) => (100 * (now - (before[index] ?? 0))) / seconds);
@@ -77,14 +97,10 @@ async function measureRest({ cluster, seconds, report }: Run): Promise<void> {
 }
 
 async function measureFailover(run: Run, all: readonly Target[]): Promise<void> {
-  const { cluster, client, producer, report } = run;
-  const topics = [...new Set(all.map(({ topic }) => topic))];
-  const led: Target[] = [];
-  for (const topic of topics) {
-    for (const { partition, leader } of await partitionsOf(client, topic))
-      if (leader === VICTIM) led.push({ topic, partition });
-  }
-  const survivors = cluster.bootstrap.toSpliced(VICTIM - 1, 1).map((address) => createClient({ bootstrap: [address] }));
+  const { cluster, newClient, report } = run;
+  const topics = new Map((await newClient().admin().describeTopics()).map((topic) => [topic.name, topic.partitions]));
+  const led = all.filter(({ topic, partition }) => topics.get(topic)?.[partition]?.leaderId === VICTIM);
+  const survivors = cluster.bootstrap.toSpliced(VICTIM - 1, 1).map((address) => newClient([address]));
   // One batch of metadata elects all leaders, so one topic shows it. The records then prove it for each partition.
   const hasElected = async (survivor: Client): Promise<boolean> =>
     (await partitionsOf(survivor, led[0]?.topic ?? '')).every(({ leader }) => leader >= 0 && leader !== VICTIM);
@@ -93,9 +109,8 @@ async function measureFailover(run: Run, all: readonly Target[]): Promise<void> 
   await cluster.kill(`broker-${VICTIM}`);
   await Promise.all(survivors.map((survivor) => until('new leaders', POLL_MS, () => hasElected(survivor))));
   report(`kill -9: ${led.length} partitions have a new leader`, (performance.now() - killedMs) / 1000, 's');
-  await sendToEach(producer, led);
+  await sendToEach(led);
   report('kill -9: each of them has acknowledged a record', (performance.now() - killedMs) / 1000, 's');
-  await Promise.all(survivors.map((survivor) => survivor.close()));
 
   const { name, adminPort } = cluster.node(`broker-${VICTIM}`).plan;
   const startedMs = performance.now();
