@@ -110,7 +110,8 @@ export class ReplicationServer {
     for (const partition of this.#context.ledPartitions()) {
       if (!partition.leader?.isr.includes(brokerId)) continue;
       partition.leader.followerGone(brokerId, 'dead');
-      partition.progressed();
+      // An idle partition can wait for the next check of the lag. The controller has usually fenced the broker by then.
+      if (partition.highWatermark < partition.log.endOffset) partition.progressed();
     }
   }
 }
