@@ -36,12 +36,13 @@ import type { Decision } from './managers/decision.ts';
 import { countPartitions } from './managers/replication.ts';
 import type { CommittedLog } from './metadata-feed/committed-log.ts';
 import type { ElectionCause, LeadershipChange, QuorumListener, QuorumNode } from './quorum-node.ts';
-import { stallAllowanceMs } from './stall-allowance.ts';
 import type { BatchCause } from './timeline/batch-events.ts';
 import type { BatchOrigin } from './timeline/controller-timeline.ts';
 
 /** Maximum number of requests in flight. Broker events are exempt: each broker has at most one of each kind. */
 const IN_FLIGHT_MAX = 1_000;
+/** A node needs up to 30 ms of processor time for a step over 1,000 partitions, and may share its core with others. */
+const STALL_MS_PER_THOUSAND_PARTITIONS = 80;
 
 /** A batch that is proposed, not committed, and applied to the projection. */
 interface InFlight {
@@ -113,8 +114,12 @@ export class MetadataWriter implements QuorumListener {
     return this.#leading !== undefined;
   }
 
+  /**
+   * How long a node may be silent because of one step over all partitions. A timeout that ignored this would replace the
+   * node, and that is another such step for all others.
+   */
   get stallMsMax(): number {
-    return stallAllowanceMs(this.#partitionCount);
+    return Math.floor(this.#partitionCount / 1000) * STALL_MS_PER_THOUSAND_PARTITIONS;
   }
 
   get inFlightCount(): number {

@@ -96,6 +96,10 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     return this.writer.leaderId;
   }
 
+  get stallMsMax(): number {
+    return this.writer.stallMsMax;
+  }
+
   get term(): ControllerEpoch {
     return this.#term;
   }

@@ -18,14 +18,3 @@ test('broker liveness: a stall extends the sessions of brokers not heard since, 
   expect(liveness.expired(10_000)).not.toContain(first.brokerId);
   expect(liveness.expired(11_000)).toContain(first.brokerId);
 });
-
-test('liveness: an extension outlasts the next heartbeat, and many extensions have a limit', () => {
-  const image = cluster(1);
-  const liveness = new BrokerLiveness(4_000);
-  liveness.follow(image, 0);
-  liveness.extend(2_000);
-  liveness.heard(1, image.brokers.get(1)?.brokerEpoch ?? -1, 100);
-  expect([liveness.expired(5_999), liveness.expired(6_000)]).toEqual([[], [1]]);
-  for (let batch = 0; batch < 100; batch++) liveness.extend(2_000);
-  expect([liveness.expired(12_099), liveness.expired(12_100)]).toEqual([[], [1]]);
-});

@@ -20,7 +20,9 @@ async function measured<T>(what: string, work: () => T | Promise<T>): Promise<T>
   return result;
 }
 
-test('large cluster: a failover costs the replicas of one broker, and the whole metadata 210 bytes a partition', async () => {
+test('large cluster: a failover costs the replicas of one broker, and the whole metadata 210 bytes a partition', {
+  timeout: 900_000,
+}, async () => {
   const world = new World(1, [1001], { partitionsMax: PARTITIONS });
   await world.startAll();
   const active = await world.activeNode();

@@ -64,10 +64,12 @@ test('metadata cost: fencing a broker with 6,667 of 10,000 partitions takes one 
   expect(value('moldau_controller_image_copies_total')).toBe(value('moldau_controller_batches_applied_total'));
 
   // Such a batch may block a node for longer than its timeout. The others wait for it.
-  first.process.stall(4_020);
+  first.process.stall(4_500);
   await world.run(5_000);
   expect(active.image.offset).toBe(offset + 1);
   active.process.stall(1_200);
   await world.run(3_000);
   expect([world.active?.nodeId, active.image.offset]).toEqual([active.nodeId, offset + 1]);
+  first.process.pause();
+  await world.until('a frozen broker is fenced', () => active.image.brokers.get(1)?.fenced === true, 5_000);
 });

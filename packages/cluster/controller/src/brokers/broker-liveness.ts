@@ -8,12 +8,8 @@
 import type { BrokerEpoch, NodeId } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 
-/** The most that large batches add to a session: the time of two with all partitions. */
-const EXTENSION_MS_MAX = 8_000;
-
 interface Session {
   readonly brokerEpoch: BrokerEpoch;
-  heardMs: number;
   deadlineMs: number;
 }
 
@@ -34,7 +30,7 @@ export class BrokerLiveness {
     }
     for (const { brokerId, brokerEpoch, fenced } of image.brokers.values()) {
       if (!fenced && !this.#sessions.has(brokerId)) {
-        this.#sessions.set(brokerId, { brokerEpoch, heardMs: nowMs, deadlineMs: nowMs + this.#sessionTimeoutMs });
+        this.#sessions.set(brokerId, { brokerEpoch, deadlineMs: nowMs + this.#sessionTimeoutMs });
       }
     }
   }
@@ -42,9 +38,8 @@ export class BrokerLiveness {
   /** Records a heartbeat from this broker epoch. */
   heard(brokerId: NodeId, brokerEpoch: BrokerEpoch, nowMs: number): void {
     const session = this.#sessions.get(brokerId);
-    if (session?.brokerEpoch !== brokerEpoch) return;
-    session.heardMs = nowMs;
-    session.deadlineMs = Math.max(session.deadlineMs, nowMs + this.#sessionTimeoutMs);
+    if (session?.brokerEpoch === brokerEpoch)
+      session.deadlineMs = Math.max(session.deadlineMs, nowMs + this.#sessionTimeoutMs);
   }
 
   /**
@@ -54,15 +49,7 @@ export class BrokerLiveness {
   delay(durationMs: number, nowMs: number): void {
     const latestMs = nowMs + this.#sessionTimeoutMs;
     for (const session of this.#sessions.values())
-      if (session.deadlineMs < latestMs) session.deadlineMs = Math.min(session.deadlineMs + durationMs, latestMs);
-  }
-
-  /** Extends all sessions, because the brokers will be busy for this time. */
-  extend(durationMs: number): void {
-    for (const session of this.#sessions.values()) {
-      const latestMs = session.heardMs + this.#sessionTimeoutMs + EXTENSION_MS_MAX;
-      if (session.deadlineMs < latestMs) session.deadlineMs = Math.min(session.deadlineMs + durationMs, latestMs);
-    }
+      session.deadlineMs = Math.min(session.deadlineMs + durationMs, latestMs);
   }
 
   /** Returns the brokers whose session had expired at that time. */

@@ -24,7 +24,6 @@ import {
 import { type ClusterDelta, type ClusterImage, secondsText } from '@moldau/metadata';
 import type { HeartbeatRequest, HeartbeatResponse } from '@moldau/proto';
 import type { ControllerTimes } from '../config.ts';
-import { stallAllowanceMs } from '../stall-allowance.ts';
 import { BrokerLiveness } from './broker-liveness.ts';
 
 /** The parts of the controller that the watch needs. */
@@ -36,6 +35,8 @@ export interface WatchedCluster {
   readonly committed: ClusterImage;
   /** The committed image plus batches in flight. Decisions are taken on it. */
   readonly projected: ClusterImage;
+  /** How much longer than its session a broker may be silent, because it has many partitions. */
+  readonly stallMsMax: number;
   /** Rejects with a RequestError when this node no longer leads. */
   confirmLeadership(): Promise<void>;
   fence(brokerId: NodeId, cause: string): void;
@@ -144,9 +145,8 @@ export class BrokerWatch {
 
   /** Follows a committed batch: updates the sessions, and informs the brokers that changed. */
   applied(delta: ClusterDelta): void {
-    if (delta.brokers.length > 0) this.#liveness.follow(this.#cluster.committed, this.#ports.clock.nowMs());
-    const deleted = delta.topicsDeleted.reduce((sum, { partitions }) => sum + partitions.length, 0);
-    this.#liveness.extend(stallAllowanceMs(delta.partitions.length + deleted));
+    if (delta.brokers.length === 0) return;
+    this.#liveness.follow(this.#cluster.committed, this.#ports.clock.nowMs());
     for (const { brokerId } of delta.brokers) this.#respond(brokerId);
   }
 
@@ -180,14 +180,15 @@ export class BrokerWatch {
       if (lateMs > TICK_LATE_MS_MAX) this.#liveness.delay(lateMs, nowMs);
       this.#tickAfter(TICK_MS);
       // Read everything that has arrived before fencing a broker.
-      if (this.#liveness.expired(nowMs).length > 0) this.#ports.timers.afterPoll(() => this.#expire(nowMs));
+      const byMs = nowMs - this.#cluster.stallMsMax;
+      if (this.#liveness.expired(byMs).length > 0) this.#ports.timers.afterPoll(() => this.#expire(byMs));
     });
   }
 
-  #expire(nowMs: number): void {
+  #expire(byMs: number): void {
     if (this.#ended) return;
-    const cause = `no heartbeat for ${secondsText(this.#times.sessionTimeoutMs)}`;
-    for (const brokerId of this.#liveness.expired(nowMs)) this.#fence(brokerId, { reason: 'session expired', cause });
+    const cause = `no heartbeat for ${secondsText(this.#times.sessionTimeoutMs + this.#cluster.stallMsMax)}`;
+    for (const brokerId of this.#liveness.expired(byMs)) this.#fence(brokerId, { reason: 'session expired', cause });
   }
 
   #fence(brokerId: NodeId, { reason, cause }: { readonly reason: string; readonly cause: string }): void {
