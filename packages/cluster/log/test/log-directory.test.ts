@@ -581,6 +581,22 @@ test.each([false, true])('spare journal files: level 11 is %s, and a full disk g
   expect([hasSpares(), world.offline]).toEqual([false, []]);
 });
 
+test('early checkpoint: a new log that grows gets its segment, and the next one waits for its turn', async () => {
+  const world = new LogWorld(1);
+  world.config = { ...SMALL, directBytesMin: 100, checkpointBytes: 1_000_000, sharedLogBytesMax: 100 };
+  const directory = await world.open();
+  const segmentsAfter = async (partition: number, batches: number): Promise<number> => {
+    const log = await world.settle(directory.create({ ...REPLICA, partition }));
+    log.beginEpoch(0);
+    for (let left = batches; left > 0; left--) {
+      appended(log, batchOf(values(1)));
+      await world.pass(50);
+    }
+    return log.segmentCount;
+  };
+  expect([await segmentsAfter(0, 8), await segmentsAfter(1, 12), await segmentsAfter(2, 12)]).toEqual([0, 1, 0]);
+});
+
 function journalOf(world: LogWorld): string {
   const file = world.disk.files().find(({ path }) => path.endsWith('.frames'));
   if (file === undefined) throw new Error('there is a journal');

@@ -62,6 +62,12 @@ const SEGMENTS_PER_FLUSH_MAX = 4;
 const BACKLOG_FACTOR = 4;
 
 /**
+ * Direct writes need a segment, and only a checkpoint gives a new or small log one. That checkpoint starts early, when
+ * the log has gathered this many times `directBytesMin`, so that it has little to write.
+ */
+const EARLY_CHECKPOINT_FACTOR = 8;
+
+/**
  * A checkpoint is due after this many times `checkpointBytes` of direct writes, since recovery after a crash reads them
  * again.
  */
@@ -107,6 +113,8 @@ export class DirectoryCore implements LogHost {
   /** Whether the cluster's feature level allows direct writes. */
   #isDirectAllowed = false;
   #isPoolingAllowed = false;
+  /** At most one checkpoint in `checkpointMs` is early, however many logs begin to grow. */
+  #nextEarlyCheckpointMs = Number.NEGATIVE_INFINITY;
   #isSharingAllowed = false;
   /** During a checkpoint, only the checkpoint writes to the segments. */
   #isCheckpointing = false;
@@ -461,7 +469,16 @@ export class DirectoryCore implements LogHost {
     for (const log of due) {
       if (left === 0) return;
       if (log.extendSegment()) left--;
+      else if (log.segmentCount === 0 || log.isSharing) this.#askForSegment(log);
     }
+  }
+
+  #askForSegment({ backlogBytes }: PartitionLog): void {
+    const nowMs = this.ports.clock.nowMs();
+    if (backlogBytes < this.config.directBytesMin * EARLY_CHECKPOINT_FACTOR || nowMs < this.#nextEarlyCheckpointMs)
+      return;
+    this.#nextEarlyCheckpointMs = nowMs + this.config.checkpointMs;
+    this.#onCheckpointDue();
   }
 
   #flushed(logs: readonly PartitionLog[]): void {
