@@ -25,11 +25,11 @@ interface Bound {
 const BATCH_BOUNDS: readonly Bound[] = [
   // Each copy of the batch counts as 1. The tenth is for small buffers.
   { what: 'copies', leader: 6.1, follower: 2.1, of: ({ allocatedBytes }) => allocatedBytes / BATCH.length },
-  // The journal writes and syncs in one operation.
+  // The batch goes to its segment, and a short frame to the journal. Each is written and synced in one operation.
   {
     what: 'writes and syncs of files',
-    leader: 1,
-    follower: 1,
+    leader: 2,
+    follower: 2,
     of: ({ fileWrites, fileSyncs }) => fileWrites + fileSyncs,
   },
   // A leader sends the response, and to each follower the batch and then the high watermark. A follower sends its
