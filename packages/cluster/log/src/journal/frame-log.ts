@@ -353,7 +353,11 @@ export class FrameLog {
   /** The header is durable before the file gets its name. With its old header the file would count as corrupt. */
   async #reuse(spare: string, path: string, header: FileHeader): Promise<void> {
     const file = await this.#ports.disk.open(spare, { lane: 'journal', mode: 'existing' });
-    await this.#writeHeader(file, header).finally(() => file.close());
+    try {
+      await this.#writeHeader(file, header);
+    } finally {
+      await file.close();
+    }
     await this.#ports.disk.rename(spare, path);
   }
 

@@ -35,7 +35,7 @@ export interface FigureKind {
   readonly isDetail?: boolean;
 }
 
-export interface RowRun {
+interface RowRun {
   readonly cluster: Cluster;
   /** Time from the start of its processes until it was ready. */
   readonly readyMs: number;
