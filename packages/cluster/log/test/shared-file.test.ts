@@ -281,6 +281,18 @@ describe('space in the shared file', () => {
     }
     expect([await shop.counts(), shop.files('.log'), shop.shared.size]).toEqual([[0, 0, 2], [], 2 * BATCH_BYTES]);
   });
+
+  test('one check of retention deletes the expired records of a log in the shared file', async () => {
+    const shop = await Shop.filled(0);
+    appended(shop.log(0), batchOf(['0/0'], { timestampMs: 1_000 }));
+    shop.log(0).setHighWatermark(1);
+    await shop.checkpoint();
+    expect(shop.sharing).toEqual([0]);
+    shop.log(0).setConfig({ ...CONFIG, retentionMs: 1_000 });
+    shop.directory.applyRetention();
+    await shop.checkpoint();
+    expect(shop.log(0).startOffset).toBe(1);
+  });
 });
 
 describe('a damaged shared file', () => {

@@ -114,6 +114,7 @@ export class Checkpointer {
       const captures = this.#capture(logs, options.isHurried);
       await this.#core.settled();
       await this.#write(captures, sequence);
+      this.#core.resumeRetention();
       // A full disk needs the space of the trimmed files.
       await this.#core.frames.trim(sequence, { reuse: this.#core.isPoolingAllowed && !this.#core.isFull });
       // Other programs write to the disk too.

@@ -91,6 +91,7 @@ export class DirectoryCore implements LogHost {
   readonly space: FreeSpace;
   readonly census: LogCensus = new LogCensus();
   readonly #events: LogDirectoryEvents;
+  readonly #awaitingSegment = new Set<PartitionLog>();
   #journal: FrameLog | undefined;
   /** Called when a checkpoint is due. */
   #onCheckpointDue: () => void = () => undefined;
@@ -253,8 +254,19 @@ export class DirectoryCore implements LogHost {
   }
 
   needsSegment(log: PartitionLog): void {
+    this.#awaitingSegment.add(log);
     this.changed(log);
     this.#onCheckpointDue();
+  }
+
+  /** Applies retention to the logs for which it has asked for a segment, so that they need not wait for its next check. */
+  resumeRetention(): void {
+    if (this.#isClosed || this.isOffline) return;
+    for (const log of this.#awaitingSegment) {
+      if (log.isSharing && !log.isClosed) continue;
+      this.#awaitingSegment.delete(log);
+      if (!log.isClosed) log.applyRetention();
+    }
   }
 
   journal(log: PartitionLog, frame: Exclude<PartitionFrame, AppendFrame>): void {
