@@ -65,6 +65,8 @@ test('mirror failover: a planned one that times out opens the source again', () 
       await world.sleep(100);
       await each.send('t', { value: 'more' });
     });
+    // A commit is answered before its markers are written.
+    await world.until('the source has the marker', async () => (await east.range('t', 0))[1] === 3);
     await world.expectEqual('t');
     expect((await world.status()).link.state).toBe('active');
   }));
