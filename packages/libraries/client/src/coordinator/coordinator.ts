@@ -31,11 +31,17 @@ export class Coordinator {
   readonly #transactionalId: string;
   readonly #source: ClientParts;
   #found: FindCoordinatorResponse | undefined;
+  #unansweredCalls = 0;
 
   constructor(source: ClientParts, groupId: string, transactionalId = '') {
     this.#source = source;
     this.groupId = groupId;
     this.#transactionalId = transactionalId;
+  }
+
+  /** Number of attempts so far that got no response. The coordinator may still receive each of them. */
+  get unansweredCalls(): number {
+    return this.#unansweredCalls;
   }
 
   /**
@@ -58,6 +64,7 @@ export class Coordinator {
     try {
       response = await abortable(connections.channel(address).call(method, request, limits), signal);
     } catch (error) {
+      this.#unansweredCalls++;
       this.#forget(address);
       throwIfAborted(signal);
       throw errorFromCall(error);

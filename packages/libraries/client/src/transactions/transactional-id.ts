@@ -36,6 +36,8 @@ export class TransactionalId {
   #committed = false;
   /** Whether requests of the last transaction may still arrive under the current epoch. */
   #mustRaiseEpoch = false;
+  /** The coordinator's count of unanswered calls when the current epoch was received. */
+  #unansweredBeforeEpoch = 0;
   #fenced: MoldauError | undefined;
 
   constructor(source: ClientParts, name: string, timeoutMs: number) {
@@ -109,9 +111,10 @@ export class TransactionalId {
     this.#state = 'idle';
     const { producerId, producerEpoch } = response;
     // Before `transaction.version` 2, Kafka keeps the epoch. Late requests of an aborted transaction would then belong
-    // to the next one.
+    // to the next one, and so would an unanswered attempt to commit: it could commit a part of the next one.
     const isRaised = producerId !== before.producerId || producerEpoch !== before.producerEpoch;
-    this.#mustRaiseEpoch = !isRaised && !committed;
+    const hasUnanswered = this.#coordinator.unansweredCalls > this.#unansweredBeforeEpoch;
+    this.#mustRaiseEpoch = !isRaised && (!committed || hasUnanswered);
     this.#identity = { transactionalId: this.name, producerId, producerEpoch };
   }
 
@@ -134,6 +137,7 @@ export class TransactionalId {
     const { producerId, producerEpoch } = response;
     this.#identity = { transactionalId: this.name, producerId, producerEpoch };
     this.#mustRaiseEpoch = false;
+    this.#unansweredBeforeEpoch = this.#coordinator.unansweredCalls;
   }
 
   #current(): TransactionalIdentity {
