@@ -167,3 +167,21 @@ test('transactions: the next coordinator completes a commit whose markers are pa
   await world.run(5000);
   expect(await world.outcomes(places)).toEqual(new Map([['half', ['commit', 'commit']]]));
 });
+
+test('transactions: a coordinator says that no transaction is open only when its followers confirm its state', async () => {
+  const run = new Run('stale');
+  const { world } = run;
+  await world.openAll();
+  const coordinator = await world.coordinatorId('x');
+  const producer = await run.ask(ApiService.initProducerId, INITIALIZE);
+  const channel = world.client.rpc.connect(`broker-${coordinator}:19100`, { purpose: 'client', clientId: 'test' });
+  const commit = async (): Promise<string> => {
+    const request = { ...producer, transactionalId: 'x', committed: true };
+    const { errorCode } = await world.settle(channel.call(ApiService.endTransaction, request, { timeoutMs: 60_000 }));
+    return errorCodeFromNumber(errorCode);
+  };
+  expect(await commit()).toBe('INVALID_TXN_STATE');
+  // The followers may now have another leader, at which the transaction is open.
+  for (const id of BROKERS) if (id !== coordinator) world.network.partition(`broker-${id}`, `broker-${coordinator}`);
+  expect(await commit()).toBe('COORDINATOR_NOT_AVAILABLE');
+});

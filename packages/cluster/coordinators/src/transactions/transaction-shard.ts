@@ -90,11 +90,15 @@ export class TransactionShard extends Shard<TransactionRecord> {
       return { error: undefined, transaction: present(entry?.appended, 'the state of a known transactional id') };
     }
     const { error } = decision;
-    if (error === 'INVALID_TXN_STATE') {
-      const fields = { transactionalId, state: entry?.appended?.state };
-      this.#context.logger.warn('a request does not fit the state of its transaction', fields);
-    }
-    return { error };
+    if (error !== 'INVALID_TXN_STATE') return { error };
+    const known = entry?.appended;
+    this.#context.logger.warn('a request does not fit the state of its transaction', {
+      transactionalId,
+      state: known?.state,
+    });
+    if (known === undefined || known.state === 'PrepareCommit' || known.state === 'PrepareAbort') return { error };
+    // The transaction may be open at a successor of which this broker has not heard. Only the leader can write the state again.
+    return await this.#change(transactionalId, { kind: 'changed', next: known, error });
   }
 
   /**
