@@ -59,6 +59,8 @@ interface OpenDirectory {
   readonly markerPath: string;
   /** Whether the marker was there although the directory was open: it then proves nothing. */
   readonly wasMarked: boolean;
+  /** Whether an earlier life had left the file that becomes the marker. */
+  readonly hadDraft: boolean;
 }
 
 export class World {
@@ -217,7 +219,8 @@ export class World {
           opened: (directory) => {
             const markerPath = `${directory.path}/clean`;
             const wasMarked = machine.disk.contents(markerPath) !== undefined;
-            open.set(directory.directoryId, { markerPath, wasMarked });
+            const hadDraft = machine.disk.contents(`${markerPath}.new`) !== undefined;
+            open.set(directory.directoryId, { markerPath, wasMarked, hadDraft });
             ghosts.opened(directory);
           },
         };
@@ -235,7 +238,9 @@ export class World {
 
   /** Records what the next life must report of each directory. A directory that was never opened is unchanged. */
   #noteEnd({ host, disk, lifeNumber }: Machine<Broker>, open: ReadonlyMap<DirectoryId, OpenDirectory>): void {
-    for (const [directoryId, { markerPath, wasMarked }] of open) {
+    for (const [directoryId, { markerPath, wasMarked, hadDraft }] of open) {
+      // The stop has only the marker left to write. Its rename may still take effect, so both verdicts are right.
+      if (!hadDraft && disk.contents(`${markerPath}.new`) !== undefined) continue;
       // Once a directory has the marker of a clean stop, the end of the process no longer counts as a crash for it. A start that fails
       // closes what it had opened, too.
       const isClosed = !wasMarked && disk.contents(markerPath) !== undefined;
