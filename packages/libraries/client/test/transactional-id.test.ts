@@ -17,7 +17,7 @@ function idWithLostEnds(lostEnds: number): TransactionalId {
     return Promise.resolve({ errorCode: 0, producerId: 7, producerEpoch });
   };
   const parts = {
-    ports: realPorts({ logger: pinoLogger({ level: 'error' }), logThreshold: 'error' }),
+    ports: realPorts({ logger: pinoLogger({ level: 'error' }), logThreshold: { level: 'error' } }),
     calls: { any: () => Promise.resolve({ brokerId: 1, grpcAddress: 'b1:19100' }) },
     connections: { channel: () => ({ call }) },
   };

@@ -53,6 +53,16 @@ export const TRANSACTION_STORIES: Readonly<Record<string, readonly Story[]>> = {
       steps: () => seen([step('Empty', 0), step('Ongoing', 0)], [step('PrepareCommit', 1)], [step('PrepareAbort', 1)]),
     },
     {
+      complaint: /x goes from CompleteAbort to CompleteAbort/,
+      // Only the same epoch may be written again.
+      steps: () =>
+        seen(
+          [step('PrepareAbort', 1), step('CompleteAbort', 1)],
+          [step('CompleteAbort', 1)],
+          [step('CompleteAbort', 2)],
+        ),
+    },
+    {
       complaint: /x goes from epoch 3 to 2/,
       // A new producer id starts with epoch 0.
       steps: () =>
