@@ -7,6 +7,7 @@ import {
   type UnaryMethod,
   utf8Encode,
 } from '@moldau/base';
+import type { TransactionCoordinator } from '@moldau/coordinators';
 import {
   ApiService,
   EndTransactionRequest,
@@ -168,20 +169,73 @@ test('transactions: the next coordinator completes a commit whose markers are pa
   expect(await world.outcomes(places)).toEqual(new Map([['half', ['commit', 'commit']]]));
 });
 
-test('transactions: a coordinator says that no transaction is open only when its followers confirm its state', async () => {
-  const run = new Run('stale');
-  const { world } = run;
+type Ask = (coordinator: TransactionCoordinator, producer: ProducerIdentity) => Promise<string | undefined>;
+
+const commit =
+  (change: (producer: ProducerIdentity) => Partial<ProducerIdentity & { canRaiseEpoch: boolean }>, id = 'x'): Ask =>
+  async (coordinator, producer) =>
+    (await coordinator.end(id, { ...producer, committed: true, canRaiseEpoch: true, ...change(producer) })).error;
+const later = ({ producerId, producerEpoch }: ProducerIdentity): ProducerIdentity => ({
+  producerId,
+  producerEpoch: producerEpoch + 1,
+});
+const PARTITION = { topic: 't', partition: 0 };
+
+// A successor that has served the producer in the meantime would answer each of these requests differently.
+test.each<[request: string, response: string | undefined, ask: Ask]>([
+  ['a commit without a transaction', 'INVALID_TXN_STATE', commit(() => ({}))],
+  ['a commit with a later epoch', 'PRODUCER_FENCED', commit(later)],
+  [
+    'a commit of another producer id',
+    'INVALID_PRODUCER_ID_MAPPING',
+    commit(({ producerId }) => ({ producerId: producerId + 1 })),
+  ],
+  ['a commit of an unknown transactional id', 'INVALID_PRODUCER_ID_MAPPING', commit(() => ({}), 'y')],
+  ['a repeated commit of a client that keeps its epoch', undefined, commit(() => ({ canRaiseEpoch: false }))],
+  ['an addition with a later epoch', 'PRODUCER_FENCED', (at, producer) => at.add('x', later(producer), [PARTITION])],
+  [
+    'the check of a partition that was not added',
+    'TRANSACTION_ABORTABLE',
+    (at, producer) => at.verify('x', producer, PARTITION),
+  ],
+  [
+    'a recovery with a later epoch',
+    'PRODUCER_FENCED',
+    async (at, producer) => (await at.initialize('x', { timeoutMs: TIMEOUT_MS, current: later(producer) })).error,
+  ],
+  ['an abort of an unknown transactional id', 'TRANSACTIONAL_ID_NOT_FOUND', (at) => at.abort('y')],
+])('transactions: %s gets its final response only when the followers confirm the state', async (_, response, ask) => {
+  const world = new TransactionWorld('stale', { topicPartitions: 1 });
   await world.openAll();
-  const coordinator = await world.coordinatorId('x');
-  const producer = await run.ask(ApiService.initProducerId, INITIALIZE);
-  const channel = world.client.rpc.connect(`broker-${coordinator}:19100`, { purpose: 'client', clientId: 'test' });
-  const commit = async (): Promise<string> => {
-    const request = { ...producer, transactionalId: 'x', committed: true };
-    const { errorCode } = await world.settle(channel.call(ApiService.endTransaction, request, { timeoutMs: 60_000 }));
-    return errorCodeFromNumber(errorCode);
-  };
-  expect(await commit()).toBe('INVALID_TXN_STATE');
-  // The followers may now have another leader, at which the transaction is open.
-  for (const id of BROKERS) if (id !== coordinator) world.network.partition(`broker-${id}`, `broker-${coordinator}`);
-  expect(await commit()).toBe('COORDINATOR_NOT_AVAILABLE');
+  const first = await world.initialize('x');
+  await world.add('x', first, 0);
+  const producer = await world.end('x', first, true);
+  await world.run(1000);
+  const id = await world.coordinatorId('x');
+  const { transactions } = world.broker(id);
+  expect(await world.settle(ask(transactions, producer))).toBe(response);
+  // The followers may now have another leader.
+  for (const other of BROKERS) if (other !== id) world.network.partition(`broker-${other}`, `broker-${id}`);
+  expect(await world.settle(ask(transactions, producer))).toBe('COORDINATOR_NOT_AVAILABLE');
+});
+
+test('transactions: a confirmation delays no other request, and leaves no state at the next coordinator', async () => {
+  const world = new TransactionWorld('confirmed', { topicPartitions: 1 });
+  await world.openAll();
+  const producer = await world.initialize('x');
+  await world.add('x', producer, 0);
+  const id = await world.coordinatorId('x');
+  const checks = [1, 2, 0].map((partition) =>
+    world.broker(id).transactions.verify('x', producer, { topic: 't', partition }),
+  );
+  expect(await world.settle(Promise.all(checks))).toEqual([
+    'TRANSACTION_ABORTABLE',
+    'TRANSACTION_ABORTABLE',
+    undefined,
+  ]);
+  const before = await world.state('x');
+  world.controller.moveLeader(world.stateTopicId, 0, (id % BROKERS.length) + 1);
+  await world.run(1000);
+  expect(await world.coordinatorId('x')).not.toBe(id);
+  expect((await world.coordinator('x')).inspect()[0]?.transactions).toEqual(new Map([['x', before]]));
 });

@@ -86,6 +86,17 @@ test('transactions: an unused transactional id is deleted, one in use is kept', 
   expect(await world.state('y')).toBeDefined();
 });
 
+test('transactions: the next coordinator counts the time for which a transactional id was unused', async () => {
+  const world = await open('time note', { idExpirationMs: 15 * 60_000, topicPartitions: 1 });
+  await world.initialize('x');
+  // The first check for expiry is after ten minutes.
+  await world.run(11 * 60_000);
+  expect(await world.state('x')).toBeDefined();
+  world.controller.moveLeader(world.stateTopicId, 0, ((await world.coordinatorId('x')) % BROKERS.length) + 1);
+  await world.run(11 * 60_000);
+  expect(await world.state('x')).toBeUndefined();
+});
+
 test('transactions: ids above the limit are rejected with an error that clients retry', async () => {
   const world = await open('ids', { idsMax: 1, topicPartitions: 1 });
   await world.initialize('x');

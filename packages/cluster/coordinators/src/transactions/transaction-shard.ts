@@ -1,4 +1,4 @@
-import { assert, type ErrorCode, present } from '@moldau/base';
+import { assert, type ErrorCode, isRetriable, present } from '@moldau/base';
 import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { complete, type Decision, type DecisionContext, fence, type Transaction } from './transaction.ts';
 import type { TransactionContext } from './transaction-context.ts';
@@ -13,6 +13,8 @@ const DELETIONS_PER_BATCH = 1000;
  * this much.
  */
 const TIME_NOTES_PER_EXPIRATION = 100;
+/** A record that changes no state: it deletes the empty transactional id, which no producer can have. */
+const NO_CHANGE: TransactionRecord = { transactionalId: '', value: null };
 
 /** A transactional id. */
 interface Entry {
@@ -87,18 +89,18 @@ export class TransactionShard extends Shard<TransactionRecord> {
     // The state on which this response is based may still be lost. Clients try again.
     if (entry !== undefined && entry.pending > 0) return { error: 'CONCURRENT_TRANSACTIONS' };
     if (decision.kind === 'unchanged') {
-      return { error: undefined, transaction: present(entry?.appended, 'the state of a known transactional id') };
+      const response = {
+        error: undefined,
+        transaction: present(entry?.appended, 'the state of a known transactional id'),
+      };
+      return decision.isOutcome ? await this.#confirm(response) : response;
     }
     const { error } = decision;
-    if (error !== 'INVALID_TXN_STATE') return { error };
-    const known = entry?.appended;
-    this.#context.logger.warn('a request does not fit the state of its transaction', {
-      transactionalId,
-      state: known?.state,
-    });
-    if (known === undefined || known.state === 'PrepareCommit' || known.state === 'PrepareAbort') return { error };
-    // The transaction may be open at a successor of which this broker has not heard. Only the leader can write the state again.
-    return await this.#change(transactionalId, { kind: 'changed', next: known, error });
+    if (error === 'INVALID_TXN_STATE') {
+      const fields = { transactionalId, state: entry?.appended?.state };
+      this.#context.logger.warn('a request does not fit the state of its transaction', fields);
+    }
+    return isRetriable(error) ? { error } : await this.#confirm({ error });
   }
 
   /**
@@ -150,7 +152,8 @@ export class TransactionShard extends Shard<TransactionRecord> {
       if (this.log.step(concerns, () => this.#write(records) === undefined) !== true) return;
       this.#context.counters.expirations += records.length;
     }
-    if (this.log.unnotedMs >= idExpirationMs / TIME_NOTES_PER_EXPIRATION) this.#noteTime();
+    // The timestamp of the batch stores the time. A rejected write is repeated at the next check.
+    if (this.size > 0 && this.log.unnotedMs >= idExpirationMs / TIME_NOTES_PER_EXPIRATION) this.#write([NO_CHANGE]);
   }
 
   protected dropState(): void {
@@ -164,16 +167,29 @@ export class TransactionShard extends Shard<TransactionRecord> {
     return decide(this.#entries.get(transactionalId)?.appended, { ageMs: this.ageMs, newProducerId });
   }
 
-  #change(transactionalId: string, { next, error: after }: Decision & { readonly kind: 'changed' }): Promise<Response> {
+  #change(transactionalId: string, { next, error }: Decision & { readonly kind: 'changed' }): Promise<Response> {
     if (!this.#entries.has(transactionalId) && !this.#context.hasRoom())
       return Promise.resolve({ error: 'COORDINATOR_NOT_AVAILABLE' });
+    const response = error === undefined ? { error, transaction: next } : { error };
+    return this.#respondAfter({ transactionalId, value: next }, response);
+  }
+
+  /**
+   * Returns a final response once it is certain that the state behind it was the latest. A successor of which this broker
+   * has not heard may have a later state. The followers then replicate no further record of this broker.
+   */
+  #confirm(response: Response): Promise<Response> {
+    return this.#respondAfter(NO_CHANGE, response);
+  }
+
+  /** Writes the record. Returns the response when the record is replicated, or else the error of the write. */
+  #respondAfter(record: TransactionRecord, response: Response): Promise<Response> {
     return new Promise((resolve) => {
-      const respond = (rejected: ErrorCode | undefined): void => {
+      const respond = (error: ErrorCode | undefined): void => {
         this.#unanswered.delete(respond);
-        const error = rejected ?? after;
-        resolve(error === undefined ? { error, transaction: next } : { error });
+        resolve(error === undefined ? response : { error });
       };
-      const rejected = this.#write([{ transactionalId, value: next }], respond);
+      const rejected = this.#write([record], respond);
       if (rejected === undefined) this.#unanswered.add(respond);
       else respond(rejected);
     });
@@ -182,20 +198,21 @@ export class TransactionShard extends Shard<TransactionRecord> {
   /**
    * Writes one batch. Returns the error code if nothing was written.
    *
-   * @param answer called when the records are replicated or the time limit has passed; both may happen
+   * @param respond called when the records are replicated or the time limit has passed; both may happen
    */
   #write(
     records: readonly TransactionRecord[],
     respond: (error: ErrorCode | undefined) => void = () => undefined,
   ): ErrorCode | undefined {
+    const changes = records.filter((record) => record !== NO_CHANGE);
     const committed = (): void => {
       respond(this.log.serves ? undefined : 'NOT_COORDINATOR');
-      for (const record of records) this.#replicated(record);
+      for (const record of changes) this.#replicated(record);
     };
     const write = { committed, timedOut: () => respond('COORDINATOR_NOT_AVAILABLE') };
     const rejected = this.log.append(records, write, WRITE_TIMEOUT_MS);
     if (rejected !== undefined) return rejected;
-    for (const { transactionalId, value } of records) {
+    for (const { transactionalId, value } of changes) {
       const entry = this.#entryOf(transactionalId);
       entry.appended = value ?? undefined;
       entry.pending++;
@@ -256,16 +273,6 @@ export class TransactionShard extends Shard<TransactionRecord> {
       this.#entries.set(transactionalId, entry);
     }
     return entry;
-  }
-
-  /** Writes an existing record again unchanged, because the timestamp of its batch stores the current time. */
-  #noteTime(): void {
-    for (const [transactionalId, { appended, pending }] of this.#entries) {
-      if (appended === undefined || pending > 0) continue;
-      if (appended.state === 'PrepareCommit' || appended.state === 'PrepareAbort') continue;
-      this.#step(transactionalId, () => this.#write([{ transactionalId, value: appended }]));
-      return;
-    }
   }
 
   protected replayed({ transactionalId, value }: TransactionRecord): void {

@@ -76,12 +76,13 @@ export type Decision =
    * because this is only the first step.
    */
   | { readonly kind: 'changed'; readonly next: Transaction; readonly error?: ErrorCode }
-  /** Nothing has to be written. */
-  | { readonly kind: 'unchanged' }
+  /** The state stays as it is. `isOutcome`: the response tells the producer how its transaction has ended. */
+  | { readonly kind: 'unchanged'; readonly isOutcome?: true }
   /** The decision needs a new producer id. Repeat the call with one. */
   | { readonly kind: 'needs-producer-id' };
 
 const UNCHANGED: Decision = { kind: 'unchanged' };
+const ENDED_BEFORE: Decision = { kind: 'unchanged', isOutcome: true };
 const NEEDS_ID: Decision = { kind: 'needs-producer-id' };
 const NO_PARTITIONS: PartitionsByTopic = new Map();
 
@@ -269,7 +270,7 @@ function prepare(
 function repeatedEnd(state: Exclude<TransactionState, 'Empty' | 'Ongoing'>, committed: boolean): Decision {
   const wasCommitted = state === 'PrepareCommit' || state === 'CompleteCommit';
   if (wasCommitted !== committed) return rejection('INVALID_TXN_STATE');
-  return state === 'CompleteCommit' || state === 'CompleteAbort' ? UNCHANGED : rejection('CONCURRENT_TRANSACTIONS');
+  return state === 'CompleteCommit' || state === 'CompleteAbort' ? ENDED_BEFORE : rejection('CONCURRENT_TRANSACTIONS');
 }
 
 function checkProducer(transaction: Transaction | undefined, from: ProducerIdentity): ErrorCode | undefined {
