@@ -54,13 +54,7 @@ export const TRANSACTION_STORIES: Readonly<Record<string, readonly Story[]>> = {
     },
     {
       complaint: /x goes from CompleteAbort to CompleteAbort/,
-      // Only the same epoch may be written again.
-      steps: () =>
-        seen(
-          [step('PrepareAbort', 1), step('CompleteAbort', 1)],
-          [step('CompleteAbort', 1)],
-          [step('CompleteAbort', 2)],
-        ),
+      steps: () => seen([step('PrepareAbort', 1), step('CompleteAbort', 1)], [step('CompleteAbort', 1)]),
     },
     {
       complaint: /x goes from epoch 3 to 2/,

@@ -23,13 +23,7 @@ export const legalSteps: Invariant = {
         const { transactionalId, state, producerId, producerEpoch } = event;
         const before = last.get(transactionalId);
         const from = before?.state ?? 'Empty';
-        // A coordinator writes a completed state again to store the time, or to confirm that it still leads.
-        const isSameProducer = before?.producerId === producerId && before.producerEpoch === producerEpoch;
-        const isWrittenAgain = isSameProducer && state === from && state.startsWith('Complete');
-        check(
-          isWrittenAgain || NEXT[from]?.includes(state) === true,
-          () => `${transactionalId} goes from ${from} to ${state}`,
-        );
+        check(NEXT[from]?.includes(state) === true, () => `${transactionalId} goes from ${from} to ${state}`);
         check(
           before?.producerId !== producerId || before.producerEpoch <= producerEpoch,
           () => `${transactionalId} goes from epoch ${before?.producerEpoch} to ${producerEpoch}`,
