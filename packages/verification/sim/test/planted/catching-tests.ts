@@ -194,8 +194,7 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
     bug: 'segment-not-synced',
     file: 'cluster/log/test/crash-model.test.ts',
     name: 'loses nothing flushed',
-    // The lost bytes count as damage, or as a torn flush if they belong to the last one.
-    failure: /'damaged' to be 'crashed-intact'|to be greater than or equal to/,
+    failure: /'damaged' to be 'crashed-intact'/,
   },
   {
     bug: 'shared-file-not-synced',
