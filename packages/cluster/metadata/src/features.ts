@@ -36,8 +36,11 @@ const VALIDATION_LEVEL = 9;
 /** Level at which every broker obeys the configs of groups for sessions and heartbeats, and that of topics for batches. */
 const TUNING_LEVEL = 10;
 
-/** Level at which nodes reuse the files of their journals, and small partitions share files. */
-const POOLED_FILES_LEVEL = 11;
+/**
+ * Level at which nodes reuse the files of their journals, small partitions share files, and a cluster may have 100,000
+ * partitions.
+ */
+const SCALE_LEVEL = 11;
 
 /**
  * Levels that this version reads and writes. Level 1: the records of the first release. Level 2: {@link allowsDirectWrites}. Level 3:
@@ -48,11 +51,11 @@ const POOLED_FILES_LEVEL = 11;
  * A level is added with each new record, field or frame that an older version would not understand.
  */
 export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
-  { name: METADATA_VERSION, minLevel: 1, maxLevel: POOLED_FILES_LEVEL },
+  { name: METADATA_VERSION, minLevel: 1, maxLevel: SCALE_LEVEL },
 ];
 
 /** The level with which a new cluster starts. */
-export const METADATA_VERSION_DEFAULT: number = POOLED_FILES_LEVEL;
+export const METADATA_VERSION_DEFAULT: number = SCALE_LEVEL;
 
 /**
  * Whether the levels in force allow direct writes: every registered broker can then read such a directory after a
@@ -114,12 +117,12 @@ export function allowsTuningConfigs(features: ReadonlyMap<string, number>): bool
 
 /** Whether the levels in force allow reused and shared files: every registered node can then open them. */
 export function allowsPooledFiles(features: ReadonlyMap<string, number>): boolean {
-  return (features.get(METADATA_VERSION) ?? 0) >= POOLED_FILES_LEVEL;
+  return (features.get(METADATA_VERSION) ?? 0) >= SCALE_LEVEL;
 }
 
-/** Whether every node can read a batch of metadata that changes 100,000 partitions. */
+/** Whether the levels in force allow 100,000 partitions: every node can then read a batch that changes them all. */
 export function allowsManyPartitions(features: ReadonlyMap<string, number>): boolean {
-  return (features.get(METADATA_VERSION) ?? 0) >= POOLED_FILES_LEVEL;
+  return (features.get(METADATA_VERSION) ?? 0) >= SCALE_LEVEL;
 }
 
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {
