@@ -27,7 +27,10 @@ export interface ControllerConfig {
   readonly initialConfigs?: ReadonlyMap<string, string>;
   readonly times?: Partial<ControllerTimes>;
   readonly raftLimits?: Partial<RaftLimits>;
-  /** Partitions of the cluster. Default 100,000. One broker must not have replicas of more than that. */
+  /**
+   * For tests: replaces the limit of partitions in the cluster, at every level of `metadata.version`. No setting leads
+   * here, because the replicas of one broker must stay within the usual limit.
+   */
   readonly partitionsMax?: number;
   /** Entries between two metadata snapshots. Default 20,000, which are a few MiB of log. */
   readonly snapshotEntries?: number;

@@ -84,6 +84,14 @@ describe('create topics', () => {
     expect(topicByName(apply(image, decision.records), 'fine')).toBeDefined();
   });
 
+  test('the limit of partitions that a test sets also holds at a low level', () => {
+    const topics = [newTopic('fits'), newTopic('beyond')];
+    const decision = createTopics(cluster(), { topics, validateOnly: false }, { ...context(), partitionsMax: 5 });
+    const outcomes = decision.respond(1).topics.map(({ outcome }) => outcome);
+    expect(codes(outcomes)).toEqual(['ok', 'POLICY_VIOLATION']);
+    expect(outcomes[1]?.message).toBe('The cluster has 3 partitions; the maximum is 5. Delete topics first.');
+  });
+
   test('names that collide within one request are rejected', () => {
     const topics = ['a', 'b.c', 'b_c', 'a.d'].map((name) => newTopic(name));
     const decision = createTopics(cluster(), { topics, validateOnly: false }, context());

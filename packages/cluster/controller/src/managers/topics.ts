@@ -391,10 +391,10 @@ class PartitionBudget {
   readonly #inClusterMax: number;
   readonly #remedy: string;
 
-  constructor(image: ClusterImage, { partitionsMax = PARTITIONS_MAX }: DecisionContext) {
-    const isAllowed = allowsManyPartitions(image.features);
-    this.#inClusterMax = isAllowed ? partitionsMax : PARTITIONS_BELOW_LEVEL_MAX;
-    this.#remedy = isAllowed ? 'Delete topics first.' : 'Delete topics first, or raise metadata.version to 11.';
+  constructor(image: ClusterImage, { partitionsMax }: DecisionContext) {
+    const isLimitedByLevel = partitionsMax === undefined && !allowsManyPartitions(image.features);
+    this.#inClusterMax = isLimitedByLevel ? PARTITIONS_BELOW_LEVEL_MAX : (partitionsMax ?? PARTITIONS_MAX);
+    this.#remedy = isLimitedByLevel ? 'Delete topics first, or raise metadata.version to 11.' : 'Delete topics first.';
     for (const topic of image.topics.values()) this.#inCluster += topic.partitions.length;
   }
 
