@@ -51,9 +51,10 @@ export function crc32c(bytes: Uint8Array, previous = 0): number {
  * a polynomial over GF(2): each byte that follows multiplies it by x^8 (as in zlib's crc32_combine).
  */
 export function joinCrc32c(first: number, second: number, secondBytes: number): number {
-  let product = first;
-  for (let left = secondBytes, power = 0; left > 0; left = Math.floor(left / 2), power++) {
-    if (left % 2 === 1) product = multiply(BYTE_POWERS[power] ?? 0, product);
+  let product = first | 0;
+  for (let left = secondBytes, row = 0; left > 0; left = Math.floor(left / BASE), row += BASE) {
+    const digit = left % BASE;
+    if (digit > 0) product = multiply(BYTE_POWERS[row + digit] ?? 0, product);
   }
   return (product ^ second) >>> 0;
 }
@@ -61,27 +62,36 @@ export function joinCrc32c(first: number, second: number, secondBytes: number): 
 /** x^0 is the highest bit, because the polynomial is reflected. */
 const ONE = 0x80000000;
 
-/** Entry k is x to the power of the number of bits in 2^k bytes; 53 entries cover every safe integer. */
+/** A length is taken digit by digit. 9 digits of this base cover every safe integer. */
+const BASE = 64;
+const DIGITS = 9;
+
+/** Entry [k * BASE + d] is x to the power of the number of bits in d * BASE^k bytes. */
 const BYTE_POWERS = buildBytePowers();
 
-function buildBytePowers(): readonly number[] {
-  const powers = [ONE >>> 8];
-  while (powers.length < 53) {
-    const last = powers.at(-1) ?? 0;
-    powers.push(multiply(last, last));
+function buildBytePowers(): Int32Array {
+  const powers = new Int32Array(DIGITS * BASE);
+  let unit = ONE >>> 8;
+  for (let row = 0; row < powers.length; row += BASE) {
+    let power = ONE | 0;
+    for (let digit = 0; digit < BASE; digit++) {
+      powers[row + digit] = power;
+      power = multiply(unit, power);
+    }
+    unit = power;
   }
   return powers;
 }
 
-/** Product of two polynomials modulo POLYNOMIAL. */
+/** Product of two polynomials modulo POLYNOMIAL. It uses masks, since a processor cannot predict branches on these bits. */
 function multiply(left: number, right: number): number {
   let product = 0;
   let shifted = right;
-  for (let bits = left | 0; bits !== 0; bits <<= 1) {
-    if (bits < 0) product ^= shifted;
-    shifted = shifted & 1 ? (shifted >>> 1) ^ POLYNOMIAL : shifted >>> 1;
+  for (let bits = left; bits !== 0; bits <<= 1) {
+    product ^= shifted & (bits >> 31);
+    shifted = (shifted >>> 1) ^ (POLYNOMIAL & ((shifted << 31) >> 31));
   }
-  return product >>> 0;
+  return product;
 }
 
 function byteAt(bytes: Uint8Array, index: number): number {
