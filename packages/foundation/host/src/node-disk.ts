@@ -5,11 +5,10 @@
  * with four busy threads an fdatasync was delayed by seconds. The lanes below take at most 20 threads. The launcher
  * sets UV_THREADPOOL_SIZE to 24.
  */
-import { constants } from 'node:fs';
+import { constants, writev } from 'node:fs';
 import { type FileHandle, mkdir, open, readdir, rename, rm, stat, statfs, unlink } from 'node:fs/promises';
 import { dirname, relative, resolve, sep } from 'node:path';
 import {
-  assert,
   byteLength,
   type Disk,
   type DiskEntry,
@@ -158,6 +157,11 @@ class NodeFile implements DiskFile {
    * A second handle of the file whose writes are durable when they return: one job on the thread pool instead of two.
    */
   #durable: Promise<FileHandle> | undefined;
+  #durableHandle: FileHandle | undefined;
+  /** Number of writes in the thread pool. Their handle does not know them, so {@link close} must wait for them. */
+  #writeCount = 0;
+  #onWritesEnded: (() => void) | undefined;
+  #closing: Promise<void> | undefined;
 
   constructor(path: string, handle: FileHandle, lane: JobQueue) {
     this.path = path;
@@ -182,18 +186,21 @@ class NodeFile implements DiskFile {
   }
 
   write(position: number, parts: readonly Uint8Array[]): Promise<void> {
-    return run(this.#lane, this.path, 'write', () => this.#writeAll(this.#handle, position, parts));
+    return this.#lane.run(() => this.#writeAll(this.#handle, position, parts));
   }
 
   writeDurably(position: number, parts: readonly Uint8Array[]): Promise<void> {
+    const durable = this.#durableHandle;
+    if (durable !== undefined) return this.#lane.run(() => this.#writeAll(durable, position, parts));
     return run(this.#lane, this.path, 'durable write', async () => {
-      if (WRITE_DURABLY === undefined) {
+      if (WRITE_DURABLY === undefined || this.#closing !== undefined) {
         await this.#writeAll(this.#handle, position, parts);
         await this.#handle.datasync();
         return;
       }
       this.#durable ??= open(this.path, WRITE_DURABLY);
-      await this.#writeAll(await this.#durable, position, parts);
+      this.#durableHandle = await this.#durable;
+      await this.#writeAll(this.#durableHandle, position, parts);
     });
   }
 
@@ -206,27 +213,51 @@ class NodeFile implements DiskFile {
   }
 
   close(): Promise<void> {
-    return run(this.#lane, this.path, 'close', async () => {
-      // A failure to open this handle was reported by the write that needed it.
-      const durable = await this.#durable?.catch(() => undefined);
-      await Promise.all([durable?.close(), this.#handle.close()]);
+    return run(this.#lane, this.path, 'close', () => {
+      this.#closing ??= this.#closeHandles();
+      return this.#closing;
     });
   }
 
-  async #writeAll(handle: FileHandle, position: number, parts: readonly Uint8Array[]): Promise<void> {
-    let left = parts.filter((part) => part.length > 0);
-    let at = position;
-    while (left.length > 0) {
-      const { bytesWritten } = await handle.writev(left, at);
-      assert(bytesWritten > 0, 'a write without an error makes progress', { path: this.path, left: byteLength(left) });
-      at += bytesWritten;
-      left = afterBytes(left, bytesWritten);
+  async #closeHandles(): Promise<void> {
+    // A failure to open this handle was reported by the write that needed it.
+    const durable = await this.#durable?.catch(() => undefined);
+    while (this.#writeCount > 0) {
+      await new Promise<void>((resolve) => {
+        this.#onWritesEnded = resolve;
+      });
     }
+    await Promise.all([durable?.close(), this.#handle.close()]);
+  }
+
+  /**
+   * Uses the descriptor with a callback. `FileHandle.writev` allocates two buffers and several promises for each call, which
+   * takes more time than starting the write.
+   */
+  #writeAll(handle: FileHandle, position: number, parts: readonly Uint8Array[]): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const writeFrom = (at: number, left: readonly Uint8Array[]): void => {
+        const bytes = byteLength(left);
+        if (bytes === 0) resolve();
+        else if (handle.fd < 0) reject(new DiskError('EOTHER', this.path, 'write: the file is closed'));
+        else {
+          writev(handle.fd, left, at, (error, count) => {
+            if (error !== null) reject(diskError(error, this.path, 'write'));
+            else if (count === bytes) resolve();
+            else if (count === 0) reject(new DiskError('EOTHER', this.path, 'write: the system took no bytes'));
+            else writeFrom(at + count, afterBytes(left, count));
+            if (--this.#writeCount === 0) this.#onWritesEnded?.();
+          });
+          this.#writeCount++;
+        }
+      };
+      writeFrom(position, parts);
+    });
   }
 }
 
 /** Returns the parts that a short write did not write. */
-function afterBytes(parts: Uint8Array[], count: number): Uint8Array[] {
+function afterBytes(parts: readonly Uint8Array[], count: number): Uint8Array[] {
   let left = count;
   for (const [index, part] of parts.entries()) {
     if (left < part.length) return [part.subarray(left), ...parts.slice(index + 1)];

@@ -1,10 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { type FileHandle, mkdtemp, open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import fs from 'node:fs';
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type DiskWorld, diskSuite, keyValueStoreSuite, type StoreWorld } from '@moldau/sim-host/suites';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, type MockInstance, onTestFinished, test, vi } from 'vitest';
 import { NodeDisk, openLevelStore } from '../src/index.ts';
 
 async function directory(): Promise<{ path: string; end: () => Promise<void> }> {
@@ -114,22 +116,56 @@ test.each(['CURRENT', 'MANIFEST'])('disk lock: a lock with a flipped bit in %s i
   await end();
 });
 
+type Writev = (
+  fd: number,
+  parts: readonly Uint8Array[],
+  position: number,
+  done: (error: Error | null, count: number) => void,
+) => void;
+
+const realWritev: Writev = fs.writev;
+
+function spyOnWrites(): MockInstance<Writev> {
+  const writing: { writev: Writev } = fs;
+  const spy = vi.spyOn(writing, 'writev');
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  });
+  return spy;
+}
+
+test.each(['write', 'writeDurably'] as const)(
+  '%s: goes on after short writes, and a close waits for it',
+  async (how) => {
+    const { path, end } = await directory();
+    const file = await new NodeDisk().open(join(path, 'file'), { lane: 'journal', mode: 'create' });
+    await file[how](0, [Uint8Array.of(1)]);
+    // The system takes one byte at a time, and only after a close that does not wait would have ended.
+    spyOnWrites().mockImplementation((fd, parts, position, done) => {
+      setTimeout(() => realWritev(fd, [Buffer.concat(parts, 1)], position, done), 20);
+    });
+    await Promise.all([file[how](1, [Uint8Array.of(2, 3), Uint8Array.of(4)]), file.close()]);
+    await expect(file[how](0, [Uint8Array.of(9)])).rejects.toMatchObject({ name: 'DiskError' });
+    expect([...(await readFile(join(path, 'file')))]).toEqual([1, 2, 3, 4]);
+    await end();
+  },
+);
+
 test('disk lanes: bulk work does not delay the journal', async () => {
   const { path, end } = await directory();
   const disk = new NodeDisk();
   const bulk = await disk.open(join(path, 'bulk'), { lane: 'bulk', mode: 'create' });
   const journal = await disk.open(join(path, 'journal'), { lane: 'journal', mode: 'create' });
   // The lanes decide when a write starts. When it ends depends on how the system schedules the threads.
-  const handle = await open(join(path, 'bulk'));
-  const writev = vi.spyOn(Object.getPrototypeOf(handle) as FileHandle, 'writev');
-  onTestFinished(() => writev.mockRestore());
-  await handle.close();
+  const writev = spyOnWrites();
   const block = new Uint8Array(64 * 1024);
   const frame = new Uint8Array(64 * 1024);
   const jobs = Array.from({ length: 200 }, (_, index) => bulk.write(index * 65_536, [block]));
   jobs.push(journal.write(0, [frame]));
   await Promise.all(jobs);
-  const started = writev.mock.calls.map(([parts]) => (parts[0] === frame ? 'journal' : 'bulk'));
+  const started = writev.mock.calls.map(([, parts]) => (parts[0] === frame ? 'journal' : 'bulk'));
   expect(started.slice(0, 100)).toContain('journal');
   await bulk.close();
   await journal.close();

@@ -1,4 +1,6 @@
+import fs from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
+import { syncBuiltinESMExports } from 'node:module';
 import { createServer, Socket } from 'node:net';
 import { constants, type PerformanceEntry, PerformanceObserver } from 'node:perf_hooks';
 import { Duplex } from 'node:stream';
@@ -54,6 +56,8 @@ const file = await open(process.execPath);
 const handles = Object.getPrototypeOf(file) as FileHandle;
 await file.close();
 for (const name of ['write', 'writev']) watch(handles, name, () => counts.fileWrites++);
+watch(fs, 'writev', () => counts.fileWrites++);
+syncBuiltinESMExports();
 for (const name of ['sync', 'datasync']) watch(handles, name, () => counts.fileSyncs++);
 
 /** Sockets that request the counts. Their writes are not counted. */
