@@ -1,7 +1,11 @@
-import { setFlagsFromString } from 'node:v8';
+import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 
 /** First version of V8 with this flag. An older one would print a warning on stderr. */
 const V8_MAJOR_MIN = 13;
+
+/** A heap below this size may double between two full collections. For a larger one that would take too much memory. */
+const SMALL_HEAP_BYTES_MAX = 80 * 1024 * 1024;
+const HEAP_CHECK_MS = 5000;
 
 /**
  * Makes V8 schedule full garbage collections by all memory. By default V8 compares the buffers allocated since the last
@@ -21,4 +25,20 @@ export function collectByAllMemory(): void {
  */
 export function scavengeAlone(): void {
   setFlagsFromString('--no-parallel-scavenge');
+}
+
+/**
+ * Lets a small heap double before the next full collection. V8 would allow it a third more, because it spends little of its
+ * time on them. But each one delays all acknowledgements by 10 to 20 ms.
+ */
+export function collectSmallHeapRarely(): void {
+  let wasSmall = false;
+  const adapt = (): void => {
+    const isSmall = getHeapStatistics().used_heap_size < SMALL_HEAP_BYTES_MAX;
+    // 0 lets V8 decide.
+    if (isSmall !== wasSmall) setFlagsFromString(`--heap-growing-percent=${isSmall ? 100 : 0}`);
+    wasSmall = isSmall;
+  };
+  adapt();
+  setInterval(adapt, HEAP_CHECK_MS).unref();
 }

@@ -21,7 +21,7 @@ import { LostLines } from './admin/lost-lines.ts';
 import { nodeInfo } from './admin/node-info.ts';
 import { versionsText } from './admin/versions.ts';
 import { overruledDefaults } from './cluster-defaults.ts';
-import { collectByAllMemory, scavengeAlone } from './garbage-collection.ts';
+import { collectByAllMemory, collectSmallHeapRarely, scavengeAlone } from './garbage-collection.ts';
 import type { NodeConfig } from './node-config.ts';
 import { removeNodeInfo, writeNodeInfo } from './node-file.ts';
 import { OpenNode } from './open-node.ts';
@@ -52,6 +52,7 @@ const ORPHANED_CONTROLLER_MS = 1_000;
 export async function runServer(options: ServerOptions): Promise<number> {
   const stop = new StopRequest(process);
   collectByAllMemory();
+  collectSmallHeapRarely();
   scavengeAlone();
   try {
     // Without zstd a broker cannot validate compressed batches of producers or read those in its log.
