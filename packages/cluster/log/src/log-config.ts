@@ -54,10 +54,11 @@ export interface LogDirectoryConfig {
   readonly tailBytesMax: number;
   /**
    * A flush writes the waiting batches of one log directly to its segment, not to the journal, when they have at least
-   * this size. Default 48 KiB: slightly less than a full batch of 64 KiB. Smaller appends follow when they add up to four
-   * times as much.
+   * this size. Default 48 KiB: slightly less than a full batch of 64 KiB.
    */
   readonly directBytesMin: number;
+  /** Bytes of a log that are only in the journal, from which a background write copies them to its segment. Default 192 KiB. */
+  readonly backlogBytesMin: number;
   /** Bytes written to the journal since the last checkpoint that start the next one. Default 32 MiB. */
   readonly checkpointBytes: number;
   /** Maximum time between two checkpoints when there were appends. Default 30 s. */
@@ -96,6 +97,7 @@ export interface LogDirectoryConfig {
 export const LOG_DIRECTORY_CONFIG_DEFAULT: LogDirectoryConfig = {
   tailBytesMax: 32 * MIB,
   directBytesMin: 48 * 1024,
+  backlogBytesMin: 192 * 1024,
   checkpointBytes: 32 * MIB,
   checkpointMs: 30_000,
   sharedBytesMax: 96 * MIB,

@@ -85,6 +85,8 @@ class Run {
     this.world = new LogWorld(seed);
     // Depending on the seed, all, some or none of the appends go directly to segments. The segments are small or large.
     this.world.config = { ...TINY, directBytesMin: [1, 120, 300, Infinity][seed % 4] ?? 0 };
+    // Background writes follow each flush, some flushes, or none.
+    this.world.config = { ...this.world.config, backlogBytesMin: [1, 1, 1, 200, 200, 400, Infinity][seed % 7] ?? 0 };
     this.#logConfig = { ...SMALL_LOG, segmentBytesMax: seed % 3 === 0 ? 400 : 2_000 };
     // In three of five seeds, logs use the shared file. They leave it for their size, for the budget, or hardly ever.
     const sharing = [{ sharedLogBytesMax: 3_000 }, { sharedBytesMax: 4_000 }, {}][seed % 5];

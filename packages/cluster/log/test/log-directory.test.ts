@@ -194,6 +194,20 @@ describe('memory', () => {
     expect(reopened?.segmentCount).toBeGreaterThan(0);
   });
 
+  test('of an append of 1 KiB is freed when the tail drops it', async () => {
+    const world = new LogWorld('freed');
+    const log = await world.settle((await world.open()).create(REPLICA));
+    log.beginEpoch(0);
+    const batches = Array.from({ length: 20 }, () => batchOf(['x'.repeat(1024)]).slice());
+    for (const batch of batches) {
+      appended(log, batch);
+      await world.pass(100);
+    }
+    expect(batches.filter(({ length }) => length === 0)).toHaveLength(log.memoryStart);
+    expect(log.memoryStart).toBeGreaterThan(10);
+    expect(await readAll(world, log)).toHaveLength(20);
+  });
+
   test('is released by deleted logs while an older log remains', async () => {
     const world = new LogWorld(3);
     const directory = await world.open();
@@ -318,7 +332,7 @@ test('checkpoint: segments are written in their own disk lane, not behind reader
 describe('backlog of small appends', () => {
   const APPENDS = 200;
   const BATCH_BYTES = batchOf(['value']).length;
-  const DIRECT_BYTES = 2 * BATCH_BYTES;
+  const BACKLOG_BYTES = 8 * BATCH_BYTES;
 
   const onlyLog = (directory: LogDirectory): PartitionLog => present(directory.get(TOPIC, 0), 'the log');
   const checkpointsOf = (directory: LogDirectory): number =>
@@ -334,7 +348,7 @@ describe('backlog of small appends', () => {
     checkpoints: number;
   }> {
     const world = new LogWorld(5);
-    world.config = { ...SMALL, directBytesMin: DIRECT_BYTES, checkpointBytes };
+    world.config = { ...SMALL, backlogBytesMin: BACKLOG_BYTES, checkpointBytes };
     const first = await world.open();
     const created = await world.settle(first.create(REPLICA));
     created.beginEpoch(0);
@@ -354,17 +368,16 @@ describe('backlog of small appends', () => {
     return { world, unwrittenMax, checkpoints: checkpointsOf(directory) - before };
   }
 
-  test('flushes move it to the segment, so that little is left for a checkpoint', async () => {
+  test('background writes move it to the segment, so that little is left for a checkpoint', async () => {
     const { world, unwrittenMax, checkpoints } = await trickle(1_000_000);
     expect(checkpoints).toBe(0);
-    expect(unwrittenMax).toBe(4 * DIRECT_BYTES - BATCH_BYTES);
+    expect(unwrittenMax).toBe(BACKLOG_BYTES - BATCH_BYTES);
     world.crash();
     expect(await readAll(world, onlyLog(await world.open()))).toHaveLength(APPENDS + 1);
   });
 
   test('its copy in the journal still counts towards a checkpoint', async () => {
-    // Seven of eight appends pass through the journal.
-    expect((await trickle(50 * BATCH_BYTES)).checkpoints).toBe(3);
+    expect((await trickle(50 * BATCH_BYTES)).checkpoints).toBe(APPENDS / 50);
   });
 });
 
@@ -583,7 +596,7 @@ test.each([false, true])('spare journal files: level 11 is %s, and a full disk g
 
 test('early checkpoint: a new log that grows gets its segment, and the next one waits for its turn', async () => {
   const world = new LogWorld(1);
-  world.config = { ...SMALL, directBytesMin: 100, checkpointBytes: 1_000_000, sharedLogBytesMax: 100 };
+  world.config = { ...SMALL, backlogBytesMin: 400, checkpointBytes: 1_000_000, sharedLogBytesMax: 100 };
   const directory = await world.open();
   const segmentsAfter = async (partition: number, batches: number): Promise<number> => {
     const log = await world.settle(directory.create({ ...REPLICA, partition }));
@@ -595,6 +608,8 @@ test('early checkpoint: a new log that grows gets its segment, and the next one 
     return log.segmentCount;
   };
   expect([await segmentsAfter(0, 8), await segmentsAfter(1, 12), await segmentsAfter(2, 12)]).toEqual([0, 1, 0]);
+  await world.pass(world.config.checkpointMs / 10);
+  expect(await segmentsAfter(3, 12)).toBe(1);
 });
 
 function journalOf(world: LogWorld): string {

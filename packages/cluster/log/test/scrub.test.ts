@@ -91,7 +91,12 @@ test('checkpoint copy: replaces a damaged checkpoint after a loss of power at an
   for (let seed = 0; seed < 60; seed++) {
     const world = new LogWorld(`copy ${seed}`);
     // Half of the runs write directly to segments. The journal then holds only the names and sizes of these writes.
-    world.config = { ...world.config, checkpointBytes: 1_000, directBytesMin: seed % 2 === 0 ? 50 : 1_000_000 };
+    world.config = {
+      ...world.config,
+      checkpointBytes: 1_000,
+      backlogBytesMin: 200,
+      directBytesMin: seed % 2 === 0 ? 50 : 1_000_000,
+    };
     const directory = await world.open();
     const config = { ...SMALL_LOG, segmentBytesMax: 800 };
     const log = await world.settle(directory.create({ topicId: TOPIC, partition: 0, incarnation: 1, config }));

@@ -13,6 +13,7 @@ import { DAMAGED_FILE_NAME } from './directory-recovery.ts';
 import { FreeSpace } from './free-space.ts';
 import { LogCensus } from './log-census.ts';
 import type { LogDirectory } from './log-directory.ts';
+import { SegmentWrites } from './segment-writes.ts';
 import { TailCache } from './tail-cache.ts';
 
 export type LogDirectoryPorts = Pick<
@@ -48,26 +49,6 @@ const LAZY_FLUSH_BYTES = 1024 * 1024;
 const LAZY_FLUSH_MS = 100;
 
 /**
- * Maximum number of segments that one flush writes directly, beside the journal. The logs with the most waiting bytes
- * are chosen. Each of them uses the disk's lane for flushes, which the journal needs too. Measured with 64 KiB batches
- * in 16 logs: 138 MB/s through the journal, 120-196 MB/s with 4 segments, 93 MB/s with 16.
- */
-const SEGMENTS_PER_FLUSH_MAX = 4;
-
-/**
- * Small appends are also written directly, once a log has gathered this many times `directBytesMin` of them. Otherwise
- * a checkpoint would write up to `checkpointBytes` at once, and flushes would wait for the disk for tens of
- * milliseconds.
- */
-const BACKLOG_FACTOR = 4;
-
-/**
- * Direct writes need a segment, and only a checkpoint gives a new or small log one. That checkpoint starts early, when
- * the log has gathered this many times `directBytesMin`, so that it has little to write.
- */
-const EARLY_CHECKPOINT_FACTOR = 8;
-
-/**
  * A checkpoint is due after this many times `checkpointBytes` of direct writes, since recovery after a crash reads them
  * again.
  */
@@ -91,6 +72,7 @@ export class DirectoryCore implements LogHost {
   readonly space: FreeSpace;
   readonly census: LogCensus = new LogCensus();
   readonly #events: LogDirectoryEvents;
+  readonly #segmentWrites: SegmentWrites;
   readonly #awaitingSegment = new Set<PartitionLog>();
   #journal: FrameLog | undefined;
   /** Called when a checkpoint is due. */
@@ -103,7 +85,7 @@ export class DirectoryCore implements LogHost {
   #checkpointTimer: Timer | undefined;
   /** Bytes appended since the last checkpoint began, except those that direct writes kept out of the journal. */
   #bytesSinceCheckpoint = 0;
-  /** Bytes written directly to segments since then. */
+  /** Bytes of direct and background writes since then. */
   #directBytesSinceCheckpoint = 0;
   /**
    * Memory of the appends that are not in segments yet: those since the last checkpoint began, and those that the
@@ -114,8 +96,6 @@ export class DirectoryCore implements LogHost {
   /** Whether the cluster's feature level allows direct writes. */
   #isDirectAllowed = false;
   #isPoolingAllowed = false;
-  /** At most one checkpoint in `checkpointMs` is early, however many logs begin to grow. */
-  #nextEarlyCheckpointMs = Number.NEGATIVE_INFINITY;
   #isSharingAllowed = false;
   /** During a checkpoint, only the checkpoint writes to the segments. */
   #isCheckpointing = false;
@@ -142,6 +122,13 @@ export class DirectoryCore implements LogHost {
     this.tails = new TailCache(options.config.tailBytesMax);
     this.space = new FreeSpace(ports, options.path, options.config.freeBytesMin, (error) => this.fail(error));
     this.#events = events;
+    this.#segmentWrites = new SegmentWrites({
+      config: options.config,
+      clock: ports.clock,
+      mayWrite: () => this.#isDirectAllowed && !this.#isCheckpointing && !this.#isClosed && !this.isOffline,
+      askForCheckpoint: () => this.#onCheckpointDue(),
+      report: (error) => this.report(error),
+    });
   }
 
   get checksum(): Checksum {
@@ -195,6 +182,7 @@ export class DirectoryCore implements LogHost {
   /** Closes all files. Later failures are ignored, since the directory no longer has an owner. */
   async closeFiles(): Promise<void> {
     this.#isLetGo = true;
+    await this.#segmentWrites.runningEnded();
     await this.openSegments.closeAll();
     await this.#journal?.abandon();
   }
@@ -336,9 +324,9 @@ export class DirectoryCore implements LogHost {
     return this.orFail(this.frames.flush());
   }
 
-  /** Resolves when all frames so far are durable and the bytes of direct writes may be changed. */
-  settled(): Promise<void> {
-    return this.orFail(this.frames.settle());
+  /** Resolves when all frames so far are durable and the bytes of direct and background writes may be changed. */
+  async settled(): Promise<void> {
+    await Promise.all([this.orFail(this.frames.settle()), this.#backgroundWriteEnded()]);
   }
 
   /** Passes on the result. A disk error also takes the directory offline. */
@@ -391,7 +379,7 @@ export class DirectoryCore implements LogHost {
   /** Prepares a checkpoint. When this resolves, only the checkpoint writes to the segments until it ends. */
   async checkpointPrepares(): Promise<void> {
     this.#isCheckpointing = true;
-    await this.durable();
+    await Promise.all([this.durable(), this.#backgroundWriteEnded()]);
   }
 
   /** Called when a checkpoint has captured the logs. It writes everything that was appended so far. */
@@ -409,6 +397,12 @@ export class DirectoryCore implements LogHost {
     this.#checkpointingMemory = 0;
     this.tails.shrink();
     if (this.#isCheckpointDue()) this.#onCheckpointDue();
+  }
+
+  /** Fails if the disk has failed by then, so that the caller changes no more files. */
+  async #backgroundWriteEnded(): Promise<void> {
+    await this.#segmentWrites.runningEnded();
+    if (this.isOffline) throw this.failure;
   }
 
   #holds(log: PartitionLog, bytes: number): void {
@@ -439,7 +433,7 @@ export class DirectoryCore implements LogHost {
   }
 
   #startFlushing(): Promise<void> {
-    this.#flushing = this.#flushAll().finally(() => {
+    this.#flushing = this.orFail(this.#flushAll()).finally(() => {
       this.#flushing = undefined;
     });
     return this.#flushing;
@@ -451,46 +445,18 @@ export class DirectoryCore implements LogHost {
       this.#lazyBytes = 0;
       this.#lazyTimer?.cancel();
       this.#lazyTimer = undefined;
-      await this.#flush();
+      const logs = [...this.#unflushed];
+      this.#unflushed.clear();
+      this.#segmentWrites.flushStarts(logs);
+      for (const log of logs) {
+        log.journalAppends();
+        log.flushStarts();
+      }
+      await this.frames.flush();
+      this.#flushCount++;
+      this.#flushed(logs);
+      this.#segmentWrites.flushEnded(logs);
     }
-  }
-
-  async #flush(): Promise<void> {
-    const logs = [...this.#unflushed];
-    this.#unflushed.clear();
-    this.#extendSegments(logs);
-    for (const log of logs) {
-      log.journalAppends();
-      log.flushStarts();
-    }
-    await this.durable();
-    this.#flushCount++;
-    this.#flushed(logs);
-  }
-
-  /** Writes large appends directly to their segments, so that they are written only once, and backlogs of small ones. */
-  #extendSegments(logs: readonly PartitionLog[]): void {
-    if (!this.#isDirectAllowed || this.#isCheckpointing) return;
-    const { directBytesMin } = this.config;
-    const due = logs.filter(
-      ({ pendingBytes, backlogBytes }) =>
-        pendingBytes >= directBytesMin || (pendingBytes > 0 && backlogBytes >= directBytesMin * BACKLOG_FACTOR),
-    );
-    due.sort((left, right) => right.pendingBytes - left.pendingBytes);
-    let left = SEGMENTS_PER_FLUSH_MAX;
-    for (const log of due) {
-      if (left === 0) return;
-      if (log.extendSegment()) left--;
-      else if (log.segmentCount === 0 || log.isSharing) this.#askForSegment(log);
-    }
-  }
-
-  #askForSegment({ backlogBytes }: PartitionLog): void {
-    const nowMs = this.ports.clock.nowMs();
-    if (backlogBytes < this.config.directBytesMin * EARLY_CHECKPOINT_FACTOR || nowMs < this.#nextEarlyCheckpointMs)
-      return;
-    this.#nextEarlyCheckpointMs = nowMs + this.config.checkpointMs;
-    this.#onCheckpointDue();
   }
 
   #flushed(logs: readonly PartitionLog[]): void {

@@ -36,7 +36,7 @@ const WRITE_PARTS_MAX = 1024;
 /** A write outside the log that belongs to a frame. */
 export interface WorkBeside {
   /** Called when the flush of the frame starts; durable when resolved. If it fails, the log fails. */
-  write(): Promise<void>;
+  write(): Promise<unknown>;
   /** Called when the frame and this write are durable, before the flush resolves. */
   durable(): void;
 }
@@ -94,7 +94,7 @@ export class FrameLog {
   #waiting: WaitingFrame[] = [];
   #waitingBytes = 0;
   #running: FlushGroup | undefined;
-  /** Settles when all disk operations of the last flush have ended, also after a failure. */
+  /** Settles when all disk operations of a failed flush have ended. */
   #underWay: Promise<unknown> = Promise.resolve();
   #following: FlushGroup | undefined;
   #failure: unknown;
@@ -140,7 +140,7 @@ export class FrameLog {
     const spares = await SpareFiles.open(ports.disk, directory, fileBytesMax);
     const log = new FrameLog(ports, { directory, fileBytesMax }, found, spares);
     // An open log always has a file. So a log without files has lost them.
-    await log.#fileToWrite();
+    if (found.file === undefined || found.endBytes >= fileBytesMax) await log.#startFile();
     return { kind: 'open', log, cutBytes: found.cutBytes };
   }
 
@@ -258,7 +258,9 @@ export class FrameLog {
       try {
         // settle() may ask for a flush without frames: the header of a new file then names the frames before it as
         // durable.
-        const file = await this.#fileToWrite(frames.length === 0 && this.#namedEnd < this.#writtenEnd);
+        const isNamingDue = frames.length === 0 && this.#namedEnd < this.#writtenEnd;
+        const hasRoom = this.#endBytes < this.#fileBytesMax && !isNamingDue;
+        const file = (hasRoom ? this.#file : undefined) ?? (await this.#startFile());
         if (frames.length > 0) await this.#writeAll(file, frames);
       } catch (error) {
         this.#fail(error);
@@ -279,10 +281,14 @@ export class FrameLog {
 
   async #writeAll(file: DiskFile, frames: readonly WaitingFrame[]): Promise<void> {
     const namedEnd = this.#durableEnd;
-    const work = [this.#write(file, frames)];
+    const work: Promise<unknown>[] = [this.#write(file, frames)];
     for (const { beside } of frames) if (beside !== undefined) work.push(beside.write());
-    this.#underWay = Promise.allSettled(work);
-    await Promise.all(work);
+    try {
+      await (work.length === 1 ? work[0] : Promise.all(work));
+    } catch (error) {
+      this.#underWay = Promise.allSettled(work);
+      throw error;
+    }
     this.#durableEnd = this.#writtenEnd;
     this.#namedEnd = Math.max(this.#namedEnd, namedEnd);
     for (const { beside } of frames) beside?.durable();
@@ -320,12 +326,8 @@ export class FrameLog {
     this.#endBytes += bytes;
   }
 
-  /**
-   * Returns the current file if it has room, or a new one. The header and name of a new file are durable before its
-   * first frame is written.
-   */
-  async #fileToWrite(isNew = false): Promise<DiskFile> {
-    if (this.#file !== undefined && this.#endBytes < this.#fileBytesMax && !isNew) return this.#file;
+  /** Starts a new file. Its header and name are durable before its first frame is written. */
+  async #startFile(): Promise<DiskFile> {
     const { disk, random } = this.#ports;
     assert(this.#writtenEnd === this.#durableEnd, 'a new file starts after all frames before it are durable');
     const previous = this.#file;

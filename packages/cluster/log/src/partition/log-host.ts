@@ -34,7 +34,7 @@ export interface LogHost {
   put(frame: JournalFrame, beside?: WorkBeside): void;
   /** Registers appended batches for the next flush and counts them towards the memory of the tails. */
   appended(log: PartitionLog, frame: AppendFrame): void;
-  /** Reports that a direct write has put these chunks of the tail into their segment. */
+  /** Reports that a direct or background write has put these chunks of the tail into their segment. */
   written(chunks: readonly Chunk[], savedBytes: number): void;
   /** Requests a flush of the new log start offset, since a caller may wait for it. */
   startMoved(log: PartitionLog): void;

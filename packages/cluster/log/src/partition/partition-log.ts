@@ -1,6 +1,5 @@
 import {
   assert,
-  type Checksum,
   DiskError,
   isMissing,
   type LeaderEpoch,
@@ -12,7 +11,6 @@ import {
   type BatchAt,
   type BatchHeader,
   batchEndOffset,
-  batchesCrc32c,
   isControl,
   markerBatch,
   markerIn,
@@ -23,13 +21,14 @@ import {
 import type { CompactionTarget } from '../compaction/compaction-target.ts';
 import { type CompactionPlan, compactionPlan } from '../compaction/plan.ts';
 import { type EpochEntry, EpochHistory } from '../epoch-history.ts';
-import type { LogNumber, PartitionFrame, ReplicaName, WrittenFrame } from '../journal/partition-frames.ts';
+import type { LogNumber, PartitionFrame, ReplicaName } from '../journal/partition-frames.ts';
 import type { LogConfig } from '../log-config.ts';
 import { type AbortedTransaction, abortedBy } from '../segment/aborted-transactions.ts';
 import type { Chunk } from '../segment/chunk.ts';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
-import type { SegmentStore } from '../segment/segment-store.ts';
+import type { SegmentStore, WriteJob } from '../segment/segment-store.ts';
 import { assignBatches, copyIfOversized, endOf, followerFault, leaderRejection } from './append-checks.ts';
+import { type Extension, extended } from './extension.ts';
 import type { AppendFrame, LogHost } from './log-host.ts';
 import { LogOffsets } from './log-offsets.ts';
 import type {
@@ -69,7 +68,7 @@ const STATE_INTERVAL_BYTES = 4 * 1024 * 1024;
 
 /**
  * The log of one replica. Appends are synchronous and visible at once. The next flush writes small appends to the
- * journal and large ones directly to the last segment. A later direct write or a checkpoint copies the journaled ones
+ * journal and large ones directly to the last segment. A later write or a checkpoint copies the journaled ones
  * to the segments, or to the shared file while they are few. One owner changes the log, and makes no other change while a truncation or reset is not durable
  * yet.
  */
@@ -106,6 +105,8 @@ export class PartitionLog {
   #pending: AppendFrame[] = [];
   #pendingBytes = 0;
   #backlogBytes = 0;
+  /** What background writes have added to the last segment. The next direct write or checkpoint names it. */
+  #unnamed: Extension | undefined;
   /** Bytes of batches since the last state file. */
   #bytesSinceState: number;
   /** Number of truncations and resets. A read that spans one must be repeated. */
@@ -671,7 +672,7 @@ export class PartitionLog {
     return this.#pendingBytes;
   }
 
-  /** Bytes appended since a checkpoint or direct write last took this log's appends, including truncated ones. */
+  /** Bytes appended since a checkpoint or another write to the segments last took this log's appends, including truncated ones. */
   get backlogBytes(): number {
     return this.#backlogBytes;
   }
@@ -684,47 +685,67 @@ export class PartitionLog {
   }
 
   /**
-   * Writes the pending appends, and earlier ones that wait for a checkpoint, directly to the last segment during the
-   * journal's next flush. Must not be called during a checkpoint. Returns false when the segment cannot take them: it
-   * has no room, or the next checkpoint must change its end first, or take the log out of the shared file.
+   * Writes the pending appends, and earlier ones that no segment has, directly to the last segment during the journal's
+   * next flush. Must not be called during a checkpoint. Returns false when the segment cannot take them now.
    */
-  extendSegment(): boolean {
+  writeDirectly(): boolean {
+    if (!this.#mayExtend) return false;
     const { captured, end: endOffset, flushed: durableEnd } = this.#at;
-    const isSettled = captured === this.#at.written && this.#cutTo === undefined && !this.#isWiped;
-    if (!isSettled || this.isSharing || this.#damagedAt !== undefined || this.#isClosed) return false;
     const chunks = this.#tail.from(captured);
-    const job = { limits: this.#config, nowMs: this.#host.ageClock.nowMs() };
+    const job = this.#writeJob();
     const segment = this.#segments.segmentWithRoom(chunks, job);
     if (segment === undefined) return false;
+    const { positionBytes, sizeBytes, crc, maxTimestamp } = extended(
+      segment,
+      this.#unnamed,
+      chunks,
+      this.#host.checksum,
+    );
     const savedBytes = this.#pendingBytes;
     this.#pending = [];
     this.#pendingBytes = 0;
     this.#backlogBytes = 0;
+    this.#unnamed = undefined;
     this.#at.captured = endOffset;
-    const place = { segment: segment.baseOffset, positionBytes: segment.sizeBytes };
-    const epochs = [...this.#epochs.entries];
-    const frame = {
-      log: this.number,
-      durableEnd,
-      endOffset,
-      ...place,
-      ...summaryOf(chunks, this.#host.checksum),
-      epochs,
-    };
     this.#host.put(
-      { kind: 'written', ...frame },
       {
-        write: () => this.#segments.extend(segment, chunks, job),
-        durable: () => {
-          // This is lower than the written end if the log was truncated meanwhile: the next checkpoint then cuts the
-          // segment.
-          this.#at.written = this.#at.captured;
-          this.#filesFallBehind();
-          this.#host.written(chunks, savedBytes);
-        },
+        kind: 'written',
+        log: this.number,
+        durableEnd,
+        endOffset,
+        segment: segment.baseOffset,
+        positionBytes,
+        sizeBytes,
+        crc,
+        maxTimestamp,
+        epochs: this.#epochs.entries,
+      },
+      {
+        write: () => this.#segments.extend(segment, 'journal', chunks, job),
+        durable: () => this.#extended(chunks, savedBytes),
       },
     );
     return true;
+  }
+
+  /**
+   * Copies the oldest flushed appends that no segment has to the last one, and syncs it. No frame names them, so a recovery
+   * cuts them and takes them from the journal. Must not be called during a checkpoint, and the next one must wait for it.
+   * Returns undefined when the segment cannot take them now.
+   *
+   * @param bytesMax size after which no more appends are taken
+   */
+  writeInBackground(bytesMax: number): Promise<void> | undefined {
+    if (!this.#mayExtend) return undefined;
+    const chunks = this.#tail.within({ from: this.#at.captured, to: this.#at.flushed }, bytesMax);
+    const job = this.#writeJob();
+    const segment = this.#segments.segmentWithRoom(chunks, job);
+    const last = chunks.at(-1);
+    if (segment === undefined || last === undefined) return undefined;
+    this.#unnamed = extended(segment, this.#unnamed, chunks, this.#host.checksum);
+    this.#at.captured = last.endOffset;
+    this.#backlogBytes = this.#tail.from(last.endOffset).reduce((sum, chunk) => sum + chunk.bytes.length, 0);
+    return this.#segments.extend(segment, 'checkpoint', chunks, job).then(() => this.#extended(chunks, 0));
   }
 
   /** Called when a flush starts that covers all frames so far. */
@@ -773,6 +794,7 @@ export class PartitionLog {
     this.#isWiped = false;
     this.#cutTo = undefined;
     this.#backlogBytes = 0;
+    this.#unnamed = undefined;
     this.#at.captured = this.#at.end;
     return capture;
   }
@@ -840,6 +862,26 @@ export class PartitionLog {
     this.#producers.clear();
     this.#resetState = undefined;
     this.#host.changed(this);
+  }
+
+  /**
+   * Whether the last segment may grow before the next checkpoint. It may not while a write runs, or when that checkpoint
+   * must change its end first, or take the log out of the shared file.
+   */
+  get #mayExtend(): boolean {
+    const isSettled = this.#at.captured === this.#at.written && this.#cutTo === undefined && !this.#isWiped;
+    return isSettled && !this.isSharing && this.#damagedAt === undefined && !this.#isClosed;
+  }
+
+  #writeJob(): WriteJob {
+    return { limits: this.#config, nowMs: this.#host.ageClock.nowMs() };
+  }
+
+  #extended(chunks: readonly Chunk[], savedBytes: number): void {
+    // This is below the end of the chunks if the log was truncated meanwhile: the next checkpoint then cuts the segment.
+    this.#at.written = this.#at.captured;
+    this.#filesFallBehind();
+    this.#host.written(chunks, savedBytes);
   }
 
   async #writeFiles(capture: LogCapture): Promise<void> {
@@ -1116,18 +1158,4 @@ export class PartitionLog {
       throw error;
     }
   }
-}
-
-/** The fields of a `written` frame that describe the chunks. */
-function summaryOf(
-  chunks: readonly Chunk[],
-  checksum: Checksum,
-): Pick<WrittenFrame, 'sizeBytes' | 'crc' | 'maxTimestamp'> {
-  let [sizeBytes, crc, maxTimestamp] = [0, 0, -1];
-  for (const chunk of chunks) {
-    sizeBytes += chunk.bytes.length;
-    crc = batchesCrc32c(chunk.bytes, checksum, crc);
-    maxTimestamp = Math.max(maxTimestamp, chunk.maxTimestamp);
-  }
-  return { sizeBytes, crc, maxTimestamp };
 }

@@ -1,5 +1,6 @@
 import { assert, type Offset, release } from '@moldau/base';
 import { batchEndOffset, parseBatchHeader, splitBatches } from '@moldau/records';
+import type { OffsetRange } from '../segment/aborted-transactions.ts';
 import type { Chunk } from '../segment/chunk.ts';
 import type { ReadResult } from './log-types.ts';
 import { type FoundByTimestamp, foundInBatch, type TimestampQuery } from './timestamps.ts';
@@ -10,6 +11,12 @@ import { type FoundByTimestamp, foundInBatch, type TimestampQuery } from './time
  * memory.
  */
 export const CHUNK_OVERHEAD_BYTES = 512;
+
+/**
+ * The smallest chunk whose memory is freed when it is dropped. Chunks outlive the collections of new objects. Left to V8, 10 MB/s
+ * of them cause a full collection each second.
+ */
+const RELEASE_BYTES_MIN = 1024;
 
 /** A placeholder that lies below every offset. */
 const DROPPED: Chunk = { baseOffset: -1, endOffset: -1, maxTimestamp: -Infinity, bytes: new Uint8Array(0) };
@@ -54,6 +61,18 @@ export class Tail {
   /** Returns the chunks at or above `offset`, which must not lie within a chunk. */
   from(offset: Offset): Chunk[] {
     return this.#chunks.slice(this.#indexOf(offset));
+  }
+
+  /** Returns the first chunks of a range that does not begin within a chunk, until they have `bytesMax` or more. */
+  within({ from, to }: OffsetRange, bytesMax: number): Chunk[] {
+    const chunks: Chunk[] = [];
+    for (let index = this.#indexOf(from), bytes = 0; bytes < bytesMax; index++) {
+      const chunk = this.#chunks[index];
+      if (chunk === undefined || chunk.endOffset > to) break;
+      chunks.push(chunk);
+      bytes += chunk.bytes.length;
+    }
+    return chunks;
   }
 
   /** Drops the oldest chunk if it ends at or below `writtenEnd`. Returns the freed bytes. */
@@ -206,7 +225,7 @@ function releaseChunks(lent: readonly Chunk[]): void {
 }
 
 function releaseUnread(chunk: Chunk): void {
-  if (chunk.isDropped === true && (chunk.readers ?? 0) === 0) release(chunk.bytes);
+  if (chunk.isDropped === true && (chunk.readers ?? 0) === 0) release(chunk.bytes, RELEASE_BYTES_MIN);
 }
 
 export function memoryOf(chunk: Chunk): number {

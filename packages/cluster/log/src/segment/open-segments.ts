@@ -21,10 +21,14 @@ export interface OpenSegment {
 interface Slot {
   /** One file per lane that has used the segment. */
   readonly files: Map<DiskLane, Promise<DiskFile>>;
+  /** The segment as each lane uses it, once its file and the index are there. */
+  readonly opened: Map<DiskLane, OpenSegment>;
   /** Shared by all lanes, so that readers find what a checkpoint or a flush has written. */
   index: Promise<SegmentIndex> | undefined;
   aborted: Promise<readonly AbortedTransaction[]> | undefined;
   users: number;
+  /** The number of its last use, among all uses of the directory. */
+  lastUse: number;
   /** The last user closes the files: the segment was evicted or removed, or a use of it failed. */
   isLeaving: boolean;
 }
@@ -35,8 +39,8 @@ export class OpenSegments {
   readonly #checksum: Checksum;
   readonly #countMax: number;
   readonly #buffers = new ReadBuffers();
-  /** Least recently used first. */
   readonly #slots = new Map<string, Slot>();
+  #useCount = 0;
 
   constructor(disk: Disk, checksum: Checksum, countMax: number) {
     this.#disk = disk;
@@ -55,29 +59,18 @@ export class OpenSegments {
    *   it had to wait for readers. The writes of a flush wait for neither.
    */
   async use<T>(segment: Segment, lane: DiskLane, run: (open: OpenSegment) => Promise<T>): Promise<T> {
-    const slot = this.#slots.get(segment.path) ?? newSlot();
-    this.#slots.delete(segment.path);
-    this.#slots.set(segment.path, slot);
+    const slot = this.#slots.get(segment.path) ?? this.#addSlot(segment.path);
+    slot.lastUse = this.#useCount++;
     slot.users++;
     try {
-      const opening = this.#fileOf(slot, segment, lane);
-      slot.index ??= opening.then((file) => this.#loadIndex(segment, file, lane));
-      const [file, index] = await Promise.all([opening, slot.index]);
-      const aborted = (): Promise<readonly AbortedTransaction[]> => {
-        slot.aborted ??= this.#loadAborted(segment, file, lane);
-        return slot.aborted;
-      };
-      const abortedChanged = (): void => {
-        slot.aborted = undefined;
-      };
-      return await run({ file, index, buffers: this.#buffers, aborted, abortedChanged });
+      return await run(slot.opened.get(lane) ?? (await this.#open(slot, segment, lane)));
     } catch (error) {
       slot.isLeaving = true;
       throw error;
     } finally {
       slot.users--;
-      await this.#settle(segment.path, slot);
-      await this.#shrink();
+      if (slot.isLeaving) await this.#settle(segment.path, slot);
+      if (this.#slots.size > this.#countMax) await this.#closeOldest();
     }
   }
 
@@ -94,11 +87,42 @@ export class OpenSegments {
     for (const path of [...this.#slots.keys()]) await this.forget(path);
   }
 
-  async #shrink(): Promise<void> {
-    if (this.#slots.size <= this.#countMax) return;
-    for (const [path, slot] of this.#slots) {
-      if (slot.users === 0) return this.forget(path);
-    }
+  #addSlot(path: string): Slot {
+    const slot: Slot = {
+      files: new Map(),
+      opened: new Map(),
+      index: undefined,
+      aborted: undefined,
+      users: 0,
+      lastUse: 0,
+      isLeaving: false,
+    };
+    this.#slots.set(path, slot);
+    return slot;
+  }
+
+  async #open(slot: Slot, segment: Segment, lane: DiskLane): Promise<OpenSegment> {
+    const opening = slot.files.get(lane) ?? this.#disk.open(segment.path, { lane, mode: 'existing' });
+    slot.files.set(lane, opening);
+    slot.index ??= opening.then((file) => this.#loadIndex(segment, file, lane));
+    const [file, index] = await Promise.all([opening, slot.index]);
+    const aborted = (): Promise<readonly AbortedTransaction[]> => {
+      slot.aborted ??= this.#loadAborted(segment, file, lane);
+      return slot.aborted;
+    };
+    const abortedChanged = (): void => {
+      slot.aborted = undefined;
+    };
+    const open = { file, index, buffers: this.#buffers, aborted, abortedChanged };
+    slot.opened.set(lane, open);
+    return open;
+  }
+
+  async #closeOldest(): Promise<void> {
+    let oldest: { readonly path: string; readonly lastUse: number } | undefined;
+    for (const [path, { users, lastUse }] of this.#slots)
+      if (users === 0 && lastUse < (oldest?.lastUse ?? Number.POSITIVE_INFINITY)) oldest = { path, lastUse };
+    if (oldest !== undefined) await this.forget(oldest.path);
   }
 
   async #settle(path: string, slot: Slot): Promise<void> {
@@ -110,12 +134,6 @@ export class OpenSegments {
       const file = await opening.catch(() => undefined);
       await file?.close();
     }
-  }
-
-  #fileOf(slot: Slot, segment: Segment, lane: DiskLane): Promise<DiskFile> {
-    const opening = slot.files.get(lane) ?? this.#disk.open(segment.path, { lane, mode: 'existing' });
-    slot.files.set(lane, opening);
-    return opening;
   }
 
   /** Loads the valid entries of the index file and adds those that a scan of the segment finds. */
@@ -157,8 +175,4 @@ export class OpenSegments {
     });
     return found;
   }
-}
-
-function newSlot(): Slot {
-  return { files: new Map(), index: undefined, aborted: undefined, users: 0, isLeaving: false };
 }

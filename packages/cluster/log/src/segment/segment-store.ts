@@ -1,4 +1,4 @@
-import { assert, type Checksum, type Disk, type DiskFile, isMissing, type Offset } from '@moldau/base';
+import { assert, type Checksum, type Disk, type DiskFile, type DiskLane, isMissing, type Offset } from '@moldau/base';
 import { batchEndOffset } from '@moldau/records';
 import { readIfThere, removeIfThere } from '../checked-file.ts';
 import {
@@ -42,7 +42,7 @@ const WRITE_BYTES_MAX = 4 * 1024 * 1024;
 const WRITE_PARTS_MAX = 1024;
 
 /**
- * The segment files of one log. Checkpoints change them, one at a time, and direct writes extend the last one between
+ * The segment files of one log. Checkpoints change them, one at a time, and other writes extend the last one between
  * checkpoints. Reads may run at any time. A checkpoint decides where a segment ends, and nothing records the decision
  * before the checkpoint is complete. After a crash recovery cuts the segments back to the last checkpoint and decides
  * again.
@@ -147,12 +147,9 @@ export class SegmentStore {
   }
 
   /** Appends chunks to the segment from {@link segmentWithRoom}. Synced when this resolves. */
-  async extend(segment: Segment, chunks: readonly Chunk[], job: WriteJob): Promise<void> {
-    await this.#open.use(segment, 'journal', async (open) => {
-      const rest = await this.#append(open, segment, chunks, job, true);
-      assert(rest.length === 0, 'a segment with room takes all chunks');
-    });
+  extend(segment: Segment, lane: DiskLane, chunks: readonly Chunk[], job: WriteJob): Promise<unknown> {
     this.#isIndexBehind = true;
+    return this.#open.use(segment, lane, (open) => this.#append(open, segment, chunks, job, true));
   }
 
   /**
@@ -490,6 +487,7 @@ export class SegmentStore {
       segment.maxTimestamp = maxTimestamp;
       segment.newestMs = newestMs;
     }
+    assert(!isDurable || taken === chunks.length, 'a segment with room takes all chunks');
     return chunks.slice(taken);
   }
 

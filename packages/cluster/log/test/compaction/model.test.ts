@@ -88,7 +88,12 @@ class Run {
 
   static async start(seed: number): Promise<Run> {
     const world = new LogWorld(seed);
-    world.config = { ...world.config, checkpointBytes: 500, directBytesMin: seed % 3 === 0 ? 100 : 1e9 };
+    world.config = {
+      ...world.config,
+      checkpointBytes: 500,
+      backlogBytesMin: 200,
+      directBytesMin: seed % 3 === 0 ? 100 : 1e9,
+    };
     world.isPooling = seed % 2 === 0;
     const directory = await world.open();
     const compaction = { dirtyRatioMin: seed % 5 === 0 ? 0.3 : 0, lagMsMin: 0, lagMsMax: 1e12, tombstoneMs: 60 };

@@ -60,7 +60,12 @@ class Run {
 
   static async start(seed: number): Promise<Run> {
     const world = new LogWorld(seed);
-    world.config = { ...world.config, tailBytesMax: 3_000, directBytesMin: seed % 2 === 0 ? 100 : 1e9 };
+    world.config = {
+      ...world.config,
+      tailBytesMax: 3_000,
+      backlogBytesMin: 400,
+      directBytesMin: seed % 2 === 0 ? 100 : 1e9,
+    };
     world.isPooling = seed % 3 !== 0;
     const directory = await world.open();
     const replica = { topicId: TOPIC, partition: 0, incarnation: 1, config: { ...SMALL_LOG, segmentBytesMax: 700 } };

@@ -8,9 +8,11 @@ const RELEASE_BYTES_MIN = 16 * 1024;
  *
  * The caller must own the whole buffer: every other view of it is empty afterwards. Bytes that share a larger buffer
  * are left alone.
+ *
+ * @param bytesMin lower for a buffer that has lived long. Only a full collection would free it.
  */
-export function release(bytes: Uint8Array): void {
+export function release(bytes: Uint8Array, bytesMin: number = RELEASE_BYTES_MIN): void {
   const { buffer } = bytes;
-  if (bytes.length !== buffer.byteLength || buffer.byteLength < RELEASE_BYTES_MIN) return;
+  if (bytes.length !== buffer.byteLength || buffer.byteLength < bytesMin) return;
   if (buffer instanceof ArrayBuffer) buffer.transfer(0);
 }

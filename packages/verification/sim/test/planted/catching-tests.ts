@@ -192,8 +192,8 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
   },
   {
     bug: 'segment-not-synced',
-    file: 'cluster/log/test/crash-model.test.ts',
-    name: 'loses nothing flushed',
+    file: 'cluster/log/test/segment-writes.test.ts',
+    name: 'direct write: survives a loss of power',
     failure: /'damaged' to be 'crashed-intact'/,
   },
   {

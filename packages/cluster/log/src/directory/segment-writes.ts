@@ -1,0 +1,113 @@
+import type { Clock } from '@moldau/base';
+import type { LogDirectoryConfig } from '../log-config.ts';
+import type { PartitionLog } from '../partition/partition-log.ts';
+
+/**
+ * Maximum number of segments that one flush writes directly, beside the journal. The logs with the most waiting bytes
+ * are chosen. Each of them uses the disk's lane for flushes, which the journal needs too. Measured with 64 KiB batches
+ * in 16 logs: 138 MB/s through the journal, 120-196 MB/s with 4 segments, 93 MB/s with 16.
+ */
+const SEGMENTS_PER_FLUSH_MAX = 4;
+
+/**
+ * Number of flushes in a row with large appends from which a load counts as lasting. Before that, a log with a backlog uses
+ * the journal. Its small appends have only piled up during a pause, and a direct write would make that pause longer.
+ */
+const LASTING_FLUSHES_MIN = 4;
+
+/** Size after which a background write takes no more appends. The journal's writes may queue behind it in the device. */
+const BACKGROUND_BYTES_MAX = 1024 * 1024;
+
+/**
+ * Both kinds of writes need a segment, and only a checkpoint gives a new or small log one. That checkpoint starts early,
+ * when the log has gathered this many times `backlogBytesMin`, so that it has little to write.
+ */
+const EARLY_CHECKPOINT_FACTOR = 2;
+
+/** Maximum number of early checkpoints in `checkpointMs`, however many logs begin to grow. */
+const EARLY_CHECKPOINTS_MAX = 10;
+
+export interface SegmentWritesHost {
+  readonly config: LogDirectoryConfig;
+  readonly clock: Clock;
+  /** Whether segments may be extended now: the feature level allows it, no checkpoint runs, and the directory serves. */
+  mayWrite(): boolean;
+  askForCheckpoint(): void;
+  /** Gets the error of a background write. */
+  report(error: unknown): void;
+}
+
+/**
+ * Decides which logs extend their last segments between checkpoints.
+ *
+ * A *direct write* belongs to a flush. It keeps large appends out of the journal, so that they are written only once.
+ *
+ * A *background write* copies appends that are durable in the journal. No flush waits for it. Without it a checkpoint would
+ * write up to `checkpointBytes` at once, and flushes would wait for the disk for tens of milliseconds. One runs at a time.
+ */
+export class SegmentWrites {
+  readonly #host: SegmentWritesHost;
+  /** The logs that wait for a background write, in order. */
+  readonly #waiting = new Set<PartitionLog>();
+  #running: Promise<void> | undefined;
+  #largeFlushesInRow = 0;
+  #nextEarlyCheckpointMs = Number.NEGATIVE_INFINITY;
+
+  constructor(host: SegmentWritesHost) {
+    this.#host = host;
+  }
+
+  /** Adds direct writes to the flush of these logs that is about to start. */
+  flushStarts(logs: readonly PartitionLog[]): void {
+    const { directBytesMin } = this.#host.config;
+    const due = logs.filter((log) => log.pendingBytes >= directBytesMin);
+    this.#largeFlushesInRow = due.length === 0 ? 0 : this.#largeFlushesInRow + 1;
+    if (due.length === 0 || !this.#host.mayWrite()) return;
+    const isLasting = this.#largeFlushesInRow >= LASTING_FLUSHES_MIN;
+    if (due.length > SEGMENTS_PER_FLUSH_MAX) due.sort((left, right) => right.pendingBytes - left.pendingBytes);
+    let left = SEGMENTS_PER_FLUSH_MAX;
+    for (const log of due) {
+      const isWorthIt = isLasting || log.backlogBytes === log.pendingBytes;
+      if (left > 0 && isWorthIt && log.writeDirectly()) left--;
+    }
+  }
+
+  /** Starts background writes for the logs of a flush that has ended. */
+  flushEnded(logs: readonly PartitionLog[]): void {
+    if (!this.#host.mayWrite()) return;
+    const { backlogBytesMin } = this.#host.config;
+    for (const log of logs) {
+      if (log.backlogBytes - log.pendingBytes < backlogBytesMin) continue;
+      if (log.segmentCount === 0 || log.isSharing) this.#askForSegment(log);
+      else this.#waiting.add(log);
+    }
+    if (this.#running === undefined && this.#waiting.size > 0) this.#writeNext();
+  }
+
+  /** Resolves when the running background write has ended, also with an error. The next one may have begun by then. */
+  async runningEnded(): Promise<void> {
+    await this.#running;
+  }
+
+  #writeNext(): void {
+    this.#running = undefined;
+    const { backlogBytesMin } = this.#host.config;
+    for (const log of this.#waiting) {
+      this.#waiting.delete(log);
+      if (!this.#host.mayWrite() || log.backlogBytes < backlogBytesMin) continue;
+      const write = log.writeInBackground(BACKGROUND_BYTES_MAX);
+      if (write === undefined) continue;
+      this.#waiting.add(log);
+      this.#running = write.then(() => this.#writeNext()).catch((error: unknown) => this.#host.report(error));
+      return;
+    }
+  }
+
+  #askForSegment({ backlogBytes }: PartitionLog): void {
+    const { backlogBytesMin, checkpointMs } = this.#host.config;
+    const nowMs = this.#host.clock.nowMs();
+    if (backlogBytes < backlogBytesMin * EARLY_CHECKPOINT_FACTOR || nowMs < this.#nextEarlyCheckpointMs) return;
+    this.#nextEarlyCheckpointMs = nowMs + checkpointMs / EARLY_CHECKPOINTS_MAX;
+    this.#host.askForCheckpoint();
+  }
+}
