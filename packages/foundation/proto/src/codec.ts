@@ -76,6 +76,11 @@ export function messageCodec<T extends object>(parts: {
       // Returns a plain Uint8Array: the slice() of a Buffer is a view, not a copy.
       return new Uint8Array(buffer, byteOffset, length);
     },
+    encodeParts(message) {
+      const writer = new MessageWriter();
+      parts.write(writer, message);
+      return writer.parts();
+    },
     decode(bytes) {
       const reader = new WireReader(bytes, parts.listsPartitions ? NESTED_OF_PARTITIONS_MAX : NESTED_MAX);
       try {

@@ -56,16 +56,24 @@ export class MessageWriter extends protobuf.BufferWriter {
   override finish(): ReturnType<protobuf.BufferWriter['finish']> {
     if (this.#splices.length === 0) return super.finish();
     const whole = protobuf.BufferWriter.alloc(this.pos + this.#splicedBytes);
+    let at = 0;
+    for (const part of this.parts()) {
+      whole.set(part, at);
+      at += part.length;
+    }
+    return whole;
+  }
+
+  /** Returns the message without a copy: views of the buffer, with the large fields between them. */
+  parts(): Uint8Array[] {
+    const parts: Uint8Array[] = [];
     let from = 0;
-    let to = 0;
     for (const { at, bytes } of this.#splices) {
-      whole.set(this.buf.subarray(from, at), to);
-      whole.set(bytes, to + at - from);
-      to += at - from + bytes.length;
+      parts.push(this.buf.subarray(from, at), bytes);
       from = at;
     }
-    whole.set(this.buf.subarray(from, this.pos), to);
-    return whole;
+    if (from < this.pos) parts.push(this.buf.subarray(from, this.pos));
+    return parts;
   }
 }
 

@@ -177,10 +177,12 @@ export class FollowerStream implements TurnTask {
     for (const response of message.accepted) this.#to(response.subscription, (replica) => accepted(replica, response));
     for (const response of message.diverging)
       this.#ended(response.subscription, (replica) => diverging(replica, response));
-    for (const response of message.startAt) this.#ended(response.subscription, (replica) => startAt(replica, response));
-    // Process pushes before rejections: records that the leader sent while it led are valid. Each log gets its own
-    // copy, which it can release. Otherwise the batches of several logs would keep the whole message in memory. slice()
-    // is not enough: for Buffers it returns a view, and the memory of the message is released below.
+    // The memory of the message is only lent, so its bytes are copied. slice() would return a view of a Buffer.
+    for (const response of message.startAt) {
+      const producerState = new Uint8Array(response.producerState);
+      this.#ended(response.subscription, (replica) => startAt(replica, { ...response, producerState }));
+    }
+    // Process pushes before rejections: records that the leader sent while it led are valid.
     for (const push of message.push) {
       this.#to(push.subscription, (replica) => pushed(replica, { ...push, records: new Uint8Array(push.records) }));
     }
@@ -190,8 +192,7 @@ export class FollowerStream implements TurnTask {
       this.#context.logger.debug('subscription was rejected', { leader, code, reason: response.message });
       this.#ended(response.subscription, (replica) => rejected(replica, response));
     }
-    // A `startAt` response is still being read after this call.
-    if (message.startAt.length === 0) release(memory);
+    release(memory);
   }
 
   #to(subscription: number, act: (replica: FollowerReplica) => void): void {

@@ -154,12 +154,14 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
     }
     this.#reads.resume();
     const push = this.#collect();
+    const taken = this.#taken.splice(0);
+    const releaseReads = (): void => {
+      for (const read of taken) read.release();
+    };
     if (push.length > 0 || this.#answers.count > 0) {
       this.#addHighWatermarks(push);
-      this.#stream.send({ ...this.#answers.take(), push });
-    }
-    // The message contains a copy.
-    for (const read of this.#taken.splice(0)) read.release();
+      this.#stream.send({ ...this.#answers.take(), push }, releaseReads);
+    } else releaseReads();
     if (this.#behind.size > 0) this.#scheduleHighWatermarks();
     if (this.#isPaused && !this.#answers.isFull) {
       this.#isPaused = false;

@@ -184,7 +184,11 @@ export class ReplicationClient {
     const brokerEpoch = this.#context.brokerEpoch();
     if (address === undefined || brokerEpoch === undefined) return undefined;
     const purpose = kind === 'live' ? 'replication' : 'catch-up';
-    const channel = this.#ports.rpc.connect(address, { purpose, clientId: `broker-${this.#context.nodeId}` });
+    const channel = this.#ports.rpc.connect(address, {
+      purpose,
+      isLean: true,
+      clientId: `broker-${this.#context.nodeId}`,
+    });
     const stream = new FollowerStream(this.#streamContext(brokerEpoch), { leader, kind, address, channel });
     this.#streams.set(streamKey(leader, kind), stream);
     return stream;

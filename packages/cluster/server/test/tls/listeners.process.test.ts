@@ -12,6 +12,7 @@ import {
   present,
   RpcError,
   type RpcListenOptions,
+  streamHandler,
   type TlsClientOptions,
   unaryHandler,
   utf8Decode,
@@ -44,6 +45,7 @@ const PATIENCE = { timeout: 20_000 };
 const codec = { encode: utf8Encode, decode: utf8Decode };
 const FOR_CLIENTS = { kind: 'unary' as const, path: '/moldau.api.Toy/Who', request: codec, response: codec };
 const FOR_NODES = { ...FOR_CLIENTS, path: '/moldau.replication.Toy/Who' };
+const NODE_STREAM = { ...FOR_NODES, kind: 'stream' as const, path: '/moldau.replication.Toy/Talk' };
 const timers = new NodeTimers(systemClock);
 const ca = ssl.text('ca.crt');
 const as = (name: string) => ({ ca, cert: ssl.text(`${name}.crt`), key: ssl.text(`${name}.key`) });
@@ -75,10 +77,15 @@ async function serve(given: Given = {}, hooks: Pick<RpcListenOptions, 'authentic
   const handlers = [FOR_CLIENTS, FOR_NODES].map((method) =>
     unaryHandler(method, async (_, { principal, isNode }) => (isNode ? `node ${principal}` : principal)),
   );
+  const talk = streamHandler(NODE_STREAM, (stream, { principal }) => ({
+    onMessage: () => void stream.send(principal),
+    onReady: () => undefined,
+    onClose: () => undefined,
+  }));
   const grpc = await new GrpcRpc(systemClock, loggerInto([]), {
     listeners,
     connectionsMax: opened.config.settings.integer('max.connections'),
-  }).listen({ address: ANY_PORT, listener: 'grpc', handlers, ...hooks });
+  }).listen({ address: ANY_PORT, listener: 'grpc', handlers: [...handlers, talk], ...hooks });
   const kafka = await new NodeByteStreams({ listeners }).listen({
     address: ANY_PORT,
     listener: 'KAFKA',
@@ -209,6 +216,30 @@ describe('TLS listeners', () => {
       expect(await call(client, FOR_NODES)).toMatch(/^unauthenticated: /);
     expect(log()).toContain(`is not in node.principals and called ${FOR_NODES.path}`);
     expect(denied).toEqual(['User:CN=node', 'User:ANONYMOUS']);
+  });
+
+  test('only a node gets a lean connection', async () => {
+    const { grpc, tls } = await serve();
+    const talk = async (client?: TlsClientOptions | TlsDialer): Promise<string[]> => {
+      const log: string[] = [];
+      const rpc = new GrpcRpc(systemClock, loggerInto(log), { tls: client });
+      const channel = rpc.connect(grpc.address, { purpose: '', clientId: '', isLean: true });
+      const outcome = await new Promise<string>((resolve) => {
+        const events = {
+          onMessage: resolve,
+          onReady: () => undefined,
+          onClose: ({ code }: { code: string }) => resolve(code),
+        };
+        channel.open(NODE_STREAM, events).send('who');
+      });
+      channel.close();
+      return [outcome, ...log];
+    };
+    const rejected = ['unauthenticated', expect.stringContaining('the peer accepts no lean connection')];
+    expect(await talk(tls.dialer)).toEqual(['User:CN=node']);
+    expect(await talk(as('ann'))).toEqual(rejected);
+    expect(await talk({ ca })).toEqual(rejected);
+    expect(await talk()).toEqual(rejected);
   });
 
   test('a node does not talk to a server with the certificate of a client', async () => {

@@ -4,6 +4,8 @@ import type { AbortSignalLike } from '../abort.ts';
 export interface Codec<T> {
   /** The caller owns the returned bytes and may release their memory after they are sent. */
   encode(message: T): Uint8Array;
+  /** Returns the same bytes in parts. Large fields of the message are parts themselves, and are not copied. */
+  encodeParts?(message: T): Uint8Array[];
   decode(bytes: Uint8Array): T;
 }
 
@@ -67,8 +69,11 @@ export interface RpcStream<Outgoing> {
   /**
    * Queues a message, encoding it before the call returns. Returns false when the transport's buffer is above its
    * limit: send nothing more until `onReady`. A message to a closed stream is dropped.
+   *
+   * @param sent lets the transport send the byte fields without a copy. They must not change until it calls this, which
+   *   it may never do if the stream closes. Only the streams of an {@link Rpc} call it.
    */
-  send(message: Outgoing): boolean;
+  send(message: Outgoing, sent?: () => void): boolean;
   /** Whether the transport accepts more now. */
   ready(): boolean;
   /** Stops `onMessage` until {@link resume}. Flow control then stops the peer, too. */
@@ -141,9 +146,9 @@ export function unaryHandler<Request, Response>(
  *
  * @throws Error, never an InvariantError
  */
-export function encodeResponse<Response>(path: string, codec: Codec<Response>, response: Response): Uint8Array {
+export function encodingResponse<Encoded>(path: string, encode: () => Encoded): Encoded {
   try {
-    return codec.encode(response);
+    return encode();
   } catch (error) {
     throw new Error(`the response of ${path} cannot be encoded`, { cause: error });
   }
@@ -213,6 +218,11 @@ export interface RpcListenOptions {
 
 export interface RpcConnectOptions {
   readonly purpose: string;
+  /**
+   * For streams of services for nodes that carry many bytes. Each gets a connection of its own, which copies less. The
+   * memory of a received message is then only lent: its byte fields are valid until `onMessage` returns.
+   */
+  readonly isLean?: boolean | undefined;
   readonly clientId: string;
   /** Returns the header `authorization` of each call. If it rejects, see {@link authorizationFailure}. */
   readonly authorization?: (() => Promise<string>) | undefined;

@@ -3,8 +3,10 @@
  * passed on the metadata, so a caller that is not admitted can fill only the initial flow-control window of its streams.
  */
 import type { ServerHttp2Session } from 'node:http2';
+import type { Socket } from 'node:net';
 import { type Metadata, ServerInterceptingCall, type ServerInterceptor } from '@grpc/grpc-js';
 import {
+  ANONYMOUS_PRINCIPAL,
   type ArrivingCall,
   admitCall,
   type Caller,
@@ -26,6 +28,16 @@ interface Connection {
   /** Set until the first call is admitted. */
   narrowSession?: ServerHttp2Session | undefined;
 }
+
+/** A peer that may call the services for nodes. */
+export interface NodeCaller {
+  readonly principal: string;
+  /** Ends the limits of unauthenticated connections for this one. */
+  readonly admitted: () => void;
+}
+
+/** Any peer of a listener without TLS. */
+export const ANONYMOUS_NODE: NodeCaller = { principal: ANONYMOUS_PRINCIPAL, admitted: () => undefined };
 
 export class Admission {
   readonly #options: RpcListenOptions;
@@ -63,6 +75,14 @@ export class Admission {
     const connection = this.#connections.get(connectionKey(session.socket));
     if (connection !== undefined) connection.narrowSession = session;
     else if (!this.#hasTls) widen(session);
+  }
+
+  /** Returns the caller of a connection of a node, which needs no login. Undefined for any other connection. */
+  nodeOf(socket: Socket): NodeCaller | undefined {
+    if (!this.#hasTls) return ANONYMOUS_NODE;
+    const arrival = this.#connections.get(connectionKey(socket))?.arrival;
+    if (arrival === undefined || arrival.rejection !== undefined || arrival.tls?.isNode === false) return undefined;
+    return { principal: arrival.tls?.principal ?? ANONYMOUS_PRINCIPAL, admitted: arrival.authenticated };
   }
 
   /** Returns the caller of a call that {@link interceptor} has passed on. */

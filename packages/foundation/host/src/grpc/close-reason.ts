@@ -12,6 +12,10 @@ const CARRIED = new RegExp(`<${CLOSE_CODE} (\\w+) ([^ >]*)>`);
 const MESSAGE_LENGTH_MAX = 1_000;
 
 export const ENDED: RpcCloseReason = { code: 'ended', message: 'closed' };
+export const CANCELLED: RpcCloseReason = { code: 'cancelled', message: 'the channel was closed' };
+export const UNANSWERED: RpcCloseReason = { code: 'broken', message: 'it does not answer' };
+
+const UNRESOLVED = 'its host name cannot be resolved';
 
 const STATUS_OF_CLOSE: Readonly<Record<RpcCloseCode, status>> = {
   ended: status.OK,
@@ -39,9 +43,37 @@ export function closeReason(code: unknown, message: unknown): RpcCloseReason {
 /** Returns the trailers of a stream that its server closes with a reason. */
 export function closeTrailers(reason: RpcCloseReason): Metadata {
   const metadata = new Metadata();
-  metadata.set(CLOSE_CODE, reason.code);
-  metadata.set(CLOSE_MESSAGE, encodeURIComponent(wireText(reason.message)));
+  for (const [name, value] of reasonFields(reason)) metadata.set(name, value);
   return metadata;
+}
+
+/** Returns all trailers of a stream on a lean connection. */
+export function trailerFields(reason: RpcCloseReason | undefined): ReadonlyMap<string, string> {
+  return new Map([['grpc-status', String(status.OK)], ...(reason === undefined ? [] : reasonFields(reason))]);
+}
+
+/** Reads what {@link trailerFields} has written. */
+export function reasonOfTrailers(fields: ReadonlyMap<string, string> | undefined): RpcCloseReason {
+  if (fields === undefined) return { code: 'failed', message: 'the stream has ended without trailers' };
+  const code = fields.get(CLOSE_CODE);
+  return code === undefined ? ENDED : closeReason(code, decodeText(fields.get(CLOSE_MESSAGE) ?? ''));
+}
+
+function reasonFields({ code, message }: RpcCloseReason): [string, string][] {
+  return [
+    [CLOSE_CODE, code],
+    [CLOSE_MESSAGE, encodeURIComponent(wireText(message))],
+  ];
+}
+
+/** Translates the error of a socket that has not connected. */
+export function connectFailure({ code = 'unknown' }: NodeJS.ErrnoException): RpcCloseReason {
+  return { code: code === 'ECONNREFUSED' ? 'refused' : 'broken', message: connectFailureText(code) };
+}
+
+function connectFailureText(code: string): string {
+  if (code === 'ECONNREFUSED') return 'nobody listens there (ECONNREFUSED)';
+  return code === 'ENOTFOUND' || code === 'EAI_AGAIN' ? UNRESOLVED : `the connection failed (${code})`;
 }
 
 /** Returns the status of a unary call that its handler rejected with a RequestError. */
@@ -113,11 +145,10 @@ export function reasonOf({ code, details, metadata }: StatusObject): RpcCloseRea
  */
 function inPlainWords(details: string): string {
   const failedConnect = /\bconnect (E[A-Z]+)/.exec(details)?.[1];
-  if (failedConnect === 'ECONNREFUSED') return 'nobody listens there (ECONNREFUSED)';
-  if (failedConnect !== undefined) return `the connection failed (${failedConnect})`;
+  if (failedConnect !== undefined) return connectFailureText(failedConnect);
   // Closing a channel cancels its waiting calls first, so only an unanswered dial ends this way.
-  if (details === 'Channel closed before call started') return 'it does not answer';
-  if (details.startsWith('Name resolution failed')) return 'its host name cannot be resolved';
+  if (details === 'Channel closed before call started') return UNANSWERED.message;
+  if (details.startsWith('Name resolution failed')) return UNRESOLVED;
   if (/Last error: Protocol error|^Received HTTP status code/.test(details))
     return 'the process that listens there is not a Moldau node';
   if (details.includes('Last error: Failed to connect')) return 'it closed the connection during the handshake';

@@ -20,15 +20,15 @@ import {
   type UnaryMethod,
 } from '@moldau/base';
 import type { TlsDialer } from '../tls/tls-dialer.ts';
+import type { ClientCall, ClientCallEvents } from './call.ts';
 import { callCredentials } from './call-credentials.ts';
 import { ClientStream } from './client-stream.ts';
-import { reasonOf, requestErrorOf } from './close-reason.ts';
+import { CANCELLED, reasonOf, requestErrorOf } from './close-reason.ts';
 import { DialCredentials } from './dial-credentials.ts';
-import { CLIENT_OPTIONS } from './grpc-options.ts';
+import { grpcJsClientCall } from './grpc-js-calls.ts';
+import { CLIENT_ID_HEADER, CLIENT_OPTIONS } from './grpc-options.ts';
+import { LeanClientCall } from './lean/lean-client-call.ts';
 import { asBuffer, asBytes, same } from './message-bytes.ts';
-
-/** Header with the client id of the caller. */
-export const CLIENT_ID_HEADER = 'moldau-client-id';
 
 /**
  * A dial without a response is repeated after this time. grpc-js has no deadline for it and waits for the kernel, which
@@ -37,11 +37,11 @@ export const CLIENT_ID_HEADER = 'moldau-client-id';
  */
 const DIAL_MS_MAX = 5_000;
 
-const CANCELLED = { code: 'cancelled', message: 'the channel was closed' } as const;
-
 interface ChannelOptions extends Omit<RpcConnectOptions, 'purpose'> {
   readonly dialer?: TlsDialer | undefined;
   readonly dialMsMax?: number;
+  /** Called when a stream of a lean channel has to go through grpc-js. */
+  readonly onNotLean?: () => void;
 }
 
 export class GrpcChannel implements RpcChannel {
@@ -50,6 +50,8 @@ export class GrpcChannel implements RpcChannel {
   readonly #dialer: TlsDialer | undefined;
   readonly #callOptions: CallOptions;
   readonly #dialMsMax: number;
+  readonly #isLean: boolean;
+  readonly #onNotLean: (() => void) | undefined;
   /** Functions that cancel the open calls and streams. */
   readonly #open = new Set<() => void>();
   #client: Client;
@@ -63,6 +65,9 @@ export class GrpcChannel implements RpcChannel {
     this.#dialer = options.dialer;
     this.#callOptions = options.authorization ? { credentials: callCredentials(options.authorization) } : {};
     this.#dialMsMax = options.dialMsMax ?? DIAL_MS_MAX;
+    // A lean connection has no logins.
+    this.#isLean = options.isLean === true && options.authorization === undefined;
+    this.#onNotLean = options.onNotLean;
     this.#client = this.#newClient();
   }
 
@@ -110,15 +115,9 @@ export class GrpcChannel implements RpcChannel {
       queueMicrotask(() => events.onClose(CANCELLED));
       return CLOSED_STREAM;
     }
-    this.#watchDial();
-    const call = this.#client.makeBidiStreamRequest(
-      method.path,
-      same<Buffer>,
-      same<Buffer>,
-      this.#metadata(),
-      this.#callOptions,
-    );
-    const stream = new ClientStream(call, method, events, () => this.#open.delete(cancel));
+    const start = (callEvents: ClientCallEvents): ClientCall =>
+      this.#isLean ? this.#leanCall(method.path, callEvents) : this.#grpcJsCall(method.path, callEvents);
+    const stream = new ClientStream(start, method, events, () => this.#open.delete(cancel));
     const cancel = (): void => stream.cancel();
     this.#open.add(cancel);
     return stream;
@@ -130,6 +129,22 @@ export class GrpcChannel implements RpcChannel {
     clearTimeout(this.#dialTimer);
     for (const cancel of [...this.#open]) cancel();
     this.#client.close();
+  }
+
+  #grpcJsCall(path: string, events: ClientCallEvents): ClientCall {
+    this.#watchDial();
+    const metadata = this.#metadata();
+    const stream = this.#client.makeBidiStreamRequest(path, same<Buffer>, same<Buffer>, metadata, this.#callOptions);
+    return grpcJsClientCall(stream, events);
+  }
+
+  #leanCall(path: string, events: ClientCallEvents): ClientCall {
+    const otherwise = (): ClientCall => {
+      this.#onNotLean?.();
+      return this.#grpcJsCall(path, events);
+    };
+    const dial = { address: this.address, clientId: this.#clientId, dialer: this.#dialer, dialMsMax: this.#dialMsMax };
+    return new LeanClientCall({ ...dial, path, otherwise }, events);
   }
 
   #newClient(): Client {

@@ -1,61 +1,31 @@
 import type { Http2Server, ServerHttp2Session } from 'node:http2';
+import type { Socket } from 'node:net';
+import { logVerbosity, Server, ServerCredentials, setLogVerbosity } from '@grpc/grpc-js';
 import {
-  logVerbosity,
-  type Metadata,
-  Server,
-  ServerCredentials,
-  type ServerDuplexStream,
-  type ServerUnaryCall,
-  type sendUnaryData,
-  setLogVerbosity,
-} from '@grpc/grpc-js';
-import {
-  anonymousCaller,
   assert,
-  boundedDelayMs,
-  type Caller,
   type Clock,
   ConnectionCount,
   type ConnectionLimits,
   dialAddress,
-  encodeResponse,
   formatAddress,
-  InvariantError,
   ListenError,
-  LOGIN_EXPIRED,
   type Logger,
   parseAddress,
-  RequestError,
-  type RpcContext,
-  type RpcHandler,
   type RpcListener,
   type RpcListenOptions,
 } from '@moldau/base';
+import { takeConnections } from '../take-connections.ts';
 import { TlsAcceptor, type TlsListenerOptions } from '../tls/tls-acceptor.ts';
-import { Admission } from './admission.ts';
-import { failedStatus, requestErrorStatus } from './close-reason.ts';
-import { CLIENT_ID_HEADER } from './grpc-channel.ts';
+import { Admission, ANONYMOUS_NODE } from './admission.ts';
 import { SERVER_OPTIONS, widen } from './grpc-options.ts';
-import { asBuffer, asBytes, same } from './message-bytes.ts';
-import { ServerStream } from './server-stream.ts';
-import { stopForBug } from './stop-for-bug.ts';
+import { LeanAcceptor } from './lean/lean-acceptor.ts';
+import { Service } from './service.ts';
 
 /** Interval between log lines about refused connections, which come in large numbers. */
 const REJECTIONS_TOLD_MS = 10_000;
 
-type UnaryHandler = Extract<RpcHandler, { readonly handle: unknown }>;
-type StreamHandler = Extract<RpcHandler, { readonly open: unknown }>;
-type UnaryCall = ServerUnaryCall<Buffer, Buffer>;
-
 // Disable the output of grpc-js. Its errors also reach this code, which logs them or passes them to the caller.
 setLogVerbosity(logVerbosity.NONE);
-
-interface CallLike {
-  readonly metadata: Metadata;
-  getPath(): string;
-  getPeer(): string;
-  getDeadline(): Date | number;
-}
 
 export interface ListenOptions extends RpcListenOptions {
   readonly tls: TlsListenerOptions | undefined;
@@ -66,8 +36,10 @@ export class GrpcListener implements RpcListener {
   readonly address: string;
   readonly #server: Server;
   readonly #acceptor: TlsAcceptor | undefined;
+  readonly #lean: LeanAcceptor;
 
-  private constructor(server: Server, address: string, acceptor: TlsAcceptor | undefined) {
+  private constructor(server: Server, address: string, acceptor: TlsAcceptor | undefined, lean: LeanAcceptor) {
+    this.#lean = lean;
     this.#acceptor = acceptor;
     this.#server = server;
     this.address = address;
@@ -85,39 +57,34 @@ export class GrpcListener implements RpcListener {
     const service = new Service(clock, logger, options.listener, admission);
     for (const handler of options.handlers) service.register(server, handler);
     const port = await bind(server, options.address);
-    const connections = new ConnectionCount(options.connectionLimits);
-    let toldMs = Number.NEGATIVE_INFINITY;
-    const onSession = (session: ServerHttp2Session): void => {
-      const peer = session.socket.remoteAddress ?? '';
-      if (connections.enter(peer)) {
-        session.once('close', () => connections.leave(peer));
-        if (admission === undefined) widen(session);
-        else admission.onSession(session);
-        return;
-      }
-      // The client learns of the rejection by the reset, and tries again later. In the next tick Node passes bytes that
-      // were read already to the session, and it throws if the session is destroyed by then.
-      process.nextTick(() => session.destroy());
-      if (clock.nowMs() - toldMs < REJECTIONS_TOLD_MS) return;
-      toldMs = clock.nowMs();
-      logger.warn('connection refused: max.connections or max.connections.per.ip is reached', {
-        peer,
-      });
+    const hasRoom = connectionLimiter(clock, logger, options.connectionLimits);
+    const lean = new LeanAcceptor();
+    const onConnection = (socket: Socket, toGrpcJs: () => void): void => {
+      if (!hasRoom(socket)) return;
+      const node = admission === undefined ? ANONYMOUS_NODE : admission.nodeOf(socket);
+      if (node === undefined || !service.hasLeanStreams) toGrpcJs();
+      else
+        lean.accept(socket, { serve: (headers, call) => service.serveLean(headers, call, node), otherwise: toGrpcJs });
     };
+    const onSession = (session: ServerHttp2Session): void =>
+      admission === undefined ? widen(session) : admission.onSession(session);
     const acceptor = tls && new TlsAcceptor(tls, 'h2');
     const http2Servers = http2ServersOf(server, logger);
     assert(tls === undefined || http2Servers.length > 0, 'grpc-js shows the servers that TLS is added to');
     for (const http2Server of http2Servers) {
       http2Server.on('session', onSession);
+      const handOver = takeConnections(http2Server, (socket) => onConnection(socket, () => handOver(socket)));
       acceptor?.guard(http2Server, (arrival) => admission?.onArrival(arrival));
     }
-    return new GrpcListener(server, formatAddress({ host: parseAddress(options.address).host, port }), acceptor);
+    return new GrpcListener(server, formatAddress({ host: parseAddress(options.address).host, port }), acceptor, lean);
   }
 
   close(options: { readonly graceMs: number }): Promise<void> {
     this.#acceptor?.close();
+    this.#lean.closeUndecided();
     return new Promise((resolve) => {
       const timer = setTimeout(() => {
+        this.#lean.closeAll();
         this.#server.forceShutdown();
         resolve();
       }, options.graceMs);
@@ -129,98 +96,24 @@ export class GrpcListener implements RpcListener {
   }
 }
 
-class Service {
-  readonly #clock: Clock;
-  readonly #logger: Logger;
-  readonly #listener: string;
-  readonly #admission: Admission | undefined;
-
-  constructor(clock: Clock, logger: Logger, listener: string, admission: Admission | undefined) {
-    this.#admission = admission;
-    this.#clock = clock;
-    this.#logger = logger;
-    this.#listener = listener;
-  }
-
-  register(server: Server, handler: RpcHandler): void {
-    const { path } = handler.method;
-    if ('handle' in handler) {
-      const serve = (call: UnaryCall, response: sendUnaryData<Buffer>): void => {
-        this.#serveUnary(handler, call, response).catch(stopForBug);
-      };
-      server.register(path, serve, same<Buffer>, same<Buffer>, 'unary');
-    } else {
-      const serve = (call: ServerDuplexStream<Buffer, Buffer>): void => this.#serveStream(handler, call);
-      server.register(path, serve, same<Buffer>, same<Buffer>, 'bidi');
+/** Returns a function that counts a new connection, or closes it if a limit is reached. */
+function connectionLimiter(clock: Clock, logger: Logger, limits: ConnectionLimits): (socket: Socket) => boolean {
+  const connections = new ConnectionCount(limits);
+  let toldMs = Number.NEGATIVE_INFINITY;
+  return (socket) => {
+    const peer = socket.remoteAddress ?? '';
+    if (connections.enter(peer)) {
+      socket.once('close', () => connections.leave(peer));
+      return true;
     }
-  }
-
-  /** Rejects only when an invariant is broken. */
-  async #serveUnary({ method, handle }: UnaryHandler, call: UnaryCall, respond: sendUnaryData<Buffer>): Promise<void> {
-    const gone = new AbortController();
-    call.on('cancelled', () => gone.abort());
-    let request: unknown;
-    try {
-      request = method.request.decode(asBytes(call.request));
-    } catch (error) {
-      this.#logger.warn('request cannot be read', { path: method.path, peer: call.getPeer(), err: error });
-      respond(failedStatus(`a request of ${method.path} cannot be read`));
-      return;
+    // The client learns of the rejection by the reset, and tries again later.
+    socket.destroy();
+    if (clock.nowMs() - toldMs >= REJECTIONS_TOLD_MS) {
+      toldMs = clock.nowMs();
+      logger.warn('connection refused: max.connections or max.connections.per.ip is reached', { peer });
     }
-    try {
-      const response = await handle(request, this.#context(call, gone.signal));
-      respond(null, asBuffer(encodeResponse(method.path, method.response, response)));
-    } catch (error) {
-      if (error instanceof RequestError) {
-        respond(requestErrorStatus(error));
-        return;
-      }
-      if (error instanceof InvariantError) throw error;
-      this.#logger.error('request handler failed', { path: method.path, peer: call.getPeer(), err: error });
-      respond(failedStatus(`the handler of ${method.path} failed: see the log of that node`));
-    }
-  }
-
-  #serveStream({ method, open }: StreamHandler, call: ServerDuplexStream<Buffer, Buffer>): void {
-    const gone = new AbortController();
-    const stream = new ServerStream(call, method, this.#logger, () => gone.abort());
-    stream.start((side) => open(side, this.#context(call, gone.signal)));
-    const { expiresAtMs } = this.#callerOf(call);
-    if (expiresAtMs === undefined || gone.signal.aborted) return;
-    // A login that lasts longer than a timer is checked again with the next stream.
-    const leftMs = boundedDelayMs(Math.max(0, expiresAtMs - this.#clock.nowMs()));
-    const expiry = setTimeout(() => stream.close(LOGIN_EXPIRED), leftMs);
-    gone.signal.addEventListener('abort', () => clearTimeout(expiry));
-  }
-
-  #callerOf(call: CallLike): Caller {
-    return this.#admission === undefined ? anonymousCaller(call.getPath()) : this.#admission.callerOf(call.metadata);
-  }
-
-  #context(call: CallLike, signal: AbortSignal): RpcContext {
-    // grpc-js measures the deadline by the wall clock, so use only the remaining time.
-    const leftMs = Number(call.getDeadline()) - Date.now();
-    const { principal, isNode, isToken = false } = this.#callerOf(call);
-    return {
-      peer: call.getPeer(),
-      principal,
-      isNode,
-      isToken,
-      clientId: clientIdOf(call.metadata),
-      listener: this.#listener,
-      deadlineMs: this.#clock.nowMs() + leftMs,
-      signal,
-    };
-  }
-}
-
-function clientIdOf(metadata: Metadata): string {
-  const header = String(metadata.get(CLIENT_ID_HEADER)[0] ?? '');
-  try {
-    return decodeURIComponent(header);
-  } catch {
-    return header;
-  }
+    return false;
+  };
 }
 
 function bind(server: Server, address: string): Promise<number> {

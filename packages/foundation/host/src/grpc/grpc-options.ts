@@ -1,18 +1,21 @@
 import type { ServerHttp2Session } from 'node:http2';
 import type { ChannelOptions } from '@grpc/grpc-js';
 
+/** Header with the client id of the caller. */
+export const CLIENT_ID_HEADER = 'moldau-client-id';
+
 /**
  * The largest useful message contains one append of 32 MiB, the limit of a journal frame, 1 MiB of other batches, and
  * the responses of a turn. This is a limit against malicious lengths, not a target: a half-received message may take
  * this much memory.
  */
-const MESSAGE_BYTES_MAX = 40 * 1024 * 1024;
+export const MESSAGE_BYTES_MAX: number = 40 * 1024 * 1024;
 
 /**
  * Maximum unread bytes in transit, per stream and per connection. The default of 64 KiB allows 1.3 MB/s at 50 ms
  * between data centers; 8 MiB allows 160 MB/s.
  */
-const FLOW_CONTROL_WINDOW_BYTES = 8 * 1024 * 1024;
+export const FLOW_CONTROL_WINDOW_BYTES: number = 8 * 1024 * 1024;
 
 /**
  * A node opens one or two streams on a connection, a client one of each kind. Further calls wait. Each stream may hold
@@ -24,8 +27,8 @@ const STREAMS_PER_CONNECTION_MAX = 256;
  * A connection to a silent peer is closed after the sum of both. Sessions and leases detect the silence earlier. This
  * only cleans up, so it is long enough for an event loop that stalls.
  */
-const KEEPALIVE_INTERVAL_MS = 10_000;
-const KEEPALIVE_TIMEOUT_MS = 20_000;
+export const KEEPALIVE_INTERVAL_MS = 10_000;
+export const KEEPALIVE_TIMEOUT_MS = 20_000;
 
 /** Limits of the pause between connection attempts. A peer that returns is found within the longest pause. */
 const RECONNECT_PAUSE_MS_MIN = 20;

@@ -48,8 +48,9 @@ export class GrpcRpc implements Rpc {
   }
 
   /** Every channel has its own connection, whatever its purpose. */
-  connect(address: string, { clientId, authorization }: RpcConnectOptions): RpcChannel {
-    return new GrpcChannel(address, { clientId, authorization, dialer: this.#dialer });
+  connect(address: string, { purpose, ...options }: RpcConnectOptions): RpcChannel {
+    const onNotLean = (): void => this.#logger.info('the peer accepts no lean connection', { address, purpose });
+    return new GrpcChannel(address, { ...options, dialer: this.#dialer, onNotLean });
   }
 
   probe(address: string, options: { readonly timeoutMs: number }): Promise<ProbeResult> {

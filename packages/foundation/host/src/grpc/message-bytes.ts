@@ -42,8 +42,8 @@ export function same<T>(value: T): T {
   return value;
 }
 
-export function assertIsMessage(bytes: Uint8Array): void {
-  assert(bytes[0] !== CLOSE_MARK, 'a message does not begin with a zero byte', { length: bytes.length });
+export function assertIsMessage(parts: readonly Uint8Array[]): void {
+  assert(parts[0]?.[0] !== CLOSE_MARK, 'a message does not begin with a zero byte');
 }
 
 export function encodeClose(reason: RpcCloseReason): Buffer {

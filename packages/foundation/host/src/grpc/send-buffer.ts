@@ -1,5 +1,6 @@
-import { release } from '@moldau/base';
-import { asBuffer, assertIsMessage } from './message-bytes.ts';
+import { byteLength, type Codec, release } from '@moldau/base';
+import type { Call } from './call.ts';
+import { assertIsMessage } from './message-bytes.ts';
 
 /**
  * Above this number of unsent bytes a stream asks its owner to wait. Twice the size of the largest usual messages, so
@@ -7,23 +8,31 @@ import { asBuffer, assertIsMessage } from './message-bytes.ts';
  */
 const SEND_MARK_BYTES = 2 * 1024 * 1024;
 
-/** The writing side of a grpc-js stream. */
-interface MessageWriter {
-  /** `written` is called when the message has been passed on. */
-  write(message: Buffer, written: () => void): boolean;
+/** An encoded message. */
+export interface Outgoing {
+  readonly parts: readonly Uint8Array[];
+  /** Called when the parts are no longer read. */
+  readonly sent: () => void;
+}
+
+/** Encodes a message. With `sent`, its large fields are not copied: see {@link RpcStream.send}. */
+export function outgoing<T>(codec: Codec<T>, message: T, sent: (() => void) | undefined): Outgoing {
+  if (sent !== undefined) return { parts: codec.encodeParts?.(message) ?? [codec.encode(message)], sent };
+  const bytes = codec.encode(message);
+  return { parts: [bytes], sent: () => release(bytes) };
 }
 
 /**
  * Counts the unsent bytes of a stream. Node's own limit counts messages, which have between 100 bytes and a megabyte.
  */
 export class SendBuffer {
-  readonly #writer: MessageWriter;
+  readonly #call: Call;
   readonly #onReady: () => void;
   #bytes = 0;
   #full = false;
 
-  constructor(writer: MessageWriter, onReady: () => void) {
-    this.#writer = writer;
+  constructor(call: Call, onReady: () => void) {
+    this.#call = call;
     this.#onReady = onReady;
   }
 
@@ -31,15 +40,14 @@ export class SendBuffer {
     return this.#bytes < SEND_MARK_BYTES;
   }
 
-  send(bytes: Uint8Array): void {
-    assertIsMessage(bytes);
-    this.#bytes += bytes.length;
+  send({ parts, sent }: Outgoing): void {
+    assertIsMessage(parts);
+    const count = byteLength(parts);
+    this.#bytes += count;
     this.#full ||= !this.ready;
-    const { length } = bytes;
-    this.#writer.write(asBuffer(bytes), () => {
-      // grpc-js has copied the message after the five bytes of its frame prefix.
-      release(bytes);
-      this.#sent(length);
+    this.#call.write(parts, () => {
+      sent();
+      this.#sent(count);
     });
   }
 

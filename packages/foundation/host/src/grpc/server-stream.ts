@@ -4,13 +4,9 @@
  *
  * The end of the caller's half proves nothing, because grpc-js also reports it when the connection is lost. Only a
  * caller that sent a reason (message-bytes) has closed; otherwise the stream is broken.
- *
- * A reason of this side travels in the trailers of status OK: grpc-js drops messages that precede any other status, and
- * a close must follow the sent messages.
  */
-import type { ServerDuplexStream } from '@grpc/grpc-js';
 import {
-  encodeResponse,
+  encodingResponse,
   InvariantError,
   type Logger,
   type RpcCloseReason,
@@ -18,14 +14,15 @@ import {
   type RpcStreamEvents,
   type StreamMethod,
 } from '@moldau/base';
-import { closeTrailers, ENDED } from './close-reason.ts';
-import { asBytes, decodeClose, memoryOf } from './message-bytes.ts';
-import { SendBuffer } from './send-buffer.ts';
+import type { ServerCall } from './call.ts';
+import { ENDED } from './close-reason.ts';
+import { decodeClose, memoryOf } from './message-bytes.ts';
+import { type Outgoing, outgoing, SendBuffer } from './send-buffer.ts';
 
 const CALLER_GONE: RpcCloseReason = { code: 'broken', message: 'the caller is gone' };
 
 export class ServerStream implements RpcStream<unknown> {
-  readonly #call: ServerDuplexStream<Buffer, Buffer>;
+  readonly #call: ServerCall;
   readonly #method: StreamMethod<unknown, unknown>;
   readonly #logger: Logger;
   readonly #buffer: SendBuffer;
@@ -34,12 +31,7 @@ export class ServerStream implements RpcStream<unknown> {
   #closed = false;
   #peerReason: RpcCloseReason | undefined;
 
-  constructor(
-    call: ServerDuplexStream<Buffer, Buffer>,
-    method: StreamMethod<unknown, unknown>,
-    logger: Logger,
-    onClosed: () => void,
-  ) {
+  constructor(call: ServerCall, method: StreamMethod<unknown, unknown>, logger: Logger, onClosed: () => void) {
     this.#call = call;
     this.#method = method;
     this.#logger = logger;
@@ -59,22 +51,23 @@ export class ServerStream implements RpcStream<unknown> {
       this.#fail(error);
       return;
     }
-    this.#call.on('data', (buffer: Buffer) => this.#receive(asBytes(buffer)));
-    this.#call.on('end', () => this.#peerEnded());
-    this.#call.on('cancelled', () => this.#finish(this.#peerReason ?? CALLER_GONE));
-    if (this.#call.cancelled) this.#finish(CALLER_GONE);
+    this.#call.start({
+      onMessage: (bytes) => this.#receive(bytes),
+      onEnd: () => this.#peerEnded(),
+      onGone: () => this.#finish(this.#peerReason ?? CALLER_GONE),
+    });
   }
 
-  send(message: unknown): boolean {
+  send(message: unknown, sent?: () => void): boolean {
     if (this.#closed) return false;
-    let bytes: Uint8Array;
+    let encoded: Outgoing;
     try {
-      bytes = encodeResponse(this.#method.path, this.#method.response, message);
+      encoded = encodingResponse(this.#method.path, () => outgoing(this.#method.response, message, sent));
     } catch (error) {
       this.#fail(error);
       return false;
     }
-    this.#buffer.send(bytes);
+    this.#buffer.send(encoded);
     return this.#buffer.ready;
   }
 
@@ -92,7 +85,7 @@ export class ServerStream implements RpcStream<unknown> {
 
   close(reason?: RpcCloseReason): void {
     if (this.#closed) return;
-    this.#call.end(reason === undefined ? undefined : closeTrailers(reason));
+    this.#call.end(reason);
     this.#finish(reason ?? ENDED);
   }
 
@@ -104,7 +97,7 @@ export class ServerStream implements RpcStream<unknown> {
     try {
       message = this.#method.request.decode(bytes);
     } catch (error) {
-      this.#logger.warn('message cannot be read', { path: this.#method.path, peer: this.#call.getPeer(), err: error });
+      this.#logger.warn('message cannot be read', { path: this.#method.path, peer: this.#call.peer, err: error });
       this.close({ code: 'failed', message: `a message of ${this.#method.path} cannot be read` });
       return;
     }
@@ -113,7 +106,7 @@ export class ServerStream implements RpcStream<unknown> {
 
   #peerEnded(): void {
     if (this.#closed) return;
-    this.#call.end();
+    this.#call.end(undefined);
     this.#finish(this.#peerReason ?? CALLER_GONE);
   }
 
@@ -138,7 +131,7 @@ export class ServerStream implements RpcStream<unknown> {
 
   #fail(error: unknown): void {
     if (error instanceof InvariantError) throw error;
-    this.#logger.error('stream handler failed', { path: this.#method.path, peer: this.#call.getPeer(), err: error });
+    this.#logger.error('stream handler failed', { path: this.#method.path, peer: this.#call.peer, err: error });
     this.close({ code: 'failed', message: `the handler of ${this.#method.path} failed` });
   }
 }

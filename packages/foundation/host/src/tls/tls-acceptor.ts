@@ -9,6 +9,7 @@ import { constants } from 'node:crypto';
 import { type Server, Socket } from 'node:net';
 import { createServer, type SecureContextOptions, type TLSSocket, type Server as TlsServer } from 'node:tls';
 import { ConnectionCount, type ConnectionLimits, userPrincipal } from '@moldau/base';
+import { takeConnections } from '../take-connections.ts';
 import { subjectName } from './subject-name.ts';
 import { tlsErrorText } from './tls-dialer.ts';
 
@@ -78,17 +79,8 @@ export class TlsAcceptor {
 
   /** Takes over the new connections of the server. */
   guard(server: Server, onArrival: (arrival: Arrival) => void): void {
-    const handlers = server.listeners('connection');
-    server.removeAllListeners('connection');
-    server.on('connection', (raw) =>
-      this.#accept(raw, (arrival) => {
-        const handOver = (): void => {
-          for (const handler of handlers) handler.call(server, arrival.socket);
-          // HTTP/2 takes the bytes that were put back in the next tick. A flowing socket would have dropped them.
-          if (arrival.tls === undefined) process.nextTick(() => arrival.socket.resume());
-        };
-        onArrival({ ...arrival, handOver });
-      }),
+    const handOver = takeConnections(server, (raw) =>
+      this.#accept(raw, (arrival) => onArrival({ ...arrival, handOver: () => handOver(arrival.socket) })),
     );
   }
 

@@ -35,6 +35,7 @@ export class SimChannel implements RpcChannel {
   readonly #end: Endpoint;
   readonly #clientId: string;
   readonly #authorization: RpcConnectOptions['authorization'];
+  readonly #isLean: RpcConnectOptions['isLean'];
   readonly #logger: Logger;
   readonly #open = new Set<() => void>();
   #standing: Connected | undefined;
@@ -47,6 +48,7 @@ export class SimChannel implements RpcChannel {
     this.address = address;
     this.#clientId = options.clientId;
     this.#authorization = options.authorization;
+    this.#isLean = options.isLean;
     this.#logger = options.logger;
   }
 
@@ -95,6 +97,7 @@ export class SimChannel implements RpcChannel {
     const { life } = this.#end;
     let release = (): void => undefined;
     const stream = new StreamEnd<Request, Response>({
+      isLean: this.#isLean,
       role: 'caller',
       life,
       wire,

@@ -1,7 +1,7 @@
 import {
   admitCall,
   type Caller,
-  encodeResponse,
+  encodingResponse,
   InvariantError,
   LOGIN_EXPIRED,
   type Logger,
@@ -160,7 +160,7 @@ async function responseOf(
 ): Promise<Frame> {
   try {
     const response = await handle(method.request.decode(bytes), context);
-    return { kind: 'message', bytes: encodeResponse(method.path, method.response, response).slice() };
+    return { kind: 'message', bytes: encodingResponse(method.path, () => method.response.encode(response)).slice() };
   } catch (error) {
     if (error instanceof InvariantError) throw error;
     if (error instanceof RequestError) return { kind: 'error', code: error.code, message: error.message };

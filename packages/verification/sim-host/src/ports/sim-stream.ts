@@ -1,6 +1,6 @@
 import {
   type Codec,
-  encodeResponse,
+  encodingResponse,
   InvariantError,
   type Logger,
   type RpcCloseReason,
@@ -18,6 +18,7 @@ const ENDED: RpcCloseReason = { code: 'ended', message: 'closed' };
 const MARK_BYTES = 4 * 1024 * 1024;
 /** Bytes that a reader takes before it returns credit. Large enough to cause few events, and well below the mark. */
 const CREDIT_BYTES = 256 * 1024;
+const GARBAGE = 0xdd;
 /** Longest wait for the peer to confirm a close. */
 const CLOSE_MS_MAX = 2_000;
 
@@ -29,6 +30,7 @@ export interface StreamEndOptions<Outgoing, Incoming> {
   readonly outgoing: Codec<Outgoing>;
   readonly incoming: Codec<Incoming>;
   readonly logger: Logger;
+  readonly isLean?: boolean | undefined;
   readonly onHandlerError?: (error: unknown) => void;
   readonly onFinished: () => void;
 }
@@ -63,12 +65,13 @@ export class StreamEnd<Outgoing, Incoming> implements RpcStream<Outgoing> {
     return this.#options.life.alive && !this.#closed && this.#closing === undefined;
   }
 
-  send(message: Outgoing): boolean {
+  send(message: Outgoing, sent?: () => void): boolean {
     if (!this.#open) return false;
     const { role, path, outgoing } = this.#options;
+    const encode = (): Uint8Array[] => (sent && outgoing.encodeParts?.(message)) ?? [outgoing.encode(message)];
     let bytes: Uint8Array;
     try {
-      bytes = pooledCopy([role === 'server' ? encodeResponse(path, outgoing, message) : outgoing.encode(message)]);
+      bytes = pooledCopy(role === 'server' ? encodingResponse(path, encode) : encode());
     } catch (error) {
       this.#fail(error);
       return false;
@@ -76,6 +79,7 @@ export class StreamEnd<Outgoing, Incoming> implements RpcStream<Outgoing> {
     this.#outstandingBytes += bytes.length;
     this.#full ||= !this.ready();
     this.#options.wire.send({ kind: 'message', bytes });
+    sent?.();
     return this.ready();
   }
 
@@ -154,6 +158,8 @@ export class StreamEnd<Outgoing, Incoming> implements RpcStream<Outgoing> {
       return;
     }
     this.#guarded((events) => events.onMessage(message, bytes));
+    // A receiver that has kept a view of lent memory reads garbage, as it would in production.
+    if (this.#options.isLean && bytes.length > 0) bytes.fill(GARBAGE);
   }
 
   #credit(bytes: number): void {

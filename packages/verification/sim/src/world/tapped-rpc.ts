@@ -105,9 +105,9 @@ function tapStream<Outgoing>(
   tap: Tap,
 ): RpcStream<Outgoing> {
   return {
-    send(message) {
+    send(message, sent) {
       tap.sent?.(path, message, tapped);
-      return stream.send(message);
+      return stream.send(message, sent);
     },
     ready: () => stream.ready(),
     pause: () => stream.pause(),
