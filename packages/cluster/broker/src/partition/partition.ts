@@ -77,8 +77,9 @@ export class Partition implements TurnTask {
   readonly acks: AckQueue<ProduceWait> = new AckQueue();
   readonly deletions: AckQueue<DeletionWait> = new AckQueue();
   readonly #context: PartitionContext;
-  readonly #followers = new Set<PartitionReader>();
-  readonly #consumers = new Set<PartitionReader>();
+  /** The sets are made for their first reader. Most replicas are followers and have none. */
+  #followers: Set<PartitionReader> | undefined;
+  #consumers: Set<PartitionReader> | undefined;
   #state: PartitionState;
   #config: TopicConfig;
   #role: PartitionRole = IDLE;
@@ -215,7 +216,7 @@ export class Partition implements TurnTask {
     this.#config = config;
     const leader = this.leader;
     // Consumers of a follower that has left the ISR return to the leader.
-    if (this.#role.kind === 'follower' && !this.isInSync) for (const reader of this.#consumers) reader.moved();
+    if (this.#role.kind === 'follower' && !this.isInSync) tellMoved(this.#consumers);
     if (leader === undefined) return;
     const nowMs = this.#context.clock.nowMs();
     leader.reconfigure({ replicas: this.#replicaIds(), replaced, isEnough: this.#isEnough, nowMs });
@@ -261,9 +262,9 @@ export class Partition implements TurnTask {
     this.#role = IDLE;
     this.acks.drain((wait) => wait.answerTo.produced(wait, this, 'NOT_LEADER_OR_FOLLOWER'));
     this.deletions.drain((wait) => wait.failed('NOT_LEADER_OR_FOLLOWER'));
-    for (const reader of [...this.#followers, ...this.#consumers]) reader.leadershipEnded();
-    this.#followers.clear();
-    this.#consumers.clear();
+    for (const reader of [...(this.#followers ?? []), ...(this.#consumers ?? [])]) reader.leadershipEnded();
+    this.#followers = undefined;
+    this.#consumers = undefined;
   }
 
   /** Appends records of a producer. They are flushed and replicated later. The bytes belong to the log from now on. */
@@ -354,7 +355,7 @@ export class Partition implements TurnTask {
     const isNews = applied > this.log.highWatermark;
     if (isNews) this.log.setHighWatermark(applied);
     if (logStart > this.log.startOffset && logStart <= this.log.highWatermark) this.log.advanceStartOffset(logStart);
-    if (isNews) for (const reader of this.#consumers) reader.moved();
+    if (isNews) tellMoved(this.#consumers);
   }
 
   /** Called when the flushed end of the log has moved. */
@@ -363,16 +364,18 @@ export class Partition implements TurnTask {
   }
 
   addFollower(reader: PartitionReader): void {
+    this.#followers ??= new Set();
     this.#followers.add(reader);
   }
 
   removeFollower(reader: PartitionReader): void {
-    this.#followers.delete(reader);
+    this.#followers?.delete(reader);
     // The follower's lag begins now.
     this.progressed();
   }
 
   addConsumer(reader: PartitionReader): void {
+    this.#consumers ??= new Set();
     this.#consumers.add(reader);
   }
 
@@ -383,7 +386,7 @@ export class Partition implements TurnTask {
   }
 
   removeConsumer(reader: PartitionReader): void {
-    this.#consumers.delete(reader);
+    this.#consumers?.delete(reader);
   }
 
   /** Called when a subscription, a report, or a response of the controller has changed the state of the leader. */
@@ -412,7 +415,7 @@ export class Partition implements TurnTask {
     if (leader.awaitsReturn) this.progressed();
     if (!this.#consumersWait || !this.servesAsLeader()) return;
     this.#consumersWait = false;
-    for (const reader of this.#consumers) reader.moved();
+    tellMoved(this.#consumers);
   }
 
   /** Runs at the end of a turn with changes of this partition. */
@@ -424,9 +427,9 @@ export class Partition implements TurnTask {
     const advanced = leader.advance();
     const { highWatermark } = leader;
     if (advanced) this.log.setHighWatermark(highWatermark);
-    if (advanced || this.log.startOffset !== this.#broadcastStart) for (const reader of this.#consumers) reader.moved();
+    if (advanced || this.log.startOffset !== this.#broadcastStart) tellMoved(this.#consumers);
     // Also when it has not moved: a duplicate may wait for an offset that was reached before.
-    this.acks.reached(highWatermark, this.#acknowledge);
+    if (this.acks.size > 0) this.#acknowledge(highWatermark);
     // Waiting longer would only end in a timeout, so the requests fail at once.
     if (!leader.hasMinIsr && this.acks.size > 0) {
       this.acks.drain((wait) => wait.answerTo.produced(wait, this, 'NOT_ENOUGH_REPLICAS_AFTER_APPEND'));
@@ -436,7 +439,7 @@ export class Partition implements TurnTask {
     if (advanced || endOffset !== this.#broadcastEnd || startOffset !== this.#broadcastStart) {
       this.#broadcastEnd = endOffset;
       this.#broadcastStart = startOffset;
-      for (const reader of this.#followers) reader.moved();
+      tellMoved(this.#followers);
     }
     const { broker, clock, lagMsMax } = this.#context;
     const nowMs = clock.nowMs();
@@ -457,9 +460,11 @@ export class Partition implements TurnTask {
     }
   }
 
-  readonly #acknowledge = (wait: ProduceWait): void => {
-    wait.answerTo.produced(wait, this, this.servesAsLeader() ? undefined : 'NOT_LEADER_OR_FOLLOWER');
-  };
+  #acknowledge(highWatermark: Offset): void {
+    this.acks.reached(highWatermark, (wait) => {
+      wait.answerTo.produced(wait, this, this.servesAsLeader() ? undefined : 'NOT_LEADER_OR_FOLLOWER');
+    });
+  }
 
   #endDeletions(leader: PartitionLeader): void {
     if (this.deletions.size === 0) return;
@@ -505,7 +510,13 @@ export class Partition implements TurnTask {
     return this.#state.replicas.map((replica) => replica.brokerId);
   }
 
-  readonly #isEnough = (isr: readonly NodeId[]): boolean => meetsMinimum(isr, this.#state, this.minimum);
+  get #isEnough(): (isr: readonly NodeId[]) => boolean {
+    return (isr) => meetsMinimum(isr, this.#state, this.minimum);
+  }
+}
+
+function tellMoved(readers: ReadonlySet<PartitionReader> | undefined): void {
+  if (readers !== undefined) for (const reader of readers) reader.moved();
 }
 
 /**

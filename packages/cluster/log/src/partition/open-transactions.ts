@@ -11,20 +11,20 @@ export interface EndedTransaction {
  * high watermark yet. Consumers with `read_committed` read only what lies before all of them.
  */
 export class OpenTransactions {
-  /** First offset of each open transaction, ascending: a later transaction begins at a higher offset. */
-  #open = new Map<ProducerId, Offset>();
+  /** First offset of each open transaction, ascending: a later transaction begins at a higher offset. Most logs never need it. */
+  #open: Map<ProducerId, Offset> | undefined;
   /** Ascending markers. */
   #ended: EndedTransaction[] = [];
   /** Lowest first offset in `#ended`. */
   #endedFrom: Offset = Number.POSITIVE_INFINITY;
 
   get size(): number {
-    return this.#open.size;
+    return this.#open?.size ?? 0;
   }
 
   /** The open transactions, by first offset. */
   get open(): { readonly producerId: ProducerId; readonly firstOffset: Offset }[] {
-    return Array.from(this.#open, ([producerId, firstOffset]) => ({ producerId, firstOffset }));
+    return Array.from(this.#open ?? [], ([producerId, firstOffset]) => ({ producerId, firstOffset }));
   }
 
   /** Ended transactions whose marker may still be truncated. */
@@ -33,18 +33,19 @@ export class OpenTransactions {
   }
 
   firstOffsetOf(producerId: ProducerId): Offset | undefined {
-    return this.#open.get(producerId);
+    return this.#open?.get(producerId);
   }
 
   /** Records a transactional batch at this offset. */
   note(producerId: ProducerId, offset: Offset): void {
+    this.#open ??= new Map();
     if (!this.#open.has(producerId)) this.#open.set(producerId, offset);
   }
 
   end(producerId: ProducerId, markerOffset: Offset): void {
-    const firstOffset = this.#open.get(producerId);
+    const firstOffset = this.#open?.get(producerId);
     if (firstOffset === undefined) return;
-    this.#open.delete(producerId);
+    this.#open?.delete(producerId);
     this.#ended.push({ firstOffset, markerOffset });
     this.#endedFrom = Math.min(this.#endedFrom, firstOffset);
   }
@@ -67,6 +68,7 @@ export class OpenTransactions {
 
   /** Returns the lowest first offset of the open transactions of other producers; Infinity when there are none. */
   firstOpenExcept(producerId: ProducerId | undefined): Offset {
+    if (this.#open === undefined) return Number.POSITIVE_INFINITY;
     for (const [each, firstOffset] of this.#open) if (each !== producerId) return firstOffset;
     return Number.POSITIVE_INFINITY;
   }
@@ -76,7 +78,7 @@ export class OpenTransactions {
   }
 
   replaceWith(open: readonly (readonly [ProducerId, Offset])[], ended: readonly EndedTransaction[]): void {
-    this.#open = new Map([...open].sort(([, left], [, right]) => left - right));
+    this.#open = open.length === 0 ? undefined : new Map([...open].sort(([, left], [, right]) => left - right));
     this.#ended = [...ended];
     this.#endedFrom = ended.reduce((min, { firstOffset }) => Math.min(min, firstOffset), Number.POSITIVE_INFINITY);
   }

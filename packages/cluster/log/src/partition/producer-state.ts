@@ -246,19 +246,22 @@ export class ProducerState {
     const known = this.#producers.get(header.producerId);
     // The leader may have forgotten what this replica still knows. Sequences that do not follow one another tell no duplicates.
     const continues = known?.epoch === header.producerEpoch && nextSequence(known) === header.baseSequence;
-    const batches = continues ? known.batches : [];
-    batches.push({
+    const batch = {
       baseSequence: header.baseSequence,
       lastSequence: sequenceAfter(header.baseSequence, header.lastOffsetDelta),
       baseOffset: header.baseOffset,
       endOffset: batchEndOffset(header),
-    });
-    const earlier = continues ? known.earlier : [];
-    const forgotten = batches.length > BATCHES_REMEMBERED ? batches.shift() : undefined;
-    if (forgotten !== undefined) earlier.push(forgotten.baseSequence);
-    if (earlier.length > EARLIER_BATCHES_MAX) earlier.shift();
+    };
     if (isTransactional(header)) this.#transactions.note(header.producerId, header.baseOffset);
-    this.#put(header, { lastAppendMs: nowMs, batches, earlier, marker: known?.marker });
+    const { producerId, producerEpoch: epoch } = header;
+    if (!continues) {
+      this.#put(producerId, { epoch, lastAppendMs: nowMs, batches: [batch], earlier: [], marker: known?.marker });
+      return;
+    }
+    // The entry is changed in place. With many partitions a new one would live long enough to burden the old heap.
+    remember(known, batch);
+    known.lastAppendMs = nowMs;
+    if (this.#producers.size > 1) this.#put(producerId, known);
   }
 
   /** Called when the high watermark has risen. */
@@ -281,7 +284,7 @@ export class ProducerState {
     this.#hasMarkers = true;
     const marker = { coordinatorEpoch, endOffset };
     const earlier = known?.epoch === producerEpoch ? known.earlier : [];
-    this.#put(header, { lastAppendMs: nowMs, batches, earlier, marker });
+    this.#put(producerId, { epoch: producerEpoch, lastAppendMs: nowMs, batches, earlier, marker });
   }
 
   /** Forgets all producers. The reset itself is remembered like a marker, so that a truncation of it is noticed. */
@@ -290,9 +293,9 @@ export class ProducerState {
     this.#producers.clear();
   }
 
-  #put({ producerId, producerEpoch }: BatchHeader, entry: Omit<ProducerEntry, 'epoch'>): void {
+  #put(producerId: ProducerId, entry: ProducerEntry): void {
     this.#producers.delete(producerId);
-    this.#producers.set(producerId, { epoch: producerEpoch, ...entry });
+    this.#producers.set(producerId, entry);
     if (this.#producers.size > PRODUCERS_MAX) this.#forgetOldest();
   }
 
@@ -442,6 +445,19 @@ export class ProducerState {
 
 /** {@link ProducerState.encode} of an empty state. */
 export const NO_PRODUCERS: Uint8Array = new ProducerState().encode();
+
+function remember(entry: ProducerEntry, batch: RememberedBatch): void {
+  const { batches, earlier } = entry;
+  const forgotten = batches.length < BATCHES_REMEMBERED ? undefined : batches.shift();
+  if (forgotten === undefined) {
+    // `push` would reserve room for 16 more.
+    entry.batches = batches.concat(batch);
+    return;
+  }
+  batches.push(batch);
+  earlier.push(forgotten.baseSequence);
+  if (earlier.length > EARLIER_BATCHES_MAX) earlier.shift();
+}
 
 function checkSequence(entry: ProducerEntry, header: BatchHeader): SequenceVerdict {
   // The next sequence is tested first: after a wrap, an old batch may have had it too.
