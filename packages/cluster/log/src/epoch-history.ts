@@ -12,7 +12,8 @@ export interface EpochEntry {
  * next one begins.
  */
 export class EpochHistory {
-  #entries: EpochEntry[] = [];
+  /** Replaced and never changed, so a checkpoint needs no copy. `concat` reserves no room for further entries. */
+  #entries: readonly EpochEntry[] = [];
 
   get entries(): readonly EpochEntry[] {
     return this.#entries;
@@ -31,7 +32,7 @@ export class EpochHistory {
     this.truncateTo(startOffset);
     if (epoch === this.latest) return;
     assert(epoch > this.latest, 'epochs in a log increase', { epoch, latest: this.latest });
-    this.#entries.push({ epoch, startOffset });
+    this.#entries = this.#entries.concat({ epoch, startOffset });
   }
 
   /** Records the epoch of a batch at this offset. Before the batch, the log ended at `logEnd`. */
@@ -67,7 +68,8 @@ export class EpochHistory {
 
   /** Removes the epochs that start at or after the new log end. */
   truncateTo(endOffset: Offset): void {
-    while ((this.#entries.at(-1)?.startOffset ?? -1) >= endOffset) this.#entries.pop();
+    const count = this.#entries.findLastIndex((entry) => entry.startOffset < endOffset) + 1;
+    if (count < this.#entries.length) this.#entries = this.#entries.slice(0, count);
   }
 
   /** Moves the log start. The epoch that covers it stays and now begins there. */
@@ -75,7 +77,7 @@ export class EpochHistory {
     const covering = this.#entries.findLastIndex((entry) => entry.startOffset <= startOffset);
     if (covering < 0) return;
     const epoch = this.#entries[covering]?.epoch ?? NO_LEADER_EPOCH;
-    this.#entries.splice(0, covering + 1, { epoch, startOffset });
+    this.#entries = this.#entries.toSpliced(0, covering + 1, { epoch, startOffset });
   }
 
   replaceWith(entries: readonly EpochEntry[]): void {

@@ -75,6 +75,8 @@ export interface LogDirectoryConfig {
    * small ones as they are, since each costs a few syncs. Default 200.
    */
   readonly stopLogsMax: number;
+  /** Number of logs after which a checkpoint or retention returns to the event loop. Default 128: about 1 ms. */
+  readonly sliceLogs: number;
   /** Size at which the journal starts a new file. A checkpoint trims whole files only. Default 16 MiB. */
   readonly journalFileBytesMax: number;
   /**
@@ -103,6 +105,7 @@ export const LOG_DIRECTORY_CONFIG_DEFAULT: LogDirectoryConfig = {
   sharedBytesMax: 96 * MIB,
   sharedLogBytesMax: 64 * 1024,
   stopLogsMax: 200,
+  sliceLogs: 128,
   journalFileBytesMax: 16 * MIB,
   unwrittenBytesMax: 256 * MIB,
   freeBytesMin: 256 * MIB,

@@ -92,6 +92,8 @@ class Run {
     const sharing = [{ sharedLogBytesMax: 3_000 }, { sharedBytesMax: 4_000 }, {}][seed % 5];
     this.world.config = { ...this.world.config, ...sharing };
     this.world.isPooling = sharing !== undefined;
+    // In three of seven seeds, checkpoints capture logs ahead.
+    if (seed % 7 < 3) this.world.config = { ...this.world.config, sliceLogs: 1 };
     // With a slow disk, crashes interrupt flushes and checkpoints.
     this.world.disk.slowness = 1 + (seed % 20);
   }

@@ -2,10 +2,12 @@ import { present } from '@moldau/base';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { type LogConfig, type LogDirectory, PartitionLog } from '../src/index.ts';
 import { COMPACTED, LIMITS } from './compaction/compaction-world.ts';
-import { appended, batchOf, LogWorld, PATH, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
+import { appended, batchOf, LogWorld, PATH, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
 
 /** More than two pages of the checkpoint. */
 const LOG_COUNT = 600;
+/** Too large for the shared file, since it would roll a segment. */
+const LARGE = 'x'.repeat(2_000);
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -119,4 +121,69 @@ test('shared file: many logs keep their records through a checkpoint in slices, 
   const again = await world.open();
   const found = [...again.logs()].filter((log) => log.endOffset === 3 && !log.hasFiles);
   expect([again.verdict, found.length]).toEqual(['crashed-intact', LOG_COUNT]);
+});
+
+test('many changed logs: no turn of a checkpoint or of retention visits more than a slice of them', async () => {
+  const world = new LogWorld(7);
+  world.isPooling = true;
+  world.config = { ...SMALL, checkpointBytes: 1_000_000, sliceLogs: 50 };
+  const directory = await created(world, LOG_COUNT, SMALL_LOG);
+  for (const log of directory.logs()) appended(log, batchOf(['value']));
+  await world.pass(1_000);
+  for (const name of ['share', 'applyRetention'] as const) {
+    for (const log of directory.logs()) appended(log, batchOf(['value']));
+    const visit = PartitionLog.prototype[name];
+    const turns: number[] = [];
+    vi.spyOn(PartitionLog.prototype, name).mockImplementation(function (this: PartitionLog, ...rest: unknown[]) {
+      turns.push(world.scheduler.eventCount);
+      return Reflect.apply(visit, this, rest);
+    });
+    if (name === 'applyRetention') directory.applyRetention();
+    await world.pass(SMALL.checkpointMs + 1_000);
+    expect(turns.length).toBeGreaterThanOrEqual(LOG_COUNT);
+    expect(Math.max(...turns.map((turn) => turns.filter((each) => each === turn).length))).toBe(50);
+  }
+});
+
+test.each([
+  ['an append', (log: PartitionLog): unknown => appended(log, batchOf(['more'])), ['value', 'more']],
+  ['a large append', (log: PartitionLog): unknown => appended(log, batchOf([LARGE])), ['value', LARGE]],
+  ['a truncation', (log: PartitionLog): unknown => log.truncateTo(0), []],
+  ['a deletion', (_: PartitionLog, directory: LogDirectory): unknown => directory.delete(TOPIC, 0), undefined],
+])('many changed logs: a checkpoint includes %s of a log that it has captured ahead', async (_, change, expected) => {
+  const world = new LogWorld(8);
+  world.isPooling = true;
+  world.config = { ...SMALL, checkpointBytes: 1_000_000, sliceLogs: 2 };
+  const directory = await created(world, 8, SMALL_LOG);
+  await world.pass(1_000);
+  for (const log of directory.logs()) appended(log, batchOf(['value']));
+  const first = logOf(directory, 0);
+  const { share } = PartitionLog.prototype;
+  const changes: unknown[] = [];
+  vi.spyOn(PartitionLog.prototype, 'share').mockImplementation(function (this: PartitionLog, nowMs) {
+    if (first.isSharing && this.name.partition === 6 && changes.length === 0) changes.push(change(first, directory));
+    return share.call(this, nowMs);
+  });
+  const before = present(sampleOf(directory, 'checkpoints_total'), 'the count');
+  while (sampleOf(directory, 'checkpoints_total') === before) await world.pass(100);
+  expect(await Promise.all(changes)).toHaveLength(1);
+  world.crash();
+  const again = await world.open();
+  const log = again.get(TOPIC, 0);
+  const values = log && (await readAll(world, log)).map(({ value }) => value);
+  expect([again.verdict, values, logOf(again, 7).endOffset]).toEqual(['crashed-intact', expected, 1]);
+});
+
+test('checkpoints: appends while one is prepared do not cause a second one', async () => {
+  const world = new LogWorld(9);
+  const directory = await created(world, 1, SMALL_LOG);
+  await world.pass(1_000);
+  const before = present(sampleOf(directory, 'checkpoints_total'), 'the count');
+  const log = logOf(directory, 0);
+  appended(log, batchOf(['x'.repeat(SMALL.checkpointBytes)]));
+  present(world.running, 'the ports').timers.endOfTurn(() => {
+    world.scheduler.after(0, () => appended(log, batchOf(['value'])));
+  });
+  await world.pass(1_000);
+  expect([log.endOffset, sampleOf(directory, 'checkpoints_total')]).toEqual([2, before + 1]);
 });

@@ -1,14 +1,12 @@
-import { type Offset, yieldToIo } from '@moldau/base';
-import type { EpochEntry } from '../epoch-history.ts';
 import type { FrameSequence } from '../journal/frame.ts';
 import type { LogNumber } from '../journal/partition-frames.ts';
-import type { LogCapture } from '../partition/log-types.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
-import type { SharedCapture } from '../partition/sharing.ts';
 import { replaceRedundantFile } from '../redundant-file.ts';
+import { type Captured, type CapturedLog, CheckpointCapture } from './checkpoint-capture.ts';
 import { CHECKPOINT_FILE_NAME, type CheckpointedLog } from './checkpoint-file.ts';
 import { CheckpointTable } from './checkpoint-table.ts';
 import type { DirectoryCore } from './directory-core.ts';
+import { inSlices } from './in-slices.ts';
 import { SharedBudget } from './shared-budget.ts';
 import type { SharedFile } from './shared-file.ts';
 
@@ -18,31 +16,9 @@ import type { SharedFile } from './shared-file.ts';
  */
 const CONCURRENCY = 8;
 
-/** Number of logs after which a checkpoint returns to the event loop. They take about 2 ms. */
-const SLICE_LOGS = 512;
-
-interface Capture {
-  readonly log: PartitionLog;
-  /** undefined for a log that is not in the shared file after this checkpoint. */
-  readonly shared: SharedCapture | undefined;
-  /** undefined when the files of the log need no change. */
-  readonly changes: LogCapture | undefined;
-  readonly startOffset: Offset;
-  /** End of the segments after this checkpoint. */
-  readonly endOffset: Offset;
-  /**
-   * Must be captured too: after a later truncation, the high watermark may reach this offset again with other records.
-   */
-  readonly highWatermark: Offset;
-  readonly damagedAt: Offset | undefined;
-  readonly epochs: readonly EpochEntry[];
-  readonly compactedEnd: Offset;
-  readonly hasTransactions: boolean;
-}
-
 /**
  * Copies the journal's content to the segments and trims the journal. A checkpoint waits for running flushes, captures
- * the changed logs in one step, waits until the journal holds what was captured, writes and syncs the segments, and then names
+ * the changed logs, waits until the journal holds what was captured, writes and syncs the segments, and then names
  * them in the checkpoint file. Only then is the journal before the capture no longer needed, since the files have also
  * followed its truncations and deletions. The batches of small logs go to the shared file instead of segments.
  *
@@ -105,15 +81,16 @@ export class Checkpointer {
    */
   run(options: { readonly isHurried: boolean } = { isHurried: false }): Promise<void> {
     return this.withoutCheckpoint(async () => {
-      this.#isAsked = false;
       if (this.#core.isOffline || this.#isStopped) return;
       await this.#core.checkpointPrepares();
-      const logs = this.#core.census.takeUnsaved();
-      for (const log of logs) log.journalAppends();
+      const capture = this.#newCapture(options.isHurried);
+      await capture.ahead();
+      // This checkpoint serves the requests that came while it was being prepared.
+      this.#isAsked = false;
+      const captured = capture.finish();
       const sequence = this.#core.frames.nextSequence;
-      const captures = this.#capture(logs, options.isHurried);
       await this.#core.settled();
-      await this.#write(captures, sequence);
+      await this.#write(captured, sequence);
       this.#core.resumeRetention();
       // A full disk needs the space of the trimmed files.
       await this.#core.frames.trim(sequence, { reuse: this.#core.isPoolingAllowed && !this.#core.isFull });
@@ -124,7 +101,7 @@ export class Checkpointer {
 
   /** Runs a checkpoint without a journal, because the journal was corrupt. The logs hold its intact part. */
   runWithoutJournal(sequence: FrameSequence): Promise<void> {
-    return this.withoutCheckpoint(() => this.#write(this.#capture(this.#core.census.takeUnsaved(), true), sequence));
+    return this.withoutCheckpoint(() => this.#write(this.#newCapture(true).finish(), sequence));
   }
 
   /**
@@ -144,54 +121,27 @@ export class Checkpointer {
     return done;
   }
 
-  #capture(logs: Set<PartitionLog>, isHurried: boolean): Capture[] {
-    this.#core.checkpointStarts();
-    const nowMs = this.#core.ageClock.nowMs();
-    this.#budget.decide(logs, nowMs, isHurried);
-    const captures: Capture[] = [];
-    for (const log of logs) {
-      const shared = this.#budget.has(log) ? log.share(nowMs) : undefined;
-      if (shared === undefined) this.#sharedFile.remove(log.number);
-      if (log.isClosed) {
-        this.#table.delete(log.number);
-        continue;
-      }
-      const changes = shared === undefined ? log.capture() : undefined;
-      const endOffset = shared?.segmentsEnd ?? log.endOffset;
-      const { startOffset, highWatermark, damagedAt, compactedEnd, hasTransactions } = log;
-      const epochs = [...log.epochs.entries];
-      captures.push({
-        log,
-        shared,
-        changes,
-        startOffset,
-        endOffset,
-        highWatermark,
-        damagedAt,
-        compactedEnd,
-        hasTransactions,
-        epochs,
-      });
-    }
-    return captures;
+  #newCapture(isHurried: boolean): CheckpointCapture {
+    return new CheckpointCapture(this.#core, this.#budget, this.#sharedFile, isHurried);
   }
 
-  async #write(captures: readonly Capture[], sequence: FrameSequence): Promise<void> {
-    const waiting = captures.filter((capture) => capture.changes !== undefined);
+  async #write({ logs, deleted }: Captured, sequence: FrameSequence): Promise<void> {
+    const waiting = logs.filter(({ changes }) => changes !== undefined);
     const writeNext = async (): Promise<void> => {
       for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
         if (next.changes !== undefined) await next.log.write(next.changes);
       }
     };
     await Promise.all(Array.from({ length: CONCURRENCY }, writeNext));
-    await this.#inSlices(captures, ({ log, shared }) => {
-      if (shared !== undefined) this.#sharedFile.add(log.number, shared);
+    const moved = new Set(await this.#sharedFile.write());
+    for (const number of deleted) this.#table.delete(number);
+    await inSlices(this.#core, logs, (captured) => {
+      this.#table.set(this.#entryOf(captured));
+      moved.delete(captured.log.number);
     });
-    const moved = await this.#sharedFile.write();
-    await this.#inSlices(captures, (capture) => this.#table.set(this.#entryOf(capture)));
-    await this.#inSlices(moved, (number) => this.#table.setShared(number, this.#sharedFile.recordsOf(number)));
+    await inSlices(this.#core, moved, (number) => this.#table.setShared(number, this.#sharedFile.recordsOf(number)));
     const { ageClock, ports } = this.#core;
-    const sharedFile = this.#core.isSharingAllowed ? this.#sharedFile.id : undefined;
+    const sharedFile = this.#core.isPoolingAllowed ? this.#sharedFile.id : undefined;
     const head = { sequence, nextLogNumber: this.#nextLogNumber(), writtenMs: ageClock.nowMs(), sharedFile };
     const { kind, payload } = await this.#table.encode(head, ports.clock.wallMs());
     const target = { directory: this.#core.path, name: CHECKPOINT_FILE_NAME };
@@ -202,15 +152,8 @@ export class Checkpointer {
     this.#core.checkpointEnds();
   }
 
-  async #inSlices<T>(items: readonly T[], visit: (item: T) => void): Promise<void> {
-    for (const [index, item] of items.entries()) {
-      if (index > 0 && index % SLICE_LOGS === 0) await yieldToIo(this.#core.ports.timers);
-      visit(item);
-    }
-  }
-
-  #entryOf(capture: Capture): CheckpointedLog {
-    const { log, startOffset, endOffset, highWatermark, damagedAt, epochs, compactedEnd, hasTransactions } = capture;
+  #entryOf(captured: CapturedLog): CheckpointedLog {
+    const { log, startOffset, endOffset, highWatermark, damagedAt, epochs, compactedEnd, hasTransactions } = captured;
     const { number, name } = log;
     const [segments, shared] = [log.segmentFacts(), this.#sharedFile.recordsOf(number)];
     return {

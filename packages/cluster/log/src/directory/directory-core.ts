@@ -11,6 +11,7 @@ import type { Chunk } from '../segment/chunk.ts';
 import { OpenSegments } from '../segment/open-segments.ts';
 import { DAMAGED_FILE_NAME } from './directory-recovery.ts';
 import { FreeSpace } from './free-space.ts';
+import { inSlices } from './in-slices.ts';
 import { LogCensus } from './log-census.ts';
 import type { LogDirectory } from './log-directory.ts';
 import { SegmentWrites } from './segment-writes.ts';
@@ -70,10 +71,10 @@ export class DirectoryCore implements LogHost {
   readonly openSegments: OpenSegments;
   readonly tails: TailCache;
   readonly space: FreeSpace;
-  readonly census: LogCensus = new LogCensus();
+  readonly census: LogCensus;
   readonly #events: LogDirectoryEvents;
   readonly #segmentWrites: SegmentWrites;
-  readonly #awaitingSegment = new Set<PartitionLog>();
+  readonly #overdue = new Set<PartitionLog>();
   #journal: FrameLog | undefined;
   /** Called when a checkpoint is due. */
   #onCheckpointDue: () => void = () => undefined;
@@ -96,7 +97,6 @@ export class DirectoryCore implements LogHost {
   /** Whether the cluster's feature level allows direct writes. */
   #isDirectAllowed = false;
   #isPoolingAllowed = false;
-  #isSharingAllowed = false;
   /** During a checkpoint, only the checkpoint writes to the segments. */
   #isCheckpointing = false;
   #failure: { readonly reason: unknown } | undefined;
@@ -121,6 +121,7 @@ export class DirectoryCore implements LogHost {
     this.openSegments = new OpenSegments(ports.disk, ports.checksum, options.config.openSegmentsMax);
     this.tails = new TailCache(options.config.tailBytesMax);
     this.space = new FreeSpace(ports, options.path, options.config.freeBytesMin, (error) => this.fail(error));
+    this.census = new LogCensus(ports.timers);
     this.#events = events;
     this.#segmentWrites = new SegmentWrites({
       config: options.config,
@@ -182,6 +183,7 @@ export class DirectoryCore implements LogHost {
   /** Closes all files. Later failures are ignored, since the directory no longer has an owner. */
   async closeFiles(): Promise<void> {
     this.#isLetGo = true;
+    this.census.close();
     await this.#segmentWrites.runningEnded();
     await this.openSegments.closeAll();
     await this.#journal?.abandon();
@@ -219,7 +221,7 @@ export class DirectoryCore implements LogHost {
     this.#isDirectAllowed = true;
   }
 
-  /** Whether the cluster's feature level allows reused and shared files. */
+  /** Whether the feature level allows reused and shared files. A start learns this from the checkpoint. */
   get isPoolingAllowed(): boolean {
     return this.#isPoolingAllowed;
   }
@@ -228,31 +230,35 @@ export class DirectoryCore implements LogHost {
     this.#isPoolingAllowed = true;
   }
 
-  /** Whether small logs may use the shared file. A start learns this from the checkpoint, before the level is known. */
-  get isSharingAllowed(): boolean {
-    return this.#isSharingAllowed;
-  }
-
-  allowSharing(): void {
-    this.#isSharingAllowed = true;
-  }
-
   get sharedLogBytesMax(): number {
-    return this.#isSharingAllowed ? this.config.sharedLogBytesMax : 0;
+    return this.#isPoolingAllowed ? this.config.sharedLogBytesMax : 0;
   }
 
-  needsSegment(log: PartitionLog): void {
-    this.#awaitingSegment.add(log);
+  sharedTooLong(log: PartitionLog): void {
+    this.#overdue.add(log);
     this.changed(log);
     this.#onCheckpointDue();
   }
 
-  /** Applies retention to the logs for which it has asked for a segment, so that they need not wait for its next check. */
+  expiryChanged(log: PartitionLog): void {
+    this.census.schedule(log, Number.NEGATIVE_INFINITY);
+  }
+
+  /** Applies retention to the logs that need it. Many logs take several turns. */
+  applyRetention(): void {
+    inSlices(this, this.census.takeDueForRetention(this.ageClock.nowMs()), (log) => {
+      if (this.#isClosed || this.isOffline || log.isClosed) return;
+      log.applyRetention();
+      this.census.schedule(log, log.retentionDueMs);
+    }).catch((error: unknown) => this.report(error));
+  }
+
+  /** Applies retention to the overdue logs that have left the shared file, so that they need not wait for its next check. */
   resumeRetention(): void {
     if (this.#isClosed || this.isOffline) return;
-    for (const log of this.#awaitingSegment) {
+    for (const log of this.#overdue) {
       if (log.isSharing && !log.isClosed) continue;
-      this.#awaitingSegment.delete(log);
+      this.#overdue.delete(log);
       if (!log.isClosed) log.applyRetention();
     }
   }

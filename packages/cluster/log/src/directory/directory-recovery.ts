@@ -35,7 +35,7 @@ export interface RecoveredDirectory {
   readonly logs: readonly PartitionLog[];
   readonly sharedFile: SharedFile;
   /** The feature level has allowed the shared file in an earlier run. */
-  readonly isSharingAllowed: boolean;
+  readonly isPoolingAllowed: boolean;
   /** A log is damaged that was not damaged at the last checkpoint. */
   readonly damagedNow: boolean;
 }
@@ -106,7 +106,7 @@ export async function recoverDirectory(
   };
   await Promise.all(Array.from({ length: CONCURRENCY }, recoverNext));
   const isCheckpointDamaged = damaged === 'file';
-  const sharing = { sharedFile, isSharingAllowed: checkpoint.sharedFile !== undefined };
+  const sharing = { sharedFile, isPoolingAllowed: checkpoint.sharedFile !== undefined };
   const found = { isJournalLost, isCheckpointDamaged, nextLogNumber: redo.nextLogNumber, logs, damagedNow, ...sharing };
   if (opening.kind === 'open') {
     return { ...found, journal: opening.log, corruption: undefined, nextSequence: opening.log.nextSequence };

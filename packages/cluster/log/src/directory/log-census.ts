@@ -1,4 +1,12 @@
+import type { Timer, Timers } from '@moldau/base';
 import type { PartitionLog } from '../partition/partition-log.ts';
+
+/**
+ * When this many logs have changed, the lists are updated after this time. Otherwise the next pass would stall for all
+ * logs that changed since the last one. The delay limits the updates of a busy log.
+ */
+const UPDATE_LOGS = 256;
+const UPDATE_DELAY_MS = 250;
 
 /** Sums over the logs of a directory. */
 export interface LogTotals {
@@ -8,9 +16,12 @@ export interface LogTotals {
 
 /**
  * Tells each periodic pass of a data directory which logs have work for it, so that no pass visits an idle log. A log
- * reports each change of its own, which costs one insertion into a set. The lists are updated when a pass asks for one.
+ * reports each change of its own, which costs one insertion into a set. The lists are updated when a pass asks for one,
+ * and soon after many changes.
  */
 export class LogCensus {
+  readonly #timers: Timers;
+  #updateTimer: Timer | undefined;
   readonly #changed = new Set<PartitionLog>();
   #unsaved = new Set<PartitionLog>();
   readonly #compactable = new Set<PartitionLog>();
@@ -22,8 +33,25 @@ export class LogCensus {
   readonly #counted = new Map<PartitionLog, LogTotals>();
   readonly #totals: LogTotals = { sizeBytes: 0, producerCount: 0 };
 
+  constructor(timers: Timers) {
+    this.#timers = timers;
+  }
+
   changed(log: PartitionLog): void {
     this.#changed.add(log);
+    if (this.#changed.size >= UPDATE_LOGS)
+      this.#updateTimer ??= this.#timers.after(UPDATE_DELAY_MS, () => this.#update());
+  }
+
+  /** Cancels the timer. Call this after the last change. */
+  close(): void {
+    this.#updateTimer?.cancel();
+  }
+
+  /** Number of logs that {@link takeUnsaved} would return. */
+  get unsavedCount(): number {
+    this.#update();
+    return this.#unsaved.size;
   }
 
   /** Returns the logs that have changed since the last call, including those that were closed. */
@@ -45,21 +73,34 @@ export class LogCensus {
     return this.#totals;
   }
 
-  /** Applies retention to the logs that have changed since the last call, and to those whose time has come. */
-  applyRetention(nowMs: number): void {
+  /**
+   * Returns the logs that need retention: those that have changed since their last one, and those whose time has come.
+   * The caller must {@link schedule} each of them again.
+   */
+  takeDueForRetention(nowMs: number): PartitionLog[] {
     this.#update();
     // After a step back of the clock, any log may have times in the future.
     const reachedMs = nowMs < this.#lastRetentionMs ? Number.POSITIVE_INFINITY : nowMs;
     this.#lastRetentionMs = nowMs;
-    if (reachedMs < this.#retentionDueMsMin) return;
+    const due: PartitionLog[] = [];
+    if (reachedMs < this.#retentionDueMsMin) return due;
     this.#retentionDueMsMin = Number.POSITIVE_INFINITY;
     for (const [log, dueMs] of this.#retentionDueMs) {
-      if (dueMs <= reachedMs) log.applyRetention();
-      this.#schedule(log, dueMs <= reachedMs ? log.retentionDueMs : dueMs);
+      if (dueMs <= reachedMs) due.push(log);
+      else this.#retentionDueMsMin = Math.min(this.#retentionDueMsMin, dueMs);
     }
+    return due;
+  }
+
+  /** Sets the time of the age clock from which retention has work for an open log. */
+  schedule(log: PartitionLog, dueMs: number): void {
+    this.#retentionDueMs.set(log, dueMs);
+    this.#retentionDueMsMin = Math.min(this.#retentionDueMsMin, dueMs);
   }
 
   #update(): void {
+    this.#updateTimer?.cancel();
+    this.#updateTimer = undefined;
     for (const log of this.#changed) {
       this.#unsaved.add(log);
       if (log.hasUncompactedSegments) this.#compactable.add(log);
@@ -70,18 +111,13 @@ export class LogCensus {
       this.#totals.producerCount += producerCount - before.producerCount;
       if (sizeBytes > 0 || producerCount > 0) {
         this.#counted.set(log, { sizeBytes, producerCount });
-        this.#schedule(log, Number.NEGATIVE_INFINITY);
+        this.schedule(log, Number.NEGATIVE_INFINITY);
       } else {
         this.#counted.delete(log);
         this.#retentionDueMs.delete(log);
       }
     }
     this.#changed.clear();
-  }
-
-  #schedule(log: PartitionLog, dueMs: number): void {
-    this.#retentionDueMs.set(log, dueMs);
-    this.#retentionDueMsMin = Math.min(this.#retentionDueMsMin, dueMs);
   }
 }
 

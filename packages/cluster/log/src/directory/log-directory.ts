@@ -30,10 +30,9 @@ import {
   removeCleanMarker,
 } from './directory-recovery.ts';
 import { directorySamples } from './directory-samples.ts';
-import { checkSetUp, type DirectoryMeta, JOURNAL_NAME, openMeta, repairMeta } from './meta.ts';
-import { parseReplicaDirectoryName, replicaDirectoryName } from './replica-directory.ts';
+import { checkSetUp, type DirectoryMeta, holdsLogs, JOURNAL_NAME, openMeta, repairMeta } from './meta.ts';
+import { replicaDirectoryName } from './replica-directory.ts';
 import { Scrubber } from './scrubber.ts';
-import { isSharedFileName } from './shared-file.ts';
 import { Strays } from './strays.ts';
 import { type DirectoryVerdict, UnreportedVerdict, worseVerdict } from './verdict.ts';
 
@@ -227,7 +226,7 @@ export class LogDirectory {
 
   /** Applies retention to all logs. The next checkpoint deletes the expired segments. Old strays are deleted too. */
   applyRetention(): void {
-    this.#core.census.applyRetention(this.#core.ageClock.nowMs());
+    this.#core.applyRetention();
     const nowMs = this.#core.ports.clock.nowMs();
     if (nowMs < this.#hourEndsMs) return;
     this.#hourEndsMs = nowMs + HOUR_MS;
@@ -257,9 +256,8 @@ export class LogDirectory {
 
   /** Allows reused and shared files, which versions below level 11 cannot open. */
   allowPooledFiles(): void {
+    if (this.#core.isPoolingAllowed || this.#isClosed) return;
     this.#core.allowPooledFiles();
-    if (this.#core.isSharingAllowed || this.#isClosed) return;
-    this.#core.allowSharing();
     // The checkpoint tells the next start, which would otherwise write a segment for each log in the journal.
     this.#checkpoints.ask();
   }
@@ -324,7 +322,7 @@ export class LogDirectory {
   }
 
   async #start(opened: RecoveredDirectory): Promise<void> {
-    if (opened.isSharingAllowed) this.#core.allowSharing();
+    if (opened.isPoolingAllowed) this.#core.allowPooledFiles();
     let journal = opened.journal;
     if (journal === undefined) {
       // Write the checkpoint first, since it marks the logs as damaged. After a crash in between, the next start finds
@@ -408,9 +406,7 @@ interface Opened {
 async function openLocked(core: DirectoryCore, options: LogDirectoryOptions): Promise<Opened> {
   const { ports, path } = core;
   const entries = await ports.disk.list(path);
-  const isEmpty = !entries.some(
-    ({ name }) => name === JOURNAL_NAME || isSharedFileName(name) || parseReplicaDirectoryName(name) !== undefined,
-  );
+  const isEmpty = !holdsLogs(entries);
   const { clusterId, nodeId } = options;
   const unreported = new UnreportedVerdict(ports, path);
   const before = await unreported.read();

@@ -14,6 +14,7 @@ import {
 import type { FilePorts } from '../checked-file.ts';
 import { readRedundantFile, replaceRedundantFile } from '../redundant-file.ts';
 import { parseReplicaDirectoryName } from './replica-directory.ts';
+import { isSharedFileName } from './shared-file.ts';
 import type { UnreportedVerdict } from './verdict.ts';
 
 /** Owner and id of a data directory: a checked file with 16 bytes cluster id, i32 node id, 16 bytes directory id. */
@@ -44,6 +45,13 @@ export class DirectoryRejectedError extends Error {
   }
 }
 
+/** Whether any of these entries of a data directory may hold records. */
+export function holdsLogs(entries: readonly { readonly name: string }[]): boolean {
+  return entries.some(
+    ({ name }) => name === JOURNAL_NAME || isSharedFileName(name) || parseReplicaDirectoryName(name) !== undefined,
+  );
+}
+
 /**
  * Checks that a data directory was set up at the path. Runs before anything is written, because an empty path may be
  * the mount point of a disk that is not mounted.
@@ -55,9 +63,7 @@ export async function checkSetUp(disk: Disk, path: string): Promise<void> {
     if (isMissing(error)) return [];
     throw error;
   });
-  const isSetUp = entries.some(
-    ({ name }) => [META_FILE_NAME, JOURNAL_NAME].includes(name) || parseReplicaDirectoryName(name) !== undefined,
-  );
+  const isSetUp = holdsLogs(entries) || entries.some(({ name }) => name === META_FILE_NAME);
   if (!isSetUp) throw new DirectoryRejectedError('empty', `${path} is empty, and held replicas. Mount its disk`);
 }
 

@@ -12,6 +12,9 @@ export class SharedBudget {
   /** Memory of the batches that each log has in the shared file. */
   readonly #memory = new Map<PartitionLog, number>();
   #bytes = 0;
+  #isHurried = false;
+  /** The logs that the running checkpoint takes out for their age. */
+  readonly #overdue = new Set<PartitionLog>();
 
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
@@ -37,23 +40,30 @@ export class SharedBudget {
     else this.#memory.delete(log);
   }
 
-  /**
-   * Decides for the logs of a checkpoint. Above the budget the largest logs leave, since they free the most memory for
-   * a sync. Those that have not changed are added to `logs`.
-   */
-  decide(logs: Set<PartitionLog>, nowMs: number, isHurried: boolean): void {
-    let overdueLeft = isHurried ? 0 : OVERDUE_LOGS_MAX;
-    for (const log of logs) {
-      const bytes = log.memoryToShare(nowMs);
-      const isOverdue = bytes > 0 && log.sharedUntilMs(nowMs) <= nowMs && (!log.isSharing || overdueLeft-- > 0);
-      this.set(log, isOverdue ? 0 : bytes);
-    }
-    const bytesMax = this.#bytesMax * (isHurried ? HURRY_FACTOR : 1);
-    if (this.#bytes <= bytesMax) return;
-    for (const [log] of [...this.#memory].sort(([, left], [, right]) => right - left)) {
+  /** Begins the decisions of a checkpoint. */
+  begin(isHurried: boolean): void {
+    this.#isHurried = isHurried;
+    this.#overdue.clear();
+  }
+
+  /** Decides whether a changed log is in the shared file after this checkpoint, unless it changes again or is evicted. */
+  decide(log: PartitionLog, nowMs: number): void {
+    const bytes = log.memoryToShare(nowMs);
+    const isOverdue = bytes > 0 && log.sharedUntilMs(nowMs) <= nowMs;
+    if (isOverdue && log.isSharing && !this.#isHurried && this.#overdue.size < OVERDUE_LOGS_MAX) this.#overdue.add(log);
+    this.set(log, isOverdue && (!log.isSharing || this.#overdue.has(log)) ? 0 : bytes);
+  }
+
+  /** Returns the logs that leave for the budget: the largest ones, since they free the most memory for a sync. */
+  evict(): PartitionLog[] {
+    const bytesMax = this.#bytesMax * (this.#isHurried ? HURRY_FACTOR : 1);
+    const evicted: PartitionLog[] = [];
+    if (this.#bytes <= bytesMax) return evicted;
+    for (const [log] of [...this.#memory].sort((left, right) => right[1] - left[1])) {
       this.set(log, 0);
-      logs.add(log);
-      if (this.#bytes <= bytesMax) return;
+      evicted.push(log);
+      if (this.#bytes <= bytesMax) break;
     }
+    return evicted;
   }
 }

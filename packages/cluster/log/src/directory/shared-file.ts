@@ -20,7 +20,7 @@ export interface FoundExtents {
 interface SharingLog {
   records: SharedRecords;
   /** All its batches. These are the bytes of the log's tail, not copies. */
-  readonly parts: Uint8Array[];
+  parts: readonly Uint8Array[];
   /** Number of parts that the extents hold. */
   writtenCount: number;
 }
@@ -75,18 +75,22 @@ export class SharedFile {
     const log = this.#logs.get(number) ?? { records: { endOffset, sinceMs, extents: [] }, parts: [], writtenCount: 0 };
     log.records = { endOffset, sinceMs, extents: log.records.extents };
     this.#logs.set(number, log);
-    for (const { bytes } of chunks) {
-      log.parts.push(bytes);
-      this.#liveBytes += bytes.length;
-      this.#unwrittenBytes += bytes.length;
-      this.#grown.add(number);
-    }
+    if (chunks.length === 0) return;
+    const parts = chunks.map(({ bytes }) => bytes);
+    log.parts = log.parts.concat(parts);
+    this.#liveBytes += byteLength(parts);
+    this.#unwrittenBytes += byteLength(parts);
+    this.#grown.add(number);
   }
 
   /** Turns the extents of a log, if it has any, into garbage. */
   remove(number: LogNumber): void {
-    this.#liveBytes -= byteLength(this.#logs.get(number)?.parts ?? []);
+    const log = this.#logs.get(number);
+    if (log === undefined) return;
+    this.#liveBytes -= byteLength(log.parts);
+    this.#unwrittenBytes -= byteLength(log.parts.slice(log.writtenCount));
     this.#logs.delete(number);
+    this.#grown.delete(number);
   }
 
   /** Lets the next {@link write} make a new generation, which has neither garbage nor damage. */
@@ -137,7 +141,7 @@ export class SharedFile {
       const parts = log.parts.slice(isRenewed ? 0 : log.writtenCount);
       const crc = parts.reduce((sum, part) => this.#ports.checksum.crc32c(part, sum), 0);
       const extent = { positionBytes, sizeBytes: byteLength(parts), crc };
-      log.records = { ...log.records, extents: isRenewed ? [extent] : [...log.records.extents, extent] };
+      log.records = { ...log.records, extents: isRenewed ? [extent] : log.records.extents.concat(extent) };
       log.writtenCount = log.parts.length;
       gathered.push(...parts);
       positionBytes += extent.sizeBytes;

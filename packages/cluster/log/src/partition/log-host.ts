@@ -41,7 +41,9 @@ export interface LogHost {
   /** Counts batches from the journal or the shared file, which are already durable, towards the memory of the tails. */
   replayed(log: PartitionLog, bytes: number, isShared: boolean): void;
   /** Requests a checkpoint, because the batches of the log have been in the shared file for too long. */
-  needsSegment(log: PartitionLog): void;
+  sharedTooLong(log: PartitionLog): void;
+  /** Reports that retention may have work for the log earlier than it knows. */
+  expiryChanged(log: PartitionLog): void;
   /** Reports any change of the log, its config or its files. Checkpoints, retention and metrics look at no other logs. */
   changed(log: PartitionLog): void;
   /** Reports that the tail has dropped batches of this size. */

@@ -202,7 +202,7 @@ export class PartitionLog {
   }
 
   get unwrittenBytes(): number {
-    return this.unwrittenChunks.reduce((sum, chunk) => sum + chunk.bytes.length, 0);
+    return this.#tail.sizeFrom(this.#at.written).bytes;
   }
 
   get segmentCount(): number {
@@ -506,7 +506,7 @@ export class PartitionLog {
     if (isClamped || this.producerCount < producerCount) this.#host.changed(this);
     if (this.#shared === undefined) return;
     // A time in the future, after a step back of the clock, would delay the segment.
-    if (this.#shared.sinceMs > nowMs || this.sharedUntilMs(nowMs) <= nowMs) this.#host.needsSegment(this);
+    if (this.#shared.sinceMs > nowMs || this.sharedUntilMs(nowMs) <= nowMs) this.#host.sharedTooLong(this);
   }
 
   // The following members are for the data directory only.
@@ -551,14 +551,13 @@ export class PartitionLog {
   memoryToShare(nowMs: number): number {
     const isPlain = !this.#areFilesBehind && this.#damagedAt === undefined && !this.#isClosed;
     if (!isPlain || this.#bytesSinceState >= STATE_INTERVAL_BYTES) return 0;
-    const chunks = this.unwrittenChunks;
-    const memory = chunks.reduce((sum, chunk) => sum + memoryOf(chunk), 0);
+    const { bytes, memory } = this.#tail.sizeFrom(this.#at.written);
     if (memory === 0 || memory > this.#host.sharedLogBytesMax) return 0;
     const { segmentBytesMax, retentionBytes } = this.#config;
-    const bytes = this.unwrittenBytes;
     if (retentionBytes >= 0 && bytes >= retentionBytes) return 0;
     if (this.segmentCount === 0) return bytes <= segmentBytesMax ? memory : 0;
-    return this.#segments.segmentWithRoom(chunks, { limits: this.#config, nowMs }) === undefined ? 0 : memory;
+    const segment = this.#segments.segmentWithRoom(this.unwrittenChunks, { limits: this.#config, nowMs });
+    return segment === undefined ? 0 : memory;
   }
 
   /** Returns the age-clock time at which the unwritten batches must go to a segment. */
@@ -574,7 +573,7 @@ export class PartitionLog {
     const chunks = this.#tail.from(this.#shared?.endOffset ?? written);
     const sinceMs = Math.min(this.#shared?.sinceMs ?? nowMs, nowMs);
     // Retention has not seen yet when the log must leave the file.
-    if (sinceMs !== this.#shared?.sinceMs) this.#host.changed(this);
+    if (sinceMs !== this.#shared?.sinceMs) this.#host.expiryChanged(this);
     this.#shared = { endOffset: end, sinceMs };
     this.#backlogBytes = 0;
     this.#dropBelow(written);
@@ -766,15 +765,19 @@ export class PartitionLog {
     return this.#tail.dropOldest(this.#at.written);
   }
 
+  /** Whether {@link capture} would return changes. */
+  get hasChangesForFiles(): boolean {
+    return this.#isStateDue || this.#areFilesBehind || this.#at.captured !== this.#at.end;
+  }
+
   /**
    * Captures all changes since the last checkpoint; undefined when the files need none. The next capture must wait for
    * the {@link write} of this one.
    */
   capture(): LogCapture | undefined {
-    const isStateDue = this.#isStateDue;
-    if (!isStateDue && !this.#areFilesBehind && this.#at.captured === this.#at.end) return undefined;
+    if (!this.hasChangesForFiles) return undefined;
     const states: ReplicaState[] = this.#isWiped && this.#resetState !== undefined ? [this.#resetState] : [];
-    if (isStateDue) {
+    if (this.#isStateDue) {
       states.push({ offset: this.#at.end, producers: this.#producers.encode() });
       this.#bytesSinceState = 0;
     }

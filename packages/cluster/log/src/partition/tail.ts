@@ -75,6 +75,17 @@ export class Tail {
     return chunks;
   }
 
+  /** Returns the size and the memory of the chunks that {@link from} returns. Visits the fewer: these or the others. */
+  sizeFrom(offset: Offset): { readonly bytes: number; readonly memory: number } {
+    const first = Math.max(this.#head, this.#indexOf(offset));
+    const count = this.#chunks.length - first;
+    const memory =
+      count <= first - this.#head
+        ? this.#memoryIn(first, this.#chunks.length)
+        : this.#bytes - this.#memoryIn(this.#head, first);
+    return { bytes: memory - count * CHUNK_OVERHEAD_BYTES, memory };
+  }
+
   /** Drops the oldest chunk if it ends at or below `writtenEnd`. Returns the freed bytes. */
   dropOldest(writtenEnd: Offset): number {
     const oldest = this.#chunks[this.#head];
@@ -164,6 +175,12 @@ export class Tail {
       }
     }
     return undefined;
+  }
+
+  #memoryIn(start: number, end: number): number {
+    let memory = 0;
+    for (let index = start; index < end; index++) memory += memoryOf(this.#chunks[index] ?? DROPPED);
+    return memory;
   }
 
   /** Returns the index of the first chunk that ends after `offset`. */

@@ -89,6 +89,8 @@ export function bootBroker(
       sharedBytesMax: options.segmentBytes * 2,
       sharedLogBytesMax: options.segmentBytes,
       ...(options.segmentBytes % 3 !== 2 && { stopLogsMax: 0 }),
+      // In two of five seeds, checkpoints capture logs ahead while others change.
+      ...(options.segmentBytes % 5 < 2 && { sliceLogs: 1 }),
       scrubMs: 3_000,
       journalFileBytesMax: options.segmentBytes,
       freeBytesMin: FREE_BYTES_MIN,
