@@ -47,8 +47,9 @@ type Fetched = ResponseOf<typeof fetch>['responses'][number]['partitions'];
 async function sessionOver(
   world: BrokerWorld,
   count: number,
+  brokerId = 1,
 ): Promise<(more?: Partial<RequestInput<typeof fetch>>) => Promise<Fetched>> {
-  const client = world.kafka(1);
+  const client = world.kafka(brokerId);
   const partitions = Array.from({ length: count }, (_, partition) => ({
     partition,
     fetchOffset: partition === 0 ? 1 : 0,
@@ -115,4 +116,27 @@ test('idle partitions: a fetch session learns of a new log start, a new leader, 
   for (const id of [2, 3, 11]) world.kill(id);
   await world.run(10_000);
   expect((await next()).map((each) => each.errorCode)).toEqual([errorCode, errorCode, errorCode]);
+});
+
+test('idle partitions: a fetch session at a follower reads only the partition with news', async () => {
+  const { world, topicId } = await worldWith(20);
+  await world.run(1_000);
+  const next = await sessionOver(world, 20, 2);
+  const reads = vi.spyOn(Partition.prototype, 'addConsumer');
+  expect([await next(), reads.mock.calls.length]).toEqual([[], 0]);
+  await world.producer(1).produce(topicId, ['b'], { partition: 2 });
+  expect(await next()).toMatchObject([{ partitionIndex: 2, highWatermark: 1 }]);
+});
+
+test('idle partitions: a fetch session at a follower learns of a new log start, and of the loss of its leader', async () => {
+  const { world } = await worldWith(3);
+  await world.run(1_000);
+  const next = await sessionOver(world, 3, 2);
+  const topics = [{ name: 't', partitions: [{ partitionIndex: 0, offset: 1 }] }];
+  await world.kafka(1).ask(deleteRecords, 2, { topics, timeoutMs: 5000 });
+  expect(await next()).toMatchObject([{ partitionIndex: 0, logStartOffset: 1 }]);
+  world.kill(1);
+  await world.run(50);
+  const errorCode = errorNumber('NOT_LEADER_OR_FOLLOWER');
+  expect((await next({ maxWaitMs: 0 })).map((each) => each.errorCode)).toEqual([errorCode, errorCode, errorCode]);
 });

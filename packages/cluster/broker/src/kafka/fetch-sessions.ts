@@ -15,7 +15,8 @@ import type { Partition, PartitionReader } from '../partition/partition.ts';
 // is new. If the broker has dropped a session, the consumer sends one full request; nothing else is lost.
 //
 // A partition that the consumer has read to its end sleeps: requests skip it until it moves. A request therefore costs
-// the same however many idle partitions its session has.
+// the same however many idle partitions its session has. A follower does not report all its changes, so each request
+// makes a short check of the partitions that sleep there.
 
 /** Maximum number of sessions of a broker (Kafka's `max.incremental.fetch.session.cache.slots`). */
 const SESSIONS_MAX = 1000;
@@ -65,12 +66,22 @@ class Sleeper implements PartitionReader {
   readonly partition: Partition;
   readonly #session: FetchSession;
   readonly #key: string;
+  readonly #startOffset: Offset;
 
   constructor(session: FetchSession, key: string, wanted: WantedPartition, partition: Partition) {
     this.wanted = wanted;
     this.#session = session;
     this.#key = key;
     this.partition = partition;
+    this.#startOffset = partition.log.startOffset;
+  }
+
+  /** Wakes the partition if its follower no longer serves the consumer's offset, or has deleted records. */
+  checkFollower(): void {
+    const { partition } = this;
+    const { startOffset, endOffset } = partition.log;
+    const isSame = startOffset === this.#startOffset && this.wanted.offset <= endOffset;
+    if (!isSame || !partition.servesReads('any replica')) this.moved();
   }
 
   moved(): void {
@@ -90,6 +101,7 @@ export class FetchSession {
   /** In reading order. A partition that returned records moves to the end. */
   readonly #awake = new Map<string, WantedPartition>();
   readonly #asleep = new Map<string, Sleeper>();
+  readonly #asleepAtFollower = new Set<Sleeper>();
   readonly lastSent: Map<string, SentOffsets> = new Map();
   epoch = 1;
   usedMs: number;
@@ -136,6 +148,7 @@ export class FetchSession {
     const isSame =
       last?.image === now.image && last.isCommittedOnly === now.isCommittedOnly && last.rackId === now.rackId;
     if (!isSame || !now.isConfirmed) for (const key of this.#asleep.keys()) this.wake(key);
+    for (const sleeper of this.#asleepAtFollower) sleeper.checkFollower();
     return [...this.#awake.values()];
   }
 
@@ -146,6 +159,7 @@ export class FetchSession {
     const sleeper = new Sleeper(this, key, wanted, partition);
     this.#awake.delete(key);
     this.#asleep.set(key, sleeper);
+    if (partition.leader === undefined) this.#asleepAtFollower.add(sleeper);
     partition.addConsumer(sleeper);
   }
 
@@ -165,7 +179,9 @@ export class FetchSession {
 
   #dropSleeper(key: string): void {
     const sleeper = this.#asleep.get(key);
-    sleeper?.partition.removeConsumer(sleeper);
+    if (sleeper === undefined) return;
+    sleeper.partition.removeConsumer(sleeper);
+    this.#asleepAtFollower.delete(sleeper);
     this.#asleep.delete(key);
   }
 }

@@ -99,10 +99,10 @@ export class PartitionFetch implements PartitionReader {
     return this.#cursor?.position ?? this.wanted.offset;
   }
 
-  /** Whether the response has only offsets, and nothing else can follow before this leader tells its consumers. */
+  /** Whether the response has only offsets, and nothing else can follow before the replica changes. */
   isIdle(isCommittedOnly: boolean): boolean {
     const { partition, wanted } = this;
-    if (partition?.leader === undefined || this.refused !== undefined || this.readInstead !== undefined) return false;
+    if (partition === undefined || this.refused !== undefined || this.readInstead !== undefined) return false;
     return this.bytes === 0 && wanted.offset >= readableEnd(partition, isCommittedOnly);
   }
 
