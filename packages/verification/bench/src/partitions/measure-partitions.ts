@@ -24,6 +24,8 @@ const POLL_MS = 20;
 const IN_SYNC_POLL_MS = 250;
 /** Within this time after a load, each broker has written one last checkpoint. */
 const WRITE_BACK_MS = 32_000;
+/** Each steady load follows one at its own rate, during which the nodes compile their code. */
+const WARM_UP_SECONDS_MAX = 10;
 const DEADLINE_MS = 120_000;
 
 /** Measures a cluster that is ready and has no topics. */
@@ -48,10 +50,8 @@ export async function measurePartitions(
 }
 
 async function measureRunning(run: Run, partitions: number): Promise<void> {
-  const { cluster, newClient, seconds, report } = run;
+  const { cluster, newClient, report } = run;
   const few = await createPartitions(newClient, 'few', FEW_PARTITIONS);
-  // The nodes compile their code meanwhile.
-  await sendSteadily(few, seconds);
   await measureLoad(run, few);
   const bytesBefore = brokerBytes(cluster);
   const all = [...few];
@@ -60,9 +60,9 @@ async function measureRunning(run: Run, partitions: number): Promise<void> {
   });
   await timed(run, 'the first record into each', () => sendToEach(all));
   await timed(run, 'another record into each', () => sendToEach(all));
-  await measureLoad(run, all);
   await measureRest(run);
   report('resident memory of a replica', (brokerBytes(cluster) - bytesBefore) / (3 * partitions) / 1000, 'kB');
+  await measureLoad(run, all);
   await measureFailover(run, all);
 }
 
@@ -75,6 +75,7 @@ async function stopCleanly(cluster: LocalCluster, name: string): Promise<void> {
 }
 
 async function measureLoad({ cluster, seconds, report }: Run, targets: readonly Target[]): Promise<void> {
+  await sendSteadily(targets, Math.min(seconds, WARM_UP_SECONDS_MAX));
   const before = processorSeconds(cluster);
   const latencies = await sendSteadily(targets, seconds);
   const name = `${RECORDS_PER_SECOND} records/s over ${targets.length} partitions`;

@@ -21,7 +21,7 @@ what they cost: creation, a record into each, memory, processor time at rest and
 and a clean stop. The light load also runs before, on ${FEW_PARTITIONS} partitions.
 
   --partitions N   partitions of the cluster, default 10000
-  --seconds N      duration of each measurement under load or at rest, default 10
+  --seconds N      duration of each measurement under load or at rest, default 30: a shorter one may miss the checkpoints
   --data DIR       directory for the cluster's data, default the current directory
 `;
 
@@ -31,7 +31,7 @@ export function partitionsOptions(argv: string[]): PartitionsOptions {
     args: argv,
     options: {
       partitions: { type: 'string', default: '10000' },
-      seconds: { type: 'string', default: '10' },
+      seconds: { type: 'string', default: '30' },
       data: { type: 'string', default: '.' },
     },
   });
