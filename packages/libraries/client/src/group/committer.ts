@@ -19,6 +19,7 @@ import { OFFSETS_PER_REQUEST } from '../coordinator/group-offsets.ts';
 import { MoldauError } from '../errors.ts';
 import type { PartitionReader, Place } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
+import { type PartitionName, partitionKey } from '../partition-name.ts';
 import type { TransactionalIdentity } from '../transactions/transactional-id.ts';
 import { backoffMs, delay, throwIfAborted } from '../waiting.ts';
 
@@ -52,6 +53,9 @@ const ATTEMPT_TIMEOUT_MS = 10_000;
 /**
  * Sends commits one at a time, so that none overtakes another. Commits only for partitions that the member has had
  * since the call. For one that was given up and came back, another member may have committed a higher offset.
+ *
+ * While a commit is under way, the committed offsets of its partitions are unknown. {@link Committer.processed} and
+ * {@link Committer.attemptEnded} keep the member from acting on the old ones.
  */
 export class Committer {
   readonly #source: ClientParts;
@@ -60,7 +64,11 @@ export class Committer {
   readonly #member: () => CommittingMember;
   readonly #refused: (code: ErrorCode, generation: number) => void;
   readonly #committed = new WeakMap<PartitionReader, Offset>();
+  /** Offset of the latest commit of each partition, which may still wait or have an unknown outcome. */
+  readonly #requested = new WeakMap<PartitionReader, Offset>();
   #last: Promise<void> = Promise.resolve();
+  /** The attempt that has no response yet. */
+  #underWay: { readonly commits: readonly Commit[]; readonly attempt: Promise<unknown> } | undefined;
 
   constructor(
     source: ClientParts,
@@ -85,18 +93,33 @@ export class Committer {
     this.#readers.uncommitted.committed(reader, place);
   }
 
-  /** Returns the positions that are processed and not committed. */
+  /** Returns the positions that are processed and not committed, or that a later commit may replace. */
   processed(readers: readonly PartitionReader[]): readonly Commit[] {
     return readers.flatMap((reader) => {
       const place = this.#readers.processed(reader);
-      return place === undefined || this.#committed.get(reader) === place.offset
-        ? []
-        : [{ reader, place, metadata: '' }];
+      if (place === undefined) return [];
+      const committed = this.#committed.get(reader);
+      const requested = this.#requested.get(reader) ?? committed;
+      return committed === place.offset && requested === place.offset ? [] : [{ reader, place, metadata: '' }];
     });
+  }
+
+  /**
+   * Resolves when no attempt to commit one of these partitions is under way. A member must await this before it fetches
+   * the offsets of partitions that it gets. With server-side assignment it can lose them and join again in the same
+   * epoch, so the coordinator may still accept that attempt. Later attempts for a lost reader are not sent.
+   */
+  async attemptEnded(partitions: readonly PartitionName[]): Promise<void> {
+    if (this.#underWay === undefined) return;
+    const { commits, attempt } = this.#underWay;
+    const keys = new Set(partitions.map(partitionKey));
+    // The caller of the commit receives its failure.
+    if (commits.some(({ reader }) => keys.has(partitionKey(reader)))) await Promise.allSettled([attempt]);
   }
 
   /** Resolves when the offsets are replicated. @throws MoldauError */
   commit(commits: readonly Commit[], limits: CommitLimits): Promise<void> {
+    for (const { reader, place } of commits) this.#requested.set(reader, place.offset);
     const mine = this.#last.then(() => this.#commitTraced(commits, limits));
     // The caller receives the failure. It does not affect the next commit.
     this.#last = mine.catch(() => undefined);
@@ -119,10 +142,10 @@ export class Committer {
     for (let attempts = 1; open.length > 0; attempts++) {
       throwIfAborted(signal);
       this.#checkOwned(open);
-      const { left, failure } = await this.#attempt(open, {
-        timeoutMs: deadlineMs - clock.nowMs(),
-        signal,
-        transaction,
+      const attempt = this.#attempt(open, { timeoutMs: deadlineMs - clock.nowMs(), signal, transaction });
+      this.#underWay = { commits: open, attempt };
+      const { left, failure } = await attempt.finally(() => {
+        this.#underWay = undefined;
       });
       open = left;
       if (failure === undefined) {

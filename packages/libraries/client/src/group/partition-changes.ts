@@ -115,7 +115,8 @@ export class PartitionChanges {
 
   async #readersOf(partitions: readonly PartitionName[], isOver: () => boolean): Promise<readonly AssignedReader[]> {
     const { autoOffsetReset } = this.#settings;
-    const { onUnreadable, coordinator, aborter } = this.#of;
+    const { onUnreadable, coordinator, committer, aborter } = this.#of;
+    await committer.attemptEnded(partitions);
     for (;;) {
       try {
         const limits = { timeoutMs: ASSIGN_ATTEMPT_TIMEOUT_MS, signal: aborter };

@@ -1,4 +1,5 @@
-import { deferred, type Ports } from '@moldau/base';
+import { deferred, type Ports, type Rpc, RpcError } from '@moldau/base';
+import { ApiService } from '@moldau/proto';
 import {
   BROKER_IDS,
   bootstrapBrokers,
@@ -39,12 +40,14 @@ class Scene {
   readonly output = `${this.name}-out`;
   readonly client: Client;
   readonly ports: Ports;
+  /** Runs before each gRPC call of the client, to delay it or to let it fail. */
+  beforeCall: ((method: unknown, request: unknown) => unknown) | undefined;
   readonly #host: string;
   readonly #groupProtocol: GroupProtocolName;
 
   constructor(host: string, ports: Ports, transport: Transport, groupProtocol: GroupProtocolName) {
     const bootstrap = transport === 'grpc' ? bootstrapBrokers() : bootstrapKafka().map((each) => `kafka://${each}`);
-    this.client = new Client(ports, { bootstrap, attemptTimeoutMs: 1_000 });
+    this.client = new Client({ ...ports, rpc: this.#intercepted(ports.rpc) }, { bootstrap, attemptTimeoutMs: 1_000 });
     this.ports = ports;
     this.#host = host;
     this.#groupProtocol = groupProtocol;
@@ -135,6 +138,25 @@ class Scene {
 
   async until(condition: () => boolean): Promise<void> {
     while (!condition()) await this.sleep(50);
+  }
+
+  #intercepted(rpc: Rpc): Rpc {
+    return {
+      listen: (options) => rpc.listen(options),
+      probe: (address, options) => rpc.probe(address, options),
+      connect: (address, options) => {
+        const channel = rpc.connect(address, options);
+        return {
+          address,
+          call: async (method, request, limits) => {
+            await this.beforeCall?.(method, request);
+            return await channel.call(method, request, limits);
+          },
+          open: (method, events) => channel.open(method, events),
+          close: () => channel.close(),
+        };
+      },
+    };
   }
 }
 
@@ -528,4 +550,79 @@ describe('commits of a run', () => {
         expect(await scene.results()).toEqual(delivery === 'exactly-once' ? ['a', 'b'] : []);
       }),
   );
+});
+
+describe('a commit that is under way', () => {
+  /**
+   * Delays the next call of this method until a member has stalled and joined again. Its leave request is lost, so it
+   * keeps its epoch, and the coordinator accepts the call.
+   */
+  function delayPastRejoin(scene: Scene, delayed: unknown): void {
+    let count = 0;
+    scene.beforeCall = async (method, request) => {
+      if (method === delayed && ++count === 1) await scene.sleep(9_000);
+      if (method === ApiService.consumerGroupHeartbeat && (request as { memberEpoch: number }).memberEpoch < 0)
+        throw new RpcError({ code: 'broken', message: 'the connection was lost' });
+    };
+  }
+
+  test('with at-most-once, its record is handled once although the partition is lost and comes back', () =>
+    play(
+      async (scene) => {
+        await scene.write(['a']);
+        const consumer = scene.consumer({ maxPollIntervalMs: 2_000 });
+        const producer = scene.client.producer({ value: string() });
+        const stop = new AbortController();
+        const seen: unknown[] = [];
+        const handler = async ({ value }: Input): Promise<void> => {
+          seen.push(value);
+          if (value === 'c') stop.abort();
+          if (value !== 'a') return;
+          delayPastRejoin(scene, ApiService.commitOffsets);
+          await producer.send(scene.input, { value: 'b' });
+          await scene.until(() => consumer.assignments().length === 0);
+          await producer.send(scene.input, { value: 'c' });
+        };
+        await consumer.run(handler, { delivery: 'at-most-once', concurrency: 2, orderBy: 'key', signal: stop.signal });
+        expect(seen).toEqual(['a', 'b', 'c']);
+      },
+      'grpc',
+      'consumer',
+    ));
+
+  test('in a transaction, its record is not read again although the partition is lost and comes back', () =>
+    play(
+      async (scene) => {
+        await scene.write(['a', 'b']);
+        const consumer = scene.consumer({ maxPollIntervalMs: 2_000 });
+        const records = await take(consumer);
+        delayPastRejoin(scene, ApiService.commitTransactionOffsets);
+        const copied = scene.copy(
+          scene.client.producer({ transactionalId: scene.name, value: string() }),
+          consumer,
+          records,
+        );
+        await scene.until(() => consumer.assignments().length === 0);
+        const next = await take(consumer);
+        expect(await copied).toBe('done');
+        expect(next).toMatchObject([{ value: 'b' }]);
+      },
+      'grpc',
+      'consumer',
+    ));
+
+  test('with at-most-once, a record is committed again if that commit sets the offset back', () =>
+    play(async (scene) => {
+      await scene.write(['a']);
+      const consumer = scene.consumer();
+      await take(consumer);
+      await consumer.commit();
+      consumer.seek(scene.input, 0, 0n);
+      scene.beforeCall = (method) => method === ApiService.commitOffsets && scene.sleep(1_000);
+      const setBack = consumer.commit([{ topic: scene.input, partition: 0, offset: 0n }]);
+      const stop = new AbortController();
+      await consumer.run(() => stop.abort(), { delivery: 'at-most-once', signal: stop.signal });
+      await setBack;
+      expect(await consumer.committed()).toMatchObject([{ offset: 1n }]);
+    }));
 });
