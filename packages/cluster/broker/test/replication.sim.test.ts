@@ -46,9 +46,10 @@ test('replication: many batches arrive in order on all replicas', async () => {
 
 /** Returns a function that lists the pushes of each message that leaders have sent from now on. */
 function watchPushes(): () => LeaderMessage['push'][] {
-  const encode = vi.spyOn(LeaderMessage, 'encode');
-  onTestFinished(() => encode.mockRestore());
-  return () => encode.mock.calls.map(([{ push }]) => push);
+  const codec = LeaderMessage as Required<typeof LeaderMessage>;
+  const spies = [vi.spyOn(codec, 'encode'), vi.spyOn(codec, 'encodeParts')];
+  for (const spy of spies) onTestFinished(() => spy.mockRestore());
+  return () => spies.flatMap((spy) => spy.mock.calls.map(([{ push }]) => push));
 }
 
 test('replication: a high watermark travels with the records of another partition', async () => {
