@@ -130,7 +130,8 @@ test('connection: a client that does not read its responses is paused and then c
 test('connection: a request that arrives byte by byte is cut, a slow one that makes progress is not', async () => {
   const world = await oneBroker('slow loris', { frameStallMs: 10_000, frameProgressBytes: 1000 });
   const [trickle, slow] = [world.kafka(1), world.kafka(1)];
-  await works(trickle);
+  // Without a first request, either would reach the time limit for that.
+  for (const client of [trickle, slow]) await works(client);
   trickle.raw(new Uint8Array([0, 0, 4, 0]));
   slow.raw(new Uint8Array([0, 3, 0, 0]));
   for (let second = 0; second < 30; second++) {
