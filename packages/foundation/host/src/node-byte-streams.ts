@@ -15,6 +15,7 @@ import {
 } from '@moldau/base';
 import { TlsAcceptor, type TlsListenerOptions } from './tls/tls-acceptor.ts';
 import { TlsDialer, tlsRejection } from './tls/tls-dialer.ts';
+import { writeParts } from './write-parts.ts';
 
 /**
  * Above this number of queued bytes the writer is asked to wait. One large response fits, and a slow reader costs
@@ -148,14 +149,7 @@ class SocketStream implements ByteStream {
 
   write(parts: readonly Uint8Array[], sent?: () => void): boolean {
     if (this.#closing || this.#socket.destroyed) return false;
-    const last = parts.length - 1;
-    const ended = (error?: Error | null): void => {
-      if (!error) sent?.();
-    };
-    // Send all parts in one system call.
-    this.#socket.cork();
-    for (const [index, part] of parts.entries()) this.#socket.write(part, index === last ? ended : undefined);
-    this.#socket.uncork();
+    writeParts(this.#socket, parts, sent);
     return this.ready();
   }
 

@@ -8,6 +8,7 @@
  */
 import type { Socket } from 'node:net';
 import { MalformedBytesError, type RpcCloseReason } from '@moldau/base';
+import { writeParts } from '../../write-parts.ts';
 import type { Call } from '../call.ts';
 import { UNANSWERED } from '../close-reason.ts';
 import { FLOW_CONTROL_WINDOW_BYTES, KEEPALIVE_INTERVAL_MS, KEEPALIVE_TIMEOUT_MS } from '../grpc-options.ts';
@@ -97,17 +98,7 @@ export class LeanConnection implements Call {
   }
 
   write(parts: readonly Uint8Array[], written: () => void): void {
-    const socket = this.#socket;
-    if (!socket.writable) return;
-    const frames = messageFrames(parts);
-    const last = frames.length - 1;
-    const ended = (error?: Error | null): void => {
-      if (!error) written();
-    };
-    // Send all parts in one system call.
-    socket.cork();
-    for (const [index, frame] of frames.entries()) socket.write(frame, index === last ? ended : undefined);
-    socket.uncork();
+    if (this.#socket.writable) writeParts(this.#socket, messageFrames(parts), written);
   }
 
   send(frame: Uint8Array): void {
