@@ -9,10 +9,11 @@ import { until } from '../support/until.ts';
 import { failureOf, freePort, python, range, startRelay, startServer } from './services.ts';
 import { client, runInWorker } from './shared-worker.ts';
 
+/** Without threads: one of Arrow's that still holds a Python object when Python ends aborts the process. */
 const READ_PARQUET = `
 import io, json, sys, pyarrow.parquet as pq
 for line in sys.stdin:
-    table = pq.read_table(io.BytesIO(bytes.fromhex(line)))
+    table = pq.ParquetFile(io.BytesIO(bytes.fromhex(line)), pre_buffer=False).read(use_threads=False)
     for each in table.schema: print(each.name, each.type, json.dumps(table[each.name].to_pylist(), default=str))
     print('--')`;
 
