@@ -220,7 +220,8 @@ export interface RpcConnectOptions {
   readonly purpose: string;
   /**
    * For streams of services for nodes that carry many bytes. Each gets a connection of its own, which copies less. The
-   * memory of a received message is then only lent: its byte fields are valid until `onMessage` returns.
+   * memory of a received message is then only lent: its byte fields are valid until `onMessage` returns. It cannot be
+   * combined with `authorization`.
    */
   readonly isLean?: boolean | undefined;
   readonly clientId: string;

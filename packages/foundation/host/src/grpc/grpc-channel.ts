@@ -8,6 +8,7 @@ import {
 } from '@grpc/grpc-js';
 import {
   type AbortSignalLike,
+  assert,
   boundedDelayMs,
   dialAddress,
   parseAddress,
@@ -65,8 +66,8 @@ export class GrpcChannel implements RpcChannel {
     this.#dialer = options.dialer;
     this.#callOptions = options.authorization ? { credentials: callCredentials(options.authorization) } : {};
     this.#dialMsMax = options.dialMsMax ?? DIAL_MS_MAX;
-    // A lean connection has no logins.
-    this.#isLean = options.isLean === true && options.authorization === undefined;
+    this.#isLean = options.isLean === true;
+    assert(!this.#isLean || options.authorization === undefined, 'a lean connection has no logins');
     this.#onNotLean = options.onNotLean;
     this.#client = this.#newClient();
   }

@@ -265,3 +265,8 @@ test('lean connections: an unanswered dial ends, and leaves no connection open',
   await ended.promise;
   channel.close();
 });
+
+test('lean connections: a channel with a login is rejected', () => {
+  const options = { clientId: 'me', isLean: true, authorization: async () => 'Bearer token' };
+  expect(() => new GrpcChannel('127.0.0.1:1', options)).toThrow('a lean connection has no logins');
+});
