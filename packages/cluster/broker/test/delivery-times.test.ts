@@ -1,7 +1,7 @@
 import { pureChecksum, utf8Encode } from '@moldau/base';
-import { BATCH_HEADER_BYTES, BatchBuilder, parseBatchHeader } from '@moldau/records';
+import { BATCH_HEADER_BYTES, BatchBuilder, parseBatchHeader, parseDeliverAfter, parseDeliverAt } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { deliveryTimes, parseDeliverAt, parseDuration } from '../src/share-delivery/delivery-times.ts';
+import { deliveryTimes } from '../src/share-delivery/delivery-times.ts';
 
 test.each([
   ['0', 0],
@@ -32,7 +32,7 @@ test.each([
   ['-1s', undefined],
   ['1 h', undefined],
 ])('deliver-after: %j', (text, ms) => {
-  expect(parseDuration(text)).toBe(ms);
+  expect(parseDeliverAfter(text)).toBe(ms);
 });
 
 test('delivery times: records without a valid header are due at once', () => {

@@ -63,6 +63,8 @@ export {
   markerBatch,
   markerIn,
 } from './control-record.ts';
+export { cutError, type DeadLetterFacts, deadLetterFacts, withDeadLetterFacts } from './dead-letter-headers.ts';
+export { DELIVER_AFTER, DELIVER_AT, parseDeliverAfter, parseDeliverAt } from './delay-headers.ts';
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';
 export type { RecordData, RecordHeader } from './record.ts';
 export { RecordCursor } from './record-cursor.ts';

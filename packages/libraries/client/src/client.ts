@@ -16,6 +16,7 @@ import { registerParts } from './parts-of.ts';
 import type { ClientPorts, LibraryPorts } from './ports.ts';
 import { Producer } from './producer/producer.ts';
 import type { ProducerOptions } from './producer/producer-options.ts';
+import { StartingWorkers } from './producer/starting-workers.ts';
 import { Credentials } from './security/credentials.ts';
 import { type ClientSecurity, checkSecurity } from './security/security-options.ts';
 import { Registrations } from './typed/registrations.ts';
@@ -66,6 +67,7 @@ export class Client {
   readonly #open = new Set<{ close(options?: { readonly drain?: boolean }): Promise<void> }>();
   readonly #admin: Admin;
   readonly #registrations: Registrations | undefined;
+  readonly #startingWorkers: StartingWorkers;
   readonly #signal: AbortSignalLike | undefined;
   readonly #isKafka: boolean;
   readonly #onAbort = (): void => {
@@ -102,6 +104,7 @@ export class Client {
     registerParts(this, this.#source);
     this.#admin = new Admin(this.#source);
     this.#registrations = ports.registry && new Registrations(ports.registry);
+    this.#startingWorkers = new StartingWorkers(ports.timers);
     this.#signal = options.signal;
     this.#signal?.addEventListener('abort', this.#onAbort, { once: true });
   }
@@ -121,7 +124,8 @@ export class Client {
         calls: this.#calls,
         metadata: this.#metadata,
         registrations: this.#registrations,
-        addsPartitions: this.#isKafka,
+        startingWorkers: this.#startingWorkers,
+        isKafka: this.#isKafka,
         onClosed: () => this.#open.delete(producer),
       },
       options,
@@ -148,7 +152,13 @@ export class Client {
     checkObject('options', given);
     const { options, topics } = hasTypedTopics(given) ? withNames(given) : { options: given, topics: undefined };
     const onClosed = (): void => void this.#open.delete(consumer);
-    const consumer = new Consumer<unknown, unknown>(this.#source, options, onClosed, topics && typedFields(topics));
+    const consumer = new Consumer<unknown, unknown>(
+      this.#source,
+      options,
+      onClosed,
+      topics && typedFields(topics),
+      this,
+    );
     this.#open.add(consumer);
     return consumer;
   }
@@ -156,7 +166,8 @@ export class Client {
   /**
    * Starts a worker, which passes the records of the topic to the handler. The workers of a group share the records, also
    * those of one partition. If the handler throws, the record is handled again later. Jobs have the types of a typed
-   * topic, or those of the codecs; without a codec, bytes.
+   * topic, or those of the codecs; without a codec, bytes. Records that this client sends to the topic wait until the
+   * worker is `ready`, so that a new group gets them.
    *
    * @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION, CLOSED
    */
@@ -184,13 +195,19 @@ export class Client {
     const isTyped = isTypedTopic(topic);
     if (isTyped) checkNoCodecs(options);
     const onClosed = (): void => void this.#open.delete(worker);
-    const worker = new Worker<unknown, unknown>(this.#source, isTyped ? topic.name : topic, options, {
+    const name = isTyped ? topic.name : topic;
+    const worker = new Worker<unknown, unknown>(this.#source, name, options, {
       readFields: isTyped ? typedFields([topic]) : undefined,
       handler,
       onClosed,
       isKafka: this.#isKafka,
     });
     this.#open.add(worker);
+    this.#startingWorkers.add(name, {
+      group: options.group,
+      ready: worker.ready,
+      reason: () => worker.health().reason,
+    });
     return worker;
   }
 

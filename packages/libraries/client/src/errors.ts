@@ -139,6 +139,22 @@ export function errorFromCall(error: unknown, details: MoldauErrorDetails = {}):
   }
 }
 
+/** Returns what was thrown as one text, with its cause: `fetch` and many drivers name the real reason only there. */
+export function errorText(error: unknown): string {
+  const cause = error instanceof Error && error.cause !== undefined ? textOf(error.cause) : '';
+  const text = textOf(error);
+  return text.includes(cause) ? text : `${text} (caused by ${cause})`;
+}
+
+function textOf(thrown: unknown): string {
+  try {
+    return typeof thrown === 'object' && !(thrown instanceof Error) ? `${JSON.stringify(thrown)}` : String(thrown);
+  } catch {
+    // For example an object with a cycle.
+    return 'an error that cannot be written as text';
+  }
+}
+
 /** Returns the result of a call, or undefined if it fails with the expected code. */
 export async function unlessError<T>(code: ClientErrorCode, call: Promise<T>): Promise<T | undefined> {
   try {

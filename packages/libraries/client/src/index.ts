@@ -25,17 +25,25 @@ export type {
 } from './consumer/consumer-options.ts';
 export type { Delivery, ExactlyOnceOptions, RunOptions } from './consumer/run-options.ts';
 export type { CommittedOffset, OffsetAndMetadata } from './coordinator/committed-offset.ts';
+export type { DelayOptions, DelayText } from './delays.ts';
 export { type ClientErrorCode, type ItemOutcome, MoldauError, PartialFailureError } from './errors.ts';
 export type { OffsetReset, StartFrom } from './fetch/start-position.ts';
 export type { AssignorName, PartitionCounts } from './group/assignor.ts';
 export type { CustomAssignor, MemberShare, ReceivedShare, Subscriber } from './group/custom-assignor.ts';
 export type { GroupProtocolName, MembershipOptions, RebalanceListener } from './group/membership-options.ts';
+export type { Health, HealthState } from './health.ts';
 export { createClient, type NodeClientOptions, type RegistryOptions } from './node.ts';
 export { type PartitionName, partitionKey } from './partition-name.ts';
 export type { ClientPorts, LibraryPorts, SchemaRegistry } from './ports.ts';
 export { partitionOfKey } from './producer/partitioner.ts';
 export { Producer } from './producer/producer.ts';
-export type { Acks, CompressionType, DeliveryReport, ProducerOptions } from './producer/producer-options.ts';
+export type {
+  Acks,
+  CompressionType,
+  DeliveryReport,
+  ProducerOptions,
+  SendOptions,
+} from './producer/producer-options.ts';
 export type { HeadersInit, Message, ProducerRecord, RecordMetadata } from './record.ts';
 export type {
   ClientSecurity,
@@ -63,5 +71,5 @@ export type {
   TypedGroupOptions,
   TypedWorkerOptions,
 } from './typed-options.ts';
-export { Worker } from './worker/worker.ts';
+export { Worker, type WorkerHealth } from './worker/worker.ts';
 export type { Job, WorkerBackoff, WorkerOptions } from './worker/worker-options.ts';

@@ -46,6 +46,16 @@ export interface Message<K = Uint8Array, V = Uint8Array> {
   readonly bad?: { readonly error: MoldauError; readonly key: Uint8Array | null; readonly value: Uint8Array | null };
 }
 
+/** A record that was consumed, and is sent as its bytes through a producer with any codecs. */
+export class CopiedRecord implements ProducerRecord<never, never> {
+  readonly value = null;
+  readonly data: RecordData;
+
+  constructor(data: RecordData) {
+    this.data = data;
+  }
+}
+
 const NO_HEADERS: readonly RecordHeader[] = [];
 /** Maximum size of a record's lengths, deltas and attributes. */
 const RECORD_OVERHEAD_BYTES_MAX = 48;

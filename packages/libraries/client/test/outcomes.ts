@@ -1,3 +1,4 @@
+import type { Logger } from '@moldau/base';
 import { type Consumer, type Message, MoldauError } from '../src/index.ts';
 
 /** Returns the code of a promise's error, or `no error`. */
@@ -19,4 +20,17 @@ export async function take<K, V>(consumer: Consumer<K, V>, count: number): Promi
 /** Returns the values of the next messages. */
 export async function valuesOf<K, V>(consumer: Consumer<K, V>, count: number): Promise<(V | null)[]> {
   return (await take(consumer, count)).map(({ value }) => value);
+}
+
+/** Returns a logger that collects its warnings, each as its event and its reason. */
+export function warningsInto(warnings: string[]): Logger {
+  const ignore = (): void => undefined;
+  const logger: Logger = {
+    debug: ignore,
+    info: ignore,
+    error: ignore,
+    warn: (event, fields) => void warnings.push(`${event}: ${fields?.['reason'] ?? ''}`),
+    child: () => logger,
+  };
+  return logger;
 }

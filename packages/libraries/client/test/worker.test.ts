@@ -8,6 +8,8 @@ test.each([
   [{ group: '' }, 'group must not be empty'],
   [{ group: 'g', concurrency: 0 }, 'concurrency must be a whole number from 1 to 10000, not 0'],
   [{ group: 'g', retries: -1 }, 'retries must be at least 0, not -1'],
+  [{ group: 'g', from: 'start' }, 'from must be earliest or latest, not start'],
+  [{ group: 'g', deadLetterTopic: 't' }, 'deadLetterTopic must be another topic'],
   [{ group: 'g', backoff: 5 }, 'backoff must be an object, not a number'],
   [{ group: 'g', backoff: { firstMs: Number.NaN } }, 'backoff.firstMs must be from 0 to 2592000000 ms, not NaN'],
 ])('worker: %j is rejected', async (options, message) => {

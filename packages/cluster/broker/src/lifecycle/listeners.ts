@@ -2,6 +2,7 @@ import type { RpcHandler, RpcListener } from '@moldau/base';
 import { CallLogins } from '../grpc/call-logins.ts';
 import { grpcHandlers } from '../grpc/handlers.ts';
 import { logDirHandlers } from '../grpc/log-dir-requests.ts';
+import { shareStartHandlers } from '../grpc/share-starts.ts';
 import { shareHandler } from '../grpc/share-stream.ts';
 import { trafficHandler } from '../grpc/traffic-requests.ts';
 import { transactionJoinHandler } from '../grpc/transaction-requests.ts';
@@ -81,6 +82,7 @@ export class Listeners {
       ...timeline.handlers(authorizer, requests.isCurrent),
       trafficHandler(services, counters, () => replicas.topicCounters()),
       shareHandler(services, share, ports.random),
+      ...shareStartHandlers(services, share),
       ...logDirHandlers(ports.disk, authorizer, directories, requests.image, (name) => upkeep.replace(name)),
     ];
   }

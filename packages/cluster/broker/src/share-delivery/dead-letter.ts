@@ -7,24 +7,25 @@ import {
   compress,
   DECOMPRESSED_BYTES_MAX,
   type RecordData,
+  withDeadLetterFacts,
   withRecords,
 } from '@moldau/records';
 
-// What a dead letter contains. The headers are those of Kafka 4.4 (KIP-1191), except for `content.missing`.
-
-const PREFIX = '__dlq.errors.';
-const CONTENT_MISSING = `${PREFIX}content.missing`;
 /** Size up to which letters share a batch. */
 export const BATCH_BYTES_MAX: number = 1024 * 1024;
 /** The default of zlib. Every consumer reads gzip. */
 const GZIP_LEVEL = 6;
 /** A rejection may quote the record, and the letter that names it must be small. */
 const REASON_LENGTH_MAX = 300;
+/** What stays of an error when its letter is too large. */
+const SHORT_ERROR_LENGTH = 100;
 
 /** The copy of a record that a share group has given up. */
 export interface DeadLetter {
   readonly offset: Offset;
   readonly deliveryCount: number;
+  /** The error that the member has reported, if it is known. */
+  readonly error: string | undefined;
   /** The record, or why it is missing. Undefined: the group wants no content. */
   readonly content: RecordData | string | undefined;
 }
@@ -74,14 +75,17 @@ export async function letterBatch(
 }
 
 /**
- * Returns what to send after the topic has rejected these letters: the first half of them, or the only one without its
- * content. Undefined when nothing more can be left out.
+ * Returns what to send after the topic has rejected these letters: the first half of them, or the only one with a short
+ * error, then without its content, then without the error. Undefined when nothing more can be left out.
  */
 export function reduceLetters(rejected: readonly DeadLetter[], rejection: string): readonly DeadLetter[] | undefined {
   if (rejected.length > 1) return rejected.slice(0, Math.ceil(rejected.length / 2));
   const letter = present(rejected[0], 'a letter of a batch');
-  if (typeof letter.content !== 'object') return undefined;
-  return [{ ...letter, content: `the dead-letter topic rejects the record: ${rejection}` }];
+  const { error = '', content } = letter;
+  if (error.length > SHORT_ERROR_LENGTH) return [{ ...letter, error: error.slice(0, SHORT_ERROR_LENGTH) }];
+  if (typeof content === 'object')
+    return [{ ...letter, content: `the dead-letter topic rejects the record: ${rejection}` }];
+  return error === '' ? undefined : [{ ...letter, error: undefined }];
 }
 
 /** Returns a key that no letter of another record has, so that compaction keeps this one. */
@@ -89,21 +93,17 @@ function ownKey({ offset }: DeadLetter, { groupId, topic, partition }: Origin): 
   return utf8Encode(`${groupId}/${topic}/${partition}/${offset}`);
 }
 
-function recordOf({ offset, deliveryCount, content }: DeadLetter, origin: Origin): RecordData {
-  const texts = new Map([
-    [`${PREFIX}topic`, origin.topic],
-    [`${PREFIX}partition`, `${origin.partition}`],
-    [`${PREFIX}offset`, `${offset}`],
-    [`${PREFIX}group`, origin.groupId],
-    [`${PREFIX}delivery.count`, `${deliveryCount}`],
-    [
-      `${PREFIX}message`,
-      deliveryCount >= origin.deliveriesMax ? 'delivery count limit reached' : 'rejected by a consumer',
-    ],
-  ]);
-  if (typeof content === 'string') texts.set(CONTENT_MISSING, content.slice(0, REASON_LENGTH_MAX));
-  const added = Array.from(texts, ([name, text]) => ({ name, value: utf8Encode(text) }));
-  if (typeof content !== 'object') return { key: null, value: null, headers: added };
-  const { key, value, headers } = content;
-  return { key, value, headers: [...headers.filter(({ name }) => !texts.has(name)), ...added] };
+function recordOf({ offset, deliveryCount, error, content }: DeadLetter, origin: Origin): RecordData {
+  const isAtLimit = deliveryCount >= origin.deliveriesMax;
+  const { key = null, value = null, headers = [] } = typeof content === 'object' ? content : {};
+  const facts = {
+    topic: origin.topic,
+    partition: `${origin.partition}`,
+    offset: `${offset}`,
+    group: origin.groupId,
+    'delivery.count': `${deliveryCount}`,
+    message: error ?? (isAtLimit ? 'delivery count limit reached' : 'rejected by a consumer'),
+    'content.missing': typeof content === 'string' ? content.slice(0, REASON_LENGTH_MAX) : undefined,
+  };
+  return { key, value, headers: withDeadLetterFacts(headers, facts) };
 }

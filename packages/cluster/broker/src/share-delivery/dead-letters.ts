@@ -19,7 +19,7 @@ import {
   topicConfig,
 } from '@moldau/metadata';
 import { ApiService, ControllerService, CreateTopicsRequest, NewTopic, ProduceItem } from '@moldau/proto';
-import { type BatchProducer, sequenceAfter } from '@moldau/records';
+import { type BatchProducer, cutError, sequenceAfter } from '@moldau/records';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Partition } from '../partition/partition.ts';
 import { type DeadLetter, type LetterBatch, letterBatch, reduceLetters } from './dead-letter.ts';
@@ -37,6 +37,8 @@ const RESPONSE_MS_MAX = WRITE_TIMEOUT_MS + 5000;
 const RETRY_MS = { msMin: 100, msMax: 5000 };
 /** Time between two log lines about letters that wait. */
 const REPORT_EVERY_MS = 60_000;
+/** Records of one acknowledgement whose letters get its error. Workers acknowledge one at a time. */
+const EXPLAINED_MAX = 100;
 /** Errors that the content of a letter causes. Other letters, or the same one without its content, may succeed. */
 const CONTENT_ERRORS: ReadonlySet<ErrorCode> = new Set(['MESSAGE_TOO_LARGE', 'INVALID_RECORD']);
 
@@ -70,6 +72,18 @@ export class DeadLetters {
     return this.#failsSinceMs;
   }
 
+  /** Keeps the error with which a member has given up the records `[first, end)`, for their letters. */
+  explain({ first, end }: { readonly first: Offset; readonly end: Offset }, error: string): void {
+    const text = cutError(error);
+    for (let offset = first; offset < Math.min(end, first + EXPLAINED_MAX); offset++) {
+      this.#context.letterErrors.set(this.#errorKey(offset), text);
+    }
+  }
+
+  #errorKey(offset: Offset): string {
+    return `${this.#source.topicId} ${this.#source.partition} ${offset} ${this.#groupId}`;
+  }
+
   /**
    * Makes one attempt to copy some of the records. Returns the offsets of those that need no letter any more. After a
    * failure it returns none, when it is time for the next attempt.
@@ -93,6 +107,7 @@ export class DeadLetters {
       this.#backoff.reset();
       this.#failsSinceMs = undefined;
       counters.deadLetters += letters.length;
+      for (const { offset } of letters) this.#context.letterErrors.delete(this.#errorKey(offset));
       const bare = letters.filter(({ content }) => typeof content === 'string');
       counters.deadLettersWithoutContent += bare.length;
       if (bare[0] !== undefined) {
@@ -118,7 +133,9 @@ export class DeadLetters {
     const topic = await this.#topic(config.deadLetterTopic);
     const sender = await this.#senderFor(topic);
     if (sender.unconfirmed !== undefined) return await this.#send(sender, sender.unconfirmed);
-    let letters: readonly DeadLetter[] = records.map((record) => ({ ...record, content: undefined }));
+    let letters: readonly DeadLetter[] = records.map((record) => {
+      return { ...record, content: undefined, error: this.#context.letterErrors.get(this.#errorKey(record.offset)) };
+    });
     if (config.copiesDeadLetters) letters = await withContent(this.#context, this.#source, letters);
     const { deliveriesMax } = config;
     const { topic: name, partition } = this.#source;

@@ -1,16 +1,14 @@
-import { ByteReader, MalformedBytesError, parseIsoTime, utf8Decode } from '@moldau/base';
-import { type BatchHeader, isAppendTime } from '@moldau/records';
+import { ByteReader, MalformedBytesError, utf8Decode } from '@moldau/base';
+import {
+  type BatchHeader,
+  DELIVER_AFTER,
+  DELIVER_AT,
+  isAppendTime,
+  parseDeliverAfter,
+  parseDeliverAt,
+} from '@moldau/records';
 import type { ReadRecords } from './share-partition.ts';
 
-/** Unix time in ms or ISO 8601: the record is delivered at this time. */
-const DELIVER_AT = 'deliver-at';
-/** A duration such as `15m` or `1h30m`, counted from the timestamp of the record. */
-const DELIVER_AFTER = 'deliver-after';
-
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
-const DURATION = /^(?:\d{1,12}(?:ms|[smhd]))+$/;
-const DURATION_PARTS = /(\d+)(ms|[smhd])/g;
-const UNIX_MS = /^\d{1,15}$/;
 /** Records visited in one step: about 1 ms. */
 const RECORDS_PER_STEP = 10_000;
 
@@ -52,22 +50,6 @@ export function* deliveryTimes(records: Uint8Array, header: BatchHeader): Genera
   return runs;
 }
 
-/** Returns the Unix time in ms; undefined when the text has neither format. */
-export function parseDeliverAt(text: string): number | undefined {
-  if (UNIX_MS.test(text)) return Number(text);
-  const time = parseIsoTime(text);
-  // A time without a zone could mean another one to its producer.
-  return time?.hasZone === true ? Math.max(0, time.unixMs) : undefined;
-}
-
-/** Returns the duration in ms; undefined when the text is none. */
-export function parseDuration(text: string): number | undefined {
-  if (!DURATION.test(text)) return undefined;
-  let ms = 0;
-  for (const [, count, unit = ''] of text.matchAll(DURATION_PARTS)) ms += Number(count) * (UNIT_MS[unit] ?? 0);
-  return Number.isSafeInteger(ms) ? ms : undefined;
-}
-
 /** Reads the headers of a record. A header that cannot be read delays nothing: the record must not get lost. */
 function dueOf(reader: ByteReader, timestampMs: number): number {
   let dueMs = 0;
@@ -84,7 +66,7 @@ function dueOf(reader: ByteReader, timestampMs: number): number {
     const value = valueBytes < 0 ? '' : decodeText(reader.bytes(valueBytes));
     if (name === DELIVER_AT) dueMs = parseDeliverAt(value) ?? dueMs;
     else if (name === DELIVER_AFTER) {
-      const delayMs = parseDuration(value);
+      const delayMs = parseDeliverAfter(value);
       if (delayMs !== undefined) dueMs = Math.max(0, timestampMs) + delayMs;
     }
   }

@@ -1,8 +1,9 @@
-import { Backoff, type ErrorCode, type Offset, RequestError, sleep } from '@moldau/base';
+import { Backoff, type Deferred, deferred, type ErrorCode, type Offset, RequestError, sleep } from '@moldau/base';
 import type { SharePartitionKey } from '@moldau/coordinators';
 import type { ReadResult } from '@moldau/log';
 import { type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
 import { type BatchAt, batchEndOffset, splitBatches } from '@moldau/records';
+import type { Denial } from '../authorization/access.ts';
 import type { Partition, PartitionReader } from '../partition/partition.ts';
 import type { PartitionLeader } from '../partition/partition-leader.ts';
 import { readFault } from '../service/fetch.ts';
@@ -47,6 +48,12 @@ const HEAD_START_MS_MAX = 500;
 /** Maximum number of dead letters in one batch, and so of those that a failover can double. */
 const DEAD_LETTERS_MAX = 500;
 const RETRY_MS = { msMin: 50, msMax: 2000 };
+
+/** Time that a request waits for the state to be opened. The opening goes on after it. */
+const OPENING_MS_MAX = 2000;
+
+/** Where a group starts if it has never read the partition. Undefined: as its config says. */
+export type ShareStart = 'earliest' | 'latest' | undefined;
 
 /** The limits of a request for records. */
 export interface RecordsWanted {
@@ -96,6 +103,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   readonly members: Set<string> = new Set();
   readonly #context: ShareContext;
   readonly #leader: PartitionLeader;
+  readonly #start: ShareStart;
+  /** End of the log at the first request. Records that arrive while the state is opened are new to the group. */
+  readonly #firstEnd: Offset;
+  /** The requests that wait for the state to be opened share this. */
+  #opening: (Deferred<Denial | undefined> & { readonly deadlineMs: number }) | undefined;
   readonly #ended: (ended: LedSharePartition) => void;
   /**
    * The waiting requests, each with the time that the lease must cover. That time is fixed, so a slow write cannot
@@ -124,12 +136,15 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     key: SharePartitionKey,
     partition: Partition,
     leader: PartitionLeader,
+    start: ShareStart,
     ended: (ended: LedSharePartition) => void,
   ) {
     this.#context = context;
     this.key = key;
     this.partition = partition;
     this.#leader = leader;
+    this.#start = start;
+    this.#firstEnd = partition.log.endOffset;
     this.#ended = ended;
     partition.addConsumer(this);
     this.#open().catch(context.requests.stopProcess);
@@ -168,11 +183,23 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     return { ...config, hasDeadLetters: config.deadLetterTopic !== '' };
   }
 
+  get #letters(): DeadLetters {
+    this.#deadLetters ??= new DeadLetters(this.#context, this.key.groupId, this.partition);
+    return this.#deadLetters;
+  }
+
   /** Whether nobody needs this object: no request waits, and everything is stored. */
   get isIdle(): boolean {
     if (this.#queue.size > 0 || this.#answers.length > 0 || this.#isWriting || this.#isReading || this.#isBurying)
       return false;
     return this.#state !== undefined && this.#state.locks === 0 && this.#state.changes() === undefined;
+  }
+
+  /** Resolves when the start offset is stored, or with the reason why it is not yet. */
+  opened(): Promise<Denial | undefined> {
+    if (this.#state !== undefined) return Promise.resolve(undefined);
+    this.#opening ??= { ...deferred(), deadlineMs: this.#now().ms + OPENING_MS_MAX };
+    return this.#opening.promise;
   }
 
   /** Queues a request for records. It may be answered before this returns. */
@@ -190,15 +217,27 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#queue.delete(request);
   }
 
-  /** Applies the acknowledgements, all or none. Resolves when they are stored, or with the error. */
-  acknowledge(memberId: string, acknowledgements: readonly Acknowledgement[]): Promise<ErrorCode | undefined> {
+  /**
+   * Applies the acknowledgements, all or none. Resolves when they are stored, or with the error.
+   *
+   * @param error why the records have failed, for their dead letters
+   */
+  acknowledge(
+    memberId: string,
+    acknowledgements: readonly Acknowledgement[],
+    error = '',
+  ): Promise<ErrorCode | undefined> {
     if (this.#hasEnded) return Promise.resolve('NOT_LEADER_OR_FOLLOWER');
     // The locks of an earlier leader are not known here.
     if (this.#state === undefined) return Promise.resolve('INVALID_RECORD_STATE');
     if (this.rejectsRenewal(acknowledgements)) return Promise.resolve('INVALID_RECORD_STATE');
     const now = this.#now();
+    // A worker changes the configs of its group just before it reads.
+    this.#state.rules = this.#rules;
     const result = this.#state.acknowledge(memberId, acknowledgements, now);
     if (result.error !== undefined) return Promise.resolve(result.error);
+    const [failed] = acknowledgements;
+    if (error !== '' && failed !== undefined && this.#state.isDead(failed.first)) this.#letters.explain(failed, error);
     this.#context.requests.turn.send(this);
     if (result.change === 0) return Promise.resolve(undefined);
     const count = acknowledgements.reduce((sum, { first, end }) => sum + end - first, 0);
@@ -221,6 +260,9 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     const now = this.#now();
     while (this.#answers[0] !== undefined && this.#answers[0].deadlineMs <= now.ms) {
       this.#answers.shift()?.done('REQUEST_TIMED_OUT');
+    }
+    if (this.#opening !== undefined && this.#opening.deadlineMs <= now.ms) {
+      this.#endOpening({ code: 'COORDINATOR_NOT_AVAILABLE', message: 'the state of the share group is not open yet' });
     }
     if (this.#state === undefined) return;
     this.#answer();
@@ -246,6 +288,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
     this.partition.removeConsumer(this);
+    this.#endOpening(reason);
     for (const { done } of this.#answers.splice(0)) done(reason.code);
     const queue = [...this.#queue.keys()];
     this.#queue.clear();
@@ -442,6 +485,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         if (this.#hasEnded) return;
         this.#state = new SharePartition(this.#rules, { ...opened, startOffset });
         this.#state.logStartsAt(this.partition.log.startOffset);
+        this.#endOpening(undefined);
         this.#context.requests.turn.send(this);
         return;
       } catch (error) {
@@ -451,12 +495,17 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     }
   }
 
+  #endOpening(failure: Denial | undefined): void {
+    this.#opening?.resolve(failure);
+    this.#opening = undefined;
+  }
+
   /** @throws RequestError */
   async #firstOffset(): Promise<Offset> {
-    const { offsetReset } = this.config;
+    const offsetReset = this.#start ?? this.config.offsetReset;
     const { log, highWatermark } = this.partition;
     if (offsetReset === 'earliest') return log.startOffset;
-    if (offsetReset === 'latest') return highWatermark;
+    if (offsetReset === 'latest') return Math.min(this.#firstEnd, highWatermark);
     const sinceMs = Math.max(0, this.#now().wallMs - offsetReset.agoMs);
     const found = await recordByTime(this.#context.requests, this.partition, sinceMs);
     return Math.min(found?.offset ?? highWatermark, highWatermark);
@@ -499,8 +548,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         await sleep(this.#context.timers, RETRY_MS.msMax);
         continue;
       }
-      this.#deadLetters ??= new DeadLetters(this.#context, this.key.groupId, this.partition);
-      state.archived(await this.#deadLetters.copy(dead, this.config));
+      state.archived(await this.#letters.copy(dead, this.config));
       this.#context.requests.turn.send(this);
     }
     this.#isBurying = false;

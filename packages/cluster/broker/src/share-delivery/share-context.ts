@@ -1,4 +1,4 @@
-import type { Ports, ProducerId } from '@moldau/base';
+import type { Ports, ProducerId, RecentlyUsed } from '@moldau/base';
 import type { BrokerChannels, ShareStateClient } from '@moldau/coordinators';
 import type { ControllerAccess } from '../controller-link/controller-requests.ts';
 import type { RequestContext } from '../service/request-context.ts';
@@ -13,4 +13,6 @@ export interface ShareContext extends Pick<Ports, 'compression' | 'timers' | 'ra
   /** @throws RequestError */
   readonly newProducerId: () => Promise<ProducerId>;
   readonly counters: ShareCounters;
+  /** The errors that workers have reported for records that wait for their dead letters. */
+  readonly letterErrors: RecentlyUsed<string, string>;
 }

@@ -1,4 +1,4 @@
-import type { MetricSample, Ports } from '@moldau/base';
+import { type MetricSample, type Ports, RecentlyUsed } from '@moldau/base';
 import {
   coordinatorKey,
   GROUP_ID_LENGTH_MAX,
@@ -17,11 +17,14 @@ import type { ClusterProblem } from '@moldau/proto';
 import type { Access, Denial } from '../authorization/access.ts';
 import { notLedHere } from '../service/leadership.ts';
 import { deadLetterProblems } from './dead-letter-problems.ts';
-import { LedSharePartition } from './led-share-partition.ts';
+import { LedSharePartition, type ShareStart } from './led-share-partition.ts';
 import type { ShareContext } from './share-context.ts';
 import { ShareCounters } from './share-counters.ts';
 import { shareSamples } from './share-metrics.ts';
 import { ShareSessions } from './share-sessions.ts';
+
+/** Errors of workers that are kept until their dead letters are written. Above it the oldest letters get none. */
+const LETTER_ERRORS_MAX = 20_000;
 
 /** Why records of a partition cannot be delivered here. */
 export type ShareRejection = Denial;
@@ -42,13 +45,14 @@ export class ShareDelivery {
 
   constructor(
     ports: Pick<Ports, 'compression' | 'timers' | 'random'>,
-    of: Omit<ShareContext, keyof Ports | 'counters'> & { readonly settings: ShareSettings },
+    of: Omit<ShareContext, keyof Ports | 'counters' | 'letterErrors'> & { readonly settings: ShareSettings },
   ) {
     const { compression, timers, random } = ports;
     const { settings, ...parts } = of;
     this.states = parts.states;
     this.#settings = settings;
-    this.#context = { compression, timers, random, ...parts, counters: this.#counters };
+    const letterErrors = new RecentlyUsed<string, string>({ entriesMax: LETTER_ERRORS_MAX });
+    this.#context = { compression, timers, random, ...parts, counters: this.#counters, letterErrors };
     this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
   }
 
@@ -64,6 +68,18 @@ export class ShareDelivery {
 
   /** Returns the share partition for a member that wants records or acknowledges some. */
   lead(key: SharePartitionKey, memberId: string, access: Access): LedSharePartition | ShareRejection {
+    const led = this.#open(key, access, undefined);
+    if (!('code' in led)) led.members.add(memberId);
+    return led;
+  }
+
+  /** Resolves when the group has a stored start offset in the partition, or with the reason why it has none yet. */
+  async start(key: SharePartitionKey, access: Access, start: ShareStart): Promise<ShareRejection | undefined> {
+    const led = this.#open(key, access, start);
+    return 'code' in led ? led : await led.opened();
+  }
+
+  #open(key: SharePartitionKey, access: Access, start: ShareStart): LedSharePartition | ShareRejection {
     const denial = shareDenial(access, key);
     if (denial !== undefined) return denial;
     if (!this.isEnabled) {
@@ -87,12 +103,11 @@ export class ShareDelivery {
       if (this.#led.size >= this.#settings.statesMax) {
         return { code: 'COORDINATOR_NOT_AVAILABLE', message: 'this broker serves too many partitions of share groups' };
       }
-      led = new LedSharePartition(this.#context, key, partition, partition.leader, (ended) => {
+      led = new LedSharePartition(this.#context, key, partition, partition.leader, start, (ended) => {
         if (this.#led.get(name) === ended) this.#led.delete(name);
       });
       this.#led.set(name, led);
     }
-    led.members.add(memberId);
     return led;
   }
 

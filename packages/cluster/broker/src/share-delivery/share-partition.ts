@@ -281,6 +281,12 @@ export class SharePartition {
     return dead;
   }
 
+  /** Whether the record is given up and waits for its dead letter. */
+  isDead(offset: Offset): boolean {
+    const [run] = this.#runs.within(offset, offset + 1);
+    return run?.state.kind === 'archiving';
+  }
+
   /** Archives records of {@link deadLetters} that were copied to the dead-letter topic. */
   archived(offsets: readonly Offset[]): void {
     if (offsets.length === 0) return;

@@ -2,6 +2,7 @@ import {
   ANONYMOUS_PRINCIPAL,
   type ByteStream,
   type LogFields,
+  type Logger,
   type Ports,
   present,
   pureChecksum,
@@ -154,8 +155,8 @@ export class AclWorld {
     return present(created.topics[0], name).topicId;
   }
 
-  client(protocol: keyof typeof BOOTSTRAP): Client {
-    return new Client(this.#client, { bootstrap: [BOOTSTRAP[protocol]] });
+  client(protocol: keyof typeof BOOTSTRAP, logger: Logger = this.#client.logger): Client {
+    return new Client({ ...this.#client, logger }, { bootstrap: [BOOTSTRAP[protocol]] });
   }
 
   call<Request, Response>(

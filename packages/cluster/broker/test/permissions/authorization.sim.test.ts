@@ -1,4 +1,4 @@
-import { ANONYMOUS_PRINCIPAL, errorNumber } from '@moldau/base';
+import { ANONYMOUS_PRINCIPAL, errorNumber, type Logger } from '@moldau/base';
 import { type Client, string } from '@moldau/client';
 import * as kafka from '@moldau/kafka-protocol';
 import { ApiService, ConfigChange } from '@moldau/proto';
@@ -156,6 +156,23 @@ describe.each(['gRPC', 'Kafka'] as const)('client over %s', (protocol) => {
     await expect(admin.deleteAcls([{ user: 'ann' } as never])).rejects.toThrow('has no field user');
     expect(await world.settle(admin.describeAcls({ principal: 'User:ann' }))).toMatchObject([ANN]);
   });
+});
+
+test('worker: it starts with the right to read, and says which options need more', async () => {
+  const { world } = await opened();
+  await world.setAcls([allow('read', 'topic'), allow('read', 'group')]);
+  const events: string[] = [];
+  const note = (event: string): void => void events.push(event);
+  const logger: Logger = { debug: note, info: note, warn: note, error: note, child: () => logger };
+  const start = (options: object) =>
+    world.settle(world.client('gRPC', logger).worker('orders', { group: 'g', ...options }, () => undefined).ready);
+  await start({ from: 'earliest', retries: 4 });
+  expect(events).not.toContain('worker.retries_limited');
+  await start({ retries: 8 });
+  expect(events).toContain('worker.retries_limited');
+  await expect(start({ deadLetterTopic: 'dlq.orders' })).rejects.toThrow(
+    'the option deadLetterTopic cannot be applied',
+  );
 });
 
 test('revocation: a worker gets no further job', async () => {

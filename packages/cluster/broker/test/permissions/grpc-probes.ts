@@ -228,6 +228,14 @@ export const GRPC_PROBES: readonly Probe[] = [
       }),
   ],
   [
+    'ListShareStarts',
+    ({ world, topicId, groupId }) => world.call(ShareApiService.listShareStarts, { groupId, topicId }),
+  ],
+  [
+    'StartShare',
+    ({ world, topicId, groupId }) => world.call(ShareApiService.startShare, { groupId, topicId, partitions: [0] }),
+  ],
+  [
     'FindCoordinator, transactional',
     ({ world, transactionalId }) => world.call(ApiService.findCoordinator, { transactionalId }),
   ],

@@ -17,6 +17,9 @@ export const quotaMatchCodec: EnumCodec<QuotaMatch> = enumCodec([[0, 'unspecifie
 export type AccessReason = 'unspecified' | 'no-authorizer' | 'super-user' | 'acl' | 'no-matching-acl' | 'no-acl-found';
 export const accessReasonCodec: EnumCodec<AccessReason> = enumCodec([[0, 'unspecified'], [1, 'no-authorizer'], [2, 'super-user'], [3, 'acl'], [4, 'no-matching-acl'], [5, 'no-acl-found']]);
 
+export type ShareStart = 'unspecified' | 'earliest' | 'latest';
+export const shareStartCodec: EnumCodec<ShareStart> = enumCodec([[0, 'unspecified'], [1, 'earliest'], [2, 'latest']]);
+
 export type ShareOutcome = 'unspecified' | 'accept' | 'release' | 'reject' | 'renew';
 export const shareOutcomeCodec: EnumCodec<ShareOutcome> = enumCodec([[0, 'unspecified'], [1, 'accept'], [2, 'release'], [3, 'reject'], [4, 'renew']]);
 
@@ -5144,6 +5147,177 @@ export const BatchIdentity: MessageCodec<BatchIdentity> = messageCodec<BatchIden
   },
 });
 
+export interface ListShareStartsRequest {
+  readonly groupId: string;
+  readonly topicId: string;
+}
+export const ListShareStartsRequest: MessageCodec<ListShareStartsRequest> = messageCodec<ListShareStartsRequest>({
+  empty: () => ({ groupId: '', topicId: '' }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let topicId: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, topicId };
+  },
+});
+
+export interface ListShareStartsResponse {
+  readonly partitions: readonly number[];
+}
+export const ListShareStartsResponse: MessageCodec<ListShareStartsResponse> = messageCodec<ListShareStartsResponse>({
+  empty: () => ({ partitions: [] }),
+  write(w, m) {
+    if (m.partitions.length > 0) {
+      w.uint32(10).fork();
+      for (const item of m.partitions) w.int32(item);
+      w.ldelim();
+    }
+  },
+  read(r, end) {
+    const partitions: number[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          partitions.push(r.int32());
+          break;
+        case 10:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) partitions.push(r.int32());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { partitions };
+  },
+});
+
+export interface StartShareRequest {
+  readonly groupId: string;
+  readonly topicId: string;
+  readonly partitions: readonly number[];
+  readonly start: ShareStart;
+}
+export const StartShareRequest: MessageCodec<StartShareRequest> = messageCodec<StartShareRequest>({
+  empty: () => ({ groupId: '', topicId: '', partitions: [], start: shareStartCodec.empty }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.partitions.length > 0) {
+      w.uint32(26).fork();
+      for (const item of m.partitions) w.int32(item);
+      w.ldelim();
+    }
+    if (m.start !== shareStartCodec.empty) w.uint32(32).int32(shareStartCodec.number(m.start));
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let topicId: string = '';
+    const partitions: number[] = [];
+    let start: ShareStart = shareStartCodec.empty;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 24:
+          partitions.push(r.int32());
+          break;
+        case 26:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) partitions.push(r.int32());
+          break;
+        case 32:
+          start = shareStartCodec.name(r.int32());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, topicId, partitions, start };
+  },
+});
+
+export interface StartShareResponse {
+  /** In the order of the partitions. */
+  readonly results: readonly StartShareResult[];
+}
+export const StartShareResponse: MessageCodec<StartShareResponse> = messageCodec<StartShareResponse>({
+  empty: () => ({ results: [] }),
+  write(w, m) {
+    for (const item of m.results) writeNested(w, 10, StartShareResult, item);
+  },
+  read(r, end) {
+    const results: StartShareResult[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          results.push(readNested(r, StartShareResult));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { results };
+  },
+});
+
+export interface StartShareResult {
+  readonly errorCode: number;
+  readonly message: string;
+  readonly currentLeader: CurrentLeader | undefined;
+}
+export const StartShareResult: MessageCodec<StartShareResult> = messageCodec<StartShareResult>({
+  empty: () => ({ errorCode: 0, message: '', currentLeader: undefined }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    if (m.message !== '') w.uint32(18).string(m.message);
+    if (m.currentLeader !== undefined) writeNested(w, 26, CurrentLeader, m.currentLeader);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    let message: string = '';
+    let currentLeader: CurrentLeader | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 18:
+          message = r.string();
+          break;
+        case 26:
+          currentLeader = readNested(r, CurrentLeader);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, message, currentLeader };
+  },
+});
+
 export interface ShareRequest {
   readonly subscribe: readonly ShareSubscribe[];
   /** Numbers of subscriptions to end. Records that were pushed can still be acknowledged. */
@@ -5324,9 +5498,14 @@ export interface ShareAcknowledgement {
   readonly outcome: ShareOutcome;
   /** With RELEASE: time in ms until the records are delivered again, for example after a backoff. It survives failovers. */
   readonly delayMs: number;
+  /**
+   * With RELEASE and REJECT: why the records have failed. If they are given up now, their dead letters get the first 1,000
+   * characters. The leader keeps them in memory only. Older brokers ignore the field.
+   */
+  readonly error: string;
 }
 export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageCodec<ShareAcknowledgement>({
-  empty: () => ({ correlation: 0, subscription: 0, firstOffset: 0, endOffset: 0, outcome: shareOutcomeCodec.empty, delayMs: 0 }),
+  empty: () => ({ correlation: 0, subscription: 0, firstOffset: 0, endOffset: 0, outcome: shareOutcomeCodec.empty, delayMs: 0, error: '' }),
   write(w, m) {
     if (m.correlation !== 0) w.uint32(8).uint32(m.correlation);
     if (m.subscription !== 0) w.uint32(16).uint32(m.subscription);
@@ -5334,6 +5513,7 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
     if (m.endOffset !== 0) int64Write(w.uint32(32), m.endOffset);
     if (m.outcome !== shareOutcomeCodec.empty) w.uint32(40).int32(shareOutcomeCodec.number(m.outcome));
     if (m.delayMs !== 0) int64Write(w.uint32(48), m.delayMs);
+    if (m.error !== '') w.uint32(58).string(m.error);
   },
   read(r, end) {
     let correlation: number = 0;
@@ -5342,6 +5522,7 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
     let endOffset: number = 0;
     let outcome: ShareOutcome = shareOutcomeCodec.empty;
     let delayMs: number = 0;
+    let error: string = '';
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -5363,11 +5544,14 @@ export const ShareAcknowledgement: MessageCodec<ShareAcknowledgement> = messageC
         case 48:
           delayMs = int64Read(r);
           break;
+        case 58:
+          error = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { correlation, subscription, firstOffset, endOffset, outcome, delayMs };
+    return { correlation, subscription, firstOffset, endOffset, outcome, delayMs, error };
   },
 });
 
@@ -5697,6 +5881,12 @@ export const ShareApiService: {
    * that are not acknowledged.
    */
   readonly share: StreamMethod<ShareRequest, ShareResponse>;
+  /** Lists the partitions of a topic in which a group has a start offset. Any broker answers. */
+  readonly listShareStarts: UnaryMethod<ListShareStartsRequest, ListShareStartsResponse>;
+  /** Gives a group a start offset in those partitions where it has none, and answers when that is stored. Their leader answers. */
+  readonly startShare: UnaryMethod<StartShareRequest, StartShareResponse>;
 } = {
   share: { kind: 'stream', path: '/moldau.api.v1.ShareApi/Share', request: ShareRequest, response: ShareResponse },
+  listShareStarts: { kind: 'unary', path: '/moldau.api.v1.ShareApi/ListShareStarts', request: ListShareStartsRequest, response: ListShareStartsResponse },
+  startShare: { kind: 'unary', path: '/moldau.api.v1.ShareApi/StartShare', request: StartShareRequest, response: StartShareResponse },
 };

@@ -68,6 +68,9 @@ const MISSING_MAX = 1_000;
 const MISSING_MS = 800;
 const MISSING_RESPONSES_MIN = 3;
 
+/** Age of the last response from which a health probe asks the cluster again. */
+const PROBE_AGE_MS = 1_000;
+
 const UNKNOWN_LEADER: Leader = { leaderId: NO_LEADER, leaderEpoch: -1, address: '' };
 
 /**
@@ -86,6 +89,9 @@ export class ClusterMetadata {
   #metadataOffset: MetadataOffset = 0;
   #clusterId = '';
   #refreshing: Promise<void> | undefined;
+  #answeredMs = Number.NEGATIVE_INFINITY;
+  /** Error of the last refresh, if it has failed. */
+  #failure: MoldauError | undefined;
 
   constructor(ports: ClientPorts, calls: BrokerCalls) {
     this.#ports = ports;
@@ -201,6 +207,12 @@ export class ClusterMetadata {
     return this.#refreshing;
   }
 
+  /** Returns the error of the last refresh, if it has failed. Starts another one for the next probe. */
+  probe(): MoldauError | undefined {
+    if (this.#ports.clock.nowMs() - this.#answeredMs >= PROBE_AGE_MS) this.refreshSoon();
+    return this.#failure;
+  }
+
   /** Fetches metadata until each of these topics is either cached or known to be missing. @throws MoldauError */
   async ask(names: readonly string[]): Promise<void> {
     for (const name of names) this.#want(name);
@@ -241,9 +253,20 @@ export class ClusterMetadata {
   }
 
   async #ask(): Promise<void> {
+    try {
+      this.#merge(await this.#request());
+      this.#answeredMs = this.#ports.clock.nowMs();
+      this.#failure = undefined;
+    } catch (error) {
+      if (error instanceof MoldauError) this.#failure = error;
+      throw error;
+    }
+  }
+
+  #request(): Promise<MetadataResponse> {
     const topics = [...this.#wanted];
     const request = { topics, brokersOnly: topics.length === 0 };
-    const response = await this.#calls.any(
+    return this.#calls.any(
       async (channel, options) => {
         const wantedOffset = this.#metadataOffset;
         const answer = await channel.call(
@@ -256,7 +279,6 @@ export class ClusterMetadata {
       },
       { timeoutMs: REFRESH_TIMEOUT_MS, firstAttemptMs: FIRST_ATTEMPT_MS },
     );
-    this.#merge(response);
   }
 
   #merge(response: MetadataResponse): void {

@@ -1,10 +1,10 @@
-import { type AbortSignalLike, assert } from '@moldau/base';
-import type { BatchRecord } from '@moldau/records';
+import { type AbortSignalLike, assert, present } from '@moldau/base';
+import type { BatchRecord, RecordData } from '@moldau/records';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import { checkIsolation, ISOLATION } from '../cluster/isolation.ts';
 import { codecOrBytes } from '../codec.ts';
 import type { CommittedOffset, OffsetAndMetadata } from '../coordinator/committed-offset.ts';
-import { MoldauError } from '../errors.ts';
+import { errorText, MoldauError } from '../errors.ts';
 import { Fetcher } from '../fetch/fetcher.ts';
 import type { OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import { ReaderSet } from '../fetch/reader-set.ts';
@@ -12,13 +12,15 @@ import { checkStart, type StartFrom } from '../fetch/start-position.ts';
 import { GroupMembership } from '../group/group-membership.ts';
 import { groupSettings } from '../group/group-settings.ts';
 import { AUTO_OFFSET_RESET } from '../group/membership-options.ts';
-import type { PartitionName } from '../partition-name.ts';
+import { connectionHealth, type Health, health } from '../health.ts';
+import { type PartitionName, partitionKey } from '../partition-name.ts';
 import type { Message } from '../record.ts';
 import { tracedHandler } from '../tracing/tracing.ts';
 import type { OffsetCommitter, OffsetTransaction, Transaction } from '../transactions/transaction.ts';
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { AwaitedFields } from './awaited-fields.ts';
 import { type ConsumerOptions, checkRack, type EndOffset, isOfGroup, PREFETCH_BYTES } from './consumer-options.ts';
+import { DeadLetters, type LetterClient } from './dead-letters.ts';
 import { runInTransactions } from './exactly-once.ts';
 import { checkAssignments, readersForAssignments } from './manual-assignment.ts';
 import { decodeMessage, type FieldsReader, type MessageDecoder } from './message-decoder.ts';
@@ -56,6 +58,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   /** Validates the keys and values of typed topics; undefined with codecs. */
   readonly #fields: AwaitedFields<K, V> | undefined;
   readonly #onClosed: () => void;
+  readonly #client: LetterClient;
+  readonly #fetcher: Fetcher;
   /** Ends all waiting operations when the caller's signal aborts or the consumer is closed. */
   readonly #aborter: LinkedAbortController;
   readonly #readers: ReaderSet;
@@ -68,8 +72,10 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   #iterating = false;
   /** Whether a position that moves without records wakes the loop. Only `until` and {@link progress} need that. */
   #watchesPositions = false;
-  /** Key of the message that was taken last, in bytes. */
-  #lastKey: Uint8Array | null = null;
+  /** The message that was taken last, in bytes. */
+  #lastBytes: RecordData | undefined;
+  /** Why the start or the last loop has failed, until the next one begins. */
+  #failure: string | undefined;
   #closing: Promise<void> | undefined;
 
   /** @throws MoldauError INVALID_ARGUMENT */
@@ -77,7 +83,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     source: ClientParts,
     options: ConsumerOptions<K, V>,
     onClosed: () => void,
-    readFields?: FieldsReader<K, V>,
+    readFields: FieldsReader<K, V> | undefined,
+    client: LetterClient,
   ) {
     checkUntil(options);
     const membership = isOfGroup(options) ? groupSettings(options) : undefined;
@@ -96,23 +103,22 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     this.#decoder = { key: codecOrBytes(key), value: codecOrBytes(value), onBadRecord };
     this.#fields = readFields && new AwaitedFields(readFields, arrived);
     this.#onClosed = onClosed;
+    this.#client = client;
     this.#aborter = new LinkedAbortController(options.signal);
     this.#aborter.addEventListener('abort', arrived);
-    this.#readers = new ReaderSet(
-      new Fetcher(
-        source,
-        {
-          prefetchBytes,
-          onCorrupt: onBadRecord === 'fail' ? 'fail' : 'skip',
-          topicTimeoutMs: reading.topicTimeoutMs,
-          isolation,
-          rack,
-          onOffsetOutOfRange: reading.reset === 'fail' ? 'none' : reading.reset,
-        },
-        { onArrival: arrived, onMoved: () => this.#watchesPositions && arrived() },
-      ),
-      (reader) => reader.prepare(source.ports, arrived),
+    this.#fetcher = new Fetcher(
+      source,
+      {
+        prefetchBytes,
+        onCorrupt: onBadRecord === 'fail' ? 'fail' : 'skip',
+        topicTimeoutMs: reading.topicTimeoutMs,
+        isolation,
+        rack,
+        onOffsetOutOfRange: reading.reset === 'fail' ? 'none' : reading.reset,
+      },
+      { onArrival: arrived, onMoved: () => this.#watchesPositions && arrived() },
     );
+    this.#readers = new ReaderSet(this.#fetcher, (reader) => reader.prepare(source.ports, arrived));
     const hooks = { readers: this.#readers, onUnreadable: this.#onUnreadable, changed: arrived };
     this.#membership = membership && new GroupMembership(source, membership, hooks);
   }
@@ -128,6 +134,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     this.#starting ??= this.#start().catch((error: unknown) => {
       // The caller may correct the reason, so the next start tries again.
       this.#starting = undefined;
+      this.#failure = errorText(error);
       throw error;
     });
     return this.#starting;
@@ -174,7 +181,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   /**
    * Passes each message to the handler, several at a time if `concurrency` allows it, until the signal aborts, the
    * consumer is closed, or all messages before `until` are handled. If the handler throws (after `retries`), the run
-   * ends with that error when the other handlers have finished. The group commits only offsets below which all records
+   * ends with that error when the other handlers have finished, unless it has a `deadLetterTopic`.
+   * The group commits only offsets below which all records
    * are handled. The next run or loop continues at the first record that was not. With `delivery: 'exactly-once'`
    * the handler also gets a transaction.
    *
@@ -191,6 +199,9 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   ): Promise<void> {
     const settings = runSettings(handler, options);
     if (settings.delivery !== 'at-least-once') this.#member();
+    const letters = this.#deadLetters(settings.deadLetterTopic);
+    // A record that would end the run becomes a letter.
+    const buriesBad = letters !== undefined && this.#decoder.onBadRecord === 'fail';
     this.#beginReading();
     try {
       this.#isLoopWaiting = true;
@@ -200,17 +211,20 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
         // Aborts the open transaction of an earlier process with the same id, which blocks the readers of its results. A
         // group that still waits for that process admits no member before its session timeout.
         if (isExactlyOnce(options)) await options.producer.transaction(() => undefined, { signal });
+        if (letters !== undefined) await letters.prepare(signal);
         await abortable(this.start(), signal);
         await this.#recover(signal);
         // What an earlier loop has got counts as processed, unless its transaction has failed.
         this.#readers.uncommitted.clear();
       });
+      const decoder: MessageDecoder<K, V> = buriesBad ? { ...this.#decoder, onBadRecord: 'raw' } : this.#decoder;
       const parts = {
         ports: this.#source.ports,
         readers: this.#readers,
         membership: this.#membership,
+        letters,
         aborter: this.#aborter,
-        take: (isWanted: (reader: PartitionReader) => boolean) => this.#takeWanted(isWanted),
+        take: (isWanted: (reader: PartitionReader) => boolean) => this.#takeWanted(isWanted, decoder),
         nextEvent: () => {
           this.#arrival = deferred();
           return this.#arrival.promise;
@@ -224,13 +238,32 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       } else if (isReady) {
         // Without exactly-once, the type of the handler has no second parameter.
         const handle = traced as (message: Message<K, V>) => unknown;
-        await new RecordRun<K, V>(parts, settings, handle).run();
+        await new RecordRun<K, V>(parts, settings, ({ message, badError }) =>
+          badError === undefined ? handle(message) : Promise.reject(badError),
+        ).run();
       }
       throwIfAborted(this.#aborter);
       this.#endReading();
     } catch (error) {
       await this.#endOfLoop(error);
+    } finally {
+      await letters?.close();
     }
+  }
+
+  /** Returns the state for a probe, at once. A consumer whose loop or run has thrown is `failed` until it reads again. */
+  health(): Health {
+    if (this.#aborter.aborted) return health('closed', 'the consumer is closed');
+    const failure = this.#failure ?? this.#membership?.failureText;
+    if (failure !== undefined) return health('failed', failure);
+    if (!this.#isStarted) {
+      const reason = this.#starting === undefined ? 'nothing reads it yet' : this.#source.metadata.probe()?.message;
+      return health('starting', reason ?? 'it has no assignment yet');
+    }
+    if (this.#membership?.isStalled)
+      return health('stalled', 'no record was finished or requested within maxPollIntervalMs');
+    const unread = this.#fetcher.unread;
+    return connectionHealth(this.#source.metadata, unread && partitionKey(unread));
   }
 
   /** Returns the offset of the next message; undefined while it is unknown. @throws MoldauError INVALID_ARGUMENT */
@@ -350,6 +383,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   async #start(): Promise<void> {
+    this.#failure = undefined;
     if (isOfGroup(this.#options)) {
       await abortable(this.#member().start(), this.#aborter);
       // A call outside of a loop starts the time within which the application must request records.
@@ -370,6 +404,22 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       this.#readers.add(readers);
     }
     this.#isStarted = true;
+  }
+
+  /** @throws MoldauError INVALID_ARGUMENT */
+  #deadLetters(topic: string | undefined): DeadLetters | undefined {
+    if (topic === undefined) return undefined;
+    const options = this.#options;
+    const read = isOfGroup(options) ? options.topics : options.assignments.map((each) => each.topic);
+    const isRead =
+      typeof read === 'function'
+        ? read(topic)
+        : read instanceof RegExp
+          ? topic.search(read) >= 0
+          : read.includes(topic);
+    if (isRead)
+      throw new MoldauError('INVALID_ARGUMENT', `deadLetterTopic must be another topic than ${topic}, which is read`);
+    return new DeadLetters(this.#client, { topic, group: this.#group });
   }
 
   /** Handler of batches whose records cannot be read; undefined if their error is thrown. */
@@ -398,6 +448,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   #beginReading(): void {
     if (this.#iterating) throw new MoldauError('INVALID_ARGUMENT', 'another loop reads this consumer: end it first');
     this.#iterating = true;
+    this.#failure = undefined;
   }
 
   #endReading(): void {
@@ -514,6 +565,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     this.#endReading();
     const { reason } = this.#aborter;
     if (reason?.code === 'CLOSED') return Promise.resolve({ done: true, value: undefined });
+    this.#failure = errorText(error);
     return Promise.reject(reason ?? error);
   }
 
@@ -532,24 +584,28 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   /** Takes the next message for a run, from a wanted partition. @throws MoldauError */
-  #takeWanted(isWanted: (reader: PartitionReader) => boolean): KeyedMessage<K, V> | undefined {
+  #takeWanted(
+    isWanted: (reader: PartitionReader) => boolean,
+    decoder: MessageDecoder<K, V>,
+  ): KeyedMessage<K, V> | undefined {
     throwIfAborted(this.#aborter);
     this.#membership?.throwFailure();
     do {
       const { current } = this.#readers;
       if (current === undefined || !isWanted(current)) continue;
       const before = { offset: current.position, leaderEpoch: current.positionEpoch };
-      const message = this.#takeMessage();
+      const message = this.#takeMessage(decoder);
       if (message === undefined) continue;
       const record = this.#readers.take(current, before);
-      return { message, key: this.#lastKey, record };
+      const badError = decoder === this.#decoder ? undefined : message.bad?.error;
+      return { message, bytes: present(this.#lastBytes, 'the bytes of a message'), badError, record };
     } while (this.#readers.selectReady(isWanted));
     this.#throwFailure();
     return undefined;
   }
 
   /** Returns the next message of the current partition; undefined at the end of a batch. */
-  #takeMessage(): Message<K, V> | undefined {
+  #takeMessage(decoder = this.#decoder): Message<K, V> | undefined {
     const reader = this.#readers.current;
     while (reader !== undefined && !reader.isHeld) {
       const waitingBytes = reader.waitingBytes;
@@ -558,10 +614,10 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
         this.#readers.grant(reader, waitingBytes - reader.waitingBytes);
         break;
       }
-      const message = this.#decode(reader, record);
+      const message = this.#decode(reader, record, decoder);
       if (message === 'stop') break;
       reader.pass(record);
-      this.#lastKey = record.key;
+      this.#lastBytes = record;
       if (message !== undefined) return message;
     }
     this.#throwFailure();
@@ -615,10 +671,10 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   /** Returns `stop` if the record waits for an asynchronous validator. @throws MoldauError BAD_RECORD */
-  #decode(reader: PartitionReader, record: BatchRecord): Message<K, V> | undefined | 'stop' {
-    if (this.#fields === undefined) return decodeMessage(this.#decoder, reader, record);
+  #decode(reader: PartitionReader, record: BatchRecord, decoder = this.#decoder): Message<K, V> | undefined | 'stop' {
+    if (this.#fields === undefined) return decodeMessage(decoder, reader, record);
     const fields = this.#fields.take(reader, record);
-    return fields === undefined ? 'stop' : decodeMessage(this.#decoder, reader, record, fields);
+    return fields === undefined ? 'stop' : decodeMessage(decoder, reader, record, fields);
   }
 
   /** Throws the failure of a partition when all its records before it are delivered. */

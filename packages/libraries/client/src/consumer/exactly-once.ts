@@ -3,13 +3,21 @@ import type { Producer } from '../producer/producer.ts';
 import type { Message } from '../record.ts';
 import type { OffsetCommitter, Transaction } from '../transactions/transaction.ts';
 import { delay, LinkedAbortController } from '../waiting.ts';
-import { isLoss, RecordRun, type RunParts } from './record-run.ts';
+import type { DeadLetters } from './dead-letters.ts';
+import { FailedRecords } from './failed-records.ts';
+import { isLoss, type KeyedMessage, RecordRun, type RunParts } from './record-run.ts';
 import { type RunSettings, retryWaitMs } from './run-options.ts';
 
 interface Participants<K, V, ProducedK, ProducedV> {
   readonly consumer: OffsetCommitter;
   readonly producer: Producer<ProducedK, ProducedV>;
   readonly handler: (message: Message<K, V>, transaction: Transaction<ProducedK, ProducedV>) => unknown;
+}
+
+/** Only with a dead-letter topic. */
+interface GivingUp {
+  readonly letters: DeadLetters;
+  readonly failed: FailedRecords;
 }
 
 interface Failure {
@@ -29,15 +37,18 @@ export async function runInTransactions<K, V, ProducedK, ProducedV>(
   settings: RunSettings,
   of: Participants<K, V, ProducedK, ProducedV>,
 ): Promise<void> {
-  const { ports } = parts;
+  const { ports, letters } = parts;
+  const givingUp = letters && { letters, failed: new FailedRecords(settings.retries) };
   let failures = 0;
   while (await parts.recover()) {
-    const failure = await runTransaction(parts, settings, of);
+    const failure = await runTransaction(parts, settings, of, givingUp);
     if (failure === undefined) {
+      givingUp?.failed.committed();
       failures = 0;
       continue;
     }
     const { error, isHandled } = failure;
+    const recordAttempts = givingUp?.failed.aborted(error);
     if (isHandled && error instanceof MoldauError && error.code === 'OUTCOME_UNKNOWN') {
       ports.logger.warn('consumer.commit_unanswered', { err: error });
       // Only the commit has this code: an unacknowledged record of a transaction has TIMED_OUT. The next transaction
@@ -46,10 +57,10 @@ export async function runInTransactions<K, V, ProducedK, ProducedV>(
       continue;
     }
     // A rebalance is no failure: the records of a partition that moved are handled by its new member.
-    if (!(isHandled && isLoss(error))) failures++;
+    if (!(isHandled && isLoss(error)) && recordAttempts === undefined) failures++;
     if (parts.aborter.aborted || failures > settings.retries) throw error;
-    const waitMs = retryWaitMs(settings, Math.max(failures, 1));
-    ports.logger.warn('consumer.transaction_failed', { attempts: failures, waitMs, err: error });
+    const waitMs = recordAttempts === 0 ? 0 : retryWaitMs(settings, recordAttempts ?? Math.max(failures, 1));
+    ports.logger.warn('consumer.transaction_failed', { attempts: recordAttempts ?? failures, waitMs, err: error });
     const aborter = new LinkedAbortController(settings.signal, parts.aborter);
     await delay(ports.timers, waitMs, aborter).catch(() => undefined);
     aborter.unlink();
@@ -60,13 +71,18 @@ async function runTransaction<K, V, ProducedK, ProducedV>(
   parts: RunParts<K, V>,
   settings: RunSettings,
   of: Participants<K, V, ProducedK, ProducedV>,
+  givingUp: GivingUp | undefined,
 ): Promise<Failure | undefined> {
   let run: RecordRun<K, V> | undefined;
   let isHandled = false;
   try {
     await of.producer.transaction(async (transaction) => {
-      run = new RecordRun(parts, settings, (message) => of.handler(message, transaction));
-      const count = await run.runTransaction();
+      run = new RecordRun(parts, settings, (taken) =>
+        givingUp === undefined
+          ? of.handler(taken.message, transaction)
+          : handleOrGiveUp(taken, transaction, of.handler, givingUp),
+      );
+      const count = await run.runTransaction((message) => givingUp?.failed.isLast(message) === true);
       isHandled = true;
       if (count > 0) await transaction.commitOffsets(of.consumer);
     });
@@ -75,5 +91,21 @@ async function runTransaction<K, V, ProducedK, ProducedV>(
   } catch (error) {
     run?.release(false);
     return { error, isHandled };
+  }
+}
+
+async function handleOrGiveUp<K, V, ProducedK, ProducedV>(
+  { message, bytes, badError }: KeyedMessage<K, V>,
+  transaction: Transaction<ProducedK, ProducedV>,
+  handler: Participants<K, V, ProducedK, ProducedV>['handler'],
+  { letters, failed }: GivingUp,
+): Promise<void> {
+  const failures = failed.begin(message, badError);
+  if (failures !== undefined) return await letters.send({ message, bytes, ...failures }, transaction);
+  try {
+    await handler(message, transaction);
+  } catch (error) {
+    if (transaction.failure === undefined) failed.blame(message, error);
+    throw error;
   }
 }

@@ -1,4 +1,5 @@
 import type { AbortSignalLike } from '@moldau/base';
+import type { RecordData } from '@moldau/records';
 import { MoldauError } from '../errors.ts';
 import type { PartitionReader } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
@@ -8,14 +9,17 @@ import { partitionKey } from '../partition-name.ts';
 import type { ClientPorts } from '../ports.ts';
 import { murmur2 } from '../producer/murmur2.ts';
 import type { Message } from '../record.ts';
-import { deferred, delay, LinkedAbortController, throwIfAborted } from '../waiting.ts';
+import { abortable, deferred, delay, LinkedAbortController, throwIfAborted } from '../waiting.ts';
+import type { DeadLetters } from './dead-letters.ts';
 import { RecordLanes } from './record-lanes.ts';
 import { type RunSettings, retryWaitMs } from './run-options.ts';
 
-/** A message with its key in bytes. */
+/** A message with its bytes. */
 export interface KeyedMessage<K, V> {
   readonly message: Message<K, V>;
-  readonly key: Uint8Array | null;
+  readonly bytes: RecordData;
+  /** Why the record cannot be decoded, if it is to become a dead letter for that. */
+  readonly badError: MoldauError | undefined;
   readonly record: TakenRecord;
 }
 
@@ -24,6 +28,8 @@ export interface RunParts<K, V> {
   readonly ports: ClientPorts;
   readonly readers: ReaderSet;
   readonly membership: GroupMembership | undefined;
+  /** Undefined without a dead-letter topic. */
+  readonly letters: DeadLetters | undefined;
   /** Aborts when the consumer ends. */
   readonly aborter: AbortSignalLike;
   /** Takes the next record of a wanted partition; undefined if none has arrived. @throws MoldauError */
@@ -57,18 +63,20 @@ const RECORDS_PER_TURN = 200;
 export class RecordRun<K, V> {
   readonly #parts: RunParts<K, V>;
   readonly #settings: RunSettings;
-  readonly #handler: (message: Message<K, V>) => unknown;
+  readonly #handler: (taken: KeyedMessage<K, V>) => unknown;
   readonly #lanes: RecordLanes<Job<K, V>>;
   readonly #aborter: LinkedAbortController;
   /** All records of a transaction. Their partitions are kept until it ends. Undefined without a transaction. */
   readonly #held: TakenRecord[] | undefined;
   /** Time at which the first of them was taken. */
   #heldSinceMs = Infinity;
+  #isLast: (message: Message<K, V>) => boolean = () => false;
+  #hasLast = false;
   /** Records in handlers, with the time at which the current attempt began. The oldest one is first. */
   readonly #busy = new Map<TakenRecord, number>();
   #failure: { readonly error: unknown } | undefined;
 
-  constructor(parts: RunParts<K, V>, settings: RunSettings, handler: (message: Message<K, V>) => unknown) {
+  constructor(parts: RunParts<K, V>, settings: RunSettings, handler: (taken: KeyedMessage<K, V>) => unknown) {
     this.#parts = parts;
     this.#settings = settings;
     this.#handler = handler;
@@ -99,9 +107,11 @@ export class RecordRun<K, V> {
    * Handles the records of one transaction: those that arrive within {@link TRANSACTION_MS} of the first one, as long as
    * there are any. Returns their number; 0 if the signal aborted before the first one. {@link release} must follow.
    *
+   * @param isLast whether the transaction ends with this record
    * @throws the error of a handler; MoldauError
    */
-  async runTransaction(): Promise<number> {
+  async runTransaction(isLast: (message: Message<K, V>) => boolean): Promise<number> {
+    this.#isLast = isLast;
     const { signal } = this.#settings;
     const { wake, nextEvent } = this.#parts;
     signal?.addEventListener('abort', wake);
@@ -133,7 +143,7 @@ export class RecordRun<K, V> {
   /** Whether the transaction gets no more records. */
   #isFull(nowMs: number): boolean {
     if (this.#held === undefined) return false;
-    return this.#settings.signal?.aborted === true || nowMs >= this.#heldSinceMs + TRANSACTION_MS;
+    return this.#hasLast || this.#settings.signal?.aborted === true || nowMs >= this.#heldSinceMs + TRANSACTION_MS;
   }
 
   async #takeAll(): Promise<void> {
@@ -162,7 +172,7 @@ export class RecordRun<K, V> {
     const isWanted = (reader: PartitionReader): boolean =>
       readers.takenCount(reader) < TAKEN_MAX &&
       (this.#settings.orderBy === 'key' || !this.#lanes.has(partitionKey(reader)));
-    while (this.#lanes.room > 0) {
+    while (this.#lanes.room > 0 && !this.#hasLast) {
       const taken = take(isWanted);
       if (taken === undefined) break;
       const lane = this.#laneOf(taken);
@@ -171,12 +181,13 @@ export class RecordRun<K, V> {
       if (this.#held === undefined) continue;
       taken.record.isBusy = true;
       this.#held.push(taken.record);
+      this.#hasLast = this.#isLast(taken.message);
       this.#heldSinceMs = Math.min(this.#heldSinceMs, this.#parts.ports.clock.nowMs());
     }
     return records;
   }
 
-  #laneOf({ record: { reader }, key }: KeyedMessage<K, V>): string | undefined {
+  #laneOf({ record: { reader }, bytes: { key } }: KeyedMessage<K, V>): string | undefined {
     if (this.#settings.orderBy === 'partition') return partitionKey(reader);
     // Keys with the same hash only wait for each other without need.
     return key === null ? undefined : `${partitionKey(reader)} ${murmur2(key)}`;
@@ -218,14 +229,15 @@ export class RecordRun<K, V> {
     return !(this.#aborter.aborted || isDropped || (reader.withheld && this.#held === undefined));
   }
 
-  async #handle({ message, record, lane }: Job<K, V>): Promise<void> {
+  async #handle(job: Job<K, V>): Promise<void> {
+    const { message, record, lane } = job;
     const { ports, readers, membership, wake } = this.#parts;
     // A transaction is repeated as a whole.
     const retries = this.#held === undefined ? this.#settings.retries : 0;
     for (let attempts = 1; this.#mayHandle(record); attempts++) {
       record.isBusy = true;
       this.#busy.set(record, ports.clock.nowMs());
-      const failure = await this.#attempt(message);
+      const failure = await this.#attempt(job);
       this.#busy.delete(record);
       record.isBusy = this.#held !== undefined;
       if (failure === undefined) {
@@ -238,8 +250,10 @@ export class RecordRun<K, V> {
         ports.logger.warn('consumer.handler_failed', { topic, partition, offset: Number(offset), err: failure.error });
         break;
       }
-      if (attempts > retries) {
-        this.#fail(failure.error);
+      if (attempts > retries || job.badError !== undefined) {
+        const letters = this.#held === undefined ? this.#parts.letters : undefined;
+        if (letters === undefined) this.#fail(failure.error);
+        else await this.#giveUp(job, letters, { attempts, error: failure.error });
         break;
       }
       const waitMs = retryWaitMs(this.#settings, attempts);
@@ -255,9 +269,32 @@ export class RecordRun<K, V> {
     wake();
   }
 
-  async #attempt(message: Message<K, V>): Promise<{ readonly error: unknown } | undefined> {
+  /** Writes the dead letter, after which the record counts as processed. */
+  async #giveUp(
+    { message, bytes, record }: Job<K, V>,
+    letters: DeadLetters,
+    failure: { readonly attempts: number; readonly error: unknown },
+  ): Promise<void> {
+    if (!this.#mayHandle(record)) {
+      // The handler may have failed only because the run ends. Whoever reads the partition next gets the record.
+      const { topic, partition, offset } = message;
+      const fields = { topic, partition, offset: Number(offset), err: failure.error };
+      this.#parts.ports.logger.warn('consumer.handler_failed', fields);
+      return;
+    }
+    record.isBusy = true;
     try {
-      await this.#handler(message);
+      await abortable(letters.send({ message, bytes, ...failure }), this.#parts.aborter);
+      record.isProcessed = true;
+    } catch (error) {
+      this.#fail(error);
+    }
+    record.isBusy = false;
+  }
+
+  async #attempt(job: Job<K, V>): Promise<{ readonly error: unknown } | undefined> {
+    try {
+      await this.#handler(job);
       return undefined;
     } catch (error) {
       return { error };

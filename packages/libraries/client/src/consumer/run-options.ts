@@ -1,5 +1,6 @@
 import { type AbortSignalLike, exponentialBackoffMs } from '@moldau/base';
 import { checkObject, kindOf } from '../checks.ts';
+import { checkTopicName } from '../cluster/topic-name.ts';
 import { MoldauError } from '../errors.ts';
 import type { Producer } from '../producer/producer.ts';
 
@@ -34,13 +35,20 @@ export interface RunOptions {
   readonly retries?: number;
   /** Time before the first retry of a record, in ms; default 100. It doubles with each further one, up to 30,000. */
   readonly retryBackoffMs?: number;
+  /**
+   * Topic for records whose handler has thrown after `retries`, and for those that cannot be decoded unless `onBadRecord`
+   * is set to `skip` or `raw`. The run copies them there with their errors, and goes on. It creates the topic if it is
+   * missing. Default: none, so that such a record ends the run.
+   */
+  readonly deadLetterTopic?: string;
   /** Ends the run without an error: it takes no more records, and resolves when the current handlers have finished. */
   readonly signal?: AbortSignalLike;
 }
 
 /**
  * Options of {@link Consumer.run} with transactions. The consumer needs `autoCommit: false`. `retries` counts the failed
- * transactions in succession.
+ * transactions in succession. With a `deadLetterTopic` it also counts the failures of each record, and letters are part of
+ * the transactions.
  */
 export interface ExactlyOnceOptions<K, V> extends Omit<RunOptions, 'delivery'> {
   readonly delivery: 'exactly-once';
@@ -55,7 +63,10 @@ export function isExactlyOnce<K, V>(
 }
 
 /** Options with their defaults. */
-export interface RunSettings extends Required<Omit<RunOptions, 'signal' | 'delivery'>>, Pick<RunOptions, 'signal'> {
+export interface RunSettings
+  extends Required<Omit<RunOptions, 'signal' | 'delivery' | 'deadLetterTopic'>>,
+    Pick<RunOptions, 'signal'> {
+  readonly deadLetterTopic: string | undefined;
   readonly delivery: Delivery;
 }
 
@@ -73,7 +84,8 @@ export function runSettings<K, V>(handler: unknown, options: RunOptions | Exactl
   if (typeof handler !== 'function') throw invalid(`the handler of a run must be a function, not ${kindOf(handler)}`);
   checkObject('options', options);
   const { delivery = 'at-least-once', concurrency = 1, orderBy = 'partition', signal } = options;
-  const { retries = 0, retryBackoffMs = 100 } = options;
+  const { retries = 0, retryBackoffMs = 100, deadLetterTopic } = options;
+  if (deadLetterTopic !== undefined) checkTopicName(deadLetterTopic);
   if (!DELIVERIES.includes(delivery))
     throw invalid(`delivery must be one of ${DELIVERIES.join(', ')}, not ${String(delivery)}`);
   if (orderBy !== 'partition' && orderBy !== 'key')
@@ -86,7 +98,7 @@ export function runSettings<K, V>(handler: unknown, options: RunOptions | Exactl
     throw invalid('with delivery at-most-once a record is not handled again: leave out retries');
   if (isExactlyOnce(options) && !(options.producer instanceof Object))
     throw invalid('with delivery exactly-once the option producer is required: a producer with a transactionalId');
-  return { delivery, concurrency, orderBy, retries, retryBackoffMs, ...(signal && { signal }) };
+  return { delivery, concurrency, orderBy, retries, retryBackoffMs, deadLetterTopic, ...(signal && { signal }) };
 }
 
 function invalid(message: string): MoldauError {

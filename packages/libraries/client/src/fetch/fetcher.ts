@@ -5,6 +5,7 @@ import type { Isolation } from '../cluster/isolation.ts';
 import type { LeaderSource } from '../cluster/leader-calls.ts';
 import { EARLIEST, LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { errorFromCall, errorFromWire, MoldauError } from '../errors.ts';
+import { isRetrying } from '../health.ts';
 import { backoffMs } from '../waiting.ts';
 import { FetchStream } from './fetch-stream.ts';
 import type { PartitionReader } from './partition-reader.ts';
@@ -90,6 +91,12 @@ export class Fetcher {
     this.#options = options;
     this.#events = events;
     this.#unsubscribe = source.metadata.onChange(() => this.#workSoon());
+  }
+
+  /** A partition that cannot be read now. */
+  get unread(): PartitionReader | undefined {
+    const nowMs = this.#source.ports.clock.nowMs();
+    return [...this.#states.values()].find((state) => isRetrying(state, nowMs))?.reader;
   }
 
   add(readers: readonly PartitionReader[]): void {

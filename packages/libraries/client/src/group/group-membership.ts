@@ -4,7 +4,7 @@ import type { CommittedOffset, OffsetAndMetadata } from '../coordinator/committe
 import { Coordinator } from '../coordinator/coordinator.ts';
 import { groupError } from '../coordinator/group-errors.ts';
 import { fetchCommitted } from '../coordinator/group-offsets.ts';
-import { MoldauError } from '../errors.ts';
+import { errorText, MoldauError } from '../errors.ts';
 import type { OnUnreadable } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
 import type { PartitionName } from '../partition-name.ts';
@@ -106,6 +106,15 @@ export class GroupMembership {
 
   get hasFailed(): boolean {
     return this.#failure !== undefined;
+  }
+
+  get failureText(): string | undefined {
+    return this.#failure && errorText(this.#failure.error);
+  }
+
+  /** Whether the application has had its current records for longer than the group allows. */
+  get isStalled(): boolean {
+    return this.#nowMs() >= this.#busySinceMs + this.#settings.maxPollIntervalMs;
   }
 
   throwFailure(): void {

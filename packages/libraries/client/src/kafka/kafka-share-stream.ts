@@ -150,6 +150,10 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
     const pushes = response.responses.flatMap(({ topicId, partitions }) =>
       partitions.flatMap((data) => this.#pushOf(topicId, data, response) ?? []),
     );
+    // An empty push tells the worker that the leader has the subscription.
+    const pushed = new Set(pushes.map(({ subscription }) => subscription));
+    for (const { subscription } of added)
+      if (!pushed.has(subscription)) pushes.push(SharePush.create({ subscription }));
     this.#emit({ pushes, results: [] });
   }
 

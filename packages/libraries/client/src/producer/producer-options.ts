@@ -1,6 +1,13 @@
-import type { Codec } from '@moldau/base';
+import type { AbortSignalLike, Codec } from '@moldau/base';
 import { checkText } from '../checks.ts';
+import type { DelayOptions } from '../delays.ts';
 import { MoldauError } from '../errors.ts';
+
+/** Options of `producer.send`. */
+export interface SendOptions extends DelayOptions {
+  /** Ends the waiting. The record may still be written. */
+  readonly signal?: AbortSignalLike;
+}
 
 /** Condition for an acknowledgement: none, appended by the leader, or replicated to all in-sync replicas. */
 export type Acks = 0 | 1 | 'all';
@@ -79,6 +86,11 @@ export interface ProducerOptions<K = Uint8Array, V = Uint8Array> extends Partial
    * batch. Each accepted record is counted in exactly one report. Must not throw.
    */
   readonly onDelivery?: (report: DeliveryReport) => void;
+  /**
+   * What happens to a record whose header `deliver-at` or `deliver-after` cannot be read. Default `fail`: it is rejected with
+   * BAD_RECORD. `send` is for programs that pass on the records of others.
+   */
+  readonly onBadDelay?: 'fail' | 'send';
   /**
    * Permanent name of this producer for transactions: it then sends records only in `transaction(...)`. A producer that
    * is started with the same name aborts the open transaction of the earlier one, whose later calls fail with

@@ -1,12 +1,22 @@
 import { type AbortSignalLike, assert, type Codec, type Timer } from '@moldau/base';
+import type { RecordHeader } from '@moldau/records';
 import type { BrokerCalls } from '../cluster/broker-calls.ts';
 import type { ClusterMetadata, KnownTopic } from '../cluster/cluster-metadata.ts';
 import type { Connections } from '../cluster/connections.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { codecOrBytes } from '../codec.ts';
+import { checkDelayHeaders, type DelayOptions, delayHeader, isDelayHeader } from '../delays.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
-import { type EncodedRecord, encodeRecord, type ProducerRecord, type RecordMetadata } from '../record.ts';
+import {
+  CopiedRecord,
+  type EncodedRecord,
+  encodeRecord,
+  type ProducerRecord,
+  type RecordMetadata,
+  recordBytesMax,
+  withHeaders,
+} from '../record.ts';
 import type { Transaction } from '../transactions/transaction.ts';
 import { Transactions } from '../transactions/transactions.ts';
 import type { Registrations } from '../typed/registrations.ts';
@@ -19,8 +29,15 @@ import { PartitionQueue } from './partition-queue.ts';
 import { partitionOfKey, StickyPartition } from './partitioner.ts';
 import { PendingRecords, type Unplaced } from './pending-records.ts';
 import { isUnawaited, ProducerBatch, type RecordSettlement } from './producer-batch.ts';
-import { type ProducerLimits, type ProducerOptions, producerLimits, transactionOptions } from './producer-options.ts';
+import {
+  type ProducerLimits,
+  type ProducerOptions,
+  producerLimits,
+  type SendOptions,
+  transactionOptions,
+} from './producer-options.ts';
 import { Sender } from './sender.ts';
+import type { StartingWorkers } from './starting-workers.ts';
 import { acceptTraced } from './traced-record.ts';
 
 /** Objects that a producer shares with its client. */
@@ -31,12 +48,12 @@ export interface ProducerContext {
   readonly metadata: ClusterMetadata;
   /** Undefined without a registry. */
   readonly registrations: Registrations | undefined;
-  /** Whether clients of the cluster have to add partitions to transactions. */
-  readonly addsPartitions: boolean;
+  readonly startingWorkers: StartingWorkers;
+  readonly isKafka: boolean;
   readonly onClosed: () => void;
 }
 
-/** Records that wait for the metadata of their topic, in order. */
+/** Records that wait for the metadata of their topic or for its workers, in order. */
 interface UnknownTopic {
   readonly records: Unplaced[];
   readonly placed: Promise<void>;
@@ -71,6 +88,9 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #missingMs: number | undefined;
   readonly #codecs: { readonly key: Codec<K>; readonly value: Codec<V> };
   readonly #onDelivery: ProducerOptions<K, V>['onDelivery'];
+  readonly #checksDelays: boolean;
+  /** Warnings about delays that were logged. */
+  readonly #warned = new Set<string>();
   readonly #pool: BufferPool;
   readonly #sender: Sender;
   readonly #transactions: Transactions<K, V> | undefined;
@@ -96,6 +116,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     this.#missingMs = options.topicTimeoutMs;
     this.#codecs = { key: codecOrBytes(options.key), value: codecOrBytes(options.value) };
     this.#onDelivery = options.onDelivery;
+    this.#checksDelays = options.onBadDelay !== 'send';
     this.#failureLog = new FailureLog(context.ports);
     this.#pending = new PendingRecords(context.ports, this.#limits.deliveryTimeoutMs, {
       onReady: (topic, unplaced) => this.#route(topic, unplaced),
@@ -103,11 +124,12 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     });
     const transactional = transactionOptions(options, this.#limits);
     if (transactional !== undefined) {
-      const { addsPartitions } = context;
+      // Clients of the Kafka protocol have to add partitions to transactions.
+      const addsPartitions = context.isKafka;
       const settings = { ...transactional, addsPartitions, timeoutMs: this.#limits.deliveryTimeoutMs };
       this.#transactions = new Transactions(context, settings, {
-        send: (topic, record) => this.#send(topic, record, undefined),
-        enqueue: (topic, record) => this.#enqueue(topic, record),
+        send: (topic, record, delay) => this.#send(topic, record, delay, undefined),
+        enqueue: (topic, record, delay) => this.#enqueue(topic, record, delay),
         ready: (signal) => this.ready({ signal }),
         flush: () => this.#flushed(),
         drop: (error) => {
@@ -132,47 +154,37 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
 
   /**
    * Sends a record and resolves when it is acknowledged according to `acks`. When the signal aborts, only the waiting
-   * ends: the record may still be written. A typed topic validates and encodes the record in place of the codecs.
+   * ends: the record may still be written. A typed topic validates and encodes the record in place of the codecs. With
+   * `delay` or `at`, workers get the record later.
    *
    * @throws MoldauError by rejection: BAD_RECORD, INVALID_ARGUMENT, UNKNOWN_TOPIC_OR_PARTITION, MESSAGE_TOO_LARGE,
    * TIMED_OUT (not written), OUTCOME_UNKNOWN (possibly written), INCOMPATIBLE_SCHEMA, ABORTED, CLOSED, and the broker's
    * rejections
    */
-  send(
-    topic: string,
-    record: ProducerRecord<K, V>,
-    options?: { readonly signal?: AbortSignalLike },
-  ): Promise<RecordMetadata>;
+  send(topic: string, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata>;
   send<Key, Value>(
     topic: TypedTopic<Key, unknown, Value, unknown>,
     record: NoInfer<ProducerRecord<Key, Value>>,
-    options?: { readonly signal?: AbortSignalLike },
+    options?: SendOptions,
   ): Promise<RecordMetadata>;
   // Repeated, because `Parameters` and the types of mocks see only the last overload.
-  send(
-    topic: string,
-    record: ProducerRecord<K, V>,
-    options?: { readonly signal?: AbortSignalLike },
-  ): Promise<RecordMetadata>;
-  send(
-    topic: string | TypedTopic,
-    record: ProducerRecord<K, V>,
-    options: { readonly signal?: AbortSignalLike } = {},
-  ): Promise<RecordMetadata> {
+  send(topic: string, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata>;
+  send(topic: string | TypedTopic, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata> {
     return this.#transactions === undefined
-      ? this.#send(topic, record, options.signal)
+      ? this.#send(topic, record, options, options?.signal)
       : Promise.reject(this.#onlyInTransactions());
   }
 
   #send(
     to: string | TypedTopic,
     record: ProducerRecord<K, V>,
+    delay: DelayOptions | undefined,
     signal: AbortSignalLike | undefined,
   ): Promise<RecordMetadata> {
     const { promise, resolve, reject } = deferred<RecordMetadata>();
     try {
       throwIfAborted(signal);
-      const encoded = this.#encode(to, record);
+      const encoded = this.#encode(to, record, delay);
       const topic = typeof to === 'string' ? to : to.name;
       const channel = this.#context.ports.tracing?.send;
       if (channel?.hasSubscribers) {
@@ -215,19 +227,20 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
    *
    * @throws MoldauError BAD_RECORD, INVALID_ARGUMENT, MESSAGE_TOO_LARGE, CLOSED
    */
-  enqueue(topic: string, record: ProducerRecord<K, V>): boolean;
+  enqueue(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): boolean;
   enqueue<Key, Value>(
     topic: TypedTopic<Key, unknown, Value, unknown>,
     record: NoInfer<ProducerRecord<Key, Value>>,
+    options?: DelayOptions,
   ): boolean;
-  enqueue(topic: string, record: ProducerRecord<K, V>): boolean;
-  enqueue(topic: string | TypedTopic, record: ProducerRecord<K, V>): boolean {
+  enqueue(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): boolean;
+  enqueue(topic: string | TypedTopic, record: ProducerRecord<K, V>, options?: DelayOptions): boolean {
     if (this.#transactions !== undefined) throw this.#onlyInTransactions();
-    return this.#enqueue(topic, record);
+    return this.#enqueue(topic, record, options);
   }
 
-  #enqueue(to: string | TypedTopic, record: ProducerRecord<K, V>): boolean {
-    const encoded = this.#encode(to, record);
+  #enqueue(to: string | TypedTopic, record: ProducerRecord<K, V>, delay: DelayOptions | undefined): boolean {
+    const encoded = this.#encode(to, record, delay);
     const topic = typeof to === 'string' ? to : to.name;
     if (!this.#hasRoom(encoded.bytesMax)) {
       this.#rejectedBytes = encoded.bytesMax;
@@ -334,14 +347,44 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     this.#settledListeners.delete(listener);
   }
 
-  #encode(topic: string | TypedTopic, record: ProducerRecord<K, V>): EncodedRecord {
+  #encode(to: string | TypedTopic, record: ProducerRecord<K, V>, delay: DelayOptions | undefined): EncodedRecord {
     this.#throwIfClosed();
     const { ports, registrations } = this.#context;
     const nowMs = ports.clock.wallMs();
-    if (isTypedTopic(topic))
-      return this.#checkSize(topic.name, encodeTypedRecord(topic, record, { registrations, nowMs }));
-    checkTopicName(topic);
-    return this.#checkSize(topic, encodeRecord(topic, record, this.#codecs, nowMs));
+    const isTyped = isTypedTopic(to);
+    const topic = isTyped ? to.name : to;
+    if (!isTyped) checkTopicName(topic);
+    if (record instanceof CopiedRecord) {
+      const { data } = record;
+      return this.#checkSize(topic, { data, timestamp: nowMs, partition: undefined, bytesMax: recordBytesMax(data) });
+    }
+    const encoded = isTyped
+      ? encodeTypedRecord(to, record, { registrations, nowMs })
+      : encodeRecord(topic, record, this.#codecs, nowMs);
+    if ('delay' in record || 'at' in record) {
+      this.#warnOnce('producer.delay_misplaced', topic, 'delay and at are options: send(topic, record, { delay })');
+    }
+    const added = delay && delayHeader(topic, delay, record.timestamp === undefined ? undefined : nowMs);
+    const isDelayed = added !== undefined || encoded.data.headers.some(isDelayHeader);
+    return this.#checkSize(topic, isDelayed ? this.#delayed(topic, encoded, added) : encoded);
+  }
+
+  /** @throws MoldauError BAD_RECORD */
+  #delayed(topic: string, record: EncodedRecord, added: RecordHeader | undefined): EncodedRecord {
+    const { headers } = record.data;
+    if (added === undefined && this.#checksDelays) checkDelayHeaders(topic, headers);
+    if (this.#context.isKafka) {
+      this.#warnOnce('producer.delay_needs_moldau', topic, 'only Moldau delays jobs: on Apache Kafka they run at once');
+    }
+    // The option replaces the delay that a job had, whose headers are sent again.
+    return added === undefined
+      ? record
+      : withHeaders(topic, record, [...headers.filter((each) => !isDelayHeader(each)), added]);
+  }
+
+  #warnOnce(event: string, topic: string, reason: string): void {
+    if (!this.#warned.has(event)) this.#context.ports.logger.warn(event, { topic, reason });
+    this.#warned.add(event);
   }
 
   #checkSize(topic: string, encoded: EncodedRecord): EncodedRecord {
@@ -409,12 +452,16 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const known = this.#context.metadata.topic(topic);
     const unknown = this.#unknown.get(topic);
     if (unknown !== undefined) unknown.records.push(unplaced);
-    else if (known === undefined || (unplaced.record.partition ?? 0) >= known.partitionCount) {
+    else if (
+      known === undefined ||
+      (unplaced.record.partition ?? 0) >= known.partitionCount ||
+      this.#context.startingWorkers.has(topic)
+    ) {
       this.#learnTopic(topic, unplaced);
     } else this.#place(known, unplaced);
   }
 
-  /** Also used for a topic that may have grown: the record is for a partition that it did not have. */
+  /** Also used for a topic that may have grown, because the record is for a partition that it did not have, or whose workers are starting. */
   #learnTopic(topic: string, first: Unplaced): void {
     const records = [first];
     const asked = this.#context.metadata.awaitTopic(topic, {
@@ -423,16 +470,21 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       signal: this.#aborter,
       partitionsMin: (first.record.partition ?? 0) + 1,
     });
-    const placed = asked.then(
-      (known) => {
-        this.#unknown.delete(topic);
-        for (const each of records) this.#place(known, each);
-      },
-      (error: unknown) => {
-        this.#unknown.delete(topic);
-        this.#failUnplaced(topic, records, failureOf(error, topic));
-      },
-    );
+    const fail = (error: unknown): void => {
+      this.#unknown.delete(topic);
+      this.#failUnplaced(topic, records, failureOf(error, topic));
+    };
+    const place = (known: KnownTopic): Promise<void> | undefined => {
+      const { startingWorkers, metadata } = this.#context;
+      if (startingWorkers.has(topic)) {
+        const limits = { timeoutMs: this.#limits.deliveryTimeoutMs, signal: this.#aborter };
+        return startingWorkers.wait(topic, limits).then(() => place(metadata.topic(topic) ?? known), fail);
+      }
+      this.#unknown.delete(topic);
+      for (const each of records) this.#place(known, each);
+      return undefined;
+    };
+    const placed = asked.then(place, fail);
     this.#unknown.set(topic, { records, placed });
   }
 

@@ -1,5 +1,6 @@
 import type { AbortSignalLike } from '@moldau/base';
 import type { OffsetAndMetadata } from '../coordinator/committed-offset.ts';
+import type { DelayOptions } from '../delays.ts';
 import { MoldauError } from '../errors.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
 import type { TypedTopic } from '../typed/typed-topic.ts';
@@ -32,9 +33,18 @@ export interface OffsetCommitter {
 
 /** Parts of the producer that a transaction uses. */
 export interface TransactionParts<K, V> {
-  readonly send: (topic: string | TypedTopic, record: ProducerRecord<K, V>) => Promise<RecordMetadata>;
-  readonly enqueue: (topic: string | TypedTopic, record: ProducerRecord<K, V>) => boolean;
+  readonly send: (
+    topic: string | TypedTopic,
+    record: ProducerRecord<K, V>,
+    delay: DelayOptions | undefined,
+  ) => Promise<RecordMetadata>;
+  readonly enqueue: (
+    topic: string | TypedTopic,
+    record: ProducerRecord<K, V>,
+    delay: DelayOptions | undefined,
+  ) => boolean;
   readonly ready: () => Promise<void>;
+  readonly failure: () => MoldauError | undefined;
   readonly commitOffsets: (
     consumer: OffsetCommitter,
     offsets: readonly OffsetAndMetadata[] | undefined,
@@ -54,22 +64,28 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
     this.#parts = parts;
   }
 
+  /** The first failure, after which the transaction can only be aborted; undefined while it can be committed. */
+  get failure(): MoldauError | undefined {
+    return this.#parts.failure();
+  }
+
   /**
    * Sends a record in the transaction. Resolves with its position when it is in the log; consumers get it after the
    * commit. Records that are not awaited are part of the transaction too.
    *
    * @throws MoldauError by rejection, like `producer.send`. The transaction can then only be aborted
    */
-  send(topic: string, record: ProducerRecord<K, V>): Promise<RecordMetadata>;
+  send(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): Promise<RecordMetadata>;
   send<Key, Value>(
     topic: TypedTopic<Key, unknown, Value, unknown>,
     record: NoInfer<ProducerRecord<Key, Value>>,
+    options?: DelayOptions,
   ): Promise<RecordMetadata>;
   // Repeated, because `Parameters` and the types of mocks see only the last overload.
-  send(topic: string, record: ProducerRecord<K, V>): Promise<RecordMetadata>;
-  send(topic: string | TypedTopic, record: ProducerRecord<K, V>): Promise<RecordMetadata> {
+  send(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): Promise<RecordMetadata>;
+  send(topic: string | TypedTopic, record: ProducerRecord<K, V>, options?: DelayOptions): Promise<RecordMetadata> {
     if (this.#hasEnded) return Promise.reject(endedError());
-    const sent = this.#parts.send(topic, record);
+    const sent = this.#parts.send(topic, record, options);
     // If the caller does not await the record, transaction() throws its error.
     sent.catch(() => undefined);
     return sent;
@@ -81,15 +97,16 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
    *
    * @throws MoldauError like `producer.enqueue`, or an earlier failure. The transaction can then only be aborted
    */
-  enqueue(topic: string, record: ProducerRecord<K, V>): boolean;
+  enqueue(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): boolean;
   enqueue<Key, Value>(
     topic: TypedTopic<Key, unknown, Value, unknown>,
     record: NoInfer<ProducerRecord<Key, Value>>,
+    options?: DelayOptions,
   ): boolean;
-  enqueue(topic: string, record: ProducerRecord<K, V>): boolean;
-  enqueue(topic: string | TypedTopic, record: ProducerRecord<K, V>): boolean {
+  enqueue(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): boolean;
+  enqueue(topic: string | TypedTopic, record: ProducerRecord<K, V>, options?: DelayOptions): boolean {
     if (this.#hasEnded) throw endedError();
-    return this.#parts.enqueue(topic, record);
+    return this.#parts.enqueue(topic, record, options);
   }
 
   /** Resolves when there is space for the record that {@link enqueue} rejected last. @throws MoldauError by rejection */

@@ -2,6 +2,7 @@ import { type AbortSignalLike, assert } from '@moldau/base';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { OffsetAndMetadata } from '../coordinator/committed-offset.ts';
 import { isFencing, transactionError } from '../coordinator/transaction-errors.ts';
+import type { DelayOptions } from '../delays.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
 import type { TypedTopic } from '../typed/typed-topic.ts';
@@ -21,8 +22,16 @@ export interface TransactionSettings {
 
 /** Parts of the producer that its transactions use. */
 export interface TransactionHooks<K, V> {
-  readonly send: (topic: string | TypedTopic, record: ProducerRecord<K, V>) => Promise<RecordMetadata>;
-  readonly enqueue: (topic: string | TypedTopic, record: ProducerRecord<K, V>) => boolean;
+  readonly send: (
+    topic: string | TypedTopic,
+    record: ProducerRecord<K, V>,
+    delay: DelayOptions | undefined,
+  ) => Promise<RecordMetadata>;
+  readonly enqueue: (
+    topic: string | TypedTopic,
+    record: ProducerRecord<K, V>,
+    delay: DelayOptions | undefined,
+  ) => boolean;
   readonly ready: (signal: AbortSignalLike) => Promise<void>;
   /** Resolves when all accepted records are acknowledged or failed. */
   readonly flush: () => Promise<void>;
@@ -144,9 +153,10 @@ export class Transactions<K, V> {
     open: LinkedAbortController,
   ): Promise<T> {
     const transaction = new Transaction<K, V>({
-      send: (topic, record) => this.#send(topic, record, open),
-      enqueue: (topic, record) => this.#enqueue(topic, record, open),
+      send: (topic, record, delay) => this.#send(topic, record, delay, open),
+      enqueue: (topic, record, delay) => this.#enqueue(topic, record, delay, open),
       ready: () => this.#hooks.ready(open),
+      failure: () => open.reason,
       commitOffsets: (consumer, offsets) => this.#commitOffsets(consumer, offsets, open),
     });
     let outcome: TransactionOutcome = 'aborted';
@@ -189,20 +199,26 @@ export class Transactions<K, V> {
   async #send(
     topic: string | TypedTopic,
     record: ProducerRecord<K, V>,
+    delay: DelayOptions | undefined,
     open: LinkedAbortController,
   ): Promise<RecordMetadata> {
     throwIfAborted(open);
     try {
-      return await this.#hooks.send(topic, record);
+      return await this.#hooks.send(topic, record, delay);
     } catch (error) {
       throw this.#failed(error, open);
     }
   }
 
-  #enqueue(topic: string | TypedTopic, record: ProducerRecord<K, V>, open: LinkedAbortController): boolean {
+  #enqueue(
+    topic: string | TypedTopic,
+    record: ProducerRecord<K, V>,
+    delay: DelayOptions | undefined,
+    open: LinkedAbortController,
+  ): boolean {
     throwIfAborted(open);
     try {
-      return this.#hooks.enqueue(topic, record);
+      return this.#hooks.enqueue(topic, record, delay);
     } catch (error) {
       throw this.#failed(error, open);
     }

@@ -3,6 +3,8 @@ import type { SharePush } from '@moldau/proto';
 import type { KnownTopic, Leader } from '../cluster/cluster-metadata.ts';
 import type { LeaderSource } from '../cluster/leader-calls.ts';
 import { errorFromWire, MoldauError } from '../errors.ts';
+import { isRetrying } from '../health.ts';
+import { partitionKey } from '../partition-name.ts';
 import { backoffMs } from '../waiting.ts';
 import { idleShares } from './idle-shares.ts';
 import type { ShareMembership } from './share-membership.ts';
@@ -16,6 +18,7 @@ export interface PushSource {
 }
 
 export interface SharedPartitionsEvents {
+  readonly mayRead: (partition: { readonly topicId: string; readonly partition: number }) => boolean;
   readonly onPush: (push: SharePush, from: PushSource) => void;
   /** The group cannot be read. */
   readonly onFailure: (error: MoldauError) => void;
@@ -26,6 +29,8 @@ interface Lane {
   readonly partition: number;
   readonly topicId: string;
   subscribed: (PushSource & { readonly leader: Leader }) | undefined;
+  /** Whether the leader has answered a fetch of the Kafka protocol. */
+  isAnswered: boolean;
   failedAttempts: number;
   retryAtMs: number;
 }
@@ -44,7 +49,7 @@ const TURN_MS = 1_000;
 export class SharedPartitions {
   readonly #source: LeaderSource;
   readonly #of: { readonly group: string; readonly topic: string };
-  /** Membership in the share group. Without one, all partitions are read. */
+  /** Membership in the share group; only with the Kafka protocol. */
   readonly #membership: ShareMembership | undefined;
   readonly #events: SharedPartitionsEvents;
   readonly #lanes = new Map<number, Lane>();
@@ -55,6 +60,7 @@ export class SharedPartitions {
   readonly #removeListener: () => void;
   #idle = 0;
   #isQuiet = false;
+  #hasRecords = false;
   #turnEndMs = 0;
   #isMissingLogged = false;
   #isWorking = false;
@@ -83,7 +89,26 @@ export class SharedPartitions {
     this.#allow();
   }
 
-  /** The assignment of the membership may have changed. */
+  /**
+   * Whether all leaders have the subscriptions, as far as the protocol tells. Records end the wait too: while the handlers
+   * are busy, no other leader is asked.
+   */
+  get isReading(): boolean {
+    const isTaken = (lane: Lane): boolean =>
+      this.#membership === undefined ? lane.subscribed !== undefined : lane.isAnswered;
+    return this.#hasRecords || (this.#lanes.size > 0 && [...this.#lanes.values()].every(isTaken));
+  }
+
+  /** A partition that cannot be read now, or the topic if it is missing. */
+  get unread(): string | undefined {
+    const { topic } = this.#of;
+    if (this.#lanes.size === 0) return `topic ${topic}`;
+    const nowMs = this.#source.ports.clock.nowMs();
+    const lane = [...this.#lanes.values()].find((each) => isRetrying(each, nowMs));
+    return lane && partitionKey({ topic, partition: lane.partition });
+  }
+
+  /** Other partitions may be read now. */
   assigned(): void {
     this.#workSoon();
   }
@@ -130,7 +155,7 @@ export class SharedPartitions {
     for (const lane of this.#lanes.values()) {
       const leader = metadata.leader(this.#of.topic, lane.partition);
       const isOld = leader !== undefined && leader.leaderEpoch > (lane.subscribed?.leader.leaderEpoch ?? Infinity);
-      const isAssigned = this.#membership?.isAssigned(lane) ?? true;
+      const isAssigned = this.#events.mayRead(lane);
       if (isOld || !isAssigned) this.#leave(lane);
       if (lane.subscribed !== undefined || !isAssigned) continue;
       if (nowMs < lane.retryAtMs) retryAtMs = Math.min(retryAtMs, lane.retryAtMs);
@@ -163,7 +188,14 @@ export class SharedPartitions {
     }
     for (let partition = this.#lanes.size; partition < (topic?.partitionCount ?? 0); partition++) {
       const topicId = topic?.topicId ?? '';
-      this.#lanes.set(partition, { partition, topicId, subscribed: undefined, failedAttempts: 0, retryAtMs: 0 });
+      this.#lanes.set(partition, {
+        partition,
+        topicId,
+        subscribed: undefined,
+        isAnswered: false,
+        failedAttempts: 0,
+        retryAtMs: 0,
+      });
     }
   }
 
@@ -205,6 +237,9 @@ export class SharedPartitions {
 
   #onRecords(lane: Lane, push: SharePush, from: PushSource): void {
     lane.failedAttempts = 0;
+    lane.isAnswered = true;
+    if (push.acquired.length === 0) return;
+    this.#hasRecords = true;
     this.#isQuiet = false;
     this.#prefer(from.stream);
     this.#events.onPush(push, from);

@@ -1,5 +1,7 @@
 import { type AbortSignalLike, type Codec, exponentialBackoffMs } from '@moldau/base';
 import { checkObject, checkText, kindOf } from '../checks.ts';
+import { checkIsolation, type Isolation } from '../cluster/isolation.ts';
+import { checkTopicName } from '../cluster/topic-name.ts';
 import { MoldauError } from '../errors.ts';
 import type { Message } from '../record.ts';
 
@@ -17,10 +19,25 @@ export interface WorkerOptions<K = Uint8Array, V = Uint8Array> {
   readonly concurrency?: number;
   /**
    * How often a record is delivered again after its handler threw; default 4. Then it is given up, and copied to the
-   * dead-letter topic if the group has one. The config `share.delivery.count.limit` of the group (default 5 deliveries)
-   * also limits this.
+   * dead-letter topic if the group has one. With this option the worker raises the config `share.delivery.count.limit` of
+   * the group as far as necessary, and logs a warning at its start if it cannot.
    */
   readonly retries?: number;
+  /**
+   * Where a group starts that has never read the topic: at its oldest record, or with those that are sent from now on.
+   * Default: the config `share.auto.offset.reset` of the group, which is `latest` unless it was set.
+   */
+  readonly from?: 'earliest' | 'latest';
+  /**
+   * Topic for the records that are given up, with their errors. Its name must begin with `dlq.`, unless the cluster has
+   * another prefix. The worker creates it, and sets it on the group. Default: the one that the group has, if any.
+   */
+  readonly deadLetterTopic?: string;
+  /**
+   * With `read-committed` the records of open and aborted transactions are no jobs. The worker sets it on the group.
+   * Default: the config `share.isolation.level` of the group, which is `read-uncommitted` unless it was set.
+   */
+  readonly isolation?: Isolation;
   /**
    * Time until a record whose handler threw is delivered again. Other records are handled meanwhile. The Kafka protocol
    * cannot delay a record: with `kafka://` addresses it is delivered again at once, and a backoff is rejected.
@@ -47,6 +64,11 @@ export interface WorkerSettings {
   readonly group: string;
   readonly concurrency: number;
   readonly retries: number;
+  /** Number of deliveries that the group must allow; undefined without the option `retries`. */
+  readonly attempts: number | undefined;
+  readonly from: 'earliest' | 'latest' | undefined;
+  readonly deadLetterTopic: string | undefined;
+  readonly isolation: Isolation | undefined;
   readonly backoff: Required<WorkerBackoff>;
 }
 
@@ -70,6 +92,12 @@ export function workerSettings<K, V>(
   if (!Number.isInteger(concurrency) || concurrency < 1 || concurrency > CONCURRENCY_MAX)
     throw invalid(`concurrency must be a whole number from 1 to ${CONCURRENCY_MAX}, not ${concurrency}`);
   if (!(retries >= 0)) throw invalid(`retries must be at least 0, not ${retries}`);
+  const { from, deadLetterTopic, isolation } = options;
+  if (from !== undefined && from !== 'earliest' && from !== 'latest')
+    throw invalid(`from must be earliest or latest, not ${String(from)}`);
+  if (isolation !== undefined) checkIsolation(isolation);
+  if (deadLetterTopic !== undefined) checkTopicName(deadLetterTopic);
+  if (deadLetterTopic === topic) throw invalid(`deadLetterTopic must be another topic than ${topic}, which is read`);
   checkObject('backoff', backoff);
   const { firstMs = 1_000, maxMs = 600_000 } = backoff;
   for (const [name, ms] of Object.entries({ firstMs, maxMs })) {
@@ -80,7 +108,8 @@ export function workerSettings<K, V>(
     const advice = 'leave backoff out, or use the gRPC addresses of a Moldau cluster';
     throw new MoldauError('UNSUPPORTED_VERSION', `the Kafka protocol cannot delay a failed record: ${advice}`);
   }
-  return { group, concurrency, retries, backoff: { firstMs, maxMs } };
+  const attempts = options.retries === undefined ? undefined : Math.floor(retries) + 1;
+  return { group, concurrency, retries, attempts, from, deadLetterTopic, isolation, backoff: { firstMs, maxMs } };
 }
 
 /** Returns the time until the next attempt, in ms, after this number of attempts (from 1). */

@@ -1,5 +1,6 @@
 import type { ErrorCode, Timer } from '@moldau/base';
 import type { ShareOutcome, SharePush } from '@moldau/proto';
+import { cutError } from '@moldau/records';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import { codecOrBytes } from '../codec.ts';
 import {
@@ -8,13 +9,15 @@ import {
   type FieldsReader,
   type MessageDecoder,
 } from '../consumer/message-decoder.ts';
-import { MoldauError } from '../errors.ts';
+import { errorText, MoldauError } from '../errors.ts';
+import { connectionHealth, type Health, health } from '../health.ts';
 import type { Message } from '../record.ts';
 import { tracedHandler } from '../tracing/tracing.ts';
 import { type Deferred, deferred, within } from '../waiting.ts';
+import { GroupStart } from './group-start.ts';
 import { ShareMembership } from './share-membership.ts';
 import { type PushSource, SharedPartitions } from './shared-partitions.ts';
-import { type SharedRecord, sharedRecords } from './shared-records.ts';
+import { hasTransactions, type SharedRecord, sharedRecords } from './shared-records.ts';
 import {
   type Job,
   type WorkerOptions,
@@ -29,6 +32,16 @@ interface HeldRecord extends SharedRecord {
   readonly lockMs: number;
   /** Time at which the lock began or was renewed. */
   lockedMs: number;
+  /** Time at which its handling began. */
+  startedMs?: number;
+}
+
+/** The state of a worker. */
+export interface WorkerHealth extends Health {
+  /** Number of jobs that are being handled. */
+  readonly running: number;
+  /** Time for which the oldest of them has run, in ms; 0 without one. Only the application knows how long is too long. */
+  readonly longestMs: number;
 }
 
 /**
@@ -38,6 +51,7 @@ interface HeldRecord extends SharedRecord {
 const UNCONFIRMED_MAX = 10_000;
 /** Time for which `close` waits for the responses to the last acknowledgements. */
 const CONFIRM_MS_MAX = 5_000;
+const NO_FAILURE = { delayMs: 0, error: '' };
 
 /**
  * Handles the records of a topic together with the other workers of its group. Created by `client.worker(...)`, and
@@ -47,6 +61,11 @@ const CONFIRM_MS_MAX = 5_000;
 export class Worker<K = Uint8Array, V = Uint8Array> {
   /** Resolves when the worker is closed. Rejects with the error if the group or the topic cannot be read. */
   readonly closed: Promise<void>;
+  /**
+   * Resolves when the group will get every record that is sent from now on. It waits for a topic that does not exist yet.
+   * Rejects like {@link closed}, and with CLOSED if the worker is closed before. The producers of the same client wait for it.
+   */
+  readonly ready: Promise<void>;
   readonly #source: ClientParts;
   readonly #of: { readonly group: string; readonly topic: string };
   readonly #settings: WorkerSettings;
@@ -56,7 +75,9 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #handler: (job: Job<K, V>) => unknown;
   /** Membership in the share group; only with the Kafka protocol. */
   readonly #membership: ShareMembership | undefined;
+  readonly #groupStart: GroupStart;
   readonly #partitions: SharedPartitions;
+  readonly #ready: Deferred<void> = deferred();
   readonly #removeSignal: () => void;
   readonly #onClosed: () => void;
   readonly #finished: Deferred<void> = deferred();
@@ -71,6 +92,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #settled: Deferred<void> = deferred();
   #renewTimer: Timer | undefined;
   #isClosing = false;
+  /** Whether the first record of a transaction is still to be checked against the isolation of the group. */
+  #checksIsolation: boolean;
   #failure: MoldauError | undefined;
 
   /** @throws MoldauError INVALID_ARGUMENT, UNSUPPORTED_VERSION */
@@ -103,12 +126,22 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     });
     // The failure is logged, so programs need not wait for it.
     this.closed.catch(() => undefined);
+    this.ready = this.#ready.promise;
+    this.ready.catch(() => undefined);
+    this.#checksIsolation = this.#settings.isolation === undefined;
     this.#membership = isKafka ? new ShareMembership(source, this.#of) : undefined;
+    this.#groupStart = new GroupStart(source, topic, this.#settings, {
+      onChange: () => this.#partitions.assigned(),
+      onReady: () => this.#ready.resolve(undefined),
+      isReading: () => this.#partitions.isReading,
+    });
     this.#partitions = new SharedPartitions(source, this.#of, this.#membership, {
+      mayRead: (partition) => this.#groupStart.mayRead(partition) && this.#isAssigned(partition),
       onPush: (push, from) => this.#onPush(push, from),
       onFailure: (error) => this.#fail(error),
     });
     this.#membership?.run(() => this.#partitions.assigned()).catch((error: unknown) => this.#fail(asFailure(error)));
+    this.#groupStart.run({ isKafka }).catch((error: unknown) => this.#fail(asFailure(error)));
     const onAbort = (): void => this.#closeSoon();
     signal?.addEventListener('abort', onAbort, { once: true });
     this.#removeSignal = () => signal?.removeEventListener('abort', onAbort);
@@ -134,8 +167,40 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     await this.close();
   }
 
+  /** Returns the state for a probe, at once. */
+  health(): WorkerHealth {
+    const nowMs = this.#source.ports.clock.nowMs();
+    let longestMs = 0;
+    for (const { startedMs = nowMs } of this.#held) longestMs = Math.max(longestMs, Math.round(nowMs - startedMs));
+    return { ...this.#state(), running: this.#running, longestMs };
+  }
+
+  #state(): Health {
+    const { metadata } = this.#source;
+    if (this.#failure !== undefined) return health('failed', this.#failure.message);
+    if (this.#isClosing) return health('closed', 'the worker is closed');
+    if (!this.#groupStart.isReady) return health('starting', this.#groupStart.reason);
+    return connectionHealth(metadata, this.#partitions.unread);
+  }
+
+  /** A member that starts reads all partitions, because the first read fixes the start, and other members may be slower. */
+  #isAssigned(partition: { readonly topicId: string; readonly partition: number }): boolean {
+    if (this.#membership === undefined) return true;
+    return this.#groupStart.isReady ? this.#membership.isAssigned(partition) : this.#membership.hasPartitions;
+  }
+
+  /** Consumers skip aborted transactions by default, and share groups do not. */
+  async #warnOfAborted(): Promise<void> {
+    this.#checksIsolation = false;
+    if (!(await this.#groupStart.configs.readsUncommitted())) return;
+    const reason = "jobs of aborted transactions run too: give the worker isolation: 'read-committed'";
+    this.#source.ports.logger.warn('worker.reads_uncommitted', { ...this.#of, reason });
+  }
+
   async #drain(): Promise<void> {
     this.#removeSignal();
+    this.#groupStart.end();
+    this.#ready.reject(this.#failure ?? new MoldauError('CLOSED', 'the worker was closed before it was ready'));
     this.#partitions.unsubscribe();
     for (const held of this.#waiting.splice(0)) this.#acknowledge(held, 'release');
     await this.#membership?.leave();
@@ -182,6 +247,11 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #onPush(push: SharePush, from: PushSource): void {
     const count = push.acquired.reduce((sum, { firstOffset, endOffset }) => sum + endOffset - firstOffset, 0);
     const lockedMs = this.#source.ports.clock.nowMs();
+    if (this.#checksIsolation && hasTransactions(push)) {
+      this.#warnOfAborted().catch((err: unknown) =>
+        this.#source.ports.logger.debug('worker.isolation_unknown', { err }),
+      );
+    }
     this.#arriving += count;
     this.#update();
     sharedRecords(this.#source.ports, push)
@@ -241,6 +311,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     const { retries, backoff } = this.#settings;
     const { offset, deliveryCount: attempt } = held;
     const fields = { ...this.#of, partition: held.from.partition, offset, attempt };
+    held.startedMs = this.#source.ports.clock.nowMs();
     let message: Message<K, V>;
     try {
       const at = { topic: this.#of.topic, partition: held.from.partition };
@@ -248,7 +319,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       message = this.#decode(held, read instanceof Promise ? await read : read);
     } catch (err) {
       logger.error('worker.bad_record', { ...fields, err });
-      this.#acknowledge(held, 'reject');
+      this.#acknowledge(held, 'reject', { delayMs: 0, error: cutError(errorText(err)) });
       return;
     }
     try {
@@ -259,7 +330,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       const delayMs = isLast ? 0 : workerBackoffMs(backoff, attempt);
       if (isLast) logger.error('worker.gave_up', { ...fields, err });
       else logger.warn('worker.handler_failed', { ...fields, delayMs, err });
-      this.#acknowledge(held, isLast ? 'reject' : 'release', delayMs);
+      this.#acknowledge(held, isLast ? 'reject' : 'release', { delayMs, error: cutError(errorText(err)) });
     }
   }
 
@@ -271,21 +342,21 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     throw new MoldauError('CORRUPT_MESSAGE', `the record at offset ${offset} cannot be read`, at);
   }
 
-  #acknowledge(held: HeldRecord, outcome: ShareOutcome, delayMs = 0): void {
+  #acknowledge(held: HeldRecord, outcome: ShareOutcome, failure = NO_FAILURE): void {
     this.#held.delete(held);
     this.#unconfirmed++;
-    this.#send(held, outcome, delayMs, () => {
+    this.#send(held, outcome, failure, () => {
       this.#unconfirmed--;
       this.#update();
       this.#settled.resolve(undefined);
     });
   }
 
-  #send(held: HeldRecord, outcome: ShareOutcome, delayMs: number, answered: () => void): void {
+  #send(held: HeldRecord, outcome: ShareOutcome, failure: typeof NO_FAILURE, answered: () => void): void {
     const { stream, subscription, partition } = held.from;
     const { offset } = held;
     stream
-      .acknowledge({ subscription, firstOffset: offset, endOffset: offset + 1, outcome, delayMs })
+      .acknowledge({ subscription, firstOffset: offset, endOffset: offset + 1, outcome, ...failure })
       .then((code: ErrorCode | undefined) => {
         if (code !== undefined) {
           // Another worker may handle the record again.
@@ -306,7 +377,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       for (const held of locked) {
         if (nowMs < held.lockedMs + held.lockMs / 3) continue;
         held.lockedMs = nowMs;
-        this.#send(held, 'renew', 0, () => undefined);
+        this.#send(held, 'renew', NO_FAILURE, () => undefined);
       }
       if (locked.length > 0) this.#renewLater(lockMs);
     });

@@ -100,6 +100,7 @@ export class Writer {
     this.#ends = new Map();
     this.#producer = client.producer({
       compression,
+      onBadDelay: 'send',
       lingerMs: LINGER_MS[guarantee],
       deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
       onDelivery: (report) => this.#delivered(report),

@@ -58,7 +58,7 @@ export class SinkRun {
     this.#attempt = attempt;
     this.#connector = connector;
     this.#settings = configOf({ config: SINK_FIELDS }, spec.config);
-    this.#deadLetterProducer = client.producer();
+    this.#deadLetterProducer = client.producer({ onBadDelay: 'send' });
     this.#consumer = client.consumer({
       group: sinkGroup(spec.connector),
       topics: this.#topics(),

@@ -56,6 +56,7 @@ export class SourceRun {
     this.#connector = connector;
     this.#settings = configOf({ config: SOURCE_FIELDS }, config);
     this.#producer = attempt.client.producer({
+      onBadDelay: 'send',
       compression: this.#settings['producer.override.compression.type'],
       ...(transactionalId !== undefined && { transactionalId }),
     });

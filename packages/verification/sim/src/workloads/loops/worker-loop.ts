@@ -5,7 +5,7 @@ import { DOOMED, UNREADABLE } from './feeder.ts';
 import { INPUT_TOPIC, inputName } from './loop-topics.ts';
 import { codeOf, noteReturned, type Program, RETRY_MS } from './program.ts';
 
-/** Maximum number of retries. At this number, the group's delivery limit ends a job before the worker does. */
+/** The default of retries. At this number, the group's delivery limit ends a job before the worker does. */
 const RETRIES_MAX = 4;
 /** Handlers of doomed jobs throw at multiples of this time, as if they all waited for one service. */
 const OUTAGE_MS = 50;
@@ -26,7 +26,8 @@ export async function runWorker(program: Program): Promise<void> {
   const areClocksRight = world.options.wrongClockMs === 0 && !world.options.faultEveryMs.has('clock-jump');
   for (;;) {
     const retries = random.chance(0.5) ? 0 : Math.floor(random.between(1, RETRIES_MAX + 1));
-    const options = { group: LOOP_GROUP, concurrency, retries, value: JOB, signal };
+    // With the option, the worker would raise the limit.
+    const options = { group: LOOP_GROUP, concurrency, ...(retries < RETRIES_MAX && { retries }), value: JOB, signal };
     const backoff = isKafka ? {} : { backoff: { firstMs: areClocksRight ? OUTAGE_MS : 0 } };
     const worker = client.worker(INPUT_TOPIC, { ...options, ...backoff }, async (job) => {
       await handlerFaults.inHandler();

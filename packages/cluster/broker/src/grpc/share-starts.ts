@@ -1,0 +1,32 @@
+import { errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import { ShareApiService, StartShareResult } from '@moldau/proto';
+import { checkCount } from '../service/check-count.ts';
+import { leaderInstead } from '../service/leadership.ts';
+import { ITEMS_PER_MESSAGE_MAX } from '../service/request-context.ts';
+import type { Services } from '../service/services.ts';
+import { type ShareDelivery, shareDenial } from '../share-delivery/share-delivery.ts';
+
+/** The calls with which a worker fixes where its group starts, before it reads. */
+export function shareStartHandlers({ authorizer, requests }: Services, share: ShareDelivery): RpcHandler[] {
+  return [
+    unaryHandler(ShareApiService.listShareStarts, async ({ groupId, topicId }, call) => {
+      const denial = shareDenial(authorizer.admit(call), { groupId, topicId, partition: 0 });
+      if (denial !== undefined) throw new RequestError(denial.code, denial.message);
+      const states = await share.states.list(groupId);
+      const started = states.filter((state) => state.topicId === topicId && state.startOffset >= 0);
+      return { partitions: started.map(({ partition }) => partition) };
+    }),
+    unaryHandler(ShareApiService.startShare, async ({ groupId, topicId, partitions, start }, call) => {
+      const access = authorizer.admit(call);
+      checkCount(partitions.length, ITEMS_PER_MESSAGE_MAX, 'partitions');
+      const results = partitions.map(async (partition) => {
+        const key = { groupId, topicId, partition };
+        const rejection = await share.start(key, access, start === 'unspecified' ? undefined : start);
+        if (rejection === undefined) return StartShareResult.create({ errorCode: NO_ERROR });
+        const { code, message } = rejection;
+        return { errorCode: errorNumber(code), message, currentLeader: leaderInstead(requests, code, key) };
+      });
+      return { results: await Promise.all(results) };
+    }),
+  ];
+}

@@ -1,0 +1,162 @@
+import type { AbortSignalLike } from '@moldau/base';
+import { Admin } from '../admin/admin.ts';
+import type { ConfigTarget } from '../admin/admin-types.ts';
+import { createTopicIfMissing } from '../admin/create-if-missing.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import { MoldauError } from '../errors.ts';
+import { abortable, delay } from '../waiting.ts';
+import type { WorkerSettings } from './worker-options.ts';
+
+type Configs = Readonly<Record<string, string>>;
+
+const DELIVERY_LIMIT = 'share.delivery.count.limit';
+const ISOLATION_LEVEL = 'share.isolation.level';
+const LETTERS_PREFIX = 'errors.deadletterqueue.topic.name.prefix';
+const TAKES_LETTERS: Configs = { 'errors.deadletterqueue.group.enable': 'true' };
+/** The default of the delivery limit, in Moldau and in Kafka. */
+const DELIVERIES_DEFAULT = 5;
+/** The highest delivery limit of a group. */
+const DELIVERIES_MAX = 1_000;
+/** Time for all brokers to learn of a changed config. One that takes longer does not lead partitions for long. */
+const SPREAD_MS_MAX = 3_000;
+const SPREAD_POLL_MS = 20;
+
+/**
+ * Gives a share group the configs that the options of a worker need. A config that has its value already is not written, so
+ * a worker of a prepared group needs no right to change it. All calls throw MoldauError, and can be repeated.
+ */
+export class GroupConfigs {
+  readonly #source: ClientParts;
+  readonly #admin: Admin;
+  readonly #group: ConfigTarget;
+  readonly #signal: AbortSignalLike;
+
+  constructor(source: ClientParts, group: string, signal: AbortSignalLike) {
+    this.#source = source;
+    this.#admin = new Admin(source);
+    this.#group = { type: 'group', name: group };
+    this.#signal = signal;
+  }
+
+  async apply({ deadLetterTopic, isolation, attempts }: WorkerSettings): Promise<void> {
+    if (deadLetterTopic !== undefined) await this.#forOption('deadLetterTopic', this.#sendLettersTo(deadLetterTopic));
+    if (isolation !== undefined)
+      await this.#forOption('isolation', this.#set(this.#group, { [ISOLATION_LEVEL]: isolation.replace('-', '_') }));
+    if (attempts !== undefined) await this.#allowAttempts(attempts);
+  }
+
+  /** For clusters that take the start of a group only from its config. */
+  async startFrom(from: 'earliest' | 'latest'): Promise<void> {
+    await this.#forOption(`from: ${from}`, this.#set(this.#group, { 'share.auto.offset.reset': from }));
+  }
+
+  /** Whether the group is known to get the records of aborted transactions. */
+  async readsUncommitted(): Promise<boolean> {
+    return (await this.#read(this.#group))[ISOLATION_LEVEL] === 'read_uncommitted';
+  }
+
+  async #sendLettersTo(topic: string): Promise<void> {
+    const wanted = { 'errors.deadletterqueue.topic.name': topic, 'errors.deadletterqueue.copy.record.enable': 'true' };
+    const prefix = (await this.#read({ type: 'cluster', name: '' }))[LETTERS_PREFIX];
+    if (prefix !== undefined && !topic.startsWith(prefix)) {
+      const message = `the cluster writes dead letters only to topics whose names begin with "${prefix}": use ${prefix}${topic}`;
+      throw new MoldauError('INVALID_ARGUMENT', message);
+    }
+    if (prefix === undefined && !topic.startsWith('dlq.')) {
+      const reason = `its name must begin with ${LETTERS_PREFIX} (default "dlq."), which this client cannot read`;
+      this.#source.ports.logger.warn('worker.dead_letter_topic_unchecked', { group: this.#group.name, topic, reason });
+    }
+    try {
+      const creation = createTopicIfMissing(this.#admin, { name: topic, configs: TAKES_LETTERS });
+      await abortable(creation, this.#signal);
+      await this.#set({ type: 'topic', name: topic }, TAKES_LETTERS);
+    } catch (error) {
+      // Whoever has prepared the group has also taken care of its topic.
+      const isDenied = error instanceof MoldauError && error.code === 'TOPIC_AUTHORIZATION_FAILED';
+      if (!(isDenied && includes(await this.#read(this.#group), wanted))) throw error;
+    }
+    await this.#set(this.#group, wanted);
+  }
+
+  /** Raises the limit, and never lowers it: other workers of the group may need it. */
+  async #allowAttempts(attempts: number): Promise<void> {
+    const limit = Number((await this.#read(this.#group))[DELIVERY_LIMIT] ?? Number.NaN);
+    if (attempts <= (limit || DELIVERIES_DEFAULT)) return;
+    const warn = (reason: string): void => {
+      const fields = { group: this.#group.name, attempts, reason: `${DELIVERY_LIMIT} of the group ${reason}` };
+      this.#source.ports.logger.warn('worker.retries_limited', fields);
+    };
+    if (Number.isNaN(limit)) {
+      warn(`(default ${DELIVERIES_DEFAULT}) limits the attempts, and this client cannot read it`);
+      return;
+    }
+    try {
+      await this.#set(this.#group, { [DELIVERY_LIMIT]: `${Math.min(attempts, DELIVERIES_MAX)}` });
+      if (attempts > DELIVERIES_MAX) warn(`allows at most ${DELIVERIES_MAX} attempts`);
+    } catch (error) {
+      if (!this.#isRefusal(error)) throw error;
+      warn(`allows only ${limit} attempts, and could not be raised: ${error.message}`);
+    }
+  }
+
+  async #set(target: ConfigTarget, wanted: Configs): Promise<void> {
+    if (includes(await this.#read(target), wanted)) return;
+    const changes = Object.entries(wanted).map(([setting, value]) => ({ ...target, setting, value }));
+    await this.#admin.alterConfigs(changes, { signal: this.#signal });
+    const { brokers } = await this.#admin.describeCluster({ signal: this.#signal });
+    await Promise.all(
+      brokers.filter(({ fenced }) => !fenced).map(({ brokerId }) => this.#reach(brokerId, target, wanted)),
+    );
+  }
+
+  /** Waits until the broker has the configs. Before, it could give up a job too early, or without its letter. */
+  async #reach(brokerId: number, target: ConfigTarget, wanted: Configs): Promise<void> {
+    const { clock, timers, logger } = this.#source.ports;
+    const deadlineMs = clock.nowMs() + SPREAD_MS_MAX;
+    try {
+      while (clock.nowMs() < deadlineMs) {
+        if (includes(await this.#describe(target, { brokerId, timeoutMs: SPREAD_MS_MAX }), wanted)) return;
+        await delay(timers, SPREAD_POLL_MS, this.#signal);
+      }
+    } catch (err) {
+      if (!(err instanceof MoldauError) || this.#signal.aborted) throw err;
+      logger.debug('worker.configs_unconfirmed', { group: this.#group.name, brokerId, err });
+    }
+  }
+
+  /** Returns no configs if the cluster does not show them to this client. */
+  async #read(target: ConfigTarget): Promise<Configs> {
+    try {
+      return await this.#describe(target);
+    } catch (error) {
+      if (this.#isRefusal(error)) return {};
+      throw error;
+    }
+  }
+
+  async #describe(
+    target: ConfigTarget,
+    at?: { readonly brokerId: number; readonly timeoutMs: number },
+  ): Promise<Configs> {
+    const [described] = await this.#admin.describeConfigs([target], { ...at, signal: this.#signal });
+    return Object.fromEntries(described?.entries.map(({ name, value }) => [name, value]) ?? []);
+  }
+
+  async #forOption(option: string, work: Promise<void>): Promise<void> {
+    try {
+      await work;
+    } catch (cause) {
+      if (!this.#isRefusal(cause)) throw cause;
+      const message = `the option ${option} cannot be applied to group ${this.#group.name}: ${cause.message}`;
+      throw new MoldauError(cause.code, message, { cause, retriable: false });
+    }
+  }
+
+  #isRefusal(error: unknown): error is MoldauError {
+    return error instanceof MoldauError && !error.retriable && !this.#signal.aborted;
+  }
+}
+
+function includes(configs: Configs, wanted: Configs): boolean {
+  return Object.entries(wanted).every(([name, value]) => configs[name] === value);
+}
