@@ -6,4 +6,6 @@ export type { DecodedPart, DecodedRecord, Format } from './decode/shapes.ts';
 export { type Gateway, type GatewayOptions, startGateway } from './gateway.ts';
 export { type GatewayApp, type GatewayAppOptions, gatewayApp, type RouteCall } from './gateway-app.ts';
 export type { SchemaSample } from './produce/sample-route.ts';
+export { FilterFailure } from './scan/filter/filter-record.ts';
+export { messageFilter } from './scan/filter/message-filter.ts';
 export type { FilterError, ScanEnd, ScanEvent, ScanProgress, ScanStart } from './scan/shapes.ts';

@@ -6,6 +6,7 @@ import { addCluster } from './commands/cluster/command.ts';
 import { addConnect } from './commands/connect/command.ts';
 import { addConsole } from './commands/console/command.ts';
 import { addConsume } from './commands/consume/command.ts';
+import { addDeadLetter } from './commands/dead-letter/command.ts';
 import { addDebug } from './commands/debug/command.ts';
 import { addDev } from './commands/dev/command.ts';
 import { addGateway } from './commands/gateway/command.ts';
@@ -72,6 +73,7 @@ export function buildProgram(io: CliIo, act: Act): Command {
   addProduce(program, act);
   addConsume(program, act);
   addGroup(program, act);
+  addDeadLetter(program, act);
   addTransaction(program, act);
   addUser(program, act);
   addProfile(program, act);

@@ -1,0 +1,34 @@
+import type { Command } from 'commander';
+import type { Act } from '../../context.ts';
+import { integers } from '../../input/option-values.ts';
+import { OFFSET_HELP } from '../../input/start-offset.ts';
+
+/** Adds `moldau dead-letter`. */
+export function addDeadLetter(program: Command, act: Act): void {
+  const letters = program
+    .command('dead-letter')
+    .alias('dead-letters')
+    .description('records that workers and consumers have given up');
+  const verb = (usage: string, description: string): Command =>
+    letters
+      .command(usage)
+      .description(description)
+      .option('-g, --group <group>', 'only the letters of this group')
+      .option('--search <text>', 'only letters with this text in their error, key, value or headers; ignores case')
+      .option(
+        '--filter <cel>',
+        "only letters for which this expression is true, as in the console: 'value.amount > 100'",
+      )
+      .option('-O, --offset <place>', OFFSET_HELP, 'start')
+      .option('-p, --partitions <numbers>', 'of the dead-letter topic, such as 0,2; default: all', integers)
+      .option('--all', 'also the letters that were sent back before');
+  verb('list <topic>', 'list the letters of a dead-letter topic with their errors').action(
+    (topic: string, options, command: Command) =>
+      act(command, async (context) => (await import('./list.ts')).listLetters(context, topic, options)),
+  );
+  verb('resend <topic>', 'send letters back to the topics that they came from; shows them by error, then asks')
+    .option('--to <topic>', 'send them to this topic instead')
+    .action((topic: string, options, command: Command) =>
+      act(command, async (context) => (await import('./resend.ts')).resendLetters(context, topic, options)),
+    );
+}

@@ -1,0 +1,52 @@
+import type { Context } from '../../context.ts';
+import { type JsonRecord, jsonRecord } from '../../output/record-json.ts';
+import type { Column } from '../../output/table.ts';
+import { timeText } from '../../output/time-text.ts';
+import { type Letter, type LetterOptions, Letters, shownError } from './letters.ts';
+
+interface Row {
+  readonly partition: number;
+  readonly offset: bigint;
+  /** Unix time in ms at which the record was given up. */
+  readonly timestamp: number;
+  /** Topic, partition and offset of the record. */
+  readonly origin: string;
+  readonly group: string;
+  readonly attempts: number;
+  readonly error: string;
+  readonly record: JsonRecord;
+}
+
+const ROW: readonly Column<Row>[] = [
+  { header: 'PARTITION', value: (row) => row.partition, right: true },
+  { header: 'OFFSET', value: (row) => row.offset, right: true },
+  { header: 'TIME', value: (row) => timeText(row.timestamp) },
+  { header: 'ORIGIN', value: (row) => row.origin },
+  { header: 'GROUP', value: (row) => row.group },
+  { header: 'ATTEMPTS', value: (row) => row.attempts, right: true },
+  { header: 'ERROR', value: (row) => shownError(row.error) },
+];
+
+/** Prints the letters as they are read. */
+export async function listLetters(context: Context, topic: string, options: LetterOptions): Promise<number> {
+  const found = await Letters.find(context, topic, options);
+  const listing = context.listing({ kind: 'DeadLetterList', columns: ROW });
+  for await (const { letters } of found.read()) await listing.add(letters.map(rowOf));
+  const code = await listing.end();
+  found.noteSkipped();
+  return code;
+}
+
+function rowOf({ message, facts }: Letter): Row {
+  const { partition, offset, timestamp } = message;
+  return {
+    partition,
+    offset,
+    timestamp,
+    origin: `${facts.topic}/${facts.partition ?? '?'}@${facts.offset ?? '?'}`,
+    group: facts.group ?? '',
+    attempts: Number(facts['delivery.count']) || 0,
+    error: facts.message ?? '',
+    record: jsonRecord(message),
+  };
+}

@@ -1,0 +1,87 @@
+import { utf8Decode } from '@moldau/base';
+import { type Client, createClient, json, string } from '@moldau/client';
+import { withDeadLetterFacts } from '@moldau/records';
+import { type Cluster, startCluster } from '@moldau/testing';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { withRange } from '../src/commands/dead-letter/resent-ranges.ts';
+import { jsonOf, runCommand } from './run-command.ts';
+
+let cluster: Cluster;
+let client: Client;
+
+beforeAll(async () => {
+  cluster = await startCluster({ topics: ['mails', 'elsewhere', { name: 'odd', partitions: 1 }] });
+  client = cluster.client();
+});
+afterAll(() => cluster.close());
+
+const moldau = (...argv: string[]) =>
+  runCommand(['-b', cluster.bootstrap.join(), 'dead-letter', ...argv], {}, createClient);
+const items = async (...argv: string[]) => jsonOf((await moldau(...argv, '-o', 'json')).out).items;
+
+test('dead-letter: failed jobs are listed, previewed, and sent back once, by filter', async () => {
+  const value = json<{ to: string }>();
+  const done: string[] = [];
+  let isDown = true;
+  client.worker('mails', { group: 'mailers', retries: 0, deadLetterTopic: 'dlq.mails', value }, (job) => {
+    const to = job.value?.to ?? '';
+    if (isDown) throw new Error(to === 'nobody' ? 'smtp 550 \u001b[2J' : 'smtp 421 try later');
+    done.push(
+      [to, ...job.headers.map((header) => `${header.name}=${header.value && utf8Decode(header.value)}`)].join(' '),
+    );
+  });
+  const producer = client.producer({ value });
+  const send = (to: string) => producer.send('mails', { value: { to }, headers: { trace: to } }, { delay: 1 });
+  await Promise.all(['ann', 'bob', 'nobody'].map(send));
+  await expect.poll(() => items('list', 'dlq.mails'), { timeout: 10_000 }).toHaveLength(3);
+  isDown = false;
+  expect((await moldau('list', 'dlq.mails', '--search', 'SMTP 550')).out).toMatch(
+    /mails\/\d@\d +mailers +1 +Error: smtp 550 \\u001b\[2J\n$/,
+  );
+  expect(await items('resend', 'dlq.mails', '--dry-run')).toMatchObject([
+    { topic: 'mails', group: 'mailers', letters: 2, error: 'Error: smtp 421 try later' },
+    { letters: 1 },
+  ]);
+  expect(await moldau('resend', 'dlq.mails')).toMatchObject({
+    code: 2,
+    err: expect.stringContaining('every group gets them'),
+  });
+  expect(await items('resend', 'dlq.mails', '-y', '-g', 'others')).toEqual([]);
+  expect(await items('resend', 'dlq.mails', '-y', '--filter', 'value.to == "ann"')).toMatchObject([{ letters: 1 }]);
+  expect(await items('resend', 'dlq.mails', '-y', '--search', '421')).toMatchObject([{ letters: 1 }]);
+  await expect.poll(() => done).toEqual(['ann trace=ann', 'bob trace=bob']);
+  const left = await moldau('list', 'dlq.mails', '--no-headers');
+  expect([left.out.trim().split('\n').length, left.err]).toEqual([
+    1,
+    expect.stringContaining('2 records: sent back before'),
+  ]);
+  expect(await moldau('resend', 'dlq.mails', '-y', '--all', '--to', 'elsewhere')).toMatchObject({
+    code: 0,
+    err: 'sent 3 letters back\n',
+  });
+  const consumer = client.consumer({ assignments: [{ topic: 'elsewhere', from: 'earliest' }], until: 'end' });
+  let count = 0;
+  await consumer.run(() => count++);
+  expect([count, done.length]).toEqual([3, 2]);
+});
+
+test('dead-letter: what cannot be sent back or judged is reported', async () => {
+  const producer = client.producer({ value: string() });
+  await producer.send('odd', { value: 'no letter' });
+  await producer.send('odd', { value: null, headers: withDeadLetterFacts([], { topic: 'mails' }) });
+  const { code, err } = await moldau('resend', 'odd', '-y');
+  expect(code).toBe(1);
+  expect(err).toMatch(/1 record: no dead letter.*1 letter without the record/s);
+  expect((await moldau('list', 'odd', '--filter', 'value.to == "a"')).err).toContain('the filter cannot judge');
+  expect((await moldau('list', 'odd', '--filter', 'value.to ==')).code).toBe(2);
+});
+
+test('dead-letter: the memory of earlier runs does not grow without need', () => {
+  const [ann, all] = [{ search: 'ann' }, {}];
+  const ranges = [
+    { start: 0, end: 5, of: ann },
+    { start: 0, end: 2, of: { group: 'g' } },
+  ];
+  expect(withRange(ranges, { start: 3, end: 9, of: ann }, 2)).toEqual([{ start: 0, end: 9, of: ann }]);
+  expect(withRange(ranges, { start: 0, end: 4, of: all }, 0)).toEqual([ranges[0], { start: 0, end: 4, of: all }]);
+});
