@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { RequestListener } from 'node:http';
 import path from 'node:path';
-import { CONNECTION_LIMITS, uuidFromBytes } from '@moldau/base';
+import { CONNECTION_LIMITS, deferred, uuidFromBytes } from '@moldau/base';
 import { HttpListener, type HttpResponse, HttpTimeoutError, httpRequest, isSameSecret } from '@moldau/host/http';
 import { HOST } from './cluster-plan.ts';
 import { checkDataDirectory, dataOption } from './data-directory.ts';
@@ -43,31 +43,40 @@ const SUPERVISOR_FILE = 'supervisor.json';
 /** The longest request is a clean stop of all nodes. */
 const REQUEST_TIMEOUT_MS = 60_000;
 const PING_TIMEOUT_MS = 2_000;
+/** Time for the last responses of a supervisor that ends. */
+const LAST_RESPONSES_MS = 1_000;
 /** The status of a node has some hundred bytes. */
 const RESPONSE_BYTES_MAX = 1024 * 1024;
 
 export interface ControlServer {
+  /** Call it when all nodes have ended. It answers the requests for `down`. */
   close(): Promise<void>;
 }
 
-/** Serves `dev kill|stop|start|status|down` for this cluster until it is closed. `onDown` must end the supervisor. */
+/** Serves `dev kill|stop|start|status|down` for this cluster until it is closed. `stop.ask` must end the supervisor. */
 export async function serveControl(
   data: string,
   { cluster, services }: { readonly cluster: LocalCluster; readonly services: ReadonlyMap<string, string> },
-  onDown: () => void,
+  stop: { readonly signal: AbortSignal; ask(): void },
 ): Promise<ControlServer> {
   const token = uuidFromBytes(randomBytes(16));
+  const closing = deferred<void>();
+  const answer = async (url: string): Promise<ControlResponse> => {
+    if (url === '/down') {
+      stop.ask();
+      await closing.promise;
+    } else if (stop.signal.aborted && url.startsWith('/start/')) throw new DevError('the cluster is stopping');
+    return await perform(url, cluster);
+  };
   const onRequest: RequestListener = (request, response) => {
     const reply = (status: number, body: unknown): void => {
-      response.writeHead(status, { 'content-type': 'application/json' });
+      response.writeHead(status, { 'content-type': 'application/json', connection: 'close' });
       response.end(JSON.stringify(body));
     };
     if (request.method !== 'POST' || !isSameSecret(request.headers.authorization ?? '', token))
       return reply(403, { error: 'invalid token' });
-    // The response is sent first, because the end of the supervisor closes this server.
-    if (request.url === '/down') response.once('finish', onDown);
-    perform(request.url ?? '', cluster).then(
-      (answer) => reply(200, { ...answer, services: Object.fromEntries(services) }),
+    answer(request.url ?? '').then(
+      (state) => reply(200, { ...state, services: Object.fromEntries(services) }),
       (error: unknown) => {
         if (error instanceof DevError) reply(400, { error: error.message, hint: error.hint });
         else reply(500, { error: String(error instanceof Error ? error.message : error) });
@@ -81,7 +90,8 @@ export async function serveControl(
   return {
     close: async () => {
       rmSync(file, { force: true });
-      await listener.close();
+      closing.resolve();
+      await listener.close({ msMax: LAST_RESPONSES_MS });
     },
   };
 }

@@ -114,7 +114,7 @@ interface RunningCluster {
 async function runUntilStopped(cluster: LocalCluster, running: RunningCluster): Promise<void> {
   const { options, data, notices, stop, startedAtMs } = running;
   const services = new Map<string, string>();
-  const control = await serveControl(data, { cluster, services }, () => stop.ask());
+  const control = await serveControl(data, { cluster, services }, stop);
   try {
     const ready = cluster.untilReady();
     const early = await Promise.race([ready.then(() => false), stop.asked.then(() => true)]);
@@ -141,7 +141,8 @@ async function runUntilStopped(cluster: LocalCluster, running: RunningCluster): 
     await stop.asked;
     notices.tell('stopping brokers, then controllers (press Ctrl-C again to kill all nodes now)');
   } finally {
-    await control.close();
+    stop.ask();
+    await cluster.close().finally(() => control.close());
   }
 }
 

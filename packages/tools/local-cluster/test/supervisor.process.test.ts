@@ -201,7 +201,9 @@ describe('supervisor', () => {
       'running',
     ]);
     const exited = once(supervisor, 'exit');
+    const pids = (await askSupervisor(data, 'status')).nodes.map(({ pid }) => pid ?? process.pid);
     await askSupervisor(data, 'down');
+    expect(pids.filter(isAlive)).toEqual([]);
     expect((await exited)[0]).toBe(0);
     await expect(askSupervisor(data, 'status')).rejects.toThrow(`no cluster runs on ${data}`);
   });

@@ -23,7 +23,7 @@ export function addDev(program: Command, act: Act): void {
     .option('--no-example', 'do not create the trading example')
     .action((options, command: Command) => act(command, async (context) => (await load()).up(context, options)));
   for (const [action, description] of [
-    ['down', 'stop the cluster from another shell'],
+    ['down', 'stop the cluster from another shell, and wait until it has stopped'],
     ['status', 'show the nodes'],
   ] as const) {
     dev

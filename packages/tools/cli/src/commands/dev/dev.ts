@@ -92,7 +92,8 @@ export async function control(
   const { killedPid, nodes, services = {} } = await askSupervisor(options.data ?? DATA_DEFAULT, action, options.node);
   if (killedPid !== undefined) context.note(`pid ${killedPid} was killed`);
   if (action === 'down') {
-    context.note('the cluster is stopping');
+    // A supervisor of an older version answers before it stops its nodes.
+    context.note(nodes.every(({ pid }) => pid === null) ? 'the cluster has stopped' : 'the cluster is stopping');
     await context.showNothing(NODES.kind);
     return EXIT.done;
   }
