@@ -13,6 +13,7 @@ import {
   type RpcCloseReason,
   type TlsClientOptions,
 } from '@moldau/base';
+import { lookup } from './name-lookup.ts';
 import { TlsAcceptor, type TlsListenerOptions } from './tls/tls-acceptor.ts';
 import { TlsDialer, tlsRejection } from './tls/tls-dialer.ts';
 import { writeParts } from './write-parts.ts';
@@ -75,7 +76,7 @@ export class NodeByteStreams implements ByteStreams {
 
   connect(address: string, events: ByteStreamEvents): ByteStream {
     const { host, port } = parseAddress(dialAddress(address));
-    const socket = connect({ ...SOCKET_OPTIONS, host, port });
+    const socket = connect({ ...SOCKET_OPTIONS, host, port, lookup });
     const secured = this.#dialer?.secure(socket, parseAddress(address).host);
     const stream = new SocketStream(secured ?? socket, () => undefined);
     stream.start(events, (reason) => (secured === undefined ? reason : withCertificateHint(secured, reason)));

@@ -39,6 +39,8 @@ export class DialCredentials extends ChannelCredentials {
       waitForReady: () => plain.waitForReady(),
       getCallCredentials: () => plain.getCallCredentials(),
       connect: (socket) => {
+        // The signal of the channel destroys the socket with an error, also when grpc-js no longer listens.
+        socket.on('error', () => undefined);
         // The peer accepted after the channel was closed: grpc-js destroys the socket.
         if (isOver) return Promise.reject(new Error('the channel was closed'));
         const secured = this.#dialer?.secure(socket, this.#host, ['h2']);

@@ -1,3 +1,4 @@
+import { setMaxListeners } from 'node:events';
 import {
   type CallOptions,
   Client,
@@ -26,6 +27,7 @@ import { callCredentials } from './call-credentials.ts';
 import { ClientStream } from './client-stream.ts';
 import { CANCELLED, reasonOf, requestErrorOf } from './close-reason.ts';
 import { DialCredentials } from './dial-credentials.ts';
+import { dialTarget } from './dial-resolver.ts';
 import { grpcJsClientCall } from './grpc-js-calls.ts';
 import { CLIENT_ID_HEADER, CLIENT_OPTIONS } from './grpc-options.ts';
 import { LeanClientCall } from './lean/lean-client-call.ts';
@@ -37,6 +39,8 @@ import { asBuffer, asBytes, same } from './message-bytes.ts';
  * limit the kernel retries at least every 2 s. Long enough for a peer whose event loop stalls for a while.
  */
 const DIAL_MS_MAX = 5_000;
+/** Time for the last bytes of a closed connection. Then its socket is destroyed, and dials to other addresses of its host. */
+const LINGER_MS = 1_000;
 
 interface ChannelOptions extends Omit<RpcConnectOptions, 'purpose'> {
   readonly dialer?: TlsDialer | undefined;
@@ -56,6 +60,8 @@ export class GrpcChannel implements RpcChannel {
   /** Functions that cancel the open calls and streams. */
   readonly #open = new Set<() => void>();
   #client: Client;
+  /** Destroys the sockets of the client. */
+  #sockets = new AbortController();
   /** Runs while the client is connecting. */
   #dialTimer: ReturnType<typeof setTimeout> | undefined;
   #closed = false;
@@ -129,7 +135,7 @@ export class GrpcChannel implements RpcChannel {
     this.#closed = true;
     clearTimeout(this.#dialTimer);
     for (const cancel of [...this.#open]) cancel();
-    this.#client.close();
+    closeClient(this.#client, this.#sockets);
   }
 
   #grpcJsCall(path: string, events: ClientCallEvents): ClientCall {
@@ -150,22 +156,27 @@ export class GrpcChannel implements RpcChannel {
 
   #newClient(): Client {
     const credentials = new DialCredentials(parseAddress(this.address).host, this.#dialer);
-    return new Client(dialAddress(this.address), credentials, CLIENT_OPTIONS);
-  }
-
-  #isConnected(): boolean {
-    return this.#client.getChannel().getConnectivityState(false) === connectivityState.READY;
+    setMaxListeners(0, this.#sockets.signal);
+    const { target, options } = dialTarget(dialAddress(this.address), this.#sockets.signal);
+    return new Client(target, credentials, { ...CLIENT_OPTIONS, ...options });
   }
 
   #watchDial(): void {
-    if (this.#dialTimer !== undefined || this.#isConnected()) return;
+    if (this.#dialTimer !== undefined || isConnected(this.#client)) return;
     const client = this.#client;
-    // No deadline here, because grpc-js would measure it by the wall clock.
-    client.waitForReady(Number.POSITIVE_INFINITY, () => {
-      if (client !== this.#client) return;
-      clearTimeout(this.#dialTimer);
-      this.#dialTimer = undefined;
-    });
+    // `waitForReady` of grpc-js would make a closed client dial again, without end.
+    const watch = (): void => {
+      if (this.#closed || client !== this.#client) return;
+      const state = client.getChannel().getConnectivityState(true);
+      if (state === connectivityState.READY) {
+        clearTimeout(this.#dialTimer);
+        this.#dialTimer = undefined;
+      } else {
+        // No deadline here, because grpc-js would measure it by the wall clock.
+        client.getChannel().watchConnectivityState(state, Number.POSITIVE_INFINITY, watch);
+      }
+    };
+    setImmediate(watch);
     // Read everything that arrived during a stall of this process before judging the dial.
     this.#dialTimer = setTimeout(() => setImmediate(() => this.#dialAnew(client)), this.#dialMsMax);
   }
@@ -174,8 +185,10 @@ export class GrpcChannel implements RpcChannel {
   #dialAnew(client: Client): void {
     if (this.#closed || client !== this.#client || this.#dialTimer === undefined) return;
     this.#dialTimer = undefined;
+    const sockets = this.#sockets;
+    this.#sockets = new AbortController();
     this.#client = this.#newClient();
-    client.close();
+    closeClient(client, sockets);
   }
 
   #metadata(): Metadata {
@@ -192,6 +205,17 @@ const CLOSED_STREAM: RpcStream<unknown> = {
   resume: () => undefined,
   close: () => undefined,
 };
+
+function isConnected(client: Client): boolean {
+  return client.getChannel().getConnectivityState(false) === connectivityState.READY;
+}
+
+function closeClient(client: Client, sockets: AbortController): void {
+  const hasConnection = isConnected(client);
+  client.close();
+  if (hasConnection) setTimeout(() => sockets.abort(), LINGER_MS).unref();
+  else sockets.abort();
+}
 
 function callError(error: StatusObject): Error {
   return requestErrorOf(error) ?? new RpcError(reasonOf(error));

@@ -34,9 +34,6 @@ export const KEEPALIVE_TIMEOUT_MS = 20_000;
 const RECONNECT_PAUSE_MS_MIN = 20;
 const RECONNECT_PAUSE_MS_MAX = 200;
 
-/** Interval between lookups of a host name. A container that moves keeps its name, but gets another address. */
-const RESOLUTION_INTERVAL_MS = 1_000;
-
 const COMMON_OPTIONS: ChannelOptions = {
   'grpc.max_receive_message_length': MESSAGE_BYTES_MAX,
   'grpc.max_send_message_length': MESSAGE_BYTES_MAX,
@@ -58,10 +55,8 @@ export const CLIENT_OPTIONS: ChannelOptions = {
   'grpc-node.flow_control_window': FLOW_CONTROL_WINDOW_BYTES,
   'grpc.initial_reconnect_backoff_ms': RECONNECT_PAUSE_MS_MIN,
   'grpc.max_reconnect_backoff_ms': RECONNECT_PAUSE_MS_MAX,
-  'grpc.dns_min_time_between_resolutions_ms': RESOLUTION_INTERVAL_MS,
   // The caller decides which messages may be sent twice.
   'grpc.enable_retries': 0,
-  'grpc.service_config_disable_resolution': 1,
   // A proxy in the environment is for the web, not for the nodes of a cluster.
   'grpc.enable_http_proxy': 0,
 };

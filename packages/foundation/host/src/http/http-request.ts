@@ -4,6 +4,7 @@ import { connect } from 'node:net';
 import process from 'node:process';
 import { urlToHttpOptions } from 'node:url';
 import { boundedDelayMs, type TlsClientOptions } from '@moldau/base';
+import { lookup } from '../name-lookup.ts';
 import type { TlsDialer } from '../tls/tls-dialer.ts';
 import { proxyFor, usesProxies } from './proxy-settings.ts';
 import {
@@ -95,11 +96,11 @@ async function send(url: URL, parts: RequestParts, signal: AbortSignal): Promise
     ...parts.headers,
     ...(body !== undefined && { 'content-length': Buffer.byteLength(body) }),
   };
-  const common = { method, path, headers, signal };
+  const common = { method, path, headers, signal, lookup };
   const isSecure = url.protocol === 'https:';
   if (isSecure && dialer !== undefined) {
     const address = { host: hostOfUrl(url), port: portOfUrl(url) };
-    const createConnection = () => dialer.secure(connect(address), address.host);
+    const createConnection = () => dialer.secure(connect({ ...address, lookup }), address.host);
     return await responseTo(http.request({ ...common, createConnection }), body);
   }
   const hasProxies = usesProxies(process.env, process.execArgv);

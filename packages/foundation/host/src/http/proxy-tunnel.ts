@@ -4,6 +4,7 @@ import https, { type RequestOptions } from 'node:https';
 import { isIP } from 'node:net';
 import { unescape as percentDecode } from 'node:querystring';
 import type { Duplex } from 'node:stream';
+import { lookup } from '../name-lookup.ts';
 import { ProxyError } from './proxy-settings.ts';
 import { hostOfUrl, portOfUrl } from './url-address.ts';
 
@@ -47,6 +48,7 @@ export function requestToProxy(proxy: URL, options: RequestOptions, headers: htt
     ...options,
     host,
     port: portOfUrl(proxy),
+    lookup,
     // Node would take the name from the header Host, which names the target.
     servername: isIP(host) === 0 ? host : '',
     headers: {

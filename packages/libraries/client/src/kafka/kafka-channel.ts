@@ -150,8 +150,8 @@ export class KafkaChannel implements RpcChannel {
     return spare === undefined || spare.connection.isClosed ? this.#newConnection() : spare;
   }
 
-  #newConnection(): PooledConnection {
-    const connection = this.#connect(this.address);
+  #newConnection(address: string = this.address): PooledConnection {
+    const connection = this.#connect(address);
     const line = { connection, calls: 0, isStuck: false };
     this.#lines.add(line);
     return line;
@@ -185,7 +185,7 @@ export class KafkaChannel implements RpcChannel {
       const address = facts.addressOf(nodeId);
       if (address === undefined) throw new RequestError('BROKER_NOT_AVAILABLE', `there is no broker ${nodeId}`);
       if (address === this.address) return await ask(api, request);
-      const other = this.#connect(address);
+      const other = this.#newConnection(address).connection;
       try {
         return await other.ask(api, request, { timeoutMs: leftMs() });
       } finally {
