@@ -34,6 +34,7 @@ export { indentJson } from './json/indent-json.ts';
 export { setOwnProperty } from './json/own-property.ts';
 export { JSON_DEPTH_MAX, type Json, JsonError, type JsonNumbers, lineAndColumn, parseJson } from './json/parse-json.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';
+export { nearestName } from './nearest-name.ts';
 export type {
   ByteListener,
   ByteListenOptions,
@@ -63,6 +64,7 @@ export { type Property, readProperties } from './properties.ts';
 export { RecentlyUsed } from './recently-used.ts';
 export { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, type ScramKeys, scramKeys } from './scram-keys.ts';
 export { topicNameProblem } from './topic-name.ts';
+export { findUnknownOption, type KnownOptions, type OptionName, warnOfUnknownOptions } from './unknown-options.ts';
 export { isUuid, randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';
 export { abortable, sleep, withTimeout } from './waiting.ts';
 export { WrappingNumbers } from './wrapping-numbers.ts';

@@ -1,6 +1,7 @@
-import { type AbortSignalLike, utf8Encode } from '@moldau/base';
+import { type AbortSignalLike, type KnownOptions, utf8Encode, warnOfUnknownOptions } from '@moldau/base';
 import { Admin } from './admin/admin.ts';
-import { type EnsureTopicOptions, ensureTopic } from './admin/ensure-topic.ts';
+import { ENSURE_TOPIC_OPTIONS, type EnsureTopicOptions, ensureTopic } from './admin/ensure-topic.ts';
+import { CLOSE_OPTIONS } from './call-options.ts';
 import { checkObject, checkText } from './checks.ts';
 import { parseBootstrap } from './cluster/bootstrap.ts';
 import { BrokerCalls } from './cluster/broker-calls.ts';
@@ -20,7 +21,7 @@ import { StartingWorkers } from './producer/starting-workers.ts';
 import { Credentials } from './security/credentials.ts';
 import { type ClientSecurity, checkSecurity } from './security/security-options.ts';
 import { Registrations } from './typed/registrations.ts';
-import { isTypedTopic, type KeyOf, type TypedTopic, type ValueOf } from './typed/typed-topic.ts';
+import { isTypedTopic, type KeyOf, type TypedTopic, type ValueOf, warnOfDefinition } from './typed/typed-topic.ts';
 import {
   checkNoCodecs,
   hasTypedTopics,
@@ -51,6 +52,22 @@ export interface ClientOptions extends Pick<ClientSecurity, 'sasl'> {
   readonly signal?: AbortSignalLike;
 }
 
+const TIMEOUTS = 'use deliveryTimeoutMs of a producer and timeoutMs of an admin call, which include all attempts';
+
+export const CLIENT_OPTIONS: KnownOptions<keyof ClientOptions> = {
+  names: { bootstrap: true, clientId: true, attemptTimeoutMs: true, signal: true, sasl: true },
+  renamed: { connectionTimeout: 'attemptTimeoutMs', requestTimeout: 'attemptTimeoutMs' },
+  advice: {
+    brokers: "use bootstrap, with kafka:// before a Kafka address: ['kafka://HOST:9092']",
+    bootstrapServers: "use bootstrap, with kafka:// before a Kafka address: ['kafka://HOST:9092']",
+    retry: TIMEOUTS,
+    enforceRequestTimeout: TIMEOUTS,
+    authenticationTimeout: TIMEOUTS,
+    reauthenticationThreshold: 'the client logs in again after 80% of a session',
+    socketFactory: 'the client opens its own sockets; for encryption use tls',
+  },
+};
+
 export const CLIENT_ID_DEFAULT = 'moldau';
 const ATTEMPT_TIMEOUT_MS = 10_000;
 
@@ -80,6 +97,7 @@ export class Client {
   /** @throws MoldauError INVALID_ARGUMENT, ABORTED */
   constructor(ports: ClientPorts, options: ClientOptions) {
     checkObject('options', options);
+    warnOfUnknownOptions(ports.logger, 'client', options, CLIENT_OPTIONS);
     if (options.clientId !== undefined) checkText('clientId', options.clientId);
     checkSecurity(options);
     if ('tls' in options && options.tls)
@@ -151,6 +169,7 @@ export class Client {
     this.#throwIfClosed();
     checkObject('options', given);
     const { options, topics } = hasTypedTopics(given) ? withNames(given) : { options: given, topics: undefined };
+    for (const topic of topics ?? []) warnOfDefinition(this.#ports.logger, topic);
     const onClosed = (): void => void this.#open.delete(consumer);
     const consumer = new Consumer<unknown, unknown>(
       this.#source,
@@ -194,6 +213,7 @@ export class Client {
     this.#throwIfClosed();
     const isTyped = isTypedTopic(topic);
     if (isTyped) checkNoCodecs(options);
+    if (isTyped) warnOfDefinition(this.#ports.logger, topic);
     const onClosed = (): void => void this.#open.delete(worker);
     const name = isTyped ? topic.name : topic;
     const worker = new Worker<unknown, unknown>(this.#source, name, options, {
@@ -219,6 +239,8 @@ export class Client {
    */
   async ensureTopic(topic: TypedTopic, options: EnsureTopicOptions = {}): Promise<{ readonly created: boolean }> {
     this.#throwIfClosed();
+    warnOfDefinition(this.#ports.logger, topic);
+    warnOfUnknownOptions(this.#ports.logger, 'ensureTopic', options, ENSURE_TOPIC_OPTIONS);
     return await ensureTopic({ admin: this.#admin, registrations: this.#registrations }, topic, options);
   }
 
@@ -236,6 +258,7 @@ export class Client {
    * Closes all producers, consumers and connections. Producers first deliver their records, unless `drain` is false.
    */
   close(options: { readonly drain?: boolean } = {}): Promise<void> {
+    warnOfUnknownOptions(this.#ports.logger, 'client.close', options, CLOSE_OPTIONS);
     this.#closing ??= this.#close(options);
     return this.#closing;
   }
@@ -244,9 +267,9 @@ export class Client {
     await this.close();
   }
 
-  async #close(options: { readonly drain?: boolean }): Promise<void> {
+  async #close({ drain = true }: { readonly drain?: boolean }): Promise<void> {
     this.#signal?.removeEventListener('abort', this.#onAbort);
-    await Promise.all([...this.#open].map((each) => each.close(options)));
+    await Promise.all([...this.#open].map((each) => each.close({ drain })));
     this.#registrations?.close();
     this.#calls.close();
     this.#connections.close();

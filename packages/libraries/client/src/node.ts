@@ -1,5 +1,5 @@
 import { tracingChannel } from 'node:diagnostics_channel';
-import type { Logger, Ports, TlsClientOptions } from '@moldau/base';
+import { type KnownOptions, type Logger, type Ports, type TlsClientOptions, warnOfUnknownOptions } from '@moldau/base';
 import {
   NodeByteStreams,
   NodeRandom,
@@ -14,7 +14,7 @@ import {
 import { GrpcRpc } from '@moldau/host/grpc';
 import { ERROR_CODES, RegistryClient, type RegistryClientOptions, RegistryError } from '@moldau/registry-client';
 import { checkObject } from './checks.ts';
-import { CLIENT_ID_DEFAULT, Client, type ClientOptions } from './client.ts';
+import { CLIENT_ID_DEFAULT, CLIENT_OPTIONS, Client, type ClientOptions } from './client.ts';
 import { parseBootstrap } from './cluster/bootstrap.ts';
 import { type ClientErrorCode, MoldauError } from './errors.ts';
 import type { SchemaRegistry } from './ports.ts';
@@ -38,6 +38,28 @@ export interface RegistryOptions extends RegistryClientOptions {
   readonly register?: boolean | undefined;
 }
 
+const NODE_CLIENT_OPTIONS: KnownOptions<keyof NodeClientOptions> = {
+  ...CLIENT_OPTIONS,
+  names: { ...CLIENT_OPTIONS.names, tls: true, logger: true, openTelemetry: true, registry: true },
+  renamed: {
+    ...CLIENT_OPTIONS.renamed,
+    ssl: 'tls',
+    logLevel: 'logger',
+    logCreator: 'logger',
+    schemaRegistry: 'registry',
+  },
+};
+
+const REGISTRY_OPTIONS: KnownOptions<keyof RegistryOptions> = {
+  names: { url: true, login: true, tls: true, timeoutMs: true, register: true },
+  renamed: { host: 'url', baseUrls: 'url', auth: 'login', ssl: 'tls', autoRegisterSchemas: 'register' },
+};
+
+const REGISTRY_TLS_OPTIONS: KnownOptions<keyof NonNullable<RegistryOptions['tls']>> = {
+  names: { ca: true, cert: true, key: true, pfx: true, passphrase: true, servername: true, minVersion: true },
+  advice: { rejectUnauthorized: 'the certificate is always verified, so pass its authority as ca' },
+};
+
 /**
  * Creates a client with Node's clock, network and compression. No other file of this package depends on Node.
  *
@@ -45,14 +67,15 @@ export interface RegistryOptions extends RegistryClientOptions {
  */
 export function createClient(options: NodeClientOptions): Client {
   checkObject('options', options);
+  const { tls: wanted, logger: own, openTelemetry: _, registry, ...others } = options;
+  const logger = own ?? pinoLogger({ level: 'warn' });
+  warnOfUnknownOptions(logger, 'client', options, NODE_CLIENT_OPTIONS);
   checkSecurity(options);
-  const { tls: wanted, ...others } = options;
   const tls = wanted === true ? {} : wanted || undefined;
   if (tls === undefined && options.sasl !== undefined && parseBootstrap(options.bootstrap).protocol === 'grpc') {
     const why = 'it sends the password or token itself, also with SCRAM. Add TLS, or use a kafka:// address';
     throw new MoldauError('INVALID_ARGUMENT', `a login over gRPC needs TLS: ${why}`);
   }
-  const logger = options.logger ?? pinoLogger({ level: 'warn' });
   const ports = {
     clock: systemClock,
     timers: new NodeTimers(systemClock),
@@ -63,7 +86,7 @@ export function createClient(options: NodeClientOptions): Client {
     crypto: nodeCrypto,
     logger,
     tracing: tracing(options),
-    registry: options.registry === undefined ? undefined : schemaRegistry(options.registry),
+    registry: registry === undefined ? undefined : schemaRegistry(registry, logger),
   };
   return new Client(ports, others);
 }
@@ -90,8 +113,10 @@ function networkPorts(tls: TlsClientOptions | undefined, logger: Logger): Pick<P
   }
 }
 
-function schemaRegistry(options: RegistryOptions): SchemaRegistry {
+function schemaRegistry(options: RegistryOptions, logger: Logger): SchemaRegistry {
   checkObject('registry', options);
+  warnOfUnknownOptions(logger, 'registry', options, REGISTRY_OPTIONS);
+  warnOfUnknownOptions(logger, 'registry.tls', options.tls, REGISTRY_TLS_OPTIONS);
   const { register = true } = options;
   let registry: RegistryClient;
   try {

@@ -1,4 +1,4 @@
-import type { LogLevel } from '@moldau/base';
+import { findUnknownOption, type KnownOptions, type LogLevel, type OptionName } from '@moldau/base';
 import { MoldauError, type NewTopicSpec } from '@moldau/client';
 
 /** Options of `startCluster`. All have defaults. */
@@ -26,7 +26,9 @@ export interface ClusterOptions {
 const BROKERS_MAX = 9;
 const CONTROLLERS = [1, 3, 5];
 const LOG_LEVELS = ['silent', 'error', 'warn', 'info', 'debug'];
-const NAMES: ReadonlySet<string> = new Set(['brokers', 'controllers', 'topics', 'disk', 'settings', 'logLevel']);
+const OPTIONS: KnownOptions<keyof ClusterOptions> = {
+  names: { brokers: true, controllers: true, topics: true, disk: true, settings: true, logLevel: true },
+};
 /** Settings that `startCluster` sets for each node. */
 const OWN_SETTINGS: ReadonlySet<string> = new Set([
   'process.roles',
@@ -43,10 +45,7 @@ const OWN_SETTINGS: ReadonlySet<string> = new Set([
 /** @throws MoldauError INVALID_ARGUMENT with the option */
 export function checkOptions(options: ClusterOptions): void {
   const { brokers = 1, controllers = 1, topics = [], disk = 'memory', settings = {}, logLevel = 'silent' } = options;
-  for (const name of Object.keys(options)) {
-    if (!NAMES.has(name))
-      throw invalid(`unknown option ${name} of startCluster; the options are ${[...NAMES].join(', ')}`);
-  }
+  checkNames('startCluster', options, OPTIONS);
   if (!Number.isInteger(brokers) || brokers < 1 || brokers > BROKERS_MAX)
     throw invalid(`brokers must be a whole number from 1 to ${BROKERS_MAX}, not ${String(brokers)}`);
   if (!CONTROLLERS.includes(controllers))
@@ -58,6 +57,16 @@ export function checkOptions(options: ClusterOptions): void {
   for (const name of Object.keys(settings)) {
     if (OWN_SETTINGS.has(name)) throw invalid(`settings must not have ${name}: the cluster sets it for each node`);
   }
+}
+
+/** @throws MoldauError INVALID_ARGUMENT for an unknown option */
+export function checkNames<Options extends object>(
+  of: string,
+  given: Options,
+  known: KnownOptions<NoInfer<OptionName<Options>>>,
+): void {
+  const unknown = findUnknownOption<Options>(given, known);
+  if (unknown !== undefined) throw invalid(`unknown option ${unknown.option} of ${of}; ${unknown.advice}`);
 }
 
 export function invalid(message: string, cause?: unknown): MoldauError {

@@ -1,8 +1,8 @@
+import { nearestName } from '@moldau/base';
 import { isSecret } from '../configs/config-definition.ts';
 import { canonicalValue } from '../configs/config-value.ts';
 import { SETTING_DEFINITIONS } from './definitions.ts';
 import { prefixedDefinition } from './listener-prefix.ts';
-import { nearestName } from './nearest-name.ts';
 import { parseProperties } from './properties.ts';
 import { ConfigError, parseSetting, type SettingDefinition, Settings, type SettingValue } from './setting.ts';
 

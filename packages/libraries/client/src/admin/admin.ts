@@ -1,10 +1,13 @@
 import {
   type AbortSignalLike,
   errorCodeFromNumber,
+  type KnownOptions,
   NO_ERROR,
+  type OptionName,
   present,
   type RpcChannel,
   type UnaryMethod,
+  warnOfUnknownOptions,
 } from '@moldau/base';
 import {
   ApiService,
@@ -14,6 +17,7 @@ import {
   type QuorumReplica,
   type ScramOutcome,
 } from '@moldau/proto';
+import { CALL_OPTIONS } from '../call-options.ts';
 import { checkList, checkNumber, checkObject, checkPartition, checkPartitions, checkText } from '../checks.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import { deleteRecords } from '../cluster/delete-records.ts';
@@ -26,6 +30,15 @@ import type { PartitionName } from '../partition-name.ts';
 import { abortable } from '../waiting.ts';
 import { decisionOf, sortedAcls, wireAcl, wireFilter } from './acl-admin.ts';
 import type { AccessCheck, AccessDecision, Acl, AclFilter, NewAcl } from './acl-types.ts';
+import {
+  ACCESS_OPTIONS,
+  ACL_OPTIONS,
+  EVENT_OPTIONS,
+  GROWTH_OPTIONS,
+  NEW_TOPIC_OPTIONS,
+  PASSWORD_OPTIONS,
+  SUBJECT_OPTIONS,
+} from './admin-option-names.ts';
 import type {
   BrokerDescription,
   ClusterDescription,
@@ -82,6 +95,15 @@ export interface GroupDescriptionOptions extends AdminOptions {
   readonly lagSeconds?: boolean | undefined;
 }
 
+const CHANGE_OPTIONS: KnownOptions<keyof ChangeOptions> = {
+  names: { ...CALL_OPTIONS.names, validateOnly: true },
+  renamed: { dryRun: 'validateOnly' },
+  advice: { waitForLeaders: 'producers and consumers wait for the leaders by themselves' },
+};
+const GROUP_OPTIONS: KnownOptions<keyof GroupDescriptionOptions> = {
+  names: { ...CALL_OPTIONS.names, lagSeconds: true },
+};
+
 const TIMEOUT_MS = 30_000;
 
 /**
@@ -118,7 +140,9 @@ export class Admin {
     topics: readonly NewTopicSpec[],
     options: ChangeOptions = {},
   ): Promise<readonly CreatedTopicInfo[]> {
+    this.#warn('createTopics', options, CHANGE_OPTIONS);
     checkList('topics', topics);
+    for (const topic of topics) this.#warn('createTopics', topic, NEW_TOPIC_OPTIONS);
     checkTopicNames(topics.map(({ name }) => name));
     for (const [index, { partitions, replicationFactor, assignments, configs }] of topics.entries()) {
       checkNumber(`topics[${index}].partitions`, partitions);
@@ -151,6 +175,7 @@ export class Admin {
 
   /** @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, INVALID_TOPIC_EXCEPTION where brokers keep their own state */
   async deleteTopics(names: readonly string[], options: AdminOptions = {}): Promise<void> {
+    this.#warn('deleteTopics', options, CALL_OPTIONS);
     checkList('names', names);
     checkTopicNames(names);
     const response = await this.#change(ApiService.deleteTopics, { names, topicIds: [] }, options);
@@ -167,7 +192,9 @@ export class Admin {
    * @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, INVALID_PARTITIONS
    */
   async createPartitions(topics: readonly PartitionGrowth[], options: ChangeOptions = {}): Promise<void> {
+    this.#warn('createPartitions', options, CHANGE_OPTIONS);
     checkList('topics', topics);
+    for (const topic of topics) this.#warn('createPartitions', topic, GROWTH_OPTIONS);
     checkTopicNames(topics.map(({ name }) => name));
     for (const [index, { partitions }] of topics.entries()) checkPartition(`topics[${index}].partitions`, partitions);
     const request = {
@@ -185,12 +212,14 @@ export class Admin {
 
   /** Returns the names of all topics, sorted. */
   async listTopics(options: AdminOptions = {}): Promise<readonly string[]> {
+    this.#warn('listTopics', options, CALL_OPTIONS);
     const { topics } = await this.#metadata({ topics: [], brokersOnly: false }, options);
     return topics.map((topic) => topic.name).sort();
   }
 
   /** Describes topics; all of them if no names are given. @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION */
   describeTopics(names: readonly string[] = [], options: AdminOptions = {}): Promise<readonly TopicDescription[]> {
+    this.#warn('describeTopics', options, CALL_OPTIONS);
     return this.#describeTopics(names, options, describedMetadata);
   }
 
@@ -218,6 +247,7 @@ export class Admin {
   }
 
   async describeCluster(options: AdminOptions = {}): Promise<ClusterDescription> {
+    this.#warn('describeCluster', options, CALL_OPTIONS);
     const { clusterId, controllerId, brokers } = await this.#metadata({ topics: [], brokersOnly: true }, options);
     return { clusterId, controllerId, brokers: [...brokers].sort((left, right) => left.brokerId - right.brokerId) };
   }
@@ -231,6 +261,7 @@ export class Admin {
     targets: readonly ConfigTarget[],
     options: AdminOptions & { readonly brokerId?: number | undefined } = {},
   ): Promise<readonly ConfigDescription[]> {
+    this.#warn('describeConfigs', options, { names: { ...CALL_OPTIONS.names, brokerId: true } });
     checkList('targets', targets);
     const request = { resources: targets.map(({ type, name }) => ({ resourceType: type, resourceName: name })) };
     const { resources } = await (options.brokerId === undefined
@@ -249,6 +280,7 @@ export class Admin {
    * @throws MoldauError INVALID_CONFIG, UNKNOWN_TOPIC_OR_PARTITION
    */
   async alterConfigs(changes: readonly ConfigAlteration[], options: ChangeOptions = {}): Promise<void> {
+    this.#warn('alterConfigs', options, CHANGE_OPTIONS);
     checkList('changes', changes);
     const request = {
       changes: changes.map(({ type, name, setting, value }) => ({
@@ -278,6 +310,7 @@ export class Admin {
     specs: readonly OffsetSpec[],
     options: AdminOptions & { readonly isolation?: Isolation | undefined } = {},
   ): Promise<readonly PartitionOffset[]> {
+    this.#warn('listOffsets', options, { names: { ...CALL_OPTIONS.names, isolation: true } });
     const { isolation = ISOLATION } = options;
     checkIsolation(isolation);
     checkList('specs', specs);
@@ -306,6 +339,7 @@ export class Admin {
    * other partitions may be done
    */
   async deleteRecords(deletions: readonly RecordDeletion[], options: AdminOptions = {}): Promise<readonly bigint[]> {
+    this.#warn('deleteRecords', options, CALL_OPTIONS);
     checkPartitions('deletions', deletions);
     checkTopicNames(deletions.map(({ topic }) => topic));
     const queries = deletions.map(({ topic, partition, before }) => {
@@ -324,6 +358,7 @@ export class Admin {
     brokerId: number,
     options: AdminOptions & { readonly withSpace?: boolean | undefined } = {},
   ): Promise<readonly LogDirDescription[]> {
+    this.#warn('describeLogDirs', options, { names: { ...CALL_OPTIONS.names, withSpace: true } });
     const request = { topics: [], withSpace: options.withSpace };
     return (await this.#askBroker(brokerId, ApiService.describeLogDirs, request, options)).logDirs.map(logDirOf);
   }
@@ -333,6 +368,7 @@ export class Admin {
    * many topics there are. What a broker does not tell within seconds is undefined. Unknown topics are left out.
    */
   async describeTopicUsage(names: readonly string[] = [], options: AdminOptions = {}): Promise<readonly TopicUsage[]> {
+    this.#warn('describeTopicUsage', options, CALL_OPTIONS);
     checkList('names', names);
     checkTopicNames(names);
     const metadata = (): Promise<MetadataResponse> =>
@@ -343,7 +379,8 @@ export class Admin {
 
   /** Returns how much each broker has received and sent. Needs gRPC addresses. @throws MoldauError UNSUPPORTED_VERSION */
   async describeTraffic(options: AdminOptions = {}): Promise<ClusterTraffic> {
-    const { brokers } = await this.describeCluster(options);
+    this.#warn('describeTraffic', options, CALL_OPTIONS);
+    const { brokers } = await this.describeCluster(callOptions(options));
     return await describeTraffic(this.#source, brokers, callOptions(options));
   }
 
@@ -353,6 +390,8 @@ export class Admin {
    * @throws MoldauError UNSUPPORTED_VERSION; an error of authorization for a subject that the filter names
    */
   async describeEvents(filter: EventFilter = {}, options: AdminOptions = {}): Promise<EventPage> {
+    this.#warn('describeEvents', options, CALL_OPTIONS);
+    this.#warn('describeEvents', filter, EVENT_OPTIONS);
     return pageOf(await this.#ask(ApiService.describeEvents, wireEventFilter(filter), options));
   }
 
@@ -363,17 +402,21 @@ export class Admin {
    * @throws MoldauError as {@link describeEvents} does
    */
   async describeProblems(filter: SubjectFilter = {}, options: AdminOptions = {}): Promise<readonly ClusterProblem[]> {
+    this.#warn('describeProblems', options, CALL_OPTIONS);
+    this.#warn('describeProblems', filter, SUBJECT_OPTIONS);
     return problemsOf(await this.#ask(ApiService.describeProblems, { subject: wireSubject(filter) }, options));
   }
 
   /** Returns the quotas of the entities that have all parts of the filter, or of all, sorted. @throws MoldauError */
   async describeQuotas(filter: QuotaEntity = {}, options: AdminOptions = {}): Promise<readonly QuotaDescription[]> {
+    this.#warn('describeQuotas', options, CALL_OPTIONS);
     const request = { filters: wireQuotaFilters(filter), strict: false };
     return sortedQuotas((await this.#ask(ApiService.describeClientQuotas, request, options)).entries);
   }
 
   /** Sets and removes quotas. All changes of one entity succeed or fail together. @throws MoldauError INVALID_REQUEST */
   async alterQuotas(changes: readonly QuotaAlteration[], options: ChangeOptions = {}): Promise<void> {
+    this.#warn('alterQuotas', options, CHANGE_OPTIONS);
     checkList('changes', changes);
     const alterations = changes.map((change, index) => wireAlteration(`changes[${index}]`, change));
     const request = { alterations, validateOnly: options.validateOnly ?? false };
@@ -390,6 +433,7 @@ export class Admin {
     topics: readonly string[],
     options: AdminOptions = {},
   ): Promise<readonly ReplicaSize[]> {
+    this.#warn('describeReplicaSizes', options, CALL_OPTIONS);
     checkList('topics', topics);
     checkTopicNames(topics);
     return (await this.#askBroker(brokerId, ApiService.describeLogDirs, { topics, withSpace: undefined }, options))
@@ -402,6 +446,7 @@ export class Admin {
    * @throws MoldauError BROKER_ID_NOT_REGISTERED; INVALID_REQUEST while the broker runs or has replicas
    */
   async unregisterBroker(brokerId: number, options: AdminOptions = {}): Promise<void> {
+    this.#warn('unregisterBroker', options, CALL_OPTIONS);
     checkPartition('brokerId', brokerId);
     await this.#change(ApiService.unregisterBroker, { brokerId, onlyIfEmpty: true }, options);
   }
@@ -413,11 +458,13 @@ export class Admin {
    * @throws MoldauError INVALID_REQUEST when the broker has no such offline directory
    */
   async replaceLogDir(brokerId: number, logDir: string, options: AdminOptions = {}): Promise<void> {
+    this.#warn('replaceLogDir', options, CALL_OPTIONS);
     await this.#askBroker(brokerId, ApiService.replaceLogDir, { logDir }, options);
   }
 
   /** Describes users that have a password, sorted; all if no names are given. @throws MoldauError RESOURCE_NOT_FOUND */
   async describeUsers(names: readonly string[] = [], options: AdminOptions = {}): Promise<readonly UserDescription[]> {
+    this.#warn('describeUsers', options, CALL_OPTIONS);
     const users = await this.#users(names, options);
     throwRejectedUsers(users);
     return users
@@ -431,6 +478,8 @@ export class Admin {
    * @throws MoldauError UNACCEPTABLE_CREDENTIAL
    */
   async setPassword(user: NewPassword, options: AdminOptions = {}): Promise<UserDescription> {
+    this.#warn('setPassword', options, CALL_OPTIONS);
+    this.#warn('setPassword', user, PASSWORD_OPTIONS);
     checkNewPassword(user);
     const found = (await this.#users([user.name], options)).filter(({ outcome }) => !isUnknownUser(outcome));
     throwRejectedUsers(found);
@@ -441,6 +490,7 @@ export class Admin {
 
   /** Deletes the passwords of up to 50 users. Their ACLs stay. @throws MoldauError RESOURCE_NOT_FOUND */
   async deleteUsers(names: readonly string[], options: AdminOptions = {}): Promise<void> {
+    this.#warn('deleteUsers', options, CALL_OPTIONS);
     checkList('names', names);
     // For the brokers, an empty list means all users.
     if (names.length === 0) return;
@@ -468,6 +518,7 @@ export class Admin {
     nodeId: number,
     options: ChangeOptions & { readonly wait?: boolean | undefined } = {},
   ): Promise<StopAnswer> {
+    this.#warn('mayStop', options, { names: { ...CHANGE_OPTIONS.names, wait: true } });
     checkPartition('nodeId', nodeId);
     const ask = options.wait === true ? waitUntilMayStop : askMayStop;
     return await ask(this.#source, { nodeId, validateOnly: options.validateOnly ?? false }, callOptions(options));
@@ -475,6 +526,7 @@ export class Admin {
 
   /** Describes the quorum of controllers. */
   async describeQuorum(options: AdminOptions = {}): Promise<QuorumDescription> {
+    this.#warn('describeQuorum', options, CALL_OPTIONS);
     const found = await this.#ask(ApiService.describeQuorum, {}, options);
     const { clusterId, leaderId, epoch } = found;
     return {
@@ -493,11 +545,13 @@ export class Admin {
    * @throws MoldauError DUPLICATE_VOTER, INVALID_REQUEST
    */
   async addVoter(voter: VoterIdentity & { readonly address: string }, options: AdminOptions = {}): Promise<void> {
+    this.#warn('addVoter', options, CALL_OPTIONS);
     await this.#ask(ApiService.addVoter, voter, options);
   }
 
   /** @throws MoldauError VOTER_NOT_FOUND, INVALID_REQUEST */
   async removeVoter(voter: VoterIdentity, options: AdminOptions = {}): Promise<void> {
+    this.#warn('removeVoter', options, CALL_OPTIONS);
     await this.#ask(ApiService.removeVoter, voter, options);
   }
 
@@ -511,6 +565,7 @@ export class Admin {
     partitions: readonly { readonly topic: string; readonly partition: number }[] | 'all',
     options: AdminOptions & { readonly unclean?: boolean | undefined } = {},
   ): Promise<void> {
+    this.#warn('electLeaders', options, { names: { ...CALL_OPTIONS.names, unclean: true } });
     const unclean = options.unclean ?? false;
     if (partitions === 'all' && unclean) {
       throw new MoldauError(
@@ -545,6 +600,9 @@ export class Admin {
     moves: readonly PartitionMove[],
     options: AdminOptions & { readonly allowReplicationFactorChange?: boolean | undefined } = {},
   ): Promise<void> {
+    this.#warn('alterPartitionReassignments', options, {
+      names: { ...CALL_OPTIONS.names, allowReplicationFactorChange: true },
+    });
     checkPartitions('moves', moves);
     checkTopicNames(moves.map(({ topic }) => topic));
     const request = {
@@ -567,6 +625,7 @@ export class Admin {
     topics: readonly string[] = [],
     options: AdminOptions = {},
   ): Promise<readonly OngoingReassignment[]> {
+    this.#warn('listPartitionReassignments', options, CALL_OPTIONS);
     const described = await this.#describeTopics(topics, options, movingMetadata);
     return described.flatMap(({ name, partitions }) =>
       partitions
@@ -587,12 +646,15 @@ export class Admin {
    * @throws MoldauError INVALID_UPDATE_VERSION, FEATURE_UPDATE_FAILED
    */
   async updateFeatures(name: string, level: number, options: AdminOptions = {}): Promise<void> {
+    this.#warn('updateFeatures', options, CALL_OPTIONS);
     await this.#change(ApiService.updateFeatures, { name, level, validateOnly: false }, options);
   }
 
   /** Creates ACLs. One that exists is no error. @throws MoldauError SECURITY_DISABLED, INVALID_REQUEST */
   async createAcls(acls: readonly NewAcl[], options: AdminOptions = {}): Promise<void> {
+    this.#warn('createAcls', options, CALL_OPTIONS);
     checkList('acls', acls);
+    for (const acl of acls) this.#warn('createAcls', acl, ACL_OPTIONS);
     const request = { acls: acls.map((acl, index) => wireAcl(`acls[${index}]`, acl)) };
     const { outcomes } = await this.#change(ApiService.createAcls, request, options);
     throwRejected(
@@ -603,12 +665,16 @@ export class Admin {
 
   /** Returns the ACLs that a filter selects, or all, sorted. @throws MoldauError SECURITY_DISABLED */
   async describeAcls(filter: AclFilter = {}, options: AdminOptions = {}): Promise<readonly Acl[]> {
+    this.#warn('describeAcls', options, CALL_OPTIONS);
+    this.#warn('describeAcls', filter, ACL_OPTIONS);
     return sortedAcls((await this.#ask(ApiService.describeAcls, wireFilter('filter', filter), options)).acls);
   }
 
   /** Deletes the ACLs that any filter selects, and returns them. `{}` selects all. @throws MoldauError SECURITY_DISABLED */
   async deleteAcls(filters: readonly AclFilter[], options: AdminOptions = {}): Promise<readonly Acl[]> {
+    this.#warn('deleteAcls', options, CALL_OPTIONS);
     checkList('filters', filters);
+    for (const filter of filters) this.#warn('deleteAcls', filter, ACL_OPTIONS);
     const request = { filters: filters.map((filter, index) => wireFilter(`filters[${index}]`, filter)) };
     const { results } = await this.#change(ApiService.deleteAcls, request, options);
     throwRejected(
@@ -620,6 +686,8 @@ export class Admin {
 
   /** Asks a broker whether it would allow an operation, and why. Needs gRPC addresses. @throws MoldauError */
   async checkAccess(check: AccessCheck, options: AdminOptions = {}): Promise<AccessDecision> {
+    this.#warn('checkAccess', options, CALL_OPTIONS);
+    this.#warn('checkAccess', check, ACCESS_OPTIONS);
     const request = { ...wireAcl('check', check), host: check.host ?? '' };
     return decisionOf(await this.#ask(ApiService.checkAccess, request, options));
   }
@@ -630,6 +698,7 @@ export class Admin {
    * @throws MoldauError when a broker does not answer, because its groups would be missing
    */
   listGroups(options: AdminOptions = {}): Promise<readonly GroupListing[]> {
+    this.#warn('listGroups', options, CALL_OPTIONS);
     return listGroups(this.#source, () => this.#brokerAddresses(options), callOptions(options));
   }
 
@@ -638,11 +707,12 @@ export class Admin {
   }
 
   async #runningBrokers(options: AdminOptions): Promise<readonly BrokerDescription[]> {
-    return (await this.describeCluster(options)).brokers.filter(({ fenced }) => !fenced);
+    return (await this.describeCluster(callOptions(options))).brokers.filter(({ fenced }) => !fenced);
   }
 
   /** Describes the members of a group, their partitions and the lag. @throws MoldauError GROUP_ID_NOT_FOUND */
   async describeGroup(groupId: string, options: GroupDescriptionOptions = {}): Promise<GroupDescription> {
+    this.#warn('describeGroup', options, GROUP_OPTIONS);
     checkText('groupId', groupId);
     const found = await findGroup(this.#source, groupId, callOptions(options));
     const [group] = await withLags(this.#source, [found], this.#lagOptions(options));
@@ -659,6 +729,7 @@ export class Admin {
     groupIds: readonly string[] | 'all',
     options: GroupDescriptionOptions = {},
   ): Promise<GroupDescriptions> {
+    this.#warn('describeGroups', options, GROUP_OPTIONS);
     const named = groupIds === 'all' ? undefined : groupIds;
     if (groupIds !== 'all') checkList('groupIds', groupIds);
     for (const [index, groupId] of (named ?? []).entries()) checkText(`groupIds[${index}]`, groupId);
@@ -675,11 +746,13 @@ export class Admin {
 
   /** Returns all transactional ids with their states, sorted. @throws MoldauError */
   async listTransactions(options: AdminOptions = {}): Promise<readonly TransactionListing[]> {
+    this.#warn('listTransactions', options, CALL_OPTIONS);
     return await listTransactions(this.#source, () => this.#brokerAddresses(options), callOptions(options));
   }
 
   /** Describes the current or last transaction of an id. @throws MoldauError TRANSACTIONAL_ID_NOT_FOUND */
   async describeTransaction(transactionalId: string, options: AdminOptions = {}): Promise<TransactionDescription> {
+    this.#warn('describeTransaction', options, CALL_OPTIONS);
     checkText('transactionalId', transactionalId);
     return await describeTransaction(this.#source, transactionalId, callOptions(options));
   }
@@ -690,6 +763,7 @@ export class Admin {
    * @throws MoldauError TRANSACTIONAL_ID_NOT_FOUND, INVALID_TXN_STATE: no transaction is open
    */
   async abortTransaction(transactionalId: string, options: AdminOptions = {}): Promise<void> {
+    this.#warn('abortTransaction', options, CALL_OPTIONS);
     checkText('transactionalId', transactionalId);
     await abortTransaction(this.#source, transactionalId, callOptions(options));
   }
@@ -700,6 +774,7 @@ export class Admin {
    * @throws MoldauError GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP
    */
   async deleteGroup(groupId: string, options: AdminOptions = {}): Promise<void> {
+    this.#warn('deleteGroup', options, CALL_OPTIONS);
     checkText('groupId', groupId);
     await deleteGroup(this.#source, groupId, callOptions(options));
   }
@@ -710,6 +785,7 @@ export class Admin {
    * @throws PartialFailureError NON_EMPTY_GROUP, UNKNOWN_TOPIC_OR_PARTITION
    */
   async alterGroupOffsets(groupId: string, offsets: readonly GroupOffset[], options: AdminOptions = {}): Promise<void> {
+    this.#warn('alterGroupOffsets', options, CALL_OPTIONS);
     checkText('groupId', groupId);
     checkPartitions('offsets', offsets);
     checkTopicNames(offsets.map(({ topic }) => topic));
@@ -727,9 +803,14 @@ export class Admin {
     partitions: readonly PartitionName[],
     options: AdminOptions = {},
   ): Promise<void> {
+    this.#warn('deleteGroupOffsets', options, CALL_OPTIONS);
     checkText('groupId', groupId);
     checkPartitions('partitions', partitions);
     await deleteGroupOffsets(this.#source, groupId, partitions, callOptions(options));
+  }
+
+  #warn<Options extends object>(call: string, given: Options, known: KnownOptions<NoInfer<OptionName<Options>>>): void {
+    warnOfUnknownOptions<Options>(this.#source.ports.logger, `admin.${call}`, given, known);
   }
 
   async #metadata(
@@ -759,7 +840,7 @@ export class Admin {
     request: Request,
     options: AdminOptions,
   ): Promise<Response> {
-    const { brokers } = await this.describeCluster(options);
+    const { brokers } = await this.describeCluster(callOptions(options));
     const broker = brokers.find((each) => each.brokerId === brokerId);
     if (broker === undefined) throw new MoldauError('INVALID_ARGUMENT', `there is no broker ${brokerId}`);
     const { timeoutMs, signal } = callOptions(options);

@@ -1,3 +1,4 @@
+import type { KnownOptions } from '@moldau/base';
 import { checkObject } from '../checks.ts';
 import { MoldauError, unlessError } from '../errors.ts';
 import type { Registrations } from '../typed/registrations.ts';
@@ -14,6 +15,13 @@ export interface EnsureTopicOptions extends AdminOptions {
   readonly brokerValidation?: boolean | undefined;
 }
 
+const OF_THE_TOPIC = 'it is an option of defineTopic';
+
+export const ENSURE_TOPIC_OPTIONS: KnownOptions<keyof EnsureTopicOptions> = {
+  names: { signal: true, timeoutMs: true, brokerValidation: true },
+  advice: { partitions: OF_THE_TOPIC, replicationFactor: OF_THE_TOPIC, configs: OF_THE_TOPIC },
+};
+
 /** Registers the schemas first, so that a rejection leaves no topic behind. */
 export async function ensureTopic(
   { admin, registrations }: { readonly admin: Admin; readonly registrations: Registrations | undefined },
@@ -22,7 +30,8 @@ export async function ensureTopic(
 ): Promise<{ readonly created: boolean }> {
   if (!isTypedTopic(topic)) throw new MoldauError('INVALID_ARGUMENT', 'ensureTopic takes the result of defineTopic');
   checkObject('options', options);
-  const { brokerValidation = false, ...call } = options;
+  const { brokerValidation = false, signal, timeoutMs } = options;
+  const call = { signal, timeoutMs };
   const { name, partitions, replicationFactor } = topic;
   if (brokerValidation && registrations === undefined) {
     const message = 'brokers validate against registered schemas: give the client the option registry';

@@ -1,5 +1,6 @@
-import { type AbortSignalLike, assert, present } from '@moldau/base';
+import { type AbortSignalLike, assert, present, warnOfUnknownOptions } from '@moldau/base';
 import type { BatchRecord, RecordData } from '@moldau/records';
+import { CALL_OPTIONS, CLOSE_OPTIONS, SIGNAL_OPTIONS } from '../call-options.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import { checkIsolation, ISOLATION } from '../cluster/isolation.ts';
 import { codecOrBytes } from '../codec.ts';
@@ -19,6 +20,7 @@ import { tracedHandler } from '../tracing/tracing.ts';
 import type { OffsetCommitter, OffsetTransaction, Transaction } from '../transactions/transaction.ts';
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { AwaitedFields } from './awaited-fields.ts';
+import { warnOfConsumerOptions } from './consumer-option-names.ts';
 import { type ConsumerOptions, checkRack, type EndOffset, isOfGroup, PREFETCH_BYTES } from './consumer-options.ts';
 import { DeadLetters, type LetterClient } from './dead-letters.ts';
 import { runInTransactions } from './exactly-once.ts';
@@ -27,7 +29,13 @@ import { decodeMessage, type FieldsReader, type MessageDecoder } from './message
 import { ProgressTracker } from './progress-tracker.ts';
 import { checkUntil, currentEnds, setEnds } from './read-ends.ts';
 import { type KeyedMessage, RecordRun } from './record-run.ts';
-import { type ExactlyOnceOptions, isExactlyOnce, type RunOptions, runSettings } from './run-options.ts';
+import {
+  type ExactlyOnceOptions,
+  isExactlyOnce,
+  type RunOptions,
+  runSettings,
+  warnOfRunOptions,
+} from './run-options.ts';
 
 /** Records of one partition, in order. */
 export interface MessageBatch<K, V> extends PartitionName {
@@ -86,6 +94,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     readFields: FieldsReader<K, V> | undefined,
     client: LetterClient,
   ) {
+    warnOfConsumerOptions(source.ports.logger, options);
     checkUntil(options);
     const membership = isOfGroup(options) ? groupSettings(options) : undefined;
     if (!isOfGroup(options)) checkAssignments(options.assignments);
@@ -198,6 +207,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     options: RunOptions | ExactlyOnceOptions<ProducedK, ProducedV> = {},
   ): Promise<void> {
     const settings = runSettings(handler, options);
+    warnOfRunOptions(this.#source.ports.logger, options);
     if (settings.delivery !== 'at-least-once') this.#member();
     const letters = this.#deadLetters(settings.deadLetterTopic);
     // A record that would end the run becomes a letter.
@@ -307,6 +317,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     offsets?: readonly OffsetAndMetadata[],
     options: { readonly signal?: AbortSignalLike; readonly timeoutMs?: number } = {},
   ): Promise<void> {
+    warnOfUnknownOptions(this.#source.ports.logger, 'consumer.commit', options, CALL_OPTIONS);
     await this.#member().commit(offsets, options);
   }
 
@@ -334,6 +345,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     partitions: readonly PartitionName[] = this.assignments(),
     options: { readonly signal?: AbortSignalLike; readonly timeoutMs?: number } = {},
   ): Promise<readonly CommittedOffset[]> {
+    warnOfUnknownOptions(this.#source.ports.logger, 'consumer.committed', options, CALL_OPTIONS);
     return await this.#member().committed(partitions, options);
   }
 
@@ -343,6 +355,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
    * @throws MoldauError also ABORTED, by either signal, and CLOSED
    */
   async endOffsets(options: { readonly signal?: AbortSignalLike } = {}): Promise<readonly EndOffset[]> {
+    warnOfUnknownOptions(this.#source.ports.logger, 'consumer.endOffsets', options, SIGNAL_OPTIONS);
     const signal = new LinkedAbortController(this.#aborter, options.signal);
     try {
       await abortable(this.start(), signal);
@@ -366,7 +379,9 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
    * and leaves the group, within 5 s; with `drain: false` it does neither. Can be called repeatedly, also inside the
    * loop.
    */
-  close({ drain = true }: { readonly drain?: boolean } = {}): Promise<void> {
+  close(options: { readonly drain?: boolean } = {}): Promise<void> {
+    warnOfUnknownOptions(this.#source.ports.logger, 'consumer.close', options, CLOSE_OPTIONS);
+    const { drain = true } = options;
     this.#closing ??= this.#close(drain);
     return this.#closing;
   }

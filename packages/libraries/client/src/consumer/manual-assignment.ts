@@ -10,6 +10,10 @@ import type { Assignment } from './consumer-options.ts';
 
 /** @throws MoldauError INVALID_ARGUMENT */
 export function checkAssignments(assignments: readonly Assignment[]): void {
+  if (assignments === undefined) {
+    const advice = 'a consumer needs the options group and topics, or assignments';
+    throw new MoldauError('INVALID_ARGUMENT', `assignments must be a list, not undefined: ${advice}`);
+  }
   checkList('assignments', assignments);
   if (assignments.length === 0) throw new MoldauError('INVALID_ARGUMENT', 'assignments must not be empty');
   for (const [index, { topic, partition, from }] of assignments.entries()) {

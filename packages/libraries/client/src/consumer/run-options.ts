@@ -1,4 +1,10 @@
-import { type AbortSignalLike, exponentialBackoffMs } from '@moldau/base';
+import {
+  type AbortSignalLike,
+  exponentialBackoffMs,
+  type KnownOptions,
+  type Logger,
+  warnOfUnknownOptions,
+} from '@moldau/base';
 import { checkObject, kindOf } from '../checks.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { MoldauError } from '../errors.ts';
@@ -54,6 +60,39 @@ export interface ExactlyOnceOptions<K, V> extends Omit<RunOptions, 'delivery'> {
   readonly delivery: 'exactly-once';
   /** Producer with a `transactionalId`. Each member needs its own id. Nothing else may use it during the run. */
   readonly producer: Producer<K, V>;
+}
+
+const RUN_OPTIONS: KnownOptions<keyof RunOptions> = {
+  names: {
+    delivery: true,
+    concurrency: true,
+    orderBy: true,
+    retries: true,
+    retryBackoffMs: true,
+    deadLetterTopic: true,
+    signal: true,
+  },
+  renamed: { partitionsConsumedConcurrently: 'concurrency', retry: 'retries', backoff: 'retryBackoffMs' },
+  advice: {
+    producer: "it needs delivery: 'exactly-once'",
+    autoCommit: 'it is an option of client.consumer',
+    autoCommitInterval: 'use autoCommitIntervalMs of client.consumer',
+    autoCommitThreshold: 'use autoCommitIntervalMs of client.consumer',
+    fromBeginning: 'use autoOffsetReset of client.consumer',
+    eachMessage: 'the handler is the first argument of run',
+    eachBatch: 'loop over consumer.batches()',
+    eachBatchAutoResolve: 'loop over consumer.batches()',
+  },
+};
+
+const EXACTLY_ONCE_OPTIONS: KnownOptions<keyof ExactlyOnceOptions<unknown, unknown>> = {
+  ...RUN_OPTIONS,
+  names: { ...RUN_OPTIONS.names, producer: true },
+};
+
+export function warnOfRunOptions<K, V>(logger: Logger, options: RunOptions | ExactlyOnceOptions<K, V>): void {
+  if (isExactlyOnce(options)) warnOfUnknownOptions(logger, 'consumer.run', options, EXACTLY_ONCE_OPTIONS);
+  else warnOfUnknownOptions(logger, 'consumer.run', options, RUN_OPTIONS);
 }
 
 export function isExactlyOnce<K, V>(

@@ -1,4 +1,4 @@
-import type { AbortSignalLike, Codec } from '@moldau/base';
+import type { AbortSignalLike, Codec, KnownOptions } from '@moldau/base';
 import { checkText } from '../checks.ts';
 import type { DelayOptions } from '../delays.ts';
 import { MoldauError } from '../errors.ts';
@@ -103,6 +103,61 @@ export interface ProducerOptions<K = Uint8Array, V = Uint8Array> extends Partial
    */
   readonly transactionTimeoutMs?: number;
 }
+
+export const PRODUCER_OPTIONS: KnownOptions<keyof ProducerOptions> = {
+  names: {
+    acks: true,
+    idempotent: true,
+    lingerMs: true,
+    compression: true,
+    batchBytesMax: true,
+    bufferBytesMax: true,
+    deliveryTimeoutMs: true,
+    requestTimeoutMs: true,
+    topicTimeoutMs: true,
+    key: true,
+    value: true,
+    onDelivery: true,
+    onBadDelay: true,
+    transactionalId: true,
+    transactionTimeoutMs: true,
+  },
+  renamed: {
+    enableIdempotence: 'idempotent',
+    compressionType: 'compression',
+    batchSize: 'batchBytesMax',
+    bufferMemory: 'bufferBytesMax',
+    timeout: 'requestTimeoutMs',
+    retry: 'deliveryTimeoutMs',
+    retries: 'deliveryTimeoutMs',
+  },
+  advice: {
+    createPartitioner: 'set partition in each record',
+    allowAutoTopicCreation: 'create topics with admin.createTopics',
+    maxInFlightRequests: 'an idempotent producer keeps the order with several batches in flight',
+    metadataMaxAge: 'the producer refreshes its metadata by itself',
+  },
+};
+
+const OF_THE_PRODUCER = 'it is an option of client.producer';
+
+/** The options of `enqueue`, and of records in a transaction. */
+export const DELAY_OPTIONS: KnownOptions<keyof DelayOptions> = {
+  names: { delay: true, at: true },
+  advice: {
+    acks: OF_THE_PRODUCER,
+    compression: OF_THE_PRODUCER,
+    timeout: 'use deliveryTimeoutMs of client.producer',
+    ...Object.fromEntries(
+      ['key', 'headers', 'partition', 'timestamp'].map((name) => [name, 'it is a field of the record']),
+    ),
+  },
+};
+
+export const SEND_OPTIONS: KnownOptions<keyof SendOptions> = {
+  ...DELAY_OPTIONS,
+  names: { ...DELAY_OPTIONS.names, signal: true },
+};
 
 const TRANSACTION_TIMEOUT_MS = 60_000;
 

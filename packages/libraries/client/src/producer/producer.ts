@@ -1,5 +1,6 @@
-import { type AbortSignalLike, assert, type Codec, type Timer } from '@moldau/base';
+import { type AbortSignalLike, assert, type Codec, type Timer, warnOfUnknownOptions } from '@moldau/base';
 import type { RecordHeader } from '@moldau/records';
+import { SIGNAL_OPTIONS } from '../call-options.ts';
 import type { BrokerCalls } from '../cluster/broker-calls.ts';
 import type { ClusterMetadata, KnownTopic } from '../cluster/cluster-metadata.ts';
 import type { Connections } from '../cluster/connections.ts';
@@ -21,7 +22,7 @@ import type { Transaction } from '../transactions/transaction.ts';
 import { Transactions } from '../transactions/transactions.ts';
 import type { Registrations } from '../typed/registrations.ts';
 import { encodeTypedRecord } from '../typed/typed-record.ts';
-import { isTypedTopic, type TypedTopic } from '../typed/typed-topic.ts';
+import { isTypedTopic, type TypedTopic, warnOfDefinition } from '../typed/typed-topic.ts';
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { BufferPool } from './buffer-pool.ts';
 import { FailureLog } from './failure-log.ts';
@@ -30,9 +31,12 @@ import { partitionOfKey, StickyPartition } from './partitioner.ts';
 import { PendingRecords, type Unplaced } from './pending-records.ts';
 import { isUnawaited, ProducerBatch, type RecordSettlement } from './producer-batch.ts';
 import {
+  DELAY_OPTIONS,
+  PRODUCER_OPTIONS,
   type ProducerLimits,
   type ProducerOptions,
   producerLimits,
+  SEND_OPTIONS,
   type SendOptions,
   transactionOptions,
 } from './producer-options.ts';
@@ -110,6 +114,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   #closed = false;
 
   constructor(context: ProducerContext, options: ProducerOptions<K, V>) {
+    warnOfUnknownOptions(context.ports.logger, 'producer', options, PRODUCER_OPTIONS);
     this.#context = context;
     this.#limits = producerLimits(options);
     this.#pool = new BufferPool(this.#limits);
@@ -128,7 +133,10 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       const addsPartitions = context.isKafka;
       const settings = { ...transactional, addsPartitions, timeoutMs: this.#limits.deliveryTimeoutMs };
       this.#transactions = new Transactions(context, settings, {
-        send: (topic, record, delay) => this.#send(topic, record, delay, undefined),
+        send: (topic, record, delay) => {
+          warnOfUnknownOptions(context.ports.logger, 'transaction.send', delay, DELAY_OPTIONS);
+          return this.#send(topic, record, delay, undefined);
+        },
         enqueue: (topic, record, delay) => this.#enqueue(topic, record, delay),
         ready: (signal) => this.ready({ signal }),
         flush: () => this.#flushed(),
@@ -170,6 +178,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   // Repeated, because `Parameters` and the types of mocks see only the last overload.
   send(topic: string, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata>;
   send(topic: string | TypedTopic, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata> {
+    warnOfUnknownOptions(this.#context.ports.logger, 'producer.send', options, SEND_OPTIONS);
     return this.#transactions === undefined
       ? this.#send(topic, record, options, options?.signal)
       : Promise.reject(this.#onlyInTransactions());
@@ -215,6 +224,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     work: (transaction: Transaction<K, V>) => T | Promise<T>,
     options: { readonly signal?: AbortSignalLike } = {},
   ): Promise<T> {
+    warnOfUnknownOptions(this.#context.ports.logger, 'producer.transaction', options, SIGNAL_OPTIONS);
     this.#throwIfClosed();
     if (this.#transactions !== undefined) return await this.#transactions.run(work, options);
     throw new MoldauError('INVALID_ARGUMENT', 'a producer needs a transactionalId for transactions');
@@ -240,6 +250,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   }
 
   #enqueue(to: string | TypedTopic, record: ProducerRecord<K, V>, delay: DelayOptions | undefined): boolean {
+    warnOfUnknownOptions(this.#context.ports.logger, 'enqueue', delay, DELAY_OPTIONS);
     const encoded = this.#encode(to, record, delay);
     const topic = typeof to === 'string' ? to : to.name;
     if (!this.#hasRoom(encoded.bytesMax)) {
@@ -262,6 +273,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
    * @throws MoldauError ABORTED, CLOSED
    */
   async ready(options: { readonly signal?: AbortSignalLike } = {}): Promise<void> {
+    warnOfUnknownOptions(this.#context.ports.logger, 'producer.ready', options, SIGNAL_OPTIONS);
     throwIfAborted(options.signal);
     this.#throwIfClosed();
     if (this.#hasRoom(this.#rejectedBytes)) return;
@@ -276,6 +288,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
    * @throws MoldauError the first failure since the last flush of a record from `enqueue`; ABORTED
    */
   async flush(options: { readonly signal?: AbortSignalLike } = {}): Promise<void> {
+    warnOfUnknownOptions(this.#context.ports.logger, 'producer.flush', options, SIGNAL_OPTIONS);
     throwIfAborted(options.signal);
     await abortable(this.#flushed(), options.signal);
     const failure = this.#enqueueFailure;
@@ -290,6 +303,9 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
    * CLOSED or OUTCOME_UNKNOWN. `drain: false` is the same as 0.
    */
   close(options: { readonly timeoutMs?: number; readonly drain?: boolean } = {}): Promise<void> {
+    warnOfUnknownOptions(this.#context.ports.logger, 'producer.close', options, {
+      names: { timeoutMs: true, drain: true },
+    });
     this.#closing ??= this.#close(options.drain === false ? 0 : (options.timeoutMs ?? CLOSE_TIMEOUT_MS));
     return this.#closing;
   }
@@ -353,7 +369,8 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const nowMs = ports.clock.wallMs();
     const isTyped = isTypedTopic(to);
     const topic = isTyped ? to.name : to;
-    if (!isTyped) checkTopicName(topic);
+    if (isTyped) warnOfDefinition(ports.logger, to);
+    else checkTopicName(topic);
     if (record instanceof CopiedRecord) {
       const { data } = record;
       return this.#checkSize(topic, { data, timestamp: nowMs, partition: undefined, bytesMax: recordBytesMax(data) });

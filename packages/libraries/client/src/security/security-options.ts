@@ -1,4 +1,4 @@
-import type { TlsClientOptions } from '@moldau/base';
+import { findUnknownOption, type KnownOptions, type OptionName, type TlsClientOptions } from '@moldau/base';
 import { checkObject, checkText, kindOf } from '../checks.ts';
 import { MoldauError } from '../errors.ts';
 
@@ -40,21 +40,27 @@ export const MECHANISMS = {
   oauthbearer: 'OAUTHBEARER',
 } as const;
 
-const TLS_NAMES: readonly (keyof TlsClientOptions)[] = [
-  'ca',
-  'cert',
-  'key',
-  'pfx',
-  'passphrase',
-  'servername',
-  'checkHostName',
-  'minVersion',
-];
-/** Advice for options of kafkajs. */
-const KAFKAJS_ADVICE: ReadonlyMap<string, string> = new Map([
-  ['tls.rejectUnauthorized', 'the certificate of a broker is always verified, so pass its authority as tls.ca'],
-  ['sasl.oauthBearerProvider', 'pass sasl.token, a function that returns the token as text'],
-]);
+const TLS_OPTIONS: KnownOptions<keyof TlsClientOptions> = {
+  names: {
+    ca: true,
+    cert: true,
+    key: true,
+    pfx: true,
+    passphrase: true,
+    servername: true,
+    checkHostName: true,
+    minVersion: true,
+  },
+  advice: { rejectUnauthorized: 'the certificate of a broker is always verified, so pass its authority as tls.ca' },
+};
+const PASSWORD_OPTIONS: KnownOptions<keyof PasswordLogin> = {
+  names: { mechanism: true, username: true, password: true, tokenAuth: true },
+  renamed: { user: 'username' },
+};
+const OAUTH_OPTIONS: KnownOptions<keyof OAuthLogin> = {
+  names: { mechanism: true, token: true, extensions: true },
+  advice: { oauthBearerProvider: 'pass sasl.token, a function that returns the token as text' },
+};
 
 /**
  * Rejects unknown names too, because an ignored option could leave a connection unprotected.
@@ -81,7 +87,7 @@ export function checkCredential(name: string, given: string): void {
 
 function checkTls(tls: TlsClientOptions): void {
   checkObject('tls', tls);
-  checkNames('tls', tls, TLS_NAMES);
+  checkNames('tls', tls, TLS_OPTIONS);
   for (const name of ['ca', 'cert', 'key'] as const) if (tls[name] !== undefined) checkPem(`tls.${name}`, tls[name]);
   for (const name of ['passphrase', 'servername'] as const) checkType(`tls.${name}`, tls[name], 'string');
   checkType('tls.checkHostName', tls.checkHostName, 'boolean');
@@ -101,7 +107,7 @@ function checkPem(name: string, given: unknown): void {
 }
 
 function checkPassword(sasl: PasswordLogin): void {
-  checkNames('sasl', sasl, ['mechanism', 'username', 'password', 'tokenAuth']);
+  checkNames('sasl', sasl, PASSWORD_OPTIONS);
   checkCredential('sasl.username', sasl.username);
   checkCredential('sasl.password', sasl.password);
   checkType('sasl.tokenAuth', sasl.tokenAuth, 'boolean');
@@ -109,7 +115,7 @@ function checkPassword(sasl: PasswordLogin): void {
 }
 
 function checkOAuth(sasl: OAuthLogin): void {
-  checkNames('sasl', sasl, ['mechanism', 'token', 'extensions']);
+  checkNames('sasl', sasl, OAUTH_OPTIONS);
   const { token, extensions = {} } = sasl;
   if (typeof token !== 'function') throw invalid(`sasl.token must be a function, not ${kindOf(token)}`);
   checkObject('sasl.extensions', extensions);
@@ -121,11 +127,13 @@ function checkOAuth(sasl: OAuthLogin): void {
   }
 }
 
-function checkNames(option: string, given: object, known: readonly string[]): void {
-  const odd = Object.keys(given).find((name) => !known.includes(name));
-  if (odd === undefined) return;
-  const name = `${option}.${odd}`;
-  throw invalid(`there is no option ${name}: ${KAFKAJS_ADVICE.get(name) ?? `use ${known.join(', ')}`}`);
+function checkNames<Options extends object>(
+  of: string,
+  given: Options,
+  known: KnownOptions<NoInfer<OptionName<Options>>>,
+): void {
+  const unknown = findUnknownOption<Options>(given, known);
+  if (unknown !== undefined) throw invalid(`there is no option ${of}.${unknown.option}: ${unknown.advice}`);
 }
 
 function checkType(name: string, given: unknown, type: 'string' | 'boolean'): void {

@@ -1,4 +1,4 @@
-import type { Codec } from '@moldau/base';
+import { type Codec, type KnownOptions, type Logger, warnOfUnknownOptions } from '@moldau/base';
 import { checkNumber, checkObject, kindOf } from '../checks.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { string } from '../codec.ts';
@@ -25,6 +25,14 @@ export interface TopicDefinition<Key, Value> extends TopicLayout {
   /** What is registered, unchanged. Default: what the schema gives by Standard JSON Schema. */
   readonly jsonSchema?: { readonly key?: JsonSchema; readonly value?: JsonSchema } | undefined;
 }
+
+const DEFINITION_OPTIONS: KnownOptions<keyof TopicDefinition<unknown, unknown>> = {
+  names: { key: true, value: true, jsonSchema: true, partitions: true, replicationFactor: true, configs: true },
+  renamed: { schema: 'value', numPartitions: 'partitions', configEntries: 'configs' },
+};
+
+/** `defineTopic` has no logger, so the clients that use a topic check the names of its definition. */
+const definitions = new WeakMap<TypedTopic, TopicDefinition<unknown, unknown>>();
 
 /** A key or value that is JSON. */
 export interface SchemaPart<Input = unknown, Output = Input> {
@@ -86,7 +94,7 @@ export function defineTopic(
   if (!isSchema(key) && !(typeof key?.encode === 'function' && typeof key.decode === 'function'))
     throw invalid(name, `key must be a Standard Schema or a codec, such as string(), not ${kindOf(key)}`);
   if (!isSchema(key) && jsonSchema.key !== undefined) throw invalid(name, 'jsonSchema.key needs a schema as key');
-  return {
+  const topic: TypedTopic = {
     name,
     key: isSchema(key) ? { schema: key, jsonSchema: jsonSchema.key } : codecPart(key),
     value: { schema: value, jsonSchema: jsonSchema.value },
@@ -95,6 +103,13 @@ export function defineTopic(
     configs,
     has: (message): message is typeof message & { key: unknown; value: unknown } => message.topic === name,
   };
+  definitions.set(topic, definition);
+  return topic;
+}
+
+/** Logs the unknown options that {@link defineTopic} got for this topic. */
+export function warnOfDefinition(logger: Logger, topic: TypedTopic): void {
+  warnOfUnknownOptions(logger, 'defineTopic', definitions.get(topic), DEFINITION_OPTIONS);
 }
 
 /** Whether the argument is the result of {@link defineTopic}. */

@@ -1,4 +1,11 @@
-import { type AbortSignalLike, type Codec, exponentialBackoffMs } from '@moldau/base';
+import {
+  type AbortSignalLike,
+  type Codec,
+  exponentialBackoffMs,
+  type KnownOptions,
+  type Logger,
+  warnOfUnknownOptions,
+} from '@moldau/base';
 import { checkObject, checkText, kindOf } from '../checks.ts';
 import { checkIsolation, type Isolation } from '../cluster/isolation.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
@@ -83,7 +90,6 @@ export function workerSettings<K, V>(
   isKafka: boolean,
 ): WorkerSettings {
   checkText('topic', topic);
-  checkObject('options', options);
   if (typeof handler !== 'function')
     throw invalid(`the handler of a worker must be a function, not ${kindOf(handler)}`);
   const { group, concurrency = 1, retries = 4, backoff = isKafka ? { firstMs: 0 } : {} } = options;
@@ -110,6 +116,40 @@ export function workerSettings<K, V>(
   }
   const attempts = options.retries === undefined ? undefined : Math.floor(retries) + 1;
   return { group, concurrency, retries, attempts, from, deadLetterTopic, isolation, backoff: { firstMs, maxMs } };
+}
+
+const WORKER_OPTIONS: KnownOptions<keyof WorkerOptions> = {
+  names: {
+    group: true,
+    concurrency: true,
+    retries: true,
+    backoff: true,
+    from: true,
+    deadLetterTopic: true,
+    isolation: true,
+    key: true,
+    value: true,
+    signal: true,
+  },
+  renamed: { groupId: 'group', retry: 'retries', retryBackoffMs: 'backoff' },
+  advice: {
+    fromBeginning: "use from: 'earliest'",
+    autoOffsetReset: "use from: 'earliest' or 'latest'",
+    attempts: 'use retries, which does not count the first attempt',
+  },
+};
+
+const BACKOFF_OPTIONS: KnownOptions<keyof WorkerBackoff> = {
+  names: { firstMs: true, maxMs: true },
+  renamed: { delay: 'firstMs', initialRetryTime: 'firstMs', maxRetryTime: 'maxMs' },
+  advice: { type: 'the time always doubles; for a fixed one give firstMs and maxMs the same value' },
+};
+
+/** @throws MoldauError INVALID_ARGUMENT if the options are no object */
+export function warnOfWorkerOptions<K, V>(logger: Logger, options: WorkerOptions<K, V>): void {
+  checkObject('options', options);
+  warnOfUnknownOptions(logger, 'worker', options, WORKER_OPTIONS);
+  warnOfUnknownOptions(logger, 'backoff', options.backoff, BACKOFF_OPTIONS);
 }
 
 /** Returns the time until the next attempt, in ms, after this number of attempts (from 1). */

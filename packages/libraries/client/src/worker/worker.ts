@@ -1,6 +1,7 @@
-import type { ErrorCode, Timer } from '@moldau/base';
+import { type ErrorCode, type Timer, warnOfUnknownOptions } from '@moldau/base';
 import type { ShareOutcome, SharePush } from '@moldau/proto';
 import { cutError } from '@moldau/records';
+import { CLOSE_OPTIONS } from '../call-options.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import { codecOrBytes } from '../codec.ts';
 import {
@@ -22,6 +23,7 @@ import {
   type Job,
   type WorkerOptions,
   type WorkerSettings,
+  warnOfWorkerOptions,
   workerBackoffMs,
   workerSettings,
 } from './worker-options.ts';
@@ -113,6 +115,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       readonly isKafka: boolean;
     },
   ) {
+    warnOfWorkerOptions(source.ports.logger, options);
     this.#settings = workerSettings(topic, options, handler, isKafka);
     const { key, value, signal } = options;
     this.#source = source;
@@ -154,7 +157,9 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
    * are acknowledged. With `drain: false` it waits for nothing, and other workers handle these records again. A handler
    * must not wait for it.
    */
-  close({ drain = true }: { readonly drain?: boolean } = {}): Promise<void> {
+  close(options: { readonly drain?: boolean } = {}): Promise<void> {
+    warnOfUnknownOptions(this.#source.ports.logger, 'worker.close', options, CLOSE_OPTIONS);
+    const { drain = true } = options;
     if (!this.#isClosing) {
       this.#isClosing = true;
       this.#drain().catch((error: unknown) => this.#fail(asFailure(error)));

@@ -1,3 +1,4 @@
+import { type KnownOptions, warnOfUnknownOptions } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { expose } from '@moldau/host';
 import { type Application, startApplication } from '../runtime/application.ts';
@@ -19,6 +20,44 @@ export interface RunOptions extends ApplicationOptions {
   readonly queries?: QueryOptions | undefined;
 }
 
+const RUN_OPTIONS: KnownOptions<keyof RunOptions> = {
+  names: {
+    applicationId: true,
+    client: true,
+    guarantee: true,
+    commitIntervalMs: true,
+    sessionTimeoutMs: true,
+    idleWaitMs: true,
+    standbyCount: true,
+    autoOffsetReset: true,
+    replicationFactor: true,
+    compression: true,
+    onBadRecord: true,
+    deadLetterTopic: true,
+    retiredStores: true,
+    onRestore: true,
+    stateDirectory: true,
+    queries: true,
+  },
+  renamed: {
+    group: 'applicationId',
+    groupId: 'applicationId',
+    bootstrap: 'client',
+    processingGuarantee: 'guarantee',
+    delivery: 'guarantee',
+    stateDir: 'stateDirectory',
+    numStandbyReplicas: 'standbyCount',
+    maxTaskIdleMs: 'idleWaitMs',
+    fromBeginning: 'autoOffsetReset',
+    applicationServer: 'queries',
+  },
+};
+
+const QUERY_OPTIONS: KnownOptions<keyof QueryOptions> = {
+  names: { listen: true, advertise: true, token: true, authorize: true, tls: true, insecure: true },
+  renamed: { host: 'listen', port: 'listen' },
+};
+
 /**
  * Runs a topology as one instance of an application. Resolves when its topics are checked and created.
  *
@@ -26,7 +65,10 @@ export interface RunOptions extends ApplicationOptions {
  */
 export async function runTopology(topology: Topology, options: RunOptions): Promise<Application> {
   const settings = settingsOf(options);
-  const server = options.queries && (await startQueryServer(options.queries, options.client.ports.logger));
+  const { logger } = options.client.ports;
+  warnOfUnknownOptions(logger, 'streams.run', options, RUN_OPTIONS);
+  warnOfUnknownOptions(logger, 'queries', options.queries, QUERY_OPTIONS);
+  const server = options.queries && (await startQueryServer(options.queries, logger));
   try {
     const application = await startApplication(
       topology,

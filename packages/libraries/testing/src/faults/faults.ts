@@ -1,10 +1,12 @@
-import { ERROR_CODES } from '@moldau/base';
+import { ERROR_CODES, type KnownOptions } from '@moldau/base';
 import type { KafkaCall, KafkaHandler, KafkaInterceptor } from '@moldau/broker';
-import { invalid } from '../options.ts';
+import { checkNames, invalid } from '../options.ts';
 import type { ApiName, Fault, Injection } from '../types.ts';
 import { REJECTIONS } from './rejections.ts';
 
-const NAMES: ReadonlySet<string> = new Set(['api', 'error', 'times', 'broker']);
+const OPTIONS: KnownOptions<keyof Fault> = {
+  names: { api: true, error: true, times: true, broker: true },
+};
 
 interface Pending {
   readonly fault: Fault;
@@ -67,9 +69,7 @@ function isApiName(name: string): name is ApiName {
 
 function checkFault(fault: Fault): void {
   const { api, error, times = 1 } = fault;
-  for (const name of Object.keys(fault)) {
-    if (!NAMES.has(name)) throw invalid(`unknown option ${name} of a fault; the options are ${[...NAMES].join(', ')}`);
-  }
+  checkNames('a fault', fault, OPTIONS);
   if (!isApiName(api)) throw invalid(`api must be one of ${Object.keys(REJECTIONS).join(', ')}, not ${String(api)}`);
   if (!Object.hasOwn(ERROR_CODES, error))
     throw invalid(

@@ -24,7 +24,7 @@ export type NewLink = Pick<
 export async function createLink(
   clusters: Clusters,
   wanted: NewLink,
-  call: Call & { readonly validateOnly?: boolean },
+  { validateOnly, ...call }: Call & { readonly validateOnly?: boolean },
 ): Promise<readonly { readonly name: string; readonly partitions?: number | undefined }[]> {
   const { target } = clusters;
   checkLink(wanted);
@@ -35,7 +35,7 @@ export async function createLink(
   const plan = await compareTopics(clusters, link, await targetTopics(target, link, call), call);
   const [blocked] = plan.blocked;
   if (blocked !== undefined) throw new MoldauError('POLICY_VIOLATION', `topic ${blocked.topic}: ${blocked.message}`);
-  if (call.validateOnly === true) return plan.created;
+  if (validateOnly === true) return plan.created;
   await store.create(call);
   await store.putLink(link, call);
   const [failure] = await applyTopicPlan(target, plan, call);
@@ -86,7 +86,7 @@ export async function changeLink(
 export async function deleteLink(
   target: Client,
   name: string,
-  call: Call & { readonly validateOnly?: boolean },
+  { validateOnly, ...call }: Call & { readonly validateOnly?: boolean },
 ): Promise<void> {
   await using store = await LinkStore.open(target, call);
   const link = store.link(name);
@@ -95,7 +95,7 @@ export async function deleteLink(
     const message = `mirror ${name} still has read-only copies, such as ${copy.name}: fail it over, or pause it and delete them`;
     throw new MoldauError('POLICY_VIOLATION', message);
   }
-  if (call.validateOnly !== true) await store.remove(name, call);
+  if (validateOnly !== true) await store.remove(name, call);
 }
 
 /** @throws MoldauError INVALID_ARGUMENT */
