@@ -7,6 +7,7 @@ import { DevError, LocalCluster } from '@moldau/local-cluster';
 import { describeApplication, streams, topic as typedTopic } from '@moldau/streams';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type Client, createClient, type Isolation, MoldauError, string } from '../src/index.ts';
+import { valuesOf } from './outcomes.ts';
 
 // The client behaves the same over gRPC, over the Kafka protocol, and with Apache Kafka.
 
@@ -319,6 +320,21 @@ describe.each<readonly [string, (directory: string) => Promise<Cluster>]>([
     await handle(['a 1', 'bad 1', 'bad 2', 'c 1']);
     await send('d');
     await handle(['d 1']);
+  });
+
+  withCluster('a new worker gets the job that follows it, with all its retries and a dead letter', async () => {
+    const topic = await newTopic('mails');
+    const attempts: number[] = [];
+    const options = { ...TEXT, group: 'mailers', retries: 6, backoff: { firstMs: 0 }, deadLetterTopic: 'dlq.mails' };
+    await using _worker = client.worker(topic, options, ({ attempt }) => {
+      attempts.push(attempt);
+      throw new Error('no tea left');
+    });
+    await using producer = client.producer(TEXT);
+    await producer.send(topic, { value: 'bad' });
+    await using consumer = client.consumer({ ...TEXT, assignments: [{ topic: 'dlq.mails', from: 'earliest' }] });
+    expect(await valuesOf(consumer, 1)).toEqual(['bad']);
+    expect(attempts).toEqual([1, 2, 3, 4, 5, 6, 7]);
   });
 
   withCluster(
