@@ -69,9 +69,11 @@ test('dead-letter: what cannot be sent back or judged is reported', async () => 
   const producer = client.producer({ value: string() });
   await producer.send('odd', { value: 'no letter' });
   await producer.send('odd', { value: null, headers: withDeadLetterFacts([], { topic: 'mails' }) });
+  await producer.send('odd', { value: 'job', headers: withDeadLetterFacts([], { topic: 'elsewhere' }) });
   const { code, err } = await moldau('resend', 'odd', '-y');
   expect(code).toBe(1);
-  expect(err).toMatch(/1 record: no dead letter.*1 letter without the record/s);
+  expect(err).toMatch(/1 record: no dead letter.*1 letter without the record.*sent 1 letter back/s);
+  expect(await items('list', 'odd')).toMatchObject([{ offset: 1 }]);
   expect((await moldau('list', 'odd', '--filter', 'value.to == "a"')).err).toContain('the filter cannot judge');
   expect((await moldau('list', 'odd', '--filter', 'value.to ==')).code).toBe(2);
 });

@@ -1,6 +1,6 @@
 import type { Message } from '@moldau/client';
 import { FilterFailure, messageFilter } from '@moldau/gateway';
-import { type DeadLetterFacts, deadLetterFacts } from '@moldau/records';
+import { type DeadLetterFacts, deadLetterFacts, withDeadLetterFacts } from '@moldau/records';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
@@ -107,6 +107,8 @@ export class Letters {
     if (verdict instanceof FilterFailure)
       return this.#skip('the filter cannot judge them, as for a missing field or a schema');
     if (!verdict) return undefined;
+    // No run has sent it back.
+    if (!hasRecord(letter)) return letter;
     for (const { start, end, judge } of this.#leftOut.get(message.partition) ?? []) {
       const isInRange = message.offset >= start && message.offset < end;
       if (isInRange && (await judge(letter)) === true) return this.#skip('sent back before; --all includes them');
@@ -118,6 +120,12 @@ export class Letters {
     this.#skipped.set(why, (this.#skipped.get(why) ?? 0) + 1);
     return undefined;
   }
+}
+
+/** A group copies records only if it is told so. A letter without key and value can be no more than a reference. */
+export function hasRecord({ message: { key, value, headers }, facts }: Letter): boolean {
+  if (facts['content.missing'] !== undefined) return false;
+  return key !== null || value !== null || withDeadLetterFacts(headers, {}).length > 0;
 }
 
 /** Returns the start of an error, for a table. */

@@ -6,7 +6,7 @@ import { counted } from '../../output/counted.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
 import type { Place } from '../../partitions/record-places.ts';
-import { type Letter, type LetterOptions, Letters, shownError } from './letters.ts';
+import { hasRecord, type Letter, type LetterOptions, Letters, shownError } from './letters.ts';
 import { withRange, writeRanges } from './resent-ranges.ts';
 
 export interface ResendOptions extends LetterOptions {
@@ -151,12 +151,6 @@ async function send(
   }
   await finishStep();
   return sent;
-}
-
-/** A group copies records only if it is told so. A letter without key and value can be no more than a reference. */
-function hasRecord({ message: { key, value, headers }, facts }: Letter): boolean {
-  if (facts['content.missing'] !== undefined) return false;
-  return key !== null || value !== null || withDeadLetterFacts(headers, {}).length > 0;
 }
 
 /** Returns the record as it was sent, but without its delay, which has passed. It keeps a partition below `partitionCount`. */
