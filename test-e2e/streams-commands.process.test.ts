@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { streams, string, topic } from '@moldau/streams';
+import { streams, string, topic, tumbling } from '@moldau/streams';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
 import { envelopeOf, moldau } from './support/command.ts';
@@ -82,6 +82,18 @@ test.each(['grpc', 'kafka'] as const)('streams commands: list, describe and rese
   await again.close();
   await using restarted = await count('shop', 'counts');
   expect((await restarted.query('counts')).entries).toMatchObject([{ key: 'a', value: 2n }]);
+});
+
+test('streams commands: describe shows event time and dropped records', async () => {
+  const { run, items, client } = await setUp('grpc');
+  await client.producer({ value: string() }).send('words', { value: 'a', timestamp: Date.now() - 3_600_000 });
+  const builder = streams();
+  const words = builder.stream(topic('words', string(), string()));
+  words.groupBy(String, string()).windowedBy(tumbling('1m')).count({ store: 'counts' });
+  await using _app = await builder.run({ applicationId: 'shop', client, commitIntervalMs: 10 });
+  const row = /^shop-counts-repartition .* \d{4}-\S+Z +late=1$/m;
+  await until('the late record is shown', async () => row.test((await run('describe', 'shop')).out));
+  expect((await items('describe', 'shop'))[1]).toMatchObject({ timeMs: expect.any(Number), dropped: { late: 1 } });
 });
 
 test('streams commands: a reset keeps the topics that no manifest lists, or two', async () => {

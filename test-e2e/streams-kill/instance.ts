@@ -13,6 +13,8 @@ const app = await shop().run({
   standbyCount: 1,
   replicationFactor: 3,
   sessionTimeoutMs: Number(sessionMs),
+  // A killed broker can make a partition quiet, and which records are late would then depend on timing.
+  quietAfterMs: Number.POSITIVE_INFINITY,
   queries: {},
 });
 process.send?.(app.url ?? '');

@@ -11,14 +11,14 @@ import { pinoLogger } from '@moldau/host';
 import { LocalCluster } from '@moldau/local-cluster';
 import { until } from '../support/until.ts';
 import { InstanceProcess } from './instance-process.ts';
-import { ITEMS, JOIN_MS, ORDERS, PAID, PAYMENTS, WINDOWS } from './topology.ts';
+import { ITEM_WINDOWS, ITEMS, JOIN_MS, ORDERS, PAID, PAYMENTS, WINDOWS } from './topology.ts';
 import { actualResults, differences, freshResults } from './verify.ts';
 
 const USAGE = `Usage: npm run program -- test-e2e/streams-kill/main.ts [options]
 
-Runs three instances with standbys on three brokers: a count, a window and a join. Kills instances and brokers at random
-with kill -9, and freezes instances. Then compares the output and the state with a fresh computation. Exit code 1: they
-differ, or an instance has ended by itself.
+Runs three instances with standbys on three brokers: a count, windows and a join. The input begins with a backlog. Kills
+instances and brokers at random with kill -9, and freezes instances. Then compares the output and the state with a fresh
+computation. Exit code 1: they differ, or an instance has ended by itself.
 
   --seconds N   duration of the load and the kills, default 60
   --rate N      orders per second, default 100
@@ -29,6 +29,8 @@ const PARTITIONS = 3;
 /** Short, so that many tasks move in a run. */
 const SESSION_MS = 3_000;
 const TICK_MS = 50;
+/** The orders of so many seconds before the run come at once. */
+const BACKLOG_SECONDS = 30;
 /** Time for which the results may stay the same and incomplete. */
 const STALL_MS_MAX = 45_000;
 /** The faults of instances take turns. A frozen instance wakes up after its tasks have moved, and must commit nothing. */
@@ -68,7 +70,7 @@ async function main(options: Options): Promise<number> {
   try {
     await cluster.untilReady();
     await using client = createClient({ bootstrap: cluster.bootstrap, logger: pinoLogger({ level: 'error' }) });
-    for (const { name } of [ORDERS, PAYMENTS, ITEMS, WINDOWS, PAID]) {
+    for (const { name } of [ORDERS, PAYMENTS, ITEMS, WINDOWS, ITEM_WINDOWS, PAID]) {
       await ensureTopic(client, { name, partitions: PARTITIONS, replicationFactor: 3 });
     }
     await untilAllRun(instances);
@@ -113,10 +115,11 @@ async function produce(client: Client, rate: number, endMs: number): Promise<voi
   await using orders = client.producer({ key: ORDERS.key, value: ORDERS.value });
   await using payments = client.producer({ key: PAYMENTS.key, value: PAYMENTS.value });
   const startMs = performance.now();
+  const firstMs = Date.now() - 1000 * BACKLOG_SECONDS;
   for (let count = 0; performance.now() < endMs; await delay(TICK_MS)) {
-    for (; count < ((performance.now() - startMs) * rate) / 1000; count++) {
+    for (; count < ((performance.now() - startMs) / 1000 + BACKLOG_SECONDS) * rate; count++) {
       const value = { id: `order-${count}`, item: `item-${randomInt(200)}` };
-      const timestamp = Date.now() - (randomInt(10) === 0 ? randomInt(3_000) : 0);
+      const timestamp = firstMs + Math.floor((1000 * count) / rate) - (randomInt(10) === 0 ? randomInt(3_000) : 0);
       const order = { key: `user-${randomInt(30)}`, value, timestamp };
       const payment = { key: value.id, value: `payment-${count}`, timestamp: timestamp + randomInt(JOIN_MS + 500) };
       while (!orders.enqueue(ORDERS.name, order)) await orders.ready();

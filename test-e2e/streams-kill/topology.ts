@@ -15,12 +15,12 @@ export const ORDERS = topic('orders', string(), json<Order>());
 export const PAYMENTS = topic('payments', string(), string());
 export const ITEMS = topic('items', string(), int64());
 export const WINDOWS = topic('windows', windowed(string(), WINDOW_MS), int64());
+export const ITEM_WINDOWS = topic('item-windows', windowed(string(), WINDOW_MS), int64());
 export const PAID = topic('paid', string(), string());
 
 /**
- * Returns a topology whose results do not depend on timing. The windows read their source directly, so its order
- * decides which records are late. The join reads a repartition topic, which a killed task holds back, so its grace
- * outlasts the run.
+ * Returns a topology whose results do not depend on timing. The order of the source decides which records are late, also
+ * after a repartition topic. The grace of the join covers the disorder of its sources, and not the pauses of its feeders.
  */
 export function shop(): Builder {
   const builder = streams();
@@ -36,11 +36,17 @@ export function shop(): Builder {
     .suppress()
     .to(WINDOWS);
   orders
+    .groupBy((order) => order.item, string())
+    .windowedBy(tumbling(WINDOW_MS, { grace: GRACE_MS }))
+    .count({ store: 'per-item-window' })
+    .suppress()
+    .to(ITEM_WINDOWS);
+  orders
     .selectKey((order) => order.id)
     .withCodecs({ key: string() })
     .join(builder.stream(PAYMENTS), (order, payment) => `${order.item} ${payment}`, {
       within: JOIN_MS,
-      grace: '1d',
+      grace: '10s',
       name: 'paid',
     })
     .to(PAID);

@@ -1,16 +1,19 @@
 /** Computes the results from the input with plain maps, and compares them with the output topics and the stores. */
 import type { Client, Message } from '@moldau/client';
 import type { Topic } from '@moldau/streams';
-import { GRACE_MS, ITEMS, JOIN_MS, ORDERS, PAID, PAYMENTS, WINDOW_MS, WINDOWS } from './topology.ts';
+import { GRACE_MS, ITEM_WINDOWS, ITEMS, JOIN_MS, ORDERS, PAID, PAYMENTS, WINDOW_MS, WINDOWS } from './topology.ts';
 
 /** The lines that each output topic and each store must have, each once. */
-export type Results = Readonly<Record<'items' | 'windows' | 'paid' | 'per-item' | 'per-window', readonly string[]>>;
+export type Results = Readonly<
+  Record<'items' | 'windows' | 'item-windows' | 'paid' | 'per-item' | 'per-window', readonly string[]>
+>;
 
 export async function freshResults(client: Client): Promise<{ results: Results; figures: string }> {
   const [orders, payments] = await Promise.all([committedIn(client, ORDERS), committedIn(client, PAYMENTS)]);
   const paymentOf = new Map(payments.map((payment) => [payment.key, payment]));
   const items = new Map<string, number>();
   const windows = new Map<string, { count: number; partition: number; closesMs: number }>();
+  const itemWindows = new Map<string, { count: number; closesMs: number }>();
   const streamTimes = new Map<number, number>();
   const paid: string[] = [];
   let lateCount = 0;
@@ -26,15 +29,24 @@ export async function freshResults(client: Client): Promise<{ results: Results; 
     const startMs = timestamp - (timestamp % WINDOW_MS);
     const closesMs = startMs + WINDOW_MS + GRACE_MS;
     const window = `${user}@${startMs}`;
-    if (closesMs <= streamTimeMs) lateCount++;
-    else windows.set(window, { count: (windows.get(window)?.count ?? 0) + 1, partition, closesMs });
+    if (closesMs <= streamTimeMs) {
+      lateCount++;
+      continue;
+    }
+    windows.set(window, { count: (windows.get(window)?.count ?? 0) + 1, partition, closesMs });
+    const itemWindow = `${order.item}@${startMs}`;
+    itemWindows.set(itemWindow, { count: (itemWindows.get(itemWindow)?.count ?? 0) + 1, closesMs });
   }
   const itemLines = [...items].map(([item, count]) => `${item} ${count}`);
   const closed = [...windows].filter(([, { partition, closesMs }]) => closesMs <= (streamTimes.get(partition) ?? 0));
+  const leastMs = Math.min(...streamTimes.values());
   return {
     results: {
       items: itemLines,
       windows: closed.map(([window, { count }]) => `${window} ${count}`),
+      'item-windows': [...itemWindows].flatMap(([window, { count, closesMs }]) =>
+        closesMs <= leastMs ? `${window} ${count}` : [],
+      ),
       paid,
       'per-item': itemLines,
       'per-window': [...windows].map(([window, { count }]) => `${window} ${count}`),
@@ -45,9 +57,10 @@ export async function freshResults(client: Client): Promise<{ results: Results; 
 
 /** @param url the queries of one instance, which asks the others */
 export async function actualResults(client: Client, url: string): Promise<Results> {
-  const [items, windows, paid] = await Promise.all([
+  const [items, windows, itemWindows, paid] = await Promise.all([
     committedIn(client, ITEMS),
     committedIn(client, WINDOWS),
+    committedIn(client, ITEM_WINDOWS),
     committedIn(client, PAID),
   ]);
   const counts = new Map<string | null, bigint | null>();
@@ -59,6 +72,7 @@ export async function actualResults(client: Client, url: string): Promise<Result
   return {
     items: [...repeated, ...[...counts].map(([item, count]) => `${item} ${count}`)],
     windows: windows.map(({ key, value }) => `${key?.key}@${key?.startMs} ${value}`),
+    'item-windows': itemWindows.map(({ key, value }) => `${key?.key}@${key?.startMs} ${value}`),
     paid: paid.map(({ key, value }) => `${key} ${value}`),
     'per-item': await storeAt(url, 'per-item'),
     'per-window': await storeAt(url, 'per-window'),

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { LoneKafka } from '@moldau/bench';
 import { pinoLogger } from '@moldau/host';
 import { DevError, LocalCluster } from '@moldau/local-cluster';
-import { describeApplication, streams, topic as typedTopic } from '@moldau/streams';
+import { describeApplication, streams, tumbling, topic as typedTopic } from '@moldau/streams';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type Client, createClient, type Isolation, MoldauError, string } from '../src/index.ts';
 import { valuesOf } from './outcomes.ts';
@@ -248,6 +248,30 @@ describe.each<readonly [string, (directory: string) => Promise<Cluster>]>([
       'source',
     ]);
   });
+
+  withCluster(
+    'a streams application closes the windows of a backlog after a repartition, and loses no record',
+    async () => {
+      const [from, to] = [await newTopic('events', 3), await newTopic('event-counts')];
+      const builder = streams();
+      builder
+        .stream(typedTopic(from, string(), string()))
+        .groupBy((word) => word, string())
+        .windowedBy(tumbling('5m'))
+        .count({ store: 'counts' })
+        .suppress()
+        .toStream()
+        .map((count, { key }) => [key, `${key} ${count}`])
+        .to(typedTopic(to, string(), string()));
+      await using producer = client.producer(TEXT);
+      const nowMs = Date.now();
+      for (const partition of [0, 1])
+        for (const timestamp of [nowMs - 3_600_000, nowMs])
+          await producer.send(from, { value: 'tea', partition, timestamp });
+      await using app = await builder.run({ applicationId: 'windows', client, quietAfterMs: 100 });
+      expect(await Promise.race([app.closed, read(to, 1)])).toEqual(['tea 2']);
+    },
+  );
 
   withCluster('the admin manages topics, partitions, configs, offsets, records and groups', async () => {
     const admin = client.admin();

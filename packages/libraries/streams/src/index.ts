@@ -3,11 +3,13 @@ export {
   type ApplicationDescription,
   type ApplicationTopic,
   applicationLag,
+  applicationProgress,
   describeApplication,
   listApplicationIds,
   planReset,
   type ResetPlan,
   resetApplication,
+  type TopicProgress,
 } from './admin/applications.ts';
 export type { AggregateOptions, StoreOptions } from './dsl/aggregations.ts';
 export { type Builder, type BuilderOptions, streams } from './dsl/builder.ts';

@@ -25,6 +25,9 @@ import { describedMetadata, movingMetadata } from '../cluster/described-metadata
 import { checkIsolation, ISOLATION, type Isolation } from '../cluster/isolation.ts';
 import { EARLIEST, LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
+import type { CommittedOffset } from '../coordinator/committed-offset.ts';
+import { Coordinator } from '../coordinator/coordinator.ts';
+import { fetchCommitted } from '../coordinator/group-offsets.ts';
 import { errorFromCall, errorFromWire, type ItemOutcome, MoldauError, PartialFailureError } from '../errors.ts';
 import type { PartitionName } from '../partition-name.ts';
 import { abortable } from '../waiting.ts';
@@ -766,6 +769,18 @@ export class Admin {
     this.#warn('abortTransaction', options, CALL_OPTIONS);
     checkText('transactionalId', transactionalId);
     await abortTransaction(this.#source, transactionalId, callOptions(options));
+  }
+
+  /**
+   * Returns the committed offsets of a group, in one call; none if it does not exist. It does not wait for open
+   * transactions.
+   *
+   * @throws MoldauError
+   */
+  async listGroupOffsets(groupId: string, options: AdminOptions = {}): Promise<readonly CommittedOffset[]> {
+    this.#warn('listGroupOffsets', options, CALL_OPTIONS);
+    checkText('groupId', groupId);
+    return await fetchCommitted(new Coordinator(this.#source, groupId), undefined, callOptions(options));
   }
 
   /**

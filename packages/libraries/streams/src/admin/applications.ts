@@ -4,8 +4,10 @@
  */
 import { type AdminOptions, type Client, type GroupDescription, MoldauError } from '@moldau/client';
 import type { Manifest } from '../runtime/manifest.ts';
+import { decodeMetadata } from '../runtime/offset-metadata.ts';
 import { TopicNames } from '../runtime/plan.ts';
 import { readManifest } from '../runtime/prepare-topics.ts';
+import type { DropReason } from '../task/task.ts';
 import { TopologyError } from '../topology-error.ts';
 
 const MANIFEST_SUFFIX = new TopicNames('').manifest;
@@ -74,6 +76,26 @@ export function applicationLag({ group, topics }: ApplicationDescription, only?:
   );
   const count = counted.reduce((sum, { partitionCount }) => sum + partitionCount, 0);
   return lags.length === count ? lags.reduce((sum, lag) => sum + lag, 0n) : undefined;
+}
+
+/** What the tasks have committed about a topic that they read. */
+export interface TopicProgress {
+  /** The least event time of its partitions, as Unix time in ms; undefined if one has none, or no step follows it. */
+  readonly timeMs: number | undefined;
+  /** Its records that steps have dropped, by reason. */
+  readonly dropped: Readonly<Partial<Record<DropReason, number>>>;
+}
+
+/** Returns the event time and the dropped records of a source or repartition topic. */
+export function applicationProgress({ group }: ApplicationDescription, topic: string): TopicProgress {
+  const reports = (group?.partitions ?? []).flatMap((each) =>
+    each.topic === topic ? decodeMetadata(each.metadata) : [],
+  );
+  const leastMs = reports.reduce((least, { timeMs = -1 }) => Math.min(least, timeMs), Number.POSITIVE_INFINITY);
+  const dropped: Partial<Record<DropReason, number>> = {};
+  for (const [reason, count] of reports.flatMap((each) => [...each.dropped]))
+    dropped[reason] = (dropped[reason] ?? 0) + count;
+  return { timeMs: reports.length > 0 && leastMs >= 0 ? leastMs : undefined, dropped };
 }
 
 /** A foreign-key join repartitions its subscriptions and responses. */

@@ -1,6 +1,6 @@
 import { unreachable } from '@moldau/base';
-import { type Aggregation, aggregateStream, PRESENCE } from '../steps/aggregates.ts';
-import type { Flow, TableFlow } from '../steps/flow.ts';
+import { type Aggregation, aggregateStream } from '../steps/aggregates.ts';
+import { type Flow, PRESENCE, type TableFlow } from '../steps/flow.ts';
 import { aggregateHopping } from '../windows/hopping.ts';
 import { aggregateSessions } from '../windows/sessions.ts';
 import { aggregateSliding } from '../windows/sliding.ts';

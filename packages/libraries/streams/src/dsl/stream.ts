@@ -8,6 +8,7 @@ import { byKey, repartition, writeTopic } from '../steps/topics.ts';
 import { encodeDifferently } from '../stores/key-samples.ts';
 import { narrowCodec } from '../stores/layout.ts';
 import { guarded } from '../task/failure.ts';
+import { leastTime } from '../topology/flow-time.ts';
 import type { Receive } from '../topology/graph.ts';
 import type { SinkTopic } from '../topology/topic.ts';
 import type { StoreOptions } from './aggregations.ts';
@@ -148,6 +149,7 @@ export class Stream<K, V> {
       key: left.key ?? right.key,
       value: left.value ?? right.value,
       origins: [...left.origins, ...right.origins],
+      time: leastTime(left.time, right.time),
       isRekeyed: left.isRekeyed || right.isRekeyed || encodeDifferently(left.key, right.key),
       anchor: [...new Set([left.anchor, right.anchor])].sort().join('-'),
     });

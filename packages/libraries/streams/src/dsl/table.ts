@@ -1,8 +1,8 @@
 import type { Codec } from '@moldau/client';
 import { type ForeignJoinOptions, joinForeign } from '../joins/foreign-key.ts';
 import { joinTables } from '../joins/table-table.ts';
-import { aggregateTable, PRESENCE } from '../steps/aggregates.ts';
-import { type Flow, labelOf, type TableFlow } from '../steps/flow.ts';
+import { aggregateTable } from '../steps/aggregates.ts';
+import { type Flow, labelOf, PRESENCE, type TableFlow } from '../steps/flow.ts';
 import { latestUpdates, latestValues, tableView } from '../steps/tables.ts';
 import { writeTopic } from '../steps/topics.ts';
 import { narrowCodec } from '../stores/layout.ts';
@@ -120,7 +120,7 @@ export class Table<K, V> {
     return this.#table(joinForeign(this.flow, other.flow, selector, { both: joiner, left: joiner }, options));
   }
 
-  /** Passes on only the last result of each window, when a later record has closed the window. */
+  /** Passes on only the last result of each window, when stream time has closed the window. */
   suppress<W>(
     this: Table<Windowed<W>, V>,
     { store = `${this.flow.anchor}-suppress` }: StoreOptions = {},

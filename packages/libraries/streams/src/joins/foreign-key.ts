@@ -17,6 +17,7 @@ import { internalTopic, keepKeyed, keepValued, readTopic, writeTopic } from '../
 import { NO_BYTES, NUMBER_BYTES, numberAt, pack } from '../stores/layout.ts';
 import { StoreAccess, scan } from '../stores/store-access.ts';
 import { decoderOf, encoderOf, guarded } from '../task/failure.ts';
+import { leastTime } from '../topology/flow-time.ts';
 import type { Topic } from '../topology/topic.ts';
 import { TopologyError } from '../topology-error.ts';
 import { guardedJoiners, type Joiners, joinRows, kindOf } from './joiners.ts';
@@ -68,7 +69,7 @@ export function joinForeign<K, L, F, R, Out>(
       const leaves = from !== null && !isSame(bytesOf(from), bytesOf(to));
       if (leaves) ask(from, to === null && !joiners.left ? REQUEST.leaveAndAnswer : REQUEST.leave);
       if (to !== null) ask(to, leaves || joiners.left ? REQUEST.subscribe : REQUEST.subscribeQuietly);
-      else if (from === null && row !== null && !joiners.left) task.host.onDropped(store, 'no-key');
+      else if (from === null && row !== null && !joiners.left) task.drop(store, 'no-key');
     };
   });
   writeTopic(asked, requests);
@@ -143,7 +144,7 @@ function answerRequests<K, F, R>(
       }
     };
   });
-  return { ...asked, outlet, key: keys, value: undefined };
+  return { ...asked, outlet, key: keys, value: undefined, time: leastTime(asked.time, right.time) };
 }
 
 /** Reads an internal topic in the tasks of a table. */

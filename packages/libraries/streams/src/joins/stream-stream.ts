@@ -9,7 +9,9 @@ import { TimeQueue } from '../stores/time-queue.ts';
 import { TimeStore } from '../stores/time-store.ts';
 import { decoderOf, encoderOf } from '../task/failure.ts';
 import { perTask, type TaskContext } from '../task/task-context.ts';
+import { StepTime } from '../time/step-time.ts';
 import { type Duration, durationMs } from '../topology/duration.ts';
+import { heldTime, isCarried, leastTime } from '../topology/flow-time.ts';
 import { commonKey, guardedJoiners, type Joiners, kindOf } from './joiners.ts';
 
 export interface JoinWindowOptions {
@@ -44,6 +46,7 @@ export function joinStreams<K, L, R, Out>(
   const [beforeMs, afterMs] = [durationMs('within', before), durationMs('within', after)];
   const graceMs = durationMs('grace', grace);
   const spanMs = Math.max(1, beforeMs + afterMs);
+  const shape = { segmentMs: spanMs, retentionMs: spanMs + graceMs, keepMs: 0 };
   const keys = requireCodec(commonKey(name, leftFlow, rightFlow), 'key', name);
   const [encodeKey, decodeKey] = [encoderOf(name, keys), decoderOf(name, keys, 'state')];
   const joiners = guardedJoiners(name, unguarded);
@@ -68,7 +71,7 @@ export function joinStreams<K, L, R, Out>(
       stateOf: perTask((task) => {
         const access = new StoreAccess(task, store);
         return {
-          store: new TimeStore(access, { segmentMs: spanMs, retentionMs: spanMs + graceMs, keepMs: 0 }),
+          store: new TimeStore(access, shape, streamTimeOf(task)),
           waiting: new TimeQueue(access),
           sequence: new StoredNumber(access, 'sequence'),
         };
@@ -81,12 +84,15 @@ export function joinStreams<K, L, R, Out>(
   const origins = [...left.flow.origins, ...right.flow.origins];
   graph.copartition(origins);
   const kind = kindOf(joiners);
+  const inputTime = leastTime(left.flow.time, right.flow.time);
+  const isFollowing = leftAlone !== undefined || isCarried(inputTime);
   const outlet = graph.add<K | null, Out>({
     kind,
     inputs: [left.flow.outlet.step, right.flow.outlet.step],
     stores: [left, right].map((side) => ({ name: side.name, layout: `${kind}:${spanMs}`, isOrdered: true })),
+    time: isFollowing ? inputTime : undefined,
   });
-  const streamTimeOf = perTask((task) => new StoredNumber(left.stateOf(task).store.access, 'stream-time'));
+  const streamTimeOf: (task: TaskContext) => StepTime = perTask((task) => new StepTime(task, left.name, inputTime));
 
   /** Returns the first record of a side that can get no partner any more. */
   const firstLonely = <V>(task: TaskContext, side: Side<K, V, Out>, nowMs: number): Lonely | undefined => {
@@ -101,29 +107,35 @@ export function joinStreams<K, L, R, Out>(
     };
     return { timeMs: due.timeMs, release };
   };
-  const releaseLonely = (task: TaskContext, nowMs: number): void => {
-    for (;;) {
-      const [fromLeft, fromRight] = [firstLonely(task, left, nowMs), firstLonely(task, right, nowMs)];
-      const first = fromLeft && (fromRight === undefined || fromLeft.timeMs < fromRight.timeMs) ? fromLeft : fromRight;
-      if (first === undefined) return;
-      first.release();
-    }
+  const releaseNext = (task: TaskContext, nowMs: number): boolean => {
+    const [fromLeft, fromRight] = [firstLonely(task, left, nowMs), firstLonely(task, right, nowMs)];
+    const first = fromLeft && (fromRight === undefined || fromLeft.timeMs < fromRight.timeMs) ? fromLeft : fromRight;
+    first?.release();
+    return first !== undefined;
   };
+  const openTime = perTask((task) => {
+    const streamTime = streamTimeOf(task);
+    const advance = (): void => {
+      if (streamTime.follow()) task.releaseSome(() => releaseNext(task, streamTime.value));
+    };
+    if (isFollowing) task.onAdvance(advance);
+    return streamTime;
+  });
 
   const attach = <V, W>(own: Side<K, V, Out>, other: Side<K, W, Out>, join: (own: V, other: W) => Out): void =>
     own.flow.outlet.attach((task) => {
-      const [next, streamTime] = [outlet.open(task), streamTimeOf(task)];
+      const [next, streamTime] = [outlet.open(task), openTime(task)];
       const [{ store, waiting, sequence }, partners] = [own.stateOf(task), other.stateOf(task)];
       return (key, value, timestamp) => {
-        const nowMs = streamTime.raise(timestamp);
+        const nowMs = streamTime.note(timestamp);
         // As in Kafka Streams, a tombstone joins nothing, but its time closes windows.
-        if (!isPresent(value)) return task.host.onDropped(name, 'no-value');
+        if (!isPresent(value)) return task.drop(name, 'no-value');
         if (key === null) return own.alone && next(key, own.alone(value), timestamp);
         const place = { key: encodeKey(key), timeMs: timestamp, detail: sequence.raise(sequence.value + 1) };
         const encoded = copyOf(own.encode(value));
         if (timestamp >= store.oldestMs) store.replace(place, { previous: undefined, next: encoded });
-        else task.host.onDropped(name, 'late');
-        if (leftAlone && timestamp === nowMs) releaseLonely(task, nowMs);
+        else task.drop(name, 'late');
+        if (leftAlone && timestamp === nowMs) while (releaseNext(task, nowMs));
         const range = { key: place.key, fromMs: timestamp - other.aheadMs, toMs: timestamp + own.aheadMs };
         let hasPartner = false;
         for (const partner of partners.store.entries(range)) {
@@ -138,7 +150,11 @@ export function joinStreams<K, L, R, Out>(
     });
   attach(left, right, joiners.both);
   attach(right, left, (own, other) => joiners.both(other, own));
-  return { graph, outlet, key: keys, value: undefined, origins, isRekeyed: false, anchor: name };
+  const waitingSides = [left, right].filter(({ alone }) => alone !== undefined);
+  const time = heldTime(inputTime, (task) =>
+    Math.min(...waitingSides.map((side) => side.stateOf(task).waiting.earliestMs)),
+  );
+  return { graph, outlet, key: keys, value: undefined, origins, time, isRekeyed: false, anchor: name };
 }
 
 interface Lonely {

@@ -1,4 +1,5 @@
 import { ABSENT, labelOf, type TableFlow } from '../steps/flow.ts';
+import { leastTime } from '../topology/flow-time.ts';
 import { commonKey, guardedJoiners, type Joiners, joinRows, kindOf } from './joiners.ts';
 
 /** Joins the rows with the same key. The result has no store: it is computed from both tables. */
@@ -40,6 +41,7 @@ export function joinTables<K, L, R, Out>(
     key,
     value: undefined,
     origins,
+    time: leastTime(left.time, right.time),
     isRekeyed: false,
     anchor: `${left.anchor}-${right.anchor}-join`,
     closeDelayMs:

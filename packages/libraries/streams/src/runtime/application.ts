@@ -7,6 +7,7 @@ import { type AskInstance, StoreQueries } from '../queries/store-queries.ts';
 import type { StateDirectory } from '../state/task-state.ts';
 import type { Topology } from '../topology/topology.ts';
 import type { Context } from './context.ts';
+import { DropLog } from './dropped-records.ts';
 import { GlobalTable } from './global-table.ts';
 import { Counters, samplesOf } from './metrics.ts';
 import type { Settings } from './options.ts';
@@ -67,7 +68,9 @@ export class Application implements HostedStores, MetricsSource {
     const { client, applicationId } = settings;
     const logger = client.ports.logger.child({ applicationId });
     const fail = (error: unknown): void => this.#fail(error);
-    this.#context = { ...client.ports, logger, settings, plan, directory, counters: new Counters(), fail };
+    const counters = new Counters();
+    const drops = new DropLog({ counters, clock: client.ports.clock, logger });
+    this.#context = { ...client.ports, logger, settings, plan, directory, counters, drops, fail };
     const { subtopologies, globals } = plan.topology;
     const infos = [
       ...subtopologies.flatMap(({ stores }) =>
@@ -160,6 +163,7 @@ export class Application implements HostedStores, MetricsSource {
     await this.#queryServer?.close().catch(fail);
     for (const table of this.#globals.splice(0)) await table.close().catch(fail);
     await directory.close().catch(fail);
+    this.#context.drops.tell({ isLast: true });
     this.#isClosed = true;
     if (this.#failure !== undefined) throw this.#failure.error;
   }

@@ -1,15 +1,13 @@
-import { utf8Encode } from '@moldau/base';
 import type { ProducerRecord } from '@moldau/client';
 import type { BadRecord } from '../task/task.ts';
 import type { Context } from './context.ts';
 import { isCorruption } from './failures.ts';
+import { letterOf } from './letter.ts';
 import { countIn } from './metrics.ts';
 import { checkAction } from './options.ts';
 
 /** A topic full of bad records must not flood the log. */
 const LOG_INTERVAL_MS = 10_000;
-/** Keeps a dead letter within the size that its record had, plus a little. */
-const HEADER_LENGTH_MAX = 4_096;
 
 /** The instance has stopped because of a record, with `onBadRecord: 'fail'`. `cause` is the original error. */
 export class BadRecordError extends Error {
@@ -49,23 +47,12 @@ export function badRecordHandler(
 
 /** Returns the input as it was read, with the headers of KIP-1034 after its own. */
 function deadLetterOf({ error, input, step }: BadRecord): ProducerRecord {
-  const facts = {
+  return letterOf(input, '__streams.errors', {
     exception: error instanceof Error ? error.name : typeof error,
     message: messageOf(error),
     stacktrace: error instanceof Error ? (error.stack ?? '') : '',
     step,
-    ...(input && { topic: input.topic, partition: input.partition, offset: input.offset }),
-  };
-  const added = Object.entries(facts).map(([name, value]) => ({
-    name: `__streams.errors.${name}`,
-    value: utf8Encode(String(value).slice(0, HEADER_LENGTH_MAX)),
-  }));
-  return {
-    key: input?.key,
-    value: input?.value ?? null,
-    timestamp: input?.timestamp,
-    headers: [...(input?.headers ?? []), ...added],
-  };
+  });
 }
 
 function messageOf(error: unknown): string {

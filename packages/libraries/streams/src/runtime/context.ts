@@ -1,5 +1,6 @@
 import type { LibraryPorts } from '@moldau/client';
 import type { StateDirectory } from '../state/task-state.ts';
+import type { DropLog } from './dropped-records.ts';
 import type { Counters } from './metrics.ts';
 import type { Settings } from './options.ts';
 import type { Plan } from './plan.ts';
@@ -10,6 +11,7 @@ export interface Context extends LibraryPorts {
   readonly plan: Plan;
   readonly directory: StateDirectory;
   readonly counters: Counters;
+  readonly drops: DropLog;
   /** Stops the instance because of an error of background work. */
   fail(error: unknown): void;
 }

@@ -5,9 +5,9 @@ import type { Subtopology } from '../topology/topology.ts';
 import { badRecordHandler } from './bad-records.ts';
 import type { Context } from './context.ts';
 import { isCorruption } from './failures.ts';
-import { countIn } from './metrics.ts';
 import { StateCopy } from './state-copy.ts';
 import type { TaskStatus } from './status.ts';
+import { timeHostOf } from './task-time.ts';
 
 /** This instance's copy of all partitions of a topic. */
 export class GlobalTable {
@@ -43,6 +43,7 @@ export class GlobalTable {
         const task = present(this.#task, 'the task');
         for (const message of messages) task.process(source, message);
         task.flush();
+        context.drops.tell();
         state.drain();
         return state.commit(new Map([[name, offset]]));
       },
@@ -56,11 +57,12 @@ export class GlobalTable {
 
   /** Reads the topic up to its current end. */
   async load(stop: AbortSignalLike): Promise<void> {
-    const { clock, counters } = this.#context;
+    const { clock, drops } = this.#context;
     await this.#copy.locate(stop);
     this.#task = this.subtopology.createTask({
       partition: 0,
-      streamTimeMs: -1,
+      time: timeHostOf(this.#context, new Map()),
+      keepsDropped: false,
       wallClockMs: () => clock.wallMs(),
       store: (name) => this.state.store(name),
       send: () => {
@@ -68,7 +70,7 @@ export class GlobalTable {
       },
       // Every instance reads the record, so each would send a dead letter.
       onBadRecord: badRecordHandler(this.#context),
-      onDropped: (step, reason) => countIn(counters.dropped, step, reason),
+      onDropped: (record) => drops.note(record),
     });
     await this.#copy.restore(stop);
     this.#isLoaded = true;

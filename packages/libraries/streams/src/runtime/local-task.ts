@@ -5,7 +5,6 @@ import type { TaskState } from '../state/task-state.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import type { Context } from './context.ts';
 import { isCorruption, isTransient, retryMs } from './failures.ts';
-import { decodeStreamTime } from './offset-metadata.ts';
 import { RunningTask, type Start, type TaskParts } from './running-task.ts';
 import { StateCopy } from './state-copy.ts';
 
@@ -189,7 +188,7 @@ async function startOf(
     ),
   ]);
   const sources = role.sources.map(({ topic, partition }, index) => {
-    const offset = committed.find((each) => each.topic === topic)?.offset;
+    const { offset, metadata = '' } = committed.find((each) => each.topic === topic) ?? {};
     const isInternal = role.subtopology.sources.some((source) => source.isInternal && plan.names.of(source) === topic);
     const first = (isInternal || settings.autoOffsetReset === 'earliest' ? starts : ends)[index]?.offset ?? 0n;
     return {
@@ -197,8 +196,8 @@ async function startOf(
       partition,
       offset: offset ?? first,
       end: ends[index]?.offset ?? 0n,
-      isCommitted: offset !== undefined,
+      metadata: offset === undefined ? '' : metadata,
     };
   });
-  return { sources, streamTimeMs: Math.max(-1, ...committed.map(({ metadata }) => decodeStreamTime(metadata))) };
+  return { sources };
 }

@@ -48,4 +48,9 @@ export function* samplesOf(
       task,
       state: taskState,
     });
+  for (const { id: task, timeMs } of tasks) {
+    const help = 'Event time that the sources of a task have reached.';
+    if (timeMs !== undefined)
+      yield gauge('moldau_streams_task_time_seconds', help, timeMs / 1000, { application, task });
+  }
 }

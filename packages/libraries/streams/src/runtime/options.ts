@@ -1,4 +1,5 @@
 import { type Client, type CompressionType, MoldauError } from '@moldau/client';
+import { QUIET_AFTER_MS } from '../task/progress.ts';
 import type { BadRecord } from '../task/task.ts';
 import type { TaskStatus } from './status.ts';
 
@@ -22,6 +23,13 @@ export interface ApplicationOptions {
   readonly sessionTimeoutMs?: number | undefined;
   /** How long a task with several sources waits for one that has no records, in ms; default 0. */
   readonly idleWaitMs?: number | undefined;
+  /**
+   * Time without a new record after which a partition takes its event time from the others, in ms, up to an hour; default
+   * 5,000. With Infinity, a partition without records keeps all windows after a repartition open.
+   */
+  readonly quietAfterMs?: number | undefined;
+  /** Lets the event time of a quiet partition follow the wall clock, this many ms behind it. Default: it does not. */
+  readonly wallClockDelayMs?: number | undefined;
   /** Copies of each task's state on other instances, from 0 (default) to 16. The value of the group's leader applies. */
   readonly standbyCount?: number | undefined;
   /** Start in a source without a committed offset. Default `earliest`. */
@@ -34,13 +42,15 @@ export interface ApplicationOptions {
   readonly onBadRecord?: BadRecordAction | ((bad: BadRecord) => BadRecordAction) | undefined;
   /** An existing topic. */
   readonly deadLetterTopic?: string | undefined;
+  /** An existing topic for the records that steps drop, such as late ones. Default: they are only counted and logged. */
+  readonly droppedTopic?: string | undefined;
   /** Names of stores that earlier topologies had, and whose state may be given up. */
   readonly retiredStores?: readonly string[] | undefined;
   /** Called when a task begins to restore, about once a second while it does, and with `lag` 0 at the end. */
   readonly onRestore?: ((task: TaskStatus) => void) | undefined;
 }
 
-type Defaulted = 'guarantee' | 'commitIntervalMs' | 'sessionTimeoutMs' | 'idleWaitMs' | 'standbyCount';
+type Defaulted = 'guarantee' | 'commitIntervalMs' | 'sessionTimeoutMs' | 'idleWaitMs' | 'quietAfterMs' | 'standbyCount';
 type AlsoDefaulted = 'autoOffsetReset' | 'compression' | 'onBadRecord' | 'retiredStores';
 
 /** Options with their defaults. */
@@ -63,6 +73,7 @@ export function settingsOf(options: ApplicationOptions): Settings {
     commitIntervalMs: options.commitIntervalMs ?? 100,
     sessionTimeoutMs: options.sessionTimeoutMs ?? 10_000,
     idleWaitMs: options.idleWaitMs ?? 0,
+    quietAfterMs: options.quietAfterMs ?? QUIET_AFTER_MS,
     standbyCount: options.standbyCount ?? 0,
     autoOffsetReset: options.autoOffsetReset ?? 'earliest',
     compression: options.compression ?? 'none',
@@ -75,6 +86,13 @@ export function settingsOf(options: ApplicationOptions): Settings {
   checkRange('commitIntervalMs', settings.commitIntervalMs, [1, 600_000]);
   checkRange('sessionTimeoutMs', settings.sessionTimeoutMs, [100, 300_000]);
   checkRange('idleWaitMs', settings.idleWaitMs, [0, 3_600_000]);
+  if (settings.quietAfterMs !== Number.POSITIVE_INFINITY)
+    checkRange('quietAfterMs', settings.quietAfterMs, [1, 3_600_000]);
+  if (settings.wallClockDelayMs !== undefined) {
+    checkRange('wallClockDelayMs', settings.wallClockDelayMs, [0, Number.MAX_SAFE_INTEGER]);
+    if (settings.quietAfterMs === Number.POSITIVE_INFINITY)
+      throw invalid('wallClockDelayMs applies to quiet partitions, and with quietAfterMs Infinity there are none');
+  }
   checkRange('standbyCount', settings.standbyCount, [0, 16]);
   if (typeof settings.onBadRecord !== 'function') checkAction(settings.onBadRecord, settings);
   if (!Array.isArray(settings.retiredStores)) throw invalid('retiredStores must be an array of names');

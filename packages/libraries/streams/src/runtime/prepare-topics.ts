@@ -25,13 +25,13 @@ type Topics = ReadonlyMap<string, KnownTopic>;
  * @throws TopologyError, MoldauError
  */
 export async function prepareTopics(topology: Topology, settings: Settings): Promise<Plan> {
-  const { client, applicationId, deadLetterTopic } = settings;
+  const { client, applicationId, deadLetterTopic, droppedTopic } = settings;
   const names = new TopicNames(applicationId);
   const all = new Set(await client.admin().listTopics());
   const refs = [...topology.subtopologies, ...topology.globals].flatMap(({ sources, sinks }) => [...sources, ...sinks]);
   const external = [
     ...refs.flatMap(({ name, isInternal }) => (isInternal ? [] : name)),
-    ...[deadLetterTopic ?? []].flat(),
+    ...[deadLetterTopic ?? [], droppedTopic ?? []].flat(),
   ];
   const missing = [...new Set(external)].filter((name) => !all.has(name));
   reject(
@@ -40,6 +40,8 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
   );
   if (topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === deadLetterTopic)))
     reject(applicationId, [`topic ${deadLetterTopic} is a source, so its dead letters would be read again for ever`]);
+  if (topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === droppedTopic)))
+    reject(applicationId, [`topic ${droppedTopic} is a source, so its dropped records would be read again for ever`]);
 
   const existing = await describe(
     client,

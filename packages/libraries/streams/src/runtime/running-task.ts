@@ -9,14 +9,16 @@ import {
 } from '@moldau/client';
 import type { TaskState } from '../state/task-state.ts';
 import type { ByteStore } from '../task/byte-store.ts';
-import type { Output, Task } from '../task/task.ts';
+import type { DroppedRecord, Output, Task } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import { badRecordHandler } from './bad-records.ts';
 import type { Context } from './context.ts';
-import { countIn } from './metrics.ts';
-import { encodeStreamTime } from './offset-metadata.ts';
+import { letterOf } from './letter.ts';
+import { decodeMetadata, encodeMetadata } from './offset-metadata.ts';
 import { SourceQueue } from './source-queue.ts';
+import { TaskTime, timeHostOf } from './task-time.ts';
+import type { TimeWatch } from './time-watch.ts';
 import type { Ends, Writer } from './writer.ts';
 
 /** Decoded records that a source may hold. Further ones wait in the consumer, whose own limit then stops the fetches. */
@@ -26,12 +28,11 @@ export const BACKLOG_BYTES_MAX: number = 16 * 1024 * 1024;
 
 /** Where a task continues. */
 export interface Start {
-  readonly streamTimeMs: number;
-  /** `end` is the end of the partition at that time. */
+  /** `end` is the end of the partition at that time. `metadata` is empty without a commit. */
   readonly sources: readonly (PartitionName & {
     readonly offset: bigint;
     readonly end: bigint;
-    readonly isCommitted: boolean;
+    readonly metadata: string;
   })[];
 }
 
@@ -48,6 +49,7 @@ export interface PreparedCommit {
 export interface TaskParts {
   readonly consumer: Consumer;
   readonly writer: Writer;
+  readonly watch: TimeWatch;
   readonly globalStore: (name: string) => ByteStore;
 }
 
@@ -60,7 +62,11 @@ export class RunningTask {
   readonly #queues: readonly SourceQueue[];
   readonly #task: Task;
   readonly #sinks = new Map<TopicRef, string>();
-  #isDirty: boolean;
+  readonly #time: TaskTime;
+  #isDirty = false;
+  /** Whether it has processed records since its last commit, and now waits for other tasks. */
+  #isStalled = false;
+  #hasProcessed = false;
   #isClosed = false;
 
   constructor(
@@ -73,16 +79,16 @@ export class RunningTask {
     this.#parts = parts;
     this.#partition = partition;
     this.#state = state;
-    // With `latest`, the start must be committed at once. Otherwise a failure would move it.
-    this.#isDirty = start.sources.some(({ isCommitted }) => !isCommitted);
     this.#queues = subtopology.sources.flatMap((source) =>
       start.sources
         .filter(({ topic }) => topic === context.plan.names.of(source))
         .map((each) => new SourceQueue(source, each)),
     );
+    const reports = new Map(this.#queues.map(({ source, metadata }) => [source.name, decodeMetadata(metadata)]));
     this.#task = subtopology.createTask({
       partition,
-      streamTimeMs: start.streamTimeMs,
+      time: timeHostOf(context, reports),
+      keepsDropped: context.settings.droppedTopic !== undefined,
       wallClockMs: () => context.clock.wallMs(),
       store: (name) =>
         state !== undefined && subtopology.stores.some((each) => each.name === name)
@@ -90,8 +96,9 @@ export class RunningTask {
           : parts.globalStore(name),
       send: (topic, output) => this.#send(topic, output),
       onBadRecord: badRecordHandler(context, (topic, record) => this.#add(topic, record)),
-      onDropped: (step, reason) => countIn(context.counters.dropped, step, reason),
+      onDropped: (record) => this.#dropped(record),
     });
+    this.#time = new TaskTime(context, parts.watch, { subtopology, partition, task: this.#task, queues: this.#queues });
     for (const { topic, offset } of this.#queues) parts.consumer.seek(topic, partition, offset);
     parts.consumer.resume(this.#queues);
   }
@@ -103,6 +110,15 @@ export class RunningTask {
 
   get cachedCount(): number {
     return this.#task.cachedCount;
+  }
+
+  /** Whether it waits for tasks that may need its commit to go on. */
+  get isStalled(): boolean {
+    return this.#isStalled;
+  }
+
+  get timeMs(): number | undefined {
+    return this.#time.timeMs;
   }
 
   push({ topic, messages }: MessageBatch<Uint8Array, Uint8Array>): void {
@@ -142,11 +158,17 @@ export class RunningTask {
     const { writer, consumer } = this.#parts;
     let outcome: 'idle' | 'waiting' | 'busy' = 'busy';
     this.#task.punctuate();
+    if (writer.backlogBytes >= BACKLOG_BYTES_MAX || this.#time.advance()) return 'busy';
     for (
       let nowMs = clock.nowMs();
       nowMs < deadlineMs && writer.backlogBytes < BACKLOG_BYTES_MAX;
       nowMs = clock.nowMs()
     ) {
+      if (this.#time.isAhead) {
+        this.#isStalled = this.#hasProcessed;
+        outcome = 'idle';
+        break;
+      }
       const queue = this.isMerging ? this.#oldest(nowMs) : this.#queues[0];
       const message = queue?.head;
       if (queue === undefined || message === undefined) {
@@ -155,7 +177,9 @@ export class RunningTask {
         break;
       }
       this.#isDirty = true;
+      this.#hasProcessed = true;
       this.#task.process(queue.source, message);
+      this.#time.processed(queue, message);
       queue.shift();
       counters.processed++;
     }
@@ -177,12 +201,19 @@ export class RunningTask {
       const topic = names.changelog(store);
       for (const { key, value } of records) this.#add(topic, { key, value, partition });
     }
+    // A new task differs from its empty metadata. With `latest`, a failure before that commit would move its start.
+    for (const queue of this.#queues) {
+      const metadata = encodeMetadata({ ...this.#task.report(queue.source), dropped: queue.dropped });
+      this.#isDirty ||= metadata !== queue.metadata;
+      queue.metadata = metadata;
+    }
     if (!this.#isDirty) return undefined;
     this.#isDirty = false;
+    this.#isStalled = false;
+    this.#hasProcessed = false;
     // The offsets are committed even if they are unchanged, because only with them the group can reject a former owner.
-    const metadata = encodeStreamTime(this.#task.streamTimeMs);
     return {
-      offsets: this.#queues.map(({ topic, position }) => ({ topic, partition, offset: position, metadata })),
+      offsets: this.#queues.map(({ topic, position, metadata }) => ({ topic, partition, offset: position, metadata })),
       confirm: async (ends) => {
         const offsets = changes.flatMap(([store]): [string, bigint][] => {
           const end = ends.get(names.changelog(store))?.get(partition);
@@ -211,11 +242,27 @@ export class RunningTask {
       queue.headTimeMs ??= this.#task.timeOf(queue.source, head);
       if (oldest?.headTimeMs === undefined || queue.headTimeMs < oldest.headTimeMs) oldest = queue;
     }
-    if (oldest === undefined) return undefined;
+    if (oldest?.headTimeMs === undefined) return undefined;
+    const { idleWaitMs } = this.#context.settings;
     let isAwaited = false;
-    for (const queue of this.#queues)
-      if (queue.head === undefined && queue.isAwaited(nowMs, this.#context.settings.idleWaitMs)) isAwaited = true;
+    for (const queue of this.#queues) {
+      if (queue.head !== undefined) continue;
+      if (queue.isAwaited(nowMs, idleWaitMs) || this.#time.isAwaited(queue, oldest.headTimeMs)) isAwaited = true;
+    }
     return isAwaited ? undefined : oldest;
+  }
+
+  #dropped(record: DroppedRecord): void {
+    const { step, reason, input } = record;
+    const { drops, settings } = this.#context;
+    const { dropped } = present(
+      this.#queues.find(({ topic }) => topic === input?.topic) ?? this.#queues[0],
+      'a source',
+    );
+    dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
+    drops.note(record);
+    if (settings.droppedTopic !== undefined)
+      this.#add(settings.droppedTopic, letterOf(input, '__streams.dropped', { reason, step }));
   }
 
   #send(sink: TopicRef, output: Output): void {

@@ -1,12 +1,14 @@
 import type { Message, PartitionName } from '@moldau/client';
+import type { DropReason } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
+import { decodeMetadata } from './offset-metadata.ts';
 import { bytesOf, type Cursor } from './read-logs.ts';
 
 /**
  * Longest wait for records that the broker has. Without the wait, the order of a join would depend on which fetch is
  * answered first. Without the limit, one partition without a leader would stop the others of its task.
  */
-const FETCH_WAIT_MS_MAX = 30_000;
+export const FETCH_WAIT_MS_MAX = 30_000;
 
 /** The records of one partition that were fetched and not processed. */
 export class SourceQueue implements PartitionName {
@@ -19,6 +21,10 @@ export class SourceQueue implements PartitionName {
   isPaused = false;
   /** Event time of the first record, once it is known. */
   headTimeMs: number | undefined;
+  /** The metadata of its last commit. */
+  metadata: string;
+  /** Its records that steps have dropped, also before this task began. */
+  readonly dropped: Map<DropReason, number>;
   readonly #batches: { readonly messages: readonly Message[]; readonly bytes: number }[] = [];
   readonly #endAtStart: bigint;
   #index = 0;
@@ -27,7 +33,9 @@ export class SourceQueue implements PartitionName {
   /** Time since which it has been empty while another source had records. */
   #idleSinceMs: number | undefined;
 
-  constructor(source: TopicRef, { topic, partition, offset, end }: Cursor) {
+  constructor(source: TopicRef, { topic, partition, offset, end, metadata }: Cursor & { readonly metadata: string }) {
+    this.metadata = metadata;
+    this.dropped = new Map(decodeMetadata(metadata).dropped);
     this.#endAtStart = end;
     this.source = source;
     this.topic = topic;

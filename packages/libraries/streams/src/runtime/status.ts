@@ -16,4 +16,6 @@ export interface TaskStatus {
   readonly lag: number | undefined;
   /** Records that it has copied into its state since it came to this instance. */
   readonly restoredCount: number;
+  /** Unix time in ms that its sources have reached. Only while it runs, and if a step follows that time. */
+  readonly timeMs?: number;
 }

@@ -22,6 +22,7 @@ import {
   type TaskParts,
 } from './running-task.ts';
 import type { TaskStatus } from './status.ts';
+import { TimeWatch } from './time-watch.ts';
 import { Writer } from './writer.ts';
 
 /** Time for which tasks run before sockets and timers get their turn. */
@@ -69,7 +70,8 @@ export class TaskLoop {
       if (table === undefined) throw new Error(`the topology has no store ${name} for this task`);
       return table.state.store(name);
     };
-    this.#parts = { consumer: this.membership.consumer, writer: this.#writer, globalStore, onRestored: notify };
+    const watch = new TimeWatch(context, notify);
+    this.#parts = { consumer: this.membership.consumer, writer: this.#writer, watch, globalStore, onRestored: notify };
     stop.addEventListener('abort', notify);
   }
 
@@ -77,7 +79,14 @@ export class TaskLoop {
     const lagOf = this.#lags();
     return [...this.tasks.values()].map(({ id, phase: state, running, stored }) => {
       const lag = running?.lag(lagOf) ?? stored?.copy.lag;
-      return { id, state, lag, restoredCount: stored?.copy.restoredCount ?? 0 };
+      const timeMs = running?.timeMs;
+      return {
+        id,
+        state,
+        lag,
+        restoredCount: stored?.copy.restoredCount ?? 0,
+        ...(timeMs !== undefined && { timeMs }),
+      };
     });
   }
 
@@ -85,6 +94,7 @@ export class TaskLoop {
   async run(): Promise<void> {
     const { fail, logger } = this.#context;
     const housekeeping = this.#housekeeping.run(this.#stop).catch(fail);
+    const watching = this.#parts.watch.run(this.#stop).catch(fail);
     try {
       await this.#resetWriter();
       if (!this.#stop.aborted) this.#fetch().catch(fail);
@@ -100,7 +110,7 @@ export class TaskLoop {
     await this.#writer.close();
     await Promise.all([...this.tasks.values()].map((task) => task.close().catch(fail)));
     this.tasks.clear();
-    await Promise.all([this.membership.close(), housekeeping, this.#housekeeping.purge()]);
+    await Promise.all([this.membership.close(), housekeeping, watching, this.#housekeeping.purge()]);
   }
 
   async #fetch(): Promise<void> {
@@ -123,6 +133,8 @@ export class TaskLoop {
     const { warmUps } = membership.orders;
     if (warmUps.length > 0 && warmUps.every((id) => this.tasks.get(id)?.isCaughtUp)) membership.claimWarmUps();
     const sleepMs = this.#process();
+    this.#context.drops.tell();
+    if (this.#running.some(({ isStalled }) => isStalled)) this.#commitAtMs = 0;
     const isFull = this.#isFull();
     if (isFull || this.#writer.backlogBytes >= BACKLOG_BYTES_MAX) await this.#committed();
     const { clock } = this.#context;

@@ -22,9 +22,6 @@ interface Change<V> {
   readonly added: V | null;
 }
 
-/** A count needs no values, so they are neither encoded nor sent through its repartition topic. */
-export const PRESENCE: Codec<unknown> = { encode: () => NO_BYTES, decode: () => true };
-
 /** Returns the layout of an aggregation's store: the state of a count is of no use to a sum. */
 export function layoutOf(base: string, { kind }: { readonly kind: string }): string {
   return kind === 'count' ? `${base}:count` : base;

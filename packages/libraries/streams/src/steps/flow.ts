@@ -1,7 +1,8 @@
 import type { Codec } from '@moldau/client';
-import { narrowCodec, type Stamped } from '../stores/layout.ts';
+import { NO_BYTES, narrowCodec, type Stamped } from '../stores/layout.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
+import type { FlowTime } from '../topology/flow-time.ts';
 import type { Graph, Outlet, Receive, Step } from '../topology/graph.ts';
 import { TopologyError } from '../topology-error.ts';
 
@@ -14,6 +15,7 @@ export interface Flow<K, V> {
   readonly value: Codec<V> | undefined;
   /** The topics whose partitions the records come from. */
   readonly origins: readonly TopicRef[];
+  readonly time: FlowTime;
   /** Whether a record may be in another partition than its key belongs to. */
   readonly isRekeyed: boolean;
   /** The nearest topic or store before it. Names derive from it, so stateless steps can be added and removed. */
@@ -32,6 +34,9 @@ export interface TableFlow<K, V> extends Flow<K, V | null> {
 
 export const ABSENT: Stamped<null> = { value: null, timestamp: -1 };
 
+/** A count needs no values, so they are neither encoded nor sent through its repartition topic. */
+export const PRESENCE: Codec<unknown> = { encode: () => NO_BYTES, decode: () => true };
+
 /** Adds a step after a flow. Its results have unknown codecs. */
 export function extend<K, V, K2, V2>(
   flow: Flow<K, V>,
@@ -47,10 +52,10 @@ export function extendWithinStep<K, V, K2, V2>(
   flow: Flow<K, V>,
   open: (next: Receive<K2, V2>, task: TaskContext) => Receive<K, V>,
 ): Flow<K2, V2> {
-  const { graph, origins, isRekeyed, anchor } = flow;
+  const { graph, origins, time, isRekeyed, anchor } = flow;
   const outlet = graph.outletOf<K2, V2>(flow.outlet.step);
   flow.outlet.attach((task) => open(outlet.open(task), task));
-  return { graph, outlet, key: undefined, value: undefined, origins, isRekeyed, anchor };
+  return { graph, outlet, key: undefined, value: undefined, origins, time, isRekeyed, anchor };
 }
 
 /** Turns undefined, which a function of the user may have returned, into null. */

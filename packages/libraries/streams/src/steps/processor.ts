@@ -3,8 +3,10 @@ import { copyOf, pack, unstamp } from '../stores/layout.ts';
 import { keyValueSpec } from '../stores/readers.ts';
 import { StoreAccess, scan } from '../stores/store-access.ts';
 import { decoderOf, encoderOf, guarded } from '../task/failure.ts';
-import type { TaskContext } from '../task/task-context.ts';
+import { perTask, type TaskContext } from '../task/task-context.ts';
+import { ProcessorTime } from '../time/processor-time.ts';
 import { type Duration, durationMs } from '../topology/duration.ts';
+import { heldTime, isCarried } from '../topology/flow-time.ts';
 import type { Receive } from '../topology/graph.ts';
 import { checkName } from '../topology/topic.ts';
 import type { StoreSpec } from '../topology/topology.ts';
@@ -36,6 +38,7 @@ export interface ProcessorContext<K, V> {
   readonly headers: readonly RecordHeader[];
   /** The record that the task has read; missing in a punctuation. */
   readonly input: Message | undefined;
+  /** The largest timestamp of the task; after a repartition topic, the least progress of its feeders. -1 at first. */
   readonly streamTimeMs: number;
   wallClockMs(): number;
   store<SK, SV>(definition: StoreDefinition<SK, SV>): KeyValueStore<SK, SV>;
@@ -84,16 +87,20 @@ export function processWith<K, V, K2, V2>(
     if (!isShared) graph.claim('store', spec.name, 'rename one, or pass the same keyValueStore() to both processors');
   }
   const name = labelOf(flow, 'process');
-  const output = extend<K, V, K2, V2>(flow, { kind: 'process', stores: specs }, (next, task) =>
-    openProcessor(processor, { name, specs, task, next }),
+  const timeOf = perTask((task) => new ProcessorTime(task, flow.time));
+  const step = { kind: 'process', stores: specs, time: isCarried(flow.time) ? flow.time : undefined };
+  const output = extend<K, V, K2, V2>(flow, step, (next, task) =>
+    openProcessor(processor, { name, specs, task, time: timeOf(task), next }),
   );
-  return { ...output, isRekeyed: flow.isRekeyed || !keepsKeys };
+  const time = heldTime(flow.time, (task) => timeOf(task).outputMs);
+  return { ...output, time, isRekeyed: flow.isRekeyed || !keepsKeys };
 }
 
 function openProcessor<K, V, K2, V2>(
   processor: Processor<K, V, K2, V2>,
-  { name, specs, task, next }: { name: string; specs: readonly StoreSpec[]; task: TaskContext; next: Receive<K2, V2> },
+  step: { name: string; specs: readonly StoreSpec[]; task: TaskContext; time: ProcessorTime; next: Receive<K2, V2> },
 ): Receive<K, V> {
+  const { name, specs, task, time, next } = step;
   const { host } = task;
   let currentMs = -1;
   const context: ProcessorContext<K2, V2> = {
@@ -108,7 +115,7 @@ function openProcessor<K, V, K2, V2>(
       return task.input;
     },
     get streamTimeMs() {
-      return task.streamTimeMs;
+      return time.streamTimeMs;
     },
     wallClockMs: () => host.wallClockMs(),
     store(definition) {
@@ -118,27 +125,30 @@ function openProcessor<K, V, K2, V2>(
     forward(key, value, { timestamp = currentMs, headers = task.headers } = {}) {
       checkTurn(task, 'forward');
       if (!isTimestamp(timestamp)) throw new RangeError(`${timestamp} is no timestamp: use whole ms since 1970`);
-      const outer = task.headers;
+      const { headers: outer, feederTimeMs } = task;
+      time.noteForward(timestamp, { currentMs });
       task.headers = headers;
       try {
         next(key, value, timestamp);
       } finally {
         task.headers = outer;
+        task.feederTimeMs = feederTimeMs;
       }
     },
     schedule(interval, by, punctuate) {
       const intervalMs = durationMs('the interval of a punctuation', interval, 1);
+      time.intervalMs = Math.max(time.intervalMs, intervalMs);
       const call = guarded(name, punctuate);
       const run = (nowMs: number): void => {
         currentMs = nowMs;
         task.attempt(undefined, () => call(nowMs));
       };
       // Stream time is due at once, and then at the multiples of the interval. A restarted task has had its turn.
-      const dueMs = task.isAttempting ? 0 : (Math.floor(task.streamTimeMs / intervalMs) + 1) * intervalMs;
+      const dueMs = task.isAttempting ? 0 : (Math.floor(time.streamTimeMs / intervalMs) + 1) * intervalMs;
       const cancel =
         by === 'wall-clock'
           ? task.wallSchedules.add({ dueMs: host.wallClockMs() + intervalMs, intervalMs, run })
-          : task.streamSchedules.add({
+          : time.schedules.add({
               dueMs,
               intervalMs,
               run,
@@ -151,6 +161,7 @@ function openProcessor<K, V, K2, V2>(
   const handle = guarded(name, processor(context));
   return (key, value, timestamp) => {
     currentMs = timestamp;
+    time.hasReceived = true;
     handle(value, key);
   };
 }

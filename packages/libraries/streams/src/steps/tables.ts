@@ -5,6 +5,7 @@ import { keyValueSpec } from '../stores/readers.ts';
 import { StoreAccess } from '../stores/store-access.ts';
 import { decoderOf, encoderOf } from '../task/failure.ts';
 import { perTask, type TaskContext } from '../task/task-context.ts';
+import { heldTime } from '../topology/flow-time.ts';
 import type { Graph } from '../topology/graph.ts';
 import type { Topic } from '../topology/topic.ts';
 import { ABSENT, extend, type Flow, labelOf, requireCodec, type TableFlow } from './flow.ts';
@@ -110,8 +111,9 @@ export function latestUpdates<K, V>(table: Flow<K, V | null>): Flow<K, V | null>
   const codec = requireCodec(table.value, 'value', step);
   const encode = encoderOf(step, codec);
   const decode = decoderOf(step, codec, 'deserialization');
+  const heldOf = perTask(() => new Map<unknown, () => void>());
   const latest = extend<K, V | null, K, V | null>(table, { kind: 'latest' }, (next, task) => {
-    const held = new Map<unknown, () => void>();
+    const held = heldOf(task);
     let heldBytes = 0;
     task.onFlush.emit.push(() => {
       for (const emit of held.values()) task.attempt(undefined, emit);
@@ -133,7 +135,8 @@ export function latestUpdates<K, V>(table: Flow<K, V | null>): Flow<K, V | null>
       task.dirtyCount++;
     };
   });
-  return { ...latest, key: table.key, value: table.value };
+  const time = heldTime(table.time, (task) => (heldOf(task).size > 0 ? -1 : Number.POSITIVE_INFINITY));
+  return { ...latest, key: table.key, value: table.value, time };
 }
 
 /** Adds a global table. It has no cache, because other tasks read it than the one that writes it. */

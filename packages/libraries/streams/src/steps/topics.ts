@@ -2,9 +2,11 @@ import type { Codec, Message } from '@moldau/client';
 import { narrowCodec } from '../stores/layout.ts';
 import { decoderOf, encoderOf, Failure, guarded } from '../task/failure.ts';
 import type { TaskContext } from '../task/task-context.ts';
+import { Feed, takeFeederTime } from '../time/feed.ts';
+import { timeOfSource } from '../topology/flow-time.ts';
 import type { Graph, OwnOutlet, Receive, SourceReader } from '../topology/graph.ts';
 import { type SinkTopic, type Topic, topic } from '../topology/topic.ts';
-import { extend, extendWithinStep, type Flow, isPresent, labelOf, requireCodec } from './flow.ts';
+import { extend, extendWithinStep, type Flow, isPresent, labelOf, PRESENCE, requireCodec } from './flow.ts';
 
 /** The producer rejects timestamps from here on. */
 const TIMESTAMP_END_MS = 2 ** 52 - 1;
@@ -29,7 +31,8 @@ export function readTopic<K, V>(
     inputs: [],
     source: { topic: from, isGlobal, open: (task) => sourceReader(task, from, extract, outlet.open(task)) },
   });
-  return { graph, outlet, key: from.key, value: from.value, origins: [from], isRekeyed: false, anchor: from.name };
+  const { key, value, name: anchor } = from;
+  return { graph, outlet, key, value, origins: [from], time: timeOfSource(from), isRekeyed: false, anchor };
 }
 
 function sourceReader<K, V>(
@@ -40,6 +43,7 @@ function sourceReader<K, V>(
 ): SourceReader {
   const decodeKey = decoderOf(from.name, from.key, 'deserialization');
   const decodeValue = decoderOf(from.name, from.value, 'deserialization');
+  const progress = from.isInternal ? undefined : task.sourceTimes.get(from.name);
   // The runtime asks for the time of a record before it passes it. The record is decoded once for both.
   let decoded: Message | undefined;
   let key: K | null = null;
@@ -68,7 +72,9 @@ function sourceReader<K, V>(
     process(message) {
       decode(message);
       decoded = undefined;
-      if (!isTimestamp(timestamp)) return task.host.onDropped(from.name, 'no-timestamp');
+      if (!isTimestamp(timestamp)) return task.drop(from.name, 'no-timestamp');
+      progress?.note(timestamp);
+      if (message.headers.length > 0) takeFeederTime(task, from);
       const before = task.streamTimeMs;
       if (timestamp > before) {
         task.streamTimeMs = timestamp;
@@ -90,15 +96,23 @@ export function writeTopic<K, V>(flow: Flow<K, V>, to: SinkTopic<K, V>): void {
   const encodeKey = encoderOf(to.name, to.key);
   const encodeValue = encoderOf(to.name, to.value);
   const { partitionKey } = to.key;
-  extend(flow, { kind: 'to', sink: to }, (_next, task) => (key, value, timestamp) => {
-    const keyBytes = isPresent(key) ? encodeKey(key) : null;
-    task.send(to, {
-      key: keyBytes,
-      value: isPresent(value) ? encodeValue(value) : null,
-      timestamp,
-      headers: task.headers,
-      partitionKey: keyBytes === null ? undefined : partitionKey?.(keyBytes),
-    });
+  extend(flow, { kind: 'to', sink: to, time: flow.time }, (_next, task) => {
+    const feed = to.isInternal && task.followed.has(to.name) ? new Feed(task, to.name, flow.time) : undefined;
+    const keepsValues = task.host.keepsDropped && Object.is(to.value, PRESENCE);
+    return (key, value, timestamp) => {
+      const keyBytes = isPresent(key) ? encodeKey(key) : null;
+      const valueBytes = isPresent(value) ? encodeValue(value) : null;
+      const headers = feed === undefined ? task.headers : feed.send(timestamp);
+      // A record that gets a header may be late. A count ignores its value, but the topic of dropped records shows it.
+      const isKept = keepsValues && headers !== task.headers && valueBytes !== null;
+      task.send(to, {
+        key: keyBytes,
+        value: isKept ? (task.input?.value ?? valueBytes) : valueBytes,
+        timestamp,
+        headers,
+        partitionKey: keyBytes === null ? undefined : partitionKey?.(keyBytes),
+      });
+    };
   });
 }
 
@@ -125,7 +139,7 @@ export function repartition<K, V>(flow: Flow<K, V>, name: string, partitions?: n
 export function keepKeyed<K, V>(flow: Flow<K | null, V>, step: string): Flow<K, V> {
   const keyed = extendWithinStep<K | null, V, K, V>(flow, (next, task) => (key, value, timestamp) => {
     if (isPresent(key)) next(key, value, timestamp);
-    else task.host.onDropped(step, 'no-key');
+    else task.drop(step, 'no-key');
   });
   return { ...keyed, key: narrowCodec(flow.key), value: flow.value };
 }
@@ -134,7 +148,7 @@ export function keepKeyed<K, V>(flow: Flow<K | null, V>, step: string): Flow<K, 
 export function keepValued<K, V>(flow: Flow<K, V | null>, step: string): Flow<K, NonNullable<V>> {
   const valued = extendWithinStep<K, V | null, K, NonNullable<V>>(flow, (next, task) => (key, value, timestamp) => {
     if (isPresent(value)) next(key, value, timestamp);
-    else task.host.onDropped(step, 'no-value');
+    else task.drop(step, 'no-value');
   });
   return { ...valued, key: flow.key, value: narrowCodec(flow.value) };
 }

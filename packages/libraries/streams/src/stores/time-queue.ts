@@ -19,6 +19,10 @@ export class TimeQueue {
     this.#store = store;
   }
 
+  get earliestMs(): number {
+    return this.#earliestMs;
+  }
+
   get(timeMs: number, id: Uint8Array): Uint8Array | undefined {
     return this.#store.get(pack(TAGS.queue, timeMs, id));
   }

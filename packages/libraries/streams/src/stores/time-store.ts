@@ -36,16 +36,25 @@ export interface TimeStoreShape {
   readonly keepMs: number;
 }
 
-/** Entries by key and time. One expires when an entry is written that is `retentionMs` newer, as in Kafka Streams. */
+/**
+ * Entries by key and time. One expires when an entry is written that is `retentionMs` newer, as in Kafka Streams. An
+ * entry that is ahead of the time of its step counts only as far as that time.
+ */
 export class TimeStore {
   readonly access: StoreAccess;
   readonly #segmentMs: number;
   readonly #retentionMs: number;
   readonly #keepMs: number;
   readonly #newest: StoredNumber;
+  readonly #time: { readonly expiryMs: number };
   #writeCount = 0;
 
-  constructor(access: StoreAccess, { segmentMs, retentionMs, keepMs }: TimeStoreShape) {
+  constructor(
+    access: StoreAccess,
+    { segmentMs, retentionMs, keepMs }: TimeStoreShape,
+    time: { readonly expiryMs: number },
+  ) {
+    this.#time = time;
     this.access = access;
     this.#segmentMs = segmentMs;
     this.#retentionMs = retentionMs;
@@ -56,7 +65,7 @@ export class TimeStore {
 
   /** Older entries have expired, though they may not be deleted yet. */
   get oldestMs(): number {
-    return Math.max(0, this.#newest.value - this.#retentionMs + 1);
+    return Math.max(0, Math.min(this.#newest.value, this.#time.expiryMs) - this.#retentionMs + 1);
   }
 
   storeKey({ key, timeMs, detail }: TimeKey): Uint8Array {

@@ -3,11 +3,14 @@
 
 import type { Message, RecordHeader } from '@moldau/client';
 import { Failure } from './failure.ts';
+import { Progress } from './progress.ts';
 import { Schedules } from './schedules.ts';
-import type { Output, TaskHost } from './task.ts';
+import type { DropReason, Output, TaskHost } from './task.ts';
 import type { TopicRef } from './topic-ref.ts';
 
 const NO_HEADERS: readonly RecordHeader[] = [];
+/** Results that a step passes on in one `advance`. Time may close millions of windows at once, which takes seconds. */
+const RELEASE_COUNT_MAX = 1_000;
 
 /** What the steps of one task share. */
 export class TaskContext {
@@ -19,7 +22,19 @@ export class TaskContext {
   /** Called after a flush if the caches are too large. */
   readonly onEvict: (() => void)[] = [];
   readonly onClose: (() => void)[] = [];
-  streamTimeMs: number;
+  /** What `advance` calls, in reverse. */
+  readonly advancers: (() => void)[] = [];
+  /** Names of the topics whose time a step follows. */
+  readonly followed: ReadonlySet<string>;
+  /** The times of the followed sources of this task. */
+  readonly sourceTimes: Map<string, Progress> = new Map();
+  readonly feeds: { readonly tag: string; progressMs(): number }[] = [];
+  readonly processors: { readonly setBackMs: number }[] = [];
+  /** Whether a step has more closed windows than it has passed on. */
+  isReleasing = false;
+  streamTimeMs = -1;
+  /** The progress of the current record's feeder when it sent the record, if that was later; otherwise -1. */
+  feederTimeMs = -1;
   input: Message | undefined;
   /** Headers of the record that is passing through the steps. */
   headers: readonly RecordHeader[] = NO_HEADERS;
@@ -33,9 +48,16 @@ export class TaskContext {
   readonly #outputs: { readonly topic: TopicRef; readonly output: Output }[] = [];
   #depth = 0;
 
-  constructor(host: TaskHost) {
+  constructor(host: TaskHost, followed: ReadonlySet<string>) {
     this.host = host;
-    this.streamTimeMs = host.streamTimeMs;
+    this.followed = followed;
+    for (const [source, { streamTimeMs, timeMs = -1 }] of host.time.reports) {
+      this.streamTimeMs = Math.max(this.streamTimeMs, streamTimeMs);
+      if (!followed.has(source)) continue;
+      const progress = new Progress(host.time);
+      progress.raise(timeMs);
+      this.sourceTimes.set(source, progress);
+    }
   }
 
   get isAttempting(): boolean {
@@ -47,11 +69,12 @@ export class TaskContext {
    * gets an attempt of its own within that of the input: its failure would otherwise fail every later input.
    */
   attempt<T extends Message | undefined>(input: T, run: (input: T) => void): void {
-    const { input: outerInput, headers: outerHeaders } = this;
+    const { input: outerInput, headers: outerHeaders, feederTimeMs: outerFeederTimeMs } = this;
     const undosBefore = this.#undos.length;
     const outputsBefore = this.#outputs.length;
     this.input = input;
     this.headers = input?.headers ?? NO_HEADERS;
+    this.feederTimeMs = -1;
     this.#depth++;
     try {
       run(input);
@@ -66,6 +89,7 @@ export class TaskContext {
       this.#depth--;
       this.input = outerInput;
       this.headers = outerHeaders;
+      this.feederTimeMs = outerFeederTimeMs;
     }
     if (this.#depth > 0) return;
     for (const { topic, output } of this.#outputs) this.host.send(topic, output);
@@ -76,6 +100,23 @@ export class TaskContext {
 
   onUndo(undo: () => void): void {
     if (this.#depth > 0) this.#undos.push(undo);
+  }
+
+  /** Adds a function that follows the time. A flush calls it too, after the steps before it have emitted their updates. */
+  onAdvance(advance: () => void): void {
+    const run = (): void => this.attempt(undefined, advance);
+    this.advancers.push(run);
+    this.onFlush.emit.push(run);
+  }
+
+  /** Calls `releaseNext` until it returns false, or a limit leaves the rest to the next `advance`. */
+  releaseSome(releaseNext: () => boolean): void {
+    for (let count = 0; count < RELEASE_COUNT_MAX; count++) if (!releaseNext()) return;
+    this.isReleasing = true;
+  }
+
+  drop(step: string, reason: DropReason): void {
+    this.host.onDropped({ step, reason, input: this.input });
   }
 
   send(topic: TopicRef, output: Output): void {

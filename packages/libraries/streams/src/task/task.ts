@@ -1,5 +1,6 @@
 import type { Message, RecordHeader } from '@moldau/client';
 import type { ByteStore } from './byte-store.ts';
+import type { TimeReport } from './time-report.ts';
 import type { TopicRef } from './topic-ref.ts';
 
 /** An encoded record that a task sends. */
@@ -24,19 +25,39 @@ export interface BadRecord {
 
 /** Why a step has dropped a record without an error. */
 export type DropReason = 'late' | 'no-key' | 'no-value' | 'no-timestamp';
+export const DROP_REASONS: readonly DropReason[] = ['late', 'no-key', 'no-value', 'no-timestamp'];
+
+export interface DroppedRecord {
+  readonly step: string;
+  readonly reason: DropReason;
+  /** The input that was being processed; missing for a result that was held back. */
+  readonly input: Message | undefined;
+}
+
+/** What a task needs to follow event time. */
+export interface TimeHost {
+  /** The last commit of each source that this task has a partition of, by its name in the topology. */
+  readonly reports: ReadonlyMap<string, TimeReport>;
+  readonly quietAfterMs: number;
+  /** A clock that never goes back. */
+  nowMs(): number;
+  /** Timestamps after it are not trusted. */
+  horizonMs(): number;
+}
 
 /** What a task needs from the runtime or the test driver. */
 export interface TaskHost {
   readonly partition: number;
-  /** Stream time at the last commit, in ms; -1 if there is none. */
-  readonly streamTimeMs: number;
+  readonly time: TimeHost;
+  /** Whether dropped records go to a topic, so that their values must reach the step that drops them. */
+  readonly keepsDropped: boolean;
   wallClockMs(): number;
   /** Returns a store of this subtopology, or a global store. */
   store(name: string): ByteStore;
   send(topic: TopicRef, output: Output): void;
   /** Returns if the task should skip the record, which has then changed and sent nothing. Throws if it should fail. */
   onBadRecord(bad: BadRecord): void;
-  onDropped(step: string, reason: DropReason): void;
+  onDropped(record: DroppedRecord): void;
 }
 
 /** Keys are text here: a string key is itself, any other key is JSON. Times are Unix time in ms. */
@@ -61,6 +82,12 @@ export interface Task {
   /** Returns the event time of a record, by which the runtime merges the sources of a task. */
   timeOf(source: TopicRef, message: Message): number;
   process(source: TopicRef, message: Message): void;
+  /** Notes that no further record of a source is before this time. */
+  raiseTime(source: TopicRef, timeMs: number): void;
+  /** Lets the steps follow the time of the sources. Returns true if closed windows remain for the next call. */
+  advance(): boolean;
+  /** Returns what to commit with the offset of a source. It holds for all that the task has sent so far. */
+  report(source: TopicRef): TimeReport;
   /** Runs the punctuations that are due by the wall clock. */
   punctuate(): void;
   /** Writes cached state to the stores, and sends the updates that were held back. Called before each commit. */

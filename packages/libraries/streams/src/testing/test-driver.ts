@@ -7,6 +7,7 @@ import { partitionCounts } from '../topology/partition-counts.ts';
 import type { SinkTopic, Topic } from '../topology/topic.ts';
 import type { Subtopology, Topology } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
+import { type DrivenTask, DriverTime } from './driver-time.ts';
 import { MemoryStore } from './memory-store.ts';
 
 /** A topology that reads its own output may never come to rest. */
@@ -17,6 +18,9 @@ export interface TestDriverOptions {
   readonly partitions?: number | undefined;
   /** Start of the wall clock, as Unix time in ms. Default 0. */
   readonly wallClockMs?: number | undefined;
+  /** As in an application: see `RunOptions`. */
+  readonly quietAfterMs?: number | undefined;
+  readonly wallClockDelayMs?: number | undefined;
   /** Returns to skip the record. Default: the error is thrown. */
   readonly onBadRecord?: ((bad: BadRecord) => void) | undefined;
 }
@@ -31,9 +35,8 @@ export interface TestInput<K, V> {
   readonly partition?: number | undefined;
 }
 
-interface Running {
+interface Running extends DrivenTask {
   readonly subtopology: Subtopology;
-  readonly partition: number;
   readonly isGlobal: boolean;
   task: Task;
 }
@@ -49,6 +52,7 @@ export class TestDriver implements Disposable {
   readonly #running: Running[] = [];
   readonly #unread = new Map<string, Message[]>();
   readonly #offsets = new Map<string, bigint>();
+  readonly #time: DriverTime;
   #queue: { readonly topic: TopicRef; readonly message: Message }[] = [];
   #wallClockMs: number;
 
@@ -56,6 +60,7 @@ export class TestDriver implements Disposable {
     this.#topology = topology;
     this.#options = options;
     this.#wallClockMs = options.wallClockMs ?? 0;
+    this.#time = new DriverTime(topology.time, options, () => this.#wallClockMs);
     const sources = topology.subtopologies.flatMap((it) => it.sources);
     const declared = (name: string): number | undefined => sources.find((it) => it.name === name)?.partitions;
     this.#counts = partitionCounts(topology, (name) => declared(name) ?? options.partitions ?? 1);
@@ -63,14 +68,12 @@ export class TestDriver implements Disposable {
       const isGlobal = topology.globals.includes(subtopology);
       const count = isGlobal ? 1 : Math.max(...subtopology.sources.map((source) => this.#countOf(source)));
       for (let partition = 0; partition < count; partition++) {
-        this.#running.push({
-          subtopology,
-          partition,
-          isGlobal,
-          task: subtopology.createTask(this.#host(partition, -1)),
-        });
+        const own = subtopology.sources.filter((source) => partition < this.#countOf(source));
+        const task = subtopology.createTask(this.#host(partition, this.#time.hostOf(own, undefined)));
+        this.#running.push({ subtopology, partition, sources: own, isGlobal, task });
       }
     }
+    this.#settle({ commits: false });
   }
 
   /** Processes records one after the other, each with all that follows from it. Then it commits. */
@@ -93,11 +96,15 @@ export class TestDriver implements Disposable {
     this.#settle({ commits: true });
   }
 
-  /** Returns what the topology has written to a topic since the last call. */
+  /**
+   * Returns what the topology has written to a topic since the last call. Like a consumer, it waits for the steps after
+   * a repartition: no partition holds their time back.
+   */
   read<K, V>(topic: Topic<K, V>): Message<K, V>[] {
     if (!this.#topology.subtopologies.some(({ sinks }) => sinks.some((sink) => isSame(sink, topic)))) {
       throw new TopologyError(`the topology does not write topic ${topic.name}`);
     }
+    if (this.#time.wait()) this.#settle({ commits: true });
     return (this.#unread.get(topic.name)?.splice(0) ?? []).map(
       ({ key, value, topic: name, partition, offset, timestamp, headers }) => ({
         topic: name,
@@ -122,7 +129,7 @@ export class TestDriver implements Disposable {
     );
   }
 
-  /** Turns the wall clock, and runs the punctuations that are due. Stream time advances only with records. */
+  /** Turns the wall clock, and runs the punctuations that are due. Partitions become quiet by it. */
   advanceWallClock(by: Duration): void {
     this.#wallClockMs += durationMs('the step of the clock', by);
     for (const { task } of this.#running) task.punctuate();
@@ -133,7 +140,9 @@ export class TestDriver implements Disposable {
   restart(): void {
     for (const running of this.#running) {
       running.task.close();
-      running.task = running.subtopology.createTask(this.#host(running.partition, running.task.streamTimeMs));
+      running.task = running.subtopology.createTask(
+        this.#host(running.partition, this.#time.hostOf(running.sources, running.task)),
+      );
     }
   }
 
@@ -141,10 +150,11 @@ export class TestDriver implements Disposable {
     for (const { task } of this.#running.splice(0)) task.close();
   }
 
-  #host(partition: number, streamTimeMs: number): TaskHost {
+  #host(partition: number, time: TaskHost['time']): TaskHost {
     return {
       partition,
-      streamTimeMs,
+      time,
+      keepsDropped: false,
       wallClockMs: () => this.#wallClockMs,
       store: (name) => {
         const isGlobal = this.#topology.globals.some(({ stores }) => stores.some((store) => store.name === name));
@@ -159,7 +169,7 @@ export class TestDriver implements Disposable {
         if (this.#options.onBadRecord === undefined) throw bad.error;
         this.#options.onBadRecord(bad);
       },
-      onDropped: (_step, reason) => void this.dropped[reason]++,
+      onDropped: ({ reason }) => void this.dropped[reason]++,
     };
   }
 
@@ -182,10 +192,12 @@ export class TestDriver implements Disposable {
   }
 
   #settle({ commits }: { readonly commits: boolean }): void {
+    const endOf = ({ name }: TopicRef, partition: number): bigint => this.#offsets.get(`${name}/${partition}`) ?? 0n;
     for (let round = 0; round < ROUNDS_MAX; round++) {
       if (commits && this.#queue.length === 0) for (const { task } of this.#running) task.flush();
+      const hasAdvanced = this.#queue.length === 0 && this.#time.advance(this.#running, endOf);
       const queue = this.#queue;
-      if (queue.length === 0) return;
+      if (queue.length === 0 && !hasAdvanced) return;
       this.#queue = [];
       for (const { topic, message } of queue) {
         for (const { subtopology, partition, isGlobal, task } of this.#running) {

@@ -4,6 +4,7 @@ import { describeSteps } from './describe.ts';
 import type { Graph, Step } from './graph.ts';
 import { checkDeclaredPartitions } from './partition-counts.ts';
 import { createTask } from './step-task.ts';
+import { planTime } from './time-plan.ts';
 import type { Subtopology, Topology } from './topology.ts';
 
 /** Splits the steps into subtopologies. @throws TopologyError */
@@ -20,15 +21,17 @@ export function buildTopology(graph: Graph, cacheBytesMax: number): Topology {
       sinks: [...sinks.values()],
       stores: [...new Set(steps.flatMap((step) => step.stores ?? []))],
       copartitioned: graph.copartitioned.filter((topics) => topics.some((topic) => sources.includes(topic))),
-      createTask: (host) => createTask(steps, host, cacheBytesMax),
+      createTask: (host) => createTask(steps, host, { cacheBytesMax, followed: time.followed }),
     });
   }
   if (subtopologies.length + globals.length === 0) {
     throw new TopologyError('the topology reads no topic: begin with stream() or table()');
   }
+  const time = planTime(graph.steps, subtopologies);
   const topology = {
     subtopologies: writersFirst(subtopologies.sort(byName)),
     globals,
+    time,
     describe: () => describeSteps(graph.steps),
   };
   checkDeclaredPartitions(topology);

@@ -5,6 +5,7 @@ import type { Message } from '@moldau/client';
 import { perTask, type TaskContext } from '../task/task-context.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import { TopologyError } from '../topology-error.ts';
+import type { FlowTime } from './flow-time.ts';
 import { checkName } from './topic.ts';
 import type { StoreSpec } from './topology.ts';
 
@@ -25,6 +26,8 @@ export interface Step {
   readonly stores?: readonly StoreSpec[];
   readonly globalStore?: string;
   readonly sink?: TopicRef;
+  /** The time of its input, if it needs that time or has a sink. */
+  readonly time?: FlowTime | undefined;
   readonly source?: {
     readonly topic: TopicRef;
     readonly isGlobal?: boolean;

@@ -5,8 +5,12 @@ import type { TopicRef } from '../task/topic-ref.ts';
 import type { SourceReader, Step } from './graph.ts';
 
 /** Connects the steps of a subtopology for one partition. The stores of the host must be restored. */
-export function createTask(steps: readonly Step[], host: TaskHost, cacheBytesMax: number): Task {
-  const task = new TaskContext(host);
+export function createTask(
+  steps: readonly Step[],
+  host: TaskHost,
+  { cacheBytesMax, followed }: { readonly cacheBytesMax: number; readonly followed: ReadonlySet<string> },
+): Task {
+  const task = new TaskContext(host, followed);
   const readers = new Map(steps.flatMap(({ source }) => (source ? [[source.topic.name, source.open(task)]] : [])));
   const readerOf = ({ name }: TopicRef): SourceReader => present(readers.get(name), 'the source');
   const flush = (): void => {
@@ -30,6 +34,27 @@ export function createTask(steps: readonly Step[], host: TaskHost, cacheBytesMax
       task.attempt(message, readerOf(source).process);
       task.streamSchedules.runDue(task.streamTimeMs);
       if (task.cacheBytes > cacheBytesMax) flush();
+    },
+    raiseTime({ name, isInternal }, timeMs) {
+      const time = task.sourceTimes.get(name);
+      // The feeders of a repartition topic have checked their times.
+      if (isInternal || timeMs <= host.time.horizonMs()) time?.raise(timeMs);
+    },
+    advance() {
+      task.isReleasing = false;
+      for (const run of task.advancers.toReversed()) run();
+      return task.isReleasing;
+    },
+    report({ name }) {
+      const progress = new Map<string, number>();
+      for (const feed of task.feeds)
+        progress.set(feed.tag, Math.min(feed.progressMs(), progress.get(feed.tag) ?? Number.POSITIVE_INFINITY));
+      return {
+        streamTimeMs: task.streamTimeMs,
+        timeMs: task.sourceTimes.get(name)?.timeMs,
+        setBackMs: Math.max(0, ...task.processors.map(({ setBackMs }) => setBackMs)),
+        progress,
+      };
     },
     punctuate: () => task.wallSchedules.runDue(host.wallClockMs()),
     flush,

@@ -1,5 +1,6 @@
 import type { StoreReader, Task, TaskHost } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
+import type { TimePlan } from './time-plan.ts';
 
 /** A state store. Its changelog is the topic `<applicationId>-<name>-changelog`; a global store has none. */
 export interface StoreSpec {
@@ -30,6 +31,7 @@ export interface Topology {
   readonly subtopologies: readonly Subtopology[];
   /** One for each global table. Every instance runs one task of it, which reads all partitions. */
   readonly globals: readonly Subtopology[];
+  readonly time: TimePlan;
   /** Draws it as a Mermaid flowchart. */
   describe(): string;
 }

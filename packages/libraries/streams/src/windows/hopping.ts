@@ -18,6 +18,8 @@ export function aggregateHopping<K, V, A>(
     retentionMs: sizeMs + graceMs,
     keepMs,
     closeDelayMs: graceMs,
+    windowMs: sizeMs,
+    includesEnd: false,
     codec: (key) => windowed(key, sizeMs),
     placeOf: ({ startMs }) => ({ timeMs: startMs, detail: 0 }),
     windowAt: ({ timeMs }) => ({ startMs: timeMs, endMs: timeMs + sizeMs }),
@@ -31,7 +33,8 @@ export function aggregateHopping<K, V, A>(
     return {
       lookup: ({ key, startMs }) => (startMs < store.oldestMs ? ABSENT : cache.entry(key, startMs)),
       receive(key, value, timestamp) {
-        const closedThroughMs = streamTime.raise(timestamp) - graceMs;
+        streamTime.note(timestamp);
+        const closedThroughMs = streamTime.recordMs - graceMs;
         const firstMs = Math.floor(Math.max(0, timestamp - sizeMs + advanceMs) / advanceMs) * advanceMs;
         if (firstMs + sizeMs <= closedThroughMs) state.countLate();
         for (let startMs = firstMs; startMs <= timestamp; startMs += advanceMs) {

@@ -24,6 +24,8 @@ export function aggregateSessions<K, V, A>(
     retentionMs: gapMs + graceMs,
     keepMs,
     closeDelayMs: gapMs + graceMs,
+    windowMs: 0,
+    includesEnd: true,
     codec: sessionWindowed,
     placeOf: ({ startMs, endMs }) => ({ timeMs: endMs, detail: startMs }),
     windowAt: ({ timeMs, detail }) => ({ startMs: detail, endMs: timeMs }),
@@ -32,7 +34,8 @@ export function aggregateSessions<K, V, A>(
   return windowedTable(byKey(flow, name), aggregation, shape, (state) => ({
     receive(key, value, timestamp) {
       const { store, read, next } = state;
-      const openFromMs = state.streamTime.raise(timestamp) - shape.closeDelayMs;
+      state.streamTime.note(timestamp);
+      const openFromMs = state.streamTime.recordMs - shape.closeDelayMs;
       const keyBytes = state.encodeKey(key);
       const fromMs = timestamp - gapMs;
       const near: TimeEntry[] = [];

@@ -25,6 +25,8 @@ export function aggregateSliding<K, V, A>(
     retentionMs: 2 * sizeMs + graceMs,
     keepMs,
     closeDelayMs: graceMs,
+    windowMs: sizeMs,
+    includesEnd: true,
     codec: (key) => windowed(key, sizeMs),
     placeOf: ({ startMs }) => ({ timeMs: startMs, detail: 0 }),
     windowAt: ({ timeMs }) => ({ startMs: timeMs, endMs: timeMs + sizeMs }),
@@ -33,9 +35,11 @@ export function aggregateSliding<K, V, A>(
   const input = byKey(keepValued<K | null, V>(flow, aggregation.store), aggregation.store);
   return windowedTable(input, aggregation, shape, (state) => ({
     receive(key, value, timestamp) {
-      const openFromMs = state.streamTime.raise(timestamp) - graceMs;
-      if (Math.max(timestamp, sizeMs) < openFromMs) state.countLate();
-      if (timestamp + sizeMs < openFromMs) return;
+      // Windows are built from one another, so they close for all records alike: by the time of the step.
+      const openFromMs = state.streamTime.note(timestamp) - graceMs;
+      const lateBeforeMs = state.streamTime.recordMs - graceMs;
+      if (Math.max(timestamp, sizeMs) < lateBeforeMs) state.countLate();
+      if (timestamp + sizeMs < lateBeforeMs) return;
       const add = (aggregate: A | null): A | null => aggregation.add(aggregate, value, key);
       slide(state, { key, timestamp, add }, { sizeMs, openFromMs });
     },

@@ -5,11 +5,12 @@ import { NAME_THE_STORE } from '../steps/tables.ts';
 import { keyOfText } from '../stores/key-samples.ts';
 import { pack, type Stamped, unstamp } from '../stores/layout.ts';
 import { StoreAccess } from '../stores/store-access.ts';
-import { StoredNumber } from '../stores/stored-number.ts';
 import { parseTimeKey, type TimeKey, TimeStore, type TimeStoreShape, timeEntries } from '../stores/time-store.ts';
 import { decoderOf, encoderOf } from '../task/failure.ts';
 import type { StateEntry, StoreReader } from '../task/task.ts';
 import { perTask } from '../task/task-context.ts';
+import { StepTime } from '../time/step-time.ts';
+import { type FlowTime, heldTime, isCarried } from '../topology/flow-time.ts';
 import type { Receive } from '../topology/graph.ts';
 import type { Windowed, WindowedCodec } from './windowed.ts';
 
@@ -20,6 +21,10 @@ export interface WindowShape<K> extends TimeStoreShape {
   /** Everything that stored entries depend on. */
   readonly layout: string;
   readonly closeDelayMs: number;
+  /** How far the timestamp of a result can be before the end of its window. */
+  readonly windowMs: number;
+  /** Whether a window takes records at its end. */
+  readonly includesEnd: boolean;
   codec(key: Codec<K>): WindowedCodec<K>;
   placeOf(window: Span): Omit<TimeKey, 'key'>;
   windowAt(place: Omit<TimeKey, 'key'>): Span;
@@ -30,8 +35,7 @@ export interface WindowShape<K> extends TimeStoreShape {
 /** The state of a windowed aggregation in one task. */
 export interface WindowState<K, A> {
   readonly store: TimeStore;
-  /** The largest timestamp that has reached this step. */
-  readonly streamTime: StoredNumber;
+  readonly streamTime: StepTime;
   readonly codecs: { readonly key: Codec<K>; readonly value: Codec<A> };
   readonly encodeKey: (key: K) => Uint8Array;
   /** Returns a stamped value, or undefined for null. */
@@ -65,24 +69,41 @@ export function windowedTable<K, V, A>(
   const spec = { name, layout: layoutOf(shape.layout, aggregation), isOrdered: true, reader: readerOf(shape, codecs) };
   let isOldNeeded = false;
   const lookups = perTask((): { find: (key: Windowed<K>) => Stamped<A | null> } => ({ find: () => ABSENT }));
-  const table = extend<K, V, Windowed<K>, A | null>(flow, { kind, stores: [spec] }, (next, task) => {
-    const store = new TimeStore(new StoreAccess(task, name), shape);
+  let isClosing = isCarried(flow.time);
+  const timeOf = perTask((task) => new StepTime(task, name, flow.time));
+  const step = { kind, stores: [spec], time: isClosing ? flow.time : undefined };
+  const table = extend<K, V, Windowed<K>, A | null>(flow, step, (next, task) => {
+    const streamTime = timeOf(task);
+    if (isClosing) task.onAdvance(() => void streamTime.follow());
+    const store = new TimeStore(new StoreAccess(task, name), shape, streamTime);
     const { receive, lookup } = open({
       store,
-      streamTime: new StoredNumber(store.access, 'stream-time'),
+      streamTime,
       codecs,
       encodeKey,
       stamp: (result, timestamp) => (result === null ? undefined : pack(timestamp, encode(result))),
       read,
       next,
       isOldNeeded,
-      countLate: () => task.host.onDropped(name, 'late'),
+      countLate: () => task.drop(name, 'late'),
     });
     lookups(task).find = lookup ?? ((key) => read(store.get({ key: encodeKey(key.key), ...shape.placeOf(key) })));
     return receive;
   });
+  const time: FlowTime = {
+    // A later step must not pass a window on that this one has not closed.
+    ...heldTime(flow.time, (task) =>
+      isClosing ? timeOf(task).value - (shape.includesEnd ? 1 : 0) : Number.POSITIVE_INFINITY,
+    ),
+    windowMs: shape.windowMs,
+    needClosing() {
+      isClosing = true;
+      flow.time.needClosing();
+    },
+  };
   return {
     ...table,
+    time,
     key: shape.codec(codecs.key),
     value,
     anchor: name,

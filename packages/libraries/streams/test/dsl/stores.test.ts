@@ -16,6 +16,7 @@ import {
 } from '../../src/index.ts';
 import { keyOfText } from '../../src/stores/key-samples.ts';
 import type { ByteEntry, KeyRange } from '../../src/task/byte-store.ts';
+import { NO_REPORT } from '../../src/task/time-report.ts';
 import { MemoryStore } from '../../src/testing/memory-store.ts';
 import { holds, LEFT, pair, RIGHT } from './scenario.ts';
 
@@ -51,12 +52,18 @@ function bareTask(define: (builder: Builder) => unknown) {
   const sent: string[] = [];
   const task = subtopology.createTask({
     partition: 0,
-    streamTimeMs: -1,
+    time: {
+      reports: new Map(subtopology.sources.map(({ name }) => [name, NO_REPORT])),
+      quietAfterMs: Number.POSITIVE_INFINITY,
+      nowMs: () => 0,
+      horizonMs: () => Number.POSITIVE_INFINITY,
+    },
+    keepsDropped: false,
     wallClockMs: () => 0,
     store: (name) => present(stores.get(name), name),
     send: (topic, { key, value }) => sent.push(`${topic.name} ${hex(key)} ${hex(value)}`),
     onBadRecord: ({ error }) => expect.unreachable(String(error)),
-    onDropped: (step) => expect.unreachable(step),
+    onDropped: ({ step }) => expect.unreachable(step),
   });
   return {
     task,

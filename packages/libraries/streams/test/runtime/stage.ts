@@ -32,7 +32,7 @@ export function metric(app: Application, name: string): number {
 }
 
 /** Starts a cluster. Everything on it is closed at the end of the test. */
-export async function stage({ protocol = 'grpc', brokers = 1, partitions = 2 } = {}) {
+export async function stage({ protocol = 'grpc', brokers = 1, partitions = 2, settings = {} } = {}) {
   const cluster = await startCluster({
     brokers,
     topics: ['words', 'counts', 'other'].map((name) => ({ name, partitions })),
@@ -40,6 +40,7 @@ export async function stage({ protocol = 'grpc', brokers = 1, partitions = 2 } =
       'group.initial.rebalance.delay.ms': 0,
       'group.min.session.timeout.ms': 100,
       'auto.create.topics.enable': false,
+      ...settings,
     },
   });
   onTestFinished(() => cluster.close());

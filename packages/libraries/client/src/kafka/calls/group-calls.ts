@@ -229,7 +229,8 @@ async function fetchOffsets(
       ...(version > ONE_GROUP_OFFSETS_VERSION_MAX
         ? { groups: [{ groupId, topics: wanted }] }
         : { groupId, topics: wanted }),
-      ...(version >= STABLE_OFFSETS_VERSION_MIN && { requireStable: true }),
+      // A group that commits in transactions all the time has no moment at which all its offsets are stable.
+      ...(version >= STABLE_OFFSETS_VERSION_MIN && { requireStable: !all }),
     }),
     NAMED_OFFSETS_VERSION_MAX,
   );

@@ -11,7 +11,7 @@ export function addStreams(program: Command, act: Act): void {
     .action((_, command: Command) => act(command, async (context) => (await load()).listStreams(context)));
   streams
     .command('describe <application>')
-    .description('show the sources, internal topics, stores and lag of an application')
+    .description('show the sources, internal topics, stores, lag, event time and dropped records of an application')
     .action((id: string, _, command: Command) =>
       act(command, async (context) => (await load()).describeStreams(context, id)),
     );

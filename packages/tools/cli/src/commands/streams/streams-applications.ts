@@ -2,10 +2,12 @@ import {
   type ApplicationDescription,
   type ApplicationTopic,
   applicationLag,
+  applicationProgress,
   describeApplication,
   listApplicationIds,
   planReset,
   resetApplication,
+  type TopicProgress,
 } from '@moldau/streams';
 import { CliError, EXIT, explain } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
@@ -42,8 +44,13 @@ export async function listStreams(context: Context): Promise<number> {
   return await context.show({ kind: 'ApplicationList', items, columns: SUMMARY, errors });
 }
 
-/** `lag` is null if it is unknown, and for the topics that the group does not read. */
-const TOPIC: readonly Column<ApplicationTopic & { readonly lag: bigint | null }>[] = [
+/** `lag` and `timeMs` are null if they are unknown, and for the topics that the group does not read. */
+interface TopicRow extends ApplicationTopic, Pick<TopicProgress, 'dropped'> {
+  readonly lag: bigint | null;
+  readonly timeMs: number | null;
+}
+
+const TOPIC: readonly Column<TopicRow>[] = [
   { header: 'TOPIC', value: (row) => row.topic },
   { header: 'KIND', value: (row) => row.kind },
   { header: 'PARTITIONS', value: (row) => row.partitionCount, right: true },
@@ -52,17 +59,29 @@ const TOPIC: readonly Column<ApplicationTopic & { readonly lag: bigint | null }>
   { header: 'LAYOUT', value: (row) => row.layout },
 ];
 
+/** Shown if a topic has one of them. */
+const PROGRESS: readonly Column<TopicRow>[] = [
+  { header: 'TIME', value: ({ timeMs }) => (timeMs === null ? '' : new Date(timeMs).toISOString()) },
+  {
+    header: 'DROPPED',
+    value: (row) =>
+      Object.entries(row.dropped)
+        .map(([reason, count]) => `${reason}=${count}`)
+        .join(),
+  },
+];
+
 export async function describeStreams(context: Context, id: string): Promise<number> {
   const application = await find(context, id);
   const { state, instanceCount } = summaryOf(application);
   const hosts = application.group?.members.map(({ clientId, host }) => `; ${clientId} on ${host}`) ?? [];
   context.note(`${id}: ${state}, ${counted(instanceCount, 'instance')}${hosts.join('')}`);
-  const items = application.topics.map((topic) => ({
-    applicationId: id,
-    ...topic,
-    lag: applicationLag(application, topic.topic) ?? null,
-  }));
-  return await context.show({ kind: 'ApplicationTopicList', items, columns: TOPIC });
+  const items = application.topics.map((topic) => {
+    const { timeMs = null, dropped } = applicationProgress(application, topic.topic);
+    return { applicationId: id, ...topic, lag: applicationLag(application, topic.topic) ?? null, timeMs, dropped };
+  });
+  const columns = [...TOPIC, ...PROGRESS.filter(({ value }) => items.some((item) => value(item) !== ''))];
+  return await context.show({ kind: 'ApplicationTopicList', items, columns });
 }
 
 interface Deleted {

@@ -1,0 +1,106 @@
+import type { Message } from '@moldau/client';
+import { FUTURE_MS_MAX } from '../task/progress.ts';
+import type { Task, TimeHost } from '../task/task.ts';
+import { Lead } from '../time/lead.ts';
+import type { TimePlan } from '../topology/time-plan.ts';
+import type { Subtopology } from '../topology/topology.ts';
+import type { Context } from './context.ts';
+import type { SourceQueue } from './source-queue.ts';
+import type { TimeWatch } from './time-watch.ts';
+
+/** Returns the clocks of a task on a cluster. */
+export function timeHostOf({ settings, clock }: Context, reports: TimeHost['reports']): TimeHost {
+  return {
+    reports,
+    quietAfterMs: settings.quietAfterMs,
+    nowMs: () => clock.nowMs(),
+    horizonMs: () => clock.wallMs() + FUTURE_MS_MAX,
+  };
+}
+
+/**
+ * Gives a running task the time of its sources, and tells when it waits for other tasks.
+ *
+ * No tasks wait for one another in a circle. A task waits for tasks of its own subtopology only if their time is less,
+ * and for other subtopologies only if they are upstream of it and not also downstream.
+ */
+export class TaskTime {
+  readonly #context: Context;
+  readonly #watch: TimeWatch;
+  readonly #plan: TimePlan;
+  readonly #task: Task;
+  readonly #partition: number;
+  readonly #followed: readonly SourceQueue[];
+  /** Missing if no step downstream follows its time. */
+  readonly #lead: Lead | undefined;
+  readonly #slowestMs: () => number;
+  /** For the repartition topics that other sources wait for: the time up to which they need not. */
+  readonly #clearThroughMs = new Map<SourceQueue, number>();
+  #hasWarned = false;
+
+  constructor(
+    context: Context,
+    watch: TimeWatch,
+    of: { subtopology: Subtopology; partition: number; task: Task; queues: readonly SourceQueue[] },
+  ) {
+    const { subtopology, partition, task, queues } = of;
+    const plan = context.plan.topology.time;
+    const sources = subtopology.sources.map(({ name }) => name);
+    this.#context = context;
+    this.#watch = watch;
+    this.#plan = plan;
+    this.#task = task;
+    this.#partition = partition;
+    this.#followed = queues.filter(({ source }) => plan.followed.has(source.name));
+    const isFeeder = subtopology.sinks.some(({ name, isInternal }) => isInternal && plan.carried.has(name));
+    this.#lead = isFeeder ? new Lead() : undefined;
+    this.#slowestMs = () => (watch.isFresh ? watch.board.slowestMs(sources, partition) : Number.POSITIVE_INFINITY);
+  }
+
+  /** The least time of its followed sources; undefined if it has none, or while that is unknown. */
+  get timeMs(): number | undefined {
+    const timeMs = Math.min(...this.#followed.map(({ source }) => this.#task.report(source).timeMs ?? -1));
+    return timeMs >= 0 && this.#followed.length > 0 ? timeMs : undefined;
+  }
+
+  /** Whether the task is so far ahead of the slowest one that it must wait. */
+  get isAhead(): boolean {
+    return this.#lead?.isTooLarge(this.#slowestMs) ?? false;
+  }
+
+  /** Raises the times of the sources. Returns true if the task must pass on more closed windows before any record. */
+  advance(): boolean {
+    if (this.#followed.length === 0) return false;
+    for (const queue of this.#followed) {
+      const { source, position, headTimeMs } = queue;
+      const mark = this.#watch.board.markAt(source.name, this.#partition, position);
+      if (mark !== undefined) this.#task.raiseTime(source, mark.timeMs);
+      // A sparse source would otherwise hold the time back until the others have reached its next record.
+      if (headTimeMs !== undefined && !source.isInternal) this.#task.raiseTime(source, headTimeMs);
+      if (this.#plan.carried.get(source.name)?.isAwaited)
+        this.#clearThroughMs.set(queue, mark?.isBacklog === false ? Number.POSITIVE_INFINITY : (mark?.timeMs ?? -1));
+    }
+    this.#warnOfFuture();
+    return this.#task.advance();
+  }
+
+  /** Whether the backlog of the feeders may still bring an empty source records before this time. */
+  isAwaited(queue: SourceQueue, timeMs: number): boolean {
+    return timeMs > (this.#clearThroughMs.get(queue) ?? Number.POSITIVE_INFINITY) && this.#watch.isFresh;
+  }
+
+  /** Must be called after each record. */
+  processed({ source }: SourceQueue, message: Message): void {
+    // A skipped record is not in the stream time. Others could never reach its time.
+    if (this.#lead?.count()) this.#lead.sample(Math.min(this.#task.timeOf(source, message), this.#task.streamTimeMs));
+  }
+
+  #warnOfFuture(): void {
+    const { clock, logger } = this.#context;
+    const timestampMs = this.#task.streamTimeMs;
+    if (this.#hasWarned || timestampMs <= clock.wallMs() + FUTURE_MS_MAX) return;
+    this.#hasWarned = true;
+    const topics = this.#followed.map(({ topic }) => topic);
+    logger.warn('streams.time_in_future', { topics, partition: this.#partition, timestampMs });
+  }
+}

@@ -1,0 +1,74 @@
+import type { TopicRef } from '../task/topic-ref.ts';
+import type { Step } from './graph.ts';
+
+/** The topics of a subtopology. */
+interface Ends {
+  readonly sources: readonly TopicRef[];
+  readonly sinks: readonly TopicRef[];
+}
+
+/** A repartition topic whose reader needs to know the time. */
+export interface CarriedTopic {
+  /** The sources of the subtopologies that write it. */
+  readonly feeders: readonly string[];
+  /** The feeders, their feeders, and so on. In a cycle, such as that of a foreign-key join, it includes the topic. */
+  readonly upstream: ReadonlySet<string>;
+  /** Whether the other sources of its reader wait for it during a backlog. */
+  readonly isAwaited: boolean;
+}
+
+/** Where a topology needs event time. Topics have their names in the topology. All is empty if no step needs it. */
+export interface TimePlan {
+  /** The sources whose time a step follows, also through repartition topics. */
+  readonly followed: ReadonlySet<string>;
+  readonly carried: ReadonlyMap<string, CarriedTopic>;
+  /** Topics of the user whose times meet in a step. A quiet partition takes its time from the others of its pool. */
+  readonly pools: readonly (readonly string[])[];
+}
+
+/** Finds the topics that lead to the steps which need time. */
+export function planTime(steps: readonly Step[], subtopologies: readonly Ends[]): TimePlan {
+  const writes = (sink: TopicRef | undefined, name: string): boolean => sink?.isInternal === true && sink.name === name;
+  const feedersOf = ({ name }: TopicRef): TopicRef[] =>
+    subtopologies.flatMap(({ sources, sinks }) => (sinks.some((sink) => writes(sink, name)) ? sources : []));
+  const timesOf = ({ name }: TopicRef): TopicRef[] =>
+    steps.flatMap(({ sink, time }) => (writes(sink, name) ? (time?.sources ?? []) : []));
+  const upstreamOf = (topic: TopicRef): Set<string> => new Set(namesOf(closure(feedersOf(topic), feedersOf)));
+
+  const awaited = subtopologies
+    .flatMap(({ sources }) => (sources.length > 1 ? sources : []))
+    .filter((source) => source.isInternal && !upstreamOf(source).has(source.name));
+  const groups = [
+    ...steps.flatMap(({ sink, time }) => (time !== undefined && sink === undefined ? [time.sources] : [])),
+    ...awaited.map((source) => [source]),
+  ].map((sources) => closure(sources, timesOf));
+  let pools: string[][] = [];
+  for (const group of groups) {
+    const roots = namesOf(group.filter(({ isInternal }) => !isInternal));
+    const linked = pools.filter((pool) => pool.some((name) => roots.includes(name)));
+    pools = [...pools.filter((pool) => !linked.includes(pool)), [...new Set([...linked.flat(), ...roots])]];
+  }
+  const carried = groups
+    .flat()
+    .filter(({ isInternal }) => isInternal)
+    .map((topic): [string, CarriedTopic] => [
+      topic.name,
+      {
+        feeders: namesOf(feedersOf(topic)),
+        upstream: upstreamOf(topic),
+        isAwaited: namesOf(awaited).includes(topic.name),
+      },
+    ]);
+  return { followed: new Set(namesOf(groups.flat())), carried: new Map(carried), pools };
+}
+
+/** Returns the topics, and all that `before` leads to from the internal ones. */
+function closure(topics: readonly TopicRef[], before: (topic: TopicRef) => readonly TopicRef[]): TopicRef[] {
+  const found = new Set(topics);
+  for (const topic of found) if (topic.isInternal) for (const other of before(topic)) found.add(other);
+  return [...found];
+}
+
+function namesOf(topics: readonly TopicRef[]): string[] {
+  return topics.map(({ name }) => name);
+}
