@@ -7,18 +7,22 @@ const SHIFT = 24;
 /** Returns the hash as an unsigned number. */
 export function murmur2(bytes: Uint8Array): number {
   const { length } = bytes;
-  const view = new DataView(bytes.buffer, bytes.byteOffset, length);
   const bodyEnd = length - (length % 4);
   let hash = SEED ^ length;
   for (let at = 0; at < bodyEnd; at += 4) {
-    let word = Math.imul(view.getUint32(at, true), MULTIPLIER);
+    let word = Math.imul(wordAt(bytes, at), MULTIPLIER);
     word = Math.imul(word ^ (word >>> SHIFT), MULTIPLIER);
     hash = Math.imul(hash, MULTIPLIER) ^ word;
   }
   if (bodyEnd < length) {
-    for (let at = length - 1; at >= bodyEnd; at--) hash ^= view.getUint8(at) << (8 * (at - bodyEnd));
+    for (let at = length - 1; at >= bodyEnd; at--) hash ^= (bytes[at] ?? 0) << (8 * (at - bodyEnd));
     hash = Math.imul(hash, MULTIPLIER);
   }
   hash = Math.imul(hash ^ (hash >>> 13), MULTIPLIER);
   return (hash ^ (hash >>> 15)) >>> 0;
+}
+
+/** Reads four bytes, little-endian. A DataView would move a short key out of V8's heap, which costs more than its hash. */
+function wordAt(bytes: Uint8Array, at: number): number {
+  return (bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16) | ((bytes[at + 3] ?? 0) << 24);
 }
