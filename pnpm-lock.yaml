@@ -93,6 +93,9 @@ catalogs:
     vitest:
       specifier: ^5.1.0
       version: 5.1.0
+    yaml:
+      specifier: ^2.9.1
+      version: 2.9.1
     zod:
       specifier: ^4.6.0
       version: 4.6.7
@@ -418,6 +421,9 @@ importers:
 
   packages/foundation/shapes:
     dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../base
       zod:
         specifier: 'catalog:'
         version: 4.6.7
@@ -903,6 +909,9 @@ importers:
       reflect-metadata:
         specifier: 'catalog:'
         version: 0.2.2
+      yaml:
+        specifier: 'catalog:'
+        version: 2.9.1
       zod:
         specifier: 'catalog:'
         version: 4.6.7
@@ -1228,7 +1237,7 @@ importers:
         specifier: 'catalog:'
         version: 5.1.0(@opentelemetry/api@1.9.1)(@types/node@24.19.2)(vite@8.3.8(@types/node@24.19.2)(jiti@2.7.0)(yaml@2.9.1))
       yaml:
-        specifier: ^2.9.1
+        specifier: 'catalog:'
         version: 2.9.1
       zod:
         specifier: 'catalog:'

@@ -36,6 +36,7 @@ catalog:
   re2js: ^2.10.0
   reflect-metadata: ^0.2.2
   vitest: ^5.1.0
+  yaml: ^2.9.1
   zod: ^4.6.0
 
 # One version of these in the whole workspace. They are peers of Vitest, and pnpm installs it once for each set of peers.

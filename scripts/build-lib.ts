@@ -67,7 +67,8 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   // Every command loads this file, even `--help`. Subcommands and profiles need the code of the files above.
   {
     name: 'cli',
-    modules: /^cli\/(?!src\/(connection\/|input\/small-file|commands\/|moves\/|partitions\/|http\/http-server))/,
+    modules:
+      /^cli\/(?!src\/(connection\/|input\/(small-file|documents|properties)|commands\/|moves\/|partitions\/|http\/http-server))/,
   },
   { name: 'cli-commands', modules: /^cli\/(?!src\/(commands\/mirror\/|http\/http-server))/ },
   { name: 'mirror', modules: /^(mirror\/|cli\/src\/commands\/mirror\/)/ },

@@ -22,7 +22,7 @@ export interface Layer {
 export const LAYERS: Readonly<Record<string, Layer>> = {
   base: { workspace: [], npm: [], pure: true },
   history: { workspace: [], npm: [], pure: true },
-  shapes: { workspace: [], npm: ['zod'] },
+  shapes: { workspace: ['base'], npm: ['zod'] },
   proto: { workspace: ['base'], npm: ['protobufjs'] },
   records: { workspace: ['base'], npm: [], pure: true },
   'kafka-protocol': { workspace: ['base'], npm: [], pure: true, inferred: true },
@@ -153,7 +153,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'settings',
       'shapes',
     ],
-    npm: ['commander', 'nanotar', 'picocolors', '@peculiar/x509', 'reflect-metadata', 'zod'],
+    npm: ['commander', 'nanotar', 'picocolors', '@peculiar/x509', 'reflect-metadata', 'yaml', 'zod'],
   },
   testing: {
     workspace: [

@@ -1,5 +1,6 @@
-import { readFile } from 'node:fs/promises';
-import { ConfigError, propertiesText, readSettings } from '@moldau/settings';
+import { createReadStream } from 'node:fs';
+import { readUpTo } from '@moldau/base';
+import { ConfigError, PROPERTIES_BYTES_MAX, propertiesText, readSettings } from '@moldau/settings';
 import { type NodeConfig, nodeConfig } from './node-config.ts';
 
 /** Where the settings of a node come from. */
@@ -16,16 +17,18 @@ export async function readConfig({
   configFile,
   env,
   sets,
-}: ConfigSources): Promise<{ config: NodeConfig; warnings: string[] }> {
+}: ConfigSources): Promise<{ config: NodeConfig; warnings: string[]; doubts: string[] }> {
   let file: { path: string; text: string } | undefined;
   if (configFile !== undefined) {
     try {
-      file = { path: configFile, text: propertiesText(await readFile(configFile)) };
+      const bytes = await readUpTo(createReadStream(configFile), PROPERTIES_BYTES_MAX);
+      if (bytes === undefined) throw new ConfigError(`it has more than ${PROPERTIES_BYTES_MAX} bytes`);
+      file = { path: configFile, text: propertiesText(bytes) };
     } catch (error) {
       const why = error instanceof Error ? error.message : String(error);
       throw new ConfigError(`--config ${configFile} cannot be read: ${why}`, { cause: error });
     }
   }
-  const { settings, warnings } = readSettings({ ...(file && { file }), env, sets });
-  return { config: nodeConfig(settings), warnings };
+  const { settings, warnings, doubts } = readSettings({ ...(file && { file }), env, sets });
+  return { config: nodeConfig(settings), warnings, doubts };
 }

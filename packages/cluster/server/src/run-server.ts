@@ -58,12 +58,13 @@ export async function runServer(options: ServerOptions): Promise<number> {
     // Without zstd a broker cannot validate compressed batches of producers or read those in its log.
     const missing = zstdMissing();
     if (missing !== undefined) throw new ConfigError(missing);
-    const { config, warnings } = await readConfig(options);
+    const { config, warnings, doubts } = await readConfig(options);
     const logThreshold: LogThreshold = { level: config.settings.text('log.level') as LogLevel };
     const lostLines = new LostLines();
     const onLost = (lines: number): void => lostLines.add(lines);
     const logger = pinoLogger({ level: logThreshold, onLost }).child({ node: config.nodeId });
     for (const warning of warnings) logger.warn('setting given twice', { warning });
+    for (const warning of doubts) logger.warn('setting is taken literally', { warning });
     stopOnBugs(logger);
     ignoreHangUp(logger);
     const auditLogger = pinoLogger({ onLost }).child({ node: config.nodeId });

@@ -16,7 +16,7 @@ export { crc32c, joinCrc32c } from './bytes/crc32c.ts';
 export { readUpTo } from './bytes/read-up-to.ts';
 export { ByteReader, MalformedBytesError } from './bytes/reader.ts';
 export { release } from './bytes/release.ts';
-export { BYTE_ORDER_MARKS, byteOrderMark, savedText } from './bytes/saved-text.ts';
+export { byteOrderMark, savedText } from './bytes/saved-text.ts';
 export { utf8Decode, utf8DecodeLossy, utf8Encode } from './bytes/utf8.ts';
 export { ByteWriter, varlongSize } from './bytes/writer.ts';
 export { canonicalIp, peerHost } from './canonical-ip.ts';
@@ -27,12 +27,29 @@ export { parseDurationMs } from './duration.ts';
 export * from './errors.ts';
 export { getOrCreate } from './get-or-create.ts';
 export * from './ids.ts';
+export { ENCODINGS, type Encoding, inUtf8, utf8Text, windows1252Decode } from './input/encodings.ts';
+export { InputError } from './input/input-error.ts';
+export { type JsonPart, jsonPartBytes, jsonRecordOf } from './input/json-record.ts';
+export { lines } from './input/lines.ts';
+export { quoted, shortened } from './input/shortened.ts';
+export { bytesOfString } from './input/string-bytes.ts';
+export { unixMsProblem } from './input/unix-ms.ts';
 export { INT32_MAX } from './int32.ts';
 export { parseIsoTime } from './iso-time.ts';
 export { JobQueue } from './job-queue.ts';
 export { indentJson } from './json/indent-json.ts';
+export { childTexts, memberTexts, stringEnd, tokenAt, valueEnd, withoutComments } from './json/json-tokens.ts';
 export { setOwnProperty } from './json/own-property.ts';
-export { JSON_DEPTH_MAX, type Json, JsonError, type JsonNumbers, lineAndColumn, parseJson } from './json/parse-json.ts';
+export {
+  isShallow,
+  JSON_DEPTH_MAX,
+  type Json,
+  JsonError,
+  type JsonNumbers,
+  lineAndColumn,
+  parseJson,
+  parsePlainJson,
+} from './json/parse-json.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';
 export { nearestName } from './nearest-name.ts';
 export type {

@@ -14,7 +14,8 @@ export { isThrottled, type ThrottledReplicas, throttledReplicas } from './config
 export { TOPIC_CONFIGS } from './configs/topic-configs.ts';
 export { BATCH_VALIDATION, SCHEMA_CONFIGS, schemaRulesOf } from './configs/validation-configs.ts';
 export { CLUSTER_DEFAULT_NAMES, GREATER_UNITS, SETTING_DEFINITIONS } from './node/definitions.ts';
+export { literalDoubt } from './node/literal-values.ts';
 export { splitPrincipals } from './node/principal-list.ts';
-export { parseProperties, propertiesText } from './node/properties.ts';
+export { PROPERTIES_BYTES_MAX, parseProperties, propertiesText } from './node/properties.ts';
 export { publicSettings, readSettings, type SettingSources } from './node/read-settings.ts';
 export { ConfigError, LISTENER_PREFIX, listenerPrefix, Settings } from './node/setting.ts';

@@ -47,11 +47,10 @@ describe('sources', () => {
       { env: { MOLDAU_LOG_DIR: '/x' } },
       'log.dir (environment MOLDAU_LOG_DIR) is not a setting of Moldau. Did you mean log.dirs?',
     ],
-    [
-      '--set',
-      { sets: ['zookeeper.connect=a'] },
-      'zookeeper.connect (--set) is not a setting of Moldau. See docs/reference/settings.md',
-    ],
+    ['--set', { sets: ['colour=a'] }, 'colour (--set) is not a setting of Moldau. See docs/reference/settings.md'],
+    ['quotes', { sets: ['log.dirs=/a, "/var/lib/moldau/log"'] }, 'log.dirs (--set) must be a path without quotes'],
+    ['home', { sets: ['metadata.log.dir=~/moldau'] }, 'because ~ and variables are not expanded, not "~/moldau"'],
+    ['variable', { sets: ['listener.name.a.ssl.keystore.location=$HOME/a'] }, 'variables are not expanded'],
     [
       'file, twice',
       { file: { path: 'f', text: 'node.id=1\nnode.id=2' } },
@@ -65,6 +64,38 @@ describe('sources', () => {
     ['--set, no equals sign', { sets: ['node.id'] }, '--set needs name=value, not "node.id"'],
   ])('%s: an invalid setting is rejected', (_, sources, message) => {
     expect(() => readSettings({ env: {}, sets: [], ...sources })).toThrow(message);
+  });
+
+  test.each([
+    ['controller.quorum.bootstrap.servers', 'Use controller.quorum.voters'],
+    ['inter.broker.listener.name', 'Remove it: brokers use the listener named GRPC'],
+    ['controller.listener.names', 'Remove it: controllers use the listener named CONTROLLER'],
+    ['num.network.threads', 'Remove it: Moldau has no pools of threads'],
+    ['zookeeper.connect', 'Moldau has controllers instead of ZooKeeper'],
+    ['listener.name.a.plain.sasl.jaas.config', 'Remove it: users are in the cluster'],
+  ])("Kafka's %s is rejected with what to do instead", (name, advice) => {
+    expect(() => read(`${name}=1`)).toThrow(
+      `${name} (node.properties:1) is a setting of Kafka that Moldau does not have. ${advice}`,
+    );
+  });
+
+  test('a comment after a value and quotes around it stay, as in Java, with a warning', () => {
+    const { settings, doubts } = read(
+      'log.dirs=/var/lib/moldau/log   # the big disk\nbroker.rack="a"\nbroker.host=a#1',
+    );
+    expect(settings.list('log.dirs')).toEqual(['/var/lib/moldau/log   # the big disk']);
+    expect(doubts).toEqual([
+      'the value of broker.rack (node.properties:2) is in quotes, which are part of the value',
+      'the value of log.dirs (node.properties:1) has " #", which is part of the value: a comment needs a line of its own',
+    ]);
+  });
+
+  test.each([
+    ['one name', 'x.'.repeat(500_000)],
+    ['one value', `node.id=${'x'.repeat(1_000_000)}`],
+    ['many names', 'unknown.name\n'.repeat(80_000)],
+  ])('a megabyte of %s is rejected in few words', (_, text) => {
+    expect(() => read(text)).toThrow(/^.{50,8000}$/s);
   });
 
   test('all invalid values are reported together', () => {

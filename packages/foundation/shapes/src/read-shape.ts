@@ -1,3 +1,4 @@
+import { JsonError, parsePlainJson } from '@moldau/base';
 import { z } from 'zod';
 
 /** Characters of a wrong value in a message. */
@@ -27,13 +28,13 @@ export function readShape<T>(schema: z.ZodType<T>, value: unknown, { where, fail
   throw fail(`${place} must be ${issue.message}, not ${shown(given)}`);
 }
 
-/** Like {@link readShape}, for the text of a file that has no secrets: the message of a syntax error quotes it. */
+/** Like {@link readShape}, for a text. */
 export function readJsonShape<T>(schema: z.ZodType<T>, text: string, input: Input): T {
   let value: unknown;
   try {
-    value = JSON.parse(text);
+    value = parsePlainJson(text);
   } catch (error) {
-    throw error instanceof SyntaxError ? input.fail(`${input.where} is not valid JSON: ${error.message}`) : error;
+    throw error instanceof JsonError ? input.fail(`${input.where} is ${error.message}`) : error;
   }
   return readShape(schema, value, input);
 }

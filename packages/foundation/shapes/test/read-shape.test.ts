@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { z } from 'zod';
-import { list, readJsonShape, record, wholeNumber } from '../src/index.ts';
+import { list, readJsonShape, readShape, record, wholeNumber } from '../src/index.ts';
 
 const STEP = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('wait'), ms: wholeNumber(1, 9) }),
@@ -30,5 +30,9 @@ test('shapes: a map keeps the name __proto__', () => {
 test('shapes: a list stops at its first wrong item, and a message does not look into a deep value', () => {
   expect(list(z.string()).safeParse([1, 2, 3]).error?.issues).toHaveLength(1);
   const deep = '['.repeat(50_000) + ']'.repeat(50_000);
-  expect(() => read(`{"labels":${deep}}`)).toThrow('f: labels must be an object, not a list of 1');
+  const input = { where: 'f', fail: (message: string) => new Error(message) };
+  expect(() => readShape(PLAN, { labels: JSON.parse(deep) }, input)).toThrow(
+    'f: labels must be an object, not a list of 1',
+  );
+  expect(() => read(deep)).toThrow('f is not valid JSON at line 1, column 201: it has more than 200 levels');
 });

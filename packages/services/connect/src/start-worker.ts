@@ -90,12 +90,13 @@ class Worker implements ConnectWorker {
       {
         worker: identity.worker,
         own: () =>
-          this.#tasks.all.map(({ connector, task, run, state, trace }) => ({
+          this.#tasks.all.map(({ connector, task, run, state, trace, note }) => ({
             connector,
             task,
             run,
             state,
             trace,
+            note,
             ...identity,
           })),
         onLevel: (name, level) => {

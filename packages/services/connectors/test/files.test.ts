@@ -261,3 +261,14 @@ test('FileSink: bad config', async () => {
   writeFileSync(file, utf16('\ufeffa\n'));
   await expect(sink().put('x')).rejects.toThrow('is UTF-16');
 });
+
+test('FileSource: its note says what it waits for', async () => {
+  let note: string | undefined;
+  const { read } = source({}, { onNote: (text) => (note = text) });
+  await expect.poll(() => note).toBe('waiting for the file "a.log", which does not exist');
+  writeFileSync(file, 'a\nz');
+  await expect.poll(() => note, { timeout: 20_000 }).toBe('waiting for the end of the last line; see partial.line.ms');
+  appendFileSync(file, '\n');
+  expect(await read(2)).toEqual(['a', 'z']);
+  await expect.poll(() => note).toBeUndefined();
+});

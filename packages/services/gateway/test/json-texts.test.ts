@@ -1,18 +1,25 @@
+import { childTexts, memberTexts } from '@moldau/base';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { childTexts, concatenatedObjects, lines, memberTexts, textChunks } from '../src/produce/json-texts.ts';
+import { concatenatedObjects, recordLines, textChunks } from '../src/produce/json-texts.ts';
 
 const SEEDED = { seed: 15, numRuns: 150 };
 const objects = fc.array(
   fc.dictionary(fc.string({ unit: fc.constantFrom(...'"\\{}é😀\n') }), fc.jsonValue({ maxDepth: 2 })),
 );
 
+async function* lines(chunks: Uint8Array[]): AsyncGenerator<string> {
+  for await (const { read } of recordLines(chunks)) yield read();
+}
+
+const concatenated = (chunks: Uint8Array[]) => concatenatedObjects(textChunks(chunks));
+
 async function cut(split: typeof lines, bytes: Uint8Array, size: number): Promise<string[]> {
   const chunks = Array.from({ length: Math.ceil(bytes.length / size) }, (_, at) =>
     bytes.subarray(at * size, (at + 1) * size),
   );
   const texts: string[] = [];
-  for await (const text of split(textChunks(chunks))) texts.push(text);
+  for await (const text of split(chunks)) texts.push(text);
   return texts;
 }
 
@@ -24,7 +31,7 @@ describe('texts of records', () => {
         const texts = values.map((value) => JSON.stringify(value));
         const body = Buffer.from(`\ufeff${texts.join('\n\n')}`, encoding);
         expect(await cut(lines, body, size)).toEqual(texts);
-        expect(await cut(concatenatedObjects, body, size)).toEqual(texts);
+        expect(await cut(concatenated, body, size)).toEqual(texts);
       }),
       SEEDED,
     );
@@ -44,9 +51,9 @@ describe('texts of records', () => {
     );
   });
 
-  test.for([lines, concatenatedObjects])('a record without end is rejected (%#)', async (split) => {
+  test.for([lines, concatenated])('a record without end is rejected (%#)', async (split) => {
     await expect(cut(split, Buffer.alloc(9 * 1024 * 1024, '{'), 65_536)).rejects.toThrow(
-      'more than 8388608 characters',
+      /more than 8388608 (characters|bytes)/,
     );
   });
 });

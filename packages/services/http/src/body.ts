@@ -1,4 +1,5 @@
-import { byteOrderMark } from '@moldau/base';
+import { isUtf8 } from 'node:buffer';
+import { byteOrderMark, quoted, windows1252Decode } from '@moldau/base';
 import type { HttpContext } from './env.ts';
 import { HttpError } from './http-error.ts';
 import { parseJson } from './json/parse-json.ts';
@@ -20,6 +21,29 @@ export async function readText(c: HttpContext): Promise<string> {
     return new TextDecoder(byteOrderMark(bytes)?.encoding ?? 'utf-8', { fatal: true }).decode(bytes);
   } catch (cause) {
     throw new HttpError(400, 'INVALID_REQUEST', 'the body is not text: send it in UTF-8', { cause });
+  }
+}
+
+/**
+ * Converts a body of text from the charset of its Content-Type. Without a charset it stays unchanged. So does valid UTF-8
+ * under the name of Latin-1, which some HTTP libraries declare for every text.
+ *
+ * @throws HttpError
+ */
+export function textInUtf8(c: HttpContext, bytes: Uint8Array): Uint8Array {
+  const [, charset = 'utf-8'] = /;\s*charset\s*=\s*"?([^";\s]+)/i.exec(c.req.header('content-type') ?? '') ?? [];
+  try {
+    const { encoding } = new TextDecoder(charset);
+    if (encoding === 'utf-8') return bytes;
+    if (encoding === 'windows-1252') return isUtf8(bytes) ? bytes : Buffer.from(windows1252Decode(bytes));
+    return Buffer.from(new TextDecoder(byteOrderMark(bytes)?.encoding ?? encoding, { fatal: true }).decode(bytes));
+  } catch (cause) {
+    if (cause instanceof TypeError)
+      throw new HttpError(400, 'INVALID_REQUEST', `the body is not ${quoted(charset)}: send it in UTF-8`, { cause });
+    if (!(cause instanceof RangeError)) throw cause;
+    if (isUtf8(bytes)) return bytes;
+    const message = `the charset ${quoted(charset)} is unknown: send UTF-8, or bytes as application/octet-stream`;
+    throw new HttpError(415, 'UNSUPPORTED_MEDIA_TYPE', message, { cause });
   }
 }
 

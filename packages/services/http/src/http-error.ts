@@ -1,3 +1,4 @@
+import { InputError, shortened } from '@moldau/base';
 import { type ClientErrorCode, MoldauError } from '@moldau/client';
 import { HTTPException } from 'hono/http-exception';
 
@@ -33,14 +34,11 @@ export interface ErrorBody {
   readonly message: string;
 }
 
-/** A message may repeat a caller's text. A longer one loses its middle, and keeps the advice at its end. */
+/** A message may repeat a caller's text. */
 const MESSAGE_CHARACTERS_MAX = 4_000;
 
 export function errorBody({ errorCode, code, message }: HttpError): ErrorBody {
-  const half = MESSAGE_CHARACTERS_MAX / 2;
-  const isLong = message.length > MESSAGE_CHARACTERS_MAX;
-  const shown = isLong ? `${message.slice(0, half)}...${message.slice(-half)}` : message;
-  return { error_code: errorCode, code, message: shown };
+  return { error_code: errorCode, code, message: shortened(message, MESSAGE_CHARACTERS_MAX) };
 }
 
 /** The code of a failure that is a bug. Only the log has its details. */
@@ -51,9 +49,19 @@ export function httpErrorOf(error: unknown): HttpError {
   if (error instanceof HttpError) return error;
   const cause = error;
   if (error instanceof MoldauError) return new HttpError(statusOf(error), error.code, error.message, { cause });
+  if (error instanceof InputError)
+    return new HttpError(...REJECTIONS[error.kind], `${error.message}: ${error.hint}`, { cause });
   if (error instanceof HTTPException) return new HttpError(error.status, 'INVALID_REQUEST', error.message, { cause });
   return new HttpError(500, INTERNAL_ERROR, 'the server has failed: its log has the reason', { cause });
 }
+
+const REJECTIONS: Readonly<Record<InputError['kind'], readonly [status: number, code: string]>> = {
+  encoding: [400, 'INVALID_REQUEST'],
+  size: [413, 'BODY_TOO_LARGE'],
+  fields: [400, 'INVALID_ARGUMENT'],
+  value: [400, 'INVALID_ARGUMENT'],
+  bytes: [422, 'BAD_RECORD'],
+};
 
 const STATUSES: readonly (readonly [number, readonly ClientErrorCode[]])[] = [
   [401, ['AUTHENTICATION_FAILED', 'SASL_AUTHENTICATION_FAILED']],

@@ -1,8 +1,7 @@
-export { mediaType, readBytes, readJson, readText } from './body.ts';
+export { mediaType, readBytes, readJson, readText, textInUtf8 } from './body.ts';
 export type { HttpContext, HttpEnv } from './env.ts';
 export { type ErrorBody, errorBody, HttpError, httpErrorOf } from './http-error.ts';
 export { jsonResponse } from './json/json-response.ts';
-export { stringEnd, tokenAt, valueEnd } from './json/json-tokens.ts';
 export { parseJson } from './json/parse-json.ts';
 export { JsonText, stringifyJson } from './json/stringify-json.ts';
 export type { Caller } from './logins/caller.ts';

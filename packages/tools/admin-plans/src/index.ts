@@ -19,6 +19,7 @@ export {
   planCancel,
   planDrain,
   planMoves,
+  planPlacements,
   runningBrokerIds,
   targetOf,
 } from './move-plans.ts';

@@ -81,6 +81,21 @@ export function planMoves(
   });
 }
 
+/** Plans the moves that give each of these partitions its own replicas. @throws PlanError as {@link planMoves} */
+export function planPlacements(
+  { brokers, topics }: Cluster,
+  placements: readonly (PartitionName & { readonly replicas: readonly number[] })[],
+): PlannedMove[] {
+  for (const { replicas } of placements) checkBrokers(brokers, replicas);
+  const wanted = new Map(placements.map((each) => [partitionKey(each), each.replicas]));
+  return topics.flatMap((topic) => {
+    const placed = topic.partitions.map(
+      (each) => wanted.get(partitionKey({ topic: topic.name, partition: each.partition })) ?? targetOf(each),
+    );
+    return changes(topic, topic.partitions, placed, brokers);
+  });
+}
+
 /** Moves all replicas of this broker to others, and no other replica. @throws PlanError as {@link planMoves} */
 export function planDrain({ brokers, topics }: Cluster, brokerId: number): PlannedMove[] {
   checkBrokers(brokers, [brokerId]);

@@ -1,3 +1,5 @@
+import { InputError, shortened } from '@moldau/base';
+
 /** Exit codes of the process. */
 export const EXIT = {
   done: 0,
@@ -73,6 +75,9 @@ const HINTS: Readonly<Record<string, string>> = {
   OUTCOME_UNKNOWN: 'check whether the topic has the records before you send them again',
 };
 
+/** A message may repeat a user's text, which can have any size. */
+const MESSAGE_LENGTH_MAX = 8_000;
+
 const UNREACHABLE: ReadonlySet<string> = new Set(['UNREACHABLE', 'TIMED_OUT']);
 
 /**
@@ -80,6 +85,20 @@ const UNREACHABLE: ReadonlySet<string> = new Set(['UNREACHABLE', 'TIMED_OUT']);
  * is loaded lazily.
  */
 export function explain(error: unknown): Explanation | undefined {
+  const found = explanationOf(error);
+  if (found === undefined) return undefined;
+  return {
+    ...found,
+    message: shortened(found.message, MESSAGE_LENGTH_MAX),
+    hint: shortened(found.hint, MESSAGE_LENGTH_MAX),
+  };
+}
+
+function explanationOf(error: unknown): Explanation | undefined {
+  if (error instanceof InputError) {
+    const more = error.kind === 'encoding' ? ', or give its encoding to produce, such as --encoding latin1' : '';
+    return { code: 'USAGE', message: error.message, hint: error.hint + more, exitCode: EXIT.usage };
+  }
   if (error instanceof CliError) {
     const { code, message, hint, exitCode } = error;
     return { code, message, hint, exitCode };

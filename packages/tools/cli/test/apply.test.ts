@@ -11,7 +11,7 @@ import { ScriptedCluster } from './scripted-cluster.ts';
 const folder = mkdtempSync(path.join(tmpdir(), 'moldau-apply-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const declared = (content: unknown) => readDeclaration(JSON.stringify(content), 'file');
+const declared = (content: unknown) => readDeclaration([content], 'file', () => undefined);
 const aclsOf = (...users: unknown[]) => declared({ users }).users.flatMap(({ acls }) => acls ?? []);
 const READ = { operation: 'read', resource: 'orders' };
 

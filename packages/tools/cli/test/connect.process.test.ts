@@ -138,6 +138,16 @@ test('connect: status shows why a task failed, and restart starts it again', asy
   await items('delete a/b?c -y');
 });
 
+test('connect: status says what a running task waits for', async () => {
+  const noted = (note: string) =>
+    expect.poll(() => items('status late'), PATIENT).toMatchObject([{ state: 'RUNNING', note }]);
+  await items(`apply -f ${save('late.json', { ...SOURCE, name: 'late', file: 'late.txt' })}`);
+  await noted('waiting for the file "late.txt", which does not exist');
+  save('data/late.txt', '');
+  await noted('');
+  await items('delete late -y');
+});
+
 test('connect: apply shows differences without passwords', async () => {
   const config = { 'connector.class': 'Vault', topics: 'lines', token: 'secret1', tokn: 'secret2', 'tasks.max': 1 };
   await items(`apply -f ${save('v.json', [{ name: 'v', config, initial_state: 'STOPPED' }])}`);
@@ -182,7 +192,7 @@ test('connect: plugins lists them, and the settings of one', async () => {
 });
 
 test.each([
-  ['{\n"token": "secret",\n}', 'not valid JSON in line 3'],
+  ['{\n"token": "secret",\n}', 'not valid JSON at line 3'],
   ['{"token": secret}', 'not valid JSON'],
   ['token=secret', 'needs a name and a connector.class'],
   [{ ...SOURCE, topics: ['secret'] }, 'topics must be a string'],

@@ -1,13 +1,13 @@
 import type { Message } from '@moldau/client';
 import { describe, expect, test } from 'vitest';
+import { recordMaker } from '../src/commands/produce/record-maker.ts';
 import { durationMs } from '../src/input/duration.ts';
-import { lines } from '../src/input/lines.ts';
 import { parseStartOffset } from '../src/input/start-offset.ts';
 import { envelope } from '../src/output/json.ts';
 import { Listing } from '../src/output/listing.ts';
 import { Progress, type ProgressState } from '../src/output/progress.ts';
 import { recordFormat } from '../src/output/record-format.ts';
-import { jsonRecord, recordOfJson } from '../src/output/record-json.ts';
+import { jsonRecord } from '../src/output/record-json.ts';
 import { Table } from '../src/output/table.ts';
 import { Collector } from './run-command.ts';
 
@@ -62,6 +62,8 @@ describe('table', () => {
 });
 
 describe('json', () => {
+  const recordOfJson = (line: string) => recordMaker({ input: 'jsonl' }, () => undefined).recordOf(Buffer.from(line));
+
   test('64-bit numbers are JSON numbers while they are exact, then strings', () => {
     const items = [{ offset: 9007199254740991n }, { offset: 9007199254740993n }];
     expect(envelope('OffsetList', items)).toMatchInlineSnapshot(`
@@ -110,9 +112,9 @@ describe('json', () => {
   test.each([
     ['not json', /not JSON/],
     ['{}', /no "value"/],
-    ['{"value":5}', /"value" must be text/],
-    ['{"value":"x","headers":{}}', /"headers" must be a list/],
-    ['{"value":"x","headers":[{}]}', /each header must have a "name"/],
+    ['{"value":"x","headers":{"a":5}}', /the header "a" is not valid/],
+    ['{"value":"x","headers":"a"}', /"headers" is not valid/],
+    ['{"value":"x","headers":[{}]}', /"headers" is not valid/],
     ['{"value":"x","timestamp":"now"}', /"timestamp"/],
   ])('the line %s is rejected', (line, why) => {
     expect(() => recordOfJson(line)).toThrow(why);
@@ -194,15 +196,5 @@ describe('input', () => {
   test('durations', () => {
     expect(['500ms', '30s', '1.5m', '2h', '7d'].map(durationMs)).toEqual([500, 30_000, 90_000, 7_200_000, 604_800_000]);
     for (const text of ['30', 's', '-1s', '1 s']) expect(() => durationMs(text)).toThrow(/is not a duration/);
-  });
-
-  test('lines: bytes, independent of the chunks, with either line end', async () => {
-    async function* chunks(): AsyncIterable<Uint8Array> {
-      for (const text of ['a', 'b\nc\r', '\n\n', 'last']) yield Buffer.from(text);
-      yield Buffer.from([0xff]);
-    }
-    const found: number[][] = [];
-    for await (const line of lines(chunks())) found.push([...line]);
-    expect(found).toEqual([[97, 98], [99], [], [108, 97, 115, 116, 255]]);
   });
 });

@@ -1,6 +1,9 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { errorNumber } from '@moldau/base';
 import { type AlterPartitionReassignmentsRequest, ApiService } from '@moldau/proto';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import type { Said } from './run-command.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 
@@ -216,5 +219,62 @@ describe('reassign cancel', () => {
   test.each([[['orders', '--all']], [[]]])('%j is wrong usage', async (argv) => {
     const said = await fourBrokers().run(['reassign', 'cancel', ...argv]);
     expect([said.code, said.err]).toEqual([2, expect.stringContaining('or use --all')]);
+  });
+});
+
+describe("reassign: Kafka's files", () => {
+  const planOf = (...partitions: object[]): string => JSON.stringify({ version: 1, partitions });
+  const FIRST = { topic: 'orders', partition: 0, replicas: [4, 2], log_dirs: ['any', 'any'] };
+  const PLAN = planOf(FIRST, { topic: 'prices', partition: 0, replicas: [1] });
+  const MOVED = [
+    ['orders/0', [4, 2]],
+    ['prices/0', [1]],
+  ];
+
+  function run(cluster: ScriptedCluster, command: string, text: string): Promise<Said> {
+    const directory = mkdtempSync(join(tmpdir(), 'moldau-plan-'));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    writeFileSync(join(directory, 'plan.json'), text);
+    return cluster.run([...command.split(' '), join(directory, 'plan.json'), '-y']);
+  }
+
+  test.each([
+    ['apply', PLAN, MOVED],
+    ['apply -f', PLAN, MOVED],
+    [
+      'apply --reassignment-json-file',
+      `Current partition replica assignment\n${planOf({ ...FIRST, replicas: [1, 2] })}\n\nProposed partition reassignment configuration\n${PLAN}\n`,
+      MOVED,
+    ],
+    ['apply --replicas 4 -f', '{"version":1,"topics":[{"topic":"prices"}]}', [['prices/0', [4]]]],
+  ])('%s (%#)', async (command, text, expected) => {
+    const cluster = fourBrokers();
+    const { code } = await run(cluster, `reassign ${command}`, text);
+    expect([code, asked(cluster)]).toEqual([0, expected]);
+  });
+
+  test('cancel and leader elect take the partitions of a plan', async () => {
+    const cluster = fourBrokers();
+    begin(cluster);
+    expect((await run(cluster, 'reassign cancel -f', PLAN)).code).toBe(0);
+    expect(asked(cluster)).toEqual([['orders/0', undefined]]);
+    const elected = await run(cluster, 'leader elect --dry-run -o json -f', planOf({ topic: 'orders', partition: 1 }));
+    expect(items(elected)).toMatchObject([{ topic: 'orders', partition: 1 }]);
+  });
+
+  test.each([
+    ['-f', planOf(FIRST, FIRST), 'has orders/0 twice'],
+    ['-f', planOf({ ...FIRST, partition: 2 }), 'partitions 0 to 1, not 2'],
+    ['-f', planOf({ ...FIRST, replicas: [9] }), 'there is no broker 9'],
+    ['-f', planOf({ ...FIRST, replicas: [] }), 'gives no replicas for some'],
+    ['-f', planOf({ ...FIRST, log_dirs: ['/data'] }), 'log_dirs[0] must be "any"'],
+    ['-r 2 -f', PLAN, 'the plan gives the replicas'],
+  ])('apply %s %s is rejected', async (options, text, message) => {
+    const cluster = fourBrokers();
+    expect(await run(cluster, `reassign apply ${options}`, text)).toMatchObject({
+      code: 2,
+      err: expect.stringContaining(message),
+    });
+    expect(cluster.changes).toEqual([]);
   });
 });

@@ -5,7 +5,7 @@ import { toJson } from '../src/output/json.ts';
 import { jsonRecord } from '../src/output/record-json.ts';
 
 test('record JSON: every record can be converted to a line and back', () => {
-  const toRecord = recordMaker({ input: 'jsonl' });
+  const toRecord = recordMaker({ input: 'jsonl' }, () => undefined).recordOf;
   // Text, invalid UTF-8, and a byte order mark, which decoders tend to drop.
   const text = fc.oneof(fc.string({ unit: 'binary' }), fc.constant('\ufeff')).map((each) => Buffer.from(each));
   const bytes = fc.option(fc.oneof(text, fc.uint8Array()).map((each) => new Uint8Array(each)));

@@ -27,3 +27,10 @@ test.each([
   if (expected === undefined) expect(() => parseTime(text, NOW_MS)).toThrow('is not a time');
   else expect(new Date(parseTime(text, NOW_MS)).toISOString()).toBe(expected);
 });
+
+test.each([
+  ['1798200000', '1798200000 looks like seconds, but times are in ms: write 1798200000000'],
+  ['20270101', '20270101 looks like the date 2027-01-01'],
+])('time: %s is not taken for ms', (text, message) => {
+  expect(() => parseTime(text, NOW_MS)).toThrow(message);
+});

@@ -1,10 +1,11 @@
 import { MalformedBytesError } from './reader.ts';
 
 // A web global that every runtime has. Pure packages are compiled without a library that declares it.
-declare const TextDecoder: new (
-  encoding: string,
-  options: { readonly fatal: boolean },
-) => { decode(bytes: Uint8Array, options?: { readonly stream: boolean }): string };
+declare const TextDecoder: new (encoding: string, options: { readonly fatal: boolean }) => Decoder;
+
+interface Decoder {
+  decode(bytes: Uint8Array, options?: { readonly stream: boolean }): string;
+}
 
 interface ByteOrderMark {
   readonly encoding: 'utf-8' | 'utf-16le' | 'utf-16be';
@@ -23,10 +24,15 @@ export function byteOrderMark(text: Uint8Array): ByteOrderMark | undefined {
   return BYTE_ORDER_MARKS.find(({ bytes }) => bytes.every((byte, index) => text[index] === byte));
 }
 
+/** Returns a decoder that throws TypeError for invalid bytes. */
+export function strictDecoder(encoding: ByteOrderMark['encoding']): Decoder {
+  return new TextDecoder(encoding, { fatal: true });
+}
+
 /** Decodes a file by its byte order mark, or as UTF-8. @throws MalformedBytesError with the first invalid line */
 export function savedText(bytes: Uint8Array): string {
   const encoding = byteOrderMark(bytes)?.encoding ?? 'utf-8';
-  const decoder = new TextDecoder(encoding, { fatal: true });
+  const decoder = strictDecoder(encoding);
   let text = '';
   let start = 0;
   try {

@@ -22,12 +22,16 @@ export interface JsonNumbers<N> {
 /** The text is not JSON, is too deep, or has too large a number. The message does not quote the text. */
 export class JsonError extends Error {
   override readonly name = 'JsonError';
-  readonly kind: 'syntax' | 'depth' | 'number';
+  /** `several`: another list or object follows the value. */
+  readonly kind: 'syntax' | 'several' | 'depth' | 'number';
   /** Index of the character in the text. */
   readonly index: number;
+  /** The message without the place. */
+  readonly problem: string;
 
-  constructor(message: string, kind: JsonError['kind'], index: number) {
-    super(message);
+  constructor(problem: string, kind: JsonError['kind'], text: string, index: number) {
+    super(`not valid JSON at ${lineAndColumn(text, index)}: ${problem}`);
+    this.problem = problem;
     this.kind = kind;
     this.index = index;
   }
@@ -38,7 +42,7 @@ export function parseJson<N>(text: string, numbers: JsonNumbers<N>): Json<N | nu
   if (!numbers.suspect.test(text)) {
     try {
       const value: Json<number> = JSON.parse(text);
-      if (text.length <= 2 * JSON_DEPTH_MAX || isShallow(value, 0)) return value;
+      if (text.length <= 2 * JSON_DEPTH_MAX || isShallow(value)) return value;
     } catch (error) {
       // The message of `JSON.parse` quotes the text, which may have a secret, and often lacks the place.
       if (!(error instanceof SyntaxError)) throw error;
@@ -47,13 +51,21 @@ export function parseJson<N>(text: string, numbers: JsonNumbers<N>): Json<N | nu
   return new Parser(text, numbers).document();
 }
 
+const DOUBLES: JsonNumbers<number> = { suspect: /^(?!)/, read: Number };
+
+/** Like {@link parseJson}, with the numbers of `JSON.parse`. @throws JsonError */
+export function parsePlainJson(text: string): Json<number> {
+  return parseJson(text, DOUBLES);
+}
+
 /** Returns the place of an index in a text, such as `line 2, column 10`. */
 export function lineAndColumn(text: string, index: number): string {
   const lines = text.slice(0, index).split(/\r\n|\r|\n/);
   return `line ${lines.length}, column ${(lines.at(-1) ?? '').length + 1}`;
 }
 
-function isShallow(value: unknown, depth: number): boolean {
+/** Whether a value has at most {@link JSON_DEPTH_MAX} levels. */
+export function isShallow(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null) return true;
   const parts = Array.isArray(value) ? value : Object.values(value);
   return depth < JSON_DEPTH_MAX && parts.every((part) => isShallow(part, depth + 1));
@@ -78,7 +90,9 @@ class Parser<N> {
 
   document(): Json<N> {
     const value = this.#value(0);
-    if (this.#next() !== '') throw this.#error('expected the end of the text');
+    const next = this.#next();
+    if (next === '{' || next === '[') throw this.#error('a second value begins', 'several');
+    if (next !== '') throw this.#error('expected the end of the text');
     return value;
   }
 
@@ -154,6 +168,7 @@ class Parser<N> {
   }
 
   #error(problem: string, kind: JsonError['kind'] = 'syntax'): JsonError {
-    return new JsonError(`not valid JSON at ${lineAndColumn(this.#text, this.#at)}: ${problem}`, kind, this.#at);
+    const why = /^(\/[/*]|#)/.test(this.#text.slice(this.#at, this.#at + 2)) ? 'JSON has no comments' : problem;
+    return new JsonError(why, kind, this.#text, this.#at);
   }
 }

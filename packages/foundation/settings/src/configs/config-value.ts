@@ -2,6 +2,7 @@ import type { ConfigResourceType } from '@moldau/proto';
 import { BROKER_CONFIGS } from './broker-configs.ts';
 import type { ConfigDefinition, ConfigScope, ConfigType } from './config-definition.ts';
 import { GROUP_CONFIGS } from './group-configs.ts';
+import { insteadOfKafkaConfig } from './kafka-configs.ts';
 import { NODE_CONFIGS } from './node-configs.ts';
 import { TOPIC_CONFIGS } from './topic-configs.ts';
 
@@ -57,7 +58,9 @@ function unknownName(type: ConfigResourceType, name: string): string {
   const elsewhere = topicConfig ?? GROUP_BY_NAME.get(name) ?? DEFAULT_BY_NAME.get(name);
   if (elsewhere !== undefined)
     return `The config ${name} cannot be set on a ${type}. Set it on: ${elsewhere.scopes.join(', ')}.`;
-  return `There is no config ${JSON.stringify(name.slice(0, VALUE_LENGTH_MAX))} of a ${type}. Known: ${knownNames(type).join(', ')}.`;
+  const instead = type === 'broker' || type === 'cluster' ? insteadOfKafkaConfig(name) : undefined;
+  const advice = instead ?? `Known: ${knownNames(type).join(', ')}`;
+  return `There is no config ${JSON.stringify(name.slice(0, VALUE_LENGTH_MAX))} of a ${type}. ${advice}.`;
 }
 
 function knownNames(type: ConfigResourceType): string[] {

@@ -1,6 +1,9 @@
 import { byteOrderMark, MalformedBytesError, type Property, readProperties, savedText } from '@moldau/base';
 import { ConfigError } from './setting.ts';
 
+/** Size of a file of settings: several times that of a bundle of all public authorities, which it may contain. */
+export const PROPERTIES_BYTES_MAX: number = 1024 * 1024;
+
 /**
  * Decodes a file by its byte order mark. Without a mark it is UTF-8 if valid, else Latin-1, which is Java's encoding
  * for such files.

@@ -1,8 +1,10 @@
-import { nearestName } from '@moldau/base';
+import { nearestName, shortened } from '@moldau/base';
 import { isSecret } from '../configs/config-definition.ts';
 import { canonicalValue } from '../configs/config-value.ts';
+import { insteadOfKafkaConfig } from '../configs/kafka-configs.ts';
 import { SETTING_DEFINITIONS } from './definitions.ts';
 import { prefixedDefinition } from './listener-prefix.ts';
+import { literalDoubt } from './literal-values.ts';
 import { parseProperties } from './properties.ts';
 import { ConfigError, parseSetting, type SettingDefinition, Settings, type SettingValue } from './setting.ts';
 
@@ -21,6 +23,8 @@ interface GivenSetting {
 }
 
 const ENV_PREFIX = 'MOLDAU_';
+/** A file with more wrong names is no file of settings, and each costs a search for the nearest one. */
+const PROBLEMS_MAX = 50;
 
 /** Variables of the command-line tool, which may also be set for a server. */
 const ENV_OF_OTHERS: ReadonlySet<string> = new Set([
@@ -45,20 +49,21 @@ function environmentVariable(name: string): string {
 /**
  * Merges the sources and checks each value by its definition. All errors are reported together. `warnings` has the
  * settings with different values in two sources (KIP-1137), because a user may take the overridden value for the one in
- * force.
+ * force. `doubts` has those whose value may contain quotes or a comment by mistake.
  *
  * @throws ConfigError for unknown names and invalid values
  */
-export function readSettings(sources: SettingSources): { settings: Settings; warnings: string[] } {
+export function readSettings(sources: SettingSources): { settings: Settings; warnings: string[]; doubts: string[] } {
   const problems: string[] = [];
   const warnings: string[] = [];
+  const doubts: string[] = [];
   const given = new Map<string, GivenSetting>();
   const definitions = new Map(BY_NAME);
   const give = (definition: SettingDefinition, text: string, where: string): void => {
     const { name, type } = definition;
     const before = given.get(name);
     if (before && before.text !== text) {
-      const shown = (value: string): string => (isSecret(type) ? '' : ` (${value})`);
+      const shown = (value: string): string => (isSecret(type) ? '' : ` (${shortened(value)})`);
       warnings.push(`${name} is set twice: ${where}${shown(text)} wins over ${before.where}${shown(before.text)}`);
     }
     definitions.set(name, definition);
@@ -67,6 +72,8 @@ export function readSettings(sources: SettingSources): { settings: Settings; war
   for (const source of [fileEntries(sources), environmentEntries(sources), setEntries(sources)]) {
     const seen = new Map<string, string>();
     for (const { name: written, text, where } of source) {
+      if (problems.length >= PROBLEMS_MAX)
+        throw new ConfigError([...problems, `${where} and the rest are not checked`].join('\n'));
       const definition = BY_NAME.get(written) ?? prefixedDefinition(written);
       const name = definition?.name ?? written;
       const twice = seen.get(name);
@@ -81,6 +88,8 @@ export function readSettings(sources: SettingSources): { settings: Settings; war
     const entry = given.get(definition.name);
     const text = entry?.text ?? definition.default;
     if (text === undefined) continue;
+    const doubt = entry && literalDoubt(entry.text);
+    if (entry && doubt) doubts.push(`the value of ${definition.name} (${entry.where}) ${doubt}`);
     try {
       values.set(definition.name, parseSetting(definition, text, entry?.where ?? 'default'));
     } catch (error) {
@@ -89,7 +98,11 @@ export function readSettings(sources: SettingSources): { settings: Settings; war
     }
   }
   if (problems.length > 0) throw new ConfigError(problems.join('\n'));
-  return { settings: new Settings(values, new Map([...given].map(([name, { text }]) => [name, text]))), warnings };
+  return {
+    settings: new Settings(values, new Map([...given].map(([name, { text }]) => [name, text]))),
+    warnings,
+    doubts,
+  };
 }
 
 /**
@@ -145,7 +158,10 @@ function setEntries({ sets }: SettingSources): Entry[] {
 function unknownSetting(name: string, where: string): string {
   // A key that lacks the backslashes at its line ends must not be printed.
   if (/^[A-Za-z\d+/]{20,}$/.test(name)) return `${where} looks like a line of PEM text: end the line before it with \\`;
-  const near = nearestName(name, BY_NAME.keys());
+  const shown = shortened(name);
+  const instead = insteadOfKafkaConfig(name);
+  if (instead !== undefined) return `${shown} (${where}) is a setting of Kafka that Moldau does not have. ${instead}`;
+  const near = nearestName(shown, BY_NAME.keys());
   const hint = near ? `Did you mean ${near}?` : 'See docs/reference/settings.md';
-  return `${name} (${where}) is not a setting of Moldau. ${hint}`;
+  return `${shown} (${where}) is not a setting of Moldau. ${hint}`;
 }

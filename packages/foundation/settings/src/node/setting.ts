@@ -1,6 +1,7 @@
-import { assert } from '@moldau/base';
+import { assert, quoted } from '@moldau/base';
 import type { ConfigType } from '../configs/config-definition.ts';
 import { integerValue } from '../configs/config-value.ts';
+import { pathExpected } from './literal-values.ts';
 
 /** Definition of one setting. */
 export interface SettingDefinition {
@@ -15,6 +16,9 @@ export interface SettingDefinition {
   /** Set when each listener may have its own value. */
   readonly perListener?: true;
 }
+
+/** The names of the settings whose values are paths. */
+const PATH_NAME = /\.(dirs?|location)$/;
 
 export const LISTENER_PREFIX = 'listener.name.';
 
@@ -33,8 +37,12 @@ export class ConfigError extends Error {
 /** @param where source of the text, for the message @throws ConfigError if the text is not a valid value */
 export function parseSetting(definition: SettingDefinition, text: string, where: string): SettingValue {
   const wrong = (expected: string): ConfigError =>
-    new ConfigError(`${definition.name} (${where}) must be ${expected}, not ${JSON.stringify(text)}`);
-  const { type } = definition;
+    new ConfigError(`${definition.name} (${where}) must be ${expected}, not ${quoted(text)}`);
+  const { name, type } = definition;
+  for (const path of PATH_NAME.test(name) ? (type.kind === 'list' ? text.split(',') : [text]) : []) {
+    const expected = pathExpected(path.trim());
+    if (expected !== undefined) throw wrong(expected);
+  }
   switch (type.kind) {
     case 'integer': {
       const { min, max, except } = type;

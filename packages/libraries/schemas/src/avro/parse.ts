@@ -3,6 +3,7 @@
  * the second one the types of the fields. Within the schema itself a name must be defined before its use.
  */
 
+import { withoutComments } from '@moldau/base';
 import { isList, isObject, type JsonObject, type JsonValue, kindOf, own } from '../data/json-value.ts';
 import { misfitOf, pathTo, pathToAll, quoted, Walk } from '../data/walk.ts';
 import { SchemaError } from '../errors.ts';
@@ -49,14 +50,19 @@ interface Place {
   readonly path: string;
 }
 
+/** Avro's parser for Java allows comments, so files of schemas often begin with a licence. */
+function avroJson(text: string): JsonValue {
+  return schemaJson(withoutComments(text));
+}
+
 /** Parses an Avro schema. @throws SchemaError */
 export function parseAvro({ text, references = [], isRegistered }: SchemaSource): ParsedAvro {
-  const documents = references.map(({ name, text }) => ({ name, json: inReference(name, () => schemaJson(text)) }));
+  const documents = references.map(({ name, text }) => ({ name, json: inReference(name, () => avroJson(text)) }));
   const parser = new Parser();
   for (const pass of ['names', 'references'] as const) {
     for (const { name, json } of documents) inReference(name, () => parser.document(json, pass));
   }
-  const root = parser.document(schemaJson(text), 'schema');
+  const root = parser.document(avroJson(text), 'schema');
   const walk = new Walk(COMPARISON_STEPS_MAX);
   for (const { field, path, isOwn } of parser.defaults) {
     walk.trail.length = 0;

@@ -30,6 +30,7 @@ export function parseJsonWith<N>(text: string, exact: (literal: string) => N): J
 
 const PROBLEMS: Readonly<Record<JsonError['kind'], string>> = {
   syntax: 'The text is not valid JSON.',
+  several: 'The text is not valid JSON: it has several values.',
   depth: `The data has more than ${JSON_DEPTH_MAX} levels.`,
   number: `A number has more than ${NUMBER_LENGTH_MAX} characters.`,
 };

@@ -1,6 +1,6 @@
-import type { Logger } from '@moldau/base';
+import { JsonError, type Logger, parsePlainJson } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
-import { type HttpEnv, HttpError, type HttpServer, jsonResponse, mediaType, readBytes, serveHttp } from '@moldau/http';
+import { type HttpEnv, HttpError, type HttpServer, jsonResponse, mediaType, readText, serveHttp } from '@moldau/http';
 import { type Context, Hono } from 'hono';
 import type { WorkerSettings } from '../worker/worker-settings.ts';
 import { checkLogin } from './rest-login.ts';
@@ -111,14 +111,13 @@ function matches(pattern: readonly string[], segments: readonly string[]): boole
 
 /** Configurations and offsets are stored as plain JSON, which has no bigint. So this is not `readJson`. */
 async function bodyOf(c: Context<HttpEnv>): Promise<unknown> {
-  const bytes = await readBytes(c);
-  if (bytes.length === 0) return undefined;
+  const text = await readText(c);
+  if (text === '') return undefined;
   if (mediaType(c) !== 'application/json') throw new RestError(415, 'The Content-Type must be application/json');
   try {
-    return JSON.parse(Buffer.from(bytes).toString());
-  } catch {
-    // The message of the parser would quote the body.
-    throw new RestError(400, 'The body is not valid JSON');
+    return parsePlainJson(text);
+  } catch (error) {
+    throw error instanceof JsonError ? new RestError(400, `The body is ${error.message}`) : error;
   }
 }
 

@@ -32,6 +32,8 @@ export interface TaskContext<C> {
   readonly logger: Logger;
   /** The worker's option `directories`: where connectors may use files. Default: nowhere. See `allowedPath`. */
   readonly directories: readonly string[];
+  /** Shows a sentence in the status of the running task, such as what it waits for. `undefined` removes it. */
+  setNote(note: string | undefined): void;
 }
 
 /** Position in one part of the outside system, such as a file or a table. */

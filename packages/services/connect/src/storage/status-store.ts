@@ -14,6 +14,8 @@ export type TaskState = (typeof TASK_STATES)[number];
 export interface TaskStatus extends TaskId {
   readonly state: TaskState;
   readonly trace?: string | undefined;
+  /** See `setNote` of a task's context. */
+  readonly note?: string | undefined;
   /** See `runOf`. */
   readonly run: number;
   /** Id of the worker's process, and the address of its REST API. */

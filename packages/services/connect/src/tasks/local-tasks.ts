@@ -22,6 +22,7 @@ export interface LocalTask extends TaskId {
   readonly stop: AbortController;
   state: TaskState;
   trace?: string | undefined;
+  note?: string | undefined;
   counters?: Counters;
   memoryBytes?: number | undefined;
   /** Present while it has a thread. */
@@ -85,6 +86,7 @@ export class LocalTasks {
       .then((trace) => {
         task.running = undefined;
         task.memoryBytes = undefined;
+        task.note = undefined;
         if (task.stop.signal.aborted) logger[trace === undefined ? 'info' : 'warn']('connect.task_stopped', { trace });
         else {
           logger.error('connect.task_failed', { trace });
@@ -117,8 +119,10 @@ export class LocalTasks {
         task.trace = reason;
         statuses.changed();
       },
-      onBeat: (counters, topics) => {
+      onBeat: (counters, topics, note) => {
         task.counters = counters;
+        if (note !== task.note) statuses.changed();
+        task.note = note;
         if (configs.get(task.connector).state !== 'DELETED') statuses.addTopics(task.connector, topics);
       },
       onMemory: (bytes) => {

@@ -51,7 +51,12 @@ export interface WorkerRequests {
 }
 
 export type FromTask =
-  | { readonly kind: 'beat'; readonly counters: Counters; readonly topics: readonly string[] }
+  | {
+      readonly kind: 'beat';
+      readonly counters: Counters;
+      readonly topics: readonly string[];
+      readonly note: string | undefined;
+    }
   | { readonly kind: 'state'; readonly state: 'RUNNING' | 'RESTARTING'; readonly trace?: string | undefined }
   | { readonly kind: 'log'; readonly level: LogLevel; readonly event: string; readonly fields: LogFields }
   | { readonly kind: 'question'; readonly id: number; readonly what: keyof WorkerRequests }

@@ -30,6 +30,7 @@ export async function runTask(spec: TaskSpec, link: WorkerLink): Promise<void> {
     taskCount: spec.taskCount,
     directories: spec.directories,
     logger,
+    setNote: (note: string | undefined) => link.setNote(note),
   };
   let failures = 0;
   let abort = new AbortController();
@@ -74,6 +75,7 @@ export async function runTask(spec: TaskSpec, link: WorkerLink): Promise<void> {
       clearTimeout(recovery);
       abort.abort();
       await client.close();
+      link.setNote(undefined);
     }
     const delayMs = retryBackoffMs(failures - 1, settings['errors.retry.delay.max.ms']);
     await sleep(delayMs, undefined, { signal: stop }).catch(() => aborted(stop));

@@ -26,7 +26,7 @@ export interface ThreadHost extends WorkerRequests {
   readonly logger: Logger;
   logLevel(): LogLevel;
   onState(state: 'RUNNING' | 'RESTARTING', trace: string | undefined): void;
-  onBeat(counters: Counters, topics: readonly string[]): void;
+  onBeat(counters: Counters, topics: readonly string[], note: string | undefined): void;
   onMemory(bytes: number): void;
 }
 
@@ -103,7 +103,7 @@ export function runInThread(spec: TaskSpec, host: ThreadHost): Promise<string | 
         case 'beat':
           silenceMsMax = blockMsMax;
           silenceMs = -BEAT_MS;
-          host.onBeat(message.counters, message.topics);
+          host.onBeat(message.counters, message.topics, message.note);
           break;
         case 'state':
           host.onState(message.state, message.trace);

@@ -13,6 +13,8 @@ export interface DriverOptions {
   readonly directories?: readonly string[];
   /** Default: none. */
   readonly logger?: Logger;
+  /** Gets each note that the task sets for its status. */
+  readonly onNote?: (note: string | undefined) => void;
 }
 
 /** Returns what the contexts of all runs of a task share. Throws `ConfigError`. */
@@ -28,5 +30,6 @@ export function driverContext<S extends ConfigSchema>(
     taskCount: options.taskCount ?? 1,
     directories: options.directories ?? [],
     logger: options.logger ?? pinoLogger({ level: 'silent' }),
+    setNote: (note) => options.onNote?.(note),
   };
 }

@@ -1,6 +1,6 @@
 import type { FileHandle } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { byteOrderMark } from '@moldau/base';
+import { byteOrderMark, ENCODINGS, type Encoding } from '@moldau/base';
 import {
   allowedPath,
   type ConfigOf,
@@ -15,7 +15,7 @@ import {
   type SourceContext,
 } from '@moldau/connect';
 import { type FileOffset, findContinuation, HASHED_BYTES, hashBefore, openAt, readFrom } from './file-offset.ts';
-import { decodeLine, ENCODINGS, type Encoding, linesOf } from './lines.ts';
+import { decodeLine, linesOf } from './lines.ts';
 import { readAt, successorOf } from './open-file.ts';
 
 /** About what a topic accepts by default. */
@@ -26,6 +26,8 @@ const READ_BYTES = HASHED_BYTES + LINE_BYTES_MAX + 4;
 const REJECTED_BYTES_MAX = 1024;
 /** Time after which a last line without an end is worth a warning. */
 const PARTIAL_WARNING_MS = 10_000;
+/** Time after which the status mentions it. A writer may be in the middle of the line. */
+const PARTIAL_NOTE_MS = 1_000;
 const STRING: Schema = { type: 'string' };
 const START: FileOffset = { position: 0 };
 
@@ -37,7 +39,7 @@ const CONFIG = {
     default: 'lines',
   }),
   encoding: field.choice(ENCODINGS, {
-    doc: 'Encoding of a file without a byte order mark. `latin1` includes Windows-1252.',
+    doc: 'Encoding of a file without a byte order mark. `latin1` is read as `windows-1252`.',
     default: 'utf-8',
   }),
   'partial.line.ms': field.int({
@@ -83,6 +85,9 @@ export const fileSource: SourceConnector = defineSource({
       const handle = continued ?? (await openAt(path, START));
       if (handle === undefined && !isMissing) logger.warn('the file does not exist yet', { file: config.file });
       isMissing = handle === undefined;
+      context.setNote(
+        isMissing ? `waiting for the file ${JSON.stringify(config.file)}, which does not exist` : undefined,
+      );
       if (handle === undefined) await pause(context);
       else {
         if (continued === undefined && offset.position > 0)
@@ -139,9 +144,12 @@ async function* follow(
       yield { records, offsets: [{ partition: { filename: file }, offset }] };
     }
     if (isFinal && isAtEnd) return START;
+    // What is left may be only the LF of a CRLF whose line was read, in UTF-16 with a zero byte.
+    const isPartial = offset === before && read.bytes.subarray(read.from).some((byte) => byte !== 0x0a && byte !== 0);
+    const isWaiting = isPartial && stillMs > PARTIAL_NOTE_MS;
+    context.setNote(isWaiting ? 'waiting for the end of the last line; see partial.line.ms' : undefined);
     if (offset !== before) continue;
-    // Up to two bytes may be the LF of a CRLF whose line was read.
-    if (size > offset.position + 2 && stillMs > PARTIAL_WARNING_MS && !still.isWarned) {
+    if (isPartial && stillMs > PARTIAL_WARNING_MS && !still.isWarned) {
       context.logger.warn('the last line of the file has no line end, and is not read; see partial.line.ms', { file });
       still.isWarned = true;
     }

@@ -1,15 +1,11 @@
 /** Finds and decodes the lines in the bytes of a text file. */
 
 import { isAscii, isUtf8 } from 'node:buffer';
+import { type Encoding, windows1252Decode } from '@moldau/base';
 import { DataError } from '@moldau/connect';
-
-export const ENCODINGS = ['utf-8', 'utf-16le', 'utf-16be', 'latin1'] as const;
-export type Encoding = (typeof ENCODINGS)[number];
 
 const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
-/** Bytes 0x80 to 0x9f in Windows-1252, which is what programs save as Latin-1. Some releases of Node decode them wrongly. */
-const WINDOWS_1252 = '€\x81‚ƒ„…†‡ˆ‰Š‹Œ\x8dŽ\x8f\x90‘’“”•–—˜™š›œ\x9džŸ';
 const DECODERS = {
   'utf-8': new TextDecoder('utf-8', { fatal: true }),
   'utf-16le': new TextDecoder('utf-16le', { fatal: true }),
@@ -54,15 +50,18 @@ export function* linesOf(bytes: Buffer, from: number, encoding: Encoding): Itera
 
 /** Returns the text of a line without a byte order mark. It throws `DataError` rather than return other characters. */
 export function decodeLine(bytes: Buffer, encoding: Encoding): string {
-  const text = encoding === 'latin1' ? decodeLatin1(bytes) : decodeUnicode(bytes, encoding);
+  const text =
+    encoding === 'latin1' || encoding === 'windows-1252'
+      ? decodeLatin1(bytes, encoding)
+      : decodeUnicode(bytes, encoding);
   if (text.includes('\0'))
     throw new DataError('It has a zero byte. For UTF-16 without a byte order mark, set `encoding`.');
   return text;
 }
 
-function decodeLatin1(bytes: Buffer): string {
-  if (!isAscii(bytes) && isUtf8(bytes)) throw new DataError('It is UTF-8, but `encoding` is latin1.');
-  return bytes.toString('latin1').replace(/[\x80-\x9f]/g, (char) => WINDOWS_1252.charAt(char.charCodeAt(0) - 0x80));
+function decodeLatin1(bytes: Buffer, encoding: Encoding): string {
+  if (!isAscii(bytes) && isUtf8(bytes)) throw new DataError(`It is UTF-8, but \`encoding\` is ${encoding}.`);
+  return windows1252Decode(bytes);
 }
 
 function decodeUnicode(bytes: Buffer, encoding: keyof typeof DECODERS): string {

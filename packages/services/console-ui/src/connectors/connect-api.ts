@@ -8,6 +8,7 @@ interface State {
   readonly state: string;
   readonly worker_id: string | null;
   readonly trace?: string;
+  readonly note?: string;
 }
 
 export interface ConnectorStatus {

@@ -108,6 +108,14 @@ function Traces({ status: { connector, tasks } }: { readonly status: ConnectorSt
   return (
     <>
       {all.map(
+        ({ who, note }) =>
+          note && (
+            <Card key={who} title={`Note of ${who}`}>
+              <p>{visible(note)}</p>
+            </Card>
+          ),
+      )}
+      {all.map(
         ({ who, trace }) =>
           trace && (
             <Card key={who} title={`Error of ${who}`}>

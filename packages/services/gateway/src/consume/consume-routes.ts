@@ -1,7 +1,7 @@
 import { z } from '@hono/zod-openapi';
 import { eventStream, HttpError, type ServerEvent } from '@moldau/http';
 import { jsonContent } from '../app/openapi.ts';
-import { partitionParameter, wholeNumber } from '../app/parameters.ts';
+import { checkUnixMs, partitionParameter, wholeNumber } from '../app/parameters.ts';
 import { type Route, route, type Scope } from '../app/route.ts';
 import type { Slots } from '../app/slots.ts';
 import { DecodedRecord, FormatQuery } from '../decode/shapes.ts';
@@ -13,7 +13,10 @@ const ReadQuery = FormatQuery.extend({
     .union([z.enum(['earliest', 'latest']), wholeNumber()], 'must be earliest, latest or a whole number from 0')
     .optional()
     .openapi({ description: 'Of the first record. Default earliest.' }),
-  timestamp: wholeNumber().optional().openapi({ description: 'Begins at this Unix time in ms instead.' }),
+  timestamp: wholeNumber()
+    .superRefine(checkUnixMs)
+    .optional()
+    .openapi({ description: 'Begins at this Unix time in ms instead.' }),
   isolation: Isolation,
   ...pageParameters(0),
 });

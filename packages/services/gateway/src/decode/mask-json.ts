@@ -3,7 +3,7 @@
  * an object has twice is masked both times. In doubt a value is hidden: a name also applies to the elements of an array,
  * and a string that has JSON in it is hidden if a path leads into it.
  */
-import { stringEnd, tokenAt, valueEnd } from '@moldau/http';
+import { stringEnd, tokenAt, valueEnd } from '@moldau/base';
 import type { PathStep } from './json-path.ts';
 
 /** What stands in the place of masked data. */

@@ -1,26 +1,10 @@
 /** Cuts a body into the texts of its records. A value is stored with the characters that were sent. */
-import { byteOrderMark } from '@moldau/base';
-import { HttpError, tokenAt, valueEnd } from '@moldau/http';
+import { byteOrderMark, inUtf8, lines, utf8Text } from '@moldau/base';
+import { HttpError } from '@moldau/http';
 
 /** As much as a body that is read whole. The topic's `max.message.bytes` is usually less. */
 const RECORD_LENGTH_MAX = 8 * 1024 * 1024;
-
-/** Yields the texts of the elements of a valid JSON array. Those of an object are names and values in turn. */
-export function* childTexts(text: string): Generator<string> {
-  for (let at = tokenAt(text, tokenAt(text, 0) + 1); !']}'.includes(text.charAt(at)); ) {
-    const end = valueEnd(text, at);
-    yield text.slice(at, end);
-    at = tokenAt(text, end);
-  }
-}
-
-/** Returns the text of each member of a valid JSON object. */
-export function memberTexts(text: string): ReadonlyMap<string, string> {
-  const members = new Map<string, string>();
-  const children = childTexts(text);
-  for (const name of children) members.set(JSON.parse(name), children.next().value);
-  return members;
-}
+const SPACE = 32;
 
 /** Decodes UTF-8, or UTF-16 with its byte order mark. @throws HttpError */
 export async function* textChunks(chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): AsyncGenerator<string> {
@@ -43,16 +27,23 @@ export async function* textChunks(chunks: AsyncIterable<Uint8Array> | Iterable<U
   yield decode(start, false);
 }
 
-/** Yields the lines that are not blank. @throws HttpError */
-export async function* lines(chunks: AsyncIterable<string>): AsyncGenerator<string> {
-  let line = '';
-  for await (const chunk of chunks) {
-    for (const [index, piece] of chunk.split('\n').entries()) {
-      if (index > 0 && line.trim() !== '') yield line;
-      line = checkRecordLength(index > 0 ? piece : line + piece);
-    }
+/** The text of a record. Reading it may fail for this record alone. */
+export interface RecordText {
+  /** In a body of JSON lines, from 1. */
+  readonly lineNumber?: number;
+  /** @throws InputError */
+  read(): string;
+}
+
+/** Yields the lines that are not blank. The body is UTF-8, or UTF-16 with its byte order mark. @throws InputError */
+export async function* recordLines(
+  chunks: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+): AsyncGenerator<RecordText> {
+  let lineNumber = 0;
+  for await (const line of lines(inUtf8(chunks), RECORD_LENGTH_MAX)) {
+    lineNumber++;
+    if (line.some((byte) => byte > SPACE)) yield { lineNumber, read: () => utf8Text(line) };
   }
-  if (line.trim() !== '') yield line;
 }
 
 /** Yields objects that follow one another, each as soon as its last bracket has come. @throws HttpError */

@@ -1,10 +1,8 @@
+import { bytesOfString, type JsonPart, jsonPartBytes, jsonRecordOf, quoted } from '@moldau/base';
 import type { ProducerRecord, RecordHeader } from '@moldau/client';
 import { HttpError, parseJson } from '@moldau/http';
-import { parseRequestPart } from '../app/route.ts';
-import { memberTexts } from './json-texts.ts';
-import { bytesOfString } from './part-bytes.ts';
 import { type ChosenSchema, encodeBy, type SchemaEncoder } from './schema-encoder.ts';
-import { NewRecord, type ProduceQuery } from './shapes.ts';
+import type { ProduceQuery } from './shapes.ts';
 
 type Part = 'key' | 'value';
 
@@ -14,13 +12,14 @@ export class PlainRecords {
   readonly #encoder: SchemaEncoder;
   readonly #headers: readonly RecordHeader[];
 
-  /** @throws HttpError */
+  /** @throws InputError */
   constructor(query: ProduceQuery, encoder: SchemaEncoder) {
     this.#query = query;
     this.#encoder = encoder;
     this.#headers = (query.header ?? []).map((pair) => {
       const at = pair.indexOf('=');
-      return this.#header(pair.slice(0, at), pair.slice(at + 1));
+      const name = pair.slice(0, at);
+      return { name, value: bytesOfString(pair.slice(at + 1), query.header_format, `the header ${quoted(name)}`) };
     });
   }
 
@@ -29,22 +28,14 @@ export class PlainRecords {
     await Promise.all([this.#schema('key'), this.#schema('value')]);
   }
 
-  /** @throws HttpError */
+  /** @throws HttpError, InputError */
   async ofJson(text: string): Promise<ProducerRecord> {
-    const given = parseJson(text);
-    const record = parseRequestPart(NewRecord, given, 'the record');
-    const texts = memberTexts(text);
-    if (!texts.has('value'))
-      throw new HttpError(400, 'INVALID_ARGUMENT', 'the record has no "value": to delete a key, write null');
-    const { partition_id: partition = this.#query.partition_id, timestamp = this.#query.timestamp } = record;
-    // The checked copy of an object lacks a member named __proto__.
-    const headers = Array.isArray(record.headers)
-      ? record.headers.map(({ name, value }) => this.#header(name, value))
-      : Object.entries(Reflect.get(Object(given), 'headers') ?? {}).map(([name, value]) => this.#header(name, value));
+    const record = jsonRecordOf(parseJson(text), text, { headerFormat: this.#query.header_format });
+    const { key, value, isCopy, partition = this.#query.partition_id, timestamp = this.#query.timestamp } = record;
     return {
-      key: texts.has('key') ? await this.#bytes('key', record.key, texts.get('key')) : await this.#keyOfQuery(),
-      value: await this.#bytes('value', record.value, texts.get('value')),
-      headers: [...this.#headers, ...headers],
+      key: key === undefined ? await this.#keyOfQuery() : await this.#bytes('key', key, isCopy),
+      value: await this.#bytes('value', value, isCopy),
+      headers: [...this.#headers, ...record.headers],
       partition,
       timestamp,
     };
@@ -63,18 +54,19 @@ export class PlainRecords {
   }
 
   #keyOfQuery(): Promise<Uint8Array | null> {
-    return this.#bytes('key', this.#query.key ?? null, undefined);
+    const json = this.#query.key ?? null;
+    return this.#bytes('key', { json, text: () => JSON.stringify(json) }, false);
   }
 
-  async #bytes(part: Part, value: unknown, text: string | undefined): Promise<Uint8Array | null> {
-    if (value === null) return null;
+  /** Outside of a copy, an object with the name base64 is the caller's own JSON. */
+  async #bytes(part: Part, given: JsonPart, isCopy: boolean): Promise<Uint8Array | null> {
+    if (given.json === null) return null;
     const schema = await this.#schema(part);
-    if (schema !== undefined) return encodeBy(schema, value, part);
+    if (schema !== undefined) return encodeBy(schema, given.json, part);
     const format = this.#query[`${part}_format`];
     if (format === 'text' || format === 'hex' || format === 'base64')
-      return bytesOfString(value, format, `the ${part}`);
-    if (format !== 'json' && typeof value === 'string') return bytesOfString(value, 'text', `the ${part}`);
-    return Buffer.from(text ?? JSON.stringify(value));
+      return bytesOfString(given.json, format, `the ${part}`);
+    return format === 'json' ? Buffer.from(given.text()) : jsonPartBytes(given, `the ${part}`, isCopy);
   }
 
   async #schema(part: Part): Promise<ChosenSchema | undefined> {
@@ -89,10 +81,5 @@ export class PlainRecords {
     if (format === 'schema') return await this.#encoder.choose({ part, ...choice });
     if (!isChosen) return undefined;
     throw new HttpError(400, 'INVALID_ARGUMENT', `${part}_format=${format} uses no schema: leave it out`);
-  }
-
-  #header(name: string, value: unknown): RecordHeader {
-    const what = `the header ${JSON.stringify(name.slice(0, 100))}`;
-    return { name, value: value === null ? null : bytesOfString(value, this.#query.header_format, what) };
   }
 }

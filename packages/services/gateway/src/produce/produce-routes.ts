@@ -1,6 +1,17 @@
 import { z } from '@hono/zod-openapi';
+import { childTexts, InputError, JsonError } from '@moldau/base';
 import type { ProducerRecord } from '@moldau/client';
-import { HttpError, jsonResponse, mediaType, parseJson, readBytes, stringifyJson, textStream } from '@moldau/http';
+import {
+  HttpError,
+  httpErrorOf,
+  jsonResponse,
+  mediaType,
+  parseJson,
+  readBytes,
+  stringifyJson,
+  textInUtf8,
+  textStream,
+} from '@moldau/http';
 import { clusterIdOf } from '../app/cluster-id.ts';
 import { ErrorShape, jsonContent } from '../app/openapi.ts';
 import { Outcome, Written } from '../app/record-outcome.ts';
@@ -8,7 +19,7 @@ import { type Route, route, type Scope } from '../app/route.ts';
 import type { Slots } from '../app/slots.ts';
 import type { Idempotency } from '../idempotency/idempotency.ts';
 import { type DraftFactory, deliveries, untilInterrupted } from './deliveries.ts';
-import { childTexts, concatenatedObjects, lines, textChunks } from './json-texts.ts';
+import { concatenatedObjects, type RecordText, recordLines, textChunks } from './json-texts.ts';
 import { PlainRecords } from './plain-records.ts';
 import { SchemaEncoder } from './schema-encoder.ts';
 import { DeliveryReport, NewRecord, Outcomes, ProduceQuery, TypedRecord } from './shapes.ts';
@@ -102,15 +113,16 @@ async function produce(scope: Scope, topic: string, query: ProduceQuery, parts: 
   if (kind === 'lines' && key === undefined) {
     parts.uploads.take(signal);
     await records.prepare();
-    const drafts = mapAsync(lines(streamedText(scope)), (text) => plainDraft(() => records.ofJson(text)));
+    const drafts = mapAsync(recordLines(streamedBody(scope)), (text) => plainDraft(() => recordOf(records, text)));
     return await streamedResponse(deliveries(scope, topic, drafts));
   }
   const body = await readBytes(c);
   const { texts, isList } = kind === 'bytes' ? { texts: undefined, isList: false } : await recordTexts(body, kind);
+  const value = mediaType(c) === 'text/plain' ? textInUtf8(c, body) : body;
   const write = async (): Promise<Outcome[]> => {
     await records.prepare();
-    const drafts = texts?.map((text) => plainDraft(() => records.ofJson(text))) ?? [
-      plainDraft(() => records.ofBytes(body)),
+    const drafts = texts?.map((text) => plainDraft(() => recordOf(records, text))) ?? [
+      plainDraft(() => records.ofBytes(value)),
     ];
     const lists: (readonly Outcome[])[] = [];
     for await (const list of deliveries(scope, topic, drafts)) lists.push(list);
@@ -141,7 +153,7 @@ async function produceTyped(
     uploads.take(signal);
   const encoder = new SchemaEncoder(scope, topic_name);
   const drafts = mapAsync(
-    concatenatedObjects(streamedText(scope)),
+    concatenatedObjects(textChunks(streamedBody(scope))),
     (text): DraftFactory<DeliveryReport> =>
       async () => {
         const { record, sizes } = await typedRecord(text, encoder);
@@ -169,22 +181,50 @@ function plainDraft(make: () => Promise<ProducerRecord>): DraftFactory<Outcome> 
   });
 }
 
-function streamedText({ c }: Scope): AsyncIterable<string> {
-  return textChunks(untilInterrupted(c.env.chunks(STREAM_BYTES_MAX), c.env.interrupted));
+/** @throws HttpError with the number of the line */
+async function recordOf(records: PlainRecords, { lineNumber, read }: RecordText): Promise<ProducerRecord> {
+  try {
+    return await records.ofJson(read());
+  } catch (cause) {
+    if (lineNumber === undefined || !(cause instanceof HttpError || cause instanceof InputError)) throw cause;
+    const { status, code, message, errorCode } = httpErrorOf(cause);
+    throw new HttpError(status, code, `line ${lineNumber}: ${message}`, { errorCode, cause });
+  }
 }
 
-/** @throws HttpError */
-async function recordTexts(body: Uint8Array, kind: 'json' | 'lines'): Promise<{ texts: string[]; isList: boolean }> {
+function streamedBody({ c }: Scope): AsyncIterable<Uint8Array> {
+  return untilInterrupted(c.env.chunks(STREAM_BYTES_MAX), c.env.interrupted);
+}
+
+/** @throws HttpError, InputError */
+async function recordTexts(
+  body: Uint8Array,
+  kind: 'json' | 'lines',
+): Promise<{ texts: RecordText[]; isList: boolean }> {
   let text = '';
-  for await (const chunk of textChunks([body])) text += chunk;
-  if (kind === 'json' && !Array.isArray(parseJson(text))) return { texts: [text], isList: false };
-  const texts: string[] = [];
-  for await (const each of kind === 'json' ? childTexts(text) : lines(textChunks([body]))) {
+  if (kind === 'json') {
+    for await (const chunk of textChunks([body])) text += chunk;
+    if (!Array.isArray(parseBody(text))) return { texts: [{ read: () => text }], isList: false };
+  }
+  const texts: RecordText[] = [];
+  const all = kind === 'json' ? mapAsync(childTexts(text), (each) => ({ read: () => each })) : recordLines([body]);
+  for await (const each of all) {
     if (texts.push(each) <= RECORDS_MAX) continue;
     const message = `the body has more than ${RECORDS_MAX} records: send fewer, or JSON lines without Idempotency-Key`;
     throw new HttpError(413, 'TOO_MANY_RECORDS', message);
   }
   return { texts, isList: true };
+}
+
+/** @throws HttpError */
+function parseBody(text: string): unknown {
+  try {
+    return parseJson(text);
+  } catch (error) {
+    if (!(error instanceof HttpError && error.cause instanceof JsonError && error.cause.kind === 'several'))
+      throw error;
+    throw new HttpError(400, 'INVALID_JSON', `the body has several JSON values: use ${LINES}, or send a list`);
+  }
 }
 
 /** Returns the response in one piece. If no record is written, it is the error of the first. */

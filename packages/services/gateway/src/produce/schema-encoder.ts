@@ -3,7 +3,7 @@ import { frame, type RegistryClient } from '@moldau/registry-client';
 import { MisfitError, parseSchema, type Schema, type SchemaCache, SchemaError, type SchemaType } from '@moldau/schemas';
 import { rejectionOf } from '../app/rejection.ts';
 import type { Scope } from '../app/route.ts';
-import { badRecord } from './part-bytes.ts';
+import { badRecord } from './bad-record.ts';
 
 /** Which schema a key or a value has. Without an id, a version and a text it is the latest of its subject. */
 export interface SchemaChoice {

@@ -1,6 +1,6 @@
 import { z } from '@hono/zod-openapi';
 import { INT32_MAX } from '@moldau/base';
-import { partitionParameter, wholeNumber } from '../app/parameters.ts';
+import { checkUnixMs, partitionParameter, wholeNumber } from '../app/parameters.ts';
 import { Outcome } from '../app/record-outcome.ts';
 
 const PartFormat = z.enum(['auto', 'json', 'text', 'hex', 'base64', 'schema']).openapi('ProduceFormat', {
@@ -15,7 +15,10 @@ const message = z.string().optional().openapi({ description: 'The Protobuf messa
 export const ProduceQuery = z.object({
   key: z.string().optional().openapi({ description: 'For records without their own.' }),
   partition_id: partitionParameter.optional().openapi({ description: 'For records without their own.' }),
-  timestamp: wholeNumber().optional().openapi({ description: 'Unix time in ms, for records without their own.' }),
+  timestamp: wholeNumber()
+    .superRefine(checkUnixMs)
+    .optional()
+    .openapi({ description: 'Unix time in ms, for records without their own.' }),
   header: z
     .array(z.string().regex(/=/, 'must be NAME=VALUE'))
     .optional()
@@ -32,23 +35,22 @@ export const ProduceQuery = z.object({
 });
 export type ProduceQuery = z.infer<typeof ProduceQuery>;
 
-const HeaderValue = z.string().nullable();
+const HeaderValue = z.union([z.string(), z.strictObject({ base64: z.string() }), z.null()]);
 
+/** Describes what `jsonRecordOf` reads. */
 export const NewRecord = z
-  .strictObject(
-    {
-      key: z.unknown().optional().openapi({ description: 'Any JSON. Missing or null: no key.' }),
-      value: z.unknown().optional().openapi({ description: 'Any JSON; it must be given. null is a tombstone.' }),
-      headers: z
-        .union([z.array(z.strictObject({ name: z.string(), value: HeaderValue })), z.record(z.string(), HeaderValue)], {
-          error: 'must be an object of strings, or a list of {"name", "value"}',
-        })
-        .optional(),
-      partition_id: z.int().min(0).max(INT32_MAX).optional().openapi({ description: 'Default: by the key.' }),
-      timestamp: z.int().min(0).optional().openapi({ description: 'Unix time in ms. Default: now.' }),
-    },
-    { error: 'a record is an object with "value", and may have "key", "headers", "partition_id" and "timestamp"' },
-  )
+  .strictObject({
+    key: z.unknown().optional().openapi({ description: 'Any JSON. Missing or null: no key.' }),
+    value: z.unknown().optional().openapi({ description: 'Any JSON; it must be given. null is a tombstone.' }),
+    headers: z
+      .union([z.array(z.strictObject({ name: z.string(), value: HeaderValue })), z.record(z.string(), HeaderValue)])
+      .optional(),
+    partition_id: z.int().min(0).max(INT32_MAX).optional().openapi({ description: 'Default: by the key.' }),
+    timestamp: z
+      .union([z.int().min(0), z.string()])
+      .optional()
+      .openapi({ description: 'Unix time in ms, or ISO 8601. Default: now.' }),
+  })
   .openapi('NewRecord', { required: ['value'] });
 
 export const Outcomes = z.object({ records: z.array(Outcome) }).openapi('Outcomes');

@@ -1,10 +1,9 @@
 /** The records of Confluent's REST API v3, in which each key and value names its type. */
-import { parseIsoTime } from '@moldau/base';
+import { bytesOfString, memberTexts, parseIsoTime } from '@moldau/base';
 import type { ProducerRecord } from '@moldau/client';
 import { parseJson } from '@moldau/http';
 import { parseRequestPart } from '../app/route.ts';
-import { memberTexts } from './json-texts.ts';
-import { badRecord, bytesOfString } from './part-bytes.ts';
+import { badRecord } from './bad-record.ts';
 import { encodeBy, type SchemaEncoder } from './schema-encoder.ts';
 import { type DeliveryReport, type TypedData, TypedRecord } from './shapes.ts';
 

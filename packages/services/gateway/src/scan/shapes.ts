@@ -1,7 +1,7 @@
 /** The query of a scan, and the data of its events. */
 import { z } from '@hono/zod-openapi';
 import { parseIsoTime } from '@moldau/base';
-import { flag, wholeNumber } from '../app/parameters.ts';
+import { checkUnixMs, flag, wholeNumber } from '../app/parameters.ts';
 import { PATTERN_LENGTH_MAX } from '../decode/pattern.ts';
 import { DecodedRecord, FormatQuery } from '../decode/shapes.ts';
 import {
@@ -21,6 +21,7 @@ function time(description: string) {
   const message = 'must be Unix time in ms, or a time from 1970 on such as 2026-05-12T14:30:00Z';
   return z
     .string()
+    .superRefine((text, context) => checkUnixMs(Number(text), context))
     .transform((text) => (/^\d{1,15}$/.test(text) ? Number(text) : parseIsoTime(text)?.unixMs))
     .pipe(z.number(message).min(0, message))
     .optional()

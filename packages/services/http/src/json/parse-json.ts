@@ -27,6 +27,6 @@ export function parseJson(text: string): unknown {
       error.kind === 'depth'
         ? `the JSON has more than ${JSON_DEPTH_MAX} levels: send a flatter value`
         : `the text is not valid JSON at character ${error.index + 1}: check its quotes and brackets`;
-    throw new HttpError(400, 'INVALID_JSON', message);
+    throw new HttpError(400, 'INVALID_JSON', message, { cause: error });
   }
 }

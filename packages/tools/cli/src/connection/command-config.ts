@@ -5,8 +5,8 @@
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { ClientSecurity, OAuthLogin, SaslOptions, TlsClientOptions } from '@moldau/client';
-import { ConfigError, parseProperties } from '@moldau/settings';
 import { CliError, usageError } from '../cli-error.ts';
+import { propertiesOf } from '../input/properties.ts';
 import { readSmallText } from '../input/small-file.ts';
 import type { CliIo } from '../io.ts';
 import { requestToken } from './client-credentials.ts';
@@ -35,18 +35,20 @@ const ALIASES: Settings = new Map([
 ]);
 
 /** Paths in the file start at the working directory, as in Kafka. @throws CliError, which never contains a secret */
-export async function readCommandConfig(file: string, { directory }: Pick<CliIo, 'directory'>): Promise<CommandConfig> {
-  const text = await readSmallText(path.resolve(directory, file));
+export async function readCommandConfig(
+  file: string,
+  { directory }: Pick<CliIo, 'directory'>,
+  note?: (text: string) => void,
+): Promise<CommandConfig> {
+  const settings = settingsOf(await readSmallText(path.resolve(directory, file)), file, note);
   try {
-    const settings = settingsOf(text, file);
     const servers = settings.get('bootstrap.servers')?.replaceAll(/\b\w+:\/\//g, '');
     return {
       bootstrapServer: servers ? `kafka://${servers}` : undefined,
       security: await securityOf(settings, directory),
     };
   } catch (error) {
-    if (error instanceof CliError) throw usageError(`${file}: ${error.message}`, error.hint);
-    throw error instanceof ConfigError ? usageError(error.message) : error;
+    throw error instanceof CliError ? usageError(`${file}: ${error.message}`, error.hint) : error;
   }
 }
 
@@ -58,8 +60,10 @@ export async function commandConfigFiles(file: string, directory: string): Promi
   return [own, ...stores.map((store) => path.resolve(directory, store))];
 }
 
-function settingsOf(text: string, file: string): Settings {
-  return new Map(parseProperties(text, file).map(({ name, value }) => [ALIASES.get(name) ?? name, value.trim()]));
+function settingsOf(text: string, file: string, note?: (text: string) => void): Settings {
+  return new Map(
+    Object.entries(propertiesOf(text, file, note)).map(([name, value]) => [ALIASES.get(name) ?? name, value.trim()]),
+  );
 }
 
 async function securityOf(settings: Settings, directory: string): Promise<ClientSecurity> {

@@ -28,7 +28,7 @@ export interface Target {
  * @throws CliError
  */
 export async function findTarget(options: TargetOptions, io: CliIo, note: (text: string) => void): Promise<Target> {
-  if (options.commandConfig !== undefined) return await configuredTarget(options.commandConfig, options, io);
+  if (options.commandConfig !== undefined) return await configuredTarget(options.commandConfig, options, io, note);
   const { MOLDAU_BOOTSTRAP_SERVER, MOLDAU_PROFILE } = io.env;
   const isExplicit = options.profile !== undefined;
   const named = options.bootstrapServer ?? (isExplicit ? undefined : MOLDAU_BOOTSTRAP_SERVER);
@@ -47,9 +47,14 @@ export async function findTarget(options: TargetOptions, io: CliIo, note: (text:
   return { bootstrap: await bootstrapAddresses(named, io), security: {} };
 }
 
-async function configuredTarget(file: string, options: TargetOptions, io: CliIo): Promise<Target> {
+async function configuredTarget(
+  file: string,
+  options: TargetOptions,
+  io: CliIo,
+  note: (text: string) => void,
+): Promise<Target> {
   if (options.profile !== undefined) throw usageError('--profile and --command-config exclude each other');
-  const { bootstrapServer, security } = await readCommandConfig(file, io);
+  const { bootstrapServer, security } = await readCommandConfig(file, io, note);
   const named = options.bootstrapServer ?? bootstrapServer ?? io.env['MOLDAU_BOOTSTRAP_SERVER'];
   if (!named) throw usageError(`${file} has no bootstrap.servers`, 'add -b kafka://HOST:PORT');
   return { bootstrap: await bootstrapAddresses(named, io), security };

@@ -1,10 +1,12 @@
 import { INT32_MAX } from '@moldau/base';
 import type { Acl } from '@moldau/client';
 import { aclProblem } from '@moldau/metadata';
-import { list, readJsonShape, record, wholeNumber } from '@moldau/shapes';
+import { list, readShape, record, wholeNumber } from '@moldau/shapes';
 import { z } from 'zod';
 import { usageError } from '../cli-error.ts';
 import { OPERATION_FLAGS, parsePrincipal, parseResource } from './acl-rights.ts';
+import { onlyDocument } from './documents.ts';
+import { isResource, topicOfResource } from './strimzi.ts';
 
 /** Values of settings by their names. */
 export type Config = Readonly<Record<string, string>>;
@@ -55,9 +57,17 @@ const FILE = z.strictObject({
   users: list(USER, ITEMS_MAX).default([]),
 });
 
-/** @throws CliError that names the wrong field */
-export function readDeclaration(text: string, file: string): Declaration {
-  const given = readJsonShape(FILE, text, { where: file, fail: usageError });
+/** Reads one declaration, or resources of the kind KafkaTopic. @throws CliError that names the wrong field */
+export function readDeclaration(
+  documents: readonly unknown[],
+  file: string,
+  note: (text: string) => void,
+): Declaration {
+  const document =
+    documents.length > 0 && documents.every(isResource)
+      ? { topics: documents.map((each, index) => topicOfResource(each, `${file}, document ${index + 1}`, note)) }
+      : onlyDocument(documents, file);
+  const given = readShape(FILE, document, { where: file, fail: usageError });
   const declaration = { ...given, users: given.users.map(userOf) };
   for (const field of ['topics', 'users'] as const) {
     const names = declaration[field].map(({ name }) => name);

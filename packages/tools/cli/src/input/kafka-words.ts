@@ -10,6 +10,10 @@ const RENAMED: ReadonlyMap<string, string> = new Map([
   ['--topic', ''],
   ['--max-messages', '-n'],
   ['--partition', '-p'],
+  ['--reassignment-json-file', '--file'],
+  ['--topics-to-move-json-file', '--file'],
+  ['--offset-json-file', '--file'],
+  ['--path-to-json-file', '--file'],
   ['--producer.config', '--command-config'],
   ['--consumer.config', '--command-config'],
 ]);
@@ -60,8 +64,8 @@ export const KAFKA_TOOLS: ReadonlyMap<string, string> = new Map([
   ['kafka-consumer-groups', 'group list, group describe GROUP, group seek GROUP --to start, group delete GROUP'],
   ['kafka-configs', 'topic config set TOPIC NAME=VALUE, cluster config set NAME=VALUE'],
   ['kafka-acls', 'acl list, acl create --user NAME --read TOPIC --read group:GROUP, acl delete --user NAME'],
-  ['kafka-delete-records', 'topic delete-records TOPIC --before PLACE'],
-  ['kafka-reassign-partitions', 'reassign apply TOPIC'],
-  ['kafka-leader-election', 'leader elect --all'],
+  ['kafka-delete-records', 'topic delete-records TOPIC --before PLACE, topic delete-records -f OFFSETS.json'],
+  ['kafka-reassign-partitions', 'reassign apply TOPIC, reassign apply -f PLAN.json'],
+  ['kafka-leader-election', 'leader elect --all, leader elect -f PARTITIONS.json'],
   ['kafka-server-start', 'server --config FILE; a local cluster: dev up'],
 ]);

@@ -1,13 +1,10 @@
 import { createReadStream } from 'node:fs';
 import { MalformedBytesError, readUpTo } from '@moldau/base';
-import { propertiesText } from '@moldau/settings';
+import { PROPERTIES_BYTES_MAX, propertiesText } from '@moldau/settings';
 import { usageError } from '../cli-error.ts';
 
-/** Several times the size of a bundle of all public authorities. */
-const FILE_BYTES_MAX = 1024 * 1024;
-
 /** Reads a file of settings or certificates, which may be a pipe. @throws CliError */
-export async function readSmallFile(file: string, bytesMax: number = FILE_BYTES_MAX): Promise<Uint8Array> {
+export async function readSmallFile(file: string, bytesMax: number = PROPERTIES_BYTES_MAX): Promise<Uint8Array> {
   try {
     return await inputUpTo(createReadStream(file), bytesMax, file);
   } catch (error) {
@@ -20,7 +17,7 @@ export async function readSmallFile(file: string, bytesMax: number = FILE_BYTES_
 export async function readSmallText(
   file: string,
   decode: (bytes: Uint8Array) => string = propertiesText,
-  bytesMax: number = FILE_BYTES_MAX,
+  bytesMax: number = PROPERTIES_BYTES_MAX,
 ): Promise<string> {
   return decodedText(file, await readSmallFile(file, bytesMax), decode);
 }

@@ -1,4 +1,4 @@
-import { parseIsoTime } from '@moldau/base';
+import { parseIsoTime, unixMsProblem } from '@moldau/base';
 import { usageError } from '../cli-error.ts';
 import { durationMs } from './duration.ts';
 
@@ -14,6 +14,8 @@ export const TIME_HELP = 'ISO 8601 such as 2026-05-12 or 2026-05-12T14:30+02:00,
 export function parseTime(text: string, nowMs: number): number {
   if (text.startsWith('-')) return Math.max(Math.floor(nowMs - durationMs(text.slice(1))), 0);
   const timestamp = /^\d+$/.test(text) ? Number(text) : parseIsoTime(text)?.unixMs;
+  const problem = /^\d+$/.test(text) ? unixMsProblem(Number(text)) : undefined;
+  if (problem !== undefined) throw usageError(problem, `write ${TIME_HELP}`);
   if (timestamp !== undefined && Number.isSafeInteger(timestamp) && timestamp >= 0) return timestamp;
   throw usageError(`${JSON.stringify(text)} is not a time`, `write ${TIME_HELP}`);
 }

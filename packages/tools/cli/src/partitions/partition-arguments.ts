@@ -4,14 +4,12 @@ import { usageError } from '../cli-error.ts';
 
 /** @throws CliError for an unknown partition */
 export function partitionsOf(name: string, topics: readonly TopicDescription[]): readonly PartitionName[] {
-  const [, number] = splitName(name);
-  const found = topics.find((topic) => topic.name === topicOf(name));
-  const all = (found?.partitions ?? []).map(({ partition }) => ({ topic: topicOf(name), partition }));
-  if (number === undefined) return all;
-  const wanted = all.find(({ partition }) => partition === number);
-  if (wanted === undefined)
-    throw usageError(`topic ${topicOf(name)} has partitions 0 to ${all.length - 1}, not ${number}`);
-  return [wanted];
+  const [topic, number] = splitName(name);
+  const found = topics.find((each) => each.name === topic);
+  const all = found?.partitions ?? [];
+  if (number === undefined) return all.map(({ partition }) => ({ topic, partition }));
+  if (number >= all.length) throw usageError(`topic ${topic} has partitions 0 to ${all.length - 1}, not ${number}`);
+  return [{ topic, partition: number }];
 }
 
 export function topicOf(name: string): string {

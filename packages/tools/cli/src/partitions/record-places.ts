@@ -1,4 +1,4 @@
-import type { Admin, OffsetSpec, PartitionName, TopicDescription } from '@moldau/client';
+import type { OffsetSpec, PartitionName, TopicDescription } from '@moldau/client';
 import { CliError, EXIT } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import type { StartOffset } from '../input/start-offset.ts';
@@ -34,11 +34,28 @@ export async function placesOf(
   const admin = await context.admin();
   const described = await admin.describeTopics(topics, context.call);
   const partitions = described.flatMap((topic) => partitionsOf(topic, wanted));
-  const ask = (at: OffsetSpec['at']): Promise<readonly bigint[]> => offsetsAt(context, admin, partitions, at);
-  const [firsts, ends] = await Promise.all([ask('earliest'), ask('latest')]);
-  const times = start.kind === 'time' ? await ask({ timestamp: start.timestamp }) : [];
-  return partitions.map((each, index) => {
-    const held = { ...each, first: firsts[index] ?? 0n, end: ends[index] ?? 0n };
+  return await placesAt(
+    context,
+    partitions.map((each) => ({ ...each, start })),
+  );
+}
+
+/** Like {@link placesOf}, for existing partitions that each have their own position. */
+export async function placesAt(
+  context: Context,
+  wanted: readonly (PartitionName & { readonly start: StartOffset })[],
+): Promise<readonly Place[]> {
+  const admin = await context.admin();
+  const ask = async (at: (start: StartOffset) => OffsetSpec['at']): Promise<readonly bigint[]> => {
+    const specs = wanted.map(({ topic, partition, start }) => ({ topic, partition, at: at(start) }));
+    return (await admin.listOffsets(specs, context.call)).map(({ offset }) => offset);
+  };
+  const [firsts, ends] = await Promise.all([ask(() => 'earliest'), ask(() => 'latest')]);
+  const times = wanted.some(({ start }) => start.kind === 'time')
+    ? await ask((start) => (start.kind === 'time' ? { timestamp: start.timestamp } : 'latest'))
+    : [];
+  return wanted.map(({ topic, partition, start }, index) => {
+    const held = { topic, partition, first: firsts[index] ?? 0n, end: ends[index] ?? 0n };
     return { ...held, start: startIn(context, held, start, times[index] ?? -1n) };
   });
 }
@@ -48,19 +65,6 @@ function partitionsOf(topic: TopicDescription, wanted: readonly number[] | undef
   return topic.partitions
     .filter(({ partition }) => wanted === undefined || wanted.includes(partition))
     .map(({ partition }) => ({ topic: topic.name, partition }));
-}
-
-async function offsetsAt(
-  context: Context,
-  admin: Admin,
-  partitions: readonly PartitionName[],
-  at: OffsetSpec['at'],
-): Promise<readonly bigint[]> {
-  const found = await admin.listOffsets(
-    partitions.map((each) => ({ ...each, at })),
-    context.call,
-  );
-  return found.map(({ offset }) => offset);
 }
 
 /** A relative offset is limited to the records of the partition. An absolute offset out of range is an error. */

@@ -14,7 +14,10 @@ export function builtInScenarios(): readonly Scenario[] {
 }
 
 /**
- * Returns a built-in scenario by name, or reads a file if the name has a slash or ends in .json. @throws DevUsageError
+ * Returns a built-in scenario by name, or reads a file if the name has a slash or ends in .json or .yaml. `readText` returns
+ * JSON.
+ *
+ * @throws DevUsageError
  */
 export async function findScenario(
   name: string,
@@ -22,7 +25,7 @@ export async function findScenario(
   readText: (file: string) => Promise<string>,
 ): Promise<Scenario> {
   if (builtInNames().includes(name)) return readBuiltIn(name);
-  if (!name.endsWith(EXTENSION) && !name.includes('/')) {
+  if (!/\/|\.(json|ya?ml)$/.test(name)) {
     throw new DevUsageError(`there is no scenario ${JSON.stringify(name)}`, {
       hint: 'list the built-in ones with npx moldau chaos list, or name a file: ./NAME.json',
     });

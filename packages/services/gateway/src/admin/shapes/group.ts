@@ -1,4 +1,5 @@
 import { z } from '@hono/zod-openapi';
+import { checkUnixMs } from '../../app/parameters.ts';
 import { gaps, Link, Long, outcome, PartitionId, PartitionRef, resource, validateOnly } from './resource.ts';
 
 export const GroupState = z.enum([
@@ -99,7 +100,7 @@ export const ResetOffsetsRequest = z
     to: z.discriminatedUnion('type', [
       z.strictObject({ type: z.literal('EARLIEST') }),
       z.strictObject({ type: z.literal('LATEST') }),
-      z.strictObject({ type: z.literal('TIME'), time_ms: Long.min(0) }),
+      z.strictObject({ type: z.literal('TIME'), time_ms: Long.min(0).superRefine(checkUnixMs) }),
       z.strictObject({ type: z.literal('OFFSET'), offset: Long.min(0) }),
       z.strictObject({ type: z.literal('SHIFT'), by: Long }),
       z.strictObject({ type: z.literal('GROUP'), consumer_group_id: z.string() }),

@@ -12,6 +12,7 @@ import {
 } from '@moldau/chaos';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import { asJsonText } from '../../input/documents.ts';
 import { readSmallText } from '../../input/small-file.ts';
 import type { ListingSpec } from '../../output/listing.ts';
 import { type ChaosTarget, type ChaosTargetOptions, findChaosTarget } from './chaos-target.ts';
@@ -44,7 +45,9 @@ export async function listScenarios(context: Context): Promise<number> {
 
 /** @throws DevError */
 export async function runScenario(context: Context, name: string, options: ChaosRunOptions): Promise<number> {
-  const found = await findScenario(name, context.io.directory, (file) => readSmallText(file, savedText));
+  const found = await findScenario(name, context.io.directory, async (file) =>
+    asJsonText(await readSmallText(file, savedText), file),
+  );
   const wanted = { ...found, ...(options.cycles !== undefined && { cycles: options.cycles, durationMs: 0 }) };
   // Only flags count: the cluster of the environment or of the current profile may be in real use, and must get no load.
   const { bootstrapServer, profile, commandConfig } = context.options;

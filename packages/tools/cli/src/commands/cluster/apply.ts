@@ -1,13 +1,12 @@
-import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { savedText, unreachable } from '@moldau/base';
+import { unreachable } from '@moldau/base';
 import type { Admin, ConfigTarget } from '@moldau/client';
 import { aclText } from '@moldau/metadata';
 import { CliError, EXIT } from '../../cli-error.ts';
 import { readSecret } from '../../connection/secret.ts';
 import type { Context } from '../../context.ts';
 import { type Declaration, readDeclaration } from '../../input/declaration.ts';
-import { readSmallText } from '../../input/small-file.ts';
+import { readDocuments } from '../../input/documents.ts';
 import { counted } from '../../output/counted.ts';
 import type { ListingSpec } from '../../output/listing.ts';
 import { type Change, CLUSTER, type CurrentState, planChanges } from './apply-plan.ts';
@@ -39,7 +38,7 @@ const BROKERS_POLL_MS = 250;
 
 /** Makes the changes that a file needs. It stops at the first failure, and the next run continues there. */
 export async function applyFile(context: Context, file: string, { brokers = 1 }: ApplyOptions): Promise<number> {
-  const declared = readDeclaration(await readSmallText(path.resolve(context.io.directory, file), savedText), file);
+  const declared = readDeclaration(await readDocuments(context.io.directory, file), file, (text) => context.note(text));
   const admin = await context.admin();
   const changes = planChanges(declared, await describe(context, admin, declared));
   const steps: (Step & Row)[] = [];

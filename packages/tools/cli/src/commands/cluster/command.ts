@@ -21,7 +21,9 @@ export function addCluster(program: Command, act: Act): void {
     );
   cluster
     .command('apply <file>')
-    .description('create and change the settings, topics, users and ACLs that a JSON file declares; can be repeated')
+    .description(
+      'create and change the settings, topics, users and ACLs that a file of JSON or YAML declares; can be repeated',
+    )
     .option('--brokers <count>', 'wait for this number of brokers before creating partitions', integer(1))
     .action((file: string, options, command: Command) =>
       act(command, async (context) => (await import('./apply.ts')).applyFile(context, file, options)),

@@ -1,4 +1,4 @@
-import { present } from '@moldau/base';
+import { present, shortened } from '@moldau/base';
 import type { Context } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
 import type { ListingSpec } from '../../output/listing.ts';
@@ -100,9 +100,7 @@ async function check(
   context: Context,
   options: Options,
 ): Promise<{ rest: Rest; checked: readonly CheckedDefinition[]; errors: readonly JsonError[] }> {
-  const definitions = new Map(
-    (await readDefinitions(context.io.directory, options.file)).map((each) => [each.name, each]),
-  );
+  const definitions = new Map((await readDefinitions(context, options.file)).map((each) => [each.name, each]));
   const rest = await restClient(context, options);
   const { items, errors } = await forEachName([...definitions.keys()], (name) =>
     checkOne(context, rest, present(definitions.get(name), 'a definition')),
@@ -121,7 +119,7 @@ async function checkOne(context: Context, rest: Rest, definition: Definition): P
     fields.map((field) => [textIn(field, 'definition', 'name'), textIn(field, 'definition', 'type')]),
   );
   for (const setting of config.keys())
-    if (!types.has(setting)) context.note(`${name}: the worker does not know the setting ${setting}`);
+    if (!types.has(setting)) context.note(`${name}: the worker does not know the setting ${shortened(setting)}`);
   const problems = fields.flatMap((field) =>
     listIn(field, 'value', 'errors').map((problem) => ({
       name,

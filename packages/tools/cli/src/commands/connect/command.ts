@@ -52,7 +52,7 @@ export function addConnect(program: Command, act: Act): void {
     remote(verb, description)
       .requiredOption(
         '-f, --file <file>',
-        'JSON with one connector or a list, or a properties file; repeatable',
+        'JSON or YAML with one connector or a list, or a properties file; repeatable',
         collect,
       )
       .action((options, command: Command) => act(command, async (context) => (await apply())[verb](context, options)));

@@ -1,13 +1,18 @@
-/** Reads the files that define connectors, in the forms that Kafka's REST API and its standalone worker take. */
+/** Reads the files that define connectors, in the forms that Kafka's REST API, its standalone worker and Strimzi take. */
 
 import path from 'node:path';
 import { savedText } from '@moldau/base';
-import { ConfigError, parseProperties, propertiesText } from '@moldau/settings';
+import { propertiesText } from '@moldau/settings';
 import { usageError } from '../../cli-error.ts';
-import { readSmallText } from '../../input/small-file.ts';
+import type { Context } from '../../context.ts';
+import { documentsOf, isJson, isYamlName } from '../../input/documents.ts';
+import { propertiesOf } from '../../input/properties.ts';
+import { decodedText, readSmallFile } from '../../input/small-file.ts';
+import { connectorOfResource, isResource } from '../../input/strimzi.ts';
 import { isObject, valueIn } from './rest-client.ts';
 
-const JSON_START = /^\s*[[{]/;
+/** Lines that only YAML has, for a pipe or a file of another name. Flat settings mean the same in both formats. */
+const YAML_LINE = /^(---|(- +)?(config|spec):|- +name:.*)[ \t]*$/m;
 
 export interface Definition {
   readonly name: string;
@@ -18,46 +23,26 @@ export interface Definition {
 }
 
 /** @throws CliError, whose message quotes no value */
-export async function readDefinitions(directory: string, files: readonly string[]): Promise<readonly Definition[]> {
-  const definitions: Definition[] = [];
+export async function readDefinitions(context: Context, files: readonly string[]): Promise<readonly Definition[]> {
+  const note = (text: string): void => context.note(text);
+  const definitions = new Map<string, Definition>();
   for (const file of files) {
-    const text = await readSmallText(path.resolve(directory, file), (bytes) =>
-      JSON_START.test(propertiesText(bytes)) ? savedText(bytes) : propertiesText(bytes),
-    );
-    const items =
-      JSON_START.test(text) || /\.json$/i.test(file) ? [parseJson(text, file)].flat() : [propertiesOf(text, file)];
+    const bytes = await readSmallFile(path.resolve(context.io.directory, file));
+    const text = decodedText(file, bytes, propertiesText);
+    const isDocument = isJson(text, file) || isYamlName(file) || (!/\.properties$/i.test(file) && YAML_LINE.test(text));
+    const items = isDocument
+      ? (await documentsOf(decodedText(file, bytes, savedText), file)).flat()
+      : [propertiesOf(text, file, note)];
+    if (items.length === 0) note(`${file} has no connectors`);
     for (const [index, item] of items.entries()) {
-      const definition = definitionOf(item, items.length > 1 ? `${file}, connector ${index + 1}` : file);
-      if (definitions.some(({ name }) => name === definition.name))
+      const where = items.length > 1 ? `${file}, connector ${index + 1}` : file;
+      const definition = definitionOf(isResource(item) ? connectorOfResource(item, where, note) : item, where);
+      if (definitions.has(definition.name))
         throw usageError(`${file}: the connector ${definition.name} is defined twice`);
-      definitions.push(definition);
+      definitions.set(definition.name, definition);
     }
   }
-  return definitions;
-}
-
-/** Returns the settings in a properties file. Of two with one name the last counts, as in Java. @throws CliError */
-export function propertiesOf(text: string, file: string): Record<string, string> {
-  try {
-    return Object.fromEntries(parseProperties(text, file).map(({ name, value }) => [name, value]));
-  } catch (error) {
-    throw error instanceof ConfigError ? usageError(error.message) : error;
-  }
-}
-
-function parseJson(text: string, file: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error;
-    // The rest of the message may quote a password.
-    const [, position] = /at position (\d+)/.exec(error.message) ?? [];
-    const where = position === undefined ? '' : ` in line ${text.slice(0, Number(position)).split(/\r\n?|\n/).length}`;
-    throw usageError(
-      `${file} is not valid JSON${where}`,
-      'JSON has double quotes, no comments, and no comma before } or ]',
-    );
-  }
+  return [...definitions.values()];
 }
 
 function definitionOf(item: unknown, where: string): Definition {
@@ -86,5 +71,5 @@ function definitionOf(item: unknown, where: string): Definition {
 function settingOf(value: unknown, where: string): string {
   if (typeof value === 'string' || typeof value === 'boolean') return String(value);
   if (typeof value === 'number' && Math.abs(value) <= Number.MAX_SAFE_INTEGER) return String(value);
-  throw usageError(`${where} must be a string`, 'write a list as "a,b", and a long number in quotes');
+  throw usageError(`${where} must be a string`, 'write a list as "a,b", a long number in quotes, and nothing as ""');
 }

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { isLoopback } from '@moldau/base';
+import { JsonError as InvalidJson, isLoopback, parsePlainJson } from '@moldau/base';
 import { type HttpResponse, HttpTimeoutError, hostOfUrl, httpRequest } from '@moldau/host/http';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import { readSecret } from '../../connection/secret.ts';
@@ -109,12 +109,12 @@ function unexpectedResponse(problem: string): CliError {
   });
 }
 
-/** Returns undefined for text that is not JSON. */
+/** Returns undefined for text that is not JSON, or is too deep. */
 export function jsonOf(text: string): unknown {
   try {
-    return JSON.parse(text);
+    return parsePlainJson(text);
   } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
+    if (error instanceof InvalidJson) return undefined;
     throw error;
   }
 }

@@ -11,6 +11,7 @@ interface Status {
     readonly state: string;
     readonly worker: string;
     readonly trace: string;
+    readonly note: string;
   }[];
 }
 
@@ -56,7 +57,7 @@ export async function showStatus(context: Context, names: readonly string[], opt
           errors: [],
         };
   const items = statuses.map(statusOf).flatMap(({ name, state, tasks }) =>
-    (tasks.length > 0 ? tasks : [{ task: null, state, worker: '', trace: '' }]).map((task) => ({
+    (tasks.length > 0 ? tasks : [{ task: null, state, worker: '', trace: '', note: '' }]).map((task) => ({
       connector: name,
       ...task,
       healthy: task.state === state && state !== 'FAILED',
@@ -72,6 +73,7 @@ export async function showStatus(context: Context, names: readonly string[], opt
       { header: 'STATE', value: ({ state }) => state },
       { header: 'WORKER', value: ({ worker }) => worker },
       { header: 'ERROR', value: ({ trace }) => trace.split('\n', 1)[0] ?? '' },
+      { header: 'NOTE', value: ({ note }) => note },
     ],
   });
   return code === EXIT.done && items.some(({ healthy }) => !healthy) ? EXIT.no : code;
@@ -83,6 +85,7 @@ function statusOf(json: unknown): Status {
     state: textIn(task, 'state'),
     worker: textIn(task, 'worker_id'),
     trace: textIn(task, 'trace'),
+    note: textIn(task, 'note'),
   }));
   return { name: textIn(json, 'name'), type: textIn(json, 'type'), state: textIn(json, 'connector', 'state'), tasks };
 }

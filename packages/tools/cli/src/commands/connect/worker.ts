@@ -8,10 +8,10 @@ import { CliError, EXIT, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { serverTls } from '../../http/http-server.ts';
 import { durationMs } from '../../input/duration.ts';
+import { propertiesOf } from '../../input/properties.ts';
 import { settings } from '../../input/settings.ts';
 import { readSmallText } from '../../input/small-file.ts';
 import { packageVersion } from '../../package-version.ts';
-import { propertiesOf } from './definitions.ts';
 
 interface Flags {
   readonly listen?: string;
@@ -77,7 +77,10 @@ async function optionsOf(context: Context, flags: Flags): Promise<WorkerOptions>
     configProviders: { env: flags.secretEnv, file: directories(flags.secretDir) },
     connectorDefaults: Object.fromEntries(settings(flags.default ?? [])),
     tls: await serverTls(context, flags),
-    users: users === undefined ? undefined : propertiesOf(await readSmallText(resolve(users)), users),
+    users:
+      users === undefined
+        ? undefined
+        : propertiesOf(await readSmallText(resolve(users)), users, (text) => context.note(text)),
     insecure: flags.insecure,
     replicationFactor: flags.replicationFactor,
     taskMemoryBytesMax: flags.taskMemory && flags.taskMemory * 2 ** 20,

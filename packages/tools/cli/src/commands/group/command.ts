@@ -25,7 +25,10 @@ export function addGroup(program: Command, act: Act): void {
     .option('--to <place>', OFFSET_HELP)
     .option('--shift-by <count>', 'move by this number of records; a negative number moves back', signedInteger)
     .option('--to-group <group>', 'copy the committed offsets of that group')
-    .option('--to-file <file>', 'read offsets from lines of TOPIC PARTITION OFFSET, or from CSV')
+    .option(
+      '--to-file <file>',
+      'read offsets from lines of TOPIC PARTITION OFFSET, from CSV, or from a table of group describe',
+    )
     .option(
       '--topics <topic[:partitions]>',
       'such as a or a:0,1; repeatable; default: partitions with committed offsets',

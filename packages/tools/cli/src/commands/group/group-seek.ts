@@ -1,16 +1,14 @@
-import { readFile } from 'node:fs/promises';
 import { planSeek, type SeekTarget, type WantedSeek } from '@moldau/admin-plans';
 import type { Admin, GroupDescription, PartitionName, TopicDescription } from '@moldau/client';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import { type Context, itemErrors } from '../../context.ts';
-import { inUtf8 } from '../../input/encoding.ts';
-import { rows } from '../../input/rows.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
 import { counted } from '../../output/counted.ts';
 import type { Column } from '../../output/table.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
 import { checkPartitions } from '../../partitions/topic-lookup.ts';
 import { activeError } from './group.ts';
+import { readOffsetsFile } from './offsets-file.ts';
 
 export interface SeekOptions {
   readonly to?: string;
@@ -119,7 +117,7 @@ async function wantedOf(
   const named = topics === undefined ? undefined : await namedPartitions(context, admin, topics);
   const isWanted = (each: PartitionName): boolean =>
     named === undefined || named.some((other) => keyOf(other) === keyOf(each));
-  if (toFile !== undefined) return (await movesInFile(toFile, name)).filter(isWanted);
+  if (toFile !== undefined) return (await readOffsetsFile(context, toFile, name)).filter(isWanted);
   if (toGroup !== undefined) {
     const { partitions } = await admin.describeGroup(toGroup, context.call);
     return partitions.filter(isWanted).flatMap(({ topic, partition, committedOffset }) => {
@@ -158,40 +156,4 @@ async function namedPartitions(
     }));
   });
   return [...new Map(names.map((each) => [keyOf(each), each])).values()];
-}
-
-/** Header line of Kafka's tools and of this command. */
-const HEADER = /^(group )?topic partition (new-)?offset$/i;
-
-/**
- * Reads lines of TOPIC PARTITION OFFSET. A fourth column in front is the group, as in the export of several groups by
- * Kafka's tool: then only the lines of this group count.
- *
- * @throws CliError for a malformed line, and for a partition that appears twice
- */
-async function movesInFile(path: string, group: string): Promise<readonly WantedSeek[]> {
-  const moves = new Map<string, WantedSeek>();
-  const others = new Set<string>();
-  let isFirst = true;
-  for await (const { lineNumber, text, cells } of rows(inUtf8([await readFile(path)]))) {
-    const isHeader = isFirst && HEADER.test(cells.join(' '));
-    isFirst = false;
-    if (isHeader) continue;
-    const [topic = '', partition = '', offset = ''] = cells.slice(-3);
-    const reject = (what: string): CliError =>
-      usageError(`line ${lineNumber} of ${path} ${what}`, 'write TOPIC PARTITION OFFSET');
-    if (cells.length < 3 || cells.length > 4 || topic === '' || !/^\d+$/.test(partition) || !/^\d+$/.test(offset))
-      throw reject(`is malformed: ${JSON.stringify(text)}`);
-    const [named = group] = cells.slice(0, -3);
-    if (named !== group) {
-      others.add(named);
-      continue;
-    }
-    const move: WantedSeek = { topic, partition: Number(partition), to: { kind: 'offset', offset: BigInt(offset) } };
-    if (moves.has(keyOf(move))) throw reject(`repeats ${keyOf(move)}`);
-    moves.set(keyOf(move), move);
-  }
-  if (moves.size === 0 && others.size > 0)
-    throw usageError(`${path} has no offsets of ${group}`, `it has those of ${[...others].join(', ')}`);
-  return [...moves.values()];
 }

@@ -8,6 +8,7 @@ export function addLeader(program: Command, act: Act): void {
     .description('partition leaders')
     .command('elect [partitions...]')
     .description('elect the preferred leader (the first replica) of TOPIC or TOPIC/PARTITION')
+    .option('-f, --file <file>', 'the partitions in a file of kafka-leader-election, or in a plan of reassign')
     .option('--all', 'all partitions of the cluster')
     .option(
       '--unclean',

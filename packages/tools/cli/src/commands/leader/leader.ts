@@ -4,9 +4,11 @@ import { type Context, itemErrors } from '../../context.ts';
 import { counted } from '../../output/counted.ts';
 import type { JsonError } from '../../output/json.ts';
 import { isWholeTopic, keyOf, partitionsOf, topicOf } from '../../partitions/partition-arguments.ts';
+import { planOf } from '../../partitions/plan-file.ts';
 
 export interface ElectOptions {
   readonly all?: boolean;
+  readonly file?: string;
   readonly unclean?: boolean;
 }
 
@@ -16,8 +18,9 @@ interface ElectionRow extends PartitionName {
 }
 
 /** Elects the preferred leaders of partitions, or with `unclean` any live replica if no in-sync one is left. */
-export async function electLeaders(context: Context, names: readonly string[], options: ElectOptions): Promise<number> {
+export async function electLeaders(context: Context, given: readonly string[], options: ElectOptions): Promise<number> {
   const { all = false, unclean = false } = options;
+  const { names } = await planOf(context, given, options.file);
   if (all === names.length > 0) throw usageError('give partitions as TOPIC/PARTITION, or use --all');
   const admin = await context.admin();
   const before = await admin.describeTopics([...new Set(names.map(topicOf))], context.call);

@@ -1,7 +1,7 @@
+import { ENCODINGS } from '@moldau/base';
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { Act } from '../../context.ts';
-import { ENCODINGS } from '../../input/encoding.ts';
 import { collect, integer } from '../../input/option-values.ts';
 
 /** Adds `moldau produce`. */
@@ -9,15 +9,22 @@ export function addProduce(program: Command, act: Act): void {
   program
     .command('produce <topic>')
     .description('send each line of standard input as a record')
-    .addOption(new Option('--input <kind>', 'format of each line').choices(['lines', 'jsonl']).default('lines'))
     .addOption(
-      new Option(
-        '--encoding <name>',
-        'encoding of the input; default: that of its byte order mark, else UTF-8',
-      ).choices(ENCODINGS),
+      new Option('--input <kind>', 'lines: a value each; jsonl: a record each; csv: a JSON object of each row')
+        .choices(['lines', 'jsonl', 'csv'])
+        .default('lines'),
+    )
+    .addOption(
+      new Option('--encoding <name>', 'encoding of an input without a byte order mark; default: UTF-8').choices(
+        ENCODINGS,
+      ),
     )
     .option('-k, --key <key>', 'use this key for all records')
     .option('-K, --key-separator <text>', 'text between key and value in each line (\\t is a tab)')
+    .option('--separator <text>', 'CSV: text between cells; default: the tab, ; , or | of the first line')
+    .option('--columns <names>', 'CSV without a header: the names of its columns, such as id,name')
+    .option('--key-column <name>', 'CSV: the column with the key')
+    .option('--value-column <name>', 'CSV: the column with the value; default: all, as a JSON object')
     .option('--header <name=value>', 'add a header to all records; repeatable', collect)
     .option('--acks <acks>', 'acknowledgements to wait for: 0, 1 or all', 'all')
     .addOption(

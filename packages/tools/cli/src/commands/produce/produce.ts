@@ -1,13 +1,14 @@
-import type { Acks, CompressionType, Producer } from '@moldau/client';
-import { CliError, EXIT, type Explanation, explain, usageError } from '../../cli-error.ts';
+import { type Encoding, inUtf8, lines } from '@moldau/base';
+import type { Acks, CompressionType, Producer, ProducerRecord } from '@moldau/client';
+import { EXIT, type Explanation, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import { type Encoding, inUtf8 } from '../../input/encoding.ts';
-import { LINE_BYTES_MAX, lines } from '../../input/lines.ts';
+import { atLine } from '../../input/at-line.ts';
+import { LINE_BYTES_MAX } from '../../input/cells.ts';
 import { counted } from '../../output/counted.ts';
 import { Deliveries } from '../../output/deliveries.ts';
 import type { JsonError } from '../../output/json.ts';
 import { checkPartitions, findTopic } from '../../partitions/topic-lookup.ts';
-import { type RecordOptions, recordMaker } from './record-maker.ts';
+import { type RecordMaker, type RecordOptions, recordMaker } from './record-maker.ts';
 
 export interface ProduceOptions extends RecordOptions {
   readonly acks: string;
@@ -23,7 +24,7 @@ const DELIVERY_TIMEOUT_MS_MIN = 1_000;
 
 /** Sends each line of standard input as a record, then prints the offsets by partition. */
 export async function produce(context: Context, topic: string, options: ProduceOptions): Promise<number> {
-  const toRecord = recordMaker(options);
+  const maker = recordMaker(options, (text) => context.note(text));
   const acks = acksOf(options.acks);
   // Check before the first read: lines that are read from a pipe and not sent would be lost.
   const found = await findTopic(context, topic);
@@ -44,6 +45,7 @@ export async function produce(context: Context, topic: string, options: ProduceO
       if (report.error !== undefined) failed.abort();
     },
   });
+  let oldestMs = Number.POSITIVE_INFINITY;
   const badInput = await sendLines({
     context,
     producer,
@@ -51,15 +53,19 @@ export async function produce(context: Context, topic: string, options: ProduceO
     ended: AbortSignal.any([signal, failed.signal]),
     input,
     lines: lines(inUtf8(input, options.encoding), options.input === 'jsonl' ? JSON_LINE_BYTES_MAX : LINE_BYTES_MAX),
-    enqueue: (line) => {
-      const record = toRecord(line);
-      return record === undefined || producer.enqueue(topic, record);
+    maker,
+    enqueue: (record) => {
+      const { timestamp = -1 } = record;
+      if (timestamp >= 0) oldestMs = Math.min(oldestMs, timestamp);
+      return producer.enqueue(topic, record);
     },
   });
   await producer.flush().catch((error: unknown) => {
     // `onDelivery` has counted the failures of records that were in a batch.
     if (deliveries.failures.length === 0) deliveries.failed(error, 0);
   });
+  if (Number.isFinite(oldestMs) && deliveries.records > 0 && !signal.aborted)
+    await (await import('./retention-note.ts')).noteRetention(context, topic, oldestMs);
   return await showDeliveries(context, { topic, deliveries, badInput });
 }
 
@@ -89,13 +95,14 @@ interface SendContext {
   readonly ended: AbortSignal;
   readonly input: MeasuredInput;
   readonly lines: AsyncIterable<Uint8Array>;
+  readonly maker: RecordMaker;
   /** Returns false if the producer's buffer is full. */
-  enqueue(line: Uint8Array): boolean;
+  enqueue(record: ProducerRecord): boolean;
 }
 
 /** Enqueues each line. A bad line ends the input and is returned; the lines before it are still sent. */
 async function sendLines(sending: SendContext): Promise<Explanation | undefined> {
-  const { context, producer, deliveries, ended, input, enqueue } = sending;
+  const { context, producer, deliveries, ended, input, maker, enqueue } = sending;
   const { stdin, inputBytes } = context.io;
   const advance = context.progress('record', { isDrawn: stdin.isTTY !== true });
   const totalBytes = inputBytes?.();
@@ -103,15 +110,18 @@ async function sendLines(sending: SendContext): Promise<Explanation | undefined>
   if (ended.aborted) stop();
   ended.addEventListener('abort', stop, { once: true });
   let lineNumber = 0;
+  const where = (): string => `line ${lineNumber}`;
   try {
     for await (const line of sending.lines) {
       lineNumber++;
-      while (!ended.aborted && !atLine(lineNumber, () => enqueue(line))) await producer.ready({ signal: ended });
+      const record = atLine(where, () => maker.recordOf(line));
+      while (record && !ended.aborted && !atLine(where, () => enqueue(record))) await producer.ready({ signal: ended });
       if (ended.aborted) return undefined;
       const share =
         totalBytes === undefined || totalBytes === 0 ? undefined : Math.min(input.readBytes / totalBytes, 1);
       advance({ count: deliveries.records, share });
     }
+    maker.end();
   } catch (error) {
     if (ended.aborted) return undefined;
     const explained = explain(error);
@@ -121,17 +131,6 @@ async function sendLines(sending: SendContext): Promise<Explanation | undefined>
     ended.removeEventListener('abort', stop);
   }
   return undefined;
-}
-
-/** @throws CliError with the line number; a bug is rethrown unchanged */
-function atLine<T>(lineNumber: number, work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    const explained = explain(error);
-    if (explained === undefined) throw error;
-    throw new CliError(explained.code, `line ${lineNumber}: ${explained.message}`, explained);
-  }
 }
 
 interface ProduceOutcome {

@@ -1,46 +1,108 @@
-import type { ProducerRecord } from '@moldau/client';
+import { InputError, JsonError, jsonPartBytes, jsonRecordOf, parsePlainJson, quoted, utf8Text } from '@moldau/base';
+import type { ProducerRecord, RecordHeader } from '@moldau/client';
 import { usageError } from '../../cli-error.ts';
-import { textOf } from '../../input/encoding.ts';
 import { unescapeText } from '../../input/escapes.ts';
 import { settings } from '../../input/settings.ts';
-import { recordOfJson } from '../../output/record-json.ts';
+import { type CsvOptions, CsvRows } from './csv-rows.ts';
 
 /** Options of `produce` that say how a line becomes a record. */
-export interface RecordOptions {
-  readonly input: 'lines' | 'jsonl';
+export interface RecordOptions extends CsvOptions {
+  readonly input: 'lines' | 'jsonl' | 'csv';
   readonly key?: string;
-  readonly keySeparator?: string;
   readonly header?: readonly string[];
   readonly partition?: number;
 }
 
-/**
- * Returns a function that makes a record of a line. With `--input jsonl` it returns undefined for a blank line. It
- * throws CliError for an invalid line.
- *
- * @throws CliError for options that contradict each other
- */
-export function recordMaker(options: RecordOptions): (line: Uint8Array) => ProducerRecord | undefined {
-  const { input, key, header = [], partition } = options;
-  const keySeparator = options.keySeparator === undefined ? undefined : unescapeText(options.keySeparator);
+/** Makes the records of the lines of one input. Both functions throw CliError or InputError for invalid input. */
+export interface RecordMaker {
+  /** Returns undefined for a line without a record, such as the header of a table. */
+  recordOf(line: Uint8Array): ProducerRecord | undefined;
+  end(): void;
+}
+
+/** What the options say of all records. Their key and partition win over those of a line. */
+interface Common {
+  readonly key: Uint8Array | undefined;
+  readonly headers: readonly RecordHeader[];
+  readonly partition: number | undefined;
+}
+
+type Note = (text: string) => void;
+
+const QUOTE = 34;
+const AS_LINES = 'for plain JSON lines leave out --input, or give --input lines';
+
+/** @throws CliError for options that contradict each other */
+export function recordMaker(options: RecordOptions, note: Note): RecordMaker {
+  const { input, key, keySeparator, keyColumn, header = [], partition } = options;
   if (key !== undefined && keySeparator !== undefined) throw usageError('-k and -K cannot be used together');
+  if (key !== undefined && keyColumn !== undefined) throw usageError('-k and --key-column cannot be used together');
   if (input === 'jsonl' && keySeparator !== undefined)
     throw usageError('-K cannot be used with --input jsonl: the key is a field of each line');
+  if (input !== 'csv' && (options.separator ?? options.columns ?? keyColumn ?? options.valueColumn) !== undefined)
+    throw usageError('--separator, --columns, --key-column and --value-column need --input csv');
   const headers = settings(header).map(([name, value]) => ({ name, value: Buffer.from(value) }));
-  const fixedKey = key === undefined ? undefined : Buffer.from(key);
-  if (input === 'jsonl') {
-    return (line) => {
-      const text = textOf(line);
-      if (text.trim() === '') return undefined;
-      const record = recordOfJson(text);
-      return { ...record, key: fixedKey ?? record.key, headers: [...record.headers, ...headers], partition };
-    };
-  }
-  if (keySeparator === undefined) return (line) => ({ key: fixedKey, value: line, headers, partition });
+  const common = { key: key === undefined ? undefined : Buffer.from(key), headers, partition };
+  if (input === 'csv') return ofCsv(new CsvRows(options, note), common);
+  const recordOf =
+    input === 'jsonl' ? ofJson(common, note) : ofLine(common, keySeparator && unescapeText(keySeparator));
+  return { recordOf, end: () => undefined };
+}
+
+function ofLine({ key, headers, partition }: Common, separator: string | undefined): RecordMaker['recordOf'] {
+  if (separator === undefined) return (value) => ({ key, value, headers, partition });
   return (line) => {
-    const at = Buffer.from(line).indexOf(keySeparator);
-    if (at < 0) throw usageError(`the line has no separator ${JSON.stringify(keySeparator)} between key and value`);
-    const valueAt = at + Buffer.byteLength(keySeparator);
-    return { key: line.subarray(0, at), value: line.subarray(valueAt), headers, partition };
+    const at = Buffer.from(line).indexOf(separator);
+    if (at < 0) throw usageError(`the line has no separator ${quoted(separator)} between key and value`);
+    if (line[0] === QUOTE && at > 0 && line.indexOf(QUOTE, 1) > at && /^[,;\t]$/.test(separator))
+      throw usageError('the separator is within quotes, and would cut the key', 'for CSV add --input csv');
+    return { key: line.subarray(0, at), value: line.subarray(at + Buffer.byteLength(separator)), headers, partition };
+  };
+}
+
+function ofJson(common: Common, note: Note): RecordMaker['recordOf'] {
+  const ignored = new Set<string>();
+  const onIgnored = (field: string): void => {
+    if (!ignored.has(field)) note(`"${field}" is ignored${field === 'partition' ? ': write "partition_id"' : ''}`);
+    ignored.add(field);
+  };
+  return (line) => {
+    const text = utf8Text(line);
+    if (text.trim() === '') return undefined;
+    try {
+      const { key, value, headers, partition, timestamp } = jsonRecordOf(parsePlainJson(text), text, { onIgnored });
+      return {
+        key: common.key ?? (key === undefined ? null : jsonPartBytes(key, '"key"', true)),
+        value: jsonPartBytes(value, '"value"', true),
+        headers: [...headers, ...common.headers],
+        partition: common.partition ?? partition,
+        timestamp,
+      };
+    } catch (error) {
+      if (error instanceof InputError && error.kind === 'fields')
+        throw usageError(error.message, `${AS_LINES}; ${error.hint}`);
+      if (!(error instanceof JsonError)) throw error;
+      throw usageError(
+        `the line is not JSON at character ${error.index + 1}: ${error.problem}`,
+        'with --input jsonl each line must be one JSON object, as printed by consume -o jsonl',
+      );
+    }
+  };
+}
+
+function ofCsv(rows: CsvRows, { key, headers, partition }: Common): RecordMaker {
+  return {
+    recordOf: (line) => {
+      const row = rows.read(utf8Text(line));
+      return (
+        row && {
+          key: row.key === undefined ? key : Buffer.from(row.key),
+          value: Buffer.from(row.value),
+          headers,
+          partition,
+        }
+      );
+    },
+    end: () => rows.end(),
   };
 }

@@ -36,7 +36,8 @@ const PROFILES: ListingSpec<ProfileRow> = {
 export async function createProfile(context: Context, name: string, options: object): Promise<number> {
   const { io } = context;
   const { commandConfig } = context.options;
-  const config = commandConfig === undefined ? undefined : await readCommandConfig(commandConfig, io);
+  const config =
+    commandConfig === undefined ? undefined : await readCommandConfig(commandConfig, io, (text) => context.note(text));
   const bootstrapServer = context.options.bootstrapServer ?? config?.bootstrapServer;
   const given: unknown = { ...(bootstrapServer && { bootstrapServer }), ...(config && { commandConfig }), ...options };
   checkProfile(given);

@@ -8,10 +8,11 @@ export function addReassign(program: Command, act: Act): void {
   const load = () => import('./reassign.ts');
   const noun = program.command('reassign').description('move replicas to other brokers');
   noun
-    .command('apply <partitions...>')
+    .command('apply [partitions...]')
     .description(
       'move the replicas of TOPIC or TOPIC/PARTITION, by default evenly over all brokers; shows the plan, then asks',
     )
+    .option('-f, --file <file>', 'a plan of kafka-reassign-partitions, or its file of topics to move')
     .option('--brokers <ids>', 'allowed brokers, such as 1,2,4; default: all that are running', integers)
     .option('-r, --replication-factor <count>', 'default: unchanged', integer(1))
     .option('--replicas <ids>', 'replicas of each partition, the preferred leader first', integers)
@@ -30,8 +31,9 @@ export function addReassign(program: Command, act: Act): void {
   noun
     .command('cancel [partitions...]')
     .description('cancel reassignments of TOPIC or TOPIC/PARTITION; the original replicas stay')
+    .option('-f, --file <file>', 'cancel those of a plan of kafka-reassign-partitions')
     .option('--all', 'cancel all reassignments in progress')
-    .action((names: string[], options: { all?: boolean }, command: Command) =>
+    .action((names: string[], options, command: Command) =>
       act(command, async (context) => (await load()).cancelReassignments(context, names, options)),
     );
 }

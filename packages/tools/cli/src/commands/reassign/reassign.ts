@@ -7,6 +7,7 @@ import {
   type MoveConstraints,
   planCancel,
   planMoves,
+  planPlacements,
   sumOf,
   targetOf,
   withSizes,
@@ -20,21 +21,27 @@ import { bytesText } from '../../output/amounts.ts';
 import { type Backlog, CopyProgress } from '../../output/copy-progress.ts';
 import { counted } from '../../output/counted.ts';
 import { partitionsOf, topicOf } from '../../partitions/partition-arguments.ts';
+import { planOf } from '../../partitions/plan-file.ts';
 
 /** Moves partitions to the requested brokers, or spreads the replicas of their topics evenly over the running ones. */
 export async function reassign(
   context: Context,
-  names: readonly string[],
-  { wait = false, rate, ...wish }: MoveConstraints & MoveOptions,
+  given: readonly string[],
+  { wait = false, rate, file, ...wish }: MoveConstraints & MoveOptions & { readonly file?: string },
 ): Promise<number> {
   if (wish.replicas !== undefined && (wish.brokers ?? wish.replicationFactor) !== undefined) {
     throw usageError('--replicas cannot be used together with --brokers or --replication-factor');
   }
+  const { names, placements } = await planOf(context, given, file);
+  if (names.length === 0) throw usageError('give partitions as TOPIC or TOPIC/PARTITION, or a plan with -f');
+  if (placements.length > 0 && (wish.replicas ?? wish.brokers ?? wish.replicationFactor) !== undefined)
+    throw usageError('the plan gives the replicas', 'leave out --replicas, --brokers and --replication-factor');
   const admin = await context.admin();
   const topics = await admin.describeTopics([...new Set(names.map(topicOf))], context.call);
   const { brokers } = await admin.describeCluster(context.call);
   const named = names.flatMap((name) => partitionsOf(name, topics));
-  const moves = planMoves({ brokers, topics }, named, wish);
+  const cluster = { brokers, topics };
+  const moves = placements.length > 0 ? planPlacements(cluster, placements) : planMoves(cluster, named, wish);
   const cost = await showPlan(context, admin, topics, moves);
   if (moves.length === 0) context.note('there is nothing to move');
   if (moves.length === 0 || !(await context.mayChange(cost))) return EXIT.done;
@@ -117,9 +124,10 @@ function backlogOf(rows: readonly CopySize[]): Backlog {
 /** Cancels reassignments: the partitions keep their original replicas. */
 export async function cancelReassignments(
   context: Context,
-  names: readonly string[],
-  { all = false }: { readonly all?: boolean },
+  given: readonly string[],
+  { all = false, file }: { readonly all?: boolean; readonly file?: string },
 ): Promise<number> {
+  const { names } = await planOf(context, given, file);
   if (all === names.length > 0) throw usageError('give partitions as TOPIC or TOPIC/PARTITION, or use --all');
   const admin = await context.admin();
   const topics = await admin.describeTopics([...new Set(names.map(topicOf))], context.call);

@@ -4,7 +4,7 @@ import { collect, integer } from '../../input/option-values.ts';
 
 type Optional = string | undefined;
 
-const FILE_HELP = 'Avro, JSON Schema or Protobuf; - for standard input';
+const FILE_HELP = 'Avro, JSON Schema (also as .yaml) or Protobuf; - for standard input';
 
 /** Adds `moldau schema`, which connects to a registry. */
 export function addSchema(program: Command, act: Act): void {

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { savedText } from '@moldau/base';
+import { inUtf8, savedText, withoutComments } from '@moldau/base';
 import {
   contextOf,
   qualified,
@@ -11,7 +11,7 @@ import {
 } from '@moldau/registry-client';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import { inUtf8 } from '../../input/encoding.ts';
+import { asJsonText } from '../../input/documents.ts';
 import { decodedText, inputUpTo, readSmallText } from '../../input/small-file.ts';
 import { isObject, jsonOf } from '../connect/rest-client.ts';
 import { versionOf } from './connection.ts';
@@ -59,12 +59,13 @@ export async function readSchemaFile(
 ): Promise<SchemaDefinition> {
   const given = SCHEMA_TYPES.find((each) => each === type?.toUpperCase());
   if (given === undefined && type !== undefined) throw usageError('--type must be avro, json or protobuf');
-  const text = await readText(context, file);
+  const text = await asJsonText(await readText(context, file), file);
   if (text.trim() === '') throw usageError(`${file === '-' ? 'standard input' : file} is empty`);
-  const json = jsonOf(text);
+  const plain = withoutComments(text);
+  const json = jsonOf(plain);
   const definition = savedDefinition(json) ?? {
     schema: text,
-    schemaType: given ?? BY_EXTENSION.get(path.extname(file).toLowerCase()) ?? typeOf(text, json),
+    schemaType: given ?? BY_EXTENSION.get(path.extname(file).toLowerCase()) ?? typeOf(plain, json),
   };
   const references = await Promise.all(reference.map((each) => referenceOf(context, target, each)));
   return { ...definition, ...(given && { schemaType: given }), ...(references.length > 0 && { references }) };

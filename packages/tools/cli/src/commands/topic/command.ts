@@ -35,11 +35,12 @@ export function addTopic(program: Command, act: Act): void {
       act(command, async (context) => (await load()).addPartitions(context, name, options.to)),
     );
   topic
-    .command('delete-records <name>')
+    .command('delete-records [name]')
     .description('delete the oldest records of a topic')
-    .requiredOption('--before <place>', `first record to keep: ${OFFSET_HELP}`)
+    .option('--before <place>', `first record to keep: ${OFFSET_HELP}`)
     .option('-p, --partitions <numbers>', 'such as 0,2; default: all', integers)
-    .action((name: string, options, command: Command) =>
+    .option('-f, --file <file>', 'instead of a topic: the offsets in a file of kafka-delete-records')
+    .action((name: string | undefined, options, command: Command) =>
       act(command, async (context) => (await import('./delete-records.ts')).deleteRecords(context, name, options)),
     );
   topic

@@ -1,14 +1,18 @@
 import { firstRecords, type RecordPlace } from '@moldau/admin-plans';
+import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
 import { counted } from '../../output/counted.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
-import { type Place, placesOf } from '../../partitions/record-places.ts';
+import { keyOf, partitionsOf } from '../../partitions/partition-arguments.ts';
+import { readDeletions } from '../../partitions/plan-file.ts';
+import { type Place, placesAt, placesOf } from '../../partitions/record-places.ts';
 
 export interface DeleteRecordsOptions {
   /** First record to keep, in the syntax of `-O`. */
-  readonly before: string;
+  readonly before?: string;
+  readonly file?: string;
   readonly partitions?: readonly number[];
 }
 
@@ -34,10 +38,13 @@ const DELETION: readonly Column<Deletion>[] = [
 ];
 
 /** Shows the deletions, asks, and deletes up to the shown offsets. Records that arrive meanwhile stay. */
-export async function deleteRecords(context: Context, name: string, options: DeleteRecordsOptions): Promise<number> {
-  const place = parseStartOffset(options.before, Date.now());
+export async function deleteRecords(
+  context: Context,
+  name: string | undefined,
+  options: DeleteRecordsOptions,
+): Promise<number> {
+  const places = await wantedPlaces(context, name, options);
   const admin = await context.admin();
-  const places = await placesOf(context, [name], options.partitions, place);
   const items = await deletionsOf(context, places);
   const code = await context.show({ kind: 'RecordDeletionList', items, columns: DELETION });
   const going = items.filter(({ records }) => records > 0n);
@@ -50,11 +57,32 @@ export async function deleteRecords(context: Context, name: string, options: Del
     return code;
   }
   const records = going.reduce((sum, each) => sum + each.records, 0n);
-  const what = `${counted(records, 'record')} of ${counted(going.length, 'partition')} of ${name}`;
+  const topics = [...new Set(going.map(({ topic }) => topic))].join(', ');
+  const what = `${counted(records, 'record')} of ${counted(going.length, 'partition')} of ${topics}`;
   await context.confirm(`this deletes ${what}${periodOf(going)}`);
   const deletions = going.map(({ topic, partition, newStartOffset: before }) => ({ topic, partition, before }));
   await admin.deleteRecords(deletions, context.call);
   return code;
+}
+
+/** @throws CliError */
+async function wantedPlaces(
+  context: Context,
+  name: string | undefined,
+  { before, partitions, file }: DeleteRecordsOptions,
+): Promise<readonly Place[]> {
+  if (file === undefined && name !== undefined && before !== undefined)
+    return await placesOf(context, [name], partitions, parseStartOffset(before, Date.now()));
+  if (file === undefined || (name ?? before ?? partitions) !== undefined)
+    throw usageError('give a topic with --before, or only -f with a file of kafka-delete-records');
+  const deletions = await readDeletions(context, file);
+  const names = [...new Set(deletions.map(({ topic }) => topic))];
+  const topics = await (await context.admin()).describeTopics(names, context.call);
+  const wanted = deletions.flatMap((deletion) => {
+    const start = parseStartOffset(deletion.offset < 0 ? 'end' : String(deletion.offset), 0);
+    return partitionsOf(keyOf(deletion), topics).map((each) => ({ ...each, start }));
+  });
+  return await placesAt(context, wanted);
 }
 
 async function deletionsOf(context: Context, places: readonly Place[]): Promise<readonly Deletion[]> {

@@ -1,8 +1,8 @@
+import { inUtf8, utf8Text } from '@moldau/base';
 import type { ScramMechanismName, UserDescription } from '@moldau/client';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import { readSecret, SECRET_BYTES_MAX } from '../../connection/secret.ts';
 import type { Context } from '../../context.ts';
-import { inUtf8, textOf } from '../../input/encoding.ts';
 import { inputUpTo } from '../../input/small-file.ts';
 import type { ListingSpec } from '../../output/listing.ts';
 
@@ -70,7 +70,7 @@ async function setPassword(context: Context, name: string, options: PasswordOpti
 /** No flag takes the password itself: arguments are visible to other users, and stay in the history of the shell. */
 async function newPassword({ io }: Context, name: string, env: string | undefined): Promise<string> {
   if (env === undefined && io.stdin.isTTY !== true) {
-    const line = textOf(await inputUpTo(inUtf8(io.stdin), SECRET_BYTES_MAX, 'the password')).replace(
+    const line = utf8Text(await inputUpTo(inUtf8(io.stdin), SECRET_BYTES_MAX, 'the password')).replace(
       /[\r\n]{1,2}$/,
       '',
     );

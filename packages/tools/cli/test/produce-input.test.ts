@@ -1,0 +1,123 @@
+import { Readable } from 'node:stream';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { CsvRows } from '../src/commands/produce/csv-rows.ts';
+import { RealCluster } from './real-cluster.ts';
+
+const textOf = (bytes: Uint8Array | null): string | null => bytes && Buffer.from(bytes).toString();
+
+/** The input is given in Latin-1, so that each character is one byte. */
+async function produce(options: string, input: string) {
+  const cluster = await RealCluster.start({
+    topics: [{ name: 't', partitions: 1, configs: { 'retention.ms': '-1' } }],
+  });
+  const stdin = Readable.from([Buffer.from(input, 'latin1')]);
+  const { code, err } = await cluster.run(['produce', 't', ...options.split(' ').filter(Boolean)], { stdin });
+  const records = (await cluster.records('t')).map(({ key, value, headers, timestamp }) => ({
+    key: textOf(key),
+    value: textOf(value),
+    headers: headers.map((header) => `${header.name}=${textOf(header.value)}`),
+    timestamp,
+  }));
+  return { code, err, records };
+}
+
+const KCAT = '"topic":"t","partition":0,"offset":1,"tstype":"create","ts":1798200000000,"broker":1';
+
+describe('produce reads', () => {
+  test.each<[string, string, object[]]>([
+    ['--encoding latin1', 'Preis 5 \x80 \x96 \x93gut\x94\r\n', [{ value: 'Preis 5 € – “gut”' }]],
+    ['--encoding windows-1252', '\x80', [{ value: '€' }]],
+    ['--encoding latin1', '\xef\xbb\xbfK\xc3\xb6ln', [{ value: 'Köln' }]],
+    ['', 'a\rb\rc\r', [{ value: 'a' }, { value: 'b' }, { value: 'c' }]],
+    ['', 'a\rb\n', [{ value: 'a\rb' }]],
+    ['--input jsonl', '{"key":"a","value":{"total":12}}', [{ key: 'a', value: '{"total":12}' }]],
+    ['--input jsonl', '{"key":7,"value":[9007199254740993, 1.10]}', [{ key: '7', value: '[9007199254740993, 1.10]' }]],
+    ['--input jsonl', '{"key":"a","value":"x","headers":{"via":"curl"}}', [{ headers: ['via=curl'] }]],
+    ['--input jsonl', '{"value":"x","timestamp":"1970-01-21"}', [{ timestamp: 1_728_000_000 }]],
+    [
+      '--input jsonl',
+      `{${KCAT},"headers":["a","1","b",null],"key":"a","payload":"x"}\n{${KCAT},"headers":{"a":["1","2"]},"key":null,"payload":null}`,
+      [
+        { key: 'a', value: 'x', headers: ['a=1', 'b=null'], timestamp: 1_798_200_000_000 },
+        { key: null, value: null, headers: ['a=1', 'a=2'] },
+      ],
+    ],
+    ['--input csv -K ,', '"Meier, Anna",12\n', [{ key: 'Meier, Anna', value: '12' }]],
+    ['--input csv --columns name,n', '"Meier, Anna",12\n', [{ key: null, value: '{"name":"Meier, Anna","n":"12"}' }]],
+    ['--input csv --columns 2025,2026', '2025,2026\n1,2\n', [{ value: '{"2025":"1","2026":"2"}' }]],
+    [
+      '--input csv --key-column id',
+      'sep=;\r\nid;note;\r\n\r\n007;"a ""b""\r\n\r\nc";\r\n8;1,5;\r\n',
+      [
+        { key: '007', value: '{"id":"007","note":"a \\"b\\"\\n\\nc"}' },
+        { key: '8', value: '{"id":"8","note":"1,5"}' },
+      ],
+    ],
+    ['--input csv --value-column size', 'id, size\n1, 5" disk\n', [{ value: '5" disk' }]],
+  ])('%s %j', async (options, input, records) => {
+    expect(await produce(options, input)).toMatchObject({ code: 0, records });
+  });
+
+  test.each([
+    [
+      '--input jsonl',
+      '{"value":"a","partition":1}\n{"value":"b","partition":1}',
+      '"partition" is ignored: write "partition_id"\n',
+    ],
+    ['--input csv', 'a,b\n1,2\n,\n3,4\n', 'the header names the columns ["a","b"]\n1 row of empty cells skipped\n'],
+  ])('%s %j, with notes', async (options, input, note) => {
+    expect(await produce(options, input)).toMatchObject({ code: 0, err: `${note}2 records to t\n` });
+  });
+});
+
+test.each([
+  [
+    '--input jsonl',
+    '{"key":"a","value":"x","timestamp":1798200000}',
+    /line 1: the timestamp 1798200000 looks like seconds.*write 1798200000000/,
+  ],
+  ['--input jsonl', '{"sensor":"s1","value":"21.5","unit":"C"}', /unknown field "sensor"\n.*--input lines/],
+  ['--input jsonl', '{"id":1,"item":"tea"}', /for plain JSON lines leave out --input/],
+  ['--input jsonl', `{${KCAT},"key":null,"payload":null,"payload_error":"x"}`, /unknown field "payload_error"/],
+  ['--input jsonl', `{"value":${'['.repeat(20_000)}`, /more than 200 levels/],
+  ['-K ,', '"Meier, Anna",12\n', /would cut the key\n.*--input csv/],
+  ['--input csv', '"Meier, Anna",12\n', /line 1: the line is no header, because it has "12"\n.*--columns/],
+  ['--input csv', 'Report\nid;name\n', /line 2: the row has 2 cells, but the columns are \["Report"\]/],
+  ['--input csv', 'a,b\n1,200,3\n', /line 2: the row has 3 cells/],
+  ['--input csv', 'a,a\n', /two columns have the name "a"/],
+  ['--input csv', 'a,b\n"1,2\n', /ends within a quoted cell/],
+  ['--input csv', 'a,b\n"1"x,2\n', /line 2: cell 1 goes on after its closing quote/],
+  ['--input csv', 'a\nK\xf6ln\n', /line 2: the text is not UTF-8\n.*--encoding latin1/],
+  ['--input csv --key-column id', 'a,b\n', /no column "id"\n.*\["a","b"\]/],
+  ['--key-column id', 'a\n', /need --input csv/],
+])('produce rejects: %s (%#)', async (options, input, message) => {
+  expect(await produce(options, input)).toEqual({ code: 2, err: expect.stringMatching(message), records: [] });
+});
+
+test.each([
+  [
+    Date.UTC(2020, 0),
+    'a record of 2020-01-01T00:00:00.000Z is older than retention.ms=604800000 of prices, and may be deleted at once\n',
+  ],
+  [Date.now(), ''],
+])('produce: a note tells of a record that retention deletes (%#)', async (timestamp, note) => {
+  const stdin = JSON.stringify({ value: 'a', timestamp });
+  const { err } = await (await RealCluster.start()).run(['produce', 'prices', '--input', 'jsonl'], { stdin });
+  expect(err).toBe(`${note}1 record to prices\n`);
+});
+
+test('CSV: each cell comes back as it was before it was quoted', () => {
+  const cell = fc.string({ unit: fc.constantFrom(...'a ,;\t"\n#é') });
+  const rows = fc.array(fc.record({ a: cell, b: cell }).filter(({ a, b }) => a + b !== ''));
+  fc.assert(
+    fc.property(rows, fc.constantFrom(',', ';', '\t', '|'), (wanted, separator) => {
+      const write = (text: string): string => (/[,;\t"\n]|^ +$/.test(text) ? `"${text.replaceAll('"', '""')}"` : text);
+      const text = [{ a: 'a', b: 'b' }, ...wanted].map(({ a, b }) => write(a) + separator + write(b)).join('\n');
+      const csv = new CsvRows({}, () => undefined);
+      const found = text.split('\n').flatMap((line) => csv.read(line) ?? []);
+      expect(found.map(({ value }) => JSON.parse(value))).toEqual(wanted);
+    }),
+    { seed: 28, numRuns: 300 },
+  );
+});
