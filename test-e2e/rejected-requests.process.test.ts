@@ -153,7 +153,7 @@ describe('invalid config', () => {
   });
 
   test.each([
-    [['create', 'bad', '-r', '9'], '9 replicas need 9 active brokers; there are 1. Start more brokers'],
+    [['create', 'bad', '-r', '9'], '9 replicas need 9 brokers; there are 1. Start more brokers'],
     [['create', 'bad', '-p', '1000000'], /partitions/],
     [['create', 'b/d'], 'The topic name "b/d" has characters that are not allowed'],
     [['create', 'kept'], /kept.*exists/],

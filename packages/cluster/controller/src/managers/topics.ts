@@ -7,18 +7,21 @@ import {
   type ClusterImage,
   clusterConfig,
   directoryForReplica,
+  type InSyncMinimum,
+  inSyncMinimum,
   isActive,
   isCordoned,
   isInternalTopic,
   mirrorConfigProblem,
+  type PlacementRequest,
   placeReplicas,
   type TopicImage,
   targetReplicas,
   topicById,
   topicByName,
   topicCollisionKey,
-  topicMinInsyncZones,
   validationConfigProblem,
+  zoneShortage,
 } from '@moldau/metadata';
 import type {
   CreatedTopic,
@@ -144,9 +147,17 @@ function planTopic(image: ClusterImage, topic: NewTopic, budget: PartitionBudget
     if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
     checkZonesAllowed(image, name, value);
   }
-  const ownZones = values.find(({ name }) => name === 'min.insync.zones')?.value;
-  const minInsyncZones = ownZones === undefined ? topicMinInsyncZones(image, topic.name) : integerValue(ownZones);
-  const zoned = { ...topic, minInsyncZones };
+  const own = (config: string): number | undefined => {
+    const value = values.find(({ name }) => name === config)?.value;
+    return value === undefined ? undefined : integerValue(value);
+  };
+  const inherited = inSyncMinimum(image, topic.name);
+  const zoned = {
+    ...topic,
+    ...inherited,
+    minInsyncReplicas: own('min.insync.replicas') ?? inherited.minInsyncReplicas,
+    minInsyncZones: own('min.insync.zones') ?? inherited.minInsyncZones,
+  };
   const placement =
     topic.assignments.length > 0 ? explicitAssignment(image, topic) : automaticAssignment(image, zoned, budget, random);
   checkPlacementZones(image, zoned, placement);
@@ -181,7 +192,7 @@ function explicitAssignment(image: ClusterImage, topic: NewTopic): (readonly Nod
 
 function automaticAssignment(
   image: ClusterImage,
-  topic: NewTopic & { readonly minInsyncZones: number },
+  topic: NewTopic & InSyncMinimum,
   budget: PartitionBudget,
   random: Random,
 ): NodeId[][] {
@@ -196,18 +207,22 @@ function automaticAssignment(
     throw new RequestError('INVALID_PARTITIONS', `A topic cannot have ${partitionCount} partitions. Give at least 1.`);
   budget.check(partitionCount);
   return placeReplicas(
-    { brokers: placementBrokers(image, factor, topic), partitionCount, replicationFactor: factor, existing: [] },
+    { ...placementBrokers(image, factor, topic), partitionCount, replicationFactor: factor, existing: [] },
     random,
   );
 }
 
+/**
+ * Returns the brokers for new partitions. Those that are fenced or shutting down are reserves, as in Kafka, but only if
+ * the active ones can acknowledge records by themselves.
+ *
+ * @throws RequestError
+ */
 function placementBrokers(
   image: ClusterImage,
   replicationFactor: number,
-  { minInsyncZones }: { readonly minInsyncZones: number },
-): readonly BrokerState[] {
-  const active = [...image.brokers.values()].filter(isActive);
-  const brokers = active.filter(({ brokerId }) => !isCordoned(image, brokerId));
+  minimum: InSyncMinimum,
+): Pick<PlacementRequest, 'brokers' | 'reserves'> {
   if (replicationFactor < 1) {
     throw new RequestError(
       'INVALID_REPLICATION_FACTOR',
@@ -215,16 +230,38 @@ function placementBrokers(
     );
   }
   checkFactor(replicationFactor);
-  if (replicationFactor > brokers.length) {
-    const cordoned = active.length > brokers.length ? ' that are not cordoned' : '';
+  const usable = [...image.brokers.values()].filter(({ brokerId }) => !isCordoned(image, brokerId));
+  if (replicationFactor > usable.length) {
+    const cordoned = image.brokers.size > usable.length ? ' that are not cordoned' : '';
     throw new RequestError(
       'INVALID_REPLICATION_FACTOR',
-      `${replicationFactor} replicas need ${replicationFactor} active brokers; there are ${brokers.length}${cordoned}. Start more brokers, or ask for fewer replicas (default.replication.factor, when none was given).`,
+      `${replicationFactor} replicas need ${replicationFactor} brokers; there are ${usable.length}${cordoned}. Start more brokers, or ask for fewer replicas (default.replication.factor, when none was given).`,
     );
+  }
+  const brokers = usable.filter(isActive);
+  if (replicationFactor > brokers.length) {
+    checkActive(brokers, replicationFactor, minimum);
+    return { brokers, reserves: usable.filter((broker) => !isActive(broker)) };
   }
   // Placement takes the brokers without a rack for one more rack, but they add no zone.
   const inZones = brokers.filter(({ rack }) => rack !== '');
-  return minInsyncZones > 1 && inZones.length >= replicationFactor ? inZones : brokers;
+  return { brokers: minimum.minInsyncZones > 1 && inZones.length >= replicationFactor ? inZones : brokers };
+}
+
+/** @throws RequestError when a partition with only these brokers in its ISR would accept no records */
+function checkActive(active: readonly BrokerState[], replicationFactor: number, minimum: InSyncMinimum): void {
+  const ids = active.map(({ brokerId }) => brokerId);
+  const needed = Math.min(minimum.minInsyncReplicas, replicationFactor);
+  const zones = zoneShortage(ids, minimum);
+  if (ids.length >= needed && zones === undefined) return;
+  const shortage =
+    ids.length < needed
+      ? `${ids.length} of them would be on active brokers, and min.insync.replicas needs ${needed}`
+      : `those on active brokers would be in ${zones}`;
+  throw new RequestError(
+    'INVALID_REPLICATION_FACTOR',
+    `A partition with ${replicationFactor} replicas would accept no records: ${shortage}. Start the brokers that are fenced or shutting down.`,
+  );
 }
 
 function checkFactor(replicationFactor: number): void {
@@ -251,7 +288,10 @@ function inOrder(
   return [...assignments].sort((left, right) => left.partition - right.partition).map(({ brokerIds }) => brokerIds);
 }
 
-/** Returns the record of a new partition. It is empty, so every active replica is in sync. */
+/**
+ * Returns the record of a new partition. It is empty, so every active replica is in sync. The others are not eligible
+ * either: they lack what is acknowledged before they catch up.
+ */
 function partitionRecord(
   image: ClusterImage,
   topicId: string,
@@ -371,12 +411,12 @@ function planGrowth(
       `${partitionCount} partitions are new, ${given} are assigned. Assign each new one.`,
     );
   }
-  const zoned = { name: topic.name, minInsyncZones: topicMinInsyncZones(image, topic.name) };
+  const zoned = { name: topic.name, ...inSyncMinimum(image, topic.name) };
   const placement =
     given > 0
       ? inOrder(image, grow.assignments, { firstPartition: today, replicationFactor })
       : placeReplicas(
-          { brokers: placementBrokers(image, replicationFactor, zoned), partitionCount, replicationFactor, existing },
+          { ...placementBrokers(image, replicationFactor, zoned), partitionCount, replicationFactor, existing },
           random,
         );
   checkPlacementZones(image, zoned, placement);

@@ -20,9 +20,11 @@ export interface PlacementBroker {
 
 export interface PlacementRequest {
   readonly brokers: readonly PlacementBroker[];
+  /** They get only the replicas for which `brokers` are too few, and those are the last of each partition. */
+  readonly reserves?: readonly PlacementBroker[];
   /** Number of partitions to place. */
   readonly partitionCount: number;
-  /** At most the number of brokers. */
+  /** At most the number of brokers and reserves. */
   readonly replicationFactor: number;
   /** Replicas of the topic's existing partitions, so that the topic stays even as it grows. */
   readonly existing: readonly (readonly NodeId[])[];
@@ -30,19 +32,22 @@ export interface PlacementRequest {
 
 /** Returns the broker ids of each new partition, the preferred leader first. */
 export function placeReplicas(request: PlacementRequest, random: Random): NodeId[][] {
-  const { brokers, replicationFactor } = request;
+  const { reserves = [], replicationFactor } = request;
+  const brokers = [...request.brokers, ...reserves];
   assert(replicationFactor >= 1 && replicationFactor <= brokers.length, 'each replica has its own broker', {
     replicationFactor,
     brokerCount: brokers.length,
   });
-  const ring = takeSeats(brokers);
-  const seats = new Map(ring.map((seat) => [seat.brokerId, seat]));
+  const all = takeSeats(brokers);
+  const reserveIds = new Set(reserves.map(({ brokerId }) => brokerId));
+  const ring = all.filter(({ brokerId }) => !reserveIds.has(brokerId));
+  const seats = new Map(all.map((seat) => [seat.brokerId, seat]));
   for (const ids of request.existing) countReplicas(ids.map((id) => seats.get(id)));
 
   const start = randomInteger(random, 0, ring.length);
   const placed: NodeId[][] = [];
   for (let partition = 0; partition < request.partitionCount; partition++) {
-    const ids = placePartition(ring, start + partition, replicationFactor);
+    const ids = placePartition({ ring, all }, start + partition, replicationFactor);
     countReplicas(ids.map((id) => seats.get(id)));
     placed.push(ids);
   }
@@ -82,10 +87,16 @@ export function takeSeats(brokers: readonly PlacementBroker[]): Seat[] {
   }));
 }
 
-function placePartition(ring: readonly Seat[], start: number, replicationFactor: number): NodeId[] {
-  const taken = new ChosenSeats(ring.length);
+/** @param seats `all` has the seats of `ring` and those of the reserves */
+function placePartition(
+  { ring, all }: { readonly ring: readonly Seat[]; readonly all: readonly Seat[] },
+  start: number,
+  replicationFactor: number,
+): NodeId[] {
+  const taken = new ChosenSeats(all.length);
   while (taken.chosen.length < replicationFactor) {
-    taken.add(present(bestSeat(ring, start, taken), 'a broker that is not chosen'));
+    const seats = taken.chosen.length < ring.length ? ring : all;
+    taken.add(present(bestSeat(seats, start, taken), 'a broker that is not chosen'));
   }
   return taken.chosen.map(({ brokerId }) => brokerId);
 }
