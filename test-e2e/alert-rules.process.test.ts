@@ -35,6 +35,11 @@ function threshold(name: string, values: { good: number; bad: number; minutes: n
   };
 }
 
+/** An alert on a counter that has risen in the last quarter of an hour. */
+function increased(name: string): Case {
+  return { fires: [one(name, lately(1, 5))], silent: [one(name, lately(1, 20))] };
+}
+
 /** An alert on a count that all controllers serve. Only the active one knows that its value is current. */
 function ofActiveController(name: string): Case {
   const quorum = { [on('a', ACTIVE)]: always(1), [on('b', ACTIVE)]: always(0) };
@@ -82,10 +87,7 @@ const CASES: Readonly<Record<string, Case>> = {
     minutes: 10,
   }),
   MoldauFencedBrokers: ofActiveController('kafka_controller_kafkacontroller_fencedbrokercount'),
-  MoldauUncleanLeaderElection: {
-    fires: [one('kafka_controller_controllerstats_uncleanleaderelections_total', lately(1, 5))],
-    silent: [one('kafka_controller_controllerstats_uncleanleaderelections_total', lately(1, 20))],
-  },
+  MoldauUncleanLeaderElection: increased('kafka_controller_controllerstats_uncleanleaderelections_total'),
   MoldauOfflineLogDirectory: threshold('kafka_log_logmanager_offlinelogdirectorycount', {
     good: 0,
     bad: 1,
@@ -113,6 +115,8 @@ const CASES: Readonly<Record<string, Case>> = {
   },
   MoldauConsumerLagUnknown: threshold('moldau_consumergroup_lag_unknown_offsets', { good: 0, bad: 1, minutes: 15 }),
   MoldauDeadLettersWaiting: threshold('moldau_broker_share_dead_letters_waiting', { good: 0, bad: 1, minutes: 5 }),
+  MoldauJobsOutliveRetention: increased('moldau_broker_share_delays_beyond_retention_total'),
+  MoldauJobsDeleted: increased('moldau_broker_share_deleted_records_total'),
 };
 
 /** Gives a case its own job, so that one run of promtool can evaluate all of them. */

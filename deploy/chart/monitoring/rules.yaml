@@ -185,3 +185,17 @@ groups:
         annotations:
           summary: "{{ $value }} records of share groups wait for their dead letters on {{ $labels.instance }}."
           description: "Their group stops when too many wait. The log of the broker says why its dead-letter topic takes none."
+      - alert: MoldauJobsOutliveRetention
+        expr: increase(moldau_broker_share_delays_beyond_retention_total[15m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Records of share groups on {{ $labels.instance }} are delayed for longer than their topic keeps them."
+          description: "Raise retention.ms before they are deleted. The log of the broker names the topic."
+      - alert: MoldauJobsDeleted
+        expr: increase(moldau_broker_share_deleted_records_total[15m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: "Records on {{ $labels.instance }} were deleted before their share group had finished them."
+          description: "The log of the broker names the group and the topic, and moldau group describe counts them."

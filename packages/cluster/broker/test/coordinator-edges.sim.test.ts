@@ -9,7 +9,7 @@ import {
   type ShareStateValue,
 } from '@moldau/coordinators';
 import { encodeConsumerSubscription } from '@moldau/kafka-protocol';
-import { ShareCoordinationService, type ShareStateBatch, WriteShareStateRequest } from '@moldau/proto';
+import { ShareCoordinationService, ShareStateBatch, WriteShareStateRequest } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { GroupWorld } from './support/group-world.ts';
 import { ShareMember, ShareWorld } from './support/share-world.ts';
@@ -97,7 +97,7 @@ class Shares extends ShareWorld {
 }
 
 function released(firstOffset: number, deliveryCount = 1): ShareStateBatch {
-  return { firstOffset, endOffset: firstOffset + 1, state: 'available', deliveryCount, dueMs: 0 };
+  return ShareStateBatch.create({ firstOffset, endOffset: firstOffset + 1, state: 'available', deliveryCount });
 }
 
 describe('ends of the counters of coordinators', () => {

@@ -49,11 +49,16 @@ test('delivery times: records without a valid header are due at once', () => {
     builder.append({ key: null, value: utf8Encode('v'), headers: [{ name: 'other', value: null }, ...named] }, 5000);
   }
   const batch = builder.finish(pureChecksum);
-  const steps = deliveryTimes(batch.subarray(BATCH_HEADER_BYTES), parseBatchHeader(batch));
+  const unreadable: string[] = [];
+  const steps = deliveryTimes(batch.subarray(BATCH_HEADER_BYTES), parseBatchHeader(batch), ({ offset, value }) => {
+    unreadable.push(`${offset} ${value}`);
+  });
   expect(steps.next().value).toEqual([
     { end: 11, due: 0 },
     { end: 13, due: 6000 },
     { end: 14, due: 7000 },
     { end: 15, due: 0 },
   ]);
+  // So low a number is no time in ms.
+  expect(unreadable).toEqual(['13 7000', '14 x']);
 });

@@ -6,7 +6,7 @@ import { SharePartition, type ShareRules } from '../src/share-delivery/share-par
 
 const RECORDS = 40;
 const KEY = { groupId: 'g', topicId: 'AAAAAAAAAAAAAAAAAAAAAQ', partition: 0 };
-const RULES: ShareRules = { lockMs: 100, deliveriesMax: 3, locksMax: 15, hasDeadLetters: false };
+const RULES: ShareRules = { lockMs: 100, deliveriesMax: 3, locksMax: 15, hasDeadLetters: false, foldsDelays: false };
 
 type Step =
   | { readonly kind: 'acquire'; readonly member: number; readonly count: number; readonly aligned: boolean }
@@ -223,7 +223,7 @@ class Model {
     }
     const writer = { stateEpoch: 7, leaderEpoch: this.leaderEpoch, sequence: ++this.sequence };
     expect(this.state.fault(writer)).toBeUndefined();
-    const change = this.state.change(writer, changes.startOffset, changes.batches);
+    const change = this.state.change(writer, changes);
     this.append({ ...change, key: KEY });
     this.state.apply(change);
     expect(this.state.fault(writer)).toBe('FENCED_LEADER_EPOCH');
@@ -344,7 +344,7 @@ test('share partition: records that are done behind a waiting one are one run, a
     partition.acquire('m', { first, end: first + 2, recordsMax: 1 }, now);
     partition.acknowledge('m', [{ first, end: first + 1, type: first % 3 === 0 ? 'reject' : 'accept' }], now);
     const changes = present(partition.changes(), 'the changes');
-    state.apply(state.change({ stateEpoch: 7, leaderEpoch: 1, sequence: first }, changes.startOffset, changes.batches));
+    state.apply(state.change({ stateEpoch: 7, leaderEpoch: 1, sequence: first }, changes));
     partition.stored(changes);
   }
   expect(partition.runs).toBe(2);

@@ -1,6 +1,7 @@
 import { type ClusterImage, topicByName } from '@moldau/metadata';
 import { type MetadataRecord, NewTopic } from '@moldau/proto';
 import { expect, test } from 'vitest';
+import { fenceBroker, unfenceBroker } from '../src/managers/brokers.ts';
 import { createPartitions, createTopics } from '../src/managers/topics.ts';
 import { apply, cluster, context, registration, state } from './images.ts';
 
@@ -20,7 +21,11 @@ function clusterOf(racks: readonly string[], fenced: readonly number[]): Cluster
 
 function create(image: ClusterImage, configs: Readonly<Record<string, string>> = {}) {
   const topic = { name: 'jobs', partitions: 4, replicationFactor: 3, configs: new Map(Object.entries(configs)) };
-  const { records, respond } = createTopics(image, { topics: [NewTopic.create(topic)], validateOnly: false }, context());
+  const { records, respond } = createTopics(
+    image,
+    { topics: [NewTopic.create(topic)], validateOnly: false },
+    context(),
+  );
   return { image: apply(image, records), message: respond(1).topics[0]?.outcome?.message };
 }
 
@@ -38,6 +43,13 @@ test('placement: a fenced broker gets the last replica of new and added partitio
     ...Array(3).fill({ replicas: [1, 3, 2], isr: [1, 3], elr: [], leader: 1 }),
     ...Array(3).fill({ replicas: [3, 1, 2], isr: [3, 1], elr: [], leader: 3 }),
   ]);
+});
+
+test('placement: the empty replica of a broker that returns is not elected when the others are gone', () => {
+  let { image } = create(clusterOf(['', '', ''], [2]), { 'min.insync.replicas': '2' });
+  for (const id of [1, 3]) image = apply(image, fenceBroker(image, id));
+  image = apply(image, unfenceBroker(image, 2));
+  expect(partitionsOf(image).map(({ leader, elr }) => [leader, elr.toSorted()])).toEqual(Array(4).fill([-1, [1, 3]]));
 });
 
 test.each([

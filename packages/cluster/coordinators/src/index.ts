@@ -50,8 +50,14 @@ export {
 export { SHARE_SETTINGS_DEFAULT, SHARE_STATE_TOPIC, type ShareSettings } from './share/share-settings.ts';
 export { ShareState, type ShareStateValue } from './share/share-state.ts';
 export { ShareStateClient } from './share/share-state-client.ts';
-export { GROUP_ID_LENGTH_MAX, ShareStateCoordinator } from './share/share-state-coordinator.ts';
-export { DELIVERY_COUNT_MAX, type StateBatch, type StateChanges, type StoredState } from './share/state-batch.ts';
+export { decodeRecords, GROUP_ID_LENGTH_MAX, ShareStateCoordinator } from './share/share-state-coordinator.ts';
+export {
+  DELIVERY_COUNT_MAX,
+  type StateBatch,
+  type StateChanges,
+  type StoredRecords,
+  type StoredState,
+} from './share/state-batch.ts';
 export { MarkerSender, type TransactionEnd } from './transactions/marker-sender.ts';
 export { PartitionJoiner } from './transactions/partition-joiner.ts';
 export {

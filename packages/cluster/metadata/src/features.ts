@@ -42,20 +42,23 @@ const TUNING_LEVEL = 10;
  */
 const SCALE_LEVEL = 11;
 
+/** Level at which the state of a share group stores many delayed records as one batch, and has totals. */
+const QUEUES_LEVEL = 12;
+
 /**
  * Levels that this version reads and writes. Level 1: the records of the first release. Level 2: {@link allowsDirectWrites}. Level 3:
  * {@link confirmsLeadership}. Level 4: {@link namesListeners}. Level 5: {@link allowsCompaction}. Level 6: {@link
  * allowsTransactions}, {@link allowsServerAssignment}, {@link allowsShareGroups}. Level 7: {@link allowsSecurityRecords}.
  * Level 8: {@link allowsDeploymentFeatures}. Level 9: {@link allowsSchemaValidation}. Level 10: {@link allowsTuningConfigs}.
- * Level 11: {@link allowsPooledFiles}, {@link allowsManyPartitions}.
+ * Level 11: {@link allowsPooledFiles}, {@link allowsManyPartitions}. Level 12: {@link allowsFoldedDelays}.
  * A level is added with each new record, field or frame that an older version would not understand.
  */
 export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
-  { name: METADATA_VERSION, minLevel: 1, maxLevel: SCALE_LEVEL },
+  { name: METADATA_VERSION, minLevel: 1, maxLevel: QUEUES_LEVEL },
 ];
 
 /** The level with which a new cluster starts. */
-export const METADATA_VERSION_DEFAULT: number = SCALE_LEVEL;
+export const METADATA_VERSION_DEFAULT: number = QUEUES_LEVEL;
 
 /**
  * Whether the levels in force allow direct writes: every registered broker can then read such a directory after a
@@ -123,6 +126,11 @@ export function allowsPooledFiles(features: ReadonlyMap<string, number>): boolea
 /** Whether the levels in force allow 100,000 partitions: every node can then read a batch that changes them all. */
 export function allowsManyPartitions(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= SCALE_LEVEL;
+}
+
+/** Whether the levels in force allow delayed batches and totals in the states of share groups: every broker reads them. */
+export function allowsFoldedDelays(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= QUEUES_LEVEL;
 }
 
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {

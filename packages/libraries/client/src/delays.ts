@@ -1,5 +1,12 @@
 import { parseDurationMs, utf8DecodeLossy, utf8Encode } from '@moldau/base';
-import { DELIVER_AFTER, DELIVER_AT, parseDeliverAfter, parseDeliverAt, type RecordHeader } from '@moldau/records';
+import {
+  DELIVER_AFTER,
+  DELIVER_AT,
+  isImplausibleTime,
+  parseDeliverAfter,
+  parseDeliverAt,
+  type RecordHeader,
+} from '@moldau/records';
 import { kindOf } from './checks.ts';
 import { MoldauError } from './errors.ts';
 
@@ -18,8 +25,6 @@ export interface DelayOptions {
 
 /** Thirty years. A higher number is a time, not a duration. */
 const DELAY_MS_MAX = 30 * 365 * 86_400_000;
-/** A time in 1973. A lower number, except 0, is a time in seconds or a duration. */
-const UNIX_MS_MIN = 100_000_000_000;
 /** Characters of a wrong value that an error quotes. */
 const QUOTED_LENGTH_MAX = 80;
 const DURATIONS = 'write a duration such as 500ms, 30s, 15m, 1h30m or 2d';
@@ -75,7 +80,7 @@ function unixMsOf(topic: string, at: DelayOptions['at']): number {
 
 function plausibleTime(text: string): number | undefined {
   const unixMs = parseDeliverAt(text);
-  return unixMs !== undefined && unixMs > 0 && unixMs < UNIX_MS_MIN ? undefined : unixMs;
+  return unixMs !== undefined && isImplausibleTime(unixMs) ? undefined : unixMs;
 }
 
 function header(name: string, text: string): RecordHeader {

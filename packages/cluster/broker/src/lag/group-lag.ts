@@ -1,9 +1,9 @@
 import { getOrCreate, type NodeId, type Offset, type Ports, type TopicId, yieldToIo } from '@moldau/base';
 import { BrokerChannels, type GroupProgress } from '@moldau/coordinators';
 import { type ClusterImage, type PartitionState, topicByName } from '@moldau/metadata';
+import { NO_RECORD, TIME_UNKNOWN } from '../service/record-times.ts';
 import type { GroupPositions, Position } from './lag-metrics.ts';
 import { LeaderSurvey } from './leader-survey.ts';
-import { NO_RECORD, TIME_UNKNOWN } from './record-times.ts';
 
 // Finds the lag of the groups that this broker coordinates, when it is scraped. Nothing runs between scrapes.
 //

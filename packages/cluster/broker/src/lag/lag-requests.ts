@@ -1,9 +1,9 @@
 import { RequestError, type RpcHandler, type Timers, type TopicId, unaryHandler, yieldToIo } from '@moldau/base';
 import { ApiService, type LagPosition, LagService } from '@moldau/proto';
 import { isLedHere } from '../service/leadership.ts';
+import { nextRecordTime, TIME_UNKNOWN } from '../service/record-times.ts';
 import type { RequestContext } from '../service/request-context.ts';
 import type { Services } from '../service/services.ts';
-import { nextRecordTime, TIME_UNKNOWN } from './record-times.ts';
 
 /** Maximum number of partitions or positions in one request. */
 export const LAG_ITEMS_MAX = 1_000;

@@ -2,6 +2,7 @@ import type { RpcHandler, RpcListener } from '@moldau/base';
 import { CallLogins } from '../grpc/call-logins.ts';
 import { grpcHandlers } from '../grpc/handlers.ts';
 import { logDirHandlers } from '../grpc/log-dir-requests.ts';
+import { queueHandlers } from '../grpc/queue-requests.ts';
 import { shareStartHandlers } from '../grpc/share-starts.ts';
 import { shareHandler } from '../grpc/share-stream.ts';
 import { trafficHandler } from '../grpc/traffic-requests.ts';
@@ -83,6 +84,7 @@ export class Listeners {
       trafficHandler(services, counters, () => replicas.topicCounters()),
       shareHandler(services, share, ports.random),
       ...shareStartHandlers(services, share),
+      ...queueHandlers(services, share, coordinators.shareStates),
       ...logDirHandlers(ports.disk, authorizer, directories, requests.image, (name) => upkeep.replace(name)),
     ];
   }

@@ -1,25 +1,39 @@
-import { ByteReader, MalformedBytesError, utf8Decode } from '@moldau/base';
+import { ByteReader, MalformedBytesError, type Offset, utf8Decode } from '@moldau/base';
 import {
   type BatchHeader,
   DELIVER_AFTER,
   DELIVER_AT,
   isAppendTime,
+  isImplausibleTime,
   parseDeliverAfter,
   parseDeliverAt,
 } from '@moldau/records';
-import type { ReadRecords } from './share-partition.ts';
+import type { ReadRecords } from './delayed-runs.ts';
 
 /** Records visited in one step: about 1 ms. */
 const RECORDS_PER_STEP = 10_000;
+
+/** A header that should delay its record, but has a value that cannot be read. */
+export interface UnreadableDelay {
+  readonly offset: Offset;
+  readonly header: string;
+  readonly value: string;
+}
 
 /**
  * Returns when the records of a batch are due, as runs in order. Reads only the headers of the records. Runs in steps,
  * between which the event loop can do other work.
  *
+ * Stored states rely on these times (`delayed-runs.ts`). To give a stored record another time needs a new level.
+ *
  * @param records the decompressed records of the batch, without its header
  * @throws MalformedBytesError
  */
-export function* deliveryTimes(records: Uint8Array, header: BatchHeader): Generator<void, ReadRecords[]> {
+export function* deliveryTimes(
+  records: Uint8Array,
+  header: BatchHeader,
+  unreadable: (delay: UnreadableDelay) => void = () => undefined,
+): Generator<void, ReadRecords[]> {
   const reader = new ByteReader(records);
   const runs: ReadRecords[] = [];
   const add = (lastDelta: number, due: ReadRecords['due']): void => {
@@ -41,7 +55,7 @@ export function* deliveryTimes(records: Uint8Array, header: BatchHeader): Genera
     skipNullable(reader);
     skipNullable(reader);
     const timestampMs = isAppendTime(header) ? header.maxTimestamp : header.baseTimestamp + timestampDelta;
-    add(offsetDelta, dueOf(reader, timestampMs));
+    add(offsetDelta, dueOf(reader, { offset: header.baseOffset + offsetDelta, timestampMs }, unreadable));
     if (reader.position !== end) throw new MalformedBytesError('the fields of a record do not end with it');
     nextDelta = offsetDelta + 1;
     if (index % RECORDS_PER_STEP === RECORDS_PER_STEP - 1) yield;
@@ -51,7 +65,11 @@ export function* deliveryTimes(records: Uint8Array, header: BatchHeader): Genera
 }
 
 /** Reads the headers of a record. A header that cannot be read delays nothing: the record must not get lost. */
-function dueOf(reader: ByteReader, timestampMs: number): number {
+function dueOf(
+  reader: ByteReader,
+  { offset, timestampMs }: { readonly offset: Offset; readonly timestampMs: number },
+  unreadable: (delay: UnreadableDelay) => void,
+): number {
   let dueMs = 0;
   for (let count = reader.varint(); count > 0; count--) {
     const nameBytes = reader.varint();
@@ -64,11 +82,11 @@ function dueOf(reader: ByteReader, timestampMs: number): number {
     const name = decodeText(reader.bytes(nameBytes));
     const valueBytes = reader.varint();
     const value = valueBytes < 0 ? '' : decodeText(reader.bytes(valueBytes));
-    if (name === DELIVER_AT) dueMs = parseDeliverAt(value) ?? dueMs;
-    else if (name === DELIVER_AFTER) {
-      const delayMs = parseDeliverAfter(value);
-      if (delayMs !== undefined) dueMs = Math.max(0, timestampMs) + delayMs;
-    }
+    if (name !== DELIVER_AT && name !== DELIVER_AFTER) continue;
+    const ms = name === DELIVER_AT ? parseDeliverAt(value) : parseDeliverAfter(value);
+    if (ms !== undefined) dueMs = name === DELIVER_AT ? ms : Math.max(0, timestampMs) + ms;
+    const isMisread = ms === undefined || (name === DELIVER_AT ? isImplausibleTime(ms) : !Number.isSafeInteger(dueMs));
+    if (isMisread) unreadable({ offset, header: name, value });
   }
   return Number.isSafeInteger(dueMs) ? dueMs : 0;
 }

@@ -10,7 +10,7 @@ import { readFault } from '../service/fetch.ts';
 import { recordByTime } from '../service/record-by-time.ts';
 import type { TurnTask } from '../turn.ts';
 import { DeadLetters } from './dead-letters.ts';
-import type { ShareContext } from './share-context.ts';
+import { type ShareContext, shareRules } from './share-context.ts';
 import {
   type Acknowledgement,
   type AcquiredRecords,
@@ -19,6 +19,7 @@ import {
   type ShareRules,
 } from './share-partition.ts';
 import { isAborted, readBatch } from './share-readings.ts';
+import { ShareWarnings } from './share-warnings.ts';
 
 // One partition of a share group on the leader of the partition:
 //
@@ -114,12 +115,18 @@ export class LedSharePartition implements PartitionReader, TurnTask {
    * delay a request forever.
    */
   readonly #queue = new Map<RecordsRequest, number>();
+  readonly #warnings: ShareWarnings;
+  /** The total of deleted records at the last warning. */
+  #deleted = 0;
   #answers: WaitingResponse[] = [];
   #state: SharePartition | undefined;
   #stateEpoch = 0;
   #sequence = 0;
   /** Mean size of a record in the last read. A member that wants few records must not cost a large read. */
   #recordBytes = READ_BYTES_MAX;
+  /** Whether the last read found only records that wait, and whether it was one of restored records. */
+  #isSkipping = false;
+  #hasReadRestored = false;
   #leaseEndMs = Number.NEGATIVE_INFINITY;
   #predecessorEndMs = Number.NEGATIVE_INFINITY;
   #isRenewing = false;
@@ -146,6 +153,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#start = start;
     this.#firstEnd = partition.log.endOffset;
     this.#ended = ended;
+    this.#warnings = new ShareWarnings(context, key.groupId, partition);
     partition.addConsumer(this);
     this.#open().catch(context.requests.stopProcess);
   }
@@ -179,8 +187,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   }
 
   get #rules(): ShareRules {
-    const { config } = this;
-    return { ...config, hasDeadLetters: config.deadLetterTopic !== '' };
+    return shareRules(this.#context, this.config);
   }
 
   get #letters(): DeadLetters {
@@ -273,6 +280,16 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#state.rules = this.#rules;
     if (stalledMs > 0 && this.#state.locks > 0) this.#state.extendLocks(stalledMs);
     if (this.#state.tick(now)) this.#context.requests.turn.send(this);
+    const unread = this.partition.highWatermark - this.#state.endOffset;
+    if (this.#state.isFull && unread > 0) this.#warnings.full(unread, this.#state.runs);
+    this.#warn();
+  }
+
+  #warn(): void {
+    const deleted = this.#state?.totals.deleted ?? this.#deleted;
+    this.#warnings.deleted(deleted - this.#deleted);
+    this.#deleted = deleted;
+    this.#warnings.flush(this.#hasEnded);
   }
 
   moved(): void {
@@ -287,6 +304,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   end(reason: { readonly code: ErrorCode; readonly message: string }): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
+    this.#warn();
     this.partition.removeConsumer(this);
     this.#endOpening(reason);
     for (const { done } of this.#answers.splice(0)) done(reason.code);
@@ -326,14 +344,21 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         return;
       }
       state.logStartsAt(this.partition.log.startOffset);
-      const from = state.next(this.#now());
       const end = this.config.isCommittedOnly ? this.partition.lastStableOffset : this.partition.highWatermark;
-      if (from === undefined || from >= end) return;
+      const now = this.#now();
+      const [next, restored] = [state.next(now) ?? end, state.nextRestored(now) ?? end];
+      // The two take turns, so that deliveries go on while the delayed records are read again.
+      const readsRestored = restored < end && (next >= end || !this.#hasReadRestored);
+      const from = readsRestored ? restored : next;
+      if (from >= end) return;
       if (sinceMs >= this.#leaseEndMs) {
         this.#renewLease(state);
         return;
       }
-      const read = this.#read(from, end, Math.min(wanted.bytesMax, READ_AHEAD * wanted.recordsMax * this.#recordBytes));
+      this.#hasReadRestored = readsRestored;
+      const isSearch = readsRestored || (this.#isSkipping && state.isNew(from));
+      const bytes = isSearch ? READ_BYTES_MAX : READ_AHEAD * wanted.recordsMax * this.#recordBytes;
+      const read = this.#read(from, end, Math.min(wanted.bytesMax, bytes));
       if (read instanceof Promise) {
         this.#isReading = true;
         read.then((ready) => this.#readEnded(ready)).catch((error: unknown) => this.#readFailed(error));
@@ -400,11 +425,14 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     const records = batches.reduce((sum, { header }) => sum + header.recordCount, 0);
     if (records > 0) this.#recordBytes = Math.ceil(read.bytes / records);
     const later: Promise<void>[] = [];
+    const isNew = (offset: Offset): boolean => this.#state?.isNew(offset) === true;
     const times = batches.map((batch, index) => {
       if (this.#state?.hasRead(batch.header.baseOffset, batchEndOffset(batch.header))) return [];
       if (isAborted(batch.header, read.aborted ?? []))
         return [{ end: batchEndOffset(batch.header), due: 'absent' }] as const;
-      const known = readBatch(this.#context, batch.part, batch);
+      const known = readBatch(this.#context, batch.part, batch, (delay) => {
+        if (isNew(delay.offset)) this.#warnings.unreadable(delay);
+      });
       if (!(known instanceof Promise)) return known;
       later.push(
         known.then((ready) => {
@@ -418,6 +446,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       for (const [index, { header }] of batches.entries()) {
         // Compaction leaves gaps between batches.
         this.#state?.read(next, [{ end: header.baseOffset, due: 'absent' }]);
+        this.#warnings.checkRetention(header, times[index] ?? [], isNew);
         this.#state?.read(header.baseOffset, times[index] ?? []);
         next = batchEndOffset(header);
       }
@@ -440,6 +469,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       const { recordsMax, isWholeBatches } = wanted;
       const of = { first: from, end: read.nextOffset, recordsMax, ...(isWholeBatches && { batchEnds }) };
       const acquired = this.#state?.acquire(request.memberId, of, this.#now()) ?? [];
+      this.#isSkipping = acquired.length === 0;
       if (acquired.length === 0) {
         // All of them wait for their time. The request keeps its place.
         const others = [...this.#queue];
@@ -484,6 +514,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         }
         if (this.#hasEnded) return;
         this.#state = new SharePartition(this.#rules, { ...opened, startOffset });
+        this.#deleted = this.#state.totals.deleted;
         this.#state.logStartsAt(this.partition.log.startOffset);
         this.#endOpening(undefined);
         this.#context.requests.turn.send(this);

@@ -10,6 +10,9 @@ export interface Run<S> {
 /** A number by which runs are searched. Results are kept for each function, so it must be a constant. */
 export type Measure<S> = (state: S) => number;
 
+/** Returns the state of two neighbours as one run of this length; undefined when they must stay apart. */
+type Join<S> = (left: S, right: S, length: number) => S | undefined;
+
 /** A change copies one block, and a search skips whole blocks. About the square root of the limit of runs. */
 const BLOCK_RUNS_MAX = 128;
 
@@ -26,14 +29,13 @@ interface Block<S> {
  * runs, not with the number of records. States are immutable; neighbours with equal states are joined.
  */
 export class RecordRuns<S> {
-  readonly #join: (left: S, right: S) => S | undefined;
+  readonly #join: Join<S>;
   readonly #blocks: Block<S>[] = [];
   #count = 0;
   #startOffset: Offset;
   #endOffset: Offset;
 
-  /** @param join returns the state of two neighbours as one run; undefined when they must stay apart */
-  constructor(startOffset: Offset, join: (left: S, right: S) => S | undefined) {
+  constructor(startOffset: Offset, join: Join<S>) {
     this.#join = join;
     this.#startOffset = startOffset;
     this.#endOffset = startOffset;
@@ -94,6 +96,15 @@ export class RecordRuns<S> {
     this.#replace(first, end, changed);
   }
 
+  /** Replaces the records of these runs, which follow each other without gaps. They may reach behind the end offset. */
+  set(runs: readonly Run<S>[]): void {
+    const [first, end] = [runs[0]?.first, runs.at(-1)?.end];
+    if (first === undefined || end === undefined) return;
+    assert(first >= this.#startOffset && first <= this.#endOffset, 'runs have no gaps', { first, end });
+    this.#replace(first, end, runs);
+    this.#endOffset = Math.max(this.#endOffset, end);
+  }
+
   /** Forgets the records below the offset. The remaining ones begin there, even if there are none. */
   startAt(offset: Offset): void {
     if (offset <= this.#startOffset) return;
@@ -126,7 +137,7 @@ export class RecordRuns<S> {
     const joined: Run<S>[] = [];
     for (const run of runs) {
       const before = joined.at(-1);
-      const state = before && this.#join(before.state, run.state);
+      const state = before && this.#join(before.state, run.state, run.end - before.first);
       if (before === undefined || state === undefined) joined.push(run);
       else joined[joined.length - 1] = { first: before.first, end: run.end, state };
     }

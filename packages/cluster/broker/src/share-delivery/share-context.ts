@@ -1,8 +1,10 @@
 import type { Ports, ProducerId, RecentlyUsed } from '@moldau/base';
 import type { BrokerChannels, ShareStateClient } from '@moldau/coordinators';
+import { allowsFoldedDelays, type ShareGroupConfig } from '@moldau/metadata';
 import type { ControllerAccess } from '../controller-link/controller-requests.ts';
 import type { RequestContext } from '../service/request-context.ts';
 import type { ShareCounters } from './share-counters.ts';
+import type { ShareRules } from './share-partition.ts';
 
 /** Dependencies that all share partitions of a broker share. */
 export interface ShareContext extends Pick<Ports, 'compression' | 'timers' | 'random'> {
@@ -15,4 +17,10 @@ export interface ShareContext extends Pick<Ports, 'compression' | 'timers' | 'ra
   readonly counters: ShareCounters;
   /** The errors that workers have reported for records that wait for their dead letters. */
   readonly letterErrors: RecentlyUsed<string, string>;
+}
+
+/** Returns the rules in force for a group with these configs. */
+export function shareRules({ requests }: ShareContext, config: ShareGroupConfig): ShareRules {
+  const foldsDelays = allowsFoldedDelays(requests.image().features);
+  return { ...config, hasDeadLetters: config.deadLetterTopic !== '', foldsDelays };
 }

@@ -9,4 +9,9 @@ export class ShareCounters {
   deadLettersWithoutContent = 0;
   /** Records that waited for their dead letter when the topic was removed from the configs of the group. */
   deadLettersFailed = 0;
+  /** Delays in headers that cannot be read, and those that are longer than the retention of their topic. */
+  unreadableDelays = 0;
+  delaysBeyondRetention = 0;
+  /** Records that were deleted from the log before they were done. */
+  deletedRecords = 0;
 }

@@ -1,10 +1,11 @@
-import { type MetricSample, type Ports, RecentlyUsed } from '@moldau/base';
+import { type MetricSample, type Ports, RecentlyUsed, RequestError } from '@moldau/base';
 import {
   coordinatorKey,
   GROUP_ID_LENGTH_MAX,
   type SharePartitionKey,
   type ShareSettings,
   type ShareStateClient,
+  type StoredRecords,
 } from '@moldau/coordinators';
 import {
   allowsShareGroups,
@@ -13,14 +14,16 @@ import {
   type ShareGroupConfig,
   shareGroupConfig,
 } from '@moldau/metadata';
-import type { ClusterProblem } from '@moldau/proto';
+import type { ClusterProblem, QueueCounts } from '@moldau/proto';
 import type { Access, Denial } from '../authorization/access.ts';
-import { notLedHere } from '../service/leadership.ts';
+import { isLedHere, notLedHere } from '../service/leadership.ts';
 import { deadLetterProblems } from './dead-letter-problems.ts';
 import { LedSharePartition, type ShareStart } from './led-share-partition.ts';
-import type { ShareContext } from './share-context.ts';
+import { queueCounts } from './queue-counts.ts';
+import { type ShareContext, shareRules } from './share-context.ts';
 import { ShareCounters } from './share-counters.ts';
 import { shareSamples } from './share-metrics.ts';
+import { SharePartition } from './share-partition.ts';
 import { ShareSessions } from './share-sessions.ts';
 
 /** Errors of workers that are kept until their dead letters are written. Above it the oldest letters get none. */
@@ -111,6 +114,36 @@ export class ShareDelivery {
     return led;
   }
 
+  /**
+   * Counts the records of a group in a partition that this broker leads.
+   *
+   * @param stored counts while no member reads the partition
+   * @param readMs time for which the log may be read
+   * @throws RequestError
+   */
+  async count(key: SharePartitionKey, stored: StoredRecords, readMs: number): Promise<QueueCounts> {
+    const { requests } = this.#context;
+    const partition = requests.partition(key.topicId, key.partition);
+    if (!isLedHere(partition) || !partition.leader.reachedEpochStart) {
+      throw new RequestError(
+        'NOT_LEADER_OR_FOLLOWER',
+        'this broker does not lead the partition, or only since a moment',
+      );
+    }
+    const config = this.configOf(key.groupId);
+    const led = this.#led.get(coordinatorKey(key));
+    // No leader has delivered from a state without a start offset.
+    const startOffset = stored.startOffset < 0 ? partition.highWatermark : stored.startOffset;
+    const state = led?.state ?? new SharePartition(shareRules(this.#context, config), { ...stored, startOffset });
+    state.logStartsAt(partition.log.startOffset);
+    const members = led?.members.size ?? 0;
+    return await queueCounts(
+      this.#context,
+      { partition, state, members, isCommittedOnly: config.isCommittedOnly },
+      readMs,
+    );
+  }
+
   /** Makes the records of a member available for others, after it has left or lost its connection. */
   leave(groupId: string, memberId: string): void {
     for (const led of this.#led.values()) {
@@ -134,7 +167,7 @@ export class ShareDelivery {
   }
 
   samples(): Iterable<MetricSample> {
-    return shareSamples(this.#led.values(), this.sessions.count, this.#counters);
+    return shareSamples(this.#led.values(), this.sessions.count, this.#counters, this.#context.requests.clock.wallMs());
   }
 
   close(): void {

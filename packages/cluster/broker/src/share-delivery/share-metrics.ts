@@ -1,5 +1,6 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
 import type { LedSharePartition } from './led-share-partition.ts';
+import { QueueTally } from './queue-tally.ts';
 import type { ShareCounters } from './share-counters.ts';
 
 /** Metrics of the share groups that this broker delivers records to. Computed at each scrape. */
@@ -7,9 +8,12 @@ export function* shareSamples(
   led: Iterable<LedSharePartition>,
   sessions: number,
   counters: ShareCounters,
+  wallMs: number,
 ): Iterable<MetricSample> {
   let [partitions, locks, runs, waiting] = [0, 0, 0, 0];
+  const tally = new QueueTally(wallMs);
   for (const { state } of led) {
+    state?.count(tally);
     partitions++;
     locks += state?.locks ?? 0;
     runs += state?.runs ?? 0;
@@ -23,12 +27,28 @@ export function* shareSamples(
   );
   yield gauge(`${metrics}_sessions`, 'Members of share groups that fetch with the Kafka API', sessions);
   yield gauge(`${metrics}_acquired_records`, 'Records that members have acquired', locks);
+  yield gauge(`${metrics}_delayed_records`, 'Records that were read and wait for their time or a retry', tally.delayed);
   yield gauge(`${metrics}_runs`, 'Runs of records with the same state, which the memory grows with', runs);
   yield counter(`${metrics}_deliveries_total`, 'Records delivered to members of share groups', counters.deliveries);
   yield counter(
     `${metrics}_acknowledgements_total`,
     'Records whose acknowledgement was stored, of any type',
     counters.acknowledgements,
+  );
+  yield counter(
+    `${metrics}_unreadable_delays_total`,
+    'Headers deliver-at and deliver-after that cannot be read, and delay nothing',
+    counters.unreadableDelays,
+  );
+  yield counter(
+    `${metrics}_delays_beyond_retention_total`,
+    'Records that are delayed for longer than retention.ms of their topic',
+    counters.delaysBeyondRetention,
+  );
+  yield counter(
+    `${metrics}_deleted_records_total`,
+    'Records that were deleted from the log before their share group had finished them',
+    counters.deletedRecords,
   );
   yield counter(`${metrics}_dead_letters_total`, 'Records copied to dead-letter topics', counters.deadLetters);
   yield gauge(`${metrics}_dead_letters_waiting`, 'Records that are given up and wait for their dead letter', waiting);

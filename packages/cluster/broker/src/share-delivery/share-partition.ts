@@ -1,6 +1,18 @@
-import { assert, type ErrorCode, type Offset } from '@moldau/base';
-import { DELIVERY_COUNT_MAX, type StateBatch, type StateChanges, type StoredState } from '@moldau/coordinators';
+import { assert, type ErrorCode, type Offset, present } from '@moldau/base';
+import { DELIVERY_COUNT_MAX, type StateChanges, type StoredRecords } from '@moldau/coordinators';
+import type { ShareTotals } from '@moldau/proto';
+import { firstDue, folded, fromOffset, joinedDelayed, type ReadRecords, readState, woken } from './delayed-runs.ts';
+import type { QueueTally } from './queue-tally.ts';
 import { RecordRuns, type Run } from './record-runs.ts';
+import {
+  isDone,
+  joinedEqual,
+  needsReading,
+  type RecordState,
+  restoredState,
+  storedState,
+  UNREAD,
+} from './record-state.ts';
 
 // The delivery state of one share group in one partition. Pure: takes requests and times, returns results.
 //
@@ -10,16 +22,18 @@ import { RecordRuns, type Run } from './record-runs.ts';
 //
 // Records below the start offset are acknowledged or archived. Records from the end offset on are unread: whether they
 // exist, and when they are due, is known when their batch has been read. After a failover this is read again, so that
-// such records need no stored state.
+// such records need no stored state. Records with a delay wait in the runs of `delayed-runs.ts` until they are acquired.
 //
 // This object never goes back: a change counts at once, and the leader stores it as often as necessary. The member gets
 // its response when the change is stored. A failover before that delivers the record again.
 
 /**
- * Maximum number of runs. Above it no record behind the end offset is read. It bounds the records that wait for their
- * time: each one with a time of its own is a run.
+ * Maximum number of runs. Above it no record behind the end offset is read. It bounds the records that wait: a run has
+ * one that waits for its retry, or up to 1,024 that are delayed.
  */
 const RUNS_MAX = 20_000;
+/** Above it delayed records stay in their runs. It is higher, because a full partition must split runs to get empty. */
+const RUNS_WITH_WOKEN_MAX = 30_000;
 
 /** The outcome that a member reports for records. `gap`: they do not exist. */
 export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
@@ -49,13 +63,6 @@ export interface DeadRecord {
 
 export type AcknowledgeResult = { readonly error: ErrorCode } | { readonly error: undefined; readonly change: number };
 
-/** The due time of the records up to `end`, from their batch. */
-export interface ReadRecords {
-  readonly end: Offset;
-  /** Unix time in ms at which they are due; 0: at once; `absent`: they do not exist or must not be delivered. */
-  readonly due: number | 'absent';
-}
-
 /** A request for records of `[first, end)`. */
 export interface Acquisition {
   readonly first: Offset;
@@ -75,6 +82,8 @@ export interface ShareRules {
   readonly locksMax: number;
   /** Whether records that are given up are copied to a dead-letter topic. */
   readonly hasDeadLetters: boolean;
+  /** Whether the stored state may have delayed runs and totals. Otherwise each record with a time of its own is a run. */
+  readonly foldsDelays: boolean;
 }
 
 /** The two clocks: locks use the monotonic one, due times the wall clock. */
@@ -83,22 +92,18 @@ export interface ShareNow {
   readonly wallMs: number;
 }
 
-interface RecordState {
-  readonly kind: StoredState | 'unread' | 'acquired';
-  readonly deliveryCount: number;
-  readonly dueMs: number;
-  /** The member that has acquired the records; empty for others. */
-  readonly memberId: string;
-  /** Monotonic time at which the lock ends; 0 without a lock. */
-  readonly lockEndMs: number;
-  /** Number of the last change that must be stored; 0: none. */
-  readonly change: number;
+/** Records `[first, end)` whose headers must be read to count them. */
+export interface UncountedRecords {
+  readonly first: Offset;
+  readonly end: Offset;
+  /** Those with an earlier time are done. */
+  readonly dueMsMin: number;
+  /** Number of the others, as far as it is known without reading. */
+  readonly count: number;
 }
 
-const UNREAD: RecordState = { kind: 'unread', deliveryCount: 0, dueMs: 0, memberId: '', lockEndMs: 0, change: 0 };
-
 export class SharePartition {
-  rules: ShareRules;
+  #rules: ShareRules;
   readonly #runs: RecordRuns<RecordState>;
   /** Records below it were deleted from the log. They are not delivered, and no acknowledgement of them is rejected. */
   #logStart: Offset = 0;
@@ -106,18 +111,39 @@ export class SharePartition {
   #storedChange = 0;
   #storedStart: Offset;
   #locks = 0;
+  #givenUp: number;
+  #deleted: number;
 
-  /** Restores the stored state. The batches are in order and do not overlap. */
-  constructor(rules: ShareRules, stored: { readonly startOffset: Offset; readonly batches: readonly StateBatch[] }) {
-    this.rules = rules;
+  /** Restores the stored state. */
+  constructor(rules: ShareRules, stored: StoredRecords) {
+    this.#rules = rules;
     this.#storedStart = stored.startOffset;
-    this.#runs = new RecordRuns(stored.startOffset, mergeStates);
-    for (const { first, end, state: kind, deliveryCount, dueMs } of stored.batches) {
-      if (end <= this.#runs.endOffset) continue;
-      this.#runs.append(first, UNREAD);
-      this.#runs.append(end, { ...UNREAD, kind, deliveryCount, dueMs });
+    this.#givenUp = stored.totals?.givenUp ?? 0;
+    this.#deleted = stored.totals?.deleted ?? 0;
+    this.#runs = new RecordRuns(stored.startOffset, (left, right, length) => {
+      if (left.kind !== 'delayed' && right.kind !== 'delayed') return joinedEqual(left, right);
+      return joinedDelayed(left, right, { length, runs: this.runs });
+    });
+    for (const batch of stored.batches) {
+      if (batch.end <= this.#runs.endOffset) continue;
+      this.#runs.append(batch.first, UNREAD);
+      this.#runs.append(batch.end, restoredState(batch));
     }
     this.#advance();
+  }
+
+  get rules(): ShareRules {
+    return this.#rules;
+  }
+
+  set rules(rules: ShareRules) {
+    const beginsToFold = rules.foldsDelays && !this.#rules.foldsDelays;
+    this.#rules = rules;
+    if (!beginsToFold) return;
+    // The records that wait are read again, and then take fewer runs.
+    this.#runs.update(this.startOffset, this.endOffset, (state) => {
+      return state.kind === 'available' && state.deliveryCount === 0 && state.dueMs > 0 ? UNREAD : state;
+    });
   }
 
   /** All records below it are acknowledged or archived. */
@@ -147,44 +173,83 @@ export class SharePartition {
     return count;
   }
 
+  /** Records that were given up, and records that were deleted from the log before they were done. */
+  get totals(): ShareTotals {
+    return { givenUp: this.#givenUp, deleted: this.#deleted };
+  }
+
+  /** Whether no record behind the end offset may be read now. */
+  get isFull(): boolean {
+    return this.#runs.count >= RUNS_MAX;
+  }
+
   /**
    * Returns the first record that may be acquired now, or must be read to find out. Undefined when all known records are
-   * acquired, done or wait, and no more may be read.
+   * acquired, done or wait, and no more may be read. It leaves out those of {@link nextRestored}.
    */
   next({ wallMs }: ShareNow): Offset | undefined {
     if (this.#locks >= this.rules.locksMax) return undefined;
-    const [ready] = this.#runs.atMost(readyMs, wallMs);
-    if (ready !== undefined) return ready.first;
-    return this.#runs.count < RUNS_MAX ? this.#runs.endOffset : undefined;
+    const [ready] = this.#runs.atMost(this.#mayWake ? readyMs : availableMs, wallMs);
+    if (ready === undefined) return this.isFull ? undefined : this.#runs.endOffset;
+    return ready.state.waiting === undefined ? ready.first : firstDue(ready.state.waiting, wallMs);
+  }
+
+  /** Returns the start of the first restored run that must be read again, because one of its delayed records is due. */
+  nextRestored({ wallMs }: ShareNow): Offset | undefined {
+    const [due] = this.#runs.atMost(restoredMs, wallMs);
+    return due?.first;
   }
 
   /** Whether all records of `[first, end)` were read before. */
   hasRead(first: Offset, end: Offset): boolean {
-    for (const { state } of this.#runs.within(first, end)) if (state.kind === 'unread') return false;
+    for (const { state } of this.#runs.within(first, end)) if (needsReading(state)) return false;
     return end <= this.endOffset;
+  }
+
+  /** Whether the record is unread, also by earlier leaders as far as the stored state tells. */
+  isNew(offset: Offset): boolean {
+    const [run] = this.#runs.within(offset, offset + 1);
+    return offset >= this.endOffset || run?.state.kind === 'unread';
   }
 
   /** Adds what was read about the records from `first` on. Records that were read before keep their state. */
   read(first: Offset, records: readonly ReadRecords[]): void {
+    const end = records.at(-1)?.end ?? first;
     let from = Math.max(first, this.startOffset);
-    for (const { end, due } of records) {
-      if (end <= from) continue;
-      const isAbsent = due === 'absent';
-      const dueMs = isAbsent ? 0 : due;
-      const state: RecordState = { ...UNREAD, kind: isAbsent ? 'archived' : 'available', dueMs };
-      const known = Math.min(end, this.endOffset);
-      this.#runs.update(from, known, (before) => (before.kind === 'unread' ? state : before));
-      if (end > this.endOffset) {
-        this.#runs.append(from, UNREAD);
-        this.#runs.append(end, state);
+    if (from < end) this.#runs.append(end, UNREAD);
+    for (let at = 0; from < end; ) {
+      // Each change may join runs, so the next one is looked up again.
+      const [found] = this.#runs.within(from, end);
+      const run = present(found, 'a run at each offset');
+      const until = Math.min(run.end, end);
+      const part: ReadRecords[] = [];
+      for (let each = records[at]; each !== undefined; each = records[++at]) {
+        if (each.end > from) part.push(each.end > until ? { end: until, due: each.due } : each);
+        if (each.end >= until) break;
       }
-      from = end;
+      if (needsReading(run.state)) this.#runs.set(this.#afterReading(run, from, part));
+      from = until;
     }
     this.#advance();
   }
 
+  /** Adds the records that wait or are delayed to the tally. Returns those that cannot be told apart without reading. */
+  count(tally: QueueTally): UncountedRecords[] {
+    const uncounted: UncountedRecords[] = [];
+    for (const { first, end, state } of this.#runs.within()) {
+      const { kind, dueMs, passedMs, waitingCount, waiting } = state;
+      if (kind === 'available') tally.add(first, end - first, dueMs, Number.isFinite(passedMs) ? passedMs : 0);
+      else if (kind === 'unread') uncounted.push({ first, end, dueMsMin: 0, count: end - first });
+      else if (waiting !== undefined) tally.addEach(waiting);
+      else if (kind === 'delayed' && dueMs > tally.wallMs) tally.add(first, waitingCount, dueMs);
+      else if (kind === 'delayed') uncounted.push({ first, end, dueMsMin: dueMs, count: waitingCount });
+    }
+    return uncounted;
+  }
+
   /** Acquires available records for the member. */
   acquire(memberId: string, of: Acquisition, now: ShareNow): readonly AcquiredRecords[] {
+    this.#wake(of, now);
     const end = this.#endOfAcquisition(of, now);
     const acquired: AcquiredRecords[] = [];
     for (const run of this.#runs.within(of.first, end)) {
@@ -194,8 +259,8 @@ export class SharePartition {
     }
     const lockEndMs = now.ms + this.rules.lockMs;
     for (const { first, end: until, deliveryCount } of acquired) {
-      this.#runs.update(first, until, ({ change }) => {
-        return { kind: 'acquired', deliveryCount, dueMs: 0, memberId, lockEndMs, change };
+      this.#runs.update(first, until, (state) => {
+        return { ...state, kind: 'acquired', deliveryCount, dueMs: 0, memberId, lockEndMs };
       });
       this.#locks += until - first;
     }
@@ -227,9 +292,7 @@ export class SharePartition {
           this.#runs.update(begin, until, (state) => ({ ...state, lockEndMs }));
           continue;
         }
-        this.#locks -= until - begin;
-        this.#runs.update(begin, until, (state) => this.#after(state, type, { dueMs, change }));
-        this.#archiveDeleted(begin, until);
+        this.#unlock({ first: begin, end: until, state: run.state }, type, { dueMs, change });
       }
     }
     this.#advance();
@@ -254,7 +317,7 @@ export class SharePartition {
     const expired = [...this.#runs.atMost(unlockedMs, now.ms)];
     this.#release(expired);
     const [ready] = this.#runs.atMost(readyMs, now.wallMs);
-    return expired.length > 0 || ready !== undefined;
+    return expired.length > 0 || ready !== undefined || this.nextRestored(now) !== undefined;
   }
 
   /**
@@ -314,8 +377,14 @@ export class SharePartition {
     const isNews = this.#change > this.#storedChange || this.startOffset !== this.#storedStart;
     if (!isNews) return undefined;
     const changed = this.#runs.atMost(negatedChange, -(this.#storedChange + 1));
-    const batches = Array.from(changed, ({ first, end, state }) => ({ first, end, ...storedState(state) }));
-    return { change: this.#change, startOffset: this.startOffset, batches };
+    const { foldsDelays } = this.rules;
+    const batches = Array.from(changed, ({ first, end, state }) => ({
+      first,
+      end,
+      ...storedState(state, foldsDelays),
+    }));
+    const totals = foldsDelays && this.#givenUp + this.#deleted > 0 ? this.totals : undefined;
+    return { change: this.#change, startOffset: this.startOffset, batches, totals };
   }
 
   /** The changes are stored. */
@@ -353,34 +422,89 @@ export class SharePartition {
     return true;
   }
 
-  #after(
-    { deliveryCount }: RecordState,
+  /** Ends the lock of acquired records. */
+  #unlock(
+    { first, end, state: { deliveryCount, passedMs } }: Run<RecordState>,
     type: 'gap' | 'accept' | 'release' | 'reject',
     { dueMs, change }: { readonly dueMs: number; readonly change: number },
-  ): RecordState {
-    const state = { ...UNREAD, deliveryCount, change };
+  ): void {
     const isGivenUp = type === 'reject' || (type === 'release' && deliveryCount >= this.rules.deliveriesMax);
-    if (isGivenUp) return { ...state, kind: this.rules.hasDeadLetters ? 'archiving' : 'archived' };
-    if (type === 'release') return { ...state, kind: 'available', dueMs };
-    return { ...state, kind: type === 'accept' ? 'acknowledged' : 'archived' };
+    let state: RecordState = { ...UNREAD, kind: 'archived', deliveryCount, passedMs, change };
+    if (isGivenUp) {
+      this.#givenUp += end - first;
+      if (this.rules.hasDeadLetters) state = { ...state, kind: 'archiving' };
+    } else if (type === 'release') state = { ...state, kind: 'available', dueMs };
+    else if (type === 'accept') state = { ...state, kind: 'acknowledged' };
+    this.#locks -= end - first;
+    this.#runs.set([{ first, end, state }]);
+    this.#archiveDeleted(first, end);
   }
 
   #release(released: readonly Run<RecordState>[]): void {
     if (released.length === 0) return;
     const change = ++this.#change;
-    for (const { first, end } of released) {
-      this.#locks -= end - first;
-      this.#runs.update(first, end, (state) => this.#after(state, 'release', { dueMs: 0, change }));
-      this.#archiveDeleted(first, end);
-    }
+    for (const run of released) this.#unlock(run, 'release', { dueMs: 0, change });
     this.#advance();
+  }
+
+  /** The change that stores a run which needs no write of its own. */
+  get #nextChange(): number {
+    return this.#change + 1;
+  }
+
+  /** Whether delayed records may get runs of their own. They always may if nothing else would ever free a run. */
+  get #mayWake(): boolean {
+    if (this.#runs.count < RUNS_WITH_WOKEN_MAX) return true;
+    const [other] = this.#runs.atMost(zeroIfAvailableOrArchiving, 0);
+    return other === undefined;
+  }
+
+  /** Returns the runs for the records of `run` that were read, from `first` on. */
+  #afterReading(run: Run<RecordState>, first: Offset, records: readonly ReadRecords[]): Run<RecordState>[] {
+    const hasDelays = this.rules.foldsDelays && records.some(({ due }) => due !== 'absent' && due > 0);
+    if (hasDelays || run.state.kind === 'delayed') return folded(run, first, records, this.#nextChange);
+    return records.map(({ end, due }, index) => ({
+      first: records[index - 1]?.end ?? first,
+      end,
+      state: readState(due),
+    }));
+  }
+
+  /** Makes as many delayed records available as the acquisition may take. */
+  #wake({ first, end, recordsMax }: Acquisition, { wallMs }: ShareNow): void {
+    if (!this.#mayWake) return;
+    let left = Math.min(recordsMax, this.rules.locksMax - this.#locks);
+    for (let from = first; left > 0; ) {
+      const run = this.#firstOf(from, end, ({ waiting, dueMs }) => waiting !== undefined && dueMs <= wallMs);
+      if (run === undefined) return;
+      const { runs, count } = woken(run, { first, end, wallMs, recordsMax: left }, this.#nextChange);
+      this.#runs.set(runs);
+      left -= count;
+      from = run.end;
+    }
+  }
+
+  /** Returns the first such run that overlaps `[first, end)`. A change may join runs, so a list of them would not last. */
+  #firstOf(first: Offset, end: Offset, isWanted: (state: RecordState) => boolean): Run<RecordState> | undefined {
+    if (first < end) for (const run of this.#runs.within(first, end)) if (isWanted(run.state)) return run;
+    return undefined;
   }
 
   /** Ends those records of `[first, end)` that wait for a delivery, but are no longer in the log. */
   #archiveDeleted(first: Offset, end: Offset): void {
-    this.#runs.update(first, Math.min(end, this.#logStart), (state) => {
-      return state.kind === 'available' || state.kind === 'unread' ? { ...state, kind: 'archived', dueMs: 0 } : state;
-    });
+    const deletedEnd = Math.min(end, this.#logStart);
+    const change = this.#nextChange;
+    for (let from = first; ; ) {
+      const run = this.#firstOf(from, deletedEnd, ({ kind }) => ['available', 'unread', 'delayed'].includes(kind));
+      if (run === undefined) return;
+      const isDelayed = run.state.kind === 'delayed';
+      const [begin, until] = [isDelayed ? run.first : Math.max(from, run.first), Math.min(run.end, deletedEnd)];
+      const { rest, count } = isDelayed ? fromOffset(run, until, change) : { rest: [], count: until - begin };
+      const state: RecordState = { ...UNREAD, kind: 'archived', passedMs: run.state.passedMs, change };
+      this.#runs.set([{ first: begin, end: until, state }, ...rest]);
+      this.#deleted += count;
+      from = until;
+    }
   }
 
   /** Moves the start offset behind all records that are done. */
@@ -388,27 +512,22 @@ export class SharePartition {
     for (let { head } = this.#runs; head !== undefined && isDone(head.state); head = this.#runs.head) {
       this.#runs.startAt(head.end);
     }
+    this.#runs.startAt(this.#runs.head?.state.waiting?.offsets[0] ?? this.startOffset);
   }
 }
 
-/**
- * Returns the state of two neighbours as one run, which is stored again if either has changed. Records that are done are
- * joined however they ended: behind one waiting record they would otherwise use up the runs.
- */
-function mergeStates(left: RecordState, right: RecordState): RecordState | undefined {
-  const isSame =
-    left.kind === right.kind &&
-    left.deliveryCount === right.deliveryCount &&
-    left.dueMs === right.dueMs &&
-    left.memberId === right.memberId &&
-    left.lockEndMs === right.lockEndMs;
-  if (!isSame && !(isDone(left) && isDone(right))) return undefined;
-  return left.change >= right.change ? left : right;
+/** Unix time in ms from which the records may be acquired, or must be read. Delayed runs do not count. */
+function availableMs({ kind, dueMs }: RecordState): number {
+  return kind === 'available' || kind === 'unread' ? dueMs : Number.POSITIVE_INFINITY;
 }
 
-/** Unix time in ms from which the records may be acquired, or must be read. */
-function readyMs({ kind, dueMs }: RecordState): number {
-  return kind === 'available' || kind === 'unread' ? dueMs : Number.POSITIVE_INFINITY;
+/** The same with the delayed runs whose records are known. */
+function readyMs(state: RecordState): number {
+  return state.waiting === undefined ? availableMs(state) : state.dueMs;
+}
+
+function restoredMs({ kind, dueMs, waiting }: RecordState): number {
+  return kind === 'delayed' && waiting === undefined ? dueMs : Number.POSITIVE_INFINITY;
 }
 
 function unlockedMs({ kind, lockEndMs }: RecordState): number {
@@ -419,21 +538,14 @@ function zeroIfArchiving({ kind }: RecordState): number {
   return kind === 'archiving' ? 0 : 1;
 }
 
+function zeroIfAvailableOrArchiving({ kind }: RecordState): number {
+  return kind === 'available' || kind === 'archiving' ? 0 : 1;
+}
+
 function negatedChange({ change }: RecordState): number {
   return -change;
 }
 
-function isDone({ kind }: RecordState): boolean {
-  return kind === 'acknowledged' || kind === 'archived';
-}
-
 function isDue({ kind, dueMs }: RecordState, wallMs: number): boolean {
   return kind === 'available' && dueMs <= wallMs;
-}
-
-/** An acquired record is stored as it was before: after a failover it is delivered again. */
-function storedState({ kind, deliveryCount, dueMs }: RecordState): Omit<StateBatch, 'first' | 'end'> {
-  if (kind === 'acquired') return { state: 'available', deliveryCount: deliveryCount - 1, dueMs: 0 };
-  assert(kind !== 'unread', 'unread records have no changes');
-  return { state: kind, deliveryCount, dueMs };
 }

@@ -12,7 +12,16 @@ import {
   SubjectFilter,
 } from '@moldau/proto';
 import { type AclWorld, ANY_ACL, allow } from './acl-world.ts';
-import { batch, beginTransaction, commit, DIRECTORY_ID, joinAsConsumer, type Probe, produce } from './probe.ts';
+import {
+  batch,
+  beginTransaction,
+  commit,
+  DIRECTORY_ID,
+  joinAsConsumer,
+  type Probe,
+  produce,
+  setShareOffset,
+} from './probe.ts';
 
 const OFFSET = { topicId: '', partition: 0, offset: 0, leaderEpoch: -1, metadata: '' };
 const PRODUCED = ProduceItem.create({ acks: -1, timeoutMs: 1000 });
@@ -315,6 +324,11 @@ export const GRPC_PROBES: readonly Probe[] = [
       return timestamps[0] === -1 ? { errorCode: errorNumber('TOPIC_AUTHORIZATION_FAILED') } : timestamps;
     },
     { after: produce },
+  ],
+  [
+    'DescribeQueues',
+    ({ world, groupId }) => world.call(ShareApiService.describeQueues, { groupIds: [groupId] }),
+    { after: setShareOffset },
   ],
   ['DescribeTraffic', async ({ world }) => (await world.call(ApiService.describeTraffic, {})).topics],
   ['DescribeEvents, topic', ({ world, topic }) => eventsOf(world, { topic })],

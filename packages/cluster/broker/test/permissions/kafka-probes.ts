@@ -11,6 +11,7 @@ import {
   type Probe,
   produce,
   type Scene,
+  setShareOffset,
 } from './probe.ts';
 
 const FETCHED = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 1000 }];
@@ -549,13 +550,6 @@ function openShareSession({ world, groupId, topicId }: Scene) {
     batchSize: 10,
     forgottenTopicsData: [],
     topics: [{ topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches: [] }] }],
-  });
-}
-
-function setShareOffset({ world, groupId, topic }: Scene) {
-  return world.ask(kafka.alterShareGroupOffsets, 0, {
-    groupId,
-    topics: [{ topicName: topic, partitions: [{ partitionIndex: 0, startOffset: 0 }] }],
   });
 }
 

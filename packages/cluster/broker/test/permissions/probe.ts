@@ -70,3 +70,10 @@ export function beginTransaction({ world, transactionalId, producer, topic }: Sc
     v3AndBelowTopics: [{ name: topic, partitions: [0] }],
   });
 }
+
+export function setShareOffset({ world, groupId, topic }: Scene) {
+  return world.ask(kafka.alterShareGroupOffsets, 0, {
+    groupId,
+    topics: [{ topicName: topic, partitions: [{ partitionIndex: 0, startOffset: 0 }] }],
+  });
+}

@@ -20,12 +20,16 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 //   update    the same without the state epoch
 //   batch     i64 first offset, i64 last offset, i8 state, i16 delivery count, tags
 //
-// A record without a value is a deletion. Tag 0 of the value is the i64 sequence of the write, and tag 0 of a batch the
-// i64 Unix time at which it is due.
+// A record without a value is a deletion. Each tagged field is an i64:
+//
+//   value     0 sequence of the write; 1 and 2 the totals of records that were given up and deleted
+//   batch     0 Unix time at which it is due; 1 `passedMs`; 2 `waitingCount`
+//
+// Tags 1 and 2 and the state `delayed` need level 12 of `metadata.version`.
 
 const KEYS = ['snapshot', 'update'] as const;
 const VALUE_VERSION = 0;
-const TAG = 0;
+const TAG_COUNT = 3;
 const INT64_BYTES = 8;
 const UUID_BYTES = 16;
 const STATES: ReadonlyMap<StoredState, number> = new Map([
@@ -33,6 +37,7 @@ const STATES: ReadonlyMap<StoredState, number> = new Map([
   ['acknowledged', 2],
   ['archiving', 3],
   ['archived', 4],
+  ['delayed', 5],
 ]);
 const STATES_BY_NUMBER = new Map([...STATES].map(([state, number]) => [number, state]));
 
@@ -73,15 +78,15 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
   if (kind === 'snapshot') writer.int32(value.stateEpoch);
   writer.int32(value.leaderEpoch).int64(value.startOffset);
   unsigned(writer, value.batches.length + 1);
-  for (const { first, end, state, deliveryCount, dueMs } of value.batches) {
+  for (const { first, end, state, deliveryCount, dueMs, passedMs, waitingCount } of value.batches) {
     writer
       .int64(first)
       .int64(end - 1)
       .int8(STATES.get(state) ?? 0)
       .int16(deliveryCount);
-    writeTaggedFields(writer, dueMs);
+    writeTaggedFields(writer, [dueMs || undefined, passedMs, waitingCount]);
   }
-  writeTaggedFields(writer, value.sequence);
+  writeTaggedFields(writer, [value.sequence || undefined, value.totals?.givenUp, value.totals?.deleted]);
   return writer.finish();
 }
 
@@ -112,23 +117,29 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
     const state = STATES_BY_NUMBER.get(number);
     if (state === undefined) throw new MalformedBytesError(`unknown delivery state ${number}`);
     const deliveryCount = reader.int16();
-    batches.push({ first, end, state, deliveryCount, dueMs: readTagged(reader) });
+    const [dueMs = 0, passedMs, waitingCount] = readTagged(reader);
+    batches.push({ first, end, state, deliveryCount, dueMs, passedMs, waitingCount });
   }
-  return { snapshotEpoch, stateEpoch, leaderEpoch, startOffset, batches, sequence: readTagged(reader) };
+  const [sequence = 0, givenUp, deleted = 0] = readTagged(reader);
+  const totals = givenUp === undefined ? undefined : { givenUp, deleted };
+  return { snapshotEpoch, stateEpoch, leaderEpoch, startOffset, batches, sequence, totals };
 }
 
-/** Writes the tagged fields of a structure: none, or one number. */
-function writeTaggedFields(writer: ByteWriter, value: number): void {
-  if (value === 0) writer.uint8(0);
-  else writer.uint8(1).uint8(TAG).uint8(INT64_BYTES).int64(value);
+/** Writes the tagged fields of a structure. The index of a value is its tag. */
+function writeTaggedFields(writer: ByteWriter, values: readonly (number | undefined)[]): void {
+  writer.uint8(values.filter((value) => value !== undefined).length);
+  for (const [tag, value] of values.entries()) {
+    if (value !== undefined) writer.uint8(tag).uint8(INT64_BYTES).int64(value);
+  }
 }
 
-function readTagged(reader: ByteReader): number {
-  let value = 0;
+/** Returns the known fields by their tags. */
+function readTagged(reader: ByteReader): readonly (number | undefined)[] {
+  const values: (number | undefined)[] = [];
   for (let count = readUnsigned(reader); count > 0; count--) {
     const tag = readUnsigned(reader);
     const bytes = reader.bytes(readUnsigned(reader));
-    if (tag === TAG && bytes.length === INT64_BYTES) value = new ByteReader(bytes).int64();
+    if (tag < TAG_COUNT && bytes.length === INT64_BYTES) values[tag] = new ByteReader(bytes).int64();
   }
-  return value;
+  return values;
 }

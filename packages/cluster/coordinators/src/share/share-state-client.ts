@@ -14,6 +14,7 @@ import { partitionOf } from '@moldau/metadata';
 import {
   ApiService,
   type ListShareStatesResponse,
+  type QueueCounts,
   type ResetShareState,
   ShareCoordinationService,
   type ShareStateSummary,
@@ -22,17 +23,18 @@ import type { BrokerChannels } from '../runtime/broker-channels.ts';
 import type { InternalTopic } from '../runtime/internal-topic.ts';
 import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
 import type { Writer } from './share-state.ts';
-import { decodeBatches, encodeBatch } from './share-state-coordinator.ts';
-import type { StateBatch, StateChanges } from './state-batch.ts';
+import { decodeRecords, encodeRecords } from './share-state-coordinator.ts';
+import type { StoredRecords } from './state-batch.ts';
 
 /** Timestamp that stands for the high watermark. */
 const LATEST = -1;
+/** Time for a leader's count, besides its reading of the log. */
+const COUNT_MS_MAX = 2000;
 
 /** A state as its coordinator returns it to a new leader. */
-export interface OpenedState extends Omit<Writer, 'leaderEpoch'> {
+export interface OpenedState extends Omit<Writer, 'leaderEpoch'>, StoredRecords {
   /** -1: the leader must choose it. */
   readonly startOffset: number;
-  readonly batches: readonly StateBatch[];
 }
 
 /** Sends the requests of this broker to the coordinators of share states, of which it may be one itself. */
@@ -53,20 +55,20 @@ export class ShareStateClient {
     const method = ShareCoordinationService.openShareState;
     const response = await this.#call(await this.#coordinatorOf(key), method, { ...key, leaderEpoch });
     check(response.errorCode);
-    const { stateEpoch, sequence, startOffset } = response;
-    const batches = decodeBatches(response.batches);
-    if (batches === undefined)
+    const { stateEpoch, sequence } = response;
+    const records = decodeRecords(response);
+    if (records === undefined)
       throw new RequestError('UNKNOWN_SERVER_ERROR', 'the stored state of a share group is invalid');
-    return { stateEpoch, sequence, startOffset, batches };
+    return { stateEpoch, sequence, ...records };
   }
 
   /** Resolves when the changes are replicated. @throws RequestError; unless it was fenced, the write may be stored */
   async write(
     key: SharePartitionKey,
     { stateEpoch, leaderEpoch, sequence }: Writer,
-    { startOffset, batches }: Omit<StateChanges, 'change'>,
+    records: StoredRecords,
   ): Promise<void> {
-    const request = { ...key, stateEpoch, leaderEpoch, sequence, startOffset, batches: batches.map(encodeBatch) };
+    const request = { ...key, stateEpoch, leaderEpoch, sequence, ...encodeRecords(records) };
     const method = ShareCoordinationService.writeShareState;
     check((await this.#call(await this.#coordinatorOf(key), method, request)).errorCode);
   }
@@ -143,6 +145,18 @@ export class ShareStateClient {
     return found;
   }
 
+  /**
+   * Asks the leader of a partition to count the records of a group.
+   *
+   * @param readMs time for which the leader may read the log
+   * @throws RequestError
+   */
+  async count(key: SharePartitionKey, stored: StoredRecords, readMs: number): Promise<QueueCounts> {
+    const leader = partitionOf(this.#topic.image, key.topicId, key.partition)?.leader ?? NO_LEADER;
+    const request = { ...key, ...encodeRecords(stored), readMs };
+    return await this.#call(leader, ShareCoordinationService.countShareRecords, request, readMs + COUNT_MS_MAX);
+  }
+
   async #coordinatorOf(key: SharePartitionKey): Promise<NodeId> {
     return (await this.#topic.coordinatorOf(coordinatorKey(key))).brokerId;
   }
@@ -151,11 +165,12 @@ export class ShareStateClient {
     brokerId: NodeId,
     method: UnaryMethod<Request, Response>,
     request: Request,
+    timeoutMs: number = this.#timeoutMs,
   ): Promise<Response> {
     const channel = this.#channels.to(brokerId);
     if (channel === undefined) throw unavailable(`broker ${brokerId} is not registered now`);
     try {
-      return await channel.call(method, request, { timeoutMs: this.#timeoutMs });
+      return await channel.call(method, request, { timeoutMs });
     } catch (error) {
       if (!(error instanceof RpcError)) throw error;
       throw unavailable(`the coordinator of the share state did not answer (${error.message})`, error);

@@ -15,12 +15,12 @@ import { coordinatorKey, type SharePartitionKey } from './share-records.ts';
 import type { ShareSettings } from './share-settings.ts';
 import { completedCount } from './share-state.ts';
 import { type ShareStateContext, ShareStateShard } from './share-state-shard.ts';
-import { DELIVERY_COUNT_MAX, type StateBatch } from './state-batch.ts';
+import { DELIVERY_COUNT_MAX, type StateBatch, type StoredRecords } from './state-batch.ts';
 
 /** Interval between checks for states of deleted topics, in ms. */
 const ORPHAN_CHECK_MS = 10 * 60_000;
-/** No leader writes so often. Each opening of a state adds 1 to its sequence, which must stay a safe integer. */
-const SEQUENCE_END = 2 ** 52;
+/** No sequence and no total gets so high. Both grow further, and must stay safe integers. */
+const COUNT_END = 2 ** 52;
 /** Longest group id, as for other groups. */
 export const GROUP_ID_LENGTH_MAX = 4096;
 
@@ -52,21 +52,18 @@ export class ShareStateCoordinator {
         const shard = this.#shardOf(key);
         const value = typeof shard === 'string' ? shard : await shard.open(key, leaderEpoch);
         if (typeof value === 'string') return OpenShareStateResponse.create({ errorCode: errorNumber(value) });
-        const { stateEpoch, sequence, startOffset } = value;
-        const batches = value.batches.map(encodeBatch);
-        return { errorCode: NO_ERROR, stateEpoch, sequence, startOffset, batches };
+        const { stateEpoch, sequence } = value;
+        return { errorCode: NO_ERROR, stateEpoch, sequence, ...encodeRecords(value) };
       }),
       unaryHandler(ShareCoordinationService.writeShareState, async (request) => {
         const shard = this.#shardOf(request);
         if (typeof shard === 'string') return { errorCode: errorNumber(shard) };
-        const batches = decodeBatches(request.batches);
-        if (batches === undefined || request.sequence >= SEQUENCE_END)
+        const records = decodeRecords(request);
+        if (records === undefined || request.sequence >= COUNT_END)
           return { errorCode: errorNumber('INVALID_REQUEST') };
-        const { groupId, topicId, partition, startOffset } = request;
+        const { groupId, topicId, partition } = request;
         return {
-          errorCode: toErrorNumber(
-            await shard.write({ groupId, topicId, partition }, request, { startOffset, batches }),
-          ),
+          errorCode: toErrorNumber(await shard.write({ groupId, topicId, partition }, request, records)),
         };
       }),
       unaryHandler(ShareCoordinationService.resetShareStates, async ({ groupId, states }) => {
@@ -106,21 +103,29 @@ export class ShareStateCoordinator {
   }
 }
 
-export function encodeBatch({ first, end, ...rest }: StateBatch): ShareStateBatch {
-  return { firstOffset: first, endOffset: end, ...rest };
+/** {@link StoredRecords} as the messages between brokers have them. */
+type SentRecords = Pick<OpenShareStateResponse, 'startOffset' | 'batches' | 'totals'>;
+
+export function encodeRecords({ startOffset, batches, totals }: StoredRecords): SentRecords {
+  return { startOffset, batches: batches.map(encodeBatch), totals };
+}
+
+function encodeBatch({ first, end, passedMs, waitingCount, ...rest }: StateBatch): ShareStateBatch {
+  return { firstOffset: first, endOffset: end, passedMs, waitingCount, ...rest };
 }
 
 /** Returns undefined when the batches are not in order, overlap, or have a state or a count that cannot be stored. */
-export function decodeBatches(batches: readonly ShareStateBatch[]): StateBatch[] | undefined {
+export function decodeRecords({ startOffset, batches, totals }: SentRecords): StoredRecords | undefined {
+  if (Object.values(totals ?? {}).some((total) => total < 0 || total >= COUNT_END)) return undefined;
   const decoded: StateBatch[] = [];
   let from = 0;
-  for (const { firstOffset: first, endOffset: end, state, deliveryCount, dueMs } of batches) {
+  for (const { firstOffset: first, endOffset: end, state, deliveryCount, dueMs, passedMs, waitingCount } of batches) {
     if (state === 'unspecified' || first < from || end <= first) return undefined;
-    if (deliveryCount < 0 || deliveryCount > DELIVERY_COUNT_MAX) return undefined;
-    decoded.push({ first, end, state, deliveryCount, dueMs });
+    if (deliveryCount < 0 || deliveryCount > DELIVERY_COUNT_MAX || (waitingCount ?? 0) < 0) return undefined;
+    decoded.push({ first, end, state, deliveryCount, dueMs, passedMs, waitingCount });
     from = end;
   }
-  return decoded;
+  return { startOffset, batches: decoded, totals };
 }
 
 function toErrorNumber(error: ErrorCode | undefined): number {

@@ -4,7 +4,7 @@ import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { coordinatorKey, SHARE_RECORDS, type SharePartitionKey, type ShareRecord } from './share-records.ts';
 import type { ShareSettings } from './share-settings.ts';
 import { ShareState, type ShareStateChange, type ShareStateValue, type Writer } from './share-state.ts';
-import type { StateBatch } from './state-batch.ts';
+import type { StoredRecords } from './state-batch.ts';
 
 const EPOCH_END = 2 ** 31;
 
@@ -56,19 +56,15 @@ export class ShareStateShard extends Shard<ShareRecord> {
     if (leaderEpoch < value.leaderEpoch) return 'FENCED_LEADER_EPOCH';
     const sequence = leaderEpoch === value.leaderEpoch ? value.sequence + 1 : 1;
     // Written although the state does not change: the next coordinator must reject the earlier leaders, too.
-    const change = state.change({ stateEpoch: value.stateEpoch, leaderEpoch, sequence }, value.startOffset, []);
+    const change = state.change({ stateEpoch: value.stateEpoch, leaderEpoch, sequence }, { ...value, batches: [] });
     return (await this.#write(key, change)) ?? { ...value, leaderEpoch, sequence };
   }
 
   /** Resolves when the changes are replicated, or with the error. */
-  async write(
-    key: SharePartitionKey,
-    writer: Writer,
-    of: { readonly startOffset: Offset; readonly batches: readonly StateBatch[] },
-  ): Promise<ErrorCode | undefined> {
+  async write(key: SharePartitionKey, writer: Writer, of: StoredRecords): Promise<ErrorCode | undefined> {
     const state = this.#states.get(coordinatorKey(key))?.state;
     if (state === undefined) return 'FENCED_STATE_EPOCH';
-    return state.fault(writer) ?? (await this.#write(key, state.change(writer, of.startOffset, of.batches)));
+    return state.fault(writer) ?? (await this.#write(key, state.change(writer, of)));
   }
 
   /** Replaces the state by one that begins at the offset, or deletes it. */
@@ -81,6 +77,11 @@ export class ShareStateShard extends Shard<ShareRecord> {
 
   *list(groupId: string): Iterable<{ readonly key: SharePartitionKey; readonly value: ShareStateValue }> {
     for (const { key, state } of this.#states.values()) if (key.groupId === groupId) yield { key, value: state.value };
+  }
+
+  /** The states of all groups. */
+  entries(): Iterable<{ readonly key: SharePartitionKey; readonly state: ShareState }> {
+    return this.#states.values();
   }
 
   /** Must be called periodically. */

@@ -1,5 +1,5 @@
 import type { ErrorCode, Offset } from '@moldau/base';
-import type { StateBatch } from './state-batch.ts';
+import type { StateBatch, StoredRecords } from './state-batch.ts';
 
 // The stored state of one share partition, as its coordinator sees it. Pure. The log contains a snapshot of the whole
 // state and one update with all changes since that snapshot. Each record replaces the previous one with its key, so the
@@ -21,12 +21,11 @@ export interface Writer {
 }
 
 /** The value of both kinds of records. */
-export interface ShareStateValue extends Writer {
+export interface ShareStateValue extends Writer, StoredRecords {
   /** Connects an update with its snapshot. */
   readonly snapshotEpoch: number;
   /** -1: the first leader has not chosen it yet. */
   readonly startOffset: Offset;
-  readonly batches: readonly StateBatch[];
 }
 
 /** A record to append. */
@@ -59,10 +58,10 @@ export class ShareState {
   }
 
   /** Returns the record for a change, without applying it. */
-  change(writer: Writer, startOffset: Offset, batches: readonly StateBatch[]): ShareStateChange {
+  change(writer: Writer, { startOffset, batches, totals = this.#update.totals }: StoredRecords): ShareStateChange {
     const { snapshotEpoch } = this.#snapshot;
     const { stateEpoch, leaderEpoch, sequence } = writer;
-    const value = { stateEpoch, leaderEpoch, sequence, startOffset };
+    const value = { stateEpoch, leaderEpoch, sequence, startOffset, totals };
     const update = mergedBatches(this.#update.batches, batches, startOffset);
     const updateBatchesMax = Math.max(UPDATE_BATCHES_MIN, Math.sqrt(this.#snapshot.batches.length));
     if (stateEpoch === this.#snapshot.stateEpoch && update.length <= updateBatchesMax) {
@@ -93,7 +92,8 @@ export class ShareState {
 
 /** Number of records from the start offset on that are acknowledged or archived. */
 export function completedCount({ batches }: Pick<ShareStateValue, 'batches'>): number {
-  return batches.reduce((sum, { first, end, state }) => {
+  return batches.reduce((sum, { first, end, state, waitingCount = 0 }) => {
+    if (state === 'delayed') return sum + Math.max(0, end - first - waitingCount);
     return state === 'acknowledged' || state === 'archived' ? sum + end - first : sum;
   }, 0);
 }
@@ -134,7 +134,9 @@ function mergedBatches(
 }
 
 function isSameState(left: StateBatch, right: StateBatch): boolean {
-  return left.state === right.state && left.deliveryCount === right.deliveryCount && left.dueMs === right.dueMs;
+  // Each delayed batch has its own count.
+  if (left.state !== right.state || left.state === 'delayed') return false;
+  return left.deliveryCount === right.deliveryCount && left.dueMs === right.dueMs && left.passedMs === right.passedMs;
 }
 
 /** Records without a state need none in a snapshot. */

@@ -1,10 +1,14 @@
 import type { Offset } from '@moldau/base';
+import type { ShareTotals } from '@moldau/proto';
 
 /** The delivery count has 16 bits in records and responses. It stays at this value, which is above every delivery limit. */
 export const DELIVERY_COUNT_MAX = 32_767;
 
-/** States that survive a failover. `archiving`: not yet copied to the dead-letter topic. */
-export type StoredState = 'available' | 'acknowledged' | 'archiving' | 'archived';
+/**
+ * States that survive a failover. `archiving`: not yet copied to the dead-letter topic. `delayed`: the records whose
+ * headers give them the batch's `dueMs` or a later time were never delivered, and the others are done.
+ */
+export type StoredState = 'available' | 'acknowledged' | 'archiving' | 'archived' | 'delayed';
 
 /** The stored state of the records `[first, end)`. Records without one are available and were never delivered. */
 export interface StateBatch {
@@ -14,11 +18,24 @@ export interface StateBatch {
   readonly deliveryCount: number;
   /** Unix time in ms before which the records are not delivered; 0: none. */
   readonly dueMs: number;
+  /**
+   * The latest time that a header gives to one of the records, without those that wait in a `delayed` batch. Undefined
+   * if it is unknown.
+   */
+  readonly passedMs?: number | undefined;
+  /** Number of records that wait in a `delayed` batch. */
+  readonly waitingCount?: number | undefined;
+}
+
+/** What a leader needs to continue. The batches are in order and do not overlap. */
+export interface StoredRecords {
+  readonly startOffset: Offset;
+  readonly batches: readonly StateBatch[];
+  /** Undefined if nothing was counted. */
+  readonly totals?: ShareTotals | undefined;
 }
 
 /** Changes that must be stored. `change` is the number by which the partition's leader knows them. */
-export interface StateChanges {
+export interface StateChanges extends StoredRecords {
   readonly change: number;
-  readonly startOffset: Offset;
-  readonly batches: readonly StateBatch[];
 }

@@ -5725,6 +5725,190 @@ export const ShareResult: MessageCodec<ShareResult> = messageCodec<ShareResult>(
   },
 });
 
+export interface DescribeQueuesRequest {
+  /** Empty: all share groups. */
+  readonly groupIds: readonly string[];
+}
+export const DescribeQueuesRequest: MessageCodec<DescribeQueuesRequest> = messageCodec<DescribeQueuesRequest>({
+  empty: () => ({ groupIds: [] }),
+  write(w, m) {
+    for (const item of m.groupIds) w.uint32(10).string(item);
+  },
+  read(r, end) {
+    const groupIds: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupIds.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupIds };
+  },
+});
+
+export interface DescribeQueuesResponse {
+  /** Not 0 while some states are not loaded. */
+  readonly errorCode: number;
+  /** Without the groups and topics that the client may not describe. */
+  readonly partitions: readonly QueuePartition[];
+}
+export const DescribeQueuesResponse: MessageCodec<DescribeQueuesResponse> = messageCodec<DescribeQueuesResponse>({
+  empty: () => ({ errorCode: 0, partitions: [] }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    for (const item of m.partitions) writeNested(w, 18, QueuePartition, item);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    const partitions: QueuePartition[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 18:
+          partitions.push(readNested(r, QueuePartition));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, partitions };
+  },
+});
+
+export interface QueuePartition {
+  readonly groupId: string;
+  readonly topic: string;
+  readonly partition: number;
+  /** Absent if the leader of the partition did not answer in time. */
+  readonly counts: QueueCounts | undefined;
+}
+export const QueuePartition: MessageCodec<QueuePartition> = messageCodec<QueuePartition>({
+  empty: () => ({ groupId: '', topic: '', partition: 0, counts: undefined }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.topic !== '') w.uint32(18).string(m.topic);
+    if (m.partition !== 0) w.uint32(24).int32(m.partition);
+    if (m.counts !== undefined) writeNested(w, 34, QueueCounts, m.counts);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let topic: string = '';
+    let partition: number = 0;
+    let counts: QueueCounts | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          topic = r.string();
+          break;
+        case 24:
+          partition = r.int32();
+          break;
+        case 34:
+          counts = readNested(r, QueueCounts);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, topic, partition, counts };
+  },
+});
+
+/** The records of a share group in one partition. */
+export interface QueueCounts {
+  /** They are due, and no member has them. */
+  readonly waiting: number;
+  /** They wait for the time in their header, or for a retry. */
+  readonly delayed: number;
+  /** Members have acquired them. */
+  readonly running: number;
+  /**
+   * Records that were given up, and records that were deleted from the log before they were done. Both count from the
+   * last reset of the offsets, and are absent below level 12 of `metadata.version`.
+   */
+  readonly failed: number | undefined;
+  readonly deleted: number | undefined;
+  /** Delayed records that are due later than `retention.ms` from now. */
+  readonly expiring: number;
+  /** Waiting and delayed records whose headers were not read in time. Each may belong to the other number. */
+  readonly unread: number;
+  /** Time for which the oldest waiting record has been due; 0 if there is none. */
+  readonly oldestMs: number;
+  /** Members that take records of the partition. */
+  readonly members: number;
+}
+export const QueueCounts: MessageCodec<QueueCounts> = messageCodec<QueueCounts>({
+  empty: () => ({ waiting: 0, delayed: 0, running: 0, failed: undefined, deleted: undefined, expiring: 0, unread: 0, oldestMs: 0, members: 0 }),
+  write(w, m) {
+    if (m.waiting !== 0) int64Write(w.uint32(8), m.waiting);
+    if (m.delayed !== 0) int64Write(w.uint32(16), m.delayed);
+    if (m.running !== 0) int64Write(w.uint32(24), m.running);
+    if (m.failed !== undefined) int64Write(w.uint32(32), m.failed);
+    if (m.deleted !== undefined) int64Write(w.uint32(40), m.deleted);
+    if (m.expiring !== 0) int64Write(w.uint32(48), m.expiring);
+    if (m.unread !== 0) int64Write(w.uint32(56), m.unread);
+    if (m.oldestMs !== 0) int64Write(w.uint32(64), m.oldestMs);
+    if (m.members !== 0) w.uint32(72).int32(m.members);
+  },
+  read(r, end) {
+    let waiting: number = 0;
+    let delayed: number = 0;
+    let running: number = 0;
+    let failed: number | undefined = undefined;
+    let deleted: number | undefined = undefined;
+    let expiring: number = 0;
+    let unread: number = 0;
+    let oldestMs: number = 0;
+    let members: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          waiting = int64Read(r);
+          break;
+        case 16:
+          delayed = int64Read(r);
+          break;
+        case 24:
+          running = int64Read(r);
+          break;
+        case 32:
+          failed = int64Read(r);
+          break;
+        case 40:
+          deleted = int64Read(r);
+          break;
+        case 48:
+          expiring = int64Read(r);
+          break;
+        case 56:
+          unread = int64Read(r);
+          break;
+        case 64:
+          oldestMs = int64Read(r);
+          break;
+        case 72:
+          members = r.int32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { waiting, delayed, running, failed, deleted, expiring, unread, oldestMs, members };
+  },
+});
+
 export const ApiService: {
   /**
    * Clients send batches, and the broker acknowledges them in any order; `correlation` matches the two. The broker
@@ -5885,8 +6069,11 @@ export const ShareApiService: {
   readonly listShareStarts: UnaryMethod<ListShareStartsRequest, ListShareStartsResponse>;
   /** Gives a group a start offset in those partitions where it has none, and answers when that is stored. Their leader answers. */
   readonly startShare: UnaryMethod<StartShareRequest, StartShareResponse>;
+  /** Counts the records in the partitions whose state this broker coordinates. All brokers together have all of them. */
+  readonly describeQueues: UnaryMethod<DescribeQueuesRequest, DescribeQueuesResponse>;
 } = {
   share: { kind: 'stream', path: '/moldau.api.v1.ShareApi/Share', request: ShareRequest, response: ShareResponse },
   listShareStarts: { kind: 'unary', path: '/moldau.api.v1.ShareApi/ListShareStarts', request: ListShareStartsRequest, response: ListShareStartsResponse },
   startShare: { kind: 'unary', path: '/moldau.api.v1.ShareApi/StartShare', request: StartShareRequest, response: StartShareResponse },
+  describeQueues: { kind: 'unary', path: '/moldau.api.v1.ShareApi/DescribeQueues', request: DescribeQueuesRequest, response: DescribeQueuesResponse },
 };

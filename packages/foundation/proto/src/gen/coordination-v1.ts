@@ -3,10 +3,10 @@ import type { UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { ClusterEvent, ClusterProblem } from './api-v1.ts';
+import { ClusterEvent, ClusterProblem, QueueCounts } from './api-v1.ts';
 
-export type DeliveryState = 'unspecified' | 'available' | 'acknowledged' | 'archiving' | 'archived';
-export const deliveryStateCodec: EnumCodec<DeliveryState> = enumCodec([[0, 'unspecified'], [1, 'available'], [2, 'acknowledged'], [3, 'archiving'], [4, 'archived']]);
+export type DeliveryState = 'unspecified' | 'available' | 'acknowledged' | 'archiving' | 'archived' | 'delayed';
+export const deliveryStateCodec: EnumCodec<DeliveryState> = enumCodec([[0, 'unspecified'], [1, 'available'], [2, 'acknowledged'], [3, 'archiving'], [4, 'archived'], [5, 'delayed']]);
 
 export interface IdentifyRequest {
 }
@@ -543,15 +543,17 @@ export interface OpenShareStateResponse {
   /** -1: this leader must choose it, and write it before the first delivery. */
   readonly startOffset: number;
   readonly batches: readonly ShareStateBatch[];
+  readonly totals: ShareTotals | undefined;
 }
 export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = messageCodec<OpenShareStateResponse>({
-  empty: () => ({ errorCode: 0, stateEpoch: 0, sequence: 0, startOffset: 0, batches: [] }),
+  empty: () => ({ errorCode: 0, stateEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.stateEpoch !== 0) w.uint32(16).int32(m.stateEpoch);
     if (m.sequence !== 0) int64Write(w.uint32(24), m.sequence);
     if (m.startOffset !== 0) int64Write(w.uint32(32), m.startOffset);
     for (const item of m.batches) writeNested(w, 42, ShareStateBatch, item);
+    if (m.totals !== undefined) writeNested(w, 50, ShareTotals, m.totals);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -559,6 +561,7 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
     let sequence: number = 0;
     let startOffset: number = 0;
     const batches: ShareStateBatch[] = [];
+    let totals: ShareTotals | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -577,11 +580,46 @@ export const OpenShareStateResponse: MessageCodec<OpenShareStateResponse> = mess
         case 42:
           batches.push(readNested(r, ShareStateBatch));
           break;
+        case 50:
+          totals = readNested(r, ShareTotals);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, stateEpoch, sequence, startOffset, batches };
+    return { errorCode, stateEpoch, sequence, startOffset, batches, totals };
+  },
+});
+
+/** Records that have ended badly since the state was created or replaced. Stored from level 12 of `metadata.version` on. */
+export interface ShareTotals {
+  readonly givenUp: number;
+  /** They were deleted from the log before they were done. */
+  readonly deleted: number;
+}
+export const ShareTotals: MessageCodec<ShareTotals> = messageCodec<ShareTotals>({
+  empty: () => ({ givenUp: 0, deleted: 0 }),
+  write(w, m) {
+    if (m.givenUp !== 0) int64Write(w.uint32(8), m.givenUp);
+    if (m.deleted !== 0) int64Write(w.uint32(16), m.deleted);
+  },
+  read(r, end) {
+    let givenUp: number = 0;
+    let deleted: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          givenUp = int64Read(r);
+          break;
+        case 16:
+          deleted = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { givenUp, deleted };
   },
 });
 
@@ -593,15 +631,21 @@ export interface ShareStateBatch {
   readonly deliveryCount: number;
   /** Unix time in ms before which the records are not delivered; 0: none. */
   readonly dueMs: number;
+  /** The latest time that a header gives to one of the records, without those that wait in a DELAYED batch. */
+  readonly passedMs: number | undefined;
+  /** Number of records that wait in a DELAYED batch. */
+  readonly waitingCount: number | undefined;
 }
 export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<ShareStateBatch>({
-  empty: () => ({ firstOffset: 0, endOffset: 0, state: deliveryStateCodec.empty, deliveryCount: 0, dueMs: 0 }),
+  empty: () => ({ firstOffset: 0, endOffset: 0, state: deliveryStateCodec.empty, deliveryCount: 0, dueMs: 0, passedMs: undefined, waitingCount: undefined }),
   write(w, m) {
     if (m.firstOffset !== 0) int64Write(w.uint32(8), m.firstOffset);
     if (m.endOffset !== 0) int64Write(w.uint32(16), m.endOffset);
     if (m.state !== deliveryStateCodec.empty) w.uint32(24).int32(deliveryStateCodec.number(m.state));
     if (m.deliveryCount !== 0) w.uint32(32).int32(m.deliveryCount);
     if (m.dueMs !== 0) int64Write(w.uint32(40), m.dueMs);
+    if (m.passedMs !== undefined) int64Write(w.uint32(48), m.passedMs);
+    if (m.waitingCount !== undefined) int64Write(w.uint32(56), m.waitingCount);
   },
   read(r, end) {
     let firstOffset: number = 0;
@@ -609,6 +653,8 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
     let state: DeliveryState = deliveryStateCodec.empty;
     let deliveryCount: number = 0;
     let dueMs: number = 0;
+    let passedMs: number | undefined = undefined;
+    let waitingCount: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -627,11 +673,17 @@ export const ShareStateBatch: MessageCodec<ShareStateBatch> = messageCodec<Share
         case 40:
           dueMs = int64Read(r);
           break;
+        case 48:
+          passedMs = int64Read(r);
+          break;
+        case 56:
+          waitingCount = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { firstOffset, endOffset, state, deliveryCount, dueMs };
+    return { firstOffset, endOffset, state, deliveryCount, dueMs, passedMs, waitingCount };
   },
 });
 
@@ -647,9 +699,10 @@ export interface WriteShareStateRequest {
   readonly startOffset: number;
   /** States that have changed. */
   readonly batches: readonly ShareStateBatch[];
+  readonly totals: ShareTotals | undefined;
 }
 export const WriteShareStateRequest: MessageCodec<WriteShareStateRequest> = messageCodec<WriteShareStateRequest>({
-  empty: () => ({ groupId: '', topicId: '', partition: 0, stateEpoch: 0, leaderEpoch: 0, sequence: 0, startOffset: 0, batches: [] }),
+  empty: () => ({ groupId: '', topicId: '', partition: 0, stateEpoch: 0, leaderEpoch: 0, sequence: 0, startOffset: 0, batches: [], totals: undefined }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -659,6 +712,7 @@ export const WriteShareStateRequest: MessageCodec<WriteShareStateRequest> = mess
     if (m.sequence !== 0) int64Write(w.uint32(48), m.sequence);
     if (m.startOffset !== 0) int64Write(w.uint32(56), m.startOffset);
     for (const item of m.batches) writeNested(w, 66, ShareStateBatch, item);
+    if (m.totals !== undefined) writeNested(w, 74, ShareTotals, m.totals);
   },
   read(r, end) {
     let groupId: string = '';
@@ -669,6 +723,7 @@ export const WriteShareStateRequest: MessageCodec<WriteShareStateRequest> = mess
     let sequence: number = 0;
     let startOffset: number = 0;
     const batches: ShareStateBatch[] = [];
+    let totals: ShareTotals | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -696,11 +751,14 @@ export const WriteShareStateRequest: MessageCodec<WriteShareStateRequest> = mess
         case 66:
           batches.push(readNested(r, ShareStateBatch));
           break;
+        case 74:
+          totals = readNested(r, ShareTotals);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, topicId, partition, stateEpoch, leaderEpoch, sequence, startOffset, batches };
+    return { groupId, topicId, partition, stateEpoch, leaderEpoch, sequence, startOffset, batches, totals };
   },
 });
 
@@ -929,6 +987,68 @@ export const ShareStateSummary: MessageCodec<ShareStateSummary> = messageCodec<S
       }
     }
     return { topicId, partition, leaderEpoch, startOffset, completedCount };
+  },
+});
+
+export interface CountShareRecordsRequest {
+  readonly groupId: string;
+  readonly topicId: string;
+  readonly partition: number;
+  /** The stored state. A leader that delivers records of the group uses its own. */
+  readonly startOffset: number;
+  readonly batches: readonly ShareStateBatch[];
+  readonly totals: ShareTotals | undefined;
+  /** Time for which the leader may read records to find their delays. */
+  readonly readMs: number;
+}
+export const CountShareRecordsRequest: MessageCodec<CountShareRecordsRequest> = messageCodec<CountShareRecordsRequest>({
+  empty: () => ({ groupId: '', topicId: '', partition: 0, startOffset: 0, batches: [], totals: undefined, readMs: 0 }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.partition !== 0) w.uint32(24).int32(m.partition);
+    if (m.startOffset !== 0) int64Write(w.uint32(32), m.startOffset);
+    for (const item of m.batches) writeNested(w, 42, ShareStateBatch, item);
+    if (m.totals !== undefined) writeNested(w, 50, ShareTotals, m.totals);
+    if (m.readMs !== 0) w.uint32(56).uint32(m.readMs);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let topicId: string = '';
+    let partition: number = 0;
+    let startOffset: number = 0;
+    const batches: ShareStateBatch[] = [];
+    let totals: ShareTotals | undefined = undefined;
+    let readMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 24:
+          partition = r.int32();
+          break;
+        case 32:
+          startOffset = int64Read(r);
+          break;
+        case 42:
+          batches.push(readNested(r, ShareStateBatch));
+          break;
+        case 50:
+          totals = readNested(r, ShareTotals);
+          break;
+        case 56:
+          readMs = r.uint32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, topicId, partition, startOffset, batches, totals, readMs };
   },
 });
 
@@ -1328,11 +1448,14 @@ export const ShareCoordinationService: {
   readonly resetShareStates: UnaryMethod<ResetShareStatesRequest, ResetShareStatesResponse>;
   /** Returns the states that this broker coordinates. All brokers together have all states of a group. */
   readonly listShareStates: UnaryMethod<ListShareStatesRequest, ListShareStatesResponse>;
+  /** Sent by a coordinator to the leader of the partition. Changes nothing. */
+  readonly countShareRecords: UnaryMethod<CountShareRecordsRequest, QueueCounts>;
 } = {
   openShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/OpenShareState', request: OpenShareStateRequest, response: OpenShareStateResponse },
   writeShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/WriteShareState', request: WriteShareStateRequest, response: WriteShareStateResponse },
   resetShareStates: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ResetShareStates', request: ResetShareStatesRequest, response: ResetShareStatesResponse },
   listShareStates: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ListShareStates', request: ListShareStatesRequest, response: ListShareStatesResponse },
+  countShareRecords: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/CountShareRecords', request: CountShareRecordsRequest, response: QueueCounts },
 };
 
 export const TimelineService: {

@@ -70,6 +70,8 @@ import type { GroupDescription, GroupDescriptions, GroupListing, GroupOffset } f
 import { LeaderSurvey } from './leader-survey.ts';
 import { describeGroups } from './many-groups.ts';
 import { askMayStop, waitUntilMayStop } from './may-stop.ts';
+import { describeQueues } from './queue-admin.ts';
+import type { QueueDescription } from './queue-types.ts';
 import { sortedQuotas, wireAlteration, wireQuotaFilters } from './quota-admin.ts';
 import type { QuotaAlteration, QuotaDescription, QuotaEntity } from './quota-types.ts';
 import { pageOf, problemsOf, wireEventFilter, wireSubject } from './timeline-admin.ts';
@@ -737,6 +739,23 @@ export class Admin {
     if (groupIds !== 'all') checkList('groupIds', groupIds);
     for (const [index, groupId] of (named ?? []).entries()) checkText(`groupIds[${index}]`, groupId);
     return await describeGroups(this.#source, () => this.#runningBrokers(options), named, this.#lagOptions(options));
+  }
+
+  /**
+   * Counts the jobs of these share groups, or of all. A group that has read no partition, or that the caller may not
+   * describe, is left out. Needs gRPC addresses.
+   *
+   * @throws MoldauError as {@link listGroups} does
+   */
+  async describeQueues(
+    groupIds: readonly string[] | 'all',
+    options: AdminOptions = {},
+  ): Promise<readonly QueueDescription[]> {
+    if (groupIds !== 'all') checkList('groupIds', groupIds);
+    if (groupIds.length === 0) return [];
+    const named = groupIds === 'all' ? [] : groupIds;
+    for (const [index, groupId] of named.entries()) checkText(`groupIds[${index}]`, groupId);
+    return await describeQueues(this.#source, () => this.#brokerAddresses(options), named, callOptions(options));
   }
 
   #lagOptions(options: GroupDescriptionOptions): LagOptions {

@@ -46,7 +46,7 @@ export async function describeGroups(
     for (const groupId of queue) {
       const listing = known.get(groupId);
       if (listing?.protocolType === 'share') {
-        const message = `group ${groupId} is a share group: it has no committed offsets, and cannot be described here`;
+        const message = `group ${groupId} is a share group: it has no committed offsets; describeQueues counts its jobs`;
         failures.push({ groupId, listing, error: new MoldauError('GROUP_ID_NOT_FOUND', message) });
         continue;
       }

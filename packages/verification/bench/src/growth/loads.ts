@@ -38,8 +38,8 @@ export const LOADS: readonly Load[] = [
   { name: 'jobs', about: 'a worker handles a backlog in one partition', size: 3_000, prepare: jobs },
   {
     name: 'delayed-jobs',
-    about: 'jobs wait, each for its own time, while as many others pass',
-    size: 1_500,
+    about: 'jobs wait, each for its own time, while as many others pass between them',
+    size: 3_000,
     prepare: delayedJobs,
   },
   { name: 'failed-jobs', about: 'all jobs fail once and wait for their backoff', size: 1_500, prepare: failedJobs },
@@ -131,7 +131,7 @@ async function delayedJobs(run: Run): Promise<Work> {
   const firstMs = cluster.clock.now() + HOUR_MS;
   // The prime scatters the times over the log.
   const dueMs = (index: number): number => firstMs + ((index * 7919) % size);
-  await sendJobs(run, 2 * size, (index) => (index < size ? { 'deliver-at': String(dueMs(index)) } : {}));
+  await sendJobs(run, 2 * size, (index) => (index % 2 === 0 ? { 'deliver-at': String(dueMs(index / 2)) } : {}));
   return async (atPeak) => {
     const done = new Set<bigint>();
     await using _ = startWorker(run, ({ offset }) => done.add(offset));

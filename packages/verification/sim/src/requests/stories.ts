@@ -101,7 +101,7 @@ const OF_ADMINISTRATORS: readonly (readonly Step[])[] = [
     'MirrorApi/AppendMirrored', 'MirrorApi/AppendMirrored', 'MirrorApi/AppendMirrored', config('topic', 'mirror.state', 'stopped'),
     ALTER, 'MirrorApi/PromoteMirrored', undo, ALTER, ...USE_TOPIC, everywhere('DeleteTopics')],
   [shareGroup, 'ShareCoordination/OpenShareState', 'ShareCoordination/WriteShareState', 'ShareCoordination/ListShareStates',
-    ...SHARE_STREAM, 'ShareCoordination/ResetShareStates'],
+    ...SHARE_STREAM, 'ShareApi/DescribeQueues', 'ShareCoordination/CountShareRecords', 'ShareCoordination/ResetShareStates'],
 ];
 
 const VOTER_CHANGE: readonly Step[] = [

@@ -7,14 +7,17 @@ import { addConfig } from '../config/command.ts';
 /** Adds `moldau group`. */
 export function addGroup(program: Command, act: Act): void {
   const load = () => import('./group.ts');
-  const group = program.command('group').alias('groups').description('consumer groups and their offsets');
+  const group = program
+    .command('group')
+    .alias('groups')
+    .description('consumer groups and their offsets, and the queues of workers');
   group
     .command('list')
-    .description('list all groups')
+    .description('list all groups, and the jobs of queues')
     .action((_, command: Command) => act(command, async (context) => (await load()).listGroups(context)));
   group
     .command('describe <groups...>')
-    .description('show committed offsets, lag and assigned members')
+    .description('show committed offsets, lag and assigned members; for a queue, the jobs of each partition')
     .option('--members', 'show the members instead')
     .action((groups: string[], options: { members?: boolean }, command: Command) =>
       act(command, async (context) => (await load()).describeGroups(context, groups, options)),

@@ -1,21 +1,34 @@
-import type { Admin, GroupDescription, GroupListing } from '@moldau/client';
+import type { Admin, GroupDescription, GroupListing, QueueDescription } from '@moldau/client';
 import { explain } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { counted } from '../../output/counted.ts';
 import type { JsonError } from '../../output/json.ts';
 import type { Column } from '../../output/table.ts';
+import { findQueues, noteLosses, QUEUE, type QueueRow, stateOf, workersOf } from './queues.ts';
 
 export async function listGroups(context: Context): Promise<number> {
-  const items = await (await context.admin()).listGroups(context.call);
-  const columns: readonly Column<GroupListing>[] = [
+  const admin = await context.admin();
+  const listed = await admin.listGroups(context.call);
+  const isExpected = listed.some(({ protocolType }) => protocolType === 'share');
+  const queues = await findQueues(context, admin, { names: 'all', isExpected });
+  // Workers with a gRPC address may use the id of a consumer group. It then has two rows.
+  const items: (GroupListing & QueueRow)[] = [
+    ...listed.filter(({ groupId, protocolType }) => protocolType !== 'share' || !queues.has(groupId)),
+    ...Array.from(queues.values(), (queue) => {
+      return { groupId: queue.groupId, protocolType: 'share', state: stateOf(queue), queue: queue.counts ?? null };
+    }),
+  ].sort((left, right) => (left.groupId < right.groupId ? -1 : Number(left.groupId > right.groupId)));
+  for (const queue of queues.values()) noteLosses(context, queue);
+  const columns: readonly Column<GroupListing & QueueRow>[] = [
     { header: 'GROUP', value: (group) => group.groupId },
     { header: 'STATE', value: (group) => group.state },
     { header: 'TYPE', value: (group) => group.protocolType },
+    ...(queues.size > 0 ? QUEUE : []),
   ];
   return await context.show({ kind: 'GroupList', items, columns });
 }
 
-interface PartitionRow {
+interface PartitionRow extends QueueRow {
   readonly group: string;
   readonly state: string;
   readonly topic: string;
@@ -32,9 +45,12 @@ const PARTITION: readonly Column<PartitionRow>[] = [
   { header: 'GROUP', value: (row) => row.group },
   { header: 'TOPIC', value: (row) => row.topic },
   { header: 'PARTITION', value: (row) => row.partition, right: true },
+];
+
+const OFFSETS: readonly Column<PartitionRow>[] = [
   { header: 'COMMITTED', value: (row) => row.committedOffset ?? '-', right: true },
-  { header: 'END', value: (row) => row.endOffset ?? '?', right: true },
-  { header: 'LAG', value: (row) => row.lag ?? '?', right: true },
+  { header: 'END', value: (row) => row.endOffset ?? (row.queue === undefined ? '?' : '-'), right: true },
+  { header: 'LAG', value: (row) => row.lag ?? (row.queue === undefined ? '?' : '-'), right: true },
   { header: 'MEMBER', value: (row) => row.memberId },
 ];
 
@@ -58,13 +74,13 @@ const MEMBER: readonly Column<MemberRow>[] = [
   { header: 'TOPICS', value: (row) => row.topics.join(',') },
 ];
 
-/** Shows the committed offsets of groups, or their members. A note on stderr has the state of each group. */
+/** Shows the committed offsets of groups and the jobs of queues, or the members. A note on stderr has the state of each group. */
 export async function describeGroups(
   context: Context,
   names: readonly string[],
   { members: ofMembers = false }: { readonly members?: boolean },
 ): Promise<number> {
-  const { groups, errors } = await describeEach(context, await context.admin(), names);
+  const { groups, queues, errors } = await describeEach(context, await context.admin(), names);
   for (const { groupId, state, protocol, members, partitions, coordinatorId } of groups) {
     const lag = partitions.reduce((sum, each) => sum + (each.lag ?? 0n), 0n);
     const shares = protocol === '' ? '' : `, ${protocol}`;
@@ -72,16 +88,33 @@ export async function describeGroups(
       `${groupId}: ${state}${shares}, ${counted(members.length, 'member')}, ${counted(lag, 'record')} behind, coordinator ${coordinatorId}`,
     );
   }
+  for (const queue of queues) {
+    const unnamed = ofMembers ? '; the workers of a queue are not listed' : '';
+    context.note(`${queue.groupId}: ${stateOf(queue)}, queue, ${counted(workersOf(queue), 'worker')}${unnamed}`);
+    noteLosses(context, queue);
+  }
   if (ofMembers) {
     const items = groups.flatMap(({ groupId, members }) => members.map((each) => ({ group: groupId, ...each })));
     return await context.show({ kind: 'GroupMemberList', items, columns: MEMBER, errors });
   }
-  const items = groups.flatMap(({ groupId, state, partitions }) =>
+  const offsets = groups.flatMap(({ groupId, state, partitions }) =>
     partitions.map(({ topic, partition, committedOffset = null, endOffset = null, lag = null, memberId }) => {
       return { group: groupId, state, topic, partition, committedOffset, endOffset, lag, memberId };
     }),
   );
-  return await context.show({ kind: 'GroupPartitionList', items, columns: PARTITION, errors });
+  const jobs = queues.flatMap((queue) => {
+    const of = { group: queue.groupId, state: stateOf(queue) };
+    const none = { committedOffset: null, endOffset: null, lag: null, memberId: '' };
+    return queue.partitions.map(({ counts = null, ...name }) => ({ ...of, ...name, ...none, queue: counts }));
+  });
+  const hasOffsets = groups.length > 0 || queues.length === 0;
+  const columns = [...PARTITION, ...(hasOffsets ? OFFSETS : []), ...(queues.length > 0 ? QUEUE : [])];
+  return await context.show<PartitionRow>({
+    kind: 'GroupPartitionList',
+    items: [...offsets, ...jobs],
+    columns,
+    errors,
+  });
 }
 
 interface GroupRow {
@@ -93,10 +126,14 @@ const GROUP: readonly Column<GroupRow>[] = [{ header: 'GROUP', value: (row) => r
 export async function deleteGroups(context: Context, names: readonly string[]): Promise<number> {
   const kind = 'DeletedGroupList';
   const admin = await context.admin();
-  const { groups, errors } = await describeEach(context, admin, names);
+  const { groups, queues, errors } = await describeEach(context, admin, names);
   const active = groups.filter(({ state }) => state !== 'Empty');
-  const rejected = [...errors, ...active.map(activeError)];
-  const going = groups.filter(({ state }) => state === 'Empty');
+  const busy = queues.filter((queue) => stateOf(queue) !== 'Empty');
+  const rejected = [...errors, ...active.map(activeError), ...busy.map(busyError)];
+  const going = [
+    ...groups.filter(({ state }) => state === 'Empty'),
+    ...queues.filter((queue) => !busy.includes(queue)),
+  ];
   if (going.length === 0) return await context.show({ kind, items: [], columns: GROUP, errors: rejected });
   const offsets = going.reduce((sum, { partitions }) => sum + partitions.length, 0);
   const found = going.map(({ groupId }) => groupId);
@@ -126,12 +163,21 @@ export function activeError({ groupId, state, members }: GroupDescription): Json
   return { name: groupId, code: 'NON_EMPTY_GROUP', message, hint };
 }
 
-/** Returns the existing groups, and an error for each other name. */
+function busyError(queue: QueueDescription): JsonError {
+  const message = `queue ${queue.groupId} is ${stateOf(queue)}, with ${counted(workersOf(queue), 'worker')}: it must be empty`;
+  return { name: queue.groupId, code: 'NON_EMPTY_GROUP', message, hint: 'stop its workers' };
+}
+
+/** Returns the existing groups and queues, and an error for each other name. */
 async function describeEach(
   context: Context,
   admin: Admin,
   names: readonly string[],
-): Promise<{ readonly groups: readonly GroupDescription[]; readonly errors: JsonError[] }> {
+): Promise<{
+  readonly groups: readonly GroupDescription[];
+  readonly queues: readonly QueueDescription[];
+  readonly errors: JsonError[];
+}> {
   const groups: GroupDescription[] = [];
   const errors: JsonError[] = [];
   for (const name of new Set(names)) {
@@ -141,7 +187,9 @@ async function describeEach(
       errors.push(itemError(name, error));
     }
   }
-  return { groups, errors };
+  const others = errors.flatMap(({ name = '', code }) => (code === 'GROUP_ID_NOT_FOUND' ? [name] : []));
+  const queues = await findQueues(context, admin, { names: others, isExpected: false });
+  return { groups, queues: [...queues.values()], errors: errors.filter(({ name = '' }) => !queues.has(name)) };
 }
 
 /** Returns an error that concerns only this group. @throws any other error, since it would fail for every group */

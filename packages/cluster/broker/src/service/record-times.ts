@@ -1,8 +1,8 @@
 import { DiskError, MalformedBytesError, type Offset, RequestError } from '@moldau/base';
 import type { LagPosition } from '@moldau/proto';
 import { type BatchHeader, batchEndOffset, isAppendTime, isControl, parseBatchHeader } from '@moldau/records';
-import { isLedHere, type LedPartition } from '../service/leadership.ts';
-import type { RequestContext } from '../service/request-context.ts';
+import { isLedHere, type LedPartition } from './leadership.ts';
+import type { RequestContext } from './request-context.ts';
 
 /**
  * Stands for an unknown time: the partition is not led here, its log cannot be read, or the record has no timestamp.

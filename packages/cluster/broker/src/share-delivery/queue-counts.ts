@@ -1,0 +1,97 @@
+import { type Offset, RequestError, yieldToIo } from '@moldau/base';
+import type { ReadResult } from '@moldau/log';
+import type { QueueCounts } from '@moldau/proto';
+import { splitBatches } from '@moldau/records';
+import type { Partition } from '../partition/partition.ts';
+import { readFault } from '../service/fetch.ts';
+import { nextRecordTime } from '../service/record-times.ts';
+import { QueueTally } from './queue-tally.ts';
+import type { ShareContext } from './share-context.ts';
+import type { SharePartition, UncountedRecords } from './share-partition.ts';
+import { isAborted, readBatch } from './share-readings.ts';
+
+/** Size of one read. Other work gets a turn between two reads. */
+const READ_BYTES = 256 * 1024;
+
+/** A share partition on its leader. */
+export interface CountedPartition {
+  readonly partition: Partition;
+  readonly state: SharePartition;
+  readonly isCommittedOnly: boolean;
+  readonly members: number;
+}
+
+/**
+ * Counts the records of a share partition without changing its state. The delays of records that no member has reached
+ * are read from the log, for at most `readMs`.
+ *
+ * @throws RequestError
+ */
+export async function queueCounts(context: ShareContext, of: CountedPartition, readMs: number): Promise<QueueCounts> {
+  const { requests } = context;
+  const { clock } = requests;
+  const { partition, state, members } = of;
+  const deadlineMs = clock.nowMs() + readMs;
+  const tally = new QueueTally(clock.wallMs(), partition.config.retentionMs);
+  const logEnd = of.isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
+  const tail = { first: state.endOffset, end: logEnd, dueMsMin: 0, count: logEnd - state.endOffset };
+  const { locks: running, totals, rules } = state;
+  let unread = 0;
+  for (const range of [...state.count(tally), tail]) {
+    const end = Math.min(range.end, logEnd);
+    const countBefore = tally.waiting + tally.delayed;
+    let from = range.first;
+    while (from < end && clock.nowMs() < deadlineMs) {
+      from = await countNext(context, of, { ...range, first: from, end }, tally);
+      await yieldToIo(context.timers);
+    }
+    if (from >= end) continue;
+    const left = Math.max(0, Math.min(end - from, range.count - (tally.waiting + tally.delayed - countBefore)));
+    unread += left;
+    if (range.dueMsMin > 0) tally.delayed += left;
+    else tally.add(from, left, 0);
+  }
+  let oldestMs = 0;
+  for (const { offset, dueMs } of tally.oldest) {
+    const { topicId, partition: number } = partition;
+    // A record whose time lies before its sending has not waited since then.
+    const sinceMs = Math.max(dueMs, await nextRecordTime(requests, { topicId, partition: number, offset }));
+    if (sinceMs > 0) oldestMs = Math.max(oldestMs, Math.round(tally.wallMs - sinceMs));
+  }
+  const { waiting, delayed, expiring } = tally;
+  const [failed, deleted] = rules.foldsDelays ? [totals.givenUp, totals.deleted] : [];
+  return { waiting, delayed, running, failed, deleted, expiring, unread, oldestMs, members };
+}
+
+/** Adds the records of one read to the tally. Returns the offset of the next read. @throws RequestError */
+async function countNext(
+  context: ShareContext,
+  { partition, isCommittedOnly }: CountedPartition,
+  range: UncountedRecords,
+  tally: QueueTally,
+): Promise<Offset> {
+  const { requests } = context;
+  // The read may end behind the range, because it has whole batches.
+  const end = isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
+  const limits = { maxBytes: READ_BYTES, end, minOneBatch: true, withAborted: isCommittedOnly };
+  let read: ReadResult;
+  try {
+    read = await requests.diskReads.run(async () => partition.log.read(range.first, limits));
+  } catch (error) {
+    const { code, message } = readFault(requests, partition, error);
+    throw new RequestError(code, message, { cause: error });
+  }
+  for (const part of read.parts) {
+    for (const batch of splitBatches(part)) {
+      let from = Math.max(batch.header.baseOffset, range.first);
+      if (from >= range.end || isAborted(batch.header, read.aborted ?? [])) continue;
+      for (const { end: until, due } of await readBatch(context, part, batch)) {
+        const count = Math.min(until, range.end) - from;
+        if (count > 0 && due !== 'absent' && due >= range.dueMsMin) tally.add(from, count, due);
+        from = Math.max(from, until);
+      }
+    }
+  }
+  read.release();
+  return read.bytes === 0 ? range.end : read.nextOffset;
+}

@@ -1,0 +1,37 @@
+import type { PartitionName } from '../partition-name.ts';
+
+/** The jobs of a share group, in one partition or in all. */
+export interface QueueCounts {
+  /** Jobs that are due, and that no worker has. */
+  readonly waiting: number;
+  /** Jobs that wait for their time or for a retry. */
+  readonly delayed: number;
+  /** Jobs that workers have. */
+  readonly running: number;
+  /** Jobs that were given up since the offsets of the group were last set. Undefined below level 12 of `metadata.version`. */
+  readonly failed: number | undefined;
+  /** Jobs that were deleted from their topic before they were done, usually by retention. Counted as `failed` is. */
+  readonly deleted: number | undefined;
+  /** Delayed jobs that are due later than `retention.ms` from now. Retention may delete them before they run. */
+  readonly expiring: number;
+  /** Waiting or delayed jobs whose delays were not read in time. Each may belong to the other number. */
+  readonly unread: number;
+  /** Time for which the oldest waiting job has been due; 0 if there is none. */
+  readonly oldestSeconds: number;
+  /** Number of workers; for several partitions, the highest. */
+  readonly workers: number;
+}
+
+export interface QueuePartition extends PartitionName {
+  /** Undefined if the leader of the partition did not answer in time. */
+  readonly counts: QueueCounts | undefined;
+}
+
+/** A share group that has read at least one partition. */
+export interface QueueDescription {
+  readonly groupId: string;
+  /** Those of all partitions; undefined if one has none. */
+  readonly counts: QueueCounts | undefined;
+  /** Sorted. */
+  readonly partitions: readonly QueuePartition[];
+}
