@@ -101,3 +101,7 @@ test('typed-topics.md: the first program runs', async () => {
   const program = block('docs/guide/typed-topics.md', 'ts', 'defineTopic').replace("'orders'", "'typed-orders'");
   expect(await run(program)).toBe("ann { item: 'tea', count: 1 }\n");
 });
+
+test('typed-topics.md: the program with streams runs', async () => {
+  expect(await run(block('docs/guide/typed-topics.md', 'ts', 'createOutputTopics'))).toBe('ann { cents: 250 }\n');
+});

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
+import { DatabaseSync } from 'node:sqlite';
 import { pipeline } from 'node:stream';
 import {
   type Client,
@@ -19,12 +20,14 @@ import {
 } from '@moldau/client';
 import { startRegistry } from '@moldau/registry';
 import { frame, RegistryClient, unframe } from '@moldau/registry-client';
+import { json, streams, topic as streamsTopic, tumbling, windowed } from '@moldau/streams';
 import { startCluster } from '@moldau/testing';
 import * as v from 'valibot';
 import { afterAll, describe, expect, expectTypeOf, test } from 'vitest';
 import { z } from 'zod';
 import { ClientProcess } from './interop/client-process.ts';
 import { installJava, javaIn } from './interop/install.ts';
+import { FITTED, FITTING, OUTSIDE, UNCHECKABLE } from './support/typed-values.ts';
 
 /* Typed topics and the validation by brokers, with the real registry and real schema libraries. */
 
@@ -41,6 +44,7 @@ await once(proxy.listen(0, '127.0.0.1'), 'listening');
 const cluster = await startCluster({
   settings: {
     'confluent.schema.registry.url': `http://127.0.0.1:${Object(proxy.address()).port}`,
+    'group.initial.rebalance.delay.ms': 0,
     'schema.validation.timeout.ms': 20_000,
   },
 });
@@ -222,6 +226,123 @@ describe('typed topics', () => {
     const messages = await take(client.consumer({ group: 'both', topics: [orders, payments] }), 2);
     const seen = messages.map((message) => (orders.has(message) ? message.value?.item : message.value));
     expect(new Set(seen)).toEqual(new Set(['tea', 250]));
+  });
+});
+
+describe('what a schema accepts', () => {
+  let count = 0;
+  const topicOf = (field: z.ZodType) => defineTopic(`values-${count++}`, { value: z.object({ field }), partitions: 1 });
+
+  async function written(schema: z.ZodType, field: unknown): Promise<unknown> {
+    const topic = topicOf(schema);
+    await client.ensureTopic(topic, { brokerValidation: true });
+    await using producer = client.producer();
+    await producer.send(topic, { value: { field } });
+    const [bytes] = await stored(topic.name, 1);
+    return JSON.parse(Buffer.from(bytes?.subarray(5) ?? []).toString()).field;
+  }
+
+  test.each(Object.entries(FITTING))('brokers accept as it is: %s', async (_, [schema, value]) => {
+    expect(await written(schema, value)).toEqual(value);
+  });
+
+  test.each(Object.entries(FITTED))('brokers accept in another form: %s', async (_, [schema, value, other]) => {
+    expect(await written(schema, value)).toEqual(other);
+  });
+
+  test.each(Object.entries(OUTSIDE))(
+    'the producer rejects, if brokers would: %s',
+    async (_, [schema, value, reason]) => {
+      await expect(written(schema, value)).rejects.toMatchObject({
+        name: 'ValidationError',
+        issues: [{ path: ['field'], message: expect.stringContaining(`${reason} in the registered JSON Schema`) }],
+      });
+    },
+  );
+
+  test.each(Object.entries(UNCHECKABLE))('ensureTopic refuses for brokers: %s', async (_, [schema, field, reason]) => {
+    const topic = topicOf(schema);
+    const ensured = client.ensureTopic(topic, { brokerValidation: true });
+    await expect(ensured).rejects.toThrow(`/ at $.field, because ${reason}`);
+    expect(await registry.subjects()).not.toContain(`${topic.name}-value`);
+    expect(await client.ensureTopic(topic)).toEqual({ created: true });
+    expect(await client.producer().send(topic, { value: { field } })).toMatchObject({ offset: 0n });
+  });
+
+  test('what worked before goes on, with a warning', async () => {
+    const events: string[] = [];
+    const [warn, ignore] = [(event: string) => void events.push(event), () => undefined];
+    const logger = { debug: ignore, info: ignore, warn, error: warn, child: () => logger };
+    const warned = cluster.client({ registry: { url: server.url }, logger });
+    const flagged = topicOf(z.string().regex(/^[a-z]+$/i));
+    await cluster.createTopic(flagged, { configs: { 'confluent.value.schema.validation': 'true' } });
+    expect(await warned.ensureTopic(flagged, { brokerValidation: true })).toEqual({ created: false });
+    // A key keeps its bytes, and with them its partition.
+    const keyed = defineTopic('untrimmed', { key: z.string().trim().max(1), value: z.int(), partitions: 1 });
+    await warned.ensureTopic(keyed);
+    for (const value of [1, 2]) await warned.producer().send(keyed, { key: ' a ', value });
+    const [first] = await take(plain.consumer({ assignments: [{ topic: keyed.name, from: 'earliest' }] }), 1);
+    expect(String(Buffer.from(first?.key?.subarray(5) ?? []))).toBe('" a "');
+    expect(events).toEqual(['client.pattern_not_checkable', 'producer.record_outside_json_schema']);
+  });
+});
+
+describe('typed topics in streams', () => {
+  test.each([
+    ['with', client],
+    ['without', plain],
+  ])('%s a registry, orders become totals of windows in SQLite', async (name, by) => {
+    const value = z.object({ user: z.string(), cents: z.int().positive(), at: z.number() });
+    const orders = defineTopic(`${name}-orders`, { value, partitions: 3 });
+    const totals = streamsTopic(`${name}-totals`, windowed(string(), '2s'), json<{ cents: number }>());
+    await by.ensureTopic(orders);
+    await by.ensureTopic(totals);
+    const builder = streams();
+    builder
+      .stream(orders)
+      .groupBy((order) => order.user, string())
+      .windowedBy(tumbling('2s'))
+      .aggregate({
+        store: 'totals',
+        value: json<{ cents: number }>(),
+        initial: () => ({ cents: 0 }),
+        add: (total, order) => ({ cents: total.cents + order.cents }),
+      })
+      .to(totals);
+    await using _app = await builder.run({ applicationId: `app-${name}`, client: by });
+    const startMs = 2000 * Math.floor(Date.now() / 2000);
+    for (const cents of [1, 2, 4])
+      await by.producer().send(orders, { value: { user: 'ann', cents, at: 0 }, timestamp: startMs });
+    using db = new DatabaseSync(':memory:');
+    db.exec('create table totals(user text, start integer, cents integer, primary key(user, start))');
+    for (const { key, value } of await take(by.consumer({ group: `sqlite-${name}`, topics: [totals] }), 3)) {
+      if (key === null || value === null) continue;
+      db.prepare('insert or replace into totals values(?, ?, ?)').run(key.key, key.startMs, value.cents);
+    }
+    expect(db.prepare('select * from totals').all()).toEqual([{ user: 'ann', start: startMs, cents: 7 }]);
+  });
+
+  test('a sink writes what a producer would, brokers accept it, and an incompatible one does not start', async () => {
+    const { topic: source } = await validating('sink-source');
+    const configs = { 'confluent.key.schema.validation': 'true', 'confluent.value.schema.validation': 'true' };
+    const run = (value: z.ZodType<unknown, { item: string }>) => {
+      const sink = defineTopic('sink', { key: z.string(), value, partitions: 1, configs });
+      const builder = streams();
+      builder.stream(source).to(sink);
+      return { sink, started: builder.run({ applicationId: 'sinking', client, createOutputTopics: true }) };
+    };
+    const { sink, started } = run(z.object({ item: z.string().trim().max(3) }));
+    await using _app = await started;
+    const record = { key: 'ann', value: { item: ' tea ' } };
+    await client.producer().send(source, record);
+    await client.producer().send(sink, record);
+    const [one, other] = await take(plain.consumer({ assignments: [{ topic: 'sink', from: 'earliest' }] }), 2);
+    const { id } = await registry.version('sink-value', 'latest');
+    expect(one?.value).toEqual(frame(id, Buffer.from('{"item":"tea"}')));
+    expect([other?.key, other?.value]).toEqual([one?.key, one?.value]);
+    await expect(run(z.object({ item: z.string().max(2) })).started).rejects.toMatchObject({
+      code: 'INCOMPATIBLE_SCHEMA',
+    });
   });
 });
 

@@ -14,7 +14,10 @@ const STREAMS = `
   import { float64, int64, keyValueStore, streams, topic, windowed } from '@moldau/streams';
   const builder = streams();`;
 
-/** What the fragments of a page take for granted. A first snippet with imports is a whole program, and gets none of it. */
+/**
+ * What the fragments of a page take for granted. A whole program gets none of it: a first snippet with imports, or one
+ * that imports `createClient`.
+ */
 const CONTEXTS: Readonly<Record<string, string>> = {
   client: `${CLIENT}
     interface Order { item: string; count: number }
@@ -54,7 +57,8 @@ function modulesOf(page: string): [file: string, source: string][] {
   return [...text.matchAll(/^```ts\n(.*?)^```$/gms)].map(({ 1: code = '', index }, position) => {
     const file = /^\/\/ ([\w-]+\.ts)\b/.exec(code)?.[1] ?? `line-${text.slice(0, index).split('\n').length}.ts`;
     const imports = code.match(IMPORT) ?? [];
-    const context = position === 0 && imports.length > 0 ? undefined : CONTEXTS[name];
+    const isWhole = imports.some((line) => position === 0 || line.includes('createClient'));
+    const context = isWhole ? undefined : CONTEXTS[name];
     // In its own block, a fragment may declare the names of its context again.
     const source = context === undefined ? code : `${imports.join('')}${context}\n{\n${code.replace(IMPORT, '')}}\n`;
     return [path.join(name, file), source];

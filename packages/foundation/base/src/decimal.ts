@@ -26,6 +26,15 @@ export function unscaledAt({ unscaled, scale }: Decimal, to: number): bigint | u
   return unscaled % factor === 0n ? unscaled / factor : undefined;
 }
 
+/** Whether a number is a multiple of another. It computes with decimals, because 19.99 is no multiple of 0.01 in binary. */
+export function isMultiple(value: number | bigint, of: number | bigint): boolean {
+  if (Number.isSafeInteger(value) && Number.isSafeInteger(of)) return Number(value) % Number(of) === 0;
+  const [dividend, divisor] = [parseDecimal(String(value)), parseDecimal(String(of))];
+  if (dividend === undefined || divisor === undefined) return false;
+  const scale = Math.max(dividend.scale, divisor.scale);
+  return (unscaledAt(dividend, scale) ?? 0n) % (unscaledAt(divisor, scale) ?? 1n) === 0n;
+}
+
 /** Returns a decimal as text without an exponent. */
 export function formatDecimal({ unscaled, scale }: Decimal): string {
   if (scale <= 0) return String(unscaled * 10n ** BigInt(-scale));

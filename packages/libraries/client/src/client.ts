@@ -20,8 +20,15 @@ import type { ProducerOptions } from './producer/producer-options.ts';
 import { StartingWorkers } from './producer/starting-workers.ts';
 import { Credentials } from './security/credentials.ts';
 import { type ClientSecurity, checkSecurity } from './security/security-options.ts';
+import { registeredCodecs } from './typed/registered-codecs.ts';
 import { Registrations } from './typed/registrations.ts';
-import { isTypedTopic, type KeyOf, type TypedTopic, type ValueOf, warnOfDefinition } from './typed/typed-topic.ts';
+import {
+  type DeclaredTopic,
+  isDeclaredTopic,
+  type KeyOf,
+  type ValueOf,
+  warnOfDefinition,
+} from './typed/typed-topic.ts';
 import {
   checkNoCodecs,
   hasTypedTopics,
@@ -121,7 +128,7 @@ export class Client {
     this.#source = { ports, connections: this.#connections, metadata: this.#metadata, calls: this.#calls };
     registerParts(this, this.#source);
     this.#admin = new Admin(this.#source);
-    this.#registrations = ports.registry && new Registrations(ports.registry);
+    this.#registrations = ports.registry && new Registrations(ports.registry, ports.logger);
     this.#startingWorkers = new StartingWorkers(ports.timers);
     this.#signal = options.signal;
     this.#signal?.addEventListener('abort', this.#onAbort, { once: true });
@@ -158,7 +165,7 @@ export class Client {
    * @throws MoldauError INVALID_ARGUMENT, CLOSED
    */
   consumer<K = Uint8Array, V = Uint8Array>(options: ConsumerOptions<K, V>): Consumer<K, V>;
-  consumer<T extends TypedTopic = never, A extends TypedAssignment = never>(
+  consumer<T extends DeclaredTopic = never, A extends TypedAssignment = never>(
     options: TypedGroupOptions<T> | TypedAssignmentOptions<A>,
   ): Consumer<KeyOf<T | A['topic']>, ValueOf<T | A['topic']>>;
   // Repeated, because `Parameters` and the types of mocks see only the last overload.
@@ -195,7 +202,7 @@ export class Client {
     options: WorkerOptions<K, V>,
     handler: (job: Job<K, V>) => unknown,
   ): Worker<K, V>;
-  worker<T extends TypedTopic>(
+  worker<T extends DeclaredTopic>(
     topic: T,
     options: TypedWorkerOptions,
     handler: (job: Job<KeyOf<T>, ValueOf<T>>) => unknown,
@@ -206,12 +213,12 @@ export class Client {
     handler: (job: Job<K, V>) => unknown,
   ): Worker<K, V>;
   worker(
-    topic: string | TypedTopic,
+    topic: string | DeclaredTopic,
     options: WorkerOptions<unknown, unknown>,
     handler: (job: Job<unknown, unknown>) => unknown,
   ): Worker<unknown, unknown> {
     this.#throwIfClosed();
-    const isTyped = isTypedTopic(topic);
+    const isTyped = isDeclaredTopic(topic);
     if (isTyped) checkNoCodecs(options);
     if (isTyped) warnOfDefinition(this.#ports.logger, topic);
     const onClosed = (): void => void this.#open.delete(worker);
@@ -232,16 +239,31 @@ export class Client {
   }
 
   /**
-   * Creates a typed topic unless it exists, and registers its schemas if the client has a registry. An existing topic
+   * Creates a declared topic unless it exists, and registers its schemas if the client has a registry. An existing topic
    * keeps its partitions and configs.
    *
    * @throws MoldauError INCOMPATIBLE_SCHEMA, INVALID_ARGUMENT, UNREACHABLE, and like `admin.createTopics`
    */
-  async ensureTopic(topic: TypedTopic, options: EnsureTopicOptions = {}): Promise<{ readonly created: boolean }> {
+  async ensureTopic(topic: DeclaredTopic, options: EnsureTopicOptions = {}): Promise<{ readonly created: boolean }> {
     this.#throwIfClosed();
     warnOfDefinition(this.#ports.logger, topic);
     warnOfUnknownOptions(this.#ports.logger, 'ensureTopic', options, ENSURE_TOPIC_OPTIONS);
-    return await ensureTopic({ admin: this.#admin, registrations: this.#registrations }, topic, options);
+    const parts = { admin: this.#admin, registrations: this.#registrations, logger: this.#ports.logger };
+    return await ensureTopic(parts, topic, options);
+  }
+
+  /**
+   * Returns codecs that write the bytes that `send` would, for libraries that encode records themselves. With a registry
+   * it registers the schemas first. The codecs cannot wait for an asynchronous schema.
+   *
+   * @throws MoldauError INCOMPATIBLE_SCHEMA, INVALID_ARGUMENT, UNREACHABLE, CLOSED
+   */
+  async codecsOf<KeyInput, Key, ValueInput, Value>(
+    topic: DeclaredTopic<KeyInput, Key, ValueInput, Value>,
+  ): Promise<Pick<DeclaredTopic<KeyInput, Key, ValueInput, Value>, 'key' | 'value'>> {
+    this.#throwIfClosed();
+    warnOfDefinition(this.#ports.logger, topic);
+    return await registeredCodecs(topic, this.#registrations);
   }
 
   /** Clock, timers, random numbers and logger of this client, for libraries that are built on it. */

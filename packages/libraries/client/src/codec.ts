@@ -1,4 +1,5 @@
 import { type Codec, MalformedBytesError, utf8Decode, utf8Encode } from '@moldau/base';
+import { explainFrame } from './frames.ts';
 
 /** Codec for bytes, which are not changed. The default of producers and consumers. */
 export function bytes(): Codec<Uint8Array> {
@@ -15,12 +16,30 @@ export function codecOrBytes<T>(codec: Codec<T> | undefined): Codec<T> {
 
 /** Codec for text in UTF-8. Other bytes are a bad record. */
 export function string(): Codec<string> {
-  return { encode: utf8Encode, decode: utf8Decode };
+  return {
+    encode: utf8Encode,
+    decode(encoded) {
+      try {
+        return utf8Decode(encoded);
+      } catch (error) {
+        throw explainFrame(encoded, error);
+      }
+    },
+  };
 }
 
 /** Codec for JSON in UTF-8. The codec does not check that a received value is a `T`. */
 export function json<T>(): Codec<T> {
-  return { encode: (value) => utf8Encode(jsonText(value)), decode: (value) => JSON.parse(utf8Decode(value)) as T };
+  return {
+    encode: (value) => utf8Encode(jsonText(value)),
+    decode(encoded) {
+      try {
+        return JSON.parse(utf8Decode(encoded)) as T;
+      } catch (error) {
+        throw explainFrame(encoded, error);
+      }
+    },
+  };
 }
 
 /** @throws TypeError for a value that JSON cannot represent */
@@ -72,7 +91,8 @@ function fixedSizeCodec<T>(
     },
     decode(encoded) {
       if (encoded.length !== sizeBytes) {
-        throw new MalformedBytesError(`a number of ${sizeBytes} bytes is expected, not ${encoded.length} bytes`);
+        const message = `a number of ${sizeBytes} bytes is expected, not ${encoded.length} bytes`;
+        throw explainFrame(encoded, new MalformedBytesError(message));
       }
       scratch.set(encoded);
       return parts.read(view);

@@ -29,6 +29,7 @@ export type { CommittedOffset, OffsetAndMetadata } from './coordinator/committed
 export type { DelayOptions, DelayText } from './delays.ts';
 export { type ClientErrorCode, type ItemOutcome, MoldauError, PartialFailureError } from './errors.ts';
 export type { OffsetReset, StartFrom } from './fetch/start-position.ts';
+export { type FrameWarning, frameWarning } from './frames.ts';
 export type { AssignorName, PartitionCounts } from './group/assignor.ts';
 export type { CustomAssignor, MemberShare, ReceivedShare, Subscriber } from './group/custom-assignor.ts';
 export type { GroupProtocolName, MembershipOptions, RebalanceListener } from './group/membership-options.ts';
@@ -64,7 +65,15 @@ export type {
 } from './tracing/tracing.ts';
 export { type OffsetCommitter, Transaction } from './transactions/transaction.ts';
 export type { JsonSchema, StandardSchema } from './typed/standard-schema.ts';
-export { defineTopic, type KeyOf, type TopicDefinition, type TypedTopic, type ValueOf } from './typed/typed-topic.ts';
+export type { TopicPart } from './typed/topic-part.ts';
+export {
+  type DeclaredTopic,
+  defineTopic,
+  type KeyOf,
+  type TopicDefinition,
+  type TypedTopic,
+  type ValueOf,
+} from './typed/typed-topic.ts';
 export { ValidationError, type ValidationIssue } from './typed/validation.ts';
 export type {
   TypedAssignment,

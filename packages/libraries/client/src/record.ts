@@ -65,6 +65,8 @@ export interface EncodedRecord {
   readonly data: RecordData;
   readonly timestamp: number;
   readonly partition: number | undefined;
+  /** Bytes that choose the partition instead of the key. */
+  readonly partitionKey?: Uint8Array | undefined;
   /** Upper bound of its size in a batch. */
   readonly bytesMax: number;
   /** Set while a validator or the registry has not answered. The key and value in `data` are then not final. */

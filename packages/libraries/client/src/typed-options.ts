@@ -1,17 +1,17 @@
 import type { Assignment, AssignmentOptions, ConsumerOptions, GroupOptions } from './consumer/consumer-options.ts';
 import { MoldauError } from './errors.ts';
-import { isTypedTopic, type TypedTopic } from './typed/typed-topic.ts';
+import { type DeclaredTopic, isDeclaredTopic } from './typed/typed-topic.ts';
 import type { WorkerOptions } from './worker/worker-options.ts';
 
 /** Options of a group member that reads typed topics. */
-export interface TypedGroupOptions<T extends TypedTopic = TypedTopic>
+export interface TypedGroupOptions<T extends DeclaredTopic = DeclaredTopic>
   extends Omit<GroupOptions, 'key' | 'value' | 'topics'> {
   readonly topics: readonly T[];
 }
 
 /** A partition of a typed topic, or all its partitions if `partition` is missing. */
 export interface TypedAssignment extends Omit<Assignment, 'topic'> {
-  readonly topic: TypedTopic;
+  readonly topic: DeclaredTopic;
 }
 
 /** Options of a consumer with fixed partitions of typed topics. */
@@ -30,8 +30,8 @@ export function hasTypedTopics(options: ConsumerOptions<unknown, unknown> | Type
   const given: unknown = 'group' in options ? options.topics : options.assignments;
   if (!Array.isArray(given)) return false;
   const topics = 'group' in options ? given : given.map((assignment) => assignment?.topic);
-  if (!topics.some(isTypedTopic)) return false;
-  if (!topics.every(isTypedTopic))
+  if (!topics.some(isDeclaredTopic)) return false;
+  if (!topics.every(isDeclaredTopic))
     throw new MoldauError(
       'INVALID_ARGUMENT',
       'a consumer reads typed topics or names, not both: define all its topics',
@@ -42,7 +42,7 @@ export function hasTypedTopics(options: ConsumerOptions<unknown, unknown> | Type
 
 /** Returns the typed topics, and the options with their names. */
 export function withNames(options: TypedOptions): {
-  readonly topics: readonly TypedTopic[];
+  readonly topics: readonly DeclaredTopic[];
   readonly options: ConsumerOptions<unknown, unknown>;
 } {
   if ('group' in options)

@@ -1,4 +1,5 @@
 import type { Codec } from '@moldau/base';
+import { frame } from '@moldau/registry-client/framing';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bytes, float64, int32, int64, json, string } from '../src/index.ts';
@@ -27,6 +28,15 @@ describe('codecs', () => {
   test('numbers are big-endian, as in Kafka', () => {
     expect([...int32().encode(-2)]).toEqual([255, 255, 255, 254]);
     expect([...int64().encode(258n)]).toEqual([0, 0, 0, 0, 0, 0, 1, 2]);
+  });
+
+  test('a codec that fails on the frame of a schema says so', () => {
+    for (const codec of [json(), string(), int32(), int64(), float64()])
+      expect(() => codec.decode(frame(200, Uint8Array.of(49)))).toThrow(
+        /frame of a schema registry.*id 200.*defineTopic/,
+      );
+    expect(() => int32().decode(int64().encode(5n))).toThrow('a number of 4 bytes is expected');
+    expect(() => json().decode(string().encode('{'))).toThrow(SyntaxError);
   });
 
   test('a value outside the range of the type is rejected, not truncated', () => {

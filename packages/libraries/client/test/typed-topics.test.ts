@@ -107,6 +107,18 @@ describe('typed producer', () => {
     expect(subjects).toEqual(['t-value', 't-value']);
     expect(stored()).toEqual(['1', '2', '1', '2'].map((text) => frame(9, utf8Encode(text))));
   });
+
+  test('topics that share a part register it under their own subjects, and one without a schema has none', async () => {
+    const subjects: string[] = [];
+    const { client } = setUp('shared', { schemaId: async ({ subject }) => subjects.push(subject) });
+    const first = defineTopic('first', { value: doubling() });
+    await client.codecsOf(first);
+    const { value } = await client.codecsOf(defineTopic('second', { value: first.value }));
+    expect(value.encode(5)).toEqual(frame(2, utf8Encode('5')));
+    const ensured = client.ensureTopic(defineTopic('third', { value: string() }), { brokerValidation: true });
+    await expect(ensured).rejects.toThrow('give topic third a schema');
+    expect(subjects).toEqual(['first-value', 'second-value']);
+  });
 });
 
 describe('typed consumer', () => {
@@ -160,7 +172,8 @@ describe('typed consumer', () => {
 
 test.each<readonly [unknown, string]>([
   [undefined, 'the definition of a topic must be an object'],
-  [{ value: string() }, 'value must be a Standard Schema'],
+  [{ value: {} }, 'value must be a Standard Schema or a codec'],
+  [{ value: string(), jsonSchema: { value: {} } }, 'jsonSchema.value needs a schema'],
   [{ key: null, value: doubling() }, 'key must be a Standard Schema or a codec'],
   [{ value: doubling(), jsonSchema: { type: 'number' } }, 'write jsonSchema: { value: SCHEMA }'],
   [{ value: doubling(), partitions: '3' }, 'partitions must be a whole number'],

@@ -1,3 +1,4 @@
+import { planPattern, planProblem } from '@moldau/registry-client/patterns';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -118,6 +119,7 @@ describe('json schema validation', () => {
     ],
     [{ required: ['constructor'] }, { constructor: 1 }, {}],
     [{ pattern: '^(?!\\.)(?=.*\\d)[.\\w]+$' }, 'a.1', '.a1'],
+    [{ pattern: '^\\p{Regional_Indicator}[\\p{ASCII}]$' }, '🇨a', '🇨é'],
     [{ pattern: '^\\s\\p{Letter}$' }, '\u00a0é', 'ab'],
     [{ $schema: DRAFT[2019], contains: TEXT, minContains: 2 }, ['a', 1, 'b'], ['a', 1]],
     [{ $schema: DRAFT[2020], anyOf: [{ prefixItems: [TEXT] }, true], unevaluatedItems: false }, ['a'], [1]],
@@ -204,6 +206,15 @@ describe('json schema bounds', () => {
     [{ pattern: '[ab]{1000}' }, 'a'.repeat(100_000), 'too long for the pattern'],
   ])('payload %# is rejected', (schema, value, reason) => {
     expect(misfit(json(schema), value)?.reason).toContain(reason);
+  });
+
+  test.each([
+    ...['a{1000}', 'a{1001}', 'a{0,1001}', 'a{1001,}', '(a{10}|b){100}c{11}', '(b|a{11}){100}', '((a{11})+b){0,100}'],
+    ...['L', 'Lu', 'Letter', 'Emoji', 'Script=Greek', 'ASCII', 'Cased', 'ID_Start'].map((name) => `\\p{${name}}`),
+    ...['(a)\\1', 'a(?=b)', '^(?=a)a', '(?<!a)b'],
+  ])('a client foresees whether the pattern %s can run', (pattern) => {
+    const cannotRun = misfit(json({ pattern }), '')?.reason.includes('cannot be checked') ?? false;
+    expect(planProblem(planPattern(pattern, 0)) !== undefined).toBe(cannotRun);
   });
 
   test('deep data is rejected, and many unique objects are not', () => {

@@ -1,4 +1,14 @@
-export { bytes, type Codec, float64, int32, int64, json, string } from '@moldau/client';
+export {
+  bytes,
+  type Codec,
+  type DeclaredTopic,
+  defineTopic,
+  float64,
+  int32,
+  int64,
+  json,
+  string,
+} from '@moldau/client';
 export {
   type ApplicationDescription,
   type ApplicationTopic,

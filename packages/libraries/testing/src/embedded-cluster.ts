@@ -1,4 +1,11 @@
-import { type Client, type ClientOptions, createClient, MoldauError, type NewTopicSpec } from '@moldau/client';
+import {
+  type Client,
+  createClient,
+  type DeclaredTopic,
+  MoldauError,
+  type NewTopicSpec,
+  type NodeClientOptions,
+} from '@moldau/client';
 import { pinoLogger, systemClock } from '@moldau/host';
 import { HOST } from '@moldau/local-cluster';
 import type { AdjustableClock } from './clock/adjustable-clock.ts';
@@ -58,15 +65,16 @@ export class EmbeddedCluster implements Cluster {
     await this.#untilReady(() => brokers, hasten);
   }
 
-  client(options: Omit<ClientOptions, 'bootstrap'> = {}): Client {
+  client(options: Omit<NodeClientOptions, 'bootstrap'> = {}): Client {
     this.#checkOpen();
     const client = createClient({ logger: pinoLogger({ level: 'silent' }), ...options, bootstrap: this.bootstrap });
     this.#clients.add(client);
     return client;
   }
 
-  async createTopic(name: string, options: TopicOptions = {}): Promise<void> {
-    await this.createTopics([topicSpec({ ...options, name })]);
+  async createTopic(topic: string | DeclaredTopic, options: TopicOptions = {}): Promise<void> {
+    const declared = topicSpec(topic);
+    await this.createTopics([topicSpec({ ...declared, ...options, name: declared.name })]);
   }
 
   async createTopics(topics: readonly NewTopicSpec[]): Promise<void> {

@@ -1,5 +1,5 @@
 import { findUnknownOption, type KnownOptions, type LogLevel, type OptionName } from '@moldau/base';
-import { MoldauError, type NewTopicSpec } from '@moldau/client';
+import { type DeclaredTopic, MoldauError, type NewTopicSpec } from '@moldau/client';
 
 /** Options of `startCluster`. All have defaults. */
 export interface ClusterOptions {
@@ -7,8 +7,8 @@ export interface ClusterOptions {
   readonly brokers?: number | undefined;
   /** Number of controllers: 1, 3 or 5; their ids are 11 and up. Default 1. */
   readonly controllers?: number | undefined;
-  /** Topics to create at the start: a name, or a name with options. */
-  readonly topics?: readonly (string | NewTopicSpec)[] | undefined;
+  /** Topics to create at the start: a name, a name with options, or the result of `defineTopic`. */
+  readonly topics?: readonly (string | NewTopicSpec | DeclaredTopic)[] | undefined;
   /**
    * Storage of the nodes: `memory`, or a folder, which is created if it is missing. A later cluster on the same folder
    * has the data of this one, and so has `moldau dev up --data FOLDER`. Default `memory`.

@@ -1,6 +1,6 @@
 /** Public types of a test cluster. */
 import type { ErrorCode } from '@moldau/base';
-import type { Client, ClientOptions, NewTopicSpec } from '@moldau/client';
+import type { Client, DeclaredTopic, NewTopicSpec, NodeClientOptions } from '@moldau/client';
 
 /**
  * Brokers and controllers that run in this process. `startCluster` creates it. Close it, or declare it with `await
@@ -13,13 +13,13 @@ export interface Cluster {
   readonly bootstrap: readonly string[];
   readonly clock: ClusterClock;
   /** Creates a client of this cluster. The cluster closes it at the latest. */
-  client(options?: Omit<ClientOptions, 'bootstrap'>): Client;
+  client(options?: Omit<NodeClientOptions, 'bootstrap'>): Client;
   /**
-   * Resolves when every broker has the topic's metadata.
+   * Resolves when every broker has the topic's metadata. The options replace those that the topic declares.
    *
    * @throws MoldauError TOPIC_ALREADY_EXISTS, INVALID_TOPIC_EXCEPTION, INVALID_REPLICATION_FACTOR, INVALID_CONFIG
    */
-  createTopic(name: string, options?: TopicOptions): Promise<void>;
+  createTopic(topic: string | DeclaredTopic, options?: TopicOptions): Promise<void>;
   /** Rejects requests of Kafka clients with an error of the protocol. @throws MoldauError INVALID_ARGUMENT */
   inject(fault: Fault): Injection;
   /** Ends a broker or a controller as `kill -9` does. Its written data remains for the next start. */

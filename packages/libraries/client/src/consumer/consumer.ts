@@ -10,6 +10,7 @@ import { Fetcher } from '../fetch/fetcher.ts';
 import type { OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import { ReaderSet } from '../fetch/reader-set.ts';
 import { checkStart, type StartFrom } from '../fetch/start-position.ts';
+import { frameWarning } from '../frames.ts';
 import { GroupMembership } from '../group/group-membership.ts';
 import { groupSettings } from '../group/group-settings.ts';
 import { AUTO_OFFSET_RESET } from '../group/membership-options.ts';
@@ -109,7 +110,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       : { topicTimeoutMs: options.topicTimeoutMs ?? TOPIC_TIMEOUT_MS, reset: options.onOffsetOutOfRange ?? 'fail' };
     this.#source = source;
     this.#options = options;
-    this.#decoder = { key: codecOrBytes(key), value: codecOrBytes(value), onBadRecord };
+    const warnOfFrame = frameWarning(source.ports.logger);
+    this.#decoder = { key: codecOrBytes(key), value: codecOrBytes(value), onBadRecord, warnOfFrame };
     this.#fields = readFields && new AwaitedFields(readFields, arrived);
     this.#onClosed = onClosed;
     this.#client = client;

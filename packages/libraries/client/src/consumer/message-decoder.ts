@@ -1,6 +1,7 @@
 import type { Codec } from '@moldau/base';
 import type { BatchRecord } from '@moldau/records';
 import { MoldauError } from '../errors.ts';
+import type { FrameWarning } from '../frames.ts';
 import type { PartitionName } from '../partition-name.ts';
 import type { Message } from '../record.ts';
 
@@ -9,6 +10,7 @@ export interface MessageDecoder<K, V> {
   readonly key: Codec<K>;
   readonly value: Codec<V>;
   readonly onBadRecord: 'fail' | 'skip' | 'raw';
+  readonly warnOfFrame: FrameWarning;
 }
 
 /** The key and value of a record, or why it is bad. */
@@ -27,7 +29,7 @@ export type FieldsReader<K, V> = (
  * @throws MoldauError BAD_RECORD
  */
 export function decodeMessage<K, V>(
-  { key: keys, value: values, onBadRecord }: MessageDecoder<K, V>,
+  { key: keys, value: values, onBadRecord, warnOfFrame }: MessageDecoder<K, V>,
   from: PartitionName,
   record: BatchRecord,
   fields?: DecodedFields<K, V>,
@@ -37,18 +39,12 @@ export function decodeMessage<K, V>(
   const { key, value, headers } = record;
   const offset = BigInt(record.offset);
   const timestamp = record.timestampMs;
-  if (fields !== undefined)
-    return { topic, partition, offset, timestamp, key: fields.key, value: fields.value, headers };
   try {
-    return {
-      topic,
-      partition,
-      offset,
-      timestamp,
-      key: key === null ? null : keys.decode(key),
-      value: value === null ? null : values.decode(value),
-      headers,
-    };
+    const decodedKey = fields === undefined ? (key === null ? null : keys.decode(key)) : fields.key;
+    const decodedValue = fields === undefined ? (value === null ? null : values.decode(value)) : fields.value;
+    warnOfFrame(topic, 'key', key, decodedKey);
+    warnOfFrame(topic, 'value', value, decodedValue);
+    return { topic, partition, offset, timestamp, key: decodedKey, value: decodedValue, headers };
   } catch (cause) {
     const message = `a codec rejected the record at offset ${record.offset} of ${topic}/${partition}: ${String(cause)}`;
     return badMessage(onBadRecord, from, record, new MoldauError('BAD_RECORD', message, { topic, partition, cause }));

@@ -1,9 +1,10 @@
-import { present, utf8Decode } from '@moldau/base';
+import { present } from '@moldau/base';
 import type { BatchRecord } from '@moldau/records';
-import { unframe } from '@moldau/registry-client/framing';
 import { MoldauError } from '../errors.ts';
-import type { TypedTopic } from '../typed/typed-topic.ts';
-import { badField, type FieldPlace, type Validated, validate } from '../typed/validation.ts';
+import { readJson } from '../typed/schema-codec.ts';
+import { isSchemaPart, type TopicPart } from '../typed/topic-part.ts';
+import type { DeclaredTopic } from '../typed/typed-topic.ts';
+import { badField, type FieldPlace, type Validated } from '../typed/validation.ts';
 import type { DecodedFields, FieldsReader } from './message-decoder.ts';
 
 const NOTHING = { output: null };
@@ -12,8 +13,8 @@ const NOTHING = { output: null };
  * Returns the reader of the keys and values of these topics. It needs no registry: the schema of the program decides,
  * whichever schema the record names.
  */
-export function typedFields(topics: readonly TypedTopic[]): FieldsReader<unknown, unknown> {
-  const byName = new Map<string, TypedTopic>();
+export function typedFields(topics: readonly DeclaredTopic[]): FieldsReader<unknown, unknown> {
+  const byName = new Map<string, DeclaredTopic>();
   for (const topic of topics) {
     if ((byName.get(topic.name) ?? topic) !== topic)
       throw new MoldauError('INVALID_ARGUMENT', `topic ${topic.name} has two definitions: give a consumer one`);
@@ -35,16 +36,15 @@ function joinFields([key, value]: readonly [Validated<unknown>, Validated<unknow
 }
 
 function read(
-  part: TypedTopic['key'],
+  part: TopicPart,
   bytes: Uint8Array | null,
   field: FieldPlace,
 ): Validated<unknown> | Promise<Validated<unknown>> {
   if (bytes === null) return NOTHING;
+  if (isSchemaPart(part)) return readJson(part.schema, bytes, field);
   try {
-    if (!('schema' in part)) return { output: part.decode(bytes) };
-    // JSON cannot begin with the zero byte of a frame.
-    return validate(part.schema, JSON.parse(utf8Decode(unframe(bytes)?.payload ?? bytes)), field);
+    return { output: part.decode(bytes) };
   } catch (cause) {
-    return badField(field, 'schema' in part ? 'is not JSON' : 'is rejected by its codec', cause);
+    return badField(field, 'is rejected by its codec', cause);
   }
 }

@@ -22,7 +22,7 @@ import type { Transaction } from '../transactions/transaction.ts';
 import { Transactions } from '../transactions/transactions.ts';
 import type { Registrations } from '../typed/registrations.ts';
 import { encodeTypedRecord } from '../typed/typed-record.ts';
-import { isTypedTopic, type TypedTopic, warnOfDefinition } from '../typed/typed-topic.ts';
+import { type DeclaredTopic, isDeclaredTopic, warnOfDefinition } from '../typed/typed-topic.ts';
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { BufferPool } from './buffer-pool.ts';
 import { FailureLog } from './failure-log.ts';
@@ -171,13 +171,13 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
    */
   send(topic: string, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata>;
   send<Key, Value>(
-    topic: TypedTopic<Key, unknown, Value, unknown>,
+    topic: DeclaredTopic<Key, unknown, Value, unknown>,
     record: NoInfer<ProducerRecord<Key, Value>>,
     options?: SendOptions,
   ): Promise<RecordMetadata>;
   // Repeated, because `Parameters` and the types of mocks see only the last overload.
   send(topic: string, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata>;
-  send(topic: string | TypedTopic, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata> {
+  send(topic: string | DeclaredTopic, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata> {
     warnOfUnknownOptions(this.#context.ports.logger, 'producer.send', options, SEND_OPTIONS);
     return this.#transactions === undefined
       ? this.#send(topic, record, options, options?.signal)
@@ -185,7 +185,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   }
 
   #send(
-    to: string | TypedTopic,
+    to: string | DeclaredTopic,
     record: ProducerRecord<K, V>,
     delay: DelayOptions | undefined,
     signal: AbortSignalLike | undefined,
@@ -239,17 +239,17 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
    */
   enqueue(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): boolean;
   enqueue<Key, Value>(
-    topic: TypedTopic<Key, unknown, Value, unknown>,
+    topic: DeclaredTopic<Key, unknown, Value, unknown>,
     record: NoInfer<ProducerRecord<Key, Value>>,
     options?: DelayOptions,
   ): boolean;
   enqueue(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): boolean;
-  enqueue(topic: string | TypedTopic, record: ProducerRecord<K, V>, options?: DelayOptions): boolean {
+  enqueue(topic: string | DeclaredTopic, record: ProducerRecord<K, V>, options?: DelayOptions): boolean {
     if (this.#transactions !== undefined) throw this.#onlyInTransactions();
     return this.#enqueue(topic, record, options);
   }
 
-  #enqueue(to: string | TypedTopic, record: ProducerRecord<K, V>, delay: DelayOptions | undefined): boolean {
+  #enqueue(to: string | DeclaredTopic, record: ProducerRecord<K, V>, delay: DelayOptions | undefined): boolean {
     warnOfUnknownOptions(this.#context.ports.logger, 'enqueue', delay, DELAY_OPTIONS);
     const encoded = this.#encode(to, record, delay);
     const topic = typeof to === 'string' ? to : to.name;
@@ -363,11 +363,11 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     this.#settledListeners.delete(listener);
   }
 
-  #encode(to: string | TypedTopic, record: ProducerRecord<K, V>, delay: DelayOptions | undefined): EncodedRecord {
+  #encode(to: string | DeclaredTopic, record: ProducerRecord<K, V>, delay: DelayOptions | undefined): EncodedRecord {
     this.#throwIfClosed();
     const { ports, registrations } = this.#context;
     const nowMs = ports.clock.wallMs();
-    const isTyped = isTypedTopic(to);
+    const isTyped = isDeclaredTopic(to);
     const topic = isTyped ? to.name : to;
     if (isTyped) warnOfDefinition(ports.logger, to);
     else checkTopicName(topic);
@@ -559,7 +559,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
 
   #partitionOf(topic: KnownTopic, { queues, sticky }: TopicQueues, record: EncodedRecord): number {
     if (record.partition !== undefined) return record.partition;
-    if (record.data.key !== null) return partitionOfKey(record.data.key, topic.partitionCount);
+    if (record.data.key !== null) return partitionOfKey(record.partitionKey ?? record.data.key, topic.partitionCount);
     return sticky.choose(topic.partitionCount, () =>
       queues
         .map(({ partition }) => partition)

@@ -3,7 +3,7 @@ import type { OffsetAndMetadata } from '../coordinator/committed-offset.ts';
 import type { DelayOptions } from '../delays.ts';
 import { MoldauError } from '../errors.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
-import type { TypedTopic } from '../typed/typed-topic.ts';
+import type { DeclaredTopic } from '../typed/typed-topic.ts';
 import type { TransactionalIdentity } from './transactional-id.ts';
 
 /** `unknown`: the commit was requested and not confirmed. */
@@ -34,12 +34,12 @@ export interface OffsetCommitter {
 /** Parts of the producer that a transaction uses. */
 export interface TransactionParts<K, V> {
   readonly send: (
-    topic: string | TypedTopic,
+    topic: string | DeclaredTopic,
     record: ProducerRecord<K, V>,
     delay: DelayOptions | undefined,
   ) => Promise<RecordMetadata>;
   readonly enqueue: (
-    topic: string | TypedTopic,
+    topic: string | DeclaredTopic,
     record: ProducerRecord<K, V>,
     delay: DelayOptions | undefined,
   ) => boolean;
@@ -77,13 +77,13 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
    */
   send(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): Promise<RecordMetadata>;
   send<Key, Value>(
-    topic: TypedTopic<Key, unknown, Value, unknown>,
+    topic: DeclaredTopic<Key, unknown, Value, unknown>,
     record: NoInfer<ProducerRecord<Key, Value>>,
     options?: DelayOptions,
   ): Promise<RecordMetadata>;
   // Repeated, because `Parameters` and the types of mocks see only the last overload.
   send(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): Promise<RecordMetadata>;
-  send(topic: string | TypedTopic, record: ProducerRecord<K, V>, options?: DelayOptions): Promise<RecordMetadata> {
+  send(topic: string | DeclaredTopic, record: ProducerRecord<K, V>, options?: DelayOptions): Promise<RecordMetadata> {
     if (this.#hasEnded) return Promise.reject(endedError());
     const sent = this.#parts.send(topic, record, options);
     // If the caller does not await the record, transaction() throws its error.
@@ -99,12 +99,12 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
    */
   enqueue(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): boolean;
   enqueue<Key, Value>(
-    topic: TypedTopic<Key, unknown, Value, unknown>,
+    topic: DeclaredTopic<Key, unknown, Value, unknown>,
     record: NoInfer<ProducerRecord<Key, Value>>,
     options?: DelayOptions,
   ): boolean;
   enqueue(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): boolean;
-  enqueue(topic: string | TypedTopic, record: ProducerRecord<K, V>, options?: DelayOptions): boolean {
+  enqueue(topic: string | DeclaredTopic, record: ProducerRecord<K, V>, options?: DelayOptions): boolean {
     if (this.#hasEnded) throw endedError();
     return this.#parts.enqueue(topic, record, options);
   }

@@ -5,7 +5,7 @@ import { isFencing, transactionError } from '../coordinator/transaction-errors.t
 import type { DelayOptions } from '../delays.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
-import type { TypedTopic } from '../typed/typed-topic.ts';
+import type { DeclaredTopic } from '../typed/typed-topic.ts';
 import { abortable, LinkedAbortController, throwIfAborted, within } from '../waiting.ts';
 import { type OffsetCommitter, type OffsetTransaction, Transaction, type TransactionOutcome } from './transaction.ts';
 import { type PartitionById, TransactionalId, type TransactionalIdentity } from './transactional-id.ts';
@@ -23,12 +23,12 @@ export interface TransactionSettings {
 /** Parts of the producer that its transactions use. */
 export interface TransactionHooks<K, V> {
   readonly send: (
-    topic: string | TypedTopic,
+    topic: string | DeclaredTopic,
     record: ProducerRecord<K, V>,
     delay: DelayOptions | undefined,
   ) => Promise<RecordMetadata>;
   readonly enqueue: (
-    topic: string | TypedTopic,
+    topic: string | DeclaredTopic,
     record: ProducerRecord<K, V>,
     delay: DelayOptions | undefined,
   ) => boolean;
@@ -197,7 +197,7 @@ export class Transactions<K, V> {
   }
 
   async #send(
-    topic: string | TypedTopic,
+    topic: string | DeclaredTopic,
     record: ProducerRecord<K, V>,
     delay: DelayOptions | undefined,
     open: LinkedAbortController,
@@ -211,7 +211,7 @@ export class Transactions<K, V> {
   }
 
   #enqueue(
-    topic: string | TypedTopic,
+    topic: string | DeclaredTopic,
     record: ProducerRecord<K, V>,
     delay: DelayOptions | undefined,
     open: LinkedAbortController,

@@ -3,16 +3,12 @@
  * then refuses to add even an optional property, because an old record may have it with another type. So the client
  * registers such objects as closed, and leaves their unknown properties out of what it writes.
  */
+import { ALTERNATIVES, branchesOf, isIntersection, isNode, itemOf, type Node, propertyOf } from './schema-nodes.ts';
 import type { JsonSchema } from './standard-schema.ts';
 
-type Node = Readonly<Record<string, unknown>>;
-
-const ALTERNATIVES = ['anyOf', 'oneOf', 'allOf'];
 const OTHER_PROPERTY_KEYWORDS = ['additionalProperties', 'patternProperties', 'unevaluatedProperties'];
 const CHILDREN = [...ALTERNATIVES, 'items', 'additionalItems', 'additionalProperties'];
 const DEFINITIONS = ['definitions', '$defs'];
-/** Number of alternatives and references that are followed for one value. A value with more is kept whole. */
-const BRANCHES_MAX = 1000;
 
 /** Returns the schema with `additionalProperties: false` in each object that says nothing about other properties. */
 export function withClosedObjects(schema: JsonSchema): unknown {
@@ -64,51 +60,6 @@ export function withoutUnknown(of: { readonly value: unknown; readonly output: u
     return isArray ? kept.map(([, item]) => item) : Object.fromEntries(kept);
   };
   return visit(of.value, of.output, [schema]);
-}
-
-/** Returns the alternatives that a value of the type may fit; undefined if they are not all known. */
-function branchesOf(nodes: readonly unknown[], type: string, root: unknown): Node[] | undefined {
-  const open = [...nodes];
-  const branches: Node[] = [];
-  for (const node of open) {
-    if (node === false) continue;
-    if (!isNode(node) || isIntersection(node) || open.length > BRANCHES_MAX) return undefined;
-    const alternatives = ALTERNATIVES.flatMap((name) => node[name] ?? []);
-    if (typeof node['$ref'] === 'string') open.push(resolve(node['$ref'], root));
-    else if (alternatives.length > 0) open.push(...alternatives);
-    else if ([node['type'] ?? type].flat().includes(type)) branches.push(node);
-  }
-  return branches.length === 0 ? undefined : branches;
-}
-
-function propertyOf(node: Node, name: string): unknown {
-  const { properties, patternProperties, additionalProperties = true } = node;
-  if (isNode(properties) && Object.hasOwn(properties, name)) return properties[name];
-  return patternProperties === undefined ? additionalProperties : true;
-}
-
-function itemOf({ items = true, additionalItems = true, prefixItems }: Node, index: number): unknown {
-  if (prefixItems !== undefined) return true;
-  return Array.isArray(items) ? (items[index] ?? additionalItems) : items;
-}
-
-/** Follows a JSON pointer within the schema. Returns undefined for other references. */
-function resolve(reference: string, root: unknown): unknown {
-  const [start, ...steps] = reference.split('/');
-  let node = start === '#' ? root : undefined;
-  for (const step of steps) node = isNode(node) ? node[step.replaceAll('~1', '/').replaceAll('~0', '~')] : undefined;
-  return node;
-}
-
-/** Whether several subschemas describe the properties of one object. */
-function isIntersection(node: Node): boolean {
-  const { allOf } = node;
-  if (Array.isArray(allOf) && allOf.length > 1) return true;
-  return 'properties' in node && [...ALTERNATIVES, '$ref', 'if'].some((name) => name in node);
-}
-
-function isNode(given: unknown): given is Node {
-  return typeof given === 'object' && given !== null && !Array.isArray(given);
 }
 
 function mapValues(nodes: Node, change: (node: unknown) => unknown): Node {

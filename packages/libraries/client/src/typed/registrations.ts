@@ -1,72 +1,131 @@
+import { getOrCreate, type Logger, printable } from '@moldau/base';
 import { MoldauError } from '../errors.ts';
 import type { SchemaRegistry } from '../ports.ts';
 import { LinkedAbortController } from '../waiting.ts';
 import { withClosedObjects } from './closed-objects.ts';
-import type { SchemaPart, TypedTopic } from './typed-topic.ts';
+import type { Misfit } from './misfit.ts';
+import type { SchemaPart } from './topic-part.ts';
+import { type FieldPlace, pathText, ValidationError } from './validation.ts';
 
-/** A schema as the registry has it. */
-export interface Registered {
-  readonly id: number;
+/** A schema under its subject. */
+export interface Registration {
   readonly jsonSchema: unknown;
+  /** The promise never rejects. */
+  readonly id: number | Promise<number | MoldauError>;
+  /** Whether this client knows that the brokers validate the subject. */
+  readonly isValidated: boolean;
+  /** Takes a record that fits its schema but not the JSON Schema. @throws ValidationError if brokers would reject it */
+  report(misfit: Misfit): void;
 }
 
-type Outcome = Registered | MoldauError;
+/** Returns the config of a topic that makes brokers validate its keys or values. */
+export function validationConfig(part: FieldPlace['part']): string {
+  return `confluent.${part}.schema.validation`;
+}
 
 /** The ids of the schemas of one client. Each schema is registered once; after a failure the next record tries again. */
 export class Registrations {
   readonly #registry: SchemaRegistry;
-  readonly #known = new WeakMap<SchemaPart, Registered | Promise<Outcome>>();
+  readonly #logger: Logger;
+  /** By the name of the topic, because topics can share a part. */
+  readonly #known = {
+    key: new WeakMap<SchemaPart, Map<string, Registration>>(),
+    value: new WeakMap<SchemaPart, Map<string, Registration>>(),
+  };
+  readonly #validatedSubjects = new Set<string>();
   readonly #aborter = new LinkedAbortController();
 
-  constructor(registry: SchemaRegistry) {
+  constructor(registry: SchemaRegistry, logger: Logger) {
     this.#registry = registry;
+    this.#logger = logger;
   }
 
-  /** The promise never rejects. */
-  of(topic: TypedTopic, name: 'key' | 'value', part: SchemaPart): Registered | Promise<Outcome> {
-    const known = this.#known.get(part);
-    if (known !== undefined) return known;
-    const asked = this.#register(topic.name, name, part).then(
-      (registered) => {
-        this.#known.set(part, registered);
-        return registered;
-      },
-      (cause: unknown) => {
-        this.#known.delete(part);
-        const code = cause instanceof MoldauError ? cause.code : 'INVALID_ARGUMENT';
-        const reason = cause instanceof Error ? cause.message : String(cause);
-        const message = `the ${name} schema of topic ${topic.name} cannot be used: ${reason}`;
-        return new MoldauError(code, message, { topic: topic.name, cause });
-      },
-    );
-    this.#known.set(part, asked);
-    return asked;
+  /** @param configs those that the topic declares @throws MoldauError INVALID_ARGUMENT */
+  of(field: FieldPlace, part: SchemaPart, configs: Readonly<Record<string, string>> | undefined): Registration {
+    const byPart = this.#known[field.part];
+    const byTopic = byPart.get(part) ?? new Map<string, Registration>();
+    if (byTopic.size === 0) byPart.set(part, byTopic);
+    return getOrCreate(byTopic, field.topic, () => {
+      if (String(configs?.[validationConfig(field.part)]) === 'true') this.markValidated(field);
+      return this.#register(field, part, () => byTopic.delete(field.topic));
+    });
+  }
+
+  markValidated(field: FieldPlace): void {
+    this.#validatedSubjects.add(subjectOf(field));
   }
 
   close(): void {
     this.#aborter.abort(new MoldauError('CLOSED', 'the client is closed'));
   }
 
-  async #register(topic: string, name: 'key' | 'value', part: SchemaPart): Promise<Registered> {
-    const jsonSchema = part.jsonSchema ?? deriveJsonSchema(name, part);
-    const asked = { subject: `${topic}-${name}`, jsonSchema: JSON.stringify(jsonSchema) };
-    return { id: await this.#registry.schemaId(asked, this.#aborter), jsonSchema };
+  #register(field: FieldPlace, part: SchemaPart, forget: () => void): Registration {
+    const jsonSchema = jsonSchemaOf(field, part);
+    const [subject, validatedSubjects] = [subjectOf(field), this.#validatedSubjects];
+    const ask = async (): Promise<number> =>
+      await this.#registry.schemaId({ subject, jsonSchema: JSON.stringify(jsonSchema) }, this.#aborter);
+    let id: Registration['id'] = ask().then(
+      (known) => {
+        id = known;
+        return known;
+      },
+      (cause: unknown) => {
+        forget();
+        const code = cause instanceof MoldauError ? cause.code : 'INVALID_ARGUMENT';
+        return unusableSchema(field, cause instanceof Error ? cause.message : String(cause), { code, cause });
+      },
+    );
+    let hasWarned = false;
+    return {
+      jsonSchema,
+      get id() {
+        return id;
+      },
+      get isValidated() {
+        return validatedSubjects.has(subject);
+      },
+      report: ({ path, reason }) => {
+        // A JSON Schema of the user may have the syntax of another language, or of another draft.
+        if (part.jsonSchema !== undefined) return;
+        const advice = `widen it with the option jsonSchema: { ${field.part}: ... } of defineTopic`;
+        const message = `${reason} in the registered JSON Schema, which is narrower than the schema: ${advice}`;
+        if (validatedSubjects.has(subject)) throw new ValidationError(field, [{ path, message }]);
+        if (hasWarned) return;
+        hasWarned = true;
+        const problem = printable(`${pathText(path)} ${message}`);
+        this.#logger.warn('producer.record_outside_json_schema', { ...field, problem });
+      },
+    };
   }
 }
 
 /**
- * Returns the JSON Schema of the validator's input, because that is what the records contain. @throws MoldauError
- * INVALID_ARGUMENT
+ * Returns what is registered. A derived JSON Schema describes the input, because that is what the records contain.
+ *
+ * @throws MoldauError INVALID_ARGUMENT
  */
-function deriveJsonSchema(name: 'key' | 'value', { schema }: SchemaPart): unknown {
-  const { vendor, jsonSchema } = schema['~standard'];
-  const advice = `give defineTopic the option jsonSchema: { ${name}: ... }`;
+export function jsonSchemaOf(field: FieldPlace, part: SchemaPart, libraryOptions?: Record<string, unknown>): unknown {
+  if (part.jsonSchema !== undefined) return part.jsonSchema;
+  const { vendor, jsonSchema } = part.schema['~standard'];
+  const advice = `give defineTopic the option jsonSchema: { ${field.part}: ... }`;
   if (jsonSchema === undefined)
-    throw new MoldauError('INVALID_ARGUMENT', `this schema of ${vendor} has no Standard JSON Schema; ${advice}`);
+    throw unusableSchema(field, `this schema of ${vendor} has no Standard JSON Schema; ${advice}`);
   try {
-    return withClosedObjects(jsonSchema.input({ target: 'draft-07' }));
+    return withClosedObjects(jsonSchema.input({ target: 'draft-07', ...(libraryOptions && { libraryOptions }) }));
   } catch (cause) {
-    const message = `${vendor} cannot write it as JSON Schema (${String(cause)}); use types that JSON has, or ${advice}`;
-    throw new MoldauError('INVALID_ARGUMENT', message, { cause });
+    const reason = `${vendor} cannot write it as JSON Schema (${String(cause)}); use types that JSON has, or ${advice}`;
+    throw unusableSchema(field, reason, { cause });
   }
+}
+
+export function unusableSchema(
+  { topic, part }: FieldPlace,
+  reason: string,
+  { code = 'INVALID_ARGUMENT', cause }: { readonly code?: MoldauError['code']; readonly cause?: unknown } = {},
+): MoldauError {
+  return new MoldauError(code, `the ${part} schema of topic ${topic} cannot be used: ${reason}`, { topic, cause });
+}
+
+function subjectOf({ topic, part }: FieldPlace): string {
+  return `${topic}-${part}`;
 }

@@ -7,8 +7,13 @@ export interface StandardSchema<Input = unknown, Output = Input> {
     readonly vendor: string;
     readonly validate: (value: unknown) => StandardResult<Output> | Promise<StandardResult<Output>>;
     readonly types?: { readonly input: Input; readonly output: Output } | undefined;
-    readonly jsonSchema?: { input(options: { readonly target: 'draft-07' }): JsonSchema } | undefined;
+    readonly jsonSchema?: { input(options: JsonSchemaOptions): JsonSchema } | undefined;
   };
+}
+
+interface JsonSchemaOptions {
+  readonly target: 'draft-07';
+  readonly libraryOptions?: Record<string, unknown> | undefined;
 }
 
 export type StandardResult<Output> =

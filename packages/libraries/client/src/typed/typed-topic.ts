@@ -3,7 +3,10 @@ import { checkNumber, checkObject, kindOf } from '../checks.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { string } from '../codec.ts';
 import { MoldauError } from '../errors.ts';
+import { schemaPart } from './schema-codec.ts';
 import type { JsonSchema, StandardSchema } from './standard-schema.ts';
+import type { SchemaPart, TopicPart } from './topic-part.ts';
+import type { FieldPlace } from './validation.ts';
 
 /** How a topic is created. */
 interface TopicLayout {
@@ -21,6 +24,7 @@ export interface TopicDefinition<Key, Value> extends TopicLayout {
    * schema, so a change of that schema moves keys to other partitions.
    */
   readonly key?: Key;
+  /** A schema or a codec. */
   readonly value: Value;
   /** What is registered, unchanged. Default: what the schema gives by Standard JSON Schema. */
   readonly jsonSchema?: { readonly key?: JsonSchema; readonly value?: JsonSchema } | undefined;
@@ -32,25 +36,23 @@ const DEFINITION_OPTIONS: KnownOptions<keyof TopicDefinition<unknown, unknown>> 
 };
 
 /** `defineTopic` has no logger, so the clients that use a topic check the names of its definition. */
-const definitions = new WeakMap<TypedTopic, TopicDefinition<unknown, unknown>>();
+const definitions = new WeakMap<DeclaredTopic, TopicDefinition<unknown, unknown>>();
 
-/** A key or value that is JSON. */
-export interface SchemaPart<Input = unknown, Output = Input> {
-  readonly schema: StandardSchema<Input, Output>;
-  readonly jsonSchema: JsonSchema | undefined;
-}
-
-/** A key that a codec writes. */
-interface CodecPart<Input = unknown, Output = Input> {
-  encode(input: Input): Uint8Array;
-  decode(bytes: Uint8Array): Output;
-}
-
-/** A topic with the types of its records. Producers take the inputs, and consumers give the outputs. */
-export interface TypedTopic<KeyInput = unknown, Key = KeyInput, ValueInput = unknown, Value = ValueInput>
+/**
+ * A topic with the codecs and types of its records, for the client, for streams and for tests. Writers take the inputs,
+ * and readers give the outputs.
+ */
+export interface DeclaredTopic<KeyInput = unknown, Key = KeyInput, ValueInput = unknown, Value = ValueInput>
   extends TopicLayout {
   readonly name: string;
-  readonly key: SchemaPart<KeyInput, Key> | CodecPart<KeyInput, Key>;
+  readonly key: TopicPart<KeyInput, Key>;
+  readonly value: TopicPart<ValueInput, Value>;
+}
+
+/** A declared topic whose values have a schema. */
+export interface TypedTopic<KeyInput = unknown, Key = KeyInput, ValueInput = unknown, Value = ValueInput>
+  extends DeclaredTopic<KeyInput, Key, ValueInput, Value> {
+  readonly key: SchemaPart<KeyInput, Key> | TopicPart<KeyInput, Key>;
   readonly value: SchemaPart<ValueInput, Value>;
   /** Whether a message is from this topic. It narrows the types of a consumer of several topics. */
   has<M extends { readonly topic: string }>(
@@ -59,29 +61,35 @@ export interface TypedTopic<KeyInput = unknown, Key = KeyInput, ValueInput = unk
 }
 
 /** The type of the keys that consumers of a topic get. */
-export type KeyOf<T> = T extends TypedTopic<infer _KeyInput, infer Key, infer _ValueInput, infer _Value> ? Key : never;
+export type KeyOf<T> = T extends { readonly key: { decode(bytes: Uint8Array): infer Key } } ? Key : never;
 /** The type of the values that consumers of a topic get. */
-export type ValueOf<T> =
-  T extends TypedTopic<infer _KeyInput, infer _Key, infer _ValueInput, infer Value> ? Value : never;
+export type ValueOf<T> = T extends { readonly value: { decode(bytes: Uint8Array): infer Value } } ? Value : never;
 
+type Form = StandardSchema | Codec<unknown>;
 type InputOf<S> = S extends StandardSchema ? NonNullable<S['~standard']['types']>['input'] : CodedBy<S>;
 type OutputOf<S> = S extends StandardSchema ? NonNullable<S['~standard']['types']>['output'] : CodedBy<S>;
 type CodedBy<S> = S extends Codec<infer T> ? T : never;
 
 /**
- * Describes a topic whose values are JSON and fit a schema. Pass the result in place of the topic's name to `send`,
- * `enqueue`, `client.consumer` and `client.worker`. It contacts no cluster: `client.ensureTopic` creates the topic.
+ * Declares a topic. Keys and values have a schema, with which they are JSON, or a codec. Pass the result in place of the
+ * topic's name to the client, to streams and to `startCluster`. It contacts no cluster: `client.ensureTopic` creates the
+ * topic.
  *
  * @throws MoldauError INVALID_ARGUMENT
  */
-export function defineTopic<Value extends StandardSchema, Key extends StandardSchema | Codec<unknown> = Codec<string>>(
+export function defineTopic<Value extends StandardSchema, Key extends Form = Codec<string>>(
   name: string,
   definition: TopicDefinition<Key, Value>,
 ): TypedTopic<InputOf<Key>, OutputOf<Key>, InputOf<Value>, OutputOf<Value>>;
+export function defineTopic<Value extends Codec<unknown>, Key extends Form = Codec<string>>(
+  name: string,
+  definition: TopicDefinition<Key, Value>,
+): DeclaredTopic<InputOf<Key>, OutputOf<Key>, InputOf<Value>, OutputOf<Value>> &
+  Pick<TypedTopic<unknown, OutputOf<Key>, unknown, OutputOf<Value>>, 'has'>;
 export function defineTopic(
   name: string,
-  definition: TopicDefinition<StandardSchema | Codec<unknown>, StandardSchema>,
-): TypedTopic {
+  definition: TopicDefinition<Form, Form>,
+): DeclaredTopic & Pick<TypedTopic, 'has'> {
   checkTopicName(name);
   checkObject('the definition of a topic', definition);
   const { key = string(), value, jsonSchema = {}, partitions, replicationFactor, configs } = definition;
@@ -89,15 +97,10 @@ export function defineTopic(
   checkNumber('replicationFactor', replicationFactor);
   if (configs !== undefined) checkObject('configs', configs);
   checkJsonSchemas(jsonSchema);
-  if (!isSchema(value))
-    throw invalid(name, `value must be a Standard Schema, such as one of zod, not ${kindOf(value)}`);
-  if (!isSchema(key) && !(typeof key?.encode === 'function' && typeof key.decode === 'function'))
-    throw invalid(name, `key must be a Standard Schema or a codec, such as string(), not ${kindOf(key)}`);
-  if (!isSchema(key) && jsonSchema.key !== undefined) throw invalid(name, 'jsonSchema.key needs a schema as key');
-  const topic: TypedTopic = {
+  const topic: DeclaredTopic & Pick<TypedTopic, 'has'> = {
     name,
-    key: isSchema(key) ? { schema: key, jsonSchema: jsonSchema.key } : codecPart(key),
-    value: { schema: value, jsonSchema: jsonSchema.value },
+    key: partOf(key, jsonSchema.key, { topic: name, part: 'key' }),
+    value: partOf(value, jsonSchema.value, { topic: name, part: 'value' }),
     partitions,
     replicationFactor,
     configs,
@@ -108,22 +111,29 @@ export function defineTopic(
 }
 
 /** Logs the unknown options that {@link defineTopic} got for this topic. */
-export function warnOfDefinition(logger: Logger, topic: TypedTopic): void {
+export function warnOfDefinition(logger: Logger, topic: DeclaredTopic): void {
   warnOfUnknownOptions(logger, 'defineTopic', definitions.get(topic), DEFINITION_OPTIONS);
 }
 
-/** Whether the argument is the result of {@link defineTopic}. */
-export function isTypedTopic(given: unknown): given is TypedTopic {
-  return typeof given === 'object' && given !== null && 'has' in given && 'value' in given && 'name' in given;
+/** Whether the argument is the result of {@link defineTopic}, or of `topic` of streams. */
+export function isDeclaredTopic(given: unknown): given is DeclaredTopic {
+  return typeof given === 'object' && given !== null && 'key' in given && 'value' in given && 'name' in given;
+}
+
+function partOf(given: Form, jsonSchema: JsonSchema | undefined, field: FieldPlace): TopicPart {
+  const { topic, part } = field;
+  if (isSchema(given)) return schemaPart(given, jsonSchema, field);
+  if (typeof given?.encode !== 'function' || typeof given.decode !== 'function') {
+    const forms = 'a Standard Schema or a codec, such as one of zod or string()';
+    throw invalid(topic, `${part} must be ${forms}, not ${kindOf(given)}`);
+  }
+  if (jsonSchema !== undefined) throw invalid(topic, `jsonSchema.${part} needs a schema as ${part}`);
+  return given;
 }
 
 /** Some libraries make functions of their schemas, and zod's have the methods of a codec too. */
-function isSchema(given: StandardSchema | Codec<unknown>): given is StandardSchema {
+function isSchema(given: Form): given is StandardSchema {
   return typeof Object(given)['~standard']?.validate === 'function';
-}
-
-function codecPart(codec: Codec<unknown>): CodecPart {
-  return { encode: (input) => codec.encode(input), decode: (bytes) => codec.decode(bytes) };
 }
 
 function checkJsonSchemas(given: object): void {

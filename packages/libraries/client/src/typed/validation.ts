@@ -55,12 +55,10 @@ export function validate<Output>(
   }
 }
 
-/** Returns the error for a key or value on which something has thrown. */
-export function badField(field: FieldPlace, problem: string, cause: unknown): MoldauError {
-  return new MoldauError('BAD_RECORD', `${fieldText(field)} ${problem}: ${String(cause)}`, {
-    ...detailsOf(field),
-    cause,
-  });
+/** Returns the error for a bad key or value. `cause` is what was thrown. */
+export function badField(field: FieldPlace, problem: string, cause?: unknown): MoldauError {
+  const reason = cause === undefined ? '' : `: ${String(cause)}`;
+  return new MoldauError('BAD_RECORD', `${fieldText(field)} ${problem}${reason}`, { ...detailsOf(field), cause });
 }
 
 function detailsOf({ topic, partition }: FieldPlace): MoldauErrorDetails {
@@ -79,7 +77,7 @@ function issueOf({ message, path = [] }: StandardIssue): ValidationIssue {
 }
 
 /** Writes a path as brokers do: `$.lines[2].price`. */
-function pathText(path: ValidationIssue['path']): string {
+export function pathText(path: ValidationIssue['path']): string {
   const steps = path.map((key) =>
     typeof key === 'string' && /^[A-Za-z_$][\w$]*$/.test(key) ? `.${key}` : `[${JSON.stringify(key)}]`,
   );

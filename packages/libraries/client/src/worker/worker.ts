@@ -11,6 +11,7 @@ import {
   type MessageDecoder,
 } from '../consumer/message-decoder.ts';
 import { errorText, MoldauError } from '../errors.ts';
+import { frameWarning } from '../frames.ts';
 import { connectionHealth, type Health, health } from '../health.ts';
 import type { Message } from '../record.ts';
 import { tracedHandler } from '../tracing/tracing.ts';
@@ -120,7 +121,8 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     const { key, value, signal } = options;
     this.#source = source;
     this.#of = { group: this.#settings.group, topic };
-    this.#decoder = { key: codecOrBytes(key), value: codecOrBytes(value), onBadRecord: 'fail' };
+    const warnOfFrame = frameWarning(source.ports.logger);
+    this.#decoder = { key: codecOrBytes(key), value: codecOrBytes(value), onBadRecord: 'fail', warnOfFrame };
     this.#readFields = readFields;
     this.#handler = tracedHandler(source.ports.tracing, this.#settings.group, handler);
     this.#onClosed = onClosed;

@@ -1,6 +1,7 @@
+import { isMultiple } from '@moldau/base';
 import { quoted } from '../data/walk.ts';
 import { type Bound, type JsonNode, KINDS, NUMBERS } from './node.ts';
-import { boundText, isMultiple } from './validate.ts';
+import { boundText } from './validate.ts';
 
 const COUNTS = [
   [KINDS.string, 'minLength', 'maxLength'],

@@ -3,7 +3,7 @@
  * generated code cannot be stopped. A failure is a value here, because each branch that does not fit makes one.
  */
 
-import { parseDecimal, unscaledAt } from '@moldau/base';
+import { isMultiple } from '@moldau/base';
 import { jsonText } from '../data/json-text.ts';
 import { isList, isNumeric, isObject, type JsonObject, type JsonValue } from '../data/json-value.ts';
 import { pathOf, quoted, type Walk } from '../data/walk.ts';
@@ -254,13 +254,4 @@ function outside(count: number, least: number, most: number, what: string): Fail
 export function boundText({ limit, isExclusive }: Bound, side: 'minimum' | 'maximum'): string {
   if (side === 'minimum') return `${isExclusive ? 'above' : 'at least'} ${limit}`;
   return `${isExclusive ? 'below' : 'at most'} ${limit}`;
-}
-
-/** Computes with decimals, because 19.99 is no multiple of 0.01 in binary. */
-export function isMultiple(value: number | bigint, of: number | bigint): boolean {
-  if (Number.isSafeInteger(value) && Number.isSafeInteger(of)) return Number(value) % Number(of) === 0;
-  const [dividend, divisor] = [parseDecimal(String(value)), parseDecimal(String(of))];
-  if (dividend === undefined || divisor === undefined) return false;
-  const scale = Math.max(dividend.scale, divisor.scale);
-  return (unscaledAt(dividend, scale) ?? 0n) % (unscaledAt(divisor, scale) ?? 1n) === 0n;
 }

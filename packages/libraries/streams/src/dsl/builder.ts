@@ -1,11 +1,11 @@
 import { type RunOptions, runTopology } from '../node/run.ts';
 import type { Application } from '../runtime/application.ts';
 import { type GlobalTable, globalTable, latestValues } from '../steps/tables.ts';
-import { keepKeyed, keepValued, readTopic, type SourceOptions } from '../steps/topics.ts';
+import { byKey, keepValued, readTopic, type SourceOptions } from '../steps/topics.ts';
 import { buildTopology } from '../topology/build.ts';
 import { describeSteps } from '../topology/describe.ts';
 import { Graph } from '../topology/graph.ts';
-import type { Topic } from '../topology/topic.ts';
+import { type SourceTopic, sourceOf } from '../topology/topic.ts';
 import type { Topology } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
 import type { StoreOptions } from './aggregations.ts';
@@ -30,29 +30,32 @@ export class Builder {
   }
 
   /** Reads a topic as a stream. Tombstones are dropped and counted, unless `tombstones` is true. */
-  stream<K, V>(from: Topic<K, V>, options?: SourceOptions<K, V> & { readonly tombstones?: false }): Stream<K | null, V>;
   stream<K, V>(
-    from: Topic<K, V>,
+    from: SourceTopic<K, V>,
+    options?: SourceOptions<K, V> & { readonly tombstones?: false },
+  ): Stream<K | null, V>;
+  stream<K, V>(
+    from: SourceTopic<K, V>,
     options: SourceOptions<K, V> & { readonly tombstones: boolean },
   ): Stream<K | null, V | null>;
   stream<K, V>(
-    from: Topic<K, V>,
+    from: SourceTopic<K, V>,
     { timestamp, tombstones }: SourceOptions<K, V> & { readonly tombstones?: boolean } = {},
   ): Stream<K | null, V | null> {
-    const flow = readTopic(this.#graph, from, { kind: 'stream', timestamp });
+    const flow = readTopic(this.#graph, sourceOf(from), { kind: 'stream', timestamp });
     return new Stream<K | null, V | null>(tombstones ? flow : keepValued(flow, from.name));
   }
 
   /** Reads a topic as a table. The default name of its store is that of the topic. */
-  table<K, V>(from: Topic<K, V>, options: SourceOptions<K, V> & StoreOptions = {}): Table<K, V> {
+  table<K, V>(from: SourceTopic<K, V>, options: SourceOptions<K, V> & StoreOptions = {}): Table<K, V> {
     const { store = from.name, timestamp } = options;
-    const rows = keepKeyed(readTopic(this.#graph, from, { kind: 'table', timestamp }), store);
+    const rows = byKey(readTopic(this.#graph, sourceOf(from), { kind: 'table', timestamp }), store);
     return new Table<K, V>(latestValues(rows, 'materialize', store), streamOf);
   }
 
   /** Reads all partitions of a topic in every instance, so that a stream can join it by any key. */
-  globalTable<K, V>(from: Topic<K, V>, { store = from.name }: StoreOptions = {}): GlobalTable<K, V> {
-    return globalTable(this.#graph, from, store);
+  globalTable<K, V>(from: SourceTopic<K, V>, { store = from.name }: StoreOptions = {}): GlobalTable<K, V> {
+    return globalTable(this.#graph, sourceOf(from), store);
   }
 
   /** Draws the topology as a Mermaid flowchart. */

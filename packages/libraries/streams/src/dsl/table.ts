@@ -1,4 +1,4 @@
-import type { Codec } from '@moldau/client';
+import { type Codec, json } from '@moldau/client';
 import { type ForeignJoinOptions, joinForeign } from '../joins/foreign-key.ts';
 import { joinTables } from '../joins/table-table.ts';
 import { aggregateTable } from '../steps/aggregates.ts';
@@ -7,7 +7,7 @@ import { latestUpdates, latestValues, tableView } from '../steps/tables.ts';
 import { writeTopic } from '../steps/topics.ts';
 import { narrowCodec } from '../stores/layout.ts';
 import { guarded } from '../task/failure.ts';
-import type { SinkTopic, Topic } from '../topology/topic.ts';
+import { hasSchema, type SinkTopic } from '../topology/topic.ts';
 import { suppress } from '../windows/suppress.ts';
 import type { Windowed } from '../windows/windowed.ts';
 import { type AggregateOptions, aggregating, counting, reducing, type StoreOptions } from './aggregations.ts';
@@ -134,8 +134,13 @@ export class Table<K, V> {
   }
 
   /** Writes the updates to a topic, and a tombstone for a deleted row. */
-  to(topic: Topic<K, V> & SinkTopic<K, V | null>, options: UpdateOptions = {}): void {
-    const encoded = this.#table({ ...this.flow, value: topic.value });
+  to(
+    topic: SinkTopic<K, V | null> & { readonly value: Pick<Codec<unknown>, 'decode'> },
+    options: UpdateOptions = {},
+  ): void {
+    // Held updates are encoded and decoded. A schema would turn them into its outputs.
+    const value = hasSchema(topic.value) ? json<V>() : (topic.value as Codec<V>);
+    const encoded = this.#table({ ...this.flow, value });
     writeTopic<K, V | null>(encoded.toStream(options).flow, topic);
   }
 

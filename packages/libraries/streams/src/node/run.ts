@@ -34,6 +34,7 @@ const RUN_OPTIONS: KnownOptions<keyof RunOptions> = {
     standbyCount: true,
     autoOffsetReset: true,
     replicationFactor: true,
+    createOutputTopics: true,
     compression: true,
     onBadRecord: true,
     deadLetterTopic: true,

@@ -60,6 +60,7 @@ export class GlobalTable {
     const { clock, drops } = this.#context;
     await this.#copy.locate(stop);
     this.#task = this.subtopology.createTask({
+      ...this.#context.plan.codecs,
       partition: 0,
       time: timeHostOf(this.#context, new Map()),
       keepsDropped: false,

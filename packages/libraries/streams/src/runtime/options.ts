@@ -34,15 +34,17 @@ export interface ApplicationOptions {
   readonly standbyCount?: number | undefined;
   /** Start in a source without a committed offset. Default `earliest`. */
   readonly autoOffsetReset?: 'earliest' | 'latest' | undefined;
-  /** Of the internal topics, when they are created. Default: that of the cluster. */
+  /** Whether the start creates missing sinks as declared, `deadLetterTopic` and `droppedTopic`. Default false. */
+  readonly createOutputTopics?: boolean | undefined;
+  /** Of the topics that the start creates, unless they declare one. Default: that of the cluster. */
   readonly replicationFactor?: number | undefined;
   /** Of all records that the application sends. Default `none`. */
   readonly compression?: CompressionType | undefined;
   /** Handling of a record that a codec or a step rejects. Default `dead-letter` with a `deadLetterTopic`, else `fail`. */
   readonly onBadRecord?: BadRecordAction | ((bad: BadRecord) => BadRecordAction) | undefined;
-  /** An existing topic. */
+  /** Name of a topic. */
   readonly deadLetterTopic?: string | undefined;
-  /** An existing topic for the records that steps drop, such as late ones. Default: they are only counted and logged. */
+  /** A topic for the records that steps drop, such as late ones. Default: they are only counted and logged. */
   readonly droppedTopic?: string | undefined;
   /** Names of stores that earlier topologies had, and whose state may be given up. */
   readonly retiredStores?: readonly string[] | undefined;
@@ -95,6 +97,8 @@ export function settingsOf(options: ApplicationOptions): Settings {
   }
   checkRange('standbyCount', settings.standbyCount, [0, 16]);
   if (typeof settings.onBadRecord !== 'function') checkAction(settings.onBadRecord, settings);
+  if (typeof (options.createOutputTopics ?? false) !== 'boolean')
+    throw invalid('createOutputTopics must be true or false');
   if (!Array.isArray(settings.retiredStores)) throw invalid('retiredStores must be an array of names');
   return settings;
 }

@@ -1,5 +1,6 @@
 import { getOrCreate, present } from '@moldau/base';
 import type { TaskLayout } from '../assignment/user-data.ts';
+import type { TaskHost } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import { partitionCounts } from '../topology/partition-counts.ts';
 import type { Subtopology, Topology } from '../topology/topology.ts';
@@ -39,6 +40,8 @@ export interface Plan {
   readonly names: TopicNames;
   readonly layout: readonly TaskLayout[];
   readonly revision: number;
+  /** What all tasks need to read and write the topics of the user. */
+  readonly codecs: Pick<TaskHost, 'sinkCodecs' | 'warnOfFrame'>;
   topic(name: string): KnownTopic;
 }
 

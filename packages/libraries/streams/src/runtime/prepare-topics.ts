@@ -1,11 +1,19 @@
 import { present, sleep, utf8Encode } from '@moldau/base';
-import { type AdminOptions, type Client, type Message, MoldauError, PartialFailureError } from '@moldau/client';
+import {
+  type AdminOptions,
+  type Client,
+  frameWarning,
+  type Message,
+  MoldauError,
+  PartialFailureError,
+} from '@moldau/client';
 import type { Topology } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
 import { retryMs } from './failures.ts';
 import { conflictsOf, decodeManifest, MANIFEST_VERSION, type Manifest } from './manifest.ts';
 import type { Settings } from './options.ts';
 import { type InternalTopic, internalTopics, type KnownTopic, layoutOf, type Plan, TopicNames } from './plan.ts';
+import { createOutputs, outputTopics, sinkCodecsOf } from './prepare-outputs.ts';
 import { readLogs } from './read-logs.ts';
 
 /** Timestamps are event time, and must not be replaced. Small segments free the disk soon. */
@@ -34,19 +42,25 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     ...[deadLetterTopic ?? [], droppedTopic ?? []].flat(),
   ];
   const missing = [...new Set(external)].filter((name) => !all.has(name));
+  const newOutputs = outputTopics(topology, settings).filter(({ name }) => missing.includes(name));
   reject(
     applicationId,
-    missing.map((name) => `topic ${name} does not exist, or this user may not describe it`),
+    missing.flatMap((name) => {
+      const problem = `topic ${name} does not exist, or this user may not describe it`;
+      if (!newOutputs.some((output) => output.name === name)) return problem;
+      return settings.createOutputTopics ? [] : `${problem} (the option createOutputTopics creates it)`;
+    }),
   );
   if (topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === deadLetterTopic)))
     reject(applicationId, [`topic ${deadLetterTopic} is a source, so its dead letters would be read again for ever`]);
   if (topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === droppedTopic)))
     reject(applicationId, [`topic ${droppedTopic} is a source, so its dropped records would be read again for ever`]);
 
-  const existing = await describe(
-    client,
-    [...all].filter((name) => name.startsWith(`${applicationId}-`) || external.includes(name)),
-  );
+  // An output may be a source too, whose partitions the checks need.
+  await createOutputs(newOutputs, settings);
+  const own = [...all].filter((name) => name.startsWith(`${applicationId}-`));
+  const lookUp = (): Promise<Topics> => describe(client, [...own, ...external]);
+  const existing = await (newOutputs.length === 0 ? lookUp() : whenKnown(client, lookUp));
   const internal = internalTopics(topology, names, existing);
   const stores = topology.subtopologies.flatMap((each) =>
     each.stores.map(({ name, layout }) => ({ name, layout, sources: each.sources.map((source) => names.of(source)) })),
@@ -63,6 +77,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     ...(await topicsWithUnprocessedRecords(settings, unused)),
   ]);
 
+  const sinkCodecs = await sinkCodecsOf(topology, settings);
   await create(
     settings,
     internal.filter(({ name }) => !existing.has(name)),
@@ -111,6 +126,7 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
     names,
     topic,
     revision,
+    codecs: { sinkCodecs, warnOfFrame: frameWarning(client.ports.logger.child({ applicationId })) },
     layout: topology.subtopologies.map((each) => layoutOf(each, { names, topic })),
   };
 }

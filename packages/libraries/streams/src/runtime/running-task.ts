@@ -86,6 +86,7 @@ export class RunningTask {
     );
     const reports = new Map(this.#queues.map(({ source, metadata }) => [source.name, decodeMetadata(metadata)]));
     this.#task = subtopology.createTask({
+      ...context.plan.codecs,
       partition,
       time: timeHostOf(context, reports),
       keepsDropped: context.settings.droppedTopic !== undefined,

@@ -7,7 +7,7 @@ import { decoderOf, encoderOf } from '../task/failure.ts';
 import { perTask, type TaskContext } from '../task/task-context.ts';
 import { heldTime } from '../topology/flow-time.ts';
 import type { Graph } from '../topology/graph.ts';
-import type { Topic } from '../topology/topic.ts';
+import type { Source } from '../topology/topic.ts';
 import { ABSENT, extend, type Flow, labelOf, requireCodec, type TableFlow } from './flow.ts';
 import { keepKeyed, readTopic } from './topics.ts';
 
@@ -140,7 +140,7 @@ export function latestUpdates<K, V>(table: Flow<K, V | null>): Flow<K, V | null>
 }
 
 /** Adds a global table. It has no cache, because other tasks read it than the one that writes it. */
-export function globalTable<K, V>(graph: Graph, from: Topic<K, V>, store: string): GlobalTable<K, V> {
+export function globalTable<K, V>(graph: Graph, from: Source<K, V>, store: string): GlobalTable<K, V> {
   const rows = keepKeyed(readTopic(graph, from, { kind: 'globalTable', isGlobal: true }), store);
   graph.claim('store', store, NAME_THE_STORE);
   const encodeKey = encoderOf(store, from.key);

@@ -1,11 +1,11 @@
-import type { Codec, Message } from '@moldau/client';
+import type { Codec, DeclaredTopic, Message } from '@moldau/client';
 import { narrowCodec } from '../stores/layout.ts';
 import { decoderOf, encoderOf, Failure, guarded } from '../task/failure.ts';
 import type { TaskContext } from '../task/task-context.ts';
 import { Feed, takeFeederTime } from '../time/feed.ts';
 import { timeOfSource } from '../topology/flow-time.ts';
 import type { Graph, OwnOutlet, Receive, SourceReader } from '../topology/graph.ts';
-import { type SinkTopic, type Topic, topic } from '../topology/topic.ts';
+import { hasSchema, refOf, type SinkTopic, type Source, type Topic, topic } from '../topology/topic.ts';
 import { extend, extendWithinStep, type Flow, isPresent, labelOf, PRESENCE, requireCodec } from './flow.ts';
 
 /** The producer rejects timestamps from here on. */
@@ -19,7 +19,7 @@ export interface SourceOptions<K, V> {
 /** Adds a step that reads a topic. */
 export function readTopic<K, V>(
   graph: Graph,
-  from: Topic<K, V>,
+  from: Source<K, V>,
   options: SourceOptions<K, V> & { readonly kind: string; readonly isGlobal?: boolean },
 ): Flow<K | null, V | null> {
   const advice = from.isInternal ? "give one of them a 'name'" : 'read it once, and use that stream or table twice';
@@ -31,18 +31,20 @@ export function readTopic<K, V>(
     inputs: [],
     source: { topic: from, isGlobal, open: (task) => sourceReader(task, from, extract, outlet.open(task)) },
   });
+  // The bytes of a key with a schema depend on the schema id and on the spelling of the input, and so does its partition.
+  const isRekeyed = hasSchema((from.declared ?? from).key);
   const { key, value, name: anchor } = from;
-  return { graph, outlet, key, value, origins: [from], time: timeOfSource(from), isRekeyed: false, anchor };
+  return { graph, outlet, key, value, origins: [from], time: timeOfSource(from), isRekeyed, anchor };
 }
 
 function sourceReader<K, V>(
   task: TaskContext,
-  from: Topic<K, V>,
+  from: Source<K, V>,
   extract: SourceOptions<K, V>['timestamp'],
   next: Receive<K | null, V | null>,
 ): SourceReader {
-  const decodeKey = decoderOf(from.name, from.key, 'deserialization');
-  const decodeValue = decoderOf(from.name, from.value, 'deserialization');
+  const decodeKey = sourceDecoder(task, from, 'key', (from.declared ?? from).key);
+  const decodeValue = sourceDecoder(task, from, 'value', (from.declared ?? from).value);
   const progress = from.isInternal ? undefined : task.sourceTimes.get(from.name);
   // The runtime asks for the time of a record before it passes it. The record is decoded once for both.
   let decoded: Message | undefined;
@@ -87,17 +89,36 @@ function sourceReader<K, V>(
   };
 }
 
+function sourceDecoder<T>(
+  { host: { warnOfFrame } }: TaskContext,
+  { name, isInternal }: Topic<unknown, unknown>,
+  part: 'key' | 'value',
+  codec: { readonly decode: (bytes: Uint8Array) => T },
+): (bytes: Uint8Array) => T {
+  const decode = decoderOf(name, codec, 'deserialization');
+  if (isInternal || warnOfFrame === undefined) return decode;
+  return (bytes) => {
+    const decoded = decode(bytes);
+    warnOfFrame(name, part, bytes, decoded);
+    return decoded;
+  };
+}
+
 export function isTimestamp(value: number): boolean {
   return Number.isInteger(value) && value >= 0 && value < TIMESTAMP_END_MS;
 }
 
 /** Adds a step that writes to a topic. */
 export function writeTopic<K, V>(flow: Flow<K, V>, to: SinkTopic<K, V>): void {
-  const encodeKey = encoderOf(to.name, to.key);
-  const encodeValue = encoderOf(to.name, to.value);
+  const sink = refOf(to);
   const { partitionKey } = to.key;
-  extend(flow, { kind: 'to', sink: to, time: flow.time }, (_next, task) => {
-    const feed = to.isInternal && task.followed.has(to.name) ? new Feed(task, to.name, flow.time) : undefined;
+  // Nothing decodes with the codecs of a sink.
+  const output = sink.isInternal ? undefined : (to as DeclaredTopic);
+  extend(flow, { kind: 'to', sink, output, time: flow.time }, (_next, task) => {
+    const codecs = (output && task.host.sinkCodecs?.get(output)) ?? to;
+    const encodeKey = encoderOf<NonNullable<K>>(to.name, codecs.key);
+    const encodeValue = encoderOf<NonNullable<V>>(to.name, codecs.value);
+    const feed = sink.isInternal && task.followed.has(to.name) ? new Feed(task, to.name, flow.time) : undefined;
     const keepsValues = task.host.keepsDropped && Object.is(to.value, PRESENCE);
     return (key, value, timestamp) => {
       const keyBytes = isPresent(key) ? encodeKey(key) : null;
@@ -105,7 +126,7 @@ export function writeTopic<K, V>(flow: Flow<K, V>, to: SinkTopic<K, V>): void {
       const headers = feed === undefined ? task.headers : feed.send(timestamp);
       // A record that gets a header may be late. A count ignores its value, but the topic of dropped records shows it.
       const isKept = keepsValues && headers !== task.headers && valueBytes !== null;
-      task.send(to, {
+      task.send(sink, {
         key: keyBytes,
         value: isKept ? (task.input?.value ?? valueBytes) : valueBytes,
         timestamp,

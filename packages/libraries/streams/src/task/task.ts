@@ -1,4 +1,4 @@
-import type { Message, RecordHeader } from '@moldau/client';
+import type { DeclaredTopic, FrameWarning, Message, RecordHeader } from '@moldau/client';
 import type { ByteStore } from './byte-store.ts';
 import type { TimeReport } from './time-report.ts';
 import type { TopicRef } from './topic-ref.ts';
@@ -45,12 +45,18 @@ export interface TimeHost {
   horizonMs(): number;
 }
 
+/** For each sink, the codecs that write the ids of its schemas. */
+export type SinkCodecs = ReadonlyMap<DeclaredTopic, Pick<DeclaredTopic, 'key' | 'value'>>;
+
 /** What a task needs from the runtime or the test driver. */
 export interface TaskHost {
   readonly partition: number;
   readonly time: TimeHost;
   /** Whether dropped records go to a topic, so that their values must reach the step that drops them. */
   readonly keepsDropped: boolean;
+  /** Default: the codecs of the topics, which write no schema ids. */
+  readonly sinkCodecs?: SinkCodecs;
+  readonly warnOfFrame?: FrameWarning;
   wallClockMs(): number;
   /** Returns a store of this subtopology, or a global store. */
   store(name: string): ByteStore;

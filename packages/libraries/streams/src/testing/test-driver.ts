@@ -4,7 +4,7 @@ import type { BadRecord, DropReason, Output, StateEntry, StateQuery, Task, TaskH
 import type { TopicRef } from '../task/topic-ref.ts';
 import { type Duration, durationMs } from '../topology/duration.ts';
 import { partitionCounts } from '../topology/partition-counts.ts';
-import type { SinkTopic, Topic } from '../topology/topic.ts';
+import { refOf, type SinkTopic, type SourceTopic } from '../topology/topic.ts';
 import type { Subtopology, Topology } from '../topology/topology.ts';
 import { TopologyError } from '../topology-error.ts';
 import { type DrivenTask, DriverTime } from './driver-time.ts';
@@ -81,7 +81,8 @@ export class TestDriver implements Disposable {
     topic: SinkTopic<K, V>,
     records: TestInput<NoInfer<K>, NoInfer<V>> | readonly TestInput<NoInfer<K>, NoInfer<V>>[],
   ): void {
-    if (!this.#running.some(({ subtopology }) => sourceOf(subtopology, topic))) {
+    const source = refOf(topic);
+    if (!this.#running.some(({ subtopology }) => sourceOf(subtopology, source))) {
       throw new TopologyError(`the topology does not read topic ${topic.name}`);
     }
     for (const { key, value, timestamp = this.#wallClockMs, headers = [], partition } of 'value' in records
@@ -90,7 +91,7 @@ export class TestDriver implements Disposable {
       const keyBytes = key === null || key === undefined ? null : topic.key.encode(key);
       const valueBytes = value === null || value === undefined ? null : topic.value.encode(value);
       const partitionKey = keyBytes === null ? undefined : topic.key.partitionKey?.(keyBytes);
-      this.#append(topic, { key: keyBytes, value: valueBytes, timestamp, headers, partitionKey }, partition);
+      this.#append(source, { key: keyBytes, value: valueBytes, timestamp, headers, partitionKey }, partition);
       this.#settle({ commits: false });
     }
     this.#settle({ commits: true });
@@ -100,8 +101,9 @@ export class TestDriver implements Disposable {
    * Returns what the topology has written to a topic since the last call. Like a consumer, it waits for the steps after
    * a repartition: no partition holds their time back.
    */
-  read<K, V>(topic: Topic<K, V>): Message<K, V>[] {
-    if (!this.#topology.subtopologies.some(({ sinks }) => sinks.some((sink) => isSame(sink, topic)))) {
+  read<K, V>(topic: SourceTopic<K, V>): Message<K, V>[] {
+    const ref = refOf(topic);
+    if (!this.#topology.subtopologies.some(({ sinks }) => sinks.some((sink) => isSame(sink, ref)))) {
       throw new TopologyError(`the topology does not write topic ${topic.name}`);
     }
     if (this.#time.wait()) this.#settle({ commits: true });

@@ -32,6 +32,7 @@ export function buildTopology(graph: Graph, cacheBytesMax: number): Topology {
     subtopologies: writersFirst(subtopologies.sort(byName)),
     globals,
     time,
+    outputs: [...new Set(graph.steps.flatMap(({ output }) => output ?? []))],
     describe: () => describeSteps(graph.steps),
   };
   checkDeclaredPartitions(topology);

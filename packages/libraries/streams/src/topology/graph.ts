@@ -1,7 +1,7 @@
 // The builder records steps in a graph. A task turns them into functions that call one another, so that a record
 // passes through the steps as arguments, without an object or a queue.
 
-import type { Message } from '@moldau/client';
+import type { DeclaredTopic, Message } from '@moldau/client';
 import { perTask, type TaskContext } from '../task/task-context.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import { TopologyError } from '../topology-error.ts';
@@ -28,6 +28,8 @@ export interface Step {
   readonly sink?: TopicRef;
   /** The time of its input, if it needs that time or has a sink. */
   readonly time?: FlowTime | undefined;
+  /** The declaration of a sink that is not internal. */
+  readonly output?: DeclaredTopic | undefined;
   readonly source?: {
     readonly topic: TopicRef;
     readonly isGlobal?: boolean;

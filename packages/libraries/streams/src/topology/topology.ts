@@ -1,3 +1,4 @@
+import type { DeclaredTopic } from '@moldau/client';
 import type { StoreReader, Task, TaskHost } from '../task/task.ts';
 import type { TopicRef } from '../task/topic-ref.ts';
 import type { TimePlan } from './time-plan.ts';
@@ -32,6 +33,8 @@ export interface Topology {
   /** One for each global table. Every instance runs one task of it, which reads all partitions. */
   readonly globals: readonly Subtopology[];
   readonly time: TimePlan;
+  /** The declarations of the sinks that are not internal. */
+  readonly outputs: readonly DeclaredTopic[];
   /** Draws it as a Mermaid flowchart. */
   describe(): string;
 }
