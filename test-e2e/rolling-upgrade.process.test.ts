@@ -81,12 +81,13 @@ async function startOld(oldVersion: string) {
     await untilHealthy();
     return err;
   };
-  /** Returns the response to may-stop. */
-  const change = async (id: number, version: string): Promise<string> => {
+  /** Returns the response to may-stop. `meanwhile` runs while the node is down. */
+  const change = async (id: number, version: string, meanwhile?: () => Promise<void>): Promise<string> => {
     const response = await untilMayStop(id);
     const before = running.get(id);
     before?.child.kill('SIGTERM');
     expect(await before?.ended, `node ${id}: ${before?.err}`).toBe(0);
+    await meanwhile?.();
     start(id, version);
     for (const [each, command] of running) await nodes.untilReady(String(each), command);
     return response;
@@ -193,7 +194,14 @@ test('upgrade: a cluster of level 9 goes forward and back under transactions, an
   const upgrading = (async () => {
     for (const id of [...CONTROLLERS, ...BROKERS]) await change(id, THIS_VERSION);
     await expect(newConfig()).rejects.toThrow('level 10');
-    for (const id of [11, 1]) await change(id, folderOf(LEVEL_9_COMMIT));
+    await change(1, folderOf(LEVEL_9_COMMIT), async () => {
+      await admin.createTopics([{ name: 'meanwhile', partitions: 1, replicationFactor: 3 }]);
+      await client.producer().send('meanwhile', { value: null });
+    });
+    await until('the old broker has caught up with a topic that was created without it', async () => {
+      return (await admin.describeTopics(['meanwhile']))[0]?.partitions[0]?.isr.length === 3;
+    });
+    await change(11, folderOf(LEVEL_9_COMMIT));
     await expect(admin.updateFeatures('metadata.version', LEVEL), 'two nodes have only level 9').rejects.toThrow();
     for (const id of [11, 1]) await change(id, THIS_VERSION);
     await admin.updateFeatures('metadata.version', LEVEL);
