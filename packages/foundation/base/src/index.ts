@@ -17,7 +17,7 @@ export { readUpTo } from './bytes/read-up-to.ts';
 export { ByteReader, MalformedBytesError } from './bytes/reader.ts';
 export { release } from './bytes/release.ts';
 export { byteOrderMark, savedText } from './bytes/saved-text.ts';
-export { utf8Decode, utf8DecodeLossy, utf8Encode } from './bytes/utf8.ts';
+export { chunkedUtf8Encoder, utf8Decode, utf8DecodeLossy, utf8Encode } from './bytes/utf8.ts';
 export { ByteWriter, varlongSize } from './bytes/writer.ts';
 export { canonicalIp, peerHost } from './canonical-ip.ts';
 export { CONNECTION_LIMITS, ConnectionCount, type ConnectionLimits } from './connection-limit.ts';

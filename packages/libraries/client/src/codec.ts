@@ -31,7 +31,7 @@ export function string(): Codec<string> {
 /** Codec for JSON in UTF-8. The codec does not check that a received value is a `T`. */
 export function json<T>(): Codec<T> {
   return {
-    encode: (value) => utf8Encode(jsonText(value)),
+    encode: encodeJson,
     decode(encoded) {
       try {
         return JSON.parse(utf8Decode(encoded)) as T;
@@ -40,6 +40,10 @@ export function json<T>(): Codec<T> {
       }
     },
   };
+}
+
+function encodeJson(value: unknown): Uint8Array {
+  return utf8Encode(jsonText(value));
 }
 
 /** @throws TypeError for a value that JSON cannot represent */

@@ -1,5 +1,8 @@
 // Two web globals that every runtime has. Pure packages are compiled without a library that declares them.
-declare const TextEncoder: new () => { encode(text: string): Uint8Array<ArrayBuffer> };
+declare const TextEncoder: new () => {
+  encode(text: string): Uint8Array<ArrayBuffer>;
+  encodeInto(text: string, bytes: Uint8Array): { readonly written: number };
+};
 declare const TextDecoder: new (
   label: 'utf-8',
   options: { fatal: boolean; ignoreBOM: boolean },
@@ -8,6 +11,9 @@ declare const TextDecoder: new (
 /** V8 keeps arrays up to this size in its heap. A loop fills one faster than the encoder allocates its buffer. */
 const SHORT_LENGTH_MAX = 64;
 const ASCII_END = 128;
+const CHUNK_BYTES = 64 * 1024;
+/** A UTF-16 unit has at most three bytes. */
+const UNIT_BYTES = 3;
 
 const encoder = new TextEncoder();
 const strictDecoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
@@ -22,6 +28,23 @@ export function utf8Encode(text: string): Uint8Array<ArrayBuffer> {
     bytes[index] = code;
   }
   return bytes;
+}
+
+/**
+ * Returns a function like {@link utf8Encode} whose results share buffers, because a buffer of its own costs more than
+ * encoding a short text. One result keeps 64 KiB alive, so use it only for bytes that are soon dropped.
+ */
+export function chunkedUtf8Encoder(): (text: string) => Uint8Array {
+  let free = new Uint8Array(0);
+  return (text) => {
+    const bytesMax = UNIT_BYTES * text.length;
+    if (text.length <= SHORT_LENGTH_MAX || bytesMax > CHUNK_BYTES / 4) return utf8Encode(text);
+    if (free.length < bytesMax) free = new Uint8Array(CHUNK_BYTES);
+    const { written } = encoder.encodeInto(text, free);
+    const bytes = free.subarray(0, written);
+    free = free.subarray(written);
+    return bytes;
+  };
 }
 
 /** @throws TypeError when the bytes are not UTF-8 */

@@ -7,6 +7,7 @@ import { timeOfSource } from '../topology/flow-time.ts';
 import type { Graph, OwnOutlet, Receive, SourceReader } from '../topology/graph.ts';
 import { hasSchema, refOf, type SinkTopic, type Source, type Topic, topic } from '../topology/topic.ts';
 import { extend, extendWithinStep, type Flow, isPresent, labelOf, PRESENCE, requireCodec } from './flow.ts';
+import { sinkEncoder } from './sink-encoder.ts';
 
 /** The producer rejects timestamps from here on. */
 const TIMESTAMP_END_MS = 2 ** 52 - 1;
@@ -117,7 +118,7 @@ export function writeTopic<K, V>(flow: Flow<K, V>, to: SinkTopic<K, V>): void {
   extend(flow, { kind: 'to', sink, output, time: flow.time }, (_next, task) => {
     const codecs = (output && task.host.sinkCodecs?.get(output)) ?? to;
     const encodeKey = encoderOf<NonNullable<K>>(to.name, codecs.key);
-    const encodeValue = encoderOf<NonNullable<V>>(to.name, codecs.value);
+    const encodeValue = encoderOf<NonNullable<V>>(to.name, sinkEncoder(codecs.value));
     const feed = sink.isInternal && task.followed.has(to.name) ? new Feed(task, to.name, flow.time) : undefined;
     const keepsValues = task.host.keepsDropped && Object.is(to.value, PRESENCE);
     return (key, value, timestamp) => {
