@@ -1,4 +1,4 @@
-import { assert, DiskError, type Ports, RequestError } from '@moldau/base';
+import { type AbortSignalLike, abortable, assert, DiskError, type Ports, RequestError, RpcError } from '@moldau/base';
 import { LOG_DIRECTORY_CONFIG_DEFAULT, LogDirectory } from '@moldau/log';
 import { MetadataStore } from '@moldau/metadata';
 import { Broker } from './broker.ts';
@@ -11,10 +11,11 @@ import { DirectoryRoster } from './directories/directory-roster.ts';
  * Starts a broker: opens the data directories, listens, and begins the registration. Resolves when the broker listens.
  * It serves clients once {@link Broker.health} reports that it is ready.
  *
+ * @param stop ends the wait of a new broker for the id of its cluster, with an RpcError
  * @throws ListenError when the listen address is not available; DiskError; DirectoryRejectedError, or RequestError with
  *   code INCONSISTENT_CLUSTER_ID, when a directory belongs to another cluster
  */
-export async function start(ports: Ports, config: BrokerConfig): Promise<Broker> {
+export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSignalLike): Promise<Broker> {
   assert(
     config.logDirectories.length > 0 && config.controllers.length > 0,
     'a broker has a data directory and a controller',
@@ -30,7 +31,12 @@ export async function start(ports: Ports, config: BrokerConfig): Promise<Broker>
   try {
     const store = new MetadataStore(keyValues);
     const image = await withAdvice(store.load());
-    const clusterId = config.clusterId ?? (image.clusterId || (await link.find()).clusterId);
+    let clusterId = config.clusterId ?? image.clusterId;
+    if (clusterId === '') {
+      logger.info('waiting for the active controller', { controllers: link.addresses });
+      const stopped = (): Error => new RpcError({ code: 'cancelled', message: 'the broker is closing' });
+      ({ clusterId } = await abortable(link.find(), stop, stopped));
+    }
     if (image.clusterId !== '' && image.clusterId !== clusterId) {
       const found = `${config.metadataDirectory} holds metadata of cluster ${image.clusterId}`;
       throw new RequestError(

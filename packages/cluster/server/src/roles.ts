@@ -22,7 +22,12 @@ const HANDOVER_SHARE = 0.6;
  * Starts the roles of this node. The controller starts first, because the broker of a combined node registers with it.
  * Each role is added to `running` as soon as it runs, so that the caller can close it if the next one fails.
  */
-export async function startRoles(config: NodeConfig, ports: Ports, running: RunningRole[]): Promise<void> {
+export async function startRoles(
+  config: NodeConfig,
+  ports: Ports,
+  running: RunningRole[],
+  stop: AbortSignal,
+): Promise<void> {
   if (config.roles.has('controller')) {
     const { QuorumDirectoryError, start } = await import('@moldau/controller');
     running.push(await rejectedAsConfig(start(ports, controllerConfig(config)), QuorumDirectoryError));
@@ -35,7 +40,7 @@ export async function startRoles(config: NodeConfig, ports: Ports, running: Runn
       import('@moldau/broker'),
       import('@moldau/log'),
     ]);
-    running.push(await rejectedAsConfig(start(ports, brokerConfig(config, ports)), DirectoryRejectedError));
+    running.push(await rejectedAsConfig(start(ports, brokerConfig(config, ports), stop), DirectoryRejectedError));
   }
 }
 

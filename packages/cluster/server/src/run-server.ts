@@ -11,6 +11,7 @@ import {
   type MetricsSource,
   type Ports,
   RequestError,
+  RpcError,
 } from '@moldau/base';
 import { EXIT_CODE_STOPPED, NodeByteStreams, pinoLogger, realPorts, zstdMissing } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
@@ -157,6 +158,8 @@ async function runNode(
   const open = new OpenNode(config.roles.size);
   open.tls = tls;
   const latch = new InSyncLatch(ports, open, config.settings.integer('health.in.sync.timeout.ms'));
+  const stopped = new AbortController();
+  void stop.requested.then(() => stopped.abort());
   try {
     open.admin = await startAdminServer(config.listeners.admin.listen, {
       https: tls.admin && { tls: tls.admin, principals: config.tls.adminPrincipals },
@@ -170,19 +173,19 @@ async function runNode(
       versions: () => versionsText(release, open.roles[0]?.inspect().image),
       metrics: () => [nodeInfo(config), ...open.metrics(), tls, logging.lostLines],
     });
-    await startRoles(config, ports, open.roles);
+    await startRoles(config, ports, open.roles, stopped.signal);
   } catch (error) {
     await open.close();
-    throw error;
+    if (!stopped.signal.aborted || !(error instanceof RpcError)) throw error;
+    logger.info('stopped before it had found the cluster');
+    return 0;
   }
   await announce(config, open, logger);
   // A killed node would not write the compile cache at its exit, and its next start would compile everything again.
   module.flushCompileCache();
-  const stopped = new AbortController();
   const comparing = warnOfOverruledDefaults(config, open, logger, stopped.signal);
   const latching = pollUntil(() => latch.check().ok, stopped.signal);
   const reason = await stop.requested;
-  stopped.abort();
   await Promise.all([comparing, latching]);
   logger.info('stopping', { reason });
   const clean = await closeInTime(config, open, reason);

@@ -286,6 +286,19 @@ describe('broker with a separate controller', () => {
   });
 });
 
+test('a new broker that waits for its controllers says so, and ends by SIGTERM', async () => {
+  const { 'cluster.id': _, ...sets } = alone({
+    'process.roles': 'broker',
+    'controller.quorum.voters': '11@127.0.0.1:1',
+    listeners: 'GRPC://127.0.0.1:0',
+  });
+  const broker = new ServerProcess(sets);
+  await broker.says('waiting for the active controller');
+  broker.child.kill('SIGTERM');
+  expect(await broker.exited).toBe(0);
+  expect(broker.output).toContain('stopped before it had found the cluster');
+});
+
 test('unknown setting: exit code 1, and the message has the most similar name', async () => {
   const node = new ServerProcess({ 'node.idd': '1' });
   expect(await node.exited).toBe(1);
