@@ -3,9 +3,10 @@
  * through the bootstrap's `prepare`. `npm run lib` also writes the `dependencies` of the root's package.json
  * (`--write-dependencies`), and `npm run check` only compares them with what the code imports (`--check`).
  *
- * - client.js: the client as one file, for `moldau/client` and the package `@moldau/client`
+ * - client.js: the client as one file with its npm packages, for `moldau/client` and the package `@moldau/client`
  * - streams.js: for `moldau/streams` and `@moldau/streams`
  * - testing.js, connect.js, connectors.js: with the shared files, for the exports and packages of these names
+ * - client.cjs, streams.cjs, testing.cjs: the same as CommonJS, for loaders that cannot require an ES module, such as Jest
  * - moldau.js: the command; the code of its subcommands is loaded when they run
  * - main.js: one node, as the supervisor starts it
  * - console/: the pages of the console
@@ -20,11 +21,13 @@ import process from 'node:process';
 import { type OutputOptions, type RolldownOptions, type RolldownPlugin, rolldown } from 'rolldown';
 import { dts } from 'rolldown-plugin-dts';
 import { buildConsole } from './build-console.ts';
+import { BUILT_IN_PACKAGES, licenseFile, requireAsImport } from './built-in-packages.ts';
 import { root } from './check.ts';
 import { packageAliases } from './packages.ts';
 
 /** The oldest Node that runs the built code. package.json has the oldest one for the command, which fetches a newer. */
 export const NODE_MIN = '22.12';
+const TARGET = `node${NODE_MIN}`;
 const LIB: string = path.join(root, 'lib');
 const MANIFEST: string = path.join(root, 'package.json');
 
@@ -115,7 +118,19 @@ const COMMAND = {
 
 const CLIENT_FILE = './client.js';
 const LIBRARIES = Object.keys({ ...CLIENT, ...TESTING, ...STREAMS, ...CONNECT, ...CONNECTORS });
-const NODE_CHECK = 'node-check.js';
+/** The libraries that also have a file of CommonJS. */
+const WITH_COMMON_JS = Object.keys({ ...CLIENT, ...TESTING, ...STREAMS });
+const COMMON_JS: OutputOptions = { format: 'cjs', entryFileNames: '[name].cjs', dynamicImportInCjs: false };
+
+/**
+ * Returns the conditions of the export of a library, whose files are in `folder`. Node, Bun and bundlers get the ES module
+ * for `require` too, so that a program has each class once.
+ */
+export function conditionsOf(name: string, folder: string): Record<string, string> {
+  const file = `${folder}/${name}.js`;
+  const commonJs = { 'module-sync': file, module: file, bun: file, require: `${folder}/${name}.cjs` };
+  return { types: `${folder}/${name}.d.ts`, ...(WITH_COMMON_JS.includes(name) && commonJs), default: file };
+}
 
 /** Makes a package import the client from `specifier`, so that it has the same classes and errors as its user. */
 function clientOutside(name: string, specifier: string): RolldownPlugin {
@@ -132,13 +147,24 @@ const clientBeside = clientOutside('testing', CLIENT_FILE);
 
 /** Builds the client and its types. */
 export async function buildClient({ withMaps }: Maps): Promise<Built> {
-  return merge([await bundle({ input: CLIENT }, { sourcemap: withMaps }), await buildTypes(CLIENT)]);
+  const options = { input: CLIENT, plugins: [requireAsImport, licenseFile('client.licenses.txt')] };
+  const build = (output: OutputOptions): Promise<Built> => bundle(options, output, BUILT_IN_PACKAGES);
+  // The polyfill would need `import.meta`. Only the transports of pino, which the client does not use, still name `require`.
+  const esModule = build({ sourcemap: withMaps, polyfillRequire: false });
+  return merge(await Promise.all([esModule, build(COMMON_JS), buildTypes(CLIENT)]));
 }
 
 /** Builds the test cluster with its types, and the client. */
 export async function buildTesting(maps: Maps): Promise<Built> {
   const programs = await buildPrograms({ ...TESTING, ...VALIDATION_THREAD }, maps);
-  return merge([await buildClient(maps), programs, await buildTypes(TESTING)]);
+  return merge([await buildClient(maps), programs, await buildTestingAsCommonJs(), await buildTypes(TESTING)]);
+}
+
+function buildTestingAsCommonJs(): Promise<Built> {
+  // A thread has the extension of the file that starts it. Node itself loads it, so the ES module serves both.
+  const transform = { target: TARGET, define: { 'import.meta.filename': '"testing.js"' } };
+  const options = { input: TESTING, plugins: [clientOutside('testing', './client.cjs')], transform };
+  return bundle(options, { ...COMMON_JS, codeSplitting: false });
 }
 
 /** Builds the streams library and its types. It imports the client from `client`. */
@@ -146,7 +172,11 @@ export async function buildStreams({ withMaps }: Maps, client: string): Promise<
   const plugin = clientOutside('streams', client);
   const options: RolldownOptions = { input: STREAMS, plugins: [plugin], preserveEntrySignatures: 'allow-extension' };
   const code = await bundle(options, { sourcemap: withMaps, chunkFileNames: 'streams-[name].js' });
-  return merge([code, await buildTypes(STREAMS, plugin)]);
+  const commonJs = await bundle(
+    { ...options, plugins: [clientOutside('streams', client.replace(/\.js$/, '.cjs'))] },
+    { ...COMMON_JS, chunkFileNames: 'streams-[name].cjs' },
+  );
+  return merge([code, commonJs, await buildTypes(STREAMS, plugin)]);
 }
 
 /** Builds the worker, the SDK of connectors, and their types. */
@@ -183,7 +213,8 @@ export async function buildLib(maps: Maps): Promise<Built> {
   const data = { files: new Map([...dataFiles(), ...pages, ['pinned-node.json', pinnedNodes()]]), dependencies: {} };
   const programs = await buildPrograms({ ...COMMAND, ...TESTING, ...CONNECT, ...CONNECTORS, ...TASK_THREAD }, maps);
   const types = await Promise.all([TESTING, CONNECT, CONNECTORS].map((input) => buildTypes(input)));
-  const built = merge([await buildClient(maps), await buildStreams(maps, CLIENT_FILE), programs, ...types, data]);
+  const libraries = await Promise.all([buildClient(maps), buildStreams(maps, CLIENT_FILE), buildTestingAsCommonJs()]);
+  const built = merge([...libraries, programs, ...types, data]);
   for (const [file, content] of built.files) {
     if (typeof content !== 'string' || !file.endsWith('.js')) continue;
     for (const [, wanted = ''] of content.matchAll(/new URL\("([^"]+)", import\.meta\.url\)/g)) {
@@ -194,17 +225,17 @@ export async function buildLib(maps: Maps): Promise<Built> {
   return built;
 }
 
-async function bundle(input: RolldownOptions, output: OutputOptions): Promise<Built> {
+async function bundle(input: RolldownOptions, output: OutputOptions, builtIn: readonly string[] = []): Promise<Built> {
   const ranges = catalog();
   const names = new Set<string>();
   await using build = await rolldown({
     cwd: root,
     platform: 'node',
-    external: (id) => ranges.has(packageOf(id)),
+    external: (id) => ranges.has(packageOf(id)) && !builtIn.includes(packageOf(id)),
     resolve: { alias: packageAliases() },
-    transform: { target: `node${NODE_MIN}` },
+    transform: { target: TARGET },
     // Our modules have no side effects at import, so unused ones are removed.
-    treeshake: { moduleSideEffects: false },
+    treeshake: { moduleSideEffects: (id, isExternal) => !isExternal && builtIn.length > 0 && moduleOf(id) === '' },
     // All warnings are errors except these two: a subcommand that is also imported statically, and a slow build.
     checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
     onLog: (_, { message }) => {
@@ -220,7 +251,7 @@ async function bundle(input: RolldownOptions, output: OutputOptions): Promise<Bu
       const [, name] = /^([^/]+)\/src\/index\.ts$/.exec(moduleOf(facadeModuleId ?? '')) ?? [];
       return name === undefined ? '[name].js' : `${name}-index.js`;
     },
-    banner: ({ fileName }) => (isLibrary(fileName) ? `import "./${NODE_CHECK}";` : ''),
+    banner: ({ fileName }) => nodeCheckOf(fileName)?.statement ?? '',
     // Short names would make stack traces and the built code hard to read.
     minifyInternalExports: false,
     comments: { legal: true, annotation: true, jsdoc: false },
@@ -235,7 +266,8 @@ async function bundle(input: RolldownOptions, output: OutputOptions): Promise<Bu
     // The entry of a lazily loaded package would also load all unused modules that the package imports.
     const isEntry = chunk.isDynamicEntry && chunk.moduleIds.length === 0;
     files.set(chunk.fileName, isEntry ? chunk.code.replaceAll(/^import "[^"]+";\n/gm, '') : chunk.code);
-    if (isLibrary(chunk.fileName)) files.set(NODE_CHECK, read('scripts/node-check.mjs'));
+    const check = nodeCheckOf(chunk.fileName);
+    if (check !== undefined) files.set(check.file, read('scripts/node-check.mjs'));
     for (const id of [...chunk.imports, ...chunk.dynamicImports]) {
       if (ranges.has(packageOf(id))) names.add(packageOf(id));
     }
@@ -245,8 +277,12 @@ async function bundle(input: RolldownOptions, output: OutputOptions): Promise<Bu
   return { files, dependencies };
 }
 
-function isLibrary(file: string): boolean {
-  return LIBRARIES.some((name) => file === `${name}.js`);
+/** Returns the first import of a library, and its file; undefined for other files. */
+function nodeCheckOf(file: string): { readonly file: string; readonly statement: string } | undefined {
+  const { name, ext } = path.parse(file);
+  if (!LIBRARIES.includes(name) || file !== name + ext) return undefined;
+  const check = `node-check${ext}`;
+  return { file: check, statement: ext === '.cjs' ? `"use strict";\nrequire("./${check}");` : `import "./${check}";` };
 }
 
 /** Returns the package of an import such as `@scope/name/file.js`. */

@@ -15,6 +15,7 @@ export const BUILDS = {
 /** What a build can read: in the root, and in the folder of each package. */
 const ROOT_INPUTS = [
   ...Object.values(BUILDS).map(({ script }) => script),
+  'scripts/built-in-packages.ts',
   'scripts/node-check.mjs',
   'scripts/packages.ts',
   'pnpm-lock.yaml',

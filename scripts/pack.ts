@@ -15,6 +15,7 @@ import {
   buildLib,
   buildStreams,
   buildTesting,
+  conditionsOf,
   NODE_MIN,
   read,
   readManifest,
@@ -33,6 +34,7 @@ try {
     library('client', await buildClient({ withMaps: true }), {
       description: 'Producer, consumer and admin of Moldau',
       guide: 'docs/guide/client.md',
+      optional: '@node-rs/crc32',
     }),
   );
   pack(
@@ -71,7 +73,12 @@ function command({ files }: Built): Built['files'] {
 function library(
   name: string,
   { files, dependencies }: Built,
-  { description, guide, peer }: { readonly description: string; readonly guide: string; readonly peer?: string },
+  {
+    description,
+    guide,
+    peer,
+    optional,
+  }: { readonly description: string; readonly guide: string; readonly peer?: string; readonly optional?: string },
 ): Built['files'] {
   const { version, license } = readManifest();
   const manifest = {
@@ -80,9 +87,12 @@ function library(
     description,
     license,
     type: 'module',
-    exports: { '.': { types: `./${name}.d.ts`, default: `./${name}.js` }, './package.json': './package.json' },
+    // For TypeScript's resolution `node10`, which reads no exports.
+    types: `./${name}.d.ts`,
+    exports: { '.': conditionsOf(name, '.'), './package.json': './package.json' },
     engines: { node: `>=${NODE_MIN}` },
     dependencies,
+    ...(optional !== undefined && { optionalDependencies: { [optional]: readManifest().dependencies?.[optional] } }),
     ...(peer !== undefined && { peerDependencies: { [peer]: version } }),
   };
   return new Map([['package.json', JSON.stringify(manifest, undefined, 2)], ['README.md', read(guide)], ...files]);

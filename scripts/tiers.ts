@@ -22,7 +22,8 @@ export const SYSTEM_PACKAGES_FLAG = '--install-system-packages';
 export function installNotice(mayInstallSystemPackages: boolean): string {
   const system = 'docker.io and iproute2 of Debian, if they are missing and this is root';
   return `The tests download what they need into node_modules/.cache and dist/versions, once:
-  npm          Kafka clients, package managers, versions of Node, the dependencies of two old versions of Moldau
+  npm          Kafka clients, package managers, bundlers, Jest, Bun, Deno, versions of Node,
+               the dependencies of two old versions of Moldau
   PyPI         Kafka clients, moto, kubernetes-validate
   Maven        Apache Kafka
   conda-forge  Helm, Docker Compose

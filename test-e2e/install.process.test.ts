@@ -4,6 +4,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
+import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { cached } from './support/installed.ts';
 import { IS_NIGHTLY } from './support/tier.ts';
@@ -11,11 +12,13 @@ import { type Options, Running, run } from './support/user-program.ts';
 
 /*
  * Moldau as its users install it: into an empty folder, from packed files or from git, with npm and with pnpm. Its
- * dependencies, the package managers and the Nodes come from the registry.
+ * dependencies, the package managers, the runtimes and the tools of users come from the registry.
  */
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const PROGRAMS = fileURLToPath(new URL('install', import.meta.url));
+/** Programs for bundlers, Jest, Bun and Deno. */
+const RUNTIME_PROGRAMS = fileURLToPath(new URL('runtimes', import.meta.url));
 const TSC = path.join(ROOT, 'node_modules/typescript/bin/tsc');
 /** The version with which the checkout installs its dependencies. */
 const PNPM = /PNPM_VERSION = '(.+)'/.exec(readFileSync(path.join(ROOT, 'scripts/bootstrap.mjs'), 'utf8'))?.[1];
@@ -32,6 +35,17 @@ const INSTALLERS = {
 type Installer = keyof typeof INSTALLERS;
 /** The Nodes that install, and the oldest ones for clients, for a cluster and for a Connect worker. 24 is this one. */
 const NODES = { '20': '20.20.2', '22': '22.24.0', '22.12': '22.12.0', '22.15': '22.15.0', '22.16': '22.16.0' } as const;
+const NODE_PACKAGE = `node-${process.platform}-${process.arch}`;
+const BUN = `@oven/bun-${process.platform}-${process.arch === 'arm64' ? 'aarch64' : 'x64'}`;
+const DENO = `@deno/${process.platform}-${process.arch}${process.platform === 'linux' ? '-glibc' : ''}`;
+/** The package of each tool, and its command below node_modules. */
+const TOOLS = {
+  esbuild: { spec: 'esbuild@0.28.2', command: '.bin/esbuild' },
+  vite: { spec: 'vite@8.3.8', command: '.bin/vite' },
+  jest: { spec: 'jest@30.5.2', command: '.bin/jest' },
+  bun: { spec: `${BUN}@1.5.0`, command: `${BUN}/bin/bun` },
+  deno: { spec: `${DENO}@2.9.6`, command: `${DENO}/deno` },
+} as const;
 /** Prefix of the libraries in programs. */
 const WAYS = { packed: '@moldau/', git: 'moldau/' } as const;
 type Way = keyof typeof WAYS;
@@ -74,11 +88,11 @@ const scratch = mkdtempSync(path.join(tmpdir(), 'moldau-install-'));
 const SHARED_CACHE = { XDG_CACHE_HOME: path.join(scratch, 'cache') };
 /** Folders with a `node` binary. */
 const nodes: Record<keyof typeof NODES | '24', string> = {
-  '20': await nodeFolder('20'),
-  '22': await nodeFolder('22'),
-  '22.12': await nodeFolder('22.12'),
-  '22.15': await nodeFolder('22.15'),
-  '22.16': await nodeFolder('22.16'),
+  '20': nodeFolder('20'),
+  '22': nodeFolder('22'),
+  '22.12': nodeFolder('22.12'),
+  '22.15': nodeFolder('22.15'),
+  '22.16': nodeFolder('22.16'),
   '24': path.dirname(process.execPath),
 };
 /** Sources of each way to install. */
@@ -88,7 +102,16 @@ let commit = '';
 beforeAll(async () => {
   const packages = path.join(scratch, 'packages');
   mkdirSync(packages);
-  await run(process.execPath, [path.join(ROOT, 'scripts/pack.ts'), packages]);
+  const cells = [...Object.values(SAMPLE), ...(IS_NIGHTLY ? OTHER_CELLS : [])];
+  const specs = new Set([
+    ...Object.values(NODES).map((version) => `${NODE_PACKAGE}@${version}`),
+    ...cells.map(({ installer }) => INSTALLERS[installer].spec),
+    ...Object.values(TOOLS).map(({ spec }) => spec),
+  ]);
+  await Promise.all([
+    run(process.execPath, [path.join(ROOT, 'scripts/pack.ts'), packages]),
+    ...[...specs].map(download),
+  ]);
   sources.packed = readdirSync(packages).map((file) => path.join(packages, file));
 
   // The current state of the checkout, committed or not.
@@ -115,10 +138,7 @@ describe.each(Object.entries(SAMPLE))('installation %s', (installed, cell) => {
   });
 
   test('programs compile with its types', { timeout: RUN_TIMEOUT_MS }, async () => {
-    for (const name of files) {
-      const text = readFileSync(path.join(PROGRAMS, name), 'utf8');
-      writeFileSync(path.join(folder, name), text.replaceAll('@moldau/', WAYS[way]));
-    }
+    copyPrograms(PROGRAMS, files, folder, way);
     const strict = ['--strict', '--allowJs', '--checkJs', '--target', 'es2023', '--types', 'node', '--outDir', 'out'];
     for (const [module, resolution] of [
       ['esnext', 'bundler'],
@@ -180,6 +200,91 @@ describe.each(['npm-git', 'pnpm-packed'])('streams and connectors of users with 
     expect(said).toMatch(/^tea 2$/m);
   });
 });
+
+describe.each(IS_NIGHTLY ? (['npm-packed', 'pnpm-git'] as const) : (['npm-packed'] as const))(
+  'other tools with %s',
+  (installed) => {
+    const cwd = path.join(scratch, installed);
+    const { way } = SAMPLE[installed];
+    const trips = (checksum: string): string =>
+      `gRPC with the ${checksum} checksum\nKafka with the ${checksum} checksum\n`;
+    /** Bun and Deno keep their caches out of the user's home, and ask no server for news. */
+    const env = { ...SHARED_CACHE, DENO_DIR: path.join(scratch, 'deno'), DENO_NO_UPDATE_CHECK: '1', DO_NOT_TRACK: '1' };
+    let addresses: readonly string[] = [];
+
+    beforeAll(async () => {
+      copyPrograms(RUNTIME_PROGRAMS, readdirSync(RUNTIME_PROGRAMS), cwd, way);
+      const cluster = await startCluster();
+      addresses = [...cluster.bootstrap, `kafka://${cluster.kafka[0]}`];
+      return () => cluster.close();
+    });
+
+    function expectClient(said: string, checksum: string): void {
+      const warning = /^\{"level":"warn".*"option":"clientID","advice":"use clientId".*\n/m;
+      expect(said).toMatch(warning);
+      expect(said.replace(warning, '')).toBe(trips(checksum));
+    }
+
+    test.each([
+      ['esbuild', 'esm'],
+      ['esbuild', 'cjs'],
+      ['vite', 'esm'],
+      ['vite', 'cjs'],
+    ] as const)('a bundle of %s as %s produces and consumes without node_modules', async (tool, format) => {
+      const outDir = path.join(scratch, `${installed}-${tool}-${format}`);
+      const file = format === 'esm' ? 'app.mjs' : 'app.cjs';
+      const build = {
+        ssr: 'client.mjs',
+        outDir,
+        emptyOutDir: false,
+        rolldownOptions: { output: { format, entryFileNames: file } },
+      };
+      writeFileSync(
+        path.join(cwd, 'vite.config.mjs'),
+        `export default ${JSON.stringify({ ssr: { noExternal: true }, build })};`,
+      );
+      const args = {
+        esbuild: [
+          'client.mjs',
+          '--bundle',
+          '--platform=node',
+          `--format=${format}`,
+          `--outfile=${outDir}/${file}`,
+          '--log-level=warning',
+        ],
+        vite: ['build', '--logLevel', 'warn'],
+      };
+      expect(await runTool(tool, args[tool], { cwd })).toBe('');
+      expectClient(await run(process.execPath, [file, ...addresses], { cwd: outDir }), 'JavaScript');
+    });
+
+    test('require and import have the same classes on Node', async () => {
+      const client = `'${WAYS[way]}client'`;
+      const program = `import(${client}).then(({ Client }) => console.log(Client === require(${client}).Client))`;
+      expect(await run('node', ['--eval', program], { cwd, node: nodes['22'] })).toBe('true\n');
+    });
+
+    test('Jest loads the client, streams and the test cluster without a flag', async () => {
+      const config = { testMatch: ['<rootDir>/jest.spec.cjs'], cacheDirectory: path.join(scratch, 'jest') };
+      const said = await runTool('jest', ['--no-colors', '--config', JSON.stringify(config)], { cwd });
+      expect(said).toMatch(/^Tests: +4 passed, 4 total$/m);
+      expect(said).not.toContain('did not exit');
+    });
+
+    describe.each([
+      ['bun', ['--no-install']],
+      ['deno', ['run', '--allow-all']],
+    ] as const)('%s', (runtime, args) => {
+      test('the client produces and consumes', async () => {
+        expectClient(await runTool(runtime, [...args, 'client.mjs', ...addresses], { cwd, env }), 'native');
+      });
+
+      test('a test cluster serves both protocols', async () => {
+        expect(await runTool(runtime, [...args, 'cluster.mjs'], { cwd, env })).toBe(trips('native'));
+      });
+    });
+  },
+);
 
 describe('an outdated Node', () => {
   const cwd = path.join(scratch, 'pnpm-packed');
@@ -249,7 +354,7 @@ async function install({ installer, way, node }: Cell, folder: string, more: rea
   writeFileSync(path.join(folder, 'package.json'), '{}');
   const { spec, command, git } = INSTALLERS[installer];
   const [program, ...args] = command;
-  const options = { cwd: folder, node: nodes[node], installer: path.join(await modulesOf(spec), '.bin') };
+  const options = { cwd: folder, node: nodes[node], installer: path.join(modulesOf(spec), '.bin') };
   expect(await run(program, ['--version'], options)).toBe(`${spec.split('@')[1]}\n`);
   const flags = git.map((flag) => flag.replace('ADDRESS#COMMIT', `${sources.git}#${commit}`));
   await run(program, [...args, ...(way === 'git' ? flags : []), ...sources[way], ...more], options);
@@ -272,16 +377,32 @@ async function probe({ way, node }: Cell, cwd: string): Promise<void> {
   else expect(await said).toMatch(/^offset 0n$/m);
 }
 
-async function nodeFolder(name: keyof typeof NODES): Promise<string> {
-  const platform = `node-${process.platform}-${process.arch}`;
-  return path.join(await modulesOf(`${platform}@${NODES[name]}`), platform, 'bin');
+function nodeFolder(name: keyof typeof NODES): string {
+  return path.join(modulesOf(`${NODE_PACKAGE}@${NODES[name]}`), NODE_PACKAGE, 'bin');
 }
 
-/** Returns a node_modules with one package of the registry. Later runs use it again. */
-async function modulesOf(spec: string): Promise<string> {
-  const folder = path.join(ROOT, 'node_modules/.cache/install', spec);
-  await cached(folder, async () => {
+/** Runs a tool on the pinned Node. */
+function runTool(name: keyof typeof TOOLS, args: readonly string[], options: Options): Promise<string> {
+  const { spec, command } = TOOLS[name];
+  return run(path.join(modulesOf(spec), command), args, { node: nodes['24'], ...options });
+}
+
+/** Returns the node_modules with one package of the registry, which {@link download} fills. */
+function modulesOf(spec: string): string {
+  return path.join(ROOT, 'node_modules/.cache/install', spec, 'node_modules');
+}
+
+/** Later runs use the package again. */
+async function download(spec: string): Promise<void> {
+  await cached(path.dirname(modulesOf(spec)), async (folder) => {
     await run('npm', ['install', '--no-audit', '--no-fund', '--prefix', folder, spec], { cwd: folder });
   });
-  return path.join(folder, 'node_modules');
+}
+
+/** Copies programs into an installation, with the imports of its way. */
+function copyPrograms(from: string, names: readonly string[], folder: string, way: Way): void {
+  for (const name of names) {
+    const text = readFileSync(path.join(from, name), 'utf8');
+    writeFileSync(path.join(folder, name), text.replaceAll('@moldau/', WAYS[way]));
+  }
 }

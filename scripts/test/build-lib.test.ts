@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildLib, wrongDependencies } from '../build-lib.ts';
+import { buildLib, conditionsOf, read, wrongDependencies } from '../build-lib.ts';
 
 const built = await buildLib({ withMaps: false });
 
@@ -15,6 +15,22 @@ test.for(['client', 'testing', 'streams', 'connect', 'connectors'])(
     expect(importsOf(`./${name}.js`)[0]).toBe('./node-check.js');
   },
 );
+
+test.for(['client', 'testing', 'streams', 'connect', 'connectors'])(
+  'built package: package.json exports %s as its packed file does, and all its files exist',
+  (name) => {
+    const { 'moldau-source': _, ...conditions } = JSON.parse(read('package.json')).exports[`./${name}`];
+    expect(Object.entries(conditions)).toEqual(Object.entries(conditionsOf(name, './lib')));
+    expect([...built.files.keys()].map((file) => `./lib/${file}`)).toEqual(
+      expect.arrayContaining(Object.values(conditions)),
+    );
+  },
+);
+
+test('built package: the client imports no npm package, and has the licences of those in it', () => {
+  expect(loadedBy('./client.js')).toEqual(['./client.js', './node-check.js']);
+  expect(built.files.get('client.licenses.txt')).toMatch(/^# @grpc\/grpc-js .*^# pino .*^# protobufjs /ms);
+});
 
 test('built package: the command loads neither client nor node before it knows its subcommand', () => {
   expect(loadedBy('./moldau.js')).toEqual(['./base.js', './cli.js', './moldau.js', 'commander', 'picocolors']);

@@ -1,6 +1,6 @@
 import { readFile, rename, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import type { NodeId } from '@moldau/base';
+import { isError, type NodeId } from '@moldau/base';
 
 /** Description of a running node in `node.json` in its directory. A clean stop deletes the file. */
 export interface NodeInfo {
@@ -35,7 +35,7 @@ export async function readNodeInfo(directory: string): Promise<NodeInfo | undefi
   try {
     return JSON.parse(await readFile(path.join(directory, NODE_FILE), 'utf8')) as NodeInfo;
   } catch (error) {
-    if (error instanceof Error && 'code' in error && (error.code === 'ENOENT' || error.code === 'ENOTDIR')) {
+    if (isError(error) && 'code' in error && (error.code === 'ENOENT' || error.code === 'ENOTDIR')) {
       return undefined;
     }
     throw error;

@@ -35,6 +35,7 @@ export { quoted, shortened } from './input/shortened.ts';
 export { bytesOfString } from './input/string-bytes.ts';
 export { unixMsProblem } from './input/unix-ms.ts';
 export { INT32_MAX } from './int32.ts';
+export { isError } from './is-error.ts';
 export { parseIsoTime } from './iso-time.ts';
 export { JobQueue } from './job-queue.ts';
 export { indentJson } from './json/indent-json.ts';

@@ -1,4 +1,4 @@
-import { DiskError, type DiskErrorCode } from '@moldau/base';
+import { DiskError, type DiskErrorCode, isError } from '@moldau/base';
 
 const CODES: Readonly<Record<string, DiskErrorCode>> = {
   ENOENT: 'ENOENT',
@@ -18,13 +18,13 @@ const CODES: Readonly<Record<string, DiskErrorCode>> = {
 /** Converts an error of the system to a {@link DiskError}, with the original as its cause. */
 export function diskError(error: unknown, path: string, what: string): DiskError {
   if (error instanceof DiskError) return error;
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = isError(error) ? error.message : String(error);
   return new DiskError(codeOf(error), path, `${what}: ${reason}`, { cause: error });
 }
 
 /** Returns the code of an error. LevelDB has it in the cause: the outer error only says that the store is not open. */
 function codeOf(error: unknown): DiskErrorCode {
-  if (!(error instanceof Error)) return 'EOTHER';
+  if (!isError(error)) return 'EOTHER';
   const own = 'code' in error && typeof error.code === 'string' ? CODES[error.code] : undefined;
   return own ?? (error.cause === undefined ? 'EOTHER' : codeOf(error.cause));
 }

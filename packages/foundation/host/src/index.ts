@@ -1,3 +1,4 @@
+export { availableChecksum } from './available-checksum.ts';
 export { expose, sharedExposition } from './exposition.ts';
 export { JwksTokenVerifier } from './jwks-token-verifier.ts';
 export { openLevelStore } from './level-store.ts';

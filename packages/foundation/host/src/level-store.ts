@@ -1,6 +1,6 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { KeyValueChange, KeyValueStore } from '@moldau/base';
+import { isError, type KeyValueChange, type KeyValueStore } from '@moldau/base';
 import { Level } from 'level';
 import { diskError } from './disk-errors.ts';
 
@@ -20,7 +20,7 @@ export async function openLevelStore(directory: string): Promise<KeyValueStore> 
     return new LevelStore(directory, level);
   } catch (error) {
     // The error of `open` only says that it failed. The reason is its cause.
-    throw diskError(error instanceof Error ? (error.cause ?? error) : error, directory, 'open store');
+    throw diskError(isError(error) ? (error.cause ?? error) : error, directory, 'open store');
   }
 }
 
@@ -42,7 +42,7 @@ async function unlessMissing<T>(reading: Promise<T>, otherwise: T): Promise<T> {
   try {
     return await reading;
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return otherwise;
+    if (isError(error) && 'code' in error && error.code === 'ENOENT') return otherwise;
     throw error;
   }
 }

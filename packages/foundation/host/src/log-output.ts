@@ -1,3 +1,5 @@
+import { isError } from '@moldau/base';
+
 const NEWLINE = 10;
 /**
  * How long a slow reader may block the process during a burst of lines. After that, lines are lost as long as the
@@ -72,5 +74,5 @@ export class LogOutput {
 
 /** Other errors are bugs. */
 function isSystemError(error: unknown): error is NodeJS.ErrnoException {
-  return error instanceof Error && 'syscall' in error;
+  return isError(error) && 'syscall' in error;
 }

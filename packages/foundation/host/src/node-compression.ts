@@ -1,5 +1,5 @@
 import zlib from 'node:zlib';
-import { type Compression, ExpansionError, MalformedBytesError, type NativeCodec } from '@moldau/base';
+import { type Compression, ExpansionError, isError, MalformedBytesError, type NativeCodec } from '@moldau/base';
 
 /** Returns a message if this Node lacks zstd, which was added in 22.15; undefined if it has zstd. */
 export function zstdMissing(): string | undefined {
@@ -41,7 +41,7 @@ export const nodeCompression: Compression = {
     try {
       return codec === 'gzip' ? zlib.gunzipSync(bytes, options) : zlib.zstdDecompressSync(bytes, options);
     } catch (error) {
-      throw error instanceof Error ? toMalformedError(codec, error, bytesMax) : error;
+      throw isError(error) ? toMalformedError(codec, error, bytesMax) : error;
     }
   },
 

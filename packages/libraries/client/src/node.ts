@@ -1,10 +1,17 @@
 import { tracingChannel } from 'node:diagnostics_channel';
-import { type KnownOptions, type Logger, type Ports, type TlsClientOptions, warnOfUnknownOptions } from '@moldau/base';
 import {
+  isError,
+  type KnownOptions,
+  type Logger,
+  type Ports,
+  type TlsClientOptions,
+  warnOfUnknownOptions,
+} from '@moldau/base';
+import {
+  availableChecksum,
   NodeByteStreams,
   NodeRandom,
   NodeTimers,
-  nativeChecksum,
   nodeCompression,
   nodeCrypto,
   pinoLogger,
@@ -81,7 +88,7 @@ export function createClient(options: NodeClientOptions): Client {
     timers: new NodeTimers(systemClock),
     random: new NodeRandom(),
     ...networkPorts(tls, logger),
-    checksum: nativeChecksum,
+    checksum: availableChecksum(logger),
     compression: nodeCompression,
     crypto: nodeCrypto,
     logger,
@@ -107,7 +114,7 @@ function networkPorts(tls: TlsClientOptions | undefined, logger: Logger): Pick<P
   try {
     return { rpc: new GrpcRpc(systemClock, logger, { tls }), byteStreams: new NodeByteStreams({ tls }) };
   } catch (cause) {
-    if (!(cause instanceof Error)) throw cause;
+    if (!isError(cause)) throw cause;
     const message = `the key or certificate of tls cannot be used (${tlsErrorText(cause)}): check them and tls.passphrase`;
     throw new MoldauError('INVALID_ARGUMENT', message, { cause });
   }

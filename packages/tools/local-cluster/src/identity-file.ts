@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { uuidFromBytes } from '@moldau/base';
+import { isError, uuidFromBytes } from '@moldau/base';
 import type { ZodType } from 'zod';
 import { type ClusterIdentity, type ClusterOptions, newIdentity } from './cluster-plan.ts';
 import { DevError } from './dev-error.ts';
@@ -33,7 +33,7 @@ async function readIdentity(file: string): Promise<ClusterIdentity | undefined> 
   try {
     text = readFileSync(file, 'utf8');
   } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'ENOENT') return undefined;
+    if (isError(error) && 'code' in error && error.code === 'ENOENT') return undefined;
     throw error;
   }
   const found = (await identitySchema()).safeParse(jsonOrUndefined(text));

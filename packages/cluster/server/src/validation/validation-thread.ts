@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { deferred, JobQueue } from '@moldau/base';
+import { deferred, isError, JobQueue } from '@moldau/base';
 import { SERVER_ENTRY_FILE } from '../entry-file.ts';
 import { NO_FIELD, PROGRESS, type Turn, type TurnResult } from './turn.ts';
 
@@ -58,7 +58,7 @@ export class ValidationThread {
     const end = await ended.promise;
     clearInterval(watchdog);
     this.#onEnd = undefined;
-    if (end !== 'timeout' && !(end instanceof Error)) return end;
+    if (end !== 'timeout' && !isError(end)) return end;
     const at = Atomics.load(progress, PROGRESS.field);
     const isCompiling = Atomics.load(progress, PROGRESS.isCompiling) === 1;
     this.#started = undefined;

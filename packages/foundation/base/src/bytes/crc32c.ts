@@ -21,9 +21,7 @@ function buildTables(): Uint32Array {
   return tables;
 }
 
-/**
- * CRC-32C in plain JavaScript, for tests of pure packages and the simulator. Production uses the native one in `host`.
- */
+/** CRC-32C in plain JavaScript, for tests, the simulator, and clients that cannot load the native one of `host`. */
 export function crc32c(bytes: Uint8Array, previous = 0): number {
   const tables = TABLES;
   const length = bytes.length;

@@ -6,7 +6,7 @@
  */
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type Random, randomUuid } from '@moldau/base';
+import { isError, type Random, randomUuid } from '@moldau/base';
 import { NodeDisk, nativeChecksum } from '@moldau/host';
 import { Level } from 'level';
 import type { Binary } from '../state/binary.ts';
@@ -70,7 +70,7 @@ async function openDatabase(path: string): Promise<Database> {
   try {
     await level.open();
   } catch (error) {
-    throw toStateError(error instanceof Error && error.cause !== undefined ? error.cause : error, path);
+    throw toStateError(isError(error) && error.cause !== undefined ? error.cause : error, path);
   }
   return {
     get(binary) {
@@ -124,7 +124,7 @@ function verifyChecksum(key: Buffer, stored: Buffer, path: string): Uint8Array {
 
 /** LevelDB reports a missing manifest as an error of I/O. A full disk or a lack of permission is no damage. */
 function toStateError(error: unknown, path: string): unknown {
-  if (!(error instanceof Error && 'code' in error)) return error;
+  if (!(isError(error) && 'code' in error)) return error;
   const isDamage = error.code === 'LEVEL_CORRUPTION' || /MANIFEST.*No such file/.test(error.message);
   return isDamage ? new StateCorruptError(`${path} is damaged: ${error.message}`, { cause: error }) : error;
 }

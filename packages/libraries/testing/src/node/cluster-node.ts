@@ -1,4 +1,4 @@
-import type { Logger, LogThreshold, MetadataOffset, Ports } from '@moldau/base';
+import { isError, type Logger, type LogThreshold, type MetadataOffset, type Ports } from '@moldau/base';
 import { start as startBroker } from '@moldau/broker';
 import { start as startController } from '@moldau/controller';
 import { NodeByteStreams, NodeRandom, nativeChecksum, nodeCompression, nodeCrypto } from '@moldau/host';
@@ -68,7 +68,7 @@ export class ClusterNode {
     this.#failure = undefined;
     const stopProcess = (reason: unknown): void => {
       if (life.isOver) return;
-      const why = reason instanceof Error ? reason.message : String(reason);
+      const why = isError(reason) ? reason.message : String(reason);
       this.#failure = new Error(`${this.plan.name} ended by itself: ${why}`, { cause: reason });
       life.end().catch((err: unknown) => this.#resources.logger.error('node does not stop', { err }));
     };
