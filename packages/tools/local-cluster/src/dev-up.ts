@@ -142,7 +142,8 @@ async function runUntilStopped(cluster: LocalCluster, running: RunningCluster): 
     notices.tell('stopping brokers, then controllers (press Ctrl-C again to kill all nodes now)');
   } finally {
     stop.ask();
-    await cluster.close().finally(() => control.close());
+    await cluster.close();
+    await control.close();
   }
 }
 
