@@ -73,7 +73,11 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
     modules:
       /^cli\/(?!src\/(connection\/|input\/(small-file|documents|properties)|commands\/|moves\/|partitions\/|http\/http-server))/,
   },
-  { name: 'cli-commands', modules: /^cli\/(?!src\/(commands\/mirror\/|http\/http-server))/ },
+  // Without the files that load zod or the gateway, which most commands do not need.
+  {
+    name: 'cli-commands',
+    modules: /^cli\/(?!src\/(commands\/(mirror|dead-letter)\/|partitions\/plan-file|http\/http-server))/,
+  },
   { name: 'mirror', modules: /^(mirror\/|cli\/src\/commands\/mirror\/)/ },
   { name: 'streams-shared', modules: /^streams\// },
   { name: 'connect-shared', modules: /^connect\// },
