@@ -751,6 +751,7 @@ export class Admin {
     groupIds: readonly string[] | 'all',
     options: AdminOptions = {},
   ): Promise<readonly QueueDescription[]> {
+    this.#warn('describeQueues', options, CALL_OPTIONS);
     if (groupIds !== 'all') checkList('groupIds', groupIds);
     if (groupIds.length === 0) return [];
     const named = groupIds === 'all' ? [] : groupIds;
