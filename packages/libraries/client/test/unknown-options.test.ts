@@ -78,11 +78,20 @@ test.each<readonly [string, (client: Client) => unknown]>([
   ],
   [
     'admin.deleteTopics validateOnly: the options are signal, timeoutMs',
-    (client) => client.admin().deleteTopics(['t'], any({ validateOnly: true })),
+    (client) => client.admin().deleteTopics(['t'], any({ validateOnly: false })),
   ],
   ['client.close timeoutMs: the options are drain', (client) => client.close(any({ timeoutMs: 1 }))],
 ])('unknown option: %s', async (warning, use) => {
   expect(await warningsOf(use)).toEqual([warning]);
+});
+
+test.each<readonly [string, (admin: Admin) => Promise<unknown>]>([
+  ['deleteTopics has no option validateOnly', (admin) => admin.deleteTopics(['t'], any({ validateOnly: true }))],
+  ['has changed nothing: use validateOnly', (admin) => admin.alterConfigs([], any({ dryRun: true }))],
+  ['filters[0] has no field principle: use principal', (admin) => admin.deleteAcls([any({ principle: 'User:a' })])],
+])('unknown option: one whose loss would change more is rejected: %s', async (message, use) => {
+  await using client = createClient({ bootstrap: ['127.0.0.1:1'] });
+  await expect(use(client.admin())).rejects.toThrow(message);
 });
 
 test('unknown option: those of the client and its registry', async () => {

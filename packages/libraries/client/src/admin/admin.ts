@@ -1,6 +1,7 @@
 import {
   type AbortSignalLike,
   errorCodeFromNumber,
+  findUnknownOption,
   type KnownOptions,
   NO_ERROR,
   type OptionName,
@@ -145,7 +146,7 @@ export class Admin {
     topics: readonly NewTopicSpec[],
     options: ChangeOptions = {},
   ): Promise<readonly CreatedTopicInfo[]> {
-    this.#warn('createTopics', options, CHANGE_OPTIONS);
+    this.#checkChange('createTopics', options, CHANGE_OPTIONS);
     checkList('topics', topics);
     for (const topic of topics) this.#warn('createTopics', topic, NEW_TOPIC_OPTIONS);
     checkTopicNames(topics.map(({ name }) => name));
@@ -180,7 +181,7 @@ export class Admin {
 
   /** @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, INVALID_TOPIC_EXCEPTION where brokers keep their own state */
   async deleteTopics(names: readonly string[], options: AdminOptions = {}): Promise<void> {
-    this.#warn('deleteTopics', options, CALL_OPTIONS);
+    this.#checkChange('deleteTopics', options, CALL_OPTIONS);
     checkList('names', names);
     checkTopicNames(names);
     const response = await this.#change(ApiService.deleteTopics, { names, topicIds: [] }, options);
@@ -197,7 +198,7 @@ export class Admin {
    * @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION, INVALID_PARTITIONS
    */
   async createPartitions(topics: readonly PartitionGrowth[], options: ChangeOptions = {}): Promise<void> {
-    this.#warn('createPartitions', options, CHANGE_OPTIONS);
+    this.#checkChange('createPartitions', options, CHANGE_OPTIONS);
     checkList('topics', topics);
     for (const topic of topics) this.#warn('createPartitions', topic, GROWTH_OPTIONS);
     checkTopicNames(topics.map(({ name }) => name));
@@ -285,7 +286,7 @@ export class Admin {
    * @throws MoldauError INVALID_CONFIG, UNKNOWN_TOPIC_OR_PARTITION
    */
   async alterConfigs(changes: readonly ConfigAlteration[], options: ChangeOptions = {}): Promise<void> {
-    this.#warn('alterConfigs', options, CHANGE_OPTIONS);
+    this.#checkChange('alterConfigs', options, CHANGE_OPTIONS);
     checkList('changes', changes);
     const request = {
       changes: changes.map(({ type, name, setting, value }) => ({
@@ -344,7 +345,7 @@ export class Admin {
    * other partitions may be done
    */
   async deleteRecords(deletions: readonly RecordDeletion[], options: AdminOptions = {}): Promise<readonly bigint[]> {
-    this.#warn('deleteRecords', options, CALL_OPTIONS);
+    this.#checkChange('deleteRecords', options, CALL_OPTIONS);
     checkPartitions('deletions', deletions);
     checkTopicNames(deletions.map(({ topic }) => topic));
     const queries = deletions.map(({ topic, partition, before }) => {
@@ -421,7 +422,7 @@ export class Admin {
 
   /** Sets and removes quotas. All changes of one entity succeed or fail together. @throws MoldauError INVALID_REQUEST */
   async alterQuotas(changes: readonly QuotaAlteration[], options: ChangeOptions = {}): Promise<void> {
-    this.#warn('alterQuotas', options, CHANGE_OPTIONS);
+    this.#checkChange('alterQuotas', options, CHANGE_OPTIONS);
     checkList('changes', changes);
     const alterations = changes.map((change, index) => wireAlteration(`changes[${index}]`, change));
     const request = { alterations, validateOnly: options.validateOnly ?? false };
@@ -451,7 +452,7 @@ export class Admin {
    * @throws MoldauError BROKER_ID_NOT_REGISTERED; INVALID_REQUEST while the broker runs or has replicas
    */
   async unregisterBroker(brokerId: number, options: AdminOptions = {}): Promise<void> {
-    this.#warn('unregisterBroker', options, CALL_OPTIONS);
+    this.#checkChange('unregisterBroker', options, CALL_OPTIONS);
     checkPartition('brokerId', brokerId);
     await this.#change(ApiService.unregisterBroker, { brokerId, onlyIfEmpty: true }, options);
   }
@@ -463,7 +464,7 @@ export class Admin {
    * @throws MoldauError INVALID_REQUEST when the broker has no such offline directory
    */
   async replaceLogDir(brokerId: number, logDir: string, options: AdminOptions = {}): Promise<void> {
-    this.#warn('replaceLogDir', options, CALL_OPTIONS);
+    this.#checkChange('replaceLogDir', options, CALL_OPTIONS);
     await this.#askBroker(brokerId, ApiService.replaceLogDir, { logDir }, options);
   }
 
@@ -483,7 +484,7 @@ export class Admin {
    * @throws MoldauError UNACCEPTABLE_CREDENTIAL
    */
   async setPassword(user: NewPassword, options: AdminOptions = {}): Promise<UserDescription> {
-    this.#warn('setPassword', options, CALL_OPTIONS);
+    this.#checkChange('setPassword', options, CALL_OPTIONS);
     this.#warn('setPassword', user, PASSWORD_OPTIONS);
     checkNewPassword(user);
     const found = (await this.#users([user.name], options)).filter(({ outcome }) => !isUnknownUser(outcome));
@@ -495,7 +496,7 @@ export class Admin {
 
   /** Deletes the passwords of up to 50 users. Their ACLs stay. @throws MoldauError RESOURCE_NOT_FOUND */
   async deleteUsers(names: readonly string[], options: AdminOptions = {}): Promise<void> {
-    this.#warn('deleteUsers', options, CALL_OPTIONS);
+    this.#checkChange('deleteUsers', options, CALL_OPTIONS);
     checkList('names', names);
     // For the brokers, an empty list means all users.
     if (names.length === 0) return;
@@ -550,13 +551,13 @@ export class Admin {
    * @throws MoldauError DUPLICATE_VOTER, INVALID_REQUEST
    */
   async addVoter(voter: VoterIdentity & { readonly address: string }, options: AdminOptions = {}): Promise<void> {
-    this.#warn('addVoter', options, CALL_OPTIONS);
+    this.#checkChange('addVoter', options, CALL_OPTIONS);
     await this.#ask(ApiService.addVoter, voter, options);
   }
 
   /** @throws MoldauError VOTER_NOT_FOUND, INVALID_REQUEST */
   async removeVoter(voter: VoterIdentity, options: AdminOptions = {}): Promise<void> {
-    this.#warn('removeVoter', options, CALL_OPTIONS);
+    this.#checkChange('removeVoter', options, CALL_OPTIONS);
     await this.#ask(ApiService.removeVoter, voter, options);
   }
 
@@ -570,7 +571,7 @@ export class Admin {
     partitions: readonly { readonly topic: string; readonly partition: number }[] | 'all',
     options: AdminOptions & { readonly unclean?: boolean | undefined } = {},
   ): Promise<void> {
-    this.#warn('electLeaders', options, { names: { ...CALL_OPTIONS.names, unclean: true } });
+    this.#checkChange('electLeaders', options, { names: { ...CALL_OPTIONS.names, unclean: true } });
     const unclean = options.unclean ?? false;
     if (partitions === 'all' && unclean) {
       throw new MoldauError(
@@ -605,7 +606,7 @@ export class Admin {
     moves: readonly PartitionMove[],
     options: AdminOptions & { readonly allowReplicationFactorChange?: boolean | undefined } = {},
   ): Promise<void> {
-    this.#warn('alterPartitionReassignments', options, {
+    this.#checkChange('alterPartitionReassignments', options, {
       names: { ...CALL_OPTIONS.names, allowReplicationFactorChange: true },
     });
     checkPartitions('moves', moves);
@@ -651,13 +652,13 @@ export class Admin {
    * @throws MoldauError INVALID_UPDATE_VERSION, FEATURE_UPDATE_FAILED
    */
   async updateFeatures(name: string, level: number, options: AdminOptions = {}): Promise<void> {
-    this.#warn('updateFeatures', options, CALL_OPTIONS);
+    this.#checkChange('updateFeatures', options, CALL_OPTIONS);
     await this.#change(ApiService.updateFeatures, { name, level, validateOnly: false }, options);
   }
 
   /** Creates ACLs. One that exists is no error. @throws MoldauError SECURITY_DISABLED, INVALID_REQUEST */
   async createAcls(acls: readonly NewAcl[], options: AdminOptions = {}): Promise<void> {
-    this.#warn('createAcls', options, CALL_OPTIONS);
+    this.#checkChange('createAcls', options, CALL_OPTIONS);
     checkList('acls', acls);
     for (const acl of acls) this.#warn('createAcls', acl, ACL_OPTIONS);
     const request = { acls: acls.map((acl, index) => wireAcl(`acls[${index}]`, acl)) };
@@ -677,9 +678,15 @@ export class Admin {
 
   /** Deletes the ACLs that any filter selects, and returns them. `{}` selects all. @throws MoldauError SECURITY_DISABLED */
   async deleteAcls(filters: readonly AclFilter[], options: AdminOptions = {}): Promise<readonly Acl[]> {
-    this.#warn('deleteAcls', options, CALL_OPTIONS);
+    this.#checkChange('deleteAcls', options, CALL_OPTIONS);
     checkList('filters', filters);
-    for (const filter of filters) this.#warn('deleteAcls', filter, ACL_OPTIONS);
+    for (const [index, filter] of filters.entries()) {
+      // A filter without the misspelt field would select more.
+      const given = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
+      const unknown = findUnknownOption<AclFilter>(given, ACL_OPTIONS);
+      if (unknown === undefined) continue;
+      throw new MoldauError('INVALID_ARGUMENT', `filters[${index}] has no field ${unknown.option}: ${unknown.advice}`);
+    }
     const request = { filters: filters.map((filter, index) => wireFilter(`filters[${index}]`, filter)) };
     const { results } = await this.#change(ApiService.deleteAcls, request, options);
     throwRejected(
@@ -786,7 +793,7 @@ export class Admin {
    * @throws MoldauError TRANSACTIONAL_ID_NOT_FOUND, INVALID_TXN_STATE: no transaction is open
    */
   async abortTransaction(transactionalId: string, options: AdminOptions = {}): Promise<void> {
-    this.#warn('abortTransaction', options, CALL_OPTIONS);
+    this.#checkChange('abortTransaction', options, CALL_OPTIONS);
     checkText('transactionalId', transactionalId);
     await abortTransaction(this.#source, transactionalId, callOptions(options));
   }
@@ -809,7 +816,7 @@ export class Admin {
    * @throws MoldauError GROUP_ID_NOT_FOUND, NON_EMPTY_GROUP
    */
   async deleteGroup(groupId: string, options: AdminOptions = {}): Promise<void> {
-    this.#warn('deleteGroup', options, CALL_OPTIONS);
+    this.#checkChange('deleteGroup', options, CALL_OPTIONS);
     checkText('groupId', groupId);
     await deleteGroup(this.#source, groupId, callOptions(options));
   }
@@ -820,7 +827,7 @@ export class Admin {
    * @throws PartialFailureError NON_EMPTY_GROUP, UNKNOWN_TOPIC_OR_PARTITION
    */
   async alterGroupOffsets(groupId: string, offsets: readonly GroupOffset[], options: AdminOptions = {}): Promise<void> {
-    this.#warn('alterGroupOffsets', options, CALL_OPTIONS);
+    this.#checkChange('alterGroupOffsets', options, CALL_OPTIONS);
     checkText('groupId', groupId);
     checkPartitions('offsets', offsets);
     checkTopicNames(offsets.map(({ topic }) => topic));
@@ -838,10 +845,24 @@ export class Admin {
     partitions: readonly PartitionName[],
     options: AdminOptions = {},
   ): Promise<void> {
-    this.#warn('deleteGroupOffsets', options, CALL_OPTIONS);
+    this.#checkChange('deleteGroupOffsets', options, CALL_OPTIONS);
     checkText('groupId', groupId);
     checkPartitions('partitions', partitions);
     await deleteGroupOffsets(this.#source, groupId, partitions, callOptions(options));
+  }
+
+  /** Warns of unknown options, but rejects a request for a trial that would make the change. @throws MoldauError */
+  #checkChange<Options extends object>(
+    call: string,
+    given: Options,
+    known: KnownOptions<NoInfer<OptionName<Options>>>,
+  ): void {
+    const trial = ['validateOnly', 'dryRun'].find((name) => Object(given)[name] && !Object.hasOwn(known.names, name));
+    if (trial !== undefined) {
+      const advice = Object.hasOwn(known.names, 'validateOnly') ? 'use validateOnly' : 'it has no trial run';
+      throw new MoldauError('INVALID_ARGUMENT', `${call} has no option ${trial}, and has changed nothing: ${advice}`);
+    }
+    this.#warn<Options>(call, given, known);
   }
 
   #warn<Options extends object>(call: string, given: Options, known: KnownOptions<NoInfer<OptionName<Options>>>): void {
