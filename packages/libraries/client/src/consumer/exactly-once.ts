@@ -48,7 +48,7 @@ export async function runInTransactions<K, V, ProducedK, ProducedV>(
       continue;
     }
     const { error, isHandled } = failure;
-    const recordAttempts = givingUp?.failed.aborted(error);
+    const blamed = givingUp?.failed.aborted(error);
     if (isHandled && error instanceof MoldauError && error.code === 'OUTCOME_UNKNOWN') {
       ports.logger.warn('consumer.commit_unanswered', { err: error });
       // Only the commit has this code: an unacknowledged record of a transaction has TIMED_OUT. The next transaction
@@ -57,10 +57,12 @@ export async function runInTransactions<K, V, ProducedK, ProducedV>(
       continue;
     }
     // A rebalance is no failure: the records of a partition that moved are handled by its new member.
-    if (!(isHandled && isLoss(error)) && recordAttempts === undefined) failures++;
+    if (!(isHandled && isLoss(error)) && blamed === undefined) failures++;
     if (parts.aborter.aborted || failures > settings.retries) throw error;
-    const waitMs = recordAttempts === 0 ? 0 : retryWaitMs(settings, recordAttempts ?? Math.max(failures, 1));
-    ports.logger.warn('consumer.transaction_failed', { attempts: recordAttempts ?? failures, waitMs, err: error });
+    // Neither the search for the record nor its letter needs a backoff.
+    const isAtOnce = blamed !== undefined && (blamed.attempts === 0 || blamed.attempts > settings.retries);
+    const waitMs = isAtOnce ? 0 : retryWaitMs(settings, blamed?.attempts ?? Math.max(failures, 1));
+    ports.logger.warn('consumer.transaction_failed', { attempts: failures, ...blamed, waitMs, err: error });
     const aborter = new LinkedAbortController(settings.signal, parts.aborter);
     await delay(ports.timers, waitMs, aborter).catch(() => undefined);
     aborter.unlink();

@@ -21,6 +21,14 @@ export interface RecordFailures {
   readonly error: unknown;
 }
 
+/** A record that has made a transaction fail, and how often it has failed. */
+interface Culprit {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly attempts: number;
+}
+
 /**
  * Finds the records that make the transactions of a run fail. What their handlers have sent must be aborted, so a record
  * gets its dead letter in a later transaction, in place of another attempt.
@@ -36,8 +44,8 @@ export class FailedRecords {
   /** The records of the open transaction that were passed to the handler. */
   #handled: AnyMessage[] = [];
   #letters: AnyMessage[] = [];
-  /** Most attempts of a record that is to blame for the open transaction; 0 if none is. */
-  #blamedAttempts = 0;
+  /** Of the records that are to blame for the open transaction, the one with the most attempts. */
+  #culprit: Culprit | undefined;
 
   constructor(retries: number) {
     this.#retries = retries;
@@ -64,7 +72,9 @@ export class FailedRecords {
     const attempts = (this.#failures.get(keyOf(message))?.attempts ?? 0) + 1;
     if (this.#failures.size >= FAILED_RECORDS_MAX) this.#failures.clear();
     this.#failures.set(keyOf(message), { attempts, error });
-    this.#blamedAttempts = Math.max(this.#blamedAttempts, attempts);
+    const { topic, partition, offset } = message;
+    if (attempts > (this.#culprit?.attempts ?? 0))
+      this.#culprit = { topic, partition, offset: Number(offset), attempts };
   }
 
   committed(): void {
@@ -75,26 +85,25 @@ export class FailedRecords {
   }
 
   /**
-   * Returns the failed attempts of the record that is to blame, or 0 if no backoff is needed; undefined if the transaction
+   * Returns the record that is to blame, or no attempts while it is not known which one is; undefined if the transaction
    * has failed for another reason than its records.
    */
-  aborted(error: unknown): number | undefined {
+  aborted(error: unknown): Culprit | { readonly attempts: 0 } | undefined {
     const isRejection = error instanceof MoldauError && SENT_RECORD_ERRORS.has(error.code);
     const [only] = this.#handled;
     const count = this.#handled.length + this.#letters.length;
-    const isSuspected = this.#blamedAttempts === 0 && isRejection && only !== undefined;
+    const isSuspected = this.#culprit === undefined && isRejection && only !== undefined;
     if (isSuspected && count === 1) this.blame(only, error);
     else if (isSuspected) this.#singles = count;
-    const attempts = this.#blamedAttempts;
+    const culprit = this.#culprit;
     this.#reset();
-    if (attempts === 0 && !isSuspected) return undefined;
-    return attempts > this.#retries ? 0 : attempts;
+    return culprit ?? (isSuspected ? { attempts: 0 } : undefined);
   }
 
   #reset(): void {
     this.#handled = [];
     this.#letters = [];
-    this.#blamedAttempts = 0;
+    this.#culprit = undefined;
   }
 }
 

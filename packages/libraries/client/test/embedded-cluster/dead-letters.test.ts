@@ -1,6 +1,6 @@
 import { utf8Decode, utf8Encode } from '@moldau/base';
 import { deadLetterFacts } from '@moldau/records';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { json, type Message, string } from '../../src/index.ts';
 import { describeOnCluster } from './test-cluster.ts';
 
@@ -93,6 +93,20 @@ describeOnCluster('dead letters of a run', (cluster) => {
       { value: '{', 'delivery.count': '1' },
       { value: '99', 'delivery.count': '2', message: expect.stringContaining('a partition must be') },
       { value: '13', 'delivery.count': '2' },
+    ]);
+  });
+
+  test('exactly-once: the log names the record that has failed, and counts its attempts', async () => {
+    const { client, consumer, signal, finish } = await member(['1', '13'], false);
+    const warn = vi.spyOn(client.ports.logger, 'warn');
+    onTestFinished(() => warn.mockRestore());
+    const producer = client.producer({ transactionalId: `id${groups}` });
+    const options = { ...LETTERS, delivery: 'exactly-once', producer, retries: 1, signal } as const;
+    await finish(consumer.run(({ value }) => value === 13 && Promise.reject(new Error('unlucky')), options));
+    const logged = warn.mock.calls.filter(([event]) => event === 'consumer.transaction_failed');
+    expect(logged.map(([, fields]) => fields)).toMatchObject([
+      { topic: 't', partition: 0, offset: 1, attempts: 1, waitMs: 1 },
+      { topic: 't', partition: 0, offset: 1, attempts: 2, waitMs: 0 },
     ]);
   });
 
