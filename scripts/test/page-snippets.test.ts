@@ -65,15 +65,13 @@ function modulesOf(page: string): [file: string, source: string][] {
   });
 }
 
-test('pages: each TypeScript snippet of the README and the guides compiles under strict', () => {
+/** Returns the errors of these modules under `strict`. */
+function compile(modules: readonly [file: string, source: string][]): string {
   // Below test-e2e, the snippets find the packages of the workspace, and others that they import.
   mkdirSync(path.join(ROOT, 'test-e2e/.moldau'), { recursive: true });
   const folder = mkdtempSync(path.join(ROOT, 'test-e2e/.moldau', 'snippets-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const modules = globSync(['README.md', 'docs/guide/*.md'], { cwd: ROOT }).flatMap(modulesOf);
-  expect(modules.length).toBeGreaterThan(20);
-  const control: [string, string] = ['control.ts', 'export const text: string = null;'];
-  for (const [file, source] of [...modules, control]) {
+  for (const [file, source] of modules) {
     mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
     writeFileSync(path.join(folder, file), source);
   }
@@ -92,6 +90,36 @@ test('pages: each TypeScript snippet of the README and the guides compiles under
   }));
   writeFileSync(path.join(folder, 'tsconfig.json'), JSON.stringify({ compilerOptions, references }));
   const tsc = path.join(ROOT, 'node_modules/typescript/bin/tsc');
-  const { stdout } = spawnSync(process.execPath, [tsc, '-b', '--pretty', 'false'], { cwd: folder, encoding: 'utf8' });
-  expect(stdout).toBe("control.ts(1,14): error TS2322: Type 'null' is not assignable to type 'string'.\n");
+  return spawnSync(process.execPath, [tsc, '-b', '--pretty', 'false'], { cwd: folder, encoding: 'utf8' }).stdout;
+}
+
+test('pages: each TypeScript snippet of the README and the guides compiles under strict', () => {
+  const modules = globSync(['README.md', 'docs/guide/*.md'], { cwd: ROOT }).flatMap(modulesOf);
+  expect(modules.length).toBeGreaterThan(20);
+  const control: [string, string] = ['control.ts', 'export const text: string = null;'];
+  expect(compile([...modules, control])).toBe(
+    "control.ts(1,14): error TS2322: Type 'null' is not assignable to type 'string'.\n",
+  );
+});
+
+test('pages: the compiler names the wrong field of a call, for a declared topic as for a name', () => {
+  const calls = [
+    "producer.send(teas, { value: { grams: 'many' } });",
+    "producer.enqueue(teas, { value: { grams: 'many' } });",
+    "transaction.send(teas, { value: { grams: 'many' } });",
+    "transaction.enqueue(teas, { value: { grams: 'many' } });",
+    "client.worker(teas, { group: 'g', retries: 'many' }, () => {});",
+    "producer.send('teas', { value: 'many' });",
+    "client.worker('teas', { group: 'g', retries: 'many' }, () => {});",
+  ];
+  const source = `${CLIENT}
+    import { defineTopic, type Transaction } from '@moldau/client';
+    import { z } from 'zod';
+    const teas = defineTopic('teas', { value: z.object({ grams: z.int() }) });
+    const producer = client.producer({ value: json<number>() });
+    declare const transaction: Transaction;
+    ${calls.join('\n')}`;
+  expect(compile([['calls.ts', source]]).match(/(?<=following error\.\s+)\S.*/g)).toEqual(
+    calls.map(() => "Type 'string' is not assignable to type 'number'."),
+  );
 });

@@ -23,6 +23,7 @@ import { type ClientSecurity, checkSecurity } from './security/security-options.
 import { registeredCodecs } from './typed/registered-codecs.ts';
 import { Registrations } from './typed/registrations.ts';
 import {
+  type ByTopic,
   type DeclaredTopic,
   isDeclaredTopic,
   type KeyOf,
@@ -207,11 +208,11 @@ export class Client {
     options: TypedWorkerOptions,
     handler: (job: Job<KeyOf<T>, ValueOf<T>>) => unknown,
   ): Worker<KeyOf<T>, ValueOf<T>>;
-  worker<K = Uint8Array, V = Uint8Array>(
-    topic: string,
-    options: WorkerOptions<K, V>,
-    handler: (job: Job<K, V>) => unknown,
-  ): Worker<K, V>;
+  worker<K = Uint8Array, V = Uint8Array, Key = unknown, Value = unknown>(
+    topic: ByTopic<Value, string, DeclaredTopic<unknown, Key, unknown, Value>>,
+    options: ByTopic<Value, WorkerOptions<K, V>, TypedWorkerOptions>,
+    handler: (job: ByTopic<Value, Job<K, V>, Job<Key, Value>>) => unknown,
+  ): ByTopic<Value, Worker<K, V>, Worker<Key, Value>>;
   worker(
     topic: string | DeclaredTopic,
     options: WorkerOptions<unknown, unknown>,

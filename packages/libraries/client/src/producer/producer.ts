@@ -22,7 +22,7 @@ import type { Transaction } from '../transactions/transaction.ts';
 import { Transactions } from '../transactions/transactions.ts';
 import type { Registrations } from '../typed/registrations.ts';
 import { encodeTypedRecord } from '../typed/typed-record.ts';
-import { type DeclaredTopic, isDeclaredTopic, warnOfDefinition } from '../typed/typed-topic.ts';
+import { type ByTopic, type DeclaredTopic, isDeclaredTopic, warnOfDefinition } from '../typed/typed-topic.ts';
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { BufferPool } from './buffer-pool.ts';
 import { FailureLog } from './failure-log.ts';
@@ -175,8 +175,11 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     record: NoInfer<ProducerRecord<Key, Value>>,
     options?: SendOptions,
   ): Promise<RecordMetadata>;
-  // Repeated, because `Parameters` and the types of mocks see only the last overload.
-  send(topic: string, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata>;
+  send<Key, Value>(
+    topic: ByTopic<Value, string, DeclaredTopic<Key, unknown, Value, unknown>>,
+    record: NoInfer<ByTopic<Value, ProducerRecord<K, V>, ProducerRecord<Key, Value>>>,
+    options?: SendOptions,
+  ): Promise<RecordMetadata>;
   send(topic: string | DeclaredTopic, record: ProducerRecord<K, V>, options?: SendOptions): Promise<RecordMetadata> {
     warnOfUnknownOptions(this.#context.ports.logger, 'producer.send', options, SEND_OPTIONS);
     return this.#transactions === undefined
@@ -243,7 +246,11 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     record: NoInfer<ProducerRecord<Key, Value>>,
     options?: DelayOptions,
   ): boolean;
-  enqueue(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): boolean;
+  enqueue<Key, Value>(
+    topic: ByTopic<Value, string, DeclaredTopic<Key, unknown, Value, unknown>>,
+    record: NoInfer<ByTopic<Value, ProducerRecord<K, V>, ProducerRecord<Key, Value>>>,
+    options?: DelayOptions,
+  ): boolean;
   enqueue(topic: string | DeclaredTopic, record: ProducerRecord<K, V>, options?: DelayOptions): boolean {
     if (this.#transactions !== undefined) throw this.#onlyInTransactions();
     return this.#enqueue(topic, record, options);

@@ -3,7 +3,7 @@ import type { OffsetAndMetadata } from '../coordinator/committed-offset.ts';
 import type { DelayOptions } from '../delays.ts';
 import { MoldauError } from '../errors.ts';
 import type { ProducerRecord, RecordMetadata } from '../record.ts';
-import type { DeclaredTopic } from '../typed/typed-topic.ts';
+import type { ByTopic, DeclaredTopic } from '../typed/typed-topic.ts';
 import type { TransactionalIdentity } from './transactional-id.ts';
 
 /** `unknown`: the commit was requested and not confirmed. */
@@ -81,8 +81,11 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
     record: NoInfer<ProducerRecord<Key, Value>>,
     options?: DelayOptions,
   ): Promise<RecordMetadata>;
-  // Repeated, because `Parameters` and the types of mocks see only the last overload.
-  send(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): Promise<RecordMetadata>;
+  send<Key, Value>(
+    topic: ByTopic<Value, string, DeclaredTopic<Key, unknown, Value, unknown>>,
+    record: NoInfer<ByTopic<Value, ProducerRecord<K, V>, ProducerRecord<Key, Value>>>,
+    options?: DelayOptions,
+  ): Promise<RecordMetadata>;
   send(topic: string | DeclaredTopic, record: ProducerRecord<K, V>, options?: DelayOptions): Promise<RecordMetadata> {
     if (this.#hasEnded) return Promise.reject(endedError());
     const sent = this.#parts.send(topic, record, options);
@@ -103,7 +106,11 @@ export class Transaction<K = Uint8Array, V = Uint8Array> {
     record: NoInfer<ProducerRecord<Key, Value>>,
     options?: DelayOptions,
   ): boolean;
-  enqueue(topic: string, record: ProducerRecord<K, V>, options?: DelayOptions): boolean;
+  enqueue<Key, Value>(
+    topic: ByTopic<Value, string, DeclaredTopic<Key, unknown, Value, unknown>>,
+    record: NoInfer<ByTopic<Value, ProducerRecord<K, V>, ProducerRecord<Key, Value>>>,
+    options?: DelayOptions,
+  ): boolean;
   enqueue(topic: string | DeclaredTopic, record: ProducerRecord<K, V>, options?: DelayOptions): boolean {
     if (this.#hasEnded) throw endedError();
     return this.#parts.enqueue(topic, record, options);

@@ -60,6 +60,13 @@ export interface TypedTopic<KeyInput = unknown, Key = KeyInput, ValueInput = unk
   ): message is M & { readonly key: Key | null; readonly value: Value | null };
 }
 
+/**
+ * For the last overload of a method that takes a name or a declared topic. `Parameters` and the types of mocks see only that
+ * overload, with `unknown` for `Inferred`, so they get `OfName`. TypeScript 7 also reports only its error, so a call with a
+ * declared topic gets `OfTopic`, and the error names the wrong field instead of the topic.
+ */
+export type ByTopic<Inferred, OfName, OfTopic> = unknown extends Inferred ? OfName : OfTopic;
+
 /** The type of the keys that consumers of a topic get. */
 export type KeyOf<T> = T extends { readonly key: { decode(bytes: Uint8Array): infer Key } } ? Key : never;
 /** The type of the values that consumers of a topic get. */
