@@ -159,7 +159,7 @@ async function runNode(
   open.tls = tls;
   const latch = new InSyncLatch(ports, open, config.settings.integer('health.in.sync.timeout.ms'));
   const stopped = new AbortController();
-  void stop.requested.then(() => stopped.abort());
+  stop.requested.then(() => stopped.abort()).catch(stopProcess);
   try {
     open.admin = await startAdminServer(config.listeners.admin.listen, {
       https: tls.admin && { tls: tls.admin, principals: config.tls.adminPrincipals },

@@ -23,7 +23,11 @@ export async function* lines(
     parts.push(part);
     partsBytes += part.length;
     if (partsBytes > lineBytesMax)
-      throw new InputError('size', `line ${number} has more than ${lineBytesMax} bytes`, 'check the line ends of the input');
+      throw new InputError(
+        'size',
+        `line ${number} has more than ${lineBytesMax} bytes`,
+        'check the line ends of the input',
+      );
   };
   for await (const chunk of input) {
     let start = 0;
