@@ -4,6 +4,7 @@ import { createClient } from '@moldau/client';
 import { afterAll, expect, test } from 'vitest';
 import { moldau } from './support/command.ts';
 import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
+import { until } from './support/until.ts';
 
 const nodes = new LoneNodes();
 afterAll(() => nodes.close());
@@ -85,4 +86,19 @@ test('stored node: a directory of level 11 opens with a partition in the shared 
   await using client = createClient({ bootstrap: [grpc] });
   expect(await client.producer().send('orders', { value: null, partition: 1 })).toMatchObject({ offset: 0n });
   expect((await moldau(['-b', grpc, 'consume', 'orders', '-p', '0', '--until-end'])).out).toBe('kept\n');
+});
+
+// The sample is such a directory after four jobs: delayed until 2200, done, delayed until 2201, and given up.
+test('stored node: a directory of level 12 opens with its delayed run and its totals', async () => {
+  const directory = path.join(nodes.root, 'queue');
+  cpSync(path.join(import.meta.dirname, 'samples/level-12'), directory, { recursive: true });
+  const { grpc } = await nodes.untilReady('queue', nodes.start('queue', combined(await freePort(), directory)));
+  await using client = createClient({ bootstrap: [grpc] });
+  const offsets: bigint[] = [];
+  const worker = client.worker('mails', { group: 'mailers' }, ({ offset }) => offsets.push(offset));
+  await client.producer().send('mails', { value: null });
+  await until('a job has run', () => offsets.length > 0);
+  await worker.close();
+  expect(offsets).toEqual([4n]);
+  expect(await client.admin().describeQueues('all')).toMatchObject([{ counts: { waiting: 0, delayed: 2, failed: 1 } }]);
 });
