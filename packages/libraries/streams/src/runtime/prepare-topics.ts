@@ -51,9 +51,11 @@ export async function prepareTopics(topology: Topology, settings: Settings): Pro
       return settings.createOutputTopics ? [] : `${problem} (the option createOutputTopics creates it)`;
     }),
   );
-  if (topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === deadLetterTopic)))
+  const isSource = (name: string | undefined): boolean =>
+    topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === name));
+  if (isSource(deadLetterTopic))
     reject(applicationId, [`topic ${deadLetterTopic} is a source, so its dead letters would be read again for ever`]);
-  if (topology.subtopologies.some(({ sources }) => sources.some((source) => names.of(source) === droppedTopic)))
+  if (isSource(droppedTopic))
     reject(applicationId, [`topic ${droppedTopic} is a source, so its dropped records would be read again for ever`]);
 
   // An output may be a source too, whose partitions the checks need.
