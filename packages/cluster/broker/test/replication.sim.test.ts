@@ -1,5 +1,5 @@
 import { errorNumber } from '@moldau/base';
-import { ControllerService, LeaderMessage } from '@moldau/proto';
+import { ApiService, ControllerService, LeaderMessage } from '@moldau/proto';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { BrokerWorld, batchOf } from './support/broker-world.ts';
 
@@ -225,6 +225,35 @@ test('lease: a leader cut off from the controller and its followers stops answer
   expect(world.replica(1, topicId)?.role).toBe('leader');
   expect((await producer.produce(topicId, ['b'])).errorCode).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
   expect((await world.listOffset(1, topicId, -1)).errorCode).toBe(errorNumber('NOT_LEADER_OR_FOLLOWER'));
+});
+
+test.each([
+  ['its followers have left it', ['controller']],
+  ['its lease has ended', ['controller', 'broker-2', 'broker-3']],
+])('lease: a deposed leader gives no final error to a client of its successor when %s', async (seed, hosts) => {
+  const [world, topicId] = await cluster(seed);
+  const produce = async (broker: number, baseSequence: number): Promise<number> => {
+    const producer = world.producer(broker);
+    const batch = batchOf(['a'], { producerId: 7, producerEpoch: 0, baseSequence });
+    return (await producer.answer(producer.send(topicId, batch))).errorCode;
+  };
+  const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
+  const deleteBefore = async (beforeOffset: number): Promise<number | undefined> => {
+    const request = { items: [{ topicId, partition: 0, beforeOffset }], timeoutMs: 5000 };
+    const { results } = await world.settle(channel.call(ApiService.deleteRecords, request, { timeoutMs: 5000 }));
+    return results[0]?.errorCode;
+  };
+  expect(await produce(1, 0)).toBe(0);
+  expect(await produce(1, 2)).toBe(errorNumber('OUT_OF_ORDER_SEQUENCE_NUMBER'));
+  expect(await deleteBefore(2)).toBe(errorNumber('OFFSET_OUT_OF_RANGE'));
+
+  for (const host of hosts) world.network.partition('broker-1', host);
+  if (hosts.length === 1) world.controller.moveLeader(topicId, 0, 2);
+  await world.until(() => world.replica(2, topicId)?.serves === true);
+  expect(await produce(2, 1)).toBe(0);
+  const notLeader = errorNumber('NOT_LEADER_OR_FOLLOWER');
+  expect([await produce(1, 2), await deleteBefore(2)]).toEqual([notLeader, notLeader]);
+  expect(world.replica(1, topicId)?.serves).toBe(true);
 });
 
 test('lease: a leader cut off from only the controller continues', async () => {

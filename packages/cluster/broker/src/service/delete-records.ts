@@ -3,7 +3,7 @@ import { isInternalTopic, topicConfigValue } from '@moldau/metadata';
 import type { DeleteRecordsItem } from '@moldau/proto';
 import { listValue } from '@moldau/settings';
 import { type Access, enforce } from '../authorization/access.ts';
-import { type LedPartition, ledPartition, replicationWaitMs } from './leadership.ts';
+import { aheadOfDeposed, type LedPartition, ledPartition, replicationWaitMs } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 
 /** Delete all records up to the high watermark. */
@@ -65,13 +65,16 @@ function checkPolicy({ image }: RequestContext, topic: string): void {
 }
 
 /** @throws RequestError */
-function offsetOf({ beforeOffset }: DeleteRecordsItem, { log, leader }: LedPartition): Offset {
+function offsetOf({ beforeOffset }: DeleteRecordsItem, partition: LedPartition): Offset {
+  const { log, leader } = partition;
   const { highWatermark, reachedEpochStart, epochStart } = leader;
   if (!reachedEpochStart && (beforeOffset === ALL || (beforeOffset > highWatermark && beforeOffset <= epochStart))) {
     throw new RequestError('OFFSET_NOT_AVAILABLE', 'the new leader does not know the high watermark yet; try again');
   }
   if (beforeOffset === ALL) return highWatermark;
   if (beforeOffset >= 0 && beforeOffset <= highWatermark) return beforeOffset;
+  const elsewhere = beforeOffset > highWatermark ? aheadOfDeposed(partition) : undefined;
+  if (elsewhere !== undefined) throw new RequestError(elsewhere.code, elsewhere.message);
   const message = `records can be deleted up to offset ${highWatermark}, not ${beforeOffset}; the log starts at ${log.startOffset}`;
   throw new RequestError('OFFSET_OUT_OF_RANGE', message);
 }

@@ -9,7 +9,7 @@ import {
 import { isSoleCopy } from '@moldau/metadata';
 import type { Access } from '../authorization/access.ts';
 import type { Partition, ReadFrom } from '../partition/partition.ts';
-import { epochFault, notLedHere } from './leadership.ts';
+import { aheadOfDeposed, epochFault, notLedHere } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 
 /** The position of a consumer, for gRPC and Kafka clients. */
@@ -105,8 +105,7 @@ function notHereYet({ offset }: FetchAsk, { leader, log }: Partition): Fault | u
 function readAtSuccessor({ offset, lastFetchedEpoch }: FetchAsk, partition: Partition): Fault | undefined {
   const { leader, log } = partition;
   const isAhead = leader !== undefined && (offset > log.endOffset || lastFetchedEpoch > leader.leaderEpoch);
-  if (!isAhead || !partition.mayBeDeposed()) return undefined;
-  return { code: 'NOT_LEADER_OR_FOLLOWER', message: 'the consumer is ahead of this broker, which may no longer lead' };
+  return isAhead ? aheadOfDeposed(partition) : undefined;
 }
 
 /** Checks whether the log diverges from what the consumer has read (KIP-320). */

@@ -89,6 +89,15 @@ export function notLedHere(context: RequestContext, { topicId, partition }: Part
   return { code: 'NOT_LEADER_OR_FOLLOWER', message: 'another broker leads this partition; refresh the metadata' };
 }
 
+/**
+ * Returns the rejection for a client that is ahead of this leader, if the leader may be deposed. The client may have come
+ * that far at the successor, so a final error from this log would be wrong.
+ */
+export function aheadOfDeposed(partition: Partition): ElsewhereRejection | undefined {
+  if (!partition.mayBeDeposed()) return undefined;
+  return { code: 'NOT_LEADER_OR_FOLLOWER', message: 'the client is ahead of this broker, which may no longer lead' };
+}
+
 /** Returns the current leader, as far as this broker knows, for a rejection with one of these codes (KIP-951). */
 export function leaderInstead(
   context: RequestContext,

@@ -6,7 +6,7 @@ import { type BatchHeader, isTransactional, type RecordBatches, withAppendTime }
 import type { Access } from '../authorization/access.ts';
 import type { Partition } from '../partition/partition.ts';
 import { isConverted } from './batch-preparation.ts';
-import { epochFault, isLedHere, notLedHere, replicationWaitMs } from './leadership.ts';
+import { aheadOfDeposed, epochFault, isLedHere, notLedHere, replicationWaitMs } from './leadership.ts';
 import { checkBatches, type ProduceRejection, produceError } from './record-rules.ts';
 import type { RequestContext } from './request-context.ts';
 import { joinBatch, startKey, type TransactionAsk, tryAgain } from './transaction-starts.ts';
@@ -243,7 +243,8 @@ function append(
   const appendTimeMs = hasAppendTime ? context.clock.wallMs() : -1;
   const records = hasAppendTime ? withAppendTime(checked, appendTimeMs, context.checksum) : checked;
   const outcome = partition.append(records, leader);
-  if (outcome.kind === 'rejected') return outcome;
+  if (outcome.kind === 'rejected')
+    return outcome.code === 'OUT_OF_ORDER_SEQUENCE_NUMBER' ? { ...outcome, ...aheadOfDeposed(partition) } : outcome;
   if (outcome.kind === 'appended') {
     for (const { header } of records.batches) counters.messagesIn += header.recordCount;
   }
