@@ -48,6 +48,12 @@ test('byte writer: safe integers survive a 64-bit number, and a varint of the st
   );
 });
 
+test('varint: the values around each power of two are read as they were written', () => {
+  const around = Array.from({ length: 51 }, (_, bit) => [-1, 0, 1].map((step) => 2 ** (bit + 1) + step)).flat();
+  const values = around.flatMap((value) => [value, -value]);
+  expect(values.map((value) => new ByteReader(new ByteWriter().varlong(value).finish()).varlong())).toEqual(values);
+});
+
 test('varint: zigzag encoding matches the protobuf specification', () => {
   const bytes = (value: number): number[] => [...new ByteWriter().varlong(value).finish()];
   expect([0, -1, 1, -2, 2147483647, -2147483648].map(bytes)).toEqual([

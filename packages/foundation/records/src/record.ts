@@ -39,14 +39,17 @@ export interface DeltaRecord extends RecordData {
 const HEADER_BYTES_MIN = 2;
 
 const NO_HEADERS: readonly RecordHeader[] = [];
+/** Most records have no headers, and then need neither an array nor an iterator. */
+const NO_NAMES: readonly Uint8Array[] = [];
 
 export function writeRecord(writer: ByteWriter, record: DeltaRecord): void {
-  const names = record.headers.map((header) => utf8Encode(header.name));
+  const names = headerNames(record);
   writer.varlong(recordBodyBytes(record, names));
   writer.int8(0).varlong(record.timestampDelta).varlong(record.offsetDelta);
   writeNullable(writer, record.key);
   writeNullable(writer, record.value);
   writer.varlong(record.headers.length);
+  if (names === NO_NAMES) return;
   for (const [index, header] of record.headers.entries()) {
     writeNullable(writer, names[index] ?? null);
     writeNullable(writer, header.value);
@@ -55,10 +58,7 @@ export function writeRecord(writer: ByteWriter, record: DeltaRecord): void {
 
 /** Size of the record in a batch, including its length field. */
 export function recordBytes(record: DeltaRecord): number {
-  const body = recordBodyBytes(
-    record,
-    record.headers.map((header) => utf8Encode(header.name)),
-  );
+  const body = recordBodyBytes(record, headerNames(record));
   return varlongSize(body) + body;
 }
 
@@ -95,9 +95,14 @@ function readHeaders(reader: ByteReader, end: number): readonly RecordHeader[] {
   return headers;
 }
 
+function headerNames({ headers }: DeltaRecord): readonly Uint8Array[] {
+  return headers.length === 0 ? NO_NAMES : headers.map((header) => utf8Encode(header.name));
+}
+
 function recordBodyBytes(record: DeltaRecord, names: readonly Uint8Array[]): number {
   let bytes = 1 + varlongSize(record.timestampDelta) + varlongSize(record.offsetDelta);
   bytes += nullableBytes(record.key?.length) + nullableBytes(record.value?.length) + varlongSize(record.headers.length);
+  if (names === NO_NAMES) return bytes;
   for (const [index, header] of record.headers.entries()) {
     bytes += nullableBytes(names[index]?.length) + nullableBytes(header.value?.length);
   }

@@ -1,7 +1,7 @@
 // Two web globals that every runtime has. Pure packages are compiled without a library that declares them.
 declare const TextEncoder: new () => {
   encode(text: string): Uint8Array<ArrayBuffer>;
-  encodeInto(text: string, bytes: Uint8Array): { readonly written: number };
+  encodeInto(text: string, bytes: Uint8Array): { readonly read: number; readonly written: number };
 };
 declare const TextDecoder: new (
   label: 'utf-8',
@@ -35,14 +35,19 @@ export function utf8Encode(text: string): Uint8Array<ArrayBuffer> {
  * encoding a short text. One result keeps 64 KiB alive, so use it only for bytes that are soon dropped.
  */
 export function chunkedUtf8Encoder(): (text: string) => Uint8Array {
-  let free = new Uint8Array(0);
+  let chunk = new ArrayBuffer(0);
+  let used = CHUNK_BYTES;
   return (text) => {
     const bytesMax = UNIT_BYTES * text.length;
     if (text.length <= SHORT_LENGTH_MAX || bytesMax > CHUNK_BYTES / 4) return utf8Encode(text);
-    if (free.length < bytesMax) free = new Uint8Array(CHUNK_BYTES);
-    const { written } = encoder.encodeInto(text, free);
-    const bytes = free.subarray(0, written);
-    free = free.subarray(written);
+    if (used + bytesMax > CHUNK_BYTES) [chunk, used] = [new ArrayBuffer(CHUNK_BYTES), 0];
+    // A view costs as much as the encoding. ASCII needs only this one.
+    let bytes = new Uint8Array(chunk, used, text.length);
+    if (encoder.encodeInto(text, bytes).read < text.length) {
+      const room = new Uint8Array(chunk, used, bytesMax);
+      bytes = room.subarray(0, encoder.encodeInto(text, room).written);
+    }
+    used += bytes.length;
     return bytes;
   };
 }

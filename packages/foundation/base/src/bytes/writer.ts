@@ -60,7 +60,7 @@ export class ByteWriter {
   varlong(value: number): this {
     let rest = zigzagEncode(value);
     while (rest >= 128) {
-      this.uint8((rest % 128) + 128);
+      this.uint8((rest & 127) | 128);
       rest = Math.floor(rest / 128);
     }
     return this.uint8(rest);
@@ -109,6 +109,8 @@ export function varlongSize(value: number): number {
 }
 
 function zigzagEncode(value: number): number {
+  // Most values are lengths and deltas, for which integer instructions are enough.
+  if ((value << 2) >> 2 === value) return (value << 1) ^ (value >> 31);
   const encoded = value >= 0 ? value * 2 : -value * 2 - 1;
   assert(Number.isSafeInteger(encoded), 'a varint fits 53 bits', { value });
   return encoded;
