@@ -27,6 +27,11 @@ import { Writer } from './writer.ts';
 
 /** Time for which tasks run before sockets and timers get their turn. */
 const SLICE_MS = 10;
+/**
+ * The same during a commit. Each of its round trips waits for a slice. The backlog of a long commit survives two
+ * collections, and then costs a full one.
+ */
+const COMMIT_SLICE_MS = 1;
 /** Longest sleep, and so the precision of punctuations by the wall clock. */
 const TICK_MS = 50;
 /** Sleep while a task waits for a source. A marker of a transaction may end the wait, and sends no notification. */
@@ -171,7 +176,7 @@ export class TaskLoop {
 
   /** Runs the tasks for one slice, beginning with another one each time. Returns how long the loop may sleep. */
   #process(): number {
-    const deadlineMs = this.#context.clock.nowMs() + SLICE_MS;
+    const deadlineMs = this.#context.clock.nowMs() + (this.#committing === undefined ? SLICE_MS : COMMIT_SLICE_MS);
     const running = this.#running;
     const first = this.#turn++ % Math.max(running.length, 1);
     const outcomes = [...running.slice(first), ...running.slice(0, first)].map((task) => task.process(deadlineMs));
