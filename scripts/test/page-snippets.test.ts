@@ -109,6 +109,10 @@ test('pages: the compiler names the wrong field of a call, for a declared topic 
     "transaction.send(teas, { value: { grams: 'many' } });",
     "transaction.enqueue(teas, { value: { grams: 'many' } });",
     "client.worker(teas, { group: 'g', retries: 'many' }, () => {});",
+    "client.consumer({ group: 'g', topics: [teas], prefetchBytes: 'many' });",
+    "client.consumer({ assignments: [{ topic: teas, from: 'latest' }], prefetchBytes: 'many' });",
+    "defineTopic('teas', { value: z.int(), partitions: 'many' });",
+    "client.consumer({ group: 'g', topics: ['teas'], prefetchBytes: 'many' });",
     "producer.send('teas', { value: 'many' });",
     "client.worker('teas', { group: 'g', retries: 'many' }, () => {});",
   ];
@@ -118,8 +122,10 @@ test('pages: the compiler names the wrong field of a call, for a declared topic 
     const teas = defineTopic('teas', { value: z.object({ grams: z.int() }) });
     const producer = client.producer({ value: json<number>() });
     declare const transaction: Transaction;
-    ${calls.join('\n')}`;
-  expect(compile([['calls.ts', source]]).match(/(?<=following error\.\s+)\S.*/g)).toEqual(
-    calls.map(() => "Type 'string' is not assignable to type 'number'."),
-  );
+    ${calls.join('\n')}
+    client.consumer({ groupId: 'g', topics: [teas] });`;
+  expect(compile([['calls.ts', source]]).match(/(?<=following error\.\s+)\S.*/g)).toEqual([
+    ...calls.map(() => "Type 'string' is not assignable to type 'number'."),
+    expect.stringContaining("'groupId' does not exist"),
+  ]);
 });

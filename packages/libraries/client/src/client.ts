@@ -36,6 +36,7 @@ import {
   type TypedAssignment,
   type TypedAssignmentOptions,
   type TypedGroupOptions,
+  type TypedOptions,
   type TypedWorkerOptions,
   withNames,
 } from './typed-options.ts';
@@ -169,11 +170,10 @@ export class Client {
   consumer<T extends DeclaredTopic = never, A extends TypedAssignment = never>(
     options: TypedGroupOptions<T> | TypedAssignmentOptions<A>,
   ): Consumer<KeyOf<T | A['topic']>, ValueOf<T | A['topic']>>;
-  // Repeated, because `Parameters` and the types of mocks see only the last overload.
-  consumer<K = Uint8Array, V = Uint8Array>(options: ConsumerOptions<K, V>): Consumer<K, V>;
-  consumer(
-    given: ConsumerOptions<unknown, unknown> | TypedGroupOptions | TypedAssignmentOptions,
-  ): Consumer<unknown, unknown> {
+  consumer<K = Uint8Array, V = Uint8Array, Value = unknown>(
+    options: ByTopic<Value, ConsumerOptions<K, V>, TypedOptions<DeclaredTopic<unknown, unknown, unknown, Value>>>,
+  ): ByTopic<Value, Consumer<K, V>, Consumer<unknown, Value>>;
+  consumer(given: ConsumerOptions<unknown, unknown> | TypedOptions): Consumer<unknown, unknown> {
     this.#throwIfClosed();
     checkObject('options', given);
     const { options, topics } = hasTypedTopics(given) ? withNames(given) : { options: given, topics: undefined };

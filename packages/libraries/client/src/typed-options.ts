@@ -10,8 +10,8 @@ export interface TypedGroupOptions<T extends DeclaredTopic = DeclaredTopic>
 }
 
 /** A partition of a typed topic, or all its partitions if `partition` is missing. */
-export interface TypedAssignment extends Omit<Assignment, 'topic'> {
-  readonly topic: DeclaredTopic;
+export interface TypedAssignment<T extends DeclaredTopic = DeclaredTopic> extends Omit<Assignment, 'topic'> {
+  readonly topic: T;
 }
 
 /** Options of a consumer with fixed partitions of typed topics. */
@@ -23,7 +23,10 @@ export interface TypedAssignmentOptions<A extends TypedAssignment = TypedAssignm
 /** Options of a worker for a typed topic. */
 export type TypedWorkerOptions = Omit<WorkerOptions, 'key' | 'value'>;
 
-type TypedOptions = TypedGroupOptions | TypedAssignmentOptions;
+/** Options of a consumer of typed topics. `topics` is repeated, so that the compiler infers `T` also if `group` is misspelt. */
+export type TypedOptions<T extends DeclaredTopic = DeclaredTopic> =
+  | (TypedGroupOptions<T> & { readonly topics?: readonly T[] })
+  | TypedAssignmentOptions<TypedAssignment<T>>;
 
 /** @throws MoldauError INVALID_ARGUMENT if only some topics are typed */
 export function hasTypedTopics(options: ConsumerOptions<unknown, unknown> | TypedOptions): options is TypedOptions {

@@ -88,7 +88,8 @@ export function defineTopic<Value extends StandardSchema, Key extends Form = Cod
   name: string,
   definition: TopicDefinition<Key, Value>,
 ): TypedTopic<InputOf<Key>, OutputOf<Key>, InputOf<Value>, OutputOf<Value>>;
-export function defineTopic<Value extends Codec<unknown>, Key extends Form = Codec<string>>(
+// It takes schemas too, because the compiler reports the error of the last overload.
+export function defineTopic<Value extends Form, Key extends Form = Codec<string>>(
   name: string,
   definition: TopicDefinition<Key, Value>,
 ): DeclaredTopic<InputOf<Key>, OutputOf<Key>, InputOf<Value>, OutputOf<Value>> &
