@@ -8,7 +8,7 @@ import { openClient, whyMissing } from './interop/clients.ts';
 import { installClients } from './interop/install.ts';
 import { type CommandProcess, moldau } from './support/command.ts';
 import { freePort, LoneNodes } from './support/lone-nodes.ts';
-import { folderOf, installOld, OLD_COMMIT, OLD_VERSION } from './support/old-version.ts';
+import { folderOf, installOld, LEVEL_9_COMMIT, OLD_COMMIT, OLD_VERSION } from './support/old-version.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 
 /*
@@ -23,7 +23,6 @@ const TOPIC = 'kept';
 const GROUP = { group: 'readers', topic: TOPIC, sessionMs: 10_000, heartbeatMs: 1000 };
 const SEND_EVERY_MS = 20;
 const LEVEL = 12;
-const LEVEL_9_COMMIT = '5398f3a8';
 
 // Nodes of the old version take these variables of the command line for unknown settings.
 for (const name of ['MOLDAU_CONFIG_DIR', 'MOLDAU_PROFILE']) vi.stubEnv(name, undefined);

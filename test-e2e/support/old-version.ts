@@ -9,6 +9,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /** The oldest commit from which a cluster can be upgraded. */
 export const OLD_COMMIT = '375fce7';
 export const OLD_VERSION: string = folderOf(OLD_COMMIT);
+export const LEVEL_9_COMMIT = '5398f3a8';
 
 /** The entry file of the command within an old version. */
 export const OLD_COMMAND = 'packages/cli/src/main.ts';
