@@ -7,7 +7,7 @@ import { DevError, LocalCluster } from '@moldau/local-cluster';
 import { describeApplication, streams, tumbling, topic as typedTopic } from '@moldau/streams';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type Client, createClient, type Isolation, MoldauError, string } from '../src/index.ts';
-import { valuesOf } from './outcomes.ts';
+import { valuesOf, warningsInto } from './outcomes.ts';
 
 // The client behaves the same over gRPC, over the Kafka protocol, and with Apache Kafka.
 
@@ -35,7 +35,7 @@ describe.each<readonly [string, (directory: string) => Promise<Cluster>]>([
   ['Moldau over gRPC', (directory) => moldau(directory, 'grpc')],
   ['Moldau over the Kafka protocol', (directory) => moldau(directory, 'kafka')],
   ['Apache Kafka', apacheKafka],
-])('the client and %s', (_, start) => {
+])('the client and %s', (way, start) => {
   const directory = mkdtempSync(path.join(tmpdir(), 'moldau-ways-'));
   let cluster: Cluster | undefined;
   let missing = '';
@@ -344,6 +344,24 @@ describe.each<readonly [string, (directory: string) => Promise<Cluster>]>([
     await handle(['a 1', 'bad 1', 'bad 2', 'c 1']);
     await send('d');
     await handle(['d 1']);
+  });
+
+  withCluster('the start of a worker is confirmed, or the worker says that it is not', async () => {
+    const topic = await newTopic('starts');
+    const warnings: string[] = [];
+    await using own = createClient({ bootstrap: cluster?.bootstrap ?? [], logger: warningsInto(warnings) });
+    const send = () => own.producer().send(topic, { value: null });
+    await send();
+    let jobs = 0;
+    const work = () => own.worker(topic, { group: 'starters' }, () => jobs++);
+    const first = work();
+    await first.ready;
+    expect(warnings.splice(0)).toEqual(way === 'Apache Kafka' ? [expect.stringContaining('start_unconfirmed')] : []);
+    await send();
+    await expect.poll(() => jobs, { timeout: 30_000 }).toBe(1);
+    await first.close();
+    await work().ready;
+    expect(warnings).toEqual([]);
   });
 
   withCluster('a new worker gets the job that follows it, with all its retries and a dead letter', async () => {

@@ -11,6 +11,7 @@ type Configs = Readonly<Record<string, string>>;
 
 const DELIVERY_LIMIT = 'share.delivery.count.limit';
 const ISOLATION_LEVEL = 'share.isolation.level';
+const OFFSET_RESET = 'share.auto.offset.reset';
 const LETTERS_PREFIX = 'errors.deadletterqueue.topic.name.prefix';
 const TAKES_LETTERS: Configs = { 'errors.deadletterqueue.group.enable': 'true' };
 /** The default of the delivery limit, in Moldau and in Kafka. */
@@ -47,7 +48,12 @@ export class GroupConfigs {
 
   /** For clusters that take the start of a group only from its config. */
   async startFrom(from: 'earliest' | 'latest'): Promise<void> {
-    await this.#forOption(`from: ${from}`, this.#set(this.#group, { 'share.auto.offset.reset': from }));
+    await this.#forOption(`from: ${from}`, this.#set(this.#group, { [OFFSET_RESET]: from }));
+  }
+
+  /** Whether the group is known to start at the first record of each partition. */
+  async startsEarliest(): Promise<boolean> {
+    return (await this.#read(this.#group))[OFFSET_RESET] === 'earliest';
   }
 
   /** Whether the group is known to get the records of aborted transactions. */

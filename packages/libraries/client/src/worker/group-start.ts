@@ -3,7 +3,9 @@ import { ShareApiService, type ShareStart } from '@moldau/proto';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { KnownTopic } from '../cluster/cluster-metadata.ts';
 import { askLeaders } from '../cluster/leader-calls.ts';
+import { Coordinator } from '../coordinator/coordinator.ts';
 import { MoldauError } from '../errors.ts';
+import { SHARE_OFFSETS } from '../kafka/calls/share-calls.ts';
 import { abortable, backoffMs, deferred, delay, LinkedAbortController } from '../waiting.ts';
 import { GroupConfigs } from './group-configs.ts';
 import type { WorkerSettings } from './worker-options.ts';
@@ -14,7 +16,8 @@ import type { WorkerSettings } from './worker-options.ts';
 // then. Any other partition without a start offset was added since, so all its records are new, and it is read from the first
 // one. This holds for workers that start at once, and for partitions that were added while no worker ran.
 //
-// The Kafka protocol and older brokers cannot do this. There the first read of a partition fixes its start.
+// The Kafka protocol and older brokers cannot do this. There the first read of a partition fixes its start, and the worker
+// warns unless the coordinator then shows that start.
 
 export interface GroupStartEvents {
   /** More partitions may be read, or the start has ended. */
@@ -31,8 +34,10 @@ const PARTITIONS_PER_CALL = 1_000;
 /** Interval of the metadata requests for a topic that does not exist yet. */
 const MISSING_POLL_MS = 1_000;
 const READING_POLL_MS = 20;
-/** Time that a leader gets after the first read to fix the start. Nothing confirms it. */
+/** Time that a leader gets after the first read to fix the start. */
 const FIRST_READ_MS = 500;
+/** Further time until the coordinator must show the start. Apache Kafka stores it only with the first acknowledgement. */
+const CONFIRM_MS_MAX = 2_000;
 /** Longest wait for the first reads: a partition may be offline. It is shorter than records wait for a worker. */
 const READING_MS_MAX = 20_000;
 
@@ -77,7 +82,7 @@ export class GroupStart {
     try {
       await this.#patiently(() => this.configs.apply(this.#settings));
       if (!isKafka) await this.#startPartitions();
-      await this.#startByReading();
+      await this.#startByReading({ isKafka });
     } catch (error) {
       if (!this.#aborter.aborted) throw error;
     }
@@ -162,27 +167,65 @@ export class GroupStart {
     }
   }
 
-  async #startByReading(): Promise<void> {
+  async #startByReading({ isKafka }: { readonly isKafka: boolean }): Promise<void> {
     const { clock, timers, logger } = this.#source.ports;
     const { group, from } = this.#settings;
     if (from !== undefined) await this.#patiently(() => this.configs.startFrom(from));
     this.#readsAll = true;
     this.#events.onChange();
     let topic = await this.#patiently(() => this.#currentTopic());
-    if (from === 'earliest') return this.#ready();
+    if (from === 'earliest' || (await this.#patiently(() => this.configs.startsEarliest()))) return this.#ready();
     const warn = (event: string, reason: string): void =>
       logger.warn(event, { group, topic: this.#topic, reason: `${reason}; with from: 'earliest' no job is missed` });
+    const warnOfAdded = (): void =>
+      warn('worker.partitions_added', 'the group starts in the new partitions as share.auto.offset.reset says');
+    // The topic came after the worker.
+    if (this.#from === 'earliest') warnOfAdded();
     this.#reason = 'the worker has not read all partitions yet';
     const deadlineMs = clock.nowMs() + READING_MS_MAX;
     while (!this.#events.isReading() && clock.nowMs() < deadlineMs) await delay(timers, READING_POLL_MS, this.#aborter);
-    if (!this.#events.isReading()) warn('worker.start_unconfirmed', 'a new group may start later in some partitions');
     await delay(timers, FIRST_READ_MS, this.#aborter);
+    if (!(isKafka && this.#events.isReading() && (await this.#isStartStored(topic))))
+      warn(
+        'worker.start_unconfirmed',
+        'no broker confirms the start of the group, so a new one may miss its first jobs',
+      );
     this.#ready();
     for (;;) {
       await this.#changeOf(topic);
       topic = await this.#patiently(() => this.#currentTopic());
-      warn('worker.partitions_added', 'the group starts in the new partitions as share.auto.offset.reset says');
+      warnOfAdded();
     }
+  }
+
+  /** Whether the coordinator soon shows a start offset for each partition, by the Kafka protocol. */
+  async #isStartStored({ partitionCount }: KnownTopic): Promise<boolean> {
+    const { clock, timers, logger } = this.#source.ports;
+    const { group } = this.#settings;
+    const coordinator = new Coordinator(this.#source, group);
+    const partitions = Array.from({ length: partitionCount }, (_, index) => index);
+    const request = { groups: [{ groupId: group, topics: [{ topicName: this.#topic, partitions }] }] };
+    // Apache Kafka can take seconds for its first answer with an offset.
+    const limits = { timeoutMs: ATTEMPT_TIMEOUT_MS, signal: this.#aborter };
+    const deadlineMs = clock.nowMs() + CONFIRM_MS_MAX;
+    try {
+      while (clock.nowMs() < deadlineMs) {
+        const { groups } = await coordinator.askUntil(
+          SHARE_OFFSETS,
+          request,
+          (got) => got.groups[0]?.errorCode,
+          limits,
+        );
+        const shown = groups[0]?.topics[0]?.partitions ?? [];
+        const stored = shown.filter(({ errorCode, startOffset }) => errorCode === NO_ERROR && startOffset >= 0);
+        if (stored.length === partitionCount) return true;
+        await delay(timers, FIRST_READ_MS, this.#aborter);
+      }
+    } catch (err) {
+      if (!(err instanceof MoldauError) || this.#aborter.aborted) throw err;
+      logger.debug('worker.start_unknown', { group, err });
+    }
+    return false;
   }
 
   /** Returns the topic as it is now, and waits for one that does not exist. */

@@ -1,5 +1,10 @@
 import type { UnaryMethod } from '@moldau/base';
-import { type RequestInput, type ResponseOf, shareGroupHeartbeat } from '@moldau/kafka-protocol';
+import {
+  describeShareGroupOffsets,
+  type RequestInput,
+  type ResponseOf,
+  shareGroupHeartbeat,
+} from '@moldau/kafka-protocol';
 import { json } from '../../codec.ts';
 import { type KafkaCall, kafkaCall } from '../kafka-call.ts';
 
@@ -13,6 +18,18 @@ export const SHARE_HEARTBEAT: UnaryMethod<RequestInput<typeof shareGroupHeartbea
   response: json(),
 };
 
+/** The stored start offsets of a share group, from its coordinator. */
+export const SHARE_OFFSETS: UnaryMethod<
+  RequestInput<typeof describeShareGroupOffsets>,
+  ResponseOf<typeof describeShareGroupOffsets>
+> = {
+  kind: 'unary',
+  path: describeShareGroupOffsets.name,
+  request: json(),
+  response: json(),
+};
+
 export const SHARE_CALLS: readonly KafkaCall[] = [
   kafkaCall(SHARE_HEARTBEAT, (request, context) => context.ask(shareGroupHeartbeat, () => request)),
+  kafkaCall(SHARE_OFFSETS, (request, context) => context.ask(describeShareGroupOffsets, () => request)),
 ];
