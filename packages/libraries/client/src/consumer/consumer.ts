@@ -270,7 +270,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     if (failure !== undefined) return health('failed', failure);
     if (!this.#isStarted) {
       const reason = this.#starting === undefined ? 'nothing reads it yet' : this.#source.metadata.probe()?.message;
-      return health('starting', reason ?? 'it has no assignment yet');
+      return health('starting', reason ?? this.#membership?.waitReason ?? 'it has no assignment yet');
     }
     if (this.#membership?.isStalled)
       return health('stalled', 'no record was finished or requested within maxPollIntervalMs');

@@ -30,6 +30,9 @@ export interface MembershipHooks {
 
 const COMMIT_TIMEOUT_MS = 30_000;
 const CLOSE_TIMEOUT_MS = 5_000;
+/** A wait for the group is logged after this time. Members that are alive hand over within two heartbeats. */
+const WAIT_LOG_MS = 10_000;
+const KILLED = 'a member that was killed stays in the group until its session ends, by default after 45 s';
 
 /**
  * Carries out the decisions of {@link GroupMember}: calls the coordinator, adds and removes partitions, calls the
@@ -57,6 +60,8 @@ export class GroupMembership {
   #isClosing = false;
   #commitAtMs: number;
   #lookAtMs: number;
+  /** Time at which the current wait is logged; Infinity after that, and undefined without a wait. */
+  #logWaitAtMs: number | undefined;
   #timer: Timer | undefined;
 
   constructor(source: ClientParts, settings: ClientGroupSettings, hooks: MembershipHooks) {
@@ -115,6 +120,16 @@ export class GroupMembership {
   /** Whether the application has had its current records for longer than the group allows. */
   get isStalled(): boolean {
     return this.#nowMs() >= this.#busySinceMs + this.#settings.maxPollIntervalMs;
+  }
+
+  /** What this member waits for; undefined if it does not wait for its group. */
+  get waitReason(): string | undefined {
+    const { state, owned } = this.#member;
+    if (state === 'joining' || state === 'syncing' || state === 'waiting')
+      return `it waits for the coordinator and the other members of its group: ${KILLED}`;
+    // This protocol does not tell a member that waits for partitions from one that is not needed.
+    const isUnassigned = this.#settings.groupProtocol === 'consumer' && state === 'stable' && owned.length === 0;
+    return isUnassigned ? `its group has no free partition: ${KILLED}` : undefined;
   }
 
   throwFailure(): void {
@@ -327,7 +342,15 @@ export class GroupMembership {
   #arm(): void {
     this.#timer?.cancel();
     if (this.#aborter.aborted || this.hasFailed) return;
-    const dueMs = Math.min(this.#member.dueMs, this.#stallsAtMs, this.#commitAtMs, this.#lookAtMs);
+    if (this.waitReason === undefined) this.#logWaitAtMs = undefined;
+    else this.#logWaitAtMs ??= this.#nowMs() + WAIT_LOG_MS;
+    const dueMs = Math.min(
+      this.#member.dueMs,
+      this.#logWaitAtMs ?? Infinity,
+      this.#stallsAtMs,
+      this.#commitAtMs,
+      this.#lookAtMs,
+    );
     this.#timer = this.#source.ports.timers.after(Math.max(dueMs - this.#nowMs(), 0), () => this.#tick());
   }
 
@@ -340,6 +363,10 @@ export class GroupMembership {
   #tick(): void {
     const nowMs = this.#nowMs();
     const { autoCommitIntervalMs, metadataMaxAgeMs, groupId, maxPollIntervalMs } = this.#settings;
+    if (nowMs >= (this.#logWaitAtMs ?? Infinity)) {
+      this.#logWaitAtMs = Infinity;
+      this.#source.ports.logger.warn('consumer.waits_for_group', { group: groupId, reason: this.waitReason });
+    }
     if (nowMs >= this.#stallsAtMs) {
       this.#source.ports.logger.warn('consumer.stalled', { group: groupId, maxPollIntervalMs });
       this.#run(this.#member.stall(nowMs));
