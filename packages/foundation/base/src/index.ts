@@ -51,6 +51,7 @@ export {
   parseJson,
   parsePlainJson,
 } from './json/parse-json.ts';
+export { LogThrottle } from './log-throttle.ts';
 export { counter, gauge, type MetricSample, type MetricsSource } from './metrics.ts';
 export { nearestName } from './nearest-name.ts';
 export type {

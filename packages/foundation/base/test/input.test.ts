@@ -17,6 +17,15 @@ test.each([
   expect(unixMsProblem(time)).toBe(problem);
 });
 
+test('Unix ms: a job is not due at a small number, except 0', () => {
+  expect([0, 60_000, 1_798_200_000, 1e11].map((time) => unixMsProblem(time, 'due'))).toEqual([
+    undefined,
+    '60000 looks like a duration, not a time',
+    unixMsProblem(1_798_200_000),
+    undefined,
+  ]);
+});
+
 test('Windows-1252: the bytes that Latin-1 leaves to control characters are signs', () => {
   expect(windows1252Decode(Uint8Array.of(0x41, 0x80, 0x84, 0x93, 0x96, 0x9f, 0xf6))).toBe('A€„“–Ÿö');
 });

@@ -1,5 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { abortable, deferred, PureAbortController, sleep, type Timers, withTimeout } from '../src/index.ts';
+import {
+  abortable,
+  deferred,
+  LogThrottle,
+  PureAbortController,
+  sleep,
+  type Timers,
+  withTimeout,
+} from '../src/index.ts';
 
 /** Timers that run when the test says so. */
 function manualTimers(): Pick<Timers, 'after'> & { readonly pending: Set<() => void> } {
@@ -46,4 +54,21 @@ describe('waiting', () => {
     for (const run of timers.pending) run();
     await expect(waiting).rejects.toThrow('late');
   });
+});
+
+test('log throttle: each kind gets one line in an interval, no event is uncounted, and no timer stays', () => {
+  const timers = manualTimers();
+  const throttle = new LogThrottle(timers);
+  const lines: string[] = [];
+  const note = (...events: string[]) => {
+    for (const event of events) throttle.note(event.charAt(0), (count) => lines.push(`${event} x${count}`));
+  };
+  note('a1', 'a2', 'b1', 'a3');
+  expect(lines.splice(0)).toEqual(['a1 x1', 'b1 x1']);
+  for (const run of [...timers.pending]) run();
+  note('a4', 'b2');
+  expect(lines.splice(0)).toEqual(['a3 x2', 'b2 x1']);
+  throttle.close();
+  note('a5');
+  expect([lines, timers.pending.size]).toEqual([['a4 x1', 'a5 x1'], 0]);
 });

@@ -12,8 +12,6 @@ const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h
 const DURATION = /^(?:\d{1,12}(?:ms|[smhd]))+$/;
 const DURATION_PARTS = /(\d+)(ms|[smhd])/g;
 const UNIX_MS = /^\d{1,15}$/;
-/** A time in 1973. */
-const UNIX_MS_MIN = 100_000_000_000;
 
 /** Returns the Unix time in ms; undefined when the text has neither format. */
 export function parseDeliverAt(text: string): number | undefined {
@@ -21,11 +19,6 @@ export function parseDeliverAt(text: string): number | undefined {
   const time = parseIsoTime(text);
   // A time without a zone could mean another one to its producer.
   return time?.hasZone === true ? Math.max(0, time.unixMs) : undefined;
-}
-
-/** Whether a value of `deliver-at` is so low that it must be a time in seconds or a duration. Its record is due at once. */
-export function isImplausibleTime(unixMs: number): boolean {
-  return unixMs > 0 && unixMs < UNIX_MS_MIN;
 }
 
 /** Returns the duration in ms; undefined when the text is none. */

@@ -1,12 +1,5 @@
-import { parseDurationMs, utf8DecodeLossy, utf8Encode } from '@moldau/base';
-import {
-  DELIVER_AFTER,
-  DELIVER_AT,
-  isImplausibleTime,
-  parseDeliverAfter,
-  parseDeliverAt,
-  type RecordHeader,
-} from '@moldau/records';
+import { parseDurationMs, quoted, unixMsProblem, utf8DecodeLossy, utf8Encode } from '@moldau/base';
+import { DELIVER_AFTER, DELIVER_AT, parseDeliverAfter, parseDeliverAt, type RecordHeader } from '@moldau/records';
 import { kindOf } from './checks.ts';
 import { MoldauError } from './errors.ts';
 
@@ -25,8 +18,6 @@ export interface DelayOptions {
 
 /** Thirty years. A higher number is a time, not a duration. */
 const DELAY_MS_MAX = 30 * 365 * 86_400_000;
-/** Characters of a wrong value that an error quotes. */
-const QUOTED_LENGTH_MAX = 80;
 const DURATIONS = 'write a duration such as 500ms, 30s, 15m, 1h30m or 2d';
 const TIMES = 'write Unix time in ms (not in seconds), or ISO 8601 with a zone such as 2027-01-01T08:00:00Z';
 
@@ -46,7 +37,11 @@ export function delayHeader(
   nowMs: number | undefined,
 ): RecordHeader | undefined {
   if (delay !== undefined && at !== undefined) throw invalid(topic, 'give delay or at, not both');
-  if (at !== undefined) return header(DELIVER_AT, `${unixMsOf(topic, at)}`);
+  if (at !== undefined) {
+    const unixMs = unixMsOf(at);
+    if (unixMs === undefined) throw invalid(topic, `at is ${shown(at)}: give a valid Date, or ${TIMES}`);
+    return header(DELIVER_AT, `${unixMs}`);
+  }
   if (delay === undefined) return undefined;
   const delayMs = delayMsOf(topic, delay);
   return nowMs === undefined ? header(DELIVER_AFTER, `${delayMs}ms`) : header(DELIVER_AT, `${nowMs + delayMs}`);
@@ -68,27 +63,26 @@ function delayMsOf(topic: string, delay: number | string): number {
   const ms = typeof delay === 'string' ? (parseDeliverAfter(delay) ?? parseDurationMs(delay)) : delay;
   // A delay that is computed from a time may have passed.
   if (typeof ms === 'number' && Math.abs(ms) <= DELAY_MS_MAX) return Math.max(Math.ceil(ms), 0);
-  throw invalid(topic, `delay is ${quoted(delay)}: give ms, at most 30 years, or ${DURATIONS}`);
+  throw invalid(topic, `delay is ${shown(delay)}: give ms, at most 30 years, or ${DURATIONS}`);
 }
 
-function unixMsOf(topic: string, at: DelayOptions['at']): number {
+function unixMsOf(at: DelayOptions['at']): number | undefined {
   const given = typeof at === 'object' && typeof at?.getTime === 'function' ? at.getTime() : at;
-  const ms = plausibleTime(`${typeof given === 'number' ? Math.ceil(given) : given}`);
-  if (ms !== undefined) return ms;
-  throw invalid(topic, `at is ${quoted(given)}: give a valid Date, or ${TIMES}`);
+  if (typeof given === 'number') return plausibleTime(`${Math.ceil(given)}`);
+  return typeof given === 'string' ? plausibleTime(given) : undefined;
 }
 
 function plausibleTime(text: string): number | undefined {
   const unixMs = parseDeliverAt(text);
-  return unixMs !== undefined && isImplausibleTime(unixMs) ? undefined : unixMs;
+  return unixMs !== undefined && unixMsProblem(unixMs, 'due') !== undefined ? undefined : unixMs;
 }
 
 function header(name: string, text: string): RecordHeader {
   return { name, value: utf8Encode(text) };
 }
 
-function quoted(given: unknown): string {
-  if (typeof given === 'string') return JSON.stringify(given.slice(0, QUOTED_LENGTH_MAX));
+function shown(given: unknown): string {
+  if (typeof given === 'string') return quoted(given);
   return typeof given === 'number' ? String(given) : kindOf(given);
 }
 

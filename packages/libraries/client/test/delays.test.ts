@@ -26,6 +26,7 @@ test.each<[object, string]>([
   [{ delay: Number.NaN }, 'delay is NaN'],
   [{ delay: 1_798_761_600_000 }, 'at most 30 years'],
   [{ at: 1_798_761_600 }, 'not in seconds'],
+  [{ at: 3_600_000 }, 'Unix time in ms'],
   [{ at: '2027-01-01T08:00:00' }, 'with a zone'],
   [{ at: dateOf('never') }, 'valid Date'],
   [{ at: null }, 'at is null'],
@@ -59,5 +60,15 @@ test('delays: a producer warns once where a delay may have no effect', async () 
     expect.stringContaining('send(topic, record, { delay })'),
     expect.stringContaining('Apache Kafka'),
   ]);
+  await client.close({ drain: false });
+});
+
+test('timestamps: one in seconds is accepted, with one warning', async () => {
+  const warnings: string[] = [];
+  const client = createClient({ bootstrap: ['127.0.0.1:1'], logger: warningsInto(warnings) });
+  const producer = client.producer();
+  for (const timestamp of [-1, 1_000, 1_798_761_600_000, 1_798_761_600, 1_798_761_601])
+    expect(producer.enqueue('t', { value: null, timestamp })).toBe(true);
+  expect(warnings).toEqual([expect.stringMatching(/^producer.timestamp_not_ms.*write 1798761600000/)]);
   await client.close({ drain: false });
 });

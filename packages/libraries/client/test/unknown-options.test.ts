@@ -1,6 +1,7 @@
 import type { LogFields, Logger } from '@moldau/base';
 import { expect, test } from 'vitest';
-import { Admin, type Client, createClient, defineTopic, type NodeClientOptions } from '../src/index.ts';
+import { Admin, type Client, createClient, defineTopic, type NodeClientOptions, string } from '../src/index.ts';
+import { warningsInto } from './outcomes.ts';
 
 /** Passes what TypeScript would reject, as a JavaScript program can. */
 function any(value: unknown): never {
@@ -129,4 +130,21 @@ test('unknown option: known options, and those without a value, get no warning',
     return client.admin().describeLogDirs(1, { withSpace: true, timeoutMs: 1 });
   };
   expect(await warningsOf(use, { tls: false, registry: { url: 'http://127.0.0.1:1' } })).toEqual([]);
+});
+
+test('unknown option: a producer reads the definition of a topic once, and not for each record', async () => {
+  const warnings: string[] = [];
+  const client = createClient({ bootstrap: ['127.0.0.1:1'], logger: warningsInto(warnings) });
+  let reads = 0;
+  const definition = {
+    value: string(),
+    get numPartitions() {
+      return ++reads;
+    },
+  };
+  const topic = defineTopic('t', definition);
+  const producer = client.producer();
+  for (const value of 'abc') producer.enqueue(topic, { value });
+  expect([reads, warnings.length]).toEqual([1, 1]);
+  await client.close({ drain: false });
 });

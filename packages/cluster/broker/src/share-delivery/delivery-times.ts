@@ -1,10 +1,9 @@
-import { ByteReader, MalformedBytesError, type Offset, utf8Decode } from '@moldau/base';
+import { ByteReader, MalformedBytesError, type Offset, unixMsProblem, utf8Decode } from '@moldau/base';
 import {
   type BatchHeader,
   DELIVER_AFTER,
   DELIVER_AT,
   isAppendTime,
-  isImplausibleTime,
   parseDeliverAfter,
   parseDeliverAt,
 } from '@moldau/records';
@@ -85,7 +84,8 @@ function dueOf(
     if (name !== DELIVER_AT && name !== DELIVER_AFTER) continue;
     const ms = name === DELIVER_AT ? parseDeliverAt(value) : parseDeliverAfter(value);
     if (ms !== undefined) dueMs = name === DELIVER_AT ? ms : Math.max(0, timestampMs) + ms;
-    const isMisread = ms === undefined || (name === DELIVER_AT ? isImplausibleTime(ms) : !Number.isSafeInteger(dueMs));
+    const isMisread =
+      ms === undefined || (name === DELIVER_AT ? unixMsProblem(ms, 'due') !== undefined : !Number.isSafeInteger(dueMs));
     if (isMisread) unreadable({ offset, header: name, value });
   }
   return Number.isSafeInteger(dueMs) ? dueMs : 0;

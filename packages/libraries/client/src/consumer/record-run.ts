@@ -1,4 +1,4 @@
-import type { AbortSignalLike } from '@moldau/base';
+import { type AbortSignalLike, LogThrottle } from '@moldau/base';
 import type { RecordData } from '@moldau/records';
 import { MoldauError } from '../errors.ts';
 import type { PartitionReader } from '../fetch/partition-reader.ts';
@@ -74,10 +74,13 @@ export class RecordRun<K, V> {
   #hasLast = false;
   /** Records in handlers, with the time at which the current attempt began. The oldest one is first. */
   readonly #busy = new Map<TakenRecord, number>();
+  /** Only {@link run} repeats attempts. */
+  readonly #retryLog: LogThrottle;
   #failure: { readonly error: unknown } | undefined;
 
   constructor(parts: RunParts<K, V>, settings: RunSettings, handler: (taken: KeyedMessage<K, V>) => unknown) {
     this.#parts = parts;
+    this.#retryLog = new LogThrottle(parts.ports.timers);
     this.#settings = settings;
     this.#handler = handler;
     this.#lanes = new RecordLanes(settings.concurrency);
@@ -96,6 +99,7 @@ export class RecordRun<K, V> {
       this.#fail(error);
     }
     for (this.#start(); this.#lanes.runningCount > 0; this.#start()) await this.#parts.nextEvent();
+    this.#retryLog.close();
     this.#aborter.unlink();
     const { readers, membership } = this.#parts;
     readers.rewindTaken();
@@ -258,7 +262,7 @@ export class RecordRun<K, V> {
       }
       const waitMs = retryWaitMs(this.#settings, attempts);
       const fields = { topic, partition, offset: Number(offset), attempts, waitMs, err: failure.error };
-      ports.logger.warn('consumer.handler_failed', fields);
+      this.#retryLog.note('retry', (count) => ports.logger.warn('consumer.handler_failed', { ...fields, count }));
       // The member may give the partition up meanwhile. Another one then handles the record.
       membership?.polled(this.#busySinceMs);
       await delay(ports.timers, waitMs, this.#aborter).catch(() => undefined);

@@ -1,4 +1,12 @@
-import { type AbortSignalLike, assert, type Codec, type Timer, warnOfUnknownOptions } from '@moldau/base';
+import {
+  type AbortSignalLike,
+  assert,
+  type Codec,
+  LogThrottle,
+  type Timer,
+  unixMsProblem,
+  warnOfUnknownOptions,
+} from '@moldau/base';
 import type { RecordHeader } from '@moldau/records';
 import { SIGNAL_OPTIONS } from '../call-options.ts';
 import type { BrokerCalls } from '../cluster/broker-calls.ts';
@@ -25,7 +33,6 @@ import { encodeTypedRecord } from '../typed/typed-record.ts';
 import { type ByTopic, type DeclaredTopic, isDeclaredTopic, warnOfDefinition } from '../typed/typed-topic.ts';
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { BufferPool } from './buffer-pool.ts';
-import { FailureLog } from './failure-log.ts';
 import { PartitionQueue } from './partition-queue.ts';
 import { partitionOfKey, StickyPartition } from './partitioner.ts';
 import { PendingRecords, type Unplaced } from './pending-records.ts';
@@ -93,8 +100,10 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #codecs: { readonly key: Codec<K>; readonly value: Codec<V> };
   readonly #onDelivery: ProducerOptions<K, V>['onDelivery'];
   readonly #checksDelays: boolean;
-  /** Warnings about delays that were logged. */
+  /** Warnings that were logged. */
   readonly #warned = new Set<string>();
+  /** Topics whose definitions were checked. */
+  readonly #declared = new WeakSet<DeclaredTopic>();
   readonly #pool: BufferPool;
   readonly #sender: Sender;
   readonly #transactions: Transactions<K, V> | undefined;
@@ -103,7 +112,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   readonly #pending: PendingRecords;
   readonly #waiting: WaitingForRoom[] = [];
   readonly #settledListeners = new Set<() => void>();
-  readonly #failureLog: FailureLog;
+  readonly #failureLog: LogThrottle;
   /** Ends all waiting operations. */
   readonly #aborter = new LinkedAbortController();
   #waitTimer: Timer | undefined;
@@ -122,7 +131,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     this.#codecs = { key: codecOrBytes(options.key), value: codecOrBytes(options.value) };
     this.#onDelivery = options.onDelivery;
     this.#checksDelays = options.onBadDelay !== 'send';
-    this.#failureLog = new FailureLog(context.ports);
+    this.#failureLog = new LogThrottle(context.ports.timers);
     this.#pending = new PendingRecords(context.ports, this.#limits.deliveryTimeoutMs, {
       onReady: (topic, unplaced) => this.#route(topic, unplaced),
       onFailed: (topic, unplaced, error) => this.#failUnplaced(topic, [unplaced], error),
@@ -330,7 +339,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     this.#dropUnbatched(error);
     this.#aborter.abort(error);
     this.#sender.end();
-    this.#failureLog.tell();
+    this.#failureLog.close();
     this.#context.onClosed();
   }
 
@@ -376,8 +385,11 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const nowMs = ports.clock.wallMs();
     const isTyped = isDeclaredTopic(to);
     const topic = isTyped ? to.name : to;
-    if (isTyped) warnOfDefinition(ports.logger, to);
-    else checkTopicName(topic);
+    if (!isTyped) checkTopicName(topic);
+    else if (!this.#declared.has(to)) {
+      this.#declared.add(to);
+      warnOfDefinition(ports.logger, to);
+    }
     if (record instanceof CopiedRecord) {
       const { data } = record;
       return this.#checkSize(topic, { data, timestamp: nowMs, partition: undefined, bytesMax: recordBytesMax(data) });
@@ -385,8 +397,12 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const encoded = isTyped
       ? encodeTypedRecord(to, record, { registrations, nowMs })
       : encodeRecord(topic, record, this.#codecs, nowMs);
+    const problem = record.timestamp === undefined ? undefined : unixMsProblem(record.timestamp);
+    if (problem !== undefined) this.#warnOnce('producer.timestamp_not_ms', topic, problem);
+    // Programs spread their own objects into records, so these fields may be plain data.
     if ('delay' in record || 'at' in record) {
-      this.#warnOnce('producer.delay_misplaced', topic, 'delay and at are options: send(topic, record, { delay })');
+      const reason = 'delay or at within a record is ignored: to delay a job, call send(topic, record, { delay })';
+      this.#warnOnce('producer.delay_misplaced', topic, reason);
     }
     const added = delay && delayHeader(topic, delay, record.timestamp === undefined ? undefined : nowMs);
     const isDelayed = added !== undefined || encoded.data.headers.some(isDelayHeader);
@@ -607,7 +623,11 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   #enqueuedFailed(error: MoldauError, recordCount: number): void {
     if (this.#transactions === undefined) this.#enqueueFailure ??= error;
     else this.#transactions.enqueuedFailed(error);
-    this.#failureLog.failed(error, recordCount);
+    const { code, message: reason, topic, partition } = error;
+    const { logger } = this.#context.ports;
+    const log = (count: number): void =>
+      logger.error('producer.enqueued_records_failed', { code, reason, topic, partition, recordCount: count });
+    this.#failureLog.note('enqueued', log, recordCount);
   }
 
   #release(reservedBytes: number): void {

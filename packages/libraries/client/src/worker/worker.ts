@@ -1,4 +1,4 @@
-import { type ErrorCode, type Timer, warnOfUnknownOptions } from '@moldau/base';
+import { type ErrorCode, type LogFields, LogThrottle, type Timer, warnOfUnknownOptions } from '@moldau/base';
 import type { ShareOutcome, SharePush } from '@moldau/proto';
 import { cutError } from '@moldau/records';
 import { CLOSE_OPTIONS } from '../call-options.ts';
@@ -66,6 +66,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly closed: Promise<void>;
   /**
    * Resolves when the group will get every record that is sent from now on. It waits for a topic that does not exist yet.
+   * If the brokers cannot confirm that, the worker logs `worker.start_unconfirmed` first.
    * Rejects like {@link closed}, and with CLOSED if the worker is closed before. The producers of the same client wait for it.
    */
   readonly ready: Promise<void>;
@@ -80,6 +81,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #membership: ShareMembership | undefined;
   readonly #groupStart: GroupStart;
   readonly #partitions: SharedPartitions;
+  readonly #throttle: LogThrottle;
   readonly #ready: Deferred<void> = deferred();
   readonly #removeSignal: () => void;
   readonly #onClosed: () => void;
@@ -120,6 +122,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#settings = workerSettings(topic, options, handler, isKafka);
     const { key, value, signal } = options;
     this.#source = source;
+    this.#throttle = new LogThrottle(source.ports.timers);
     this.#of = { group: this.#settings.group, topic };
     const warnOfFrame = frameWarning(source.ports.logger);
     this.#decoder = { key: codecOrBytes(key), value: codecOrBytes(value), onBadRecord: 'fail', warnOfFrame };
@@ -230,6 +233,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   #finish(): void {
     this.#renewTimer?.cancel();
     this.#partitions.close();
+    this.#throttle.close();
     this.#onClosed();
     this.#finished.resolve(undefined);
   }
@@ -244,6 +248,10 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#source.ports.logger.error('worker.failed', { ...this.#of, err: error });
     this.#failure ??= error;
     this.#closeSoon();
+  }
+
+  #warnThrottled(event: string, fields: LogFields): void {
+    this.#throttle.note(event, (count) => this.#source.ports.logger.warn(event, { ...fields, count }));
   }
 
   #nextSettled(): Promise<void> {
@@ -335,8 +343,9 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     } catch (err) {
       const isLast = attempt > retries;
       const delayMs = isLast ? 0 : workerBackoffMs(backoff, attempt);
+      // Without a dead letter, this line is the only trace of the job.
       if (isLast) logger.error('worker.gave_up', { ...fields, err });
-      else logger.warn('worker.handler_failed', { ...fields, delayMs, err });
+      else this.#warnThrottled('worker.handler_failed', { ...fields, delayMs, err });
       this.#acknowledge(held, isLast ? 'reject' : 'release', { delayMs, error: cutError(errorText(err)) });
     }
   }
@@ -368,7 +377,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
         if (code !== undefined) {
           // Another worker may handle the record again.
           const fields = { ...this.#of, partition, offset, outcome, code };
-          this.#source.ports.logger.warn('worker.acknowledgement_failed', fields);
+          this.#warnThrottled('worker.acknowledgement_failed', fields);
         }
         answered();
       })

@@ -12,6 +12,7 @@ import { codeOf, take, warningsInto } from '../outcomes.ts';
 const world = new GroupWorld(54);
 const TEXT = { value: string() };
 const WAYS = ['gRPC', 'Kafka', 'older brokers'] as const;
+const UNCONFIRMED = expect.stringMatching(/^worker.start_unconfirmed.*from: 'earliest'/);
 const ONE_ON_EACH_BROKER = [0, 1, 2].map((partition) => ({ partition, brokerIds: [partition + 1] }));
 
 beforeAll(() => world.open(1));
@@ -193,6 +194,23 @@ test('start over Kafka: the worker says that it may miss the first records of ad
     expect(program.warnings).toEqual([expect.stringMatching(/^worker.partitions_added.*from: 'earliest'/)]);
   }, 'Kafka'));
 
+test.each(WAYS)('start over %s: the worker warns unless brokers confirm its start', (way) =>
+  run(async (program) => {
+    await program.createTopic();
+    await program.work().ready;
+    expect(program.warnings).toEqual(way === 'older brokers' ? [UNCONFIRMED] : []);
+  }, way),
+);
+
+test('start over Kafka: the worker says that it may miss the first records of a topic that came after it', () =>
+  run(async (program) => {
+    const worker = program.work();
+    await sleep(program.ports, 2_000);
+    await program.createTopic();
+    await worker.ready;
+    expect(program.warnings).toContainEqual(expect.stringMatching(/^worker.partitions_added/));
+  }, 'Kafka'));
+
 test('start: a transaction waits for the worker too, and its isolation keeps aborted jobs away', () =>
   run(async (program) => {
     await program.createTopic();
@@ -267,6 +285,65 @@ test('delays: delay and at hold a job back, also in a transaction and with a tim
     expect(await program.jobsAfter(3_000)).toBe('a, b, c');
     expect(await program.jobsAfter(4_000)).toBe('a, b, c, d');
   }));
+
+test('delays: delay and at within a record may be data of the program, and get one warning', () =>
+  run(async (program) => {
+    const { client, topic, ports } = program;
+    await program.createTopic();
+    await program.work().ready;
+    const records = [
+      { value: 'flight', delay: 'unknown' },
+      { value: 'meeting', at: ports.clock.wallMs() + 60_000 },
+    ];
+    const producer = client.producer(TEXT);
+    await Promise.all(records.map((record) => producer.send(topic, record)));
+    expect(await program.jobsAfter(500)).toBe('flight, meeting');
+    expect(program.warnings).toEqual([expect.stringContaining('producer.delay_misplaced')]);
+  }));
+
+test('log: the failed attempts of a worker and of a run take one line in ten seconds', () =>
+  run(async (program) => {
+    const { client, topic, ports } = program;
+    await program.createTopic();
+    const fail = () => Promise.reject(new Error('no database'));
+    client.worker(topic, { group: topic, backoff: { firstMs: 10 } }, fail);
+    await program.send(client, 'job');
+    await sleep(ports, 2_000);
+    expect(program.warnings).toHaveLength(1);
+    await sleep(ports, 10_000);
+    expect(program.warnings.splice(0)).toEqual(Array(2).fill('worker.handler_failed: '));
+    const consumer = client.consumer({ assignments: [{ topic, from: 'earliest' }] });
+    await expect(consumer.run(fail, { retries: 5 })).rejects.toThrow('no database');
+    expect(program.warnings).toEqual(Array(2).fill('consumer.handler_failed: '));
+  }));
+
+test.each([
+  [{}, 'starting'],
+  [{ groupProtocol: 'consumer', instanceId: 'one' }, 'starting'],
+  [{ groupProtocol: 'consumer' }, 'running'],
+] as const)('health: a consumer with %j says that it waits for a killed member', (more, state) =>
+  run(async (program) => {
+    const { client, topic, ports } = program;
+    await program.createTopic();
+    const options = { group: topic, topics: [topic], ...more };
+    const killed = client.consumer(options);
+    await killed.start();
+    await sleep(ports, 11_000);
+    await killed.close({ drain: false });
+    expect(program.warnings).toEqual([]);
+    await program.send(client, 'job', [0]);
+    const consumer = client.consumer(options);
+    const taken = take(consumer, 1);
+    await sleep(ports, 11_000);
+    const said = [expect.stringMatching(/^consumer.waits_for_group.*killed.*session/)];
+    expect(program.warnings).toEqual(said);
+    const reason = state === 'starting' ? expect.stringMatching(/killed.*session/) : '';
+    expect(consumer.health()).toMatchObject({ state, reason, isLive: true });
+    await taken;
+    expect(program.warnings).toEqual(said);
+    await consumer.close();
+  }),
+);
 
 test('dead letters: a long error does not cost the letter its record', () =>
   run(async (program) => {

@@ -119,7 +119,7 @@ async function route({ pathname, searchParams }: URL, { application, topology, q
   const [, store, partition] = STORE_PATH.exec(pathname) ?? [];
   if (store !== undefined) {
     const query = queryOf(searchParams);
-    if (partition === undefined) return json(await queries.query(store, query));
+    if (partition === undefined) return json(await application.query(store, query));
     const excerpt = await queries.excerpt({ ...query, store, partition: Number(partition) });
     return { status: 200, body: encodeExcerpt(excerpt) };
   }

@@ -1,4 +1,11 @@
-import { type MetricSample, type MetricsSource, PureAbortController, present } from '@moldau/base';
+import {
+  LogThrottle,
+  type MetricSample,
+  type MetricsSource,
+  PureAbortController,
+  present,
+  unixMsProblem,
+} from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { taskId } from '../assignment/user-data.ts';
 import type { HostedStores, LocalPartition, PartitionHosts, StoreInfo } from '../queries/hosted-stores.ts';
@@ -7,7 +14,6 @@ import { type AskInstance, StoreQueries } from '../queries/store-queries.ts';
 import type { StateDirectory } from '../state/task-state.ts';
 import type { Topology } from '../topology/topology.ts';
 import type { Context } from './context.ts';
-import { DropLog } from './dropped-records.ts';
 import { GlobalTable } from './global-table.ts';
 import { Counters, samplesOf } from './metrics.ts';
 import type { Settings } from './options.ts';
@@ -59,6 +65,7 @@ export class Application implements HostedStores, MetricsSource {
   #loop: TaskLoop | undefined;
   #isLoaded = false;
   #isClosed = false;
+  #hasWarnedOfTime = false;
   #failure: { readonly error: unknown } | undefined;
 
   constructor(settings: Settings, plan: Plan, { directory, expose, queryServer }: ApplicationPorts) {
@@ -69,8 +76,8 @@ export class Application implements HostedStores, MetricsSource {
     const logger = client.ports.logger.child({ applicationId });
     const fail = (error: unknown): void => this.#fail(error);
     const counters = new Counters();
-    const drops = new DropLog({ counters, clock: client.ports.clock, logger });
-    this.#context = { ...client.ports, logger, settings, plan, directory, counters, drops, fail };
+    const throttle = new LogThrottle(client.ports.timers);
+    this.#context = { ...client.ports, logger, settings, plan, directory, counters, throttle, fail };
     const { subtopologies, globals } = plan.topology;
     const infos = [
       ...subtopologies.flatMap(({ stores }) =>
@@ -105,8 +112,14 @@ export class Application implements HostedStores, MetricsSource {
   }
 
   /** Reads the committed state of a store, and asks other instances for their partitions. @throws QueryError */
-  query(store: string, query: Query = {}): Promise<QueryResult> {
-    return new StoreQueries(this, this.#queryServer?.ask).query(store, query);
+  async query(store: string, query: Query = {}): Promise<QueryResult> {
+    const result = await new StoreQueries(this, this.#queryServer?.ask).query(store, query);
+    const reason = unixMsProblem(query.fromMs ?? 0) ?? unixMsProblem(query.toMs ?? 0);
+    if (reason !== undefined && !this.#hasWarnedOfTime) {
+      this.#hasWarnedOfTime = true;
+      this.#context.logger.warn('streams.query_time_not_ms', { store, reason });
+    }
+    return result;
   }
 
   /** Returns the metrics of this instance in the text format of Prometheus. */
@@ -163,7 +176,7 @@ export class Application implements HostedStores, MetricsSource {
     await this.#queryServer?.close().catch(fail);
     for (const table of this.#globals.splice(0)) await table.close().catch(fail);
     await directory.close().catch(fail);
-    this.#context.drops.tell({ isLast: true });
+    this.#context.throttle.close();
     this.#isClosed = true;
     if (this.#failure !== undefined) throw this.#failure.error;
   }

@@ -6,9 +6,6 @@ import { letterOf } from './letter.ts';
 import { countIn } from './metrics.ts';
 import { checkAction } from './options.ts';
 
-/** A topic full of bad records must not flood the log. */
-const LOG_INTERVAL_MS = 10_000;
-
 /** The instance has stopped because of a record, with `onBadRecord: 'fail'`. `cause` is the original error. */
 export class BadRecordError extends Error {
   override readonly name = 'BadRecordError';
@@ -25,11 +22,10 @@ export class BadRecordError extends Error {
 
 /** Returns the function `onBadRecord` of a task. Without `send`, dead letters are only skipped. */
 export function badRecordHandler(
-  { settings, counters, clock, logger }: Context,
+  { settings, counters, throttle, logger }: Context,
   send?: (topic: string, record: ProducerRecord) => void,
 ): (bad: BadRecord) => void {
   const { onBadRecord, deadLetterTopic } = settings;
-  let logAtMs = 0;
   return (bad) => {
     const { stage, step, error, input } = bad;
     if (isCorruption(error)) throw error;
@@ -38,10 +34,10 @@ export function badRecordHandler(
     checkAction(action, settings);
     if (action === 'fail') throw new BadRecordError(bad);
     if (action === 'dead-letter' && deadLetterTopic !== undefined) send?.(deadLetterTopic, deadLetterOf(bad));
-    if (clock.nowMs() < logAtMs) return;
-    logAtMs = clock.nowMs() + LOG_INTERVAL_MS;
     const place = input && { topic: input.topic, partition: input.partition, offset: Number(input.offset) };
-    logger.warn('streams.bad_record', { action, stage, step, ...place, err: error });
+    throttle.note('bad record', (count) =>
+      logger.warn('streams.bad_record', { action, stage, step, count, ...place, err: error }),
+    );
   };
 }
 

@@ -1,6 +1,6 @@
+import type { LogThrottle } from '@moldau/base';
 import type { LibraryPorts } from '@moldau/client';
 import type { StateDirectory } from '../state/task-state.ts';
-import type { DropLog } from './dropped-records.ts';
 import type { Counters } from './metrics.ts';
 import type { Settings } from './options.ts';
 import type { Plan } from './plan.ts';
@@ -11,7 +11,7 @@ export interface Context extends LibraryPorts {
   readonly plan: Plan;
   readonly directory: StateDirectory;
   readonly counters: Counters;
-  readonly drops: DropLog;
+  readonly throttle: LogThrottle;
   /** Stops the instance because of an error of background work. */
   fail(error: unknown): void;
 }

@@ -4,6 +4,7 @@ import type { Task } from '../task/task.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import { badRecordHandler } from './bad-records.ts';
 import type { Context } from './context.ts';
+import { noteDropped } from './dropped-records.ts';
 import { isCorruption } from './failures.ts';
 import { StateCopy } from './state-copy.ts';
 import type { TaskStatus } from './status.ts';
@@ -43,7 +44,6 @@ export class GlobalTable {
         const task = present(this.#task, 'the task');
         for (const message of messages) task.process(source, message);
         task.flush();
-        context.drops.tell();
         state.drain();
         return state.commit(new Map([[name, offset]]));
       },
@@ -57,7 +57,7 @@ export class GlobalTable {
 
   /** Reads the topic up to its current end. */
   async load(stop: AbortSignalLike): Promise<void> {
-    const { clock, drops } = this.#context;
+    const { clock } = this.#context;
     await this.#copy.locate(stop);
     this.#task = this.subtopology.createTask({
       ...this.#context.plan.codecs,
@@ -71,7 +71,7 @@ export class GlobalTable {
       },
       // Every instance reads the record, so each would send a dead letter.
       onBadRecord: badRecordHandler(this.#context),
-      onDropped: (record) => drops.note(record),
+      onDropped: (record) => noteDropped(this.#context, record),
     });
     await this.#copy.restore(stop);
     this.#isLoaded = true;

@@ -14,6 +14,7 @@ import type { TopicRef } from '../task/topic-ref.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import { badRecordHandler } from './bad-records.ts';
 import type { Context } from './context.ts';
+import { noteDropped } from './dropped-records.ts';
 import { letterOf } from './letter.ts';
 import { decodeMetadata, encodeMetadata } from './offset-metadata.ts';
 import { SourceQueue } from './source-queue.ts';
@@ -255,13 +256,13 @@ export class RunningTask {
 
   #dropped(record: DroppedRecord): void {
     const { step, reason, input } = record;
-    const { drops, settings } = this.#context;
+    const { settings } = this.#context;
     const { dropped } = present(
       this.#queues.find(({ topic }) => topic === input?.topic) ?? this.#queues[0],
       'a source',
     );
     dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
-    drops.note(record);
+    noteDropped(this.#context, record);
     if (settings.droppedTopic !== undefined)
       this.#add(settings.droppedTopic, letterOf(input, '__streams.dropped', { reason, step }));
   }

@@ -138,7 +138,6 @@ export class TaskLoop {
     const { warmUps } = membership.orders;
     if (warmUps.length > 0 && warmUps.every((id) => this.tasks.get(id)?.isCaughtUp)) membership.claimWarmUps();
     const sleepMs = this.#process();
-    this.#context.drops.tell();
     if (this.#running.some(({ isStalled }) => isStalled)) this.#commitAtMs = 0;
     const isFull = this.#isFull();
     if (isFull || this.#writer.backlogBytes >= BACKLOG_BYTES_MAX) await this.#committed();

@@ -17,7 +17,6 @@ const CALL_TIMEOUT_MS = 5_000;
 const OUTAGE_MS_MIN = 2_000;
 /** A task has a backlog when it is so far behind, besides the time until its commit. */
 const BACKLOG_MS_MIN = 1_000;
-const LOG_INTERVAL_MS = 10_000;
 
 /** Reads the commits of the group and the ends of its partitions again and again, and shows them to the board. */
 export class TimeWatch {
@@ -29,7 +28,6 @@ export class TimeWatch {
   /** Time between two looks while tasks commit. */
   readonly #busyMs: number;
   #lookedAtMs: number;
-  #logAtMs = 0;
   #lastView = '';
   #isInterrupted = false;
 
@@ -104,10 +102,8 @@ export class TimeWatch {
   }
 
   #failed({ code, message: reason }: MoldauError): void {
-    const { clock, logger } = this.#context;
+    const { throttle, logger } = this.#context;
     this.#isInterrupted = true;
-    if (clock.nowMs() < this.#logAtMs) return;
-    this.#logAtMs = clock.nowMs() + LOG_INTERVAL_MS;
-    logger.warn('streams.time_unknown', { code, reason });
+    throttle.note('time unknown', (count) => logger.warn('streams.time_unknown', { code, reason, count }));
   }
 }

@@ -54,6 +54,18 @@ async function scan(app: Application, query: Query = {}, store = 'totals'): Prom
 }
 
 describe('queries', () => {
+  test('a time in seconds is answered, with one warning', async () => {
+    const on = await stage();
+    const app = await on.run(counting(), { queries: {} });
+    await until(() => idsOf(app, 'running')).toHaveLength(2);
+    await app.query('totals', { fromMs: 0, toMs: 1_798_761_600_000 });
+    expect((await get(app, '/v1/stores/totals?to=1798761600')).status).toBe(200);
+    await app.query('totals', { fromMs: 1_798_761_601 });
+    expect(on.logged('streams.query_time_not_ms')).toMatchObject([
+      { store: 'totals', reason: expect.stringContaining('write 1798761600000') },
+    ]);
+  });
+
   test('each instance answers for all partitions, with the types of the codecs', async () => {
     const { apps } = await pair({ queries: {} });
     for (const app of apps) {

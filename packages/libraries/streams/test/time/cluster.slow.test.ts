@@ -114,6 +114,18 @@ describe('event time on a cluster', () => {
     await until(on.totals).toEqual({ a0: 1, a60: 1 });
   });
 
+  test('an older record after a pause is late, and the log names quietAfterMs', async () => {
+    const on = await stage();
+    await send(on, 0, 0);
+    await send(on, 1, HOUR_MS);
+    await on.run(windowing({ isFinal: true }), { quietAfterMs: 50 });
+    await until(on.totals).toEqual({ a0: 1 });
+    await send(on, 0, 1);
+    await until(() => on.logged('streams.records_dropped')).toMatchObject([
+      { reason: 'late', count: 1, advice: expect.stringMatching(/paused.*raise the option quietAfterMs/) },
+    ]);
+  });
+
   test('one record from the far future makes no other late, and is logged', async () => {
     const on = await stage({ settings: { 'log.message.timestamp.after.max.ms': 2_000 * HOUR_MS } });
     await send(on, 0, 0, 1_000 * HOUR_MS, 1, HOUR_MS);
