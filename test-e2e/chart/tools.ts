@@ -5,7 +5,8 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { ensureInstalled } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
-import { cached, step } from '../support/installed.ts';
+import { installConda } from '../support/conda.ts';
+import { cached, type Installed, step } from '../support/installed.ts';
 
 const CACHE = fileURLToPath(new URL('../../node_modules/.cache/chart', import.meta.url));
 const HELM_VERSION = '4.2.0';
@@ -28,10 +29,7 @@ export async function findHelm(): Promise<Program> {
   const own = onPath('helm');
   if (own !== undefined) return { path: own };
   if (onPath('micromamba') !== undefined) {
-    return await programIn(`helm-${HELM_VERSION}`, 'env/bin/helm', (folder) => {
-      const source = ['--override-channels', '--channel', 'conda-forge', `kubernetes-helm=${HELM_VERSION}`];
-      return step('micromamba', ['create', '--quiet', '--yes', '--prefix', path.join(folder, 'env'), ...source]);
-    });
+    return programIn(await installConda('helm', [`kubernetes-helm=${HELM_VERSION}`]), 'bin/helm');
   }
   if (onPath('go') === undefined) return { missing: 'there is no helm, and neither micromamba nor go to install it' };
   const module = `helm.sh/helm/v4/cmd/helm@v${HELM_VERSION}`;
@@ -46,15 +44,15 @@ export async function findHelm(): Promise<Program> {
 }
 
 /** The package contains the schemas of Kubernetes, so it needs no cluster. */
-export function findKubernetesValidate(): Promise<Program> {
-  return programIn(`kubernetes-validate-${VALIDATE_VERSION}`, 'bin/kubernetes-validate', async (folder) => {
+export async function findKubernetesValidate(): Promise<Program> {
+  const found = await cached(path.join(CACHE, `kubernetes-validate-${VALIDATE_VERSION}`), async (folder) => {
     await step('python3', ['-m', 'venv', folder]);
     const wanted = ['--quiet', '--only-binary', ':all:', `kubernetes-validate==${VALIDATE_VERSION}`];
     await step(path.join(folder, 'bin/python'), ['-m', 'pip', 'install', ...wanted]);
   });
+  return programIn(found, 'bin/kubernetes-validate');
 }
 
-async function programIn(name: string, file: string, install: (folder: string) => Promise<void>): Promise<Program> {
-  const found = await cached(path.join(CACHE, name), install);
+function programIn(found: Installed, file: string): Program {
   return found.missing === undefined ? { path: path.join(found.folder, file) } : { missing: found.missing };
 }

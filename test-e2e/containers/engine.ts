@@ -6,8 +6,9 @@ import process from 'node:process';
 import { withLock } from '@moldau/harness';
 import { getContainerRuntimeClient } from 'testcontainers';
 import { vi } from 'vitest';
+import { installConda } from '../support/conda.ts';
 import { APT_LOCK } from '../support/debian.ts';
-import { cached, StepError, step } from '../support/installed.ts';
+import { StepError, step } from '../support/installed.ts';
 import { until } from '../support/until.ts';
 import { outputOf, type Sandbox } from './sandbox.ts';
 import { ROOT } from './site.ts';
@@ -110,11 +111,9 @@ async function provideCompose(plugins: string): Promise<void> {
   mkdirSync(plugins, { recursive: true });
   const system = ['/usr/libexec', '/usr/lib', '/usr/local/libexec', '/usr/local/lib'];
   if (system.some((place) => existsSync(path.join(place, 'docker/cli-plugins/docker-compose')))) return;
-  const installed = await cached(path.join(ROOT, 'node_modules/.cache/compose'), (folder) =>
-    step('micromamba', ['create', '-q', '-y', '-p', path.join(folder, 'env'), '-c', 'conda-forge', 'docker-compose']),
-  );
+  const installed = await installConda('compose', ['docker-compose=5.5.1']);
   if (installed.missing !== undefined) throw new StepError(`docker compose is not installed: ${installed.missing}`);
-  symlinkSync(path.join(installed.folder, 'env/bin/docker-compose'), path.join(plugins, 'docker-compose'));
+  symlinkSync(path.join(installed.folder, 'bin/docker-compose'), path.join(plugins, 'docker-compose'));
 }
 
 /** An engine also starts on machines whose kernel then rejects its containers. */
