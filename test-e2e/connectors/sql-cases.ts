@@ -347,10 +347,13 @@ export function sqlCases(product: 'sqlite' | 'mariadb' | 'postgresql', fixture: 
     const trusting = { 'ssl.truststore.certificates': certificate };
     const byAddress = { ...trusting, 'connection.url': settings['connection.url']?.replace('localhost', '127.0.0.1') };
     expect([
+      await version('prefer'),
       await version('require'),
+      await version('require', byAddress),
       await version('verify-ca', byAddress),
       await version('verify-full', trusting),
-    ]).toEqual(Array(3).fill('TLSv1.3'));
+    ]).toEqual(Array(5).fill('TLSv1.3'));
+    expect(await version('allow')).toBeFalsy();
     await expect(version('verify-ca')).rejects.toMatchObject({
       name: 'Error',
       message: expect.stringMatching(/self.signed/),

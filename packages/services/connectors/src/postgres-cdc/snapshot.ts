@@ -11,7 +11,7 @@ import { randomUUID } from 'node:crypto';
 import type { Logger } from '@moldau/base';
 import { RetriableError } from '@moldau/connect';
 import { type Database, quoteTable, type TableName, withParameters } from '../sql/database.ts';
-import { POSTGRES, type PostgresDatabase } from '../sql/drivers/postgres.ts';
+import { POSTGRES, type PostgresDatabase, SET_TEXT_FORMS } from '../sql/drivers/postgres.ts';
 import type { Change } from './change-reader.ts';
 import type { Tuple } from './pgoutput.ts';
 import { type Cursor, parseLsn } from './position.ts';
@@ -92,7 +92,7 @@ export class Snapshot {
     const [, lsn, view] = created.rows[0] ?? [];
     await database.query({
       sql: `BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET TRANSACTION SNAPSHOT ${database.client.escapeLiteral(String(view))};
-        SET LOCAL row_security = off`,
+        SET LOCAL row_security = off; ${SET_TEXT_FORMS}`,
     });
     const tables = await publishedTables(database, options);
     if (tables.length > 0) {

@@ -1,9 +1,9 @@
 /** How the connectors reach a database server. */
 
-import { type ConfigField, type ConfigOf, type ConfigProblems, field } from '@moldau/connect';
+import { type ConfigField, type ConfigOf, type ConfigProblems, field, RetriableError } from '@moldau/connect';
 import { checkTls, type TLS_FIELDS, type TlsOptions, tlsOptions } from '../services/tls.ts';
 
-export type SslMode = 'disable' | 'require' | 'verify-ca' | 'verify-full';
+export type SslMode = 'disable' | 'allow' | 'prefer' | 'require' | 'verify-ca' | 'verify-full';
 
 export interface Server {
   readonly host: string;
@@ -28,8 +28,8 @@ export const SERVER_FIELDS: {
   readonly password: ConfigField<string>;
 } = {
   password: field.password({ doc: 'Password of the user.', default: '', group }),
-  sslMode: field.choice(['disable', 'require', 'verify-ca', 'verify-full'], {
-    doc: "`require` encrypts with TLS. `verify-ca` also checks who signed the server's certificate, and `verify-full` also its name.",
+  sslMode: field.choice(['disable', 'allow', 'prefer', 'require', 'verify-ca', 'verify-full'], {
+    doc: "`allow` uses TLS if the server demands it, `prefer` if the server has it, and `require` always. `verify-ca` also checks who signed the server's certificate, and `verify-full` also its name.",
     default: 'disable',
     group,
   }),
@@ -43,13 +43,36 @@ export const SERVER_FIELDS: {
 
 /** Returns what is wrong with the certificates in this mode. */
 export function checkSslMode(config: ConfigOf<typeof TLS_FIELDS>, sslMode: SslMode): ConfigProblems {
-  if (sslMode !== 'require' || tlsOptions(config).ca === undefined) return checkTls(config, sslMode !== 'disable');
-  return { 'ssl.truststore.certificates': 'The mode `require` checks no certificate. Use verify-ca or verify-full.' };
+  if (!isOptional(sslMode) || tlsOptions(config).ca === undefined) return checkTls(config, sslMode !== 'disable');
+  return {
+    'ssl.truststore.certificates': `The mode \`${sslMode}\` checks no certificate. Use verify-ca or verify-full.`,
+  };
 }
 
-/** Returns the part of a `Server` that concerns TLS. */
-export function tlsOf(config: ConfigOf<typeof TLS_FIELDS>, sslMode: SslMode): Pick<Server, 'sslMode' | 'tls'> {
-  return { sslMode, tls: { ...tlsOptions(config), rejectUnauthorized: sslMode !== 'require' } };
+/** Returns the part of a `Server` that concerns TLS. As in libpq, `require` with an authority is `verify-ca`. */
+export function tlsOf(config: ConfigOf<typeof TLS_FIELDS>, mode: SslMode): Pick<Server, 'sslMode' | 'tls'> {
+  const options = tlsOptions(config);
+  const sslMode = mode === 'require' && options.ca !== undefined ? 'verify-ca' : mode;
+  return { sslMode, tls: { ...options, rejectUnauthorized: sslMode.startsWith('verify') } };
+}
+
+/** Calls `open` with TLS on or off. If the server refuses that, `allow` and `prefer` try the other. */
+export async function negotiateTls<T>(server: Server, open: (server: Server) => Promise<T>): Promise<T> {
+  if (!isOptional(server.sslMode)) return open(server);
+  const isPreferred = server.sslMode === 'prefer';
+  return open({ ...server, sslMode: isPreferred ? 'require' : 'disable' }).catch((first: Error) => {
+    if (first instanceof RetriableError) throw first;
+    return open({ ...server, sslMode: isPreferred ? 'disable' : 'require' }).catch((second: Error) => {
+      if (second instanceof RetriableError || second.message === first.message) throw second;
+      throw new Error(`${first.message}. ${isPreferred ? 'Without' : 'With'} TLS: ${second.message}`, {
+        cause: second,
+      });
+    });
+  });
+}
+
+function isOptional(sslMode: SslMode): boolean {
+  return sslMode === 'allow' || sslMode === 'prefer';
 }
 
 /** Whether an error has a code of the operating system, such as ECONNRESET. A rejected certificate has none. */

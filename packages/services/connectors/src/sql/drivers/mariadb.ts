@@ -3,7 +3,7 @@ import { DataError, RetriableError } from '@moldau/connect';
 import mysql, { type FieldPacket } from 'mysql2';
 import type { ColumnType, Kind } from '../column-type.ts';
 import { type Cell, type Database, type Dialect, quoteName, type Rows, type Statement, takePage } from '../database.ts';
-import { CONNECT_TIMEOUT_MS, isNetworkError, type Server } from '../server.ts';
+import { CONNECT_TIMEOUT_MS, isNetworkError, negotiateTls, type Server } from '../server.ts';
 
 const NAME_LENGTH_MAX = 64;
 /**
@@ -109,18 +109,20 @@ export class MariaDatabase implements Database {
   }
 
   static async open(server: Server, { isReadOnly }: { isReadOnly: boolean }): Promise<MariaDatabase> {
-    const database = new MariaDatabase(server);
-    try {
-      await database.query({ sql: SESSION });
-      const access = isReadOnly ? 'ONLY' : 'WRITE';
-      await database.query({ sql: `SET SESSION TRANSACTION READ ${access}` });
-      const { rows } = await database.query({ sql: 'SELECT @@max_allowed_packet' });
-      database.#packetBytesMax = Number(rows[0]?.[0]);
-    } catch (error) {
-      database.close();
-      throw error;
-    }
-    return database;
+    return negotiateTls(server, async (settled) => {
+      const database = new MariaDatabase(settled);
+      try {
+        await database.query({ sql: SESSION });
+        const access = isReadOnly ? 'ONLY' : 'WRITE';
+        await database.query({ sql: `SET SESSION TRANSACTION READ ${access}` });
+        const { rows } = await database.query({ sql: 'SELECT @@max_allowed_packet' });
+        database.#packetBytesMax = Number(rows[0]?.[0]);
+      } catch (error) {
+        database.close();
+        throw error;
+      }
+      return database;
+    });
   }
 
   async query({ sql, parameters = [] }: Statement): Promise<Rows> {

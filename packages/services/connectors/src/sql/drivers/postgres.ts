@@ -13,7 +13,7 @@ import {
   type Rows,
   type Statement,
 } from '../database.ts';
-import { CONNECT_TIMEOUT_MS, isNetworkError, type Server } from '../server.ts';
+import { CONNECT_TIMEOUT_MS, isNetworkError, negotiateTls, type Server } from '../server.ts';
 
 /** PostgreSQL cuts a longer name without an error. */
 const NAME_BYTES_MAX = 63;
@@ -21,11 +21,22 @@ const NAME_BYTES_MAX = 63;
 const FIRST_PAGE_ROWS = 16;
 
 /** Values arrive as text. These settings fix its form, and make floating-point numbers exact. */
-const SESSION =
-  "SET DateStyle = ISO; SET TimeZone = 'UTC'; SET IntervalStyle = iso_8601; SET bytea_output = hex; SET extra_float_digits = 3";
+const TEXT_FORMS = [
+  'DateStyle = ISO',
+  "TimeZone = 'UTC'",
+  'IntervalStyle = iso_8601',
+  'bytea_output = hex',
+  'extra_float_digits = 3',
+];
+/** Each transaction that reads or writes values begins with this. Behind a pool a session belongs to other clients too. */
+export const SET_TEXT_FORMS: string = TEXT_FORMS.map((setting) => `SET LOCAL ${setting}`).join('; ');
+const SESSION = TEXT_FORMS.map((setting) => `SET ${setting}`).join('; ');
 
-/** SQLSTATE: connection, rollback, resources, shutdown, an object in use, a lock that is not available. */
-const TRANSIENT_CODES = /^(08|40|53|57|55006|55P03)/;
+/**
+ * SQLSTATE: connection, rollback, resources, shutdown, a standby, a transaction that took too long, an object in use, a lock
+ * that is not available.
+ */
+const TRANSIENT_CODES = /^(08|40|53|57|25006|25P0[34]|55006|55P03)/;
 /** SQLSTATE: one key twice in a statement, data, constraints, limits, RAISE in a trigger. */
 const REJECTED = /^(21|22|23|54|P0001)/;
 
@@ -116,15 +127,17 @@ export class PostgresDatabase implements Database {
     server: Server,
     { isReadOnly = false, isReplication = false }: { isReadOnly?: boolean; isReplication?: boolean },
   ): Promise<PostgresDatabase> {
-    const database = new PostgresDatabase(server, isReplication);
-    try {
-      await database.client.connect();
-      await database.query({ sql: isReadOnly ? `${SESSION}; SET default_transaction_read_only = on` : SESSION });
-    } catch (error) {
-      database.close();
-      throw postgresError(error);
-    }
-    return database;
+    return negotiateTls(server, async (settled) => {
+      const database = new PostgresDatabase(settled, isReplication);
+      try {
+        await database.client.connect();
+        await database.query({ sql: isReadOnly ? `${SESSION}; SET default_transaction_read_only = on` : SESSION });
+      } catch (error) {
+        database.close();
+        throw postgresError(error);
+      }
+      return database;
+    });
   }
 
   async query({ sql, parameters = [] }: Statement): Promise<Rows> {
