@@ -26,8 +26,8 @@ export function installNotice(mayInstallSystemPackages: boolean): string {
                the dependencies of two old versions of Moldau
   PyPI         Kafka clients, moto, kubernetes-validate
   Maven        Apache Kafka
-  conda-forge  Helm, Docker Compose
-  Debian       kcat, PostgreSQL, MariaDB, Redis, Mosquitto, Chromium, Prometheus; unpacked, not installed
+  conda-forge  PostgreSQL, Helm, Docker Compose
+  Debian       kcat, PostgreSQL, PgBouncer, MariaDB, Redis, Mosquitto, Chromium, Prometheus; unpacked, not installed
 ${
   mayInstallSystemPackages
     ? `They install on this machine: ${system}.`

@@ -1,6 +1,6 @@
-/** PostgreSQL and MariaDB from Debian's packages, on loopback, with a password and with TLS for the name localhost. */
+/** PostgreSQL, PgBouncer and MariaDB on loopback, with a password and with TLS for the name localhost. */
 
-import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import {
   chmodSync,
@@ -23,6 +23,7 @@ import { killOnExit } from '@moldau/harness';
 import { findFreePorts } from '@moldau/local-cluster';
 import { CONNECTION_FIELDS, openDatabase } from '../../packages/services/connectors/src/sql/connection.ts';
 import type { Cell, Database } from '../../packages/services/connectors/src/sql/database.ts';
+import { installConda } from './conda.ts';
 import { unpackDebian } from './debian.ts';
 import { cached, type Installed } from './installed.ts';
 import { until } from './until.ts';
@@ -33,12 +34,22 @@ export const PASSWORD = 'se cret';
 /** The servers refuse to run as root. */
 const NOBODY = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefined;
 /** Large parts of the packages that the servers do not load. */
-const UNUSED = /\/(doc|man|locale|bitcode|libLLVM[^/]*|libz3[^/]*)$/;
+const UNUSED = /\/(doc|man|locale|bitcode|libLLVM[^/]*|libz3[^/]*|include)$/;
 
 /** Returns the folder that has `usr/lib/postgresql`. */
 export async function installPostgres(): Promise<Installed> {
   if (postgresPrograms('/') !== undefined) return { folder: '/' };
   return cached(path.join(CACHE, 'postgresql'), (folder) => unpackDebian(folder, ['?name("^postgresql-[0-9]+$")']));
+}
+
+/** Returns the folder that has `bin/initdb`. */
+export function installPostgres18(): Promise<Installed> {
+  return installConda('postgresql', ['postgresql=18.6']);
+}
+
+/** Returns the folder that has `usr/sbin/pgbouncer`. */
+export function installPgBouncer(): Promise<Installed> {
+  return cached(path.join(CACHE, 'pgbouncer'), (folder) => unpackDebian(folder, ['pgbouncer']));
 }
 
 /** Returns the folder that has `usr/sbin/mariadbd`. */
@@ -76,6 +87,7 @@ export class DatabaseServer implements AsyncDisposable {
   readonly #folder = mkdtempSync(path.join(tmpdir(), 'moldau-database-'));
   readonly #root: string;
   #command: readonly string[] = [];
+  #postgresSettings: readonly string[] = [];
   #child: ChildProcess | undefined;
 
   private constructor(product: 'postgresql' | 'mariadb', installed: string, port: number) {
@@ -88,11 +100,8 @@ export class DatabaseServer implements AsyncDisposable {
     };
     if (NOBODY) chownSync(this.#folder, NOBODY.uid, NOBODY.gid);
     // The checkout may lie in a folder that only root can enter.
-    this.#root = NOBODY && installed !== '/' ? this.#file('root') : installed;
-    if (this.#root !== installed) {
-      const options = { recursive: true, verbatimSymlinks: true, filter: (file: string) => !UNUSED.test(file) };
-      cpSync(installed, this.#root, options);
-    }
+    this.#root = spawnSync('test', ['-x', installed], { ...NOBODY }).status === 0 ? installed : this.#file('root');
+    if (this.#root !== installed) copyInstalled({ from: installed, to: this.#root });
     const key = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-keyout', 'key.pem'];
     const name = ['-subj', '/CN=localhost', '-addext', 'subjectAltName=DNS:localhost'];
     this.#run(['openssl', 'req', '-x509', ...key, ...name, '-out', 'cert.pem']);
@@ -106,12 +115,7 @@ export class DatabaseServer implements AsyncDisposable {
     writeFileSync(server.#file('password'), PASSWORD);
     const login = ['-U', USER, '-A', 'scram-sha-256', '--pwfile', 'password'];
     server.#run([`${programs}/initdb`, '-D', 'data', '-E', 'UTF8', '--locale', 'C', '--no-sync', ...login]);
-    const network = [`port=${server.port}`, 'listen_addresses=127.0.0.1', 'unix_socket_directories='];
-    const tls = ['ssl=on', 'ssl_cert_file=../cert.pem', 'ssl_key_file=../key.pem'];
-    // A zone and a style that differ from those of the connectors.
-    const all = [...network, ...tls, 'wal_level=logical', 'jit=off', 'timezone=ABC-3', 'datestyle=German', ...settings];
-    server.#command = [`${programs}/postgres`, '-D', 'data', ...all.flatMap((setting) => ['-c', setting])];
-    return server.#startFirst();
+    return server.#startPostgres(settings);
   }
 
   static async mariadb(installed: string): Promise<DatabaseServer> {
@@ -144,6 +148,29 @@ export class DatabaseServer implements AsyncDisposable {
       ...['--sql-mode=', '--max-allowed-packet=1M'],
     ];
     return server.#startFirst();
+  }
+
+  /** Starts a streaming standby of this PostgreSQL. Its physical slot is `standby_PORT`, and outlives it. */
+  async standby(settings: readonly string[] = []): Promise<DatabaseServer> {
+    const standby = new DatabaseServer('postgresql', this.#root, Number(await findFreePorts(1)));
+    const copy = ['-D', 'data', '-d', this.#login(), '--checkpoint=fast', '--no-sync', '--no-manifest'];
+    const follow = ['--write-recovery-conf', '--create-slot', `--slot=standby_${standby.port}`];
+    standby.#run([`${postgresPrograms(this.#root)}/pg_basebackup`, ...copy, ...follow]);
+    return standby.#startPostgres([...this.#postgresSettings, 'hot_standby_feedback=on', ...settings]);
+  }
+
+  /** Starts PgBouncer in transaction mode before this PostgreSQL, without TLS. */
+  async pgBouncer(installed: string, poolSize = 1): Promise<DatabaseServer> {
+    const pool = new DatabaseServer('postgresql', installed, Number(await findFreePorts(1)));
+    const lines = [
+      ...['[databases]', `postgres = ${this.#login()}`, '[pgbouncer]'],
+      ...['listen_addr = 127.0.0.1', `listen_port = ${pool.port}`, 'unix_socket_dir ='],
+      ...['auth_type = md5', 'auth_file = users', 'pool_mode = transaction', `default_pool_size = ${poolSize}`],
+    ];
+    writeFileSync(pool.#file('pgbouncer.ini'), lines.join('\n'));
+    writeFileSync(pool.#file('users'), `"${USER}" "${PASSWORD}"\n`);
+    pool.#command = [path.join(pool.#root, 'usr/sbin/pgbouncer'), 'pgbouncer.ini'];
+    return pool.#startFirst();
   }
 
   /** The certificate of the server, which signed itself. */
@@ -193,6 +220,17 @@ export class DatabaseServer implements AsyncDisposable {
     rmSync(this.#folder, { recursive: true, maxRetries: 20 });
   }
 
+  #startPostgres(settings: readonly string[]): Promise<DatabaseServer> {
+    this.#postgresSettings = settings;
+    const programs = postgresPrograms(this.#root);
+    const network = [`port=${this.port}`, 'listen_addresses=127.0.0.1', 'unix_socket_directories='];
+    const tls = ['ssl=on', 'ssl_cert_file=../cert.pem', 'ssl_key_file=../key.pem'];
+    // A zone and a style that differ from those of the connectors.
+    const all = [...network, ...tls, 'wal_level=logical', 'jit=off', 'timezone=ABC-3', 'datestyle=German', ...settings];
+    this.#command = [`${programs}/postgres`, '-D', 'data', ...all.flatMap((setting) => ['-c', setting])];
+    return this.#startFirst();
+  }
+
   async #startFirst(): Promise<DatabaseServer> {
     try {
       await this.start();
@@ -201,6 +239,10 @@ export class DatabaseServer implements AsyncDisposable {
       throw error;
     }
     return this;
+  }
+
+  #login(): string {
+    return `host=127.0.0.1 port=${this.port} dbname=postgres user=${USER} password='${PASSWORD}'`;
   }
 
   #run([program = '', ...argv]: readonly string[], input = ''): void {
@@ -227,5 +269,18 @@ function postgresPrograms(root: string): string | undefined {
   const folders = existsSync(versions)
     ? readdirSync(versions).map((version) => path.join(versions, version, 'bin'))
     : [];
-  return folders.findLast((folder) => existsSync(path.join(folder, 'initdb')));
+  return [path.join(root, 'bin'), ...folders].findLast((folder) => existsSync(path.join(folder, 'initdb')));
+}
+
+/** conda-forge's server has the path of its time zones compiled in. Leading slashes keep the length of that path. */
+function copyInstalled({ from, to }: { from: string; to: string }): void {
+  cpSync(from, to, { recursive: true, verbatimSymlinks: true, filter: (file) => !UNUSED.test(file) });
+  const server = path.join(to, 'bin/postgres');
+  if (!existsSync(server)) return;
+  const zones = (old: string): string => path.join(to, 'share/zoneinfo').padStart(old.length, '/');
+  writeFileSync(
+    server,
+    readFileSync(server, 'latin1').replace(/(?<=\0)\/[^\0]*\/share\/zoneinfo(?=\0)/g, zones),
+    'latin1',
+  );
 }
