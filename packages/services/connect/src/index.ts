@@ -1,6 +1,7 @@
 export { BUILT_IN_PLUGINS } from './built-in-plugins.ts';
 export { DataError } from './data/data-error.ts';
-export { parseJson } from './data/json.ts';
+export { type ExactNumber, isExactNumber } from './data/exact-number.ts';
+export { parseExactJson, parseJson } from './data/json.ts';
 export { stringifyJson } from './data/json-writer.ts';
 export type { ConnectRecord, Header, Origin, SinkRecord } from './data/record.ts';
 export { type Field, LOGICAL, type PrimitiveType, type Schema, type Struct, type Value } from './data/schema.ts';
@@ -12,6 +13,8 @@ export {
   type ConfigOf,
   type ConfigProblems,
   type ConfigSchema,
+  type FamilyMember,
+  type ForeignSettings,
   field,
   type RawConfig,
 } from './sdk/config.ts';
@@ -50,6 +53,7 @@ export {
 } from './sdk/plugin.ts';
 export { startWorker } from './start-worker.ts';
 export type { DriverOptions } from './testing/driver-context.ts';
+export { reviewSettings } from './testing/review-settings.ts';
 export { SinkDriver } from './testing/sink-driver.ts';
 export { SourceDriver, type SourceDriverOptions } from './testing/source-driver.ts';
 export { COMMON_FIELDS, checkPattern, checkTopic, SINK_FIELDS, SOURCE_FIELDS } from './worker/connector-settings.ts';

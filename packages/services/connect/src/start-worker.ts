@@ -90,13 +90,14 @@ class Worker implements ConnectWorker {
       {
         worker: identity.worker,
         own: () =>
-          this.#tasks.all.map(({ connector, task, run, state, trace, note }) => ({
+          this.#tasks.all.map(({ connector, task, run, state, trace, note, warnings }) => ({
             connector,
             task,
             run,
             state,
             trace,
             note,
+            warnings,
             ...identity,
           })),
         onLevel: (name, level) => {

@@ -6,6 +6,7 @@ import {
   COMMON_FIELDS,
   type ConfigField,
   type ConfigSchema,
+  type ForeignSettings,
   type Plugin,
   SINK_FIELDS,
   SOURCE_FIELDS,
@@ -87,14 +88,38 @@ function section(plugin: Plugin): string[] {
   const title = shortName(plugin);
   const others = [plugin.name, ...(plugin.aliases ?? [])].filter((name) => name !== title).map((name) => `\`${name}\``);
   const text = plugin.description + (others.length === 0 ? '' : ` Also named ${others.join(', ')}.`);
-  return [`### ${title}`, text, ...(Object.keys(plugin.config).length === 0 ? [] : [settings(plugin.config)])];
+  return [
+    `### ${title}`,
+    text,
+    ...(Object.keys(plugin.config).length === 0 ? [] : [settings(plugin.config)]),
+    ...foreign(plugin.foreign),
+  ];
+}
+
+const quoted = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
+
+function foreign({ noBearing = [], unsupported = [] }: ForeignSettings = {}): string[] {
+  const rows = [
+    ...noBearing.map(({ names, why }) => [quoted(names), 'no bearing', why]),
+    ...unsupported.map(({ names, instead, harmless }) => [
+      quoted(names),
+      harmless === undefined ? 'refused' : `only ${quoted(harmless)}`,
+      instead,
+    ]),
+  ];
+  return rows.length === 0 ? [] : [table(['other settings', 'here', 'reason, or what to do'], rows)];
 }
 
 function settings(schema: ConfigSchema): string {
   const shown = (value: unknown): string => (value === undefined ? 'required' : String(value) && `\`${value}\``);
   return table(
     ['setting', 'values', 'default', 'meaning'],
-    Object.entries(schema).map(([name, field]) => [`\`${name}\``, values(field), shown(field.default), field.doc]),
+    Object.entries(schema).map(([name, field]) => [
+      quoted([name, ...(field.aliases ?? [])]),
+      values(field),
+      shown(field.default),
+      field.doc,
+    ]),
   );
 }
 

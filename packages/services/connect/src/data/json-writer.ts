@@ -1,5 +1,6 @@
 import { unreachable } from '@moldau/base';
 import { DataError } from './data-error.ts';
+import { isExactNumber } from './exact-number.ts';
 import { decimalBytes, decimalText, floatOf, floatText, integerOf } from './numbers.ts';
 import { LOGICAL, type PrimitiveType, type Schema, type Value } from './schema.ts';
 import {
@@ -62,6 +63,7 @@ class Writer {
   #untyped(value: Value, depth: number): void {
     if (isList(value)) this.#each('[]', value, depth, (item) => this.write(item, undefined, depth + 1));
     else if (isMap(value)) this.#map([...value], undefined, depth);
+    else if (isExactNumber(value)) this.text += value.rawJSON;
     else if (isStruct(value)) this.#map(Object.entries(value), undefined, depth);
     else if (value instanceof Uint8Array) this.text += `"${base64Of(value)}"`;
     else if (typeof value === 'string') this.text += JSON.stringify(value);

@@ -2,6 +2,7 @@
 
 import { JSON_DEPTH_MAX, type Json, JsonError, NUMBER_LENGTH_MAX, parseJson as parseExactly } from '@moldau/base';
 import { DataError } from './data-error.ts';
+import { exactNumber } from './exact-number.ts';
 import type { Value } from './schema.ts';
 import { wholeNumber } from './value.ts';
 
@@ -13,6 +14,19 @@ const SUSPECT_TEXT = /(?:^|[:,[\s])(?:[-\d.]{16}|[-\d.]{1,15}[eE])/;
 /** Parses JSON text. A whole number that is no safe integer becomes a bigint. Throws `DataError`. */
 export function parseJson(text: string): Value {
   return parseJsonWith(text, numberOf);
+}
+
+/** Like `parseJson`, but a number that a double would change becomes an `ExactNumber`. */
+export function parseExactJson(text: string): Value {
+  return parseJsonWith(text, (literal) => {
+    const number = numberOf(literal);
+    return typeof number === 'bigint' || digitsOf(String(number)) === digitsOf(literal) ? number : exactNumber(literal);
+  });
+}
+
+/** Returns the significant digits of a number. */
+function digitsOf(literal: string): string {
+  return /[1-9](?:\d*[1-9])?/.exec(literal.replace('.', '').replace(/e.*/i, ''))?.[0] ?? '';
 }
 
 /** Parses JSON text. `exact` makes the value of each number whose digits a double may not hold. */

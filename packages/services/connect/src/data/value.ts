@@ -1,4 +1,5 @@
 import { DataError } from './data-error.ts';
+import { isExactNumber } from './exact-number.ts';
 import type { Schema, Struct, Value } from './schema.ts';
 
 /** Levels of lists, maps and structs in one another. The code that walks them is recursive. */
@@ -25,7 +26,12 @@ export function isMap(value: Value | undefined): value is ReadonlyMap<Value, Val
 /** Whether a value is a struct, or a JSON object without a schema. */
 export function isStruct(value: Value | undefined): value is Struct {
   return (
-    typeof value === 'object' && value !== null && !isList(value) && !isMap(value) && !(value instanceof Uint8Array)
+    typeof value === 'object' &&
+    value !== null &&
+    !isList(value) &&
+    !isMap(value) &&
+    !(value instanceof Uint8Array) &&
+    !isExactNumber(value)
   );
 }
 
@@ -57,6 +63,7 @@ export function mismatch(expected: string, value: unknown): DataError {
 function kindOf(value: unknown): string {
   if (value === null || value === undefined) return 'null';
   if (value instanceof Uint8Array) return 'bytes';
+  if (isExactNumber(value)) return 'a number';
   if (typeof value === 'object') return Array.isArray(value) ? 'an array' : 'an object';
   return typeof value === 'bigint' ? 'a number' : `a ${typeof value}`;
 }

@@ -197,7 +197,8 @@ function statusOf({ statuses, membership, plugins }: WorkerParts, name: string, 
     // What a worker says about an earlier run must not pass for the result of a restart or a new configuration.
     const current = last?.run === runOf(record, id) ? last : undefined;
     const state = current?.state ?? (last === undefined ? 'UNASSIGNED' : startingState(record, id));
-    return { id, state, worker_id: last?.address ?? '', version, trace: current?.trace, note: current?.note };
+    const { trace, note, warnings } = current ?? {};
+    return { id, state, worker_id: last?.address ?? '', version, trace, note, warnings };
   });
   const connector = { state: record.state, worker_id: membership.leader, version };
   return { name, connector, tasks, type: record.type };

@@ -71,6 +71,8 @@ function* samples({ membership, configs }: WorkerParts, tasks: LocalTasks): Iter
       });
     }
     yield gauge('moldau_connect_task_memory_bytes', 'Heap and buffers of a task.', task.memoryBytes ?? 0, labels);
+    for (const [name, value] of task.gauges ?? [])
+      yield gauge('moldau_connect_task_gauge', 'A number that the connector reports.', value, { ...labels, name });
     const counts = new Map(Object.entries(task.counters ?? {}));
     for (const [name, help] of Object.entries(COUNTERS))
       yield counter(`moldau_connect_task_${name}_total`, help, counts.get(name) ?? 0, labels);

@@ -5,7 +5,10 @@ import { type ConfigField, field } from './config.ts';
 import type { Definition } from './connector.ts';
 
 /** Names a plugin as Kafka's class of the same behaviour, and also by the last part of that name. */
-export function builtIn(path: string, description: string): Omit<Definition<never>, 'config' | 'check'> {
+export function builtIn(
+  path: string,
+  description: string,
+): Pick<Definition<never>, 'name' | 'aliases' | 'version' | 'description' | 'exactNumbers'> {
   const short = path.slice(path.lastIndexOf('.') + 1);
   // Kafka also lets a converter be named without its suffix.
   const aliases = new Set([short, path.startsWith('transforms.') ? short : short.replace(/(Header)?Converter$/, '')]);

@@ -17,6 +17,13 @@ export interface FieldOptions<T> {
   /** Inclusive bounds of a number. */
   readonly min?: number;
   readonly max?: number;
+  /** Older spellings of its name. The name goes before them. */
+  readonly aliases?: readonly string[];
+  /**
+   * For a name that an earlier version ignored: a stored connector with a value that is not valid runs with the default
+   * and a warning. Never set it on a field that masks or excludes data. Default: false.
+   */
+  readonly lenient?: boolean;
   /** Returns what is wrong with a value. */
   check?(value: T): string | undefined;
 }
@@ -24,6 +31,32 @@ export interface FieldOptions<T> {
 export interface ConfigField<T> extends FieldOptions<T> {
   readonly type: ConfigType;
   readonly choices?: readonly string[];
+  /** Only in a family: the field that each of its settings is. */
+  readonly member?: ConfigField<unknown>;
+}
+
+/** One setting of a family. */
+export interface FamilyMember<T> {
+  readonly name: string;
+  /** What each `*` in the name of the family stands for. */
+  readonly parameters: readonly string[];
+  readonly value: T;
+}
+
+/** The settings of another product's plugin that are no fields here. A `*` in a name stands for any text. */
+export interface ForeignSettings {
+  /** They are accepted without a word, because no value changes the result. */
+  readonly noBearing?: readonly { readonly names: readonly string[]; readonly why: string }[];
+  /** They refuse a new or changed configuration. A stored connector runs with a warning. */
+  readonly unsupported?: readonly {
+    readonly names: readonly string[];
+    /** A sentence that says what to write or do. */
+    readonly instead: string;
+    /** Values that mean what the plugin does anyway, in any case of letters. The empty value always does. */
+    readonly harmless?: readonly string[];
+    /** Whether they mask or exclude data. A stored connector then fails too. Default: false. */
+    readonly protects?: boolean;
+  }[];
 }
 
 export type ConfigSchema = Readonly<Record<string, ConfigField<unknown>>>;
@@ -53,4 +86,9 @@ export const field = {
     type: 'string',
     choices,
   }),
+  /** All settings whose names match the name of this field, such as `column.mask.with.*.chars` or `driver.*`. */
+  family: <T>(member: ConfigField<T>): ConfigField<readonly FamilyMember<T>[]> => {
+    const { check: _check, ...facts } = member;
+    return { ...facts, default: [], member };
+  },
 };

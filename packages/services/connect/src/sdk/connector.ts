@@ -1,21 +1,21 @@
 import type { Logger } from '@moldau/base';
 import type { PartitionName } from '@moldau/client';
 import type { ConnectRecord, Origin, SinkRecord } from '../data/record.ts';
-import type { ConfigOf, ConfigProblems, ConfigSchema, RawConfig } from './config.ts';
+import type { ConfigOf, ConfigSchema, RawConfig } from './config.ts';
+import type { Configurable } from './parse-config.ts';
 
 export type JsonObject = Readonly<Record<string, string | number | boolean | null>>;
 
 /** What all plugins have. */
-export interface Definition<S extends ConfigSchema> {
+export interface Definition<S extends ConfigSchema> extends Configurable<S> {
   /** Selects it in a configuration, for a connector as the value of `connector.class`. */
   readonly name: string;
   /** Other names that select it. */
   readonly aliases?: readonly string[];
   readonly version: string;
   readonly description: string;
-  readonly config: S;
-  /** Checks what concerns several fields. It runs when each field is valid, and accesses nothing outside. */
-  check?(config: ConfigOf<S>): ConfigProblems;
+  /** Whether it handles values that are an `ExactNumber`. Default: false, and it gets the nearest double. */
+  readonly exactNumbers?: boolean;
   /** Returns its own defaults for settings of the worker, such as `value.converter`. The configuration overrides them. */
   defaults?(config: ConfigOf<S>): RawConfig;
 }
@@ -34,6 +34,10 @@ export interface TaskContext<C> {
   readonly directories: readonly string[];
   /** Shows a sentence in the status of the running task, such as what it waits for. `undefined` removes it. */
   setNote(note: string | undefined): void;
+  /** Shows a warning in the status of the task, and logs it once. The same key replaces it, and `undefined` removes it. */
+  warn(key: string, text: string | undefined): void;
+  /** Reports a number, such as `slot_wal_bytes`, in the metric `moldau_connect_task_gauge`. `undefined` removes it. */
+  setGauge(name: string, value: number | undefined): void;
 }
 
 /** Position in one part of the outside system, such as a file or a table. */

@@ -1,11 +1,24 @@
 import { INT32_MAX, unreachable } from '@moldau/base';
-import type { ConfigField, ConfigOf, ConfigProblems, ConfigSchema, RawConfig } from './config.ts';
+import type {
+  ConfigField,
+  ConfigOf,
+  ConfigProblems,
+  ConfigSchema,
+  FamilyMember,
+  ForeignSettings,
+  RawConfig,
+} from './config.ts';
 import { ConfigError } from './errors.ts';
+import { givenNames, parametersOf, settingsBelow } from './setting-names.ts';
 
 /** What a plugin says about its configuration. */
 export interface Configurable<S extends ConfigSchema = ConfigSchema> {
   readonly config: S;
+  readonly foreign?: ForeignSettings;
+  /** Checks what concerns several fields. It runs when each field is valid, and accesses nothing outside. */
   check?(config: ConfigOf<S>): ConfigProblems;
+  /** Returns warnings about a valid configuration by the name of the setting, such as one that has no effect in this mode. */
+  warnings?(config: ConfigOf<S>): ConfigProblems;
 }
 
 export interface ParsedConfig<S extends ConfigSchema> {
@@ -24,9 +37,21 @@ export function parseConfig<S extends ConfigSchema>(schema: S, raw: RawConfig): 
   const valid: [string, unknown][] = [];
   const invalid: [string, string][] = [];
   for (const [name, field] of Object.entries(schema)) {
-    const outcome = parseField(field, Object.hasOwn(raw, name) ? raw[name] : undefined);
-    if ('problem' in outcome) invalid.push([name, outcome.problem]);
-    else valid.push([name, outcome.value]);
+    const given = givenNames(name, field, raw);
+    if (field.member === undefined) {
+      const [first] = given;
+      const outcome = parseField(field, first === undefined ? undefined : raw[first]);
+      if ('problem' in outcome) invalid.push([first ?? name, outcome.problem]);
+      else valid.push([name, outcome.value]);
+      continue;
+    }
+    const members: FamilyMember<unknown>[] = [];
+    for (const each of given) {
+      const outcome = parseField(field.member, raw[each]);
+      if ('problem' in outcome) invalid.push([each, outcome.problem]);
+      else members.push({ name: each, parameters: parametersOf(name, each) ?? [], value: outcome.value });
+    }
+    valid.push([name, members]);
   }
   const values = Object.fromEntries(valid) as ConfigOf<S>;
   return { values, problems: Object.fromEntries(invalid), config: invalid.length === 0 ? values : undefined };
@@ -41,14 +66,16 @@ export function checkConfig<S extends ConfigSchema>(
   raw: RawConfig,
   prefix = '',
 ): ParsedConfig<S> {
-  const own = Object.entries(raw).flatMap(([name, text]) =>
-    name.startsWith(prefix) ? [[name.slice(prefix.length), text]] : [],
-  );
-  const { values, problems, config } = parseConfig(plugin.config, Object.fromEntries(own));
+  const own = settingsBelow(raw, prefix);
+  const { values, problems, config } = parseConfig(plugin.config, own);
+  const asGiven = (name: string): string => {
+    const field = plugin.config[name];
+    return (field?.aliases && givenNames(name, field, own)[0]) ?? name;
+  };
   const all = Object.entries(config === undefined ? problems : (plugin.check?.(config) ?? {}));
   return {
     values,
-    problems: Object.fromEntries(all.map(([name, problem]) => [prefix + name, problem])),
+    problems: Object.fromEntries(all.map(([name, problem]) => [prefix + asGiven(name), problem])),
     config: all.length === 0 ? config : undefined,
   };
 }

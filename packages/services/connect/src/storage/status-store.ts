@@ -14,8 +14,9 @@ export type TaskState = (typeof TASK_STATES)[number];
 export interface TaskStatus extends TaskId {
   readonly state: TaskState;
   readonly trace?: string | undefined;
-  /** See `setNote` of a task's context. */
+  /** See `setNote` and `warn` of a task's context. */
   readonly note?: string | undefined;
+  readonly warnings?: readonly string[] | undefined;
   /** See `runOf`. */
   readonly run: number;
   /** Id of the worker's process, and the address of its REST API. */

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Logger } from '@moldau/base';
 import type { NodeClientOptions } from '@moldau/client';
 import { fence, fenceZombies } from '../cluster/fencing.ts';
@@ -7,7 +8,7 @@ import { type ConnectorRecord, runOf, type TaskId, taskKey, transactionalId } fr
 import type { TaskState } from '../storage/status-store.ts';
 import { levelLogger } from '../worker/loggers.ts';
 import { traceOf } from '../worker/secrets.ts';
-import { validate } from '../worker/validation.ts';
+import { validateStored } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
 import type { Counters, TaskSpec } from './messages.ts';
 import { runInThread } from './task-thread.ts';
@@ -23,6 +24,8 @@ export interface LocalTask extends TaskId {
   state: TaskState;
   trace?: string | undefined;
   note?: string | undefined;
+  warnings?: readonly string[] | undefined;
+  gauges?: ReadonlyMap<string, number> | undefined;
   counters?: Counters;
   memoryBytes?: number | undefined;
   /** Present while it has a thread. */
@@ -87,6 +90,7 @@ export class LocalTasks {
         task.running = undefined;
         task.memoryBytes = undefined;
         task.note = undefined;
+        task.gauges = undefined;
         if (task.stop.signal.aborted) logger[trace === undefined ? 'info' : 'warn']('connect.task_stopped', { trace });
         else {
           logger.error('connect.task_failed', { trace });
@@ -119,10 +123,12 @@ export class LocalTasks {
         task.trace = reason;
         statuses.changed();
       },
-      onBeat: (counters, topics, note) => {
+      onBeat: (counters, topics, { note, warnings, gauges }) => {
+        if (note !== task.note || !isDeepStrictEqual(warnings, task.warnings ?? [])) statuses.changed();
         task.counters = counters;
-        if (note !== task.note) statuses.changed();
         task.note = note;
+        task.warnings = warnings.length > 0 ? warnings : undefined;
+        task.gauges = gauges;
         if (configs.get(task.connector).state !== 'DELETED') statuses.addTopics(task.connector, topics);
       },
       onMemory: (bytes) => {
@@ -142,7 +148,7 @@ export class LocalTasks {
   async #specOf({ connector, task }: TaskId, record: ConnectorRecord): Promise<TaskSpec> {
     const { settings, plugins } = this.#parts;
     const { groupId } = settings;
-    const { plan, problems, resolved, secrets } = await validate(record.config, { ...settings, plugins });
+    const { plan, problems, resolved, secrets } = await validateStored(record.config, { ...settings, plugins });
     if (plan === undefined) throw new ConfigError(problems);
     return {
       connector,

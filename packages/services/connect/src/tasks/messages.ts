@@ -5,6 +5,7 @@ import type { ClientSecurity, NodeClientOptions, OAuthLogin, PasswordLogin } fro
 import type { RawConfig } from '../sdk/config.ts';
 import type { SourceOffset } from '../sdk/connector.ts';
 import type { TaskId } from '../storage/connector-record.ts';
+import type { Notices } from './task-notices.ts';
 
 /** All that a task needs. A thread can receive only data. */
 export interface TaskSpec extends TaskId {
@@ -55,7 +56,7 @@ export type FromTask =
       readonly kind: 'beat';
       readonly counters: Counters;
       readonly topics: readonly string[];
-      readonly note: string | undefined;
+      readonly notices: Notices;
     }
   | { readonly kind: 'state'; readonly state: 'RUNNING' | 'RESTARTING'; readonly trace?: string | undefined }
   | { readonly kind: 'log'; readonly level: LogLevel; readonly event: string; readonly fields: LogFields }

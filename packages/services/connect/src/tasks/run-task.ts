@@ -22,7 +22,7 @@ export async function runTask(spec: TaskSpec, link: WorkerLink): Promise<void> {
   const plugins = await loadPlugins(spec.modules);
   const connector = present(findConnector(plugins, spec.config), 'a validated connector');
   const settings = configOf({ config: COMMON_FIELDS }, spec.config);
-  const { stop, logger } = link;
+  const { stop, logger, notices } = link;
   const context = {
     connector: spec.connector,
     config: configOf(connector, spec.config),
@@ -30,7 +30,9 @@ export async function runTask(spec: TaskSpec, link: WorkerLink): Promise<void> {
     taskCount: spec.taskCount,
     directories: spec.directories,
     logger,
-    setNote: (note: string | undefined) => link.setNote(note),
+    setNote: notices.setNote.bind(notices),
+    warn: notices.warn.bind(notices),
+    setGauge: notices.setGauge.bind(notices),
   };
   let failures = 0;
   let abort = new AbortController();
@@ -75,7 +77,7 @@ export async function runTask(spec: TaskSpec, link: WorkerLink): Promise<void> {
       clearTimeout(recovery);
       abort.abort();
       await client.close();
-      link.setNote(undefined);
+      notices.setNote(undefined);
     }
     const delayMs = retryBackoffMs(failures - 1, settings['errors.retry.delay.max.ms']);
     await sleep(delayMs, undefined, { signal: stop }).catch(() => aborted(stop));

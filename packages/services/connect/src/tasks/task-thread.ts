@@ -4,6 +4,7 @@ import { TASK_ENTRY_FILE } from '../task-entry-file.ts';
 import { secretRedactor, traceOf } from '../worker/secrets.ts';
 import type { Counters, FromTask, TaskSpec, ThreadData, ToTask, WorkerRequests } from './messages.ts';
 import { isTransient } from './retries.ts';
+import type { Notices } from './task-notices.ts';
 
 /** Time between looks at a thread. A task can exceed its memory by what it allocates in this time. */
 const WATCH_MS = 50;
@@ -26,7 +27,7 @@ export interface ThreadHost extends WorkerRequests {
   readonly logger: Logger;
   logLevel(): LogLevel;
   onState(state: 'RUNNING' | 'RESTARTING', trace: string | undefined): void;
-  onBeat(counters: Counters, topics: readonly string[], note: string | undefined): void;
+  onBeat(counters: Counters, topics: readonly string[], notices: Notices): void;
   onMemory(bytes: number): void;
 }
 
@@ -103,7 +104,7 @@ export function runInThread(spec: TaskSpec, host: ThreadHost): Promise<string | 
         case 'beat':
           silenceMsMax = blockMsMax;
           silenceMs = -BEAT_MS;
-          host.onBeat(message.counters, message.topics, message.note);
+          host.onBeat(message.counters, message.topics, message.notices);
           break;
         case 'state':
           host.onState(message.state, message.trace);

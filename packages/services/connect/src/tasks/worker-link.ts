@@ -1,22 +1,23 @@
 import { inspect } from 'node:util';
 import type { MessagePort } from 'node:worker_threads';
-import { type LogFields, type Logger, type LogLevel, shortened } from '@moldau/base';
+import type { LogFields, Logger, LogLevel } from '@moldau/base';
 import type { SourceOffset } from '../sdk/connector.ts';
 import { RetriableError } from '../sdk/errors.ts';
 import { levelLogger } from '../worker/loggers.ts';
 import { type Redact, secretRedactor, traceOf } from '../worker/secrets.ts';
 import type { Counters, FromTask, ThreadData, ToTask, WorkerRequests } from './messages.ts';
+import { TaskNotices } from './task-notices.ts';
 
 /** Messages wait in the memory of the worker, which a task must not fill. */
 const LOG_LINES_PER_BEAT_MAX = 500;
 const LOG_TEXT_LENGTH_MAX = 8_000;
-/** A note is part of a record in the status topic. */
-const NOTE_LENGTH_MAX = 500;
 
 /** The worker as the thread of a task sees it. Secrets are hidden in all that it sends. */
 export class WorkerLink implements WorkerRequests {
   readonly logger: Logger;
   readonly hide: Redact;
+  /** Each beat takes them to the worker. */
+  readonly notices: TaskNotices;
   readonly counters: Counters = {
     records_read: 0,
     records_written: 0,
@@ -34,7 +35,6 @@ export class WorkerLink implements WorkerRequests {
   #questionCount = 0;
   #logLevel: LogLevel;
   #logLines = 0;
-  #note: string | undefined;
 
   constructor(port: MessagePort, { spec, logLevel, beatMs }: ThreadData) {
     this.#port = port;
@@ -44,6 +44,7 @@ export class WorkerLink implements WorkerRequests {
       () => this.#logLevel,
       (level, event, fields) => this.#log(level, event, fields),
     );
+    this.notices = new TaskNotices(this.logger, this.hide);
     port.on('message', (message: ToTask) => this.#receive(message));
     setInterval(() => this.#beat(), beatMs);
   }
@@ -60,11 +61,6 @@ export class WorkerLink implements WorkerRequests {
   report(state: 'RUNNING' | 'RESTARTING', trace?: string): void {
     this.#beat();
     this.#send({ kind: 'state', state, trace });
-  }
-
-  /** The next beat takes it to the worker. */
-  setNote(note: string | undefined): void {
-    this.#note = note && shortened(this.hide(note), NOTE_LENGTH_MAX);
   }
 
   async offsets(): Promise<readonly SourceOffset[]> {
@@ -102,7 +98,13 @@ export class WorkerLink implements WorkerRequests {
     const lines = this.#logLines - LOG_LINES_PER_BEAT_MAX;
     this.#logLines = 0;
     if (lines > 0) this.logger.warn('connect.log_lines_dropped', { lines });
-    this.#send({ kind: 'beat', counters: this.counters, topics: [...this.topics], note: this.#note });
+    const { note, warnings, gauges } = this.notices;
+    this.#send({
+      kind: 'beat',
+      counters: this.counters,
+      topics: [...this.topics],
+      notices: { note, warnings, gauges },
+    });
     this.topics.clear();
   }
 

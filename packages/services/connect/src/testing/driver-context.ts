@@ -3,6 +3,7 @@ import { pinoLogger } from '@moldau/host';
 import type { ConfigOf, ConfigSchema, RawConfig } from '../sdk/config.ts';
 import type { TaskContext } from '../sdk/connector.ts';
 import { type Configurable, configOf } from '../sdk/parse-config.ts';
+import { TaskNotices } from '../tasks/task-notices.ts';
 
 export interface DriverOptions {
   /** Default: 0. */
@@ -22,14 +23,22 @@ export function driverContext<S extends ConfigSchema>(
   connector: Configurable<S>,
   raw: RawConfig,
   options: DriverOptions,
-): Omit<TaskContext<ConfigOf<S>>, 'signal'> {
-  return {
+): { readonly context: Omit<TaskContext<ConfigOf<S>>, 'signal'>; readonly notices: TaskNotices } {
+  const logger = options.logger ?? pinoLogger({ level: 'silent' });
+  const notices = new TaskNotices(logger, (text) => text);
+  const context = {
     connector: raw['name'] ?? 'test',
     config: configOf(connector, raw),
     taskId: options.taskId ?? 0,
     taskCount: options.taskCount ?? 1,
     directories: options.directories ?? [],
-    logger: options.logger ?? pinoLogger({ level: 'silent' }),
-    setNote: (note) => options.onNote?.(note),
+    logger,
+    setNote: (note: string | undefined) => {
+      notices.setNote(note);
+      options.onNote?.(note);
+    },
+    warn: notices.warn.bind(notices),
+    setGauge: notices.setGauge.bind(notices),
   };
+  return { context, notices };
 }

@@ -3,6 +3,7 @@ import type { PartitionName } from '@moldau/client';
 import type { ConnectRecord, Origin, SinkRecord } from '../data/record.ts';
 import type { ConfigOf, ConfigSchema, RawConfig } from '../sdk/config.ts';
 import type { SinkConnector, SinkContext, SinkTask } from '../sdk/connector.ts';
+import type { Notices } from '../tasks/task-notices.ts';
 import { type DriverOptions, driverContext } from './driver-context.ts';
 
 interface Partition extends PartitionName {
@@ -19,6 +20,8 @@ interface Partition extends PartitionName {
 export class SinkDriver<S extends ConfigSchema = ConfigSchema> implements AsyncDisposable {
   /** Records that the task rejected. The task fails instead, unless the configuration has `errors.tolerance=all`. */
   readonly rejected: { readonly record: SinkRecord; readonly error: Error }[] = [];
+  /** The note, the warnings and the gauges that the task has now. */
+  readonly status: Notices;
   readonly #connector: SinkConnector<S>;
   readonly #context: Omit<SinkContext<ConfigOf<S>>, 'signal'>;
   readonly #log: SinkRecord[] = [];
@@ -26,9 +29,11 @@ export class SinkDriver<S extends ConfigSchema = ConfigSchema> implements AsyncD
   #open: { readonly task: SinkTask; readonly abort: AbortController } | undefined;
 
   constructor(connector: SinkConnector<S>, config: RawConfig, options: DriverOptions = {}) {
+    const { context, notices } = driverContext(connector, config, options);
+    this.status = notices;
     this.#connector = connector;
     this.#context = {
-      ...driverContext(connector, config, options),
+      ...context,
       reject: (record, error) => {
         if (config['errors.tolerance'] !== 'all') throw error;
         this.rejected.push({ record, error });

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ConnectRecord } from '../data/record.ts';
 import type { ConfigOf, ConfigSchema, RawConfig } from '../sdk/config.ts';
 import type { JsonObject, SourceBatch, SourceConnector, SourceContext, SourceOffset } from '../sdk/connector.ts';
+import type { Notices } from '../tasks/task-notices.ts';
 import { type DriverOptions, driverContext } from './driver-context.ts';
 
 /** Batches that the task may yield before the test reads them. */
@@ -31,6 +32,8 @@ export class SourceDriver<S extends ConfigSchema = ConfigSchema> implements Asyn
   readonly records: ConnectRecord[] = [];
   /** Input that the task rejected. The task fails instead, unless the configuration has `errors.tolerance=all`. */
   readonly rejected: { readonly input: Uint8Array | string; readonly error: Error }[] = [];
+  /** The note, the warnings and the gauges that the task has now. */
+  readonly status: Notices;
   readonly #connector: SourceConnector<S>;
   readonly #context: Omit<SourceContext<ConfigOf<S>>, 'signal' | 'offset'>;
   readonly #offsets = new Map<string, SourceOffset>();
@@ -38,9 +41,11 @@ export class SourceDriver<S extends ConfigSchema = ConfigSchema> implements Asyn
   #returned = 0;
 
   constructor(connector: SourceConnector<S>, config: RawConfig, options: SourceDriverOptions = {}) {
+    const { context, notices } = driverContext(connector, config, options);
+    this.status = notices;
     this.#connector = connector;
     this.#context = {
-      ...driverContext(connector, config, options),
+      ...context,
       reject: (input, error) => {
         if (config['errors.tolerance'] !== 'all') throw error;
         this.rejected.push({ input, error });

@@ -1,9 +1,10 @@
 import { present } from '@moldau/base';
 import type { ConnectRecord } from '../data/record.ts';
-import { type ConfigField, type ConfigProblems, type ConfigSchema, field, type RawConfig } from '../sdk/config.ts';
+import { type ConfigField, field, type RawConfig } from '../sdk/config.ts';
 import { ConfigError } from '../sdk/errors.ts';
-import { checkConfig, configOf, parseConfig } from '../sdk/parse-config.ts';
+import { configOf, parseConfig } from '../sdk/parse-config.ts';
 import { findPlugin, type Plugin, type Predicate, type Transform } from '../sdk/plugin.ts';
+import { type ConfigPart, type ConfigReview, reviewConfig } from '../sdk/review-config.ts';
 
 /** Transforms, and predicates, of one connector. Validation does work for each. */
 const ALIASES_MAX = 100;
@@ -16,20 +17,10 @@ export interface ChainStep {
   readonly apply: Transform;
 }
 
-/**
- * Validates `transforms`, `predicates` and the settings below them. `fields` has the full name of each setting that the
- * chosen plugins have.
- */
-export function checkChain(
-  raw: RawConfig,
-  plugins: readonly Plugin[],
-): { readonly fields: ConfigSchema; readonly problems: ConfigProblems } {
+/** Returns the parts of a configuration that `transforms` and `predicates` name. */
+export function chainParts(raw: RawConfig, plugins: readonly Plugin[]): ConfigPart[] {
   const { transforms = [], predicates = [] } = parseConfig(LISTS, raw).values;
-  const fields: Record<string, ConfigField<unknown>> = { ...LISTS };
-  const problems: Record<string, string> = {};
-  const add = (prefix: string, group: string, schema: ConfigSchema): void => {
-    for (const [name, setting] of Object.entries(schema)) fields[prefix + name] = { ...setting, group };
-  };
+  const parts: ConfigPart[] = [{ plugin: { config: LISTS } }];
   const entries = [
     ...transforms.map((alias) => ({
       prefix: `transforms.${alias}.`,
@@ -47,14 +38,20 @@ export function checkChain(
       findPlugin(plugins, [type], name)
         ? undefined
         : `This worker has no ${type} of that name. \`moldau connect plugins\` lists them.`;
-    add(prefix, group, { type: field.string({ doc: `Name of the ${type}.`, check }) });
-    if (type === 'transformation') add(prefix, group, conditionFields(predicates));
+    const config = {
+      type: field.string({ doc: `Name of the ${type}.`, check }),
+      ...(type === 'transformation' && conditionFields(predicates)),
+    };
     const plugin = findPlugin(plugins, [type], raw[`${prefix}type`]?.trim() ?? '');
-    if (plugin === undefined) continue;
-    add(prefix, group, plugin.config);
-    Object.assign(problems, checkConfig(plugin, raw, prefix).problems);
+    parts.push({ plugin: { config }, prefix, group });
+    if (plugin !== undefined) parts.push({ plugin, prefix, group });
   }
-  return { fields, problems: { ...parseConfig(fields, raw).problems, ...problems } };
+  return parts;
+}
+
+/** Validates `transforms`, `predicates` and the settings below them. */
+export function checkChain(raw: RawConfig, plugins: readonly Plugin[]): ConfigReview {
+  return reviewConfig(chainParts(raw, plugins), raw);
 }
 
 /** Creates the transforms of a connector, in their order. Throws `ConfigError`. */

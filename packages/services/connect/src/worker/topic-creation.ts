@@ -3,10 +3,11 @@ import type { NewTopicSpec } from '@moldau/client';
 import { type ConfigField, field, type RawConfig } from '../sdk/config.ts';
 import { configOf } from '../sdk/parse-config.ts';
 import { compilePattern } from '../sdk/pattern.ts';
+import type { ConfigPart } from '../sdk/review-config.ts';
 import { checkPattern, countField } from './connector-settings.ts';
 
 /** Returns the settings of one rule, without their prefix. All other names below it are settings of the topic. */
-export function ruleFields(name: string): {
+function ruleFields(name: string): {
   include: ConfigField<readonly string[]>;
   exclude: ConfigField<readonly string[]>;
   partitions: ConfigField<number>;
@@ -21,6 +22,12 @@ export function ruleFields(name: string): {
     partitions: countField(group, `Number of partitions; ${otherwise}`),
     'replication.factor': countField(group, `Number of replicas; ${otherwise}`),
   };
+}
+
+/** Returns the part of a configuration that a rule is. */
+export function rulePart(name: string): ConfigPart {
+  const others = field.family(field.string({ doc: 'A setting of the topic.', default: '' }));
+  return { plugin: { config: { '*': others, ...ruleFields(name) } }, prefix: `topic.creation.${name}.` };
 }
 
 /** Returns how to create a topic. */

@@ -1,14 +1,15 @@
 /** Validates the whole configuration of a connector: the worker's settings, the plugin's, converters and transforms. */
-import type { ConfigField, ConfigProblems, ConfigSchema, RawConfig } from '../sdk/config.ts';
+import type { ConfigProblems, ConfigSchema, RawConfig } from '../sdk/config.ts';
 import type { Connector } from '../sdk/connector.ts';
-import { type Configurable, checkConfig, configOf, parseConfig } from '../sdk/parse-config.ts';
+import { configOf, parseConfig } from '../sdk/parse-config.ts';
 import { findPlugin, type Plugin } from '../sdk/plugin.ts';
+import { type ConfigPart, type ConfigReview, reviewConfig } from '../sdk/review-config.ts';
 import type { ConnectorPlan } from '../storage/connector-record.ts';
-import { checkChain } from '../transforms/chain.ts';
+import { chainParts } from '../transforms/chain.ts';
 import { resolveConfig } from './config-providers.ts';
 import { COMMON_FIELDS, SINK_FIELDS, SOURCE_FIELDS } from './connector-settings.ts';
 import { passwordsOf, secretRedactor } from './secrets.ts';
-import { ruleFields } from './topic-creation.ts';
+import { rulePart } from './topic-creation.ts';
 import type { ConfigProviders } from './worker-options.ts';
 
 /** A configuration is stored in one record. */
@@ -35,6 +36,9 @@ export interface Validation {
   /** Every setting that applies, by its full name. */
   readonly fields: ConfigSchema;
   readonly problems: ConfigProblems;
+  readonly warnings: ConfigProblems;
+  /** The names among the problems without which a stored connector runs. */
+  readonly dispensable: readonly string[];
   /** The configuration with the worker's defaults. */
   readonly unresolved: RawConfig;
   /** The configuration with the values of providers too. */
@@ -48,6 +52,19 @@ export function findConnector(plugins: readonly Plugin[], config: RawConfig): Co
   return findPlugin(plugins, ['source', 'sink'], config['connector.class']?.trim() ?? '');
 }
 
+/** Validates a stored configuration. What an earlier version accepted and ignored is left out, with a warning. */
+export async function validateStored(raw: RawConfig, parts: ValidationParts): Promise<Validation> {
+  const whole = await validate(raw, parts);
+  const dropped = new Set(whole.dispensable.filter((name) => name in raw || name in parts.connectorDefaults));
+  if (dropped.size === 0) return whole;
+  const without = (config: RawConfig): RawConfig =>
+    Object.fromEntries(Object.entries(config).filter(([name]) => !dropped.has(name)));
+  const rest = await validateStored(without(raw), { ...parts, connectorDefaults: without(parts.connectorDefaults) });
+  const warnings = [...dropped].map((name) => [name, `The connector runs without it. ${whole.problems[name]}`]);
+  return { ...rest, warnings: { ...Object.fromEntries(warnings), ...rest.warnings } };
+}
+
+/** Validates a new or changed configuration. */
 export async function validate(raw: RawConfig, parts: ValidationParts): Promise<Validation> {
   const provided = await resolveConfig(withDefaults(raw, parts.connectorDefaults), parts.configProviders);
   const connector = findConnector(parts.plugins, provided.config);
@@ -60,14 +77,21 @@ export async function validate(raw: RawConfig, parts: ValidationParts): Promise<
       name in defaults && !(name in raw) ? text : (provided.config[name] ?? text),
     ]),
   );
-  const { fields, problems } = check(connector, resolved, parts);
-  if (Buffer.byteLength(JSON.stringify(raw)) > CONFIG_BYTES_MAX)
-    problems.set('name', `The configuration has more than ${CONFIG_BYTES_MAX} bytes.`);
+  const review = reviewConfig(partsOf(connector, resolved, parts.plugins), resolved);
+  const { fields, dispensable } = review;
   const secrets = [...provided.secrets, ...passwordsOf(fields, resolved)];
   const hide = secretRedactor(secrets);
-  const all = [...[...problems].map(([name, problem]) => [name, hide(problem)]), ...Object.entries(provided.problems)];
-  const plan = connector && all.length === 0 ? { config: raw, ...planOf(connector, resolved) } : undefined;
-  return { fields, problems: Object.fromEntries(all), unresolved, resolved, secrets, plan };
+  const hidden = (texts: Iterable<readonly [string, string]>): ConfigProblems =>
+    Object.fromEntries([...texts].map(([name, text]) => [name, hide(text)]));
+  const found = problemsOf(review, connector, resolved, parts);
+  if (Buffer.byteLength(JSON.stringify(raw)) > CONFIG_BYTES_MAX)
+    found.set('name', `The configuration has more than ${CONFIG_BYTES_MAX} bytes.`);
+  const problems = { ...hidden(found), ...provided.problems };
+  // The worker's defaults serve connectors of all kinds, so one connector need not know them.
+  const warnings = hidden(Object.entries(review.warnings).filter(([name]) => name in raw || name in fields));
+  const isValid = connector !== undefined && Object.keys(problems).length === 0;
+  const plan = isValid ? { config: raw, ...planOf(connector, resolved) } : undefined;
+  return { fields, problems, warnings, dispensable, unresolved, resolved, secrets, plan };
 }
 
 /** Adds the worker's defaults. A connector that names its own converter gets no settings of the worker's converter. */
@@ -77,37 +101,40 @@ function withDefaults(raw: RawConfig, defaults: RawConfig): RawConfig {
   return { ...Object.fromEntries(kept), ...raw };
 }
 
-function check(
+/** Returns the parts that share the configuration of a connector. */
+function partsOf(connector: Connector | undefined, config: RawConfig, plugins: readonly Plugin[]): ConfigPart[] {
+  const common = parseConfig(COMMON_FIELDS, config).values;
+  const parts: ConfigPart[] = [{ plugin: { config: COMMON_FIELDS } }];
+  if (connector !== undefined) parts.push({ plugin: connector });
+  for (const name of CONVERTERS) {
+    const plugin = findPlugin(plugins, CONVERTER_TYPES[name], common[name] ?? '');
+    if (plugin !== undefined) parts.push({ plugin, prefix: `${name}.` });
+  }
+  parts.push(...chainParts(config, plugins));
+  if (connector?.type === 'sink') parts.push({ plugin: { config: SINK_FIELDS } });
+  if (connector?.type === 'source') {
+    const groups = parseConfig(SOURCE_FIELDS, config).values['topic.creation.groups'] ?? [];
+    parts.push({ plugin: { config: SOURCE_FIELDS } }, ...['default', ...groups.slice(0, RULES_MAX)].map(rulePart));
+  }
+  return parts;
+}
+
+/** Returns the problems of the parts, and those that concern several parts. */
+function problemsOf(
+  review: ConfigReview,
   connector: Connector | undefined,
   config: RawConfig,
   { plugins, groupId }: ValidationParts,
-): { readonly fields: ConfigSchema; readonly problems: Map<string, string> } {
-  const fields = new Map<string, ConfigField<unknown>>();
-  const problems = new Map<string, string>();
-  const add = (part: Configurable, prefix = ''): void => {
-    for (const [name, field] of Object.entries(part.config)) fields.set(prefix + name, field);
-    for (const [name, problem] of Object.entries(checkConfig(part, config, prefix).problems))
-      problems.set(name, problem);
-  };
-  add({ config: COMMON_FIELDS });
+): Map<string, string> {
+  const problems = new Map(Object.entries(review.problems));
   const common = parseConfig(COMMON_FIELDS, config).values;
   if (connector === undefined) problems.set('connector.class', problems.get('connector.class') ?? UNKNOWN_PLUGIN);
-  else add(connector);
-  for (const name of CONVERTERS) {
-    const converter = findPlugin(plugins, CONVERTER_TYPES[name], common[name] ?? '');
-    if (converter === undefined) problems.set(name, UNKNOWN_PLUGIN);
-    else add(converter, `${name}.`);
-  }
-  const chain = checkChain(config, plugins);
-  for (const [name, field] of Object.entries(chain.fields)) fields.set(name, field);
-  for (const [name, problem] of Object.entries(chain.problems)) problems.set(name, problem);
-
+  for (const name of CONVERTERS)
+    if (!findPlugin(plugins, CONVERTER_TYPES[name], common[name] ?? '')) problems.set(name, UNKNOWN_PLUGIN);
   if (connector?.type === 'source') {
-    add({ config: SOURCE_FIELDS });
     const source = parseConfig(SOURCE_FIELDS, config).values;
     const groups = source['topic.creation.groups'] ?? [];
     if (groups.length > RULES_MAX) problems.set('topic.creation.groups', `At most ${RULES_MAX} rules are allowed.`);
-    else for (const group of ['default', ...groups]) add({ config: ruleFields(group) }, `topic.creation.${group}.`);
     if (
       problems.size === 0 &&
       source['exactly.once.support'] === 'required' &&
@@ -115,7 +142,6 @@ function check(
     )
       problems.set('exactly.once.support', 'The connector cannot deliver exactly once with this configuration.');
   } else if (connector !== undefined) {
-    add({ config: SINK_FIELDS });
     const sink = parseConfig(SINK_FIELDS, config).config;
     if (sink !== undefined && sink.topics.length > 0 === (sink['topics.regex'] !== ''))
       problems.set('topics', 'A sink needs either topics or topics.regex.');
@@ -126,9 +152,9 @@ function check(
   }
   // To ignore one of these would send records elsewhere, or under another login, than the configuration says.
   for (const name of Object.keys(config))
-    if (/^(producer|consumer|admin)\.override\./.test(name) && !fields.has(name))
+    if (/^(producer|consumer|admin)\.override\./.test(name) && !(name in review.fields))
       problems.set(name, 'This setting of the client cannot be overridden.');
-  return { fields: Object.fromEntries(fields), problems };
+  return problems;
 }
 
 function planOf(connector: Connector, config: RawConfig): Omit<ConnectorPlan, 'config'> {

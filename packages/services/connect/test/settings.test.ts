@@ -1,0 +1,79 @@
+import { expect, test } from 'vitest';
+import { configOf, defineSink, field, type RawConfig, reviewSettings, SinkDriver } from '../src/index.ts';
+
+const sink = defineSink({
+  name: 'Store',
+  version: '1',
+  description: '',
+  config: {
+    'table.include.list': field.list({ doc: '', default: [], aliases: ['table.whitelist'] }),
+    size: field.int({ doc: '', default: 5, lenient: true, aliases: ['length'] }),
+    'mask.*.salt.*': field.family(field.int({ doc: '' })),
+  },
+  foreign: {
+    noBearing: [{ names: ['pool.*'], why: 'There is no pool.' }],
+    unsupported: [
+      { names: ['pool.mode'], instead: 'Use a proxy.', harmless: ['none'] },
+      { names: ['row.filter'], instead: 'Use a view.', protects: true },
+    ],
+  },
+  check: ({ size }) => (size === 13 ? { size: 'Unlucky.' } : {}),
+  warnings: ({ size }) => (size > 100 ? { size: 'That is much.' } : {}),
+  open: ({ warn, setGauge }) => ({
+    async put(records) {
+      for (const { key, value } of records) warn(String(key), value === null ? undefined : String(value));
+      setGauge('batch_records', records.length);
+    },
+  }),
+});
+
+const review = (config: RawConfig, isStored = false) =>
+  reviewSettings([sink], { 'connector.class': 'Store', topics: 't', ...config }, { isStored });
+const saying = (name: string, text: string) => ({ [name]: expect.stringContaining(text) });
+
+test('settings: an older spelling and the members of a family reach the plugin', () => {
+  const raw = { 'table.include.list': '', 'table.whitelist': 'a', 'mask.v2.x.salt.a.b': '1', 'mask..salt.a': '2' };
+  expect(configOf(sink, raw)).toEqual({
+    'table.include.list': ['a'],
+    size: 5,
+    'mask.*.salt.*': [{ name: 'mask.v2.x.salt.a.b', parameters: ['v2.x', 'a.b'], value: 1 }],
+  });
+});
+
+test('settings: those without bearing and harmless values pass without a word', async () => {
+  expect(await review({ 'pool.size': '3', 'pool.mode': 'NONE', 'row.filter': '' })).toEqual({
+    problems: {},
+    warnings: {},
+  });
+});
+
+test.each<[string, string, RawConfig]>([
+  ['table.whitelst', 'Did you mean table.whitelist?', {}],
+  ['schemas.enable', 'Did you mean value.converter.schemas.enable?', {}],
+  ['key.converter.schema.enable', 'Did you mean key.converter.schemas.enable?', {}],
+  ['length', 'size is set too', { size: '1' }],
+  ['size', 'That is much.', {}],
+])('settings: %s gets the warning "%s"', async (name, warning, others) => {
+  expect(await review({ [name]: '101', ...others })).toEqual({ problems: {}, warnings: saying(name, warning) });
+});
+
+test.each([
+  ['pool.mode', 'shared', 'Use a proxy.'],
+  ['size', 'big', 'whole number'],
+  ['length', '13', 'Unlucky.'],
+])('settings: %s=%s refuses a new connector, and a stored one runs with a warning', async (name, text, reason) => {
+  expect(await review({ [name]: text })).toEqual({ problems: saying(name, reason), warnings: {} });
+  expect(await review({ [name]: text }, true)).toEqual({ problems: {}, warnings: saying(name, reason) });
+});
+
+test.each(['row.filter', 'mask.a.salt.b'])('settings: a stored connector does not run without %s', async (name) => {
+  expect(Object.keys((await review({ [name]: 'x' }, true)).problems)).toEqual([name]);
+});
+
+test('task warnings: a key replaces or removes its text, and their number is bounded', async () => {
+  await using driver = new SinkDriver(sink, {});
+  await driver.put(['old', 'gone', 'new', null].map((value, index) => ({ topic: 't', key: index % 2, value })));
+  expect([driver.status.warnings, driver.status.gauges.get('batch_records')]).toEqual([['new'], 4]);
+  await driver.put(Array.from({ length: 100 }, (_, key) => ({ topic: 't', key, value: 'x' })));
+  expect(driver.status.warnings.slice(19)).toEqual(['x', expect.stringContaining('more than 20')]);
+});
