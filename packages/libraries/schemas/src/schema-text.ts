@@ -1,7 +1,6 @@
-import { JsonError } from '@moldau/base';
+import { JsonError, quoted } from '@moldau/base';
 import { parseJsonValue } from './data/json-text.ts';
 import type { JsonValue } from './data/json-value.ts';
-import { quoted } from './data/walk.ts';
 import { SchemaError } from './errors.ts';
 
 /** Parses the text of an Avro schema or a JSON Schema. @throws SchemaError */

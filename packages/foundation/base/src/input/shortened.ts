@@ -1,3 +1,5 @@
+import { printable } from '../printable.ts';
+
 /** Characters of a user's text that a message quotes. */
 const QUOTE_LENGTH_MAX = 120;
 
@@ -8,7 +10,7 @@ export function shortened(text: string, lengthMax: number = QUOTE_LENGTH_MAX): s
   return `${text.slice(0, half)}...${text.slice(-half)}`;
 }
 
-/** Returns a user's text in quotes, for a message. */
+/** Returns a user's text for a message: in quotes, short and printable. */
 export function quoted(text: string): string {
-  return JSON.stringify(shortened(text));
+  return printable(JSON.stringify(shortened(text)));
 }

@@ -1,8 +1,8 @@
 /** The rules of "Schema Resolution" in the specification of Avro. */
 
-import { getOrCreate } from '@moldau/base';
+import { getOrCreate, quoted } from '@moldau/base';
 import type { Comparison } from '../comparison.ts';
-import { pathTo, pathToAll, quoted } from '../data/walk.ts';
+import { pathTo, pathToAll } from '../data/walk.ts';
 import { type AvroNamed, type AvroRecord, type AvroType, type AvroUnion, shortName, typeName } from './types.ts';
 
 /** The types that can read each type of a writer, besides itself. */

@@ -1,7 +1,7 @@
-import { unreachable } from '@moldau/base';
+import { quoted, unreachable } from '@moldau/base';
 import { isList, isNumeric, isObject, type JsonValue, own } from '../data/json-value.ts';
 import { asFloat, asInteger, INT32, INT64, type RawValue } from '../data/scalars.ts';
-import { quoted, type Walk } from '../data/walk.ts';
+import type { Walk } from '../data/walk.ts';
 import { type AvroType, typeName } from './types.ts';
 
 /**

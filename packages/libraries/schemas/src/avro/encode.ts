@@ -1,8 +1,7 @@
-import { unreachable } from '@moldau/base';
+import { quoted, unreachable } from '@moldau/base';
 import { isList, isNumeric, isObject, kindOf, own } from '../data/json-value.ts';
 import { asFloat, asInteger, bytesOf, type Form, floatOf, INT32, INT64, integerOf } from '../data/scalars.ts';
 import { Sink } from '../data/sink.ts';
-import { quoted } from '../data/walk.ts';
 import { STEPS_PER_BYTE } from '../limits.ts';
 import { rawOf } from './logical.ts';
 import { type AvroCollection, type AvroRecord, type AvroType, type AvroUnion, jsonKind, typeName } from './types.ts';

@@ -3,9 +3,9 @@
  * the second one the types of the fields. Within the schema itself a name must be defined before its use.
  */
 
-import { withoutComments } from '@moldau/base';
+import { quoted, withoutComments } from '@moldau/base';
 import { isList, isObject, type JsonObject, type JsonValue, kindOf, own } from '../data/json-value.ts';
-import { misfitOf, pathTo, pathToAll, quoted, Walk } from '../data/walk.ts';
+import { misfitOf, pathTo, pathToAll, Walk } from '../data/walk.ts';
 import { SchemaError } from '../errors.ts';
 import { COMPARISON_STEPS_MAX, NAME_LENGTH_MAX } from '../limits.ts';
 import type { SchemaSource } from '../schema.ts';

@@ -1,4 +1,4 @@
-import { printable } from '@moldau/base';
+import { quoted } from '@moldau/base';
 import { MisfitError } from '../errors.ts';
 import { CODING_STEPS_MIN, DECODING_STEPS_MAX, DEPTH_MAX, STEPS_PER_BYTE, VALIDATION_STEPS_MIN } from '../limits.ts';
 import type { Misfit } from '../schema.ts';
@@ -73,11 +73,6 @@ export function misfitOf(check: () => void): Misfit | undefined {
     if (error instanceof MisfitError) return { path: error.path, reason: error.reason };
     throw error;
   }
-}
-
-/** Returns a name of a user for a message: in quotes, printable and short. */
-export function quoted(name: string): string {
-  return printable(JSON.stringify(name.length > NAME_SHOWN_MAX ? `${name.slice(0, NAME_SHOWN_MAX)}…` : name));
 }
 
 /** Returns the path of the names and indexes, as in JSONPath. */

@@ -5,9 +5,10 @@
  * The writer is a list of schemas that all hold. Its `anyOf` and `oneOf` are cases that are compared one by one.
  */
 
+import { quoted } from '@moldau/base';
 import { type Comparison, TooComplexError } from '../comparison.ts';
 import { jsonText } from '../data/json-text.ts';
-import { pathTo, pathToAll, quoted, truncate, Walk } from '../data/walk.ts';
+import { pathTo, pathToAll, truncate, Walk } from '../data/walk.ts';
 import { MisfitError } from '../errors.ts';
 import { DEPTH_MAX } from '../limits.ts';
 import { limitProblems } from './limit-problems.ts';

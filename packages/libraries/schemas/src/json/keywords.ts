@@ -1,8 +1,9 @@
 /** Reads the keywords that constrain values. Unknown keywords, and those of other drafts, are annotations. */
 
+import { quoted } from '@moldau/base';
 import { jsonText } from '../data/json-text.ts';
 import { isList, isNumeric, isObject, type JsonObject, type JsonValue, own } from '../data/json-value.ts';
-import { pathTo, quoted } from '../data/walk.ts';
+import { pathTo } from '../data/walk.ts';
 import { SchemaError } from '../errors.ts';
 import { type Bound, type Draft, type JsonNode, KINDS, NUMBERS } from './node.ts';
 import { type Pattern, patternProblem } from './pattern.ts';

@@ -1,5 +1,4 @@
-import { isMultiple } from '@moldau/base';
-import { quoted } from '../data/walk.ts';
+import { isMultiple, quoted } from '@moldau/base';
 import { type Bound, type JsonNode, KINDS, NUMBERS } from './node.ts';
 import { boundText } from './validate.ts';
 

@@ -3,9 +3,9 @@
  * it, so they can point forward. Nothing is ever fetched from an address.
  */
 
-import { getOrCreate } from '@moldau/base';
+import { getOrCreate, quoted } from '@moldau/base';
 import { isList, isObject, type JsonObject, type JsonValue, kindOf, own } from '../data/json-value.ts';
-import { pathTo, quoted } from '../data/walk.ts';
+import { pathTo } from '../data/walk.ts';
 import { SchemaError } from '../errors.ts';
 import { NAME_LENGTH_MAX } from '../limits.ts';
 import type { SchemaSource } from '../schema.ts';

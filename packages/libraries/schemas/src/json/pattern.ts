@@ -1,6 +1,7 @@
+import { quoted } from '@moldau/base';
 import { type PatternPart, planPattern } from '@moldau/registry-client/patterns';
 import { RE2JS, RE2JSException } from 're2js';
-import { quoted, type Walk } from '../data/walk.ts';
+import type { Walk } from '../data/walk.ts';
 
 /** Characters of a string times instructions of a pattern. The worst pair of this size takes about a second. */
 const MATCH_WORK_MAX = 64 * 1024 * 1024;

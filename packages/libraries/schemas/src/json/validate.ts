@@ -3,10 +3,10 @@
  * generated code cannot be stopped. A failure is a value here, because each branch that does not fit makes one.
  */
 
-import { isMultiple } from '@moldau/base';
+import { isMultiple, quoted } from '@moldau/base';
 import { jsonText } from '../data/json-text.ts';
 import { isList, isNumeric, isObject, type JsonObject, type JsonValue } from '../data/json-value.ts';
-import { pathOf, quoted, type Walk } from '../data/walk.ts';
+import { pathOf, type Walk } from '../data/walk.ts';
 import { DEPTH_MAX } from '../limits.ts';
 import type { Misfit } from '../schema.ts';
 import { type Bound, type JsonNode, kindBit, kindsText, type Resource } from './node.ts';

@@ -1,8 +1,7 @@
 /** The rules of "Updating A Message Type" in Protobuf's language guide. Messages are matched by name, and fields by number. */
 
-import { getOrCreate } from '@moldau/base';
+import { getOrCreate, quoted } from '@moldau/base';
 import type { Comparison } from '../comparison.ts';
-import { quoted } from '../data/walk.ts';
 import { optionWord } from './declarations.ts';
 import type { ProtoFile } from './link.ts';
 import { DELIMITED, nameOf, type ProtoField, type ProtoMessage, type ProtoType, SCALARS } from './types.ts';

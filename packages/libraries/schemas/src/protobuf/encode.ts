@@ -1,8 +1,7 @@
-import { unreachable } from '@moldau/base';
+import { quoted, unreachable } from '@moldau/base';
 import { isList, isObject } from '../data/json-value.ts';
 import { bytesOf, type Form, floatOf, INT32, INT64, integerOf, UINT32, UINT64 } from '../data/scalars.ts';
 import { Sink } from '../data/sink.ts';
-import { quoted } from '../data/walk.ts';
 import { optionWord } from './declarations.ts';
 import { DELIMITED, type ProtoEnum, type ProtoField, type ProtoMessage, type ProtoType } from './types.ts';
 import { fieldsOf, takesNull } from './well-known.ts';

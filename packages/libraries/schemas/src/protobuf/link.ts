@@ -1,6 +1,6 @@
 /** Loads the imports of a file, resolves the names of types, and checks the rules that the grammar does not cover. */
 
-import { quoted } from '../data/walk.ts';
+import { quoted } from '@moldau/base';
 import { SchemaError } from '../errors.ts';
 import { inReference } from '../schema-text.ts';
 import { BUILT_IN_FILES } from './built-in-files.ts';

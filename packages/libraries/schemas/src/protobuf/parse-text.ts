@@ -1,7 +1,6 @@
 /** The grammar of the language specifications of proto2 and proto3. Comments are dropped. */
 
-import { INT32_MAX } from '@moldau/base';
-import { quoted } from '../data/walk.ts';
+import { INT32_MAX, quoted } from '@moldau/base';
 import {
   type Container,
   camelName,

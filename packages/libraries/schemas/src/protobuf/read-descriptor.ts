@@ -1,5 +1,4 @@
-import { base64Decode, MalformedBytesError, utf8Encode } from '@moldau/base';
-import { quoted } from '../data/walk.ts';
+import { base64Decode, MalformedBytesError, quoted, utf8Encode } from '@moldau/base';
 import { MisfitError, SchemaError } from '../errors.ts';
 import {
   type Declaration,

@@ -1,4 +1,4 @@
-import { quoted } from '../data/walk.ts';
+import { quoted } from '@moldau/base';
 import { SchemaError } from '../errors.ts';
 import { NAME_LENGTH_MAX } from '../limits.ts';
 import type { FileDeclaration } from './declarations.ts';

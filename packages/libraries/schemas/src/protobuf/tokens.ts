@@ -1,5 +1,4 @@
-import { concatBytes, lineAndColumn, utf8Encode } from '@moldau/base';
-import { quoted } from '../data/walk.ts';
+import { concatBytes, lineAndColumn, quoted, utf8Encode } from '@moldau/base';
 import { SchemaError } from '../errors.ts';
 import { NAME_LENGTH_MAX } from '../limits.ts';
 
