@@ -10,7 +10,7 @@ export class TooComplexError extends Error {
 
 /** Collects the problems that the comparison of two schemas finds, and bounds its work. */
 export class Comparison {
-  readonly #problems = new Set<string>();
+  #problems = new Set<string>();
   #steps = COMPARISON_STEPS_MAX;
 
   /** Runs a comparison, and returns its problems. Schemas that cannot be compared are not compatible. */
@@ -23,6 +23,18 @@ export class Comparison {
       comparison.report('$', 'The schemas are too complex to compare. Simplify them, or use the level NONE.');
     }
     return [...comparison.#problems];
+  }
+
+  /** Whether a part of the comparison finds no problem. Its problems are not reported. */
+  passes(compare: () => void): boolean {
+    const reported = this.#problems;
+    this.#problems = new Set();
+    try {
+      compare();
+      return this.#problems.size === 0;
+    } finally {
+      this.#problems = reported;
+    }
   }
 
   report(path: string, problem: string): void {

@@ -10,5 +10,14 @@ export { incompatibilities, parseSchema } from './parse-schema.ts';
 export { ProtobufSchema } from './protobuf/protobuf-schema.ts';
 export type { ProtoField, ProtoMessage, ProtoType } from './protobuf/types.ts';
 export { fetchSource, resolveSource, type SchemaFinder, type SchemaKey } from './resolve-source.ts';
-export type { MessageName, Misfit, ReferencedText, Schema, SchemaSource } from './schema.ts';
+export type {
+  CompatibilityPolicy,
+  MessageName,
+  Misfit,
+  ReferencedText,
+  Schema,
+  SchemaForms,
+  SchemaSource,
+  ValidationOptions,
+} from './schema.ts';
 export { SchemaCache } from './schema-cache.ts';

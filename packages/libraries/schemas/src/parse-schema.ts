@@ -9,7 +9,7 @@ import { REFERENCES_MAX, SCHEMA_LENGTH_MAX } from './limits.ts';
 import { compareProtobuf } from './protobuf/compatibility.ts';
 import { ProtobufSchema } from './protobuf/protobuf-schema.ts';
 import { sourceCharacters } from './resolve-source.ts';
-import type { ReferencedText, Schema, SchemaSource } from './schema.ts';
+import type { CompatibilityPolicy, ReferencedText, Schema, SchemaSource } from './schema.ts';
 
 /** Parses and checks a schema. @throws SchemaError */
 export function parseSchema(given: SchemaSource): Schema {
@@ -17,7 +17,7 @@ export function parseSchema(given: SchemaSource): Schema {
   for (const reference of given.references ?? []) {
     if (!references.has(reference.name)) references.set(reference.name, reference);
   }
-  const source = { ...given, references: [...references.values()] };
+  const source = { ...given, text: given.text, references: [...references.values()] };
   checkSize(source);
   if (source.text.trim() === '') throw new SchemaError('The schema is empty.');
   switch (source.type) {
@@ -43,12 +43,20 @@ function checkSize({ text, references = [] }: SchemaSource): void {
  * Returns why a program with the schema `reader` cannot read all data written with `writer`: one sentence for each
  * cause, with its path. The list is empty if it can. BACKWARD has the new schema as reader, FORWARD as writer.
  */
-export function incompatibilities({ reader, writer }: { readonly reader: Schema; readonly writer: Schema }): string[] {
+export function incompatibilities({
+  reader,
+  writer,
+  policy = 'STRICT',
+}: {
+  readonly reader: Schema;
+  readonly writer: Schema;
+  readonly policy?: CompatibilityPolicy | undefined;
+}): string[] {
   return Comparison.run((comparison) => {
     if (reader instanceof AvroSchema && writer instanceof AvroSchema)
       compareAvro({ reader: reader.root, writer: writer.root }, comparison);
     else if (reader instanceof JsonSchema && writer instanceof JsonSchema)
-      compareJson({ reader: reader.root, writer: writer.root }, comparison);
+      compareJson({ reader: reader.root, writer: writer.root }, comparison, policy);
     else if (reader instanceof ProtobufSchema && writer instanceof ProtobufSchema)
       compareProtobuf({ reader: reader.file, writer: writer.file }, comparison);
     else comparison.report('$', `The writer has the schema type ${writer.type}, but the reader ${reader.type}.`);

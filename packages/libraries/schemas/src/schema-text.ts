@@ -1,12 +1,12 @@
-import { JsonError, quoted } from '@moldau/base';
+import { JsonError, type JsonNumbers, quoted } from '@moldau/base';
 import { parseJsonValue } from './data/json-text.ts';
 import type { JsonValue } from './data/json-value.ts';
 import { SchemaError } from './errors.ts';
 
 /** Parses the text of an Avro schema or a JSON Schema. @throws SchemaError */
-export function schemaJson(text: string): JsonValue {
+export function schemaJson(text: string, numbers?: JsonNumbers<number | bigint>): JsonValue {
   try {
-    return parseJsonValue(text);
+    return parseJsonValue(text, numbers);
   } catch (error) {
     throw error instanceof JsonError ? new SchemaError(`The schema is ${error.message}.`) : error;
   }

@@ -292,3 +292,69 @@ describe('avro compatibility', () => {
     expect(found).toEqual(['$: The writer has the schema type JSON, but the reader AVRO.']);
   });
 });
+
+describe("avro as in Confluent's registry", () => {
+  const ENUM = { type: 'enum', name: 'E', symbols: ['A'] };
+  const parse = (text: string): Schema => parseSchema({ type: 'AVRO', text });
+  const field = (text: string): string => `{"type":"record","name":"R","fields":[{"name":"f",${text}}]}`;
+
+  test.each([
+    ['"type":"double","default":0.0', '"type":"double","default":0.0', '"type":"double","default":0'],
+    ['"type":"float","default":"1"', '"type":"float","default":1.0', '"type":"float","default":"1"'],
+    ['"type":"int","x":[1.50,1e7,2]', '"type":"int","x":[1.5,1.0E7,2]', '"type":"int","x":[1.5,10000000,2]'],
+    ['"type":{"type":"int","doc":"d"}', '"type":"int"', '"type":{"type":"int","doc":"d"}'],
+    ['"type":"int", /* why */ "doc":1', '"type":"int"', '"type":"int"'],
+  ])('%s is stored as %s, and is also found as %s', (source, text, former) => {
+    const forms = parse(field(source)).forms(false);
+    expect(forms).toMatchObject({ text: field(text), former: field(former) });
+    for (const one of [forms.text, forms.former]) expect(parse(one).forms(false).key).toBe(forms.key);
+    expect(parse(field('"type":"int","doc":"other"')).forms(false).key).not.toBe(forms.key);
+  });
+
+  test('a type can be used before its definition, be defined twice alike, or come from a reference', () => {
+    const text = JSON.stringify(record('R', { a: ENUM, b: 'E' }));
+    expect(avro(record('R', { a: 'E', b: ENUM })).text).toBe(text);
+    expect(avro(record('R', { a: ENUM, b: { ...ENUM, doc: 'again' } })).text).toBe(text);
+    expect(() => avro(record('R', { a: ENUM, b: { ...ENUM, symbols: ['B'] } }))).toThrow('defined twice');
+    const referring = avro(record('R', { a: 'E', b: 'E' }), { E: ENUM });
+    expect(referring.resolved()).toBe(text);
+    expect(referring.forms(false).key).toBe(parse(text).forms(false).key);
+    expect(['a', 'c'].map((name) => referring.hasTopLevelField(name))).toEqual([true, false]);
+  });
+
+  test.each([100, 5000])('a chain of %i later definitions has no text that could be read again', (length) => {
+    const chain = Array.from({ length }, (_item, index) => record(`R${index}`, { next: `R${(index + 1) % length}` }));
+    expect(() => avro(chain).forms(false)).toThrow('more than 200 levels');
+  });
+
+  test.each([
+    ['bytes', 'abcd', '0861626364'],
+    [logical('bytes', 'decimal', { precision: 9, scale: 2 }), '09', '043039'],
+    [{ type: 'fixed', name: 'F', size: 1 }, 'ÿ', 'ff'],
+    [['null', 'bytes'], { bytes: 'abcd' }, '020861626364'],
+    [['null', { type: 'map', values: { type: 'map', values: 'int' } }], { map: {} }, '0200'],
+    [logical('int', 'date'), 1, '02'],
+  ])("%j reads %j in Avro's own JSON", (type, a, bytes) => {
+    expect(hexOf(avro(withField({ type })).encodeStandard({ a }))).toBe(bytes);
+  });
+
+  test("Avro's own JSON has no wide characters in bytes, and names the branch of a union", () => {
+    expect(() => avro('bytes').encodeStandard('€')).toThrow('up to U+00FF');
+    expect(() => avro(['bytes', 'string']).encodeStandard('a')).toThrow('one of the names "bytes", "string"');
+  });
+
+  test('a field cannot read both its name and its alias', () => {
+    const [reader, writer] = [
+      avro(withField({ type: 'int', aliases: ['b'] })),
+      avro(record('R', { a: 'int', b: 'string' })),
+    ];
+    expect(incompatibilities({ reader, writer })).toEqual([expect.stringContaining('both "a" and "b"')]);
+  });
+
+  test('a union reads a record with any branch that fits, also within itself', () => {
+    const reader = avro([record('x.R', { a: 'string' }), record('y.R', { a: 'int', next: ['null', 'x.R', 'y.R'] })]);
+    const found = (a: string) => incompatibilities({ reader, writer: avro(record('R', { a, next: ['null', 'R'] })) });
+    expect(found('int')).toEqual([]);
+    expect(found('boolean')).toEqual([expect.stringContaining('$.a: ')]);
+  });
+});

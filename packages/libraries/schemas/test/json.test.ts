@@ -281,6 +281,13 @@ describe('json schema compatibility', () => {
     [{ items: TEXT }, { items: INTEGER }, ['$[*]: ']],
     [{ anyOf: [TEXT] }, { anyOf: [TEXT, { type: 'null' }] }, ['allows null, but no branch']],
     [list(INTEGER), list(TEXT), ['$.next.value: ', '$.value: ']],
+    [{ oneOf: [INTEGER, { type: 'number' }] }, { anyOf: [INTEGER, { type: 'number' }] }, ['several branches']],
+    [{ oneOf: [open({ a: TEXT }), open({})] }, { anyOf: [open({ a: TEXT }), open({})] }, ['several branches']],
+    [{ oneOf: [TEXT, tagged('a'), tagged('b')] }, { anyOf: [TEXT, tagged('a'), tagged('b')] }, []],
+    [{ not: INTEGER }, { not: { type: 'number' } }, []],
+    [{ not: { const: 'a' } }, { ...TEXT, minLength: 2 }, []],
+    [{ not: { type: 'number' } }, { not: INTEGER }, ['with "not"']],
+    [{ not: open({}) }, { not: open({ a: { default: 1 } }, { required: ['a'] }) }, ['with "not"']],
   ])('reader %j, writer %j', (reader, writer, expected) => {
     const found = incompatibilities({ reader: json(reader), writer: json(writer) });
     expect(found).toEqual(expected.map((text) => expect.stringContaining(text)));
@@ -289,5 +296,92 @@ describe('json schema compatibility', () => {
   test('a change behind a reference counts', () => {
     const [reader, writer] = [json({ $ref: 'a' }, { a: TEXT }), json({ $ref: 'a' }, { a: INTEGER })];
     expect(incompatibilities({ reader, writer })).toHaveLength(1);
+  });
+});
+
+describe("json schema as in Confluent's registry", () => {
+  const stored = (schema: object): Schema =>
+    parseSchema({ type: 'JSON', text: JSON.stringify(schema), isRegistered: true });
+
+  test('the stored text has the numbers of Java, and the former text still has the same key', () => {
+    const forms = (text: string) => parseSchema({ type: 'JSON', text }).forms(false);
+    const { text, former, key } = forms(
+      '\ufeff{"x": [1.50, 1e2, 0.0000001, -0.0, 12e-1, {"2": 1, "1": []}, "\\u001f"]}',
+    );
+    expect(text).toBe('{"x":[1.50,1E+2,1E-7,0.0,1.2,{"2":1,"1":[]},"\\u001F"]}');
+    expect(former).toBe('{"x":[1.5,100,1e-7,0,1.2,{"1":[],"2":1},"\\u001f"]}');
+    expect([forms(text).key, forms(former).key]).toEqual([key, key]);
+  });
+
+  test.each([
+    [{ pattern: '^(?i)abc$' }, 'ABC', 'x'],
+    [{ ...TEXT, definitions: { X: { $ref: '#/definitions/Y' }, Z: { type: 'text' }, note: 1 } }, 'a', 1],
+    [{ $ref: '#/$defs/a', definitions: { a: TEXT } }, 'a', 1],
+    [{ oneOf: ['date', 'date-time'].map((format) => ({ ...TEXT, format })) }, '2026-01-31', 'soon'],
+  ])('%j accepts %j but not %j', (schema, good, bad) => {
+    expect(misfit(json(schema), good)).toBeUndefined();
+    expect(misfit(json(schema), bad)).toBeDefined();
+    expect(json(schema).gaps).toEqual([]);
+  });
+
+  test.each(['^a++a', '(?>a|ab)c', '(?x) a'])(
+    'the pattern %s is registered, and named as one that cannot run',
+    (pattern) => {
+      expect(json({ pattern }).gaps).toEqual([expect.stringContaining('cannot be checked')]);
+      expect(misfit(json({ pattern }), 'aa')?.reason).toContain('cannot be checked');
+    },
+  );
+
+  test.each([
+    [{ anyOf: [] }, false],
+    [{ allOf: [] }, true],
+    [{ type: [] }, false],
+    [{ minLength: -1 }, true],
+    [{ required: true, maxLength: 0 }, false],
+    [{ $ref: '#/definitions/a', definitions: { a: { items: 1 } } }, true],
+    [{ $ref: 'elsewhere.json' }, false],
+  ])('%j is read only if it is stored, and its flaw is named', (schema, acceptsText) => {
+    expect(stored(schema).gaps).toHaveLength(1);
+    expect(() => json(schema)).toThrow(stored(schema).gaps[0]);
+    expect(misfit(stored(schema), 'a') === undefined).toBe(acceptsText);
+    expect(incompatibilities({ reader: json({}), writer: stored(schema) })).toEqual([]);
+  });
+
+  test.each([
+    ['date', '2024-02-29', '2023-02-29'],
+    ['time', '10:00:00.123+01:00', '10:00:00'],
+    ['date-time', '2024-02-29T10:00:00Z', '2024-02-29 10:00:00Z'],
+    ['email', '"a b"@b.com', 'a..b@b.com'],
+    ['hostname', 'é.de', 'a_b'],
+    ['ipv4', '1.2.3.4', '01.2.3.4'],
+    ['ipv6', '::ffff:1.2.3.4', '1::2::3'],
+    ['uri', 'a:b', '/a'],
+    ['uri-reference', '/a', '#a#b'],
+    ['uri-template', 'a/{b}', 'a/{b'],
+    ['json-pointer', '/a~0', '/~2'],
+    ['relative-json-pointer', '0#', '01'],
+    ['regex', 'a', '('],
+  ])('the format %s is checked on request, up to draft 7', (format, good, bad) => {
+    const checked = (schema: Schema, value: string) =>
+      schema.validate(json(true).encode(value), undefined, { checksFormats: true });
+    const schema = json({ format });
+    expect(checked(schema, bad)?.reason).toBe(`The string does not have the format "${format}".`);
+    expect(checked(schema, good) ?? misfit(schema, bad) ?? checked(modern({ format }), bad)).toBeUndefined();
+    for (const length of [60, 200_000])
+      expect(() => schema.encodeStandard(`${'a'.repeat(length)}{(@`)).toThrow('format');
+  });
+
+  test.each([
+    [open({ a: TEXT }), open({}), true],
+    [closed({}), closed({ a: TEXT }), true],
+    [closed({}), open({}), true],
+    [open({}, { additionalProperties: TEXT }), open({}), true],
+    [open({ a: TEXT }, { required: ['a'] }), open({}), false],
+    [open({ a: TEXT }), open({ a: true }), false],
+    [open({ a: TEXT }), open({}, { additionalProperties: INTEGER }), false],
+  ])('with the policy LENIENT, %j reads %j: %s', (reader, writer, reads) => {
+    const pair = { reader: json(reader), writer: json(writer) };
+    expect(incompatibilities(pair)).not.toEqual([]);
+    expect(incompatibilities({ ...pair, policy: 'LENIENT' }).length === 0).toBe(reads);
   });
 });

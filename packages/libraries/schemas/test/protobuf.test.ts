@@ -260,6 +260,10 @@ describe('protobuf compatibility', () => {
     ['', 'message B {}', ['A.B: The writer has this message']],
     ['oneof o { int32 a = 1; int32 b = 2; }', 'int32 a = 1; int32 b = 2;', ['can set both "a" and "b"']],
     ['oneof o { int32 a = 1; }', 'oneof o { int32 a = 1; int32 b = 2; }', ['would look unset']],
+    ['oneof o { int32 a = 1; } int32 b = 2;', 'oneof o { int32 a = 1; int32 b = 2; }', ['would look unset']],
+    ['oneof renamed { int32 a = 1; }', 'oneof o { int32 a = 1; int32 b = 2; }', ['would look unset']],
+    ['oneof renamed { int32 a = 1; int32 b = 2; }', 'oneof o { int32 a = 1; int32 b = 2; }', []],
+    ['', 'oneof o { int32 a = 1; int32 b = 2; }', []],
   ])('reader { %s }, writer { %s }', (reader, writer, expected) => {
     const found = incompatibilities({
       reader: proto3(`message A { ${reader} }`),

@@ -35,7 +35,7 @@ test('schema cache: callers share one load, which follows references that form a
 });
 
 test('schema cache: an invalid schema is kept, and an outage is not', async () => {
-  const { cache, calls, state } = registry('{"type":1}', String);
+  const { cache, calls, state } = registry('{"type":', String);
   state.isDown = true;
   await expect(cache.get('guid')).rejects.toThrow(RegistryError);
   state.isDown = false;

@@ -1,10 +1,11 @@
+import { WRITTEN_NUMBERS } from '../data/json-text.ts';
 import type { JsonValue } from '../data/json-value.ts';
 import type { RawValue } from '../data/scalars.ts';
 import { misfitOf } from '../data/walk.ts';
-import type { MessageName, Misfit, Schema, SchemaSource } from '../schema.ts';
+import type { MessageName, Misfit, Schema, SchemaForms, SchemaSource } from '../schema.ts';
 import { decodeAvro } from './decode.ts';
 import { encodeAvro } from './encode.ts';
-import { parseAvro } from './parse.ts';
+import { type ParsedAvro, parseAvro } from './parse.ts';
 import { printAvro } from './print.ts';
 import { avroSample } from './sample.ts';
 import type { AvroType } from './types.ts';
@@ -12,17 +13,35 @@ import type { AvroType } from './types.ts';
 /** A parsed Avro schema. */
 export class AvroSchema implements Schema {
   readonly type = 'AVRO';
-  readonly text: string;
-  readonly normalized: string;
+  readonly gaps: readonly string[] = [];
   readonly messages: readonly MessageName[] = [];
   readonly root: AvroType;
+  readonly #source: SchemaSource;
+  readonly #parsed: ParsedAvro;
 
   /** @throws SchemaError */
   constructor(source: SchemaSource) {
-    const parsed = parseAvro(source);
-    this.root = parsed.root;
-    this.text = printAvro(parsed, 'given');
-    this.normalized = printAvro(parsed, 'sorted');
+    this.#source = source;
+    this.#parsed = parseAvro(source);
+    this.root = this.#parsed.root;
+  }
+
+  get text(): string {
+    return this.#print('stored', 'given');
+  }
+
+  get normalized(): string {
+    return this.#print('stored', 'sorted');
+  }
+
+  forms(normalize: boolean): SchemaForms {
+    const order = normalize ? 'sorted' : 'given';
+    const former = printAvro(this.#parsed, 'former', order);
+    return { text: this.#print('stored', order), former, key: printAvro(this.#parsed, 'key', 'sorted') };
+  }
+
+  hasTopLevelField(name: string): boolean {
+    return this.root.kind === 'record' && this.root.fieldsByName.has(name);
   }
 
   recordName(): string | undefined {
@@ -42,6 +61,10 @@ export class AvroSchema implements Schema {
     return encodeAvro(this.root, value, 'json');
   }
 
+  encodeStandard(value: unknown): Uint8Array {
+    return encodeAvro(this.root, value, 'standard');
+  }
+
   /** The reverse of `decodeRaw`. */
   encodeRaw(value: RawValue): Uint8Array {
     return encodeAvro(this.root, value, 'raw');
@@ -57,5 +80,13 @@ export class AvroSchema implements Schema {
 
   serialized(): string {
     return this.text;
+  }
+
+  resolved(): string {
+    return this.#print('resolved', 'given');
+  }
+
+  #print(purpose: 'stored' | 'resolved', order: 'given' | 'sorted'): string {
+    return printAvro(parseAvro(this.#source, WRITTEN_NUMBERS), purpose, order);
   }
 }

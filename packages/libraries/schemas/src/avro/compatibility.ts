@@ -1,8 +1,9 @@
 /** The rules of "Schema Resolution" in the specification of Avro. */
 
 import { getOrCreate, quoted } from '@moldau/base';
-import type { Comparison } from '../comparison.ts';
+import { type Comparison, TooComplexError } from '../comparison.ts';
 import { pathTo, pathToAll } from '../data/walk.ts';
+import { DEPTH_MAX } from '../limits.ts';
 import { type AvroNamed, type AvroRecord, type AvroType, type AvroUnion, shortName, typeName } from './types.ts';
 
 /** The types that can read each type of a writer, besides itself. */
@@ -20,8 +21,12 @@ interface Pair<T = AvroType> {
   readonly path: string;
 }
 
+/** The branches of unions that are being tried. Within their own trial they count as fitting, which ends cycles. */
+type Trials = readonly Omit<Pair, 'path'>[];
+
 /** Reports what keeps a reader from reading the data of a writer. Each pair of named types is compared once. */
-export function compareAvro(types: Omit<Pair, 'path'>, comparison: Comparison): void {
+export function compareAvro(types: Omit<Pair, 'path'>, comparison: Comparison, trials: Trials = []): void {
+  if (trials.length > DEPTH_MAX) throw new TooComplexError('a comparison has too many levels');
   const compared = new Map<AvroType, Set<AvroType>>();
   const pairs: Pair[] = [{ ...types, path: '$' }];
   for (const pair of pairs) {
@@ -32,19 +37,19 @@ export function compareAvro(types: Omit<Pair, 'path'>, comparison: Comparison): 
       if (writers.has(writer)) continue;
       writers.add(writer);
     }
-    for (const part of compare(pair, comparison)) pairs.push(part);
+    for (const part of compare(pair, comparison, trials)) pairs.push(part);
   }
 }
 
 /** Reports the problems of one level, and returns the pairs within it. */
-function compare({ reader, writer, path }: Pair, comparison: Comparison): Pair[] {
+function compare({ reader, writer, path }: Pair, comparison: Comparison, trials: Trials): Pair[] {
   const report = (problem: string): Pair[] => {
     comparison.report(path, problem);
     return [];
   };
   if (writer.kind === 'union') return writer.branches.map((branch) => ({ reader, writer: branch, path }));
   if (reader.kind === 'union') {
-    const branch = branchFor(reader, writer, comparison);
+    const branch = branchFor(reader, writer, comparison, trials);
     if (branch !== undefined) return [{ reader: branch, writer, path }];
     return report(`The writer can write ${describeType(writer)}, but the union of the reader has no branch for it.`);
   }
@@ -76,9 +81,14 @@ function compare({ reader, writer, path }: Pair, comparison: Comparison): Pair[]
 function fieldPairs({ reader, writer, path }: Pair<AvroRecord>, comparison: Comparison): Pair[] {
   return reader.fields.flatMap((field) => {
     comparison.spend(1 + field.aliases.length);
-    const name = [field.name, ...field.aliases].find((one) => writer.fieldsByName.has(one));
+    const [name, other] = [...new Set([field.name, ...field.aliases])].filter((one) => writer.fieldsByName.has(one));
     const written = name === undefined ? undefined : writer.fieldsByName.get(name);
     const place = pathTo(path, field.name);
+    if (name !== undefined && other !== undefined)
+      comparison.report(
+        place,
+        `The writer has both ${quoted(name)} and ${quoted(other)} for this field. Remove the alias.`,
+      );
     if (written !== undefined) return { reader: field.type, writer: written.type, path: place };
     if (field.default === undefined)
       comparison.report(place, 'The writer lacks this field, and the reader has no default for it. Add a default.');
@@ -86,9 +96,19 @@ function fieldPairs({ reader, writer, path }: Pair<AvroRecord>, comparison: Comp
   });
 }
 
-function branchFor({ branches, indexes }: AvroUnion, writer: AvroType, comparison: Comparison): AvroType | undefined {
+function branchFor(
+  { branches, indexes }: AvroUnion,
+  writer: AvroType,
+  comparison: Comparison,
+  trials: Trials,
+): AvroType | undefined {
   const same = branches[indexes.get(typeName(writer)) ?? -1];
-  return same?.kind === writer.kind ? same : branches.find((branch) => matches(branch, writer, comparison));
+  if (same?.kind === writer.kind) return same;
+  const matching = branches.filter((branch) => matches(branch, writer, comparison));
+  const fits = (reader: AvroType): boolean =>
+    trials.some((trial) => trial.reader === reader && trial.writer === writer) ||
+    comparison.passes(() => compareAvro({ reader, writer }, comparison, [...trials, { reader, writer }]));
+  return (matching.length > 1 && matching.find(fits)) || matching[0];
 }
 
 function matches(reader: AvroType, writer: AvroType, comparison: Comparison): boolean {

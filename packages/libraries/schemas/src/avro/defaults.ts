@@ -1,6 +1,6 @@
 import { quoted, unreachable } from '@moldau/base';
 import { isList, isNumeric, isObject, type JsonValue, own } from '../data/json-value.ts';
-import { asFloat, asInteger, INT32, INT64, type RawValue } from '../data/scalars.ts';
+import { asFloat, asInteger, characterBytes, INT32, INT64, type RawValue } from '../data/scalars.ts';
 import type { Walk } from '../data/walk.ts';
 import { type AvroType, typeName } from './types.ts';
 
@@ -34,10 +34,9 @@ function defaultIfFits(type: AvroType, json: JsonValue, walk: Walk): RawValue | 
       return typeof json === 'string' && type.indexes.has(json) ? json : undefined;
     case 'bytes':
     case 'fixed':
-      // Each character stands for one byte.
       if (typeof json !== 'string' || (type.kind === 'fixed' && json.length !== type.size)) return undefined;
       walk.spend(json.length >> 2);
-      return /[\u0100-\uffff]/.test(json) ? undefined : Uint8Array.from(json, (character) => character.charCodeAt(0));
+      return characterBytes(json);
     case 'array': {
       const items = isList(json) ? json.map((item) => defaultIfFits(type.items, item, walk)) : undefined;
       return items?.every((item) => item !== undefined) ? items : undefined;

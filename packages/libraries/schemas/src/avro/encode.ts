@@ -1,6 +1,16 @@
 import { quoted, unreachable } from '@moldau/base';
 import { isList, isNumeric, isObject, kindOf, own } from '../data/json-value.ts';
-import { asFloat, asInteger, bytesOf, type Form, floatOf, INT32, INT64, integerOf } from '../data/scalars.ts';
+import {
+  asFloat,
+  asInteger,
+  bytesOf,
+  characterBytes,
+  floatOf,
+  type GivenForm,
+  INT32,
+  INT64,
+  integerOf,
+} from '../data/scalars.ts';
 import { Sink } from '../data/sink.ts';
 import { STEPS_PER_BYTE } from '../limits.ts';
 import { rawOf } from './logical.ts';
@@ -10,12 +20,13 @@ import { type AvroCollection, type AvroRecord, type AvroType, type AvroUnion, js
 const STEPS_PER_VALUE = 8 * STEPS_PER_BYTE;
 
 /** A default is raw, and allows no further steps. */
-type Origin = Form | 'default';
+type Origin = GivenForm | 'default';
 
 /** Returns the payload of a value. A missing field takes its default, or null. @throws MisfitError */
-export function encodeAvro(type: AvroType, value: unknown, form: Form): Uint8Array {
+export function encodeAvro(type: AvroType, value: unknown, form: GivenForm): Uint8Array {
   const sink = new Sink();
   if (type.kind !== 'bytes') write(type, value, sink, form);
+  else if (form === 'standard') sink.bytes(givenBytes(value, sink, form));
   else sink.bytes(bytesOf(type.logical === undefined ? value : rawOf(value, type, type.logical, sink), sink));
   return sink.finish();
 }
@@ -44,10 +55,10 @@ function write(type: AvroType, given: unknown, sink: Sink, origin: Origin): void
       return;
     case 'string':
     case 'bytes':
-      writeSized(type.kind === 'string' ? sink.utf8(value) : bytesOf(value, sink), sink);
+      writeSized(type.kind === 'string' ? sink.utf8(value) : givenBytes(value, sink, origin), sink);
       return;
     case 'fixed': {
-      const bytes = bytesOf(value, sink);
+      const bytes = givenBytes(value, sink, origin);
       if (bytes.length !== type.size) throw sink.misfit(`Expected ${type.size} bytes, but found ${bytes.length}.`);
       sink.bytes(bytes);
       return;
@@ -74,6 +85,13 @@ function write(type: AvroType, given: unknown, sink: Sink, origin: Origin): void
     default:
       unreachable(type);
   }
+}
+
+function givenBytes(value: unknown, sink: Sink, origin: Origin): Uint8Array {
+  if (origin !== 'standard') return bytesOf(value, sink);
+  const bytes = typeof value === 'string' ? characterBytes(value) : undefined;
+  if (bytes === undefined) throw sink.misfit('Expected a string with one character up to U+00FF for each byte.');
+  return bytes;
 }
 
 function writeSized(bytes: Uint8Array, sink: Sink): void {
@@ -123,8 +141,10 @@ function takesNull(type: AvroType): boolean {
  */
 function branchOf(union: AvroUnion, value: unknown, sink: Sink, origin: Origin): readonly [AvroType, unknown] {
   const wrapped = unwrapBranch(union, value);
-  const expectsWrapper = origin === 'json' ? union.isAmbiguous : union.isChoice;
+  const expectsWrapper = origin === 'json' ? union.isAmbiguous : origin === 'standard' || union.isChoice;
   if (wrapped !== undefined && expectsWrapper) return wrapped;
+  if (origin === 'standard' && union.isChoice && value !== null)
+    throw sink.misfit(`Expected an object with one of the names ${formatNames([...union.indexes.keys()])}.`);
   sink.spend(union.branches.length);
   const others = union.branches.filter(({ kind }) => kind !== 'null');
   const plain = union.branches.find((branch) => suits(branch, value, sink, 0));

@@ -1,10 +1,11 @@
 /**
  * References come in any order and can refer to one another. So they are read twice: the first pass finds the names, and
- * the second one the types of the fields. Within the schema itself a name must be defined before its use.
+ * the second one the types of the fields. So is the schema itself, which can use a name before its definition.
  */
 
-import { quoted, withoutComments } from '@moldau/base';
-import { isList, isObject, type JsonObject, type JsonValue, kindOf, own } from '../data/json-value.ts';
+import { type JsonNumbers, quoted, withoutComments } from '@moldau/base';
+import { jsonText } from '../data/json-text.ts';
+import { isList, isNumeric, isObject, type JsonObject, type JsonValue, kindOf, own } from '../data/json-value.ts';
 import { misfitOf, pathTo, pathToAll, Walk } from '../data/walk.ts';
 import { SchemaError } from '../errors.ts';
 import { COMPARISON_STEPS_MAX, NAME_LENGTH_MAX } from '../limits.ts';
@@ -50,19 +51,26 @@ interface Place {
   readonly path: string;
 }
 
-/** Avro's parser for Java allows comments, so files of schemas often begin with a licence. */
-function avroJson(text: string): JsonValue {
-  return schemaJson(withoutComments(text));
-}
-
 /** Parses an Avro schema. @throws SchemaError */
-export function parseAvro({ text, references = [], isRegistered }: SchemaSource): ParsedAvro {
+export function parseAvro(
+  { text, references = [], isRegistered }: SchemaSource,
+  numbers?: JsonNumbers<number | bigint>,
+): ParsedAvro {
+  // Avro's parser for Java allows comments, so files of schemas often begin with a licence.
+  const avroJson = (written: string): JsonValue => schemaJson(withoutComments(written), numbers);
   const documents = references.map(({ name, text }) => ({ name, json: inReference(name, () => avroJson(text)) }));
-  const parser = new Parser();
+  const json = avroJson(text);
+  const ahead = new Parser(new Map());
+  ahead.document(json, 'names');
+  const parser = new Parser(ahead.types);
   for (const pass of ['names', 'references'] as const) {
     for (const { name, json } of documents) inReference(name, () => parser.document(json, pass));
   }
-  const root = parser.document(avroJson(text), 'schema');
+  const root = parser.document(json, 'schema');
+  for (const { first, second, place } of parser.repeated) {
+    if (outline(first) !== outline(second))
+      throw invalid(place, `The type ${quoted(first.name)} is defined twice. Use its name the second time.`);
+  }
   const walk = new Walk(COMPARISON_STEPS_MAX);
   for (const { field, path, isOwn } of parser.defaults) {
     walk.trail.length = 0;
@@ -75,11 +83,20 @@ export function parseAvro({ text, references = [], isRegistered }: SchemaSource)
   return { root, defined: parser.defined };
 }
 
+type Definitions = Map<string, { readonly type: AvroNamed; readonly json: JsonObject }>;
+
 class Parser {
   readonly defined = new Set<AvroNamed>();
   readonly defaults: { readonly field: AvroField; readonly path: string; readonly isOwn: boolean }[] = [];
-  readonly #types = new Map<string, { readonly type: AvroNamed; readonly json: JsonObject }>();
+  readonly repeated: { readonly first: AvroNamed; readonly second: AvroNamed; readonly place: Place }[] = [];
+  readonly types: Definitions = new Map();
+  /** The schema's own types. Each gets its fields when its definition is reached. */
+  readonly #ahead: Definitions;
   #pass: 'names' | 'references' | 'schema' = 'names';
+
+  constructor(ahead: Definitions) {
+    this.#ahead = ahead;
+  }
 
   document(json: JsonValue, pass: 'names' | 'references' | 'schema'): AvroType {
     this.#pass = pass;
@@ -109,10 +126,11 @@ class Parser {
   #byName(name: string, place: Place): AvroType {
     const kind = PRIMITIVES.find((primitive) => primitive === name);
     if (kind !== undefined) return { kind, properties: {}, logical: undefined };
-    const found = this.#types.get(fullName(name, place.namespace)) ?? this.#types.get(name);
+    const find = (types: Definitions) => types.get(fullName(name, place.namespace)) ?? types.get(name);
+    const found = find(this.types) ?? (this.#pass === 'schema' ? find(this.#ahead) : undefined);
     if (found !== undefined) return found.type;
     if (this.#pass === 'names') return { kind: 'null', properties: {} };
-    throw invalid(place, `The type ${quoted(name)} is not defined. Define it before its use, or add a reference.`);
+    throw invalid(place, `The type ${quoted(name)} is not defined. Define it, or add a reference.`);
   }
 
   #union(list: readonly JsonValue[], place: Place): AvroUnion {
@@ -136,15 +154,19 @@ class Parser {
 
   #named(json: JsonObject, kind: 'record' | 'error' | 'enum' | 'fixed', place: Place): AvroNamed {
     const name = definedName(json, place);
-    const known = this.#types.get(name);
-    if (known !== undefined && this.defined.has(known.type))
-      throw invalid(place, `The type ${quoted(name)} is defined twice. Use its name the second time.`);
+    const known = this.types.get(name);
+    if (known !== undefined && this.defined.has(known.type)) {
+      const second = namedType(json, kind, name, place);
+      if (second.kind === 'record') this.#fields(second, json, place.path);
+      this.repeated.push({ first: known.type, second, place });
+      return known.type;
+    }
     const isOwn = this.#pass === 'schema';
-    const type = known === undefined || isOwn ? namedType(json, kind, name, place) : known.type;
+    const type = (isOwn ? this.#ahead.get(name) : known)?.type ?? namedType(json, kind, name, place);
     if (isOwn) this.defined.add(type);
-    if (type !== known?.type) this.#types.set(name, { type, json });
+    if (type !== known?.type) this.types.set(name, { type, json });
     // Two references can define the same type. The first one counts.
-    if (type.kind === 'record' && this.#types.get(name)?.json === json) this.#fields(type, json, place.path);
+    if (type.kind === 'record' && this.types.get(name)?.json === json) this.#fields(type, json, place.path);
     return type;
   }
 
@@ -176,13 +198,31 @@ class Parser {
       name,
       type: this.#type(json['type'], place),
       aliases: texts(json, 'aliases', place),
-      doc: optionalText(json, 'doc', place),
+      doc: docOf(json),
       order: order === 'ascending' ? undefined : order,
       properties: without(json, ['name', 'type', 'doc', 'default', 'order', 'aliases']),
       defaultJson: own(json, 'default'),
       default: undefined,
     };
   }
+}
+
+/** Returns what two definitions of one name must share. Docs and aliases do not count. */
+function outline(named: AvroNamed): string {
+  const use = (type: AvroType): JsonValue => {
+    if ('name' in type) return type.name;
+    return type.kind === 'union'
+      ? type.branches.map(use)
+      : [type.kind, type.properties, 'items' in type && use(type.items)];
+  };
+  const field = ({ name, type, properties, defaultJson }: AvroField): JsonValue => [
+    name,
+    use(type),
+    properties,
+    defaultJson !== undefined && [defaultJson],
+  ];
+  const body = named.kind === 'record' ? named.fields.map(field) : named.kind === 'enum' ? named.symbols : named.size;
+  return jsonText([named.kind, named.properties, body], 'sorted');
 }
 
 function namedType(
@@ -192,15 +232,15 @@ function namedType(
   place: Place,
 ): AvroNamed {
   const aliases = texts(json, 'aliases', place).map((alias) => fullName(alias, namespaceOf(name)));
-  const named = { name, aliases, doc: optionalText(json, 'doc', place) };
+  const named = { name, aliases, doc: docOf(json) };
   const rest = (...attributes: string[]): JsonObject => without(json, [...NAMED_ATTRIBUTES, ...attributes]);
   if (kind === 'enum') return { kind, ...named, ...symbolsOf(json, place), properties: rest('symbols', 'default') };
   if (kind !== 'fixed') {
     const properties = rest('fields');
     return { kind: 'record', ...named, isError: kind === 'error', fields: [], fieldsByName: new Map(), properties };
   }
-  const size = own(json, 'size');
-  if (typeof size !== 'number' || !Number.isInteger(size) || size < 0 || size >= 2 ** 31)
+  const size = isNumeric(json['size']) ? Number(json['size']) : -1;
+  if (!Number.isInteger(size) || size < 0 || size >= 2 ** 31)
     throw invalid(place, `The fixed type ${quoted(name)} needs "size", a number of bytes.`);
   const properties = rest('size');
   return { kind, ...named, size, properties, logical: logicalOf(kind, properties, size) };
@@ -240,6 +280,11 @@ function checkedName(name: JsonValue | undefined, what: string, place: Place): s
   if (name.length > NAME_LENGTH_MAX) throw invalid(place, `A name has more than ${NAME_LENGTH_MAX} characters.`);
   if (NAME.test(name)) return name;
   throw invalid(place, `${quoted(name)} is not a valid ${what} name. Use letters, digits and _, and no digit first.`);
+}
+
+/** Java ignores a `doc` that is no string. */
+function docOf({ doc }: JsonObject): string | undefined {
+  return typeof doc === 'string' ? doc : undefined;
 }
 
 function optionalText(json: JsonObject, attribute: string, place: Place): string | undefined {

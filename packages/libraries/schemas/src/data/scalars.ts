@@ -25,6 +25,9 @@ export interface RawObject {
 /** `json` is the form of `Schema.decode`, and `raw` that of {@link RawValue}. */
 export type Form = 'json' | 'raw';
 
+/** Values are also encoded from the `standard` JSON of their format. */
+export type GivenForm = Form | 'standard';
+
 /** The range of an integer type: `[start, end)`. */
 export interface IntegerRange {
   readonly name: string;
@@ -89,6 +92,11 @@ export function bytesOf(value: unknown, walk: Walk): Uint8Array {
   } catch (error) {
     throw error instanceof MalformedBytesError ? walk.misfit('The string is not base64.') : error;
   }
+}
+
+/** Returns the bytes of a string in which each character stands for one, as in Avro's JSON. */
+export function characterBytes(text: string): Uint8Array | undefined {
+  return /[\u0100-\uffff]/.test(text) ? undefined : Uint8Array.from(text, (character) => character.charCodeAt(0));
 }
 
 /** Returns a decimal, which is given as text or as a number. @throws MisfitError */

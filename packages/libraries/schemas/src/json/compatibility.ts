@@ -11,6 +11,7 @@ import { jsonText } from '../data/json-text.ts';
 import { pathTo, pathToAll, truncate, Walk } from '../data/walk.ts';
 import { MisfitError } from '../errors.ts';
 import { DEPTH_MAX } from '../limits.ts';
+import type { CompatibilityPolicy } from '../schema.ts';
 import { limitProblems } from './limit-problems.ts';
 import { ANY_KIND, ANYTHING, type JsonNode, KINDS, kindBit, kindsText, NOTHING } from './node.ts';
 import type { Pattern } from './pattern.ts';
@@ -37,8 +38,9 @@ interface Writer {
 export function compareJson(
   roots: { readonly reader: JsonNode; readonly writer: JsonNode },
   comparison: Comparison,
+  policy: CompatibilityPolicy,
 ): void {
-  for (const { path, text } of new Comparer(comparison).compare([roots.writer], roots.reader, '$'))
+  for (const { path, text } of new Comparer(comparison, policy).compare([roots.writer], roots.reader, '$'))
     comparison.report(path, text);
 }
 
@@ -63,9 +65,13 @@ class Comparer {
   readonly #results = new Map<string, { readonly path: string; readonly problems: readonly Problem[] }>();
   /** The keys without problems, in order. Those that relied on a pair that then failed are forgotten. */
   readonly #passed: string[] = [];
-  #depth = 0;
+  /** `EXACT` makes no allowance for defaults, or for branches that may overlap. */
+  readonly #policy: CompatibilityPolicy | 'EXACT';
+  #depth: number;
 
-  constructor(comparison: Comparison) {
+  constructor(comparison: Comparison, policy: CompatibilityPolicy | 'EXACT', depth = 0) {
+    this.#policy = policy;
+    this.#depth = depth;
     this.#comparison = comparison;
     this.#sameness = new Sameness(comparison);
   }
@@ -151,11 +157,47 @@ class Comparer {
         : []),
       ...conjuncts(reader).flatMap((part) => this.#remembered(writer, part, path)),
       ...[reader.anyOf, reader.oneOf].flatMap((branches) => this.#branches(writer, branches, path)),
+      ...(this.#overlaps(writer, reader.oneOf)
+        ? [here('A value of the writer may fit several branches of the reader\'s "oneOf". Use "anyOf".')]
+        : []),
       ...this.#conditions(writer, reader, path),
     ];
   }
 
-  /** `oneOf` counts as `anyOf`: its branches are taken to exclude one another. */
+  /** As in Confluent's registry, the branches of a `oneOf` are taken to exclude one another unless it replaces an `anyOf`. */
+  #overlaps(writer: Writer, branches: readonly JsonNode[]): boolean {
+    const has = (keyword: 'anyOf' | 'oneOf'): boolean => writer.nodes.some((node) => node[keyword].length > 1);
+    if (branches.length < 2 || (this.#policy !== 'EXACT' && (has('oneOf') || !has('anyOf')))) return false;
+    const possible = branches.filter((branch) => !this.#isEmpty(this.#narrowed(writer, [branch])));
+    return possible.some((one, index) =>
+      possible.slice(0, index).some((other) => !this.#isEmpty(this.#narrowed(writer, [one, other]))),
+    );
+  }
+
+  /** Whether plainly no value fits all the schemas: by their kinds, their lists of values, or those of a required property. */
+  #isEmpty({ nodes, kinds }: Writer, isProperty = false): boolean {
+    if (kinds === 0) return true;
+    if (nodes.some(({ values }) => values !== undefined))
+      return this.#listed({ nodes, kinds, decided: [] }, NOTHING, '$').length === 0;
+    if (kinds !== KINDS.object || isProperty) return false;
+    return nodes
+      .flatMap(({ required }) => required)
+      .some((name) => {
+        this.#comparison.spend(nodes.length);
+        const parts = nodes.flatMap((node) => this.#schemasOf(node, name, 'writer'));
+        return this.#isEmpty(this.#narrowed({ nodes: [], kinds: ANY_KIND, decided: [] }, parts), true);
+      });
+  }
+
+  /** Whether the writer has no value that the reader's `not` describes. */
+  #excludes(writer: Writer, not: JsonNode): boolean {
+    // The sides change places, so the results of this comparer do not apply.
+    const covers = (theirs: JsonNode): boolean =>
+      this.#sameness.holds(not, theirs) ||
+      new Comparer(this.#comparison, 'EXACT', this.#depth).compare([not], theirs, '$', writer.kinds).length === 0;
+    return this.#isEmpty(this.#narrowed(writer, [not])) || writer.nodes.some((node) => node.not && covers(node.not));
+  }
+
   #branches(writer: Writer, branches: readonly JsonNode[], path: string): readonly Problem[] {
     if (branches.length === 0) return [];
     const groups = [KINDS.null, KINDS.boolean, KINDS.integer, KINDS.fraction, KINDS.string, KINDS.array, KINDS.object];
@@ -181,7 +223,7 @@ class Comparer {
     const problems: Problem[] = [];
     const same = (ours: JsonNode, theirs: JsonNode | undefined): boolean =>
       theirs !== undefined && this.#sameness.holds(ours, theirs);
-    if (not !== undefined && (not.kinds & writer.kinds) !== 0 && !writer.nodes.some((node) => same(not, node.not)))
+    if (not !== undefined && !this.#excludes(writer, not))
       problems.push({ path, text: 'The reader excludes values with "not", but the writer does not exclude the same.' });
     if (condition === undefined) return problems;
     const theirs = writer.nodes.find((node) => same(condition.test, node.condition?.test))?.condition;
@@ -228,6 +270,7 @@ class Comparer {
     const rest = reader.additionalProperties ?? reader.unevaluatedProperties;
     const others = [...reader.patternProperties, [undefined, rest] as const];
     for (const [pattern, part] of others) {
+      if (this.#policy === 'LENIENT' && (part === NOTHING || nodes.every(isOpen))) continue;
       // One schema of the writer must keep all the properties that can fall under this part of the reader.
       const results = [...nodes, ANYTHING].map((node) =>
         this.#othersOf(node, reader, pattern).flatMap((written) => this.compare([written], part, pathToAll(path))),
@@ -245,12 +288,15 @@ class Comparer {
     const problems = this.#schemasOf(reader, name, 'reader').flatMap((part) => this.compare(written, part, path));
     if (problems.length === 0) return problems;
     if (written.every((node) => node === ANYTHING) && reader.properties.has(name)) {
+      if (this.#policy === 'LENIENT' && !nodes.some(({ properties }) => properties.has(name))) return [];
       const text =
         'The reader restricts this property, but the writer allows any value for it. Properties can be added only to an object with "additionalProperties": false.';
       return [{ path, text }];
     }
     if (!reader.properties.has(name) && (reader.additionalProperties ?? reader.unevaluatedProperties) === NOTHING)
-      return [{ path, text: 'The writer has this property, but the reader allows no additional properties.' }];
+      return this.#policy === 'LENIENT'
+        ? []
+        : [{ path, text: 'The writer has this property, but the reader allows no additional properties.' }];
     return problems;
   }
 
@@ -293,7 +339,11 @@ class Comparer {
     const required = new Set(nodes.flatMap((node) => node.required));
     this.#comparison.spend(required.size + reader.required.length);
     const problems = reader.required
-      .filter((name) => !required.has(name) && reader.properties.get(name)?.json['default'] === undefined)
+      .filter(
+        (name) =>
+          !required.has(name) &&
+          (this.#policy === 'EXACT' || reader.properties.get(name)?.json['default'] === undefined),
+      )
       .map((name) => ({
         path: pathTo(path, name),
         text: 'The reader requires this property and has no default for it, but the writer does not require it.',
@@ -339,6 +389,10 @@ function relocateProblem(problem: Problem, from: string, to: string): Problem {
 
 function conjuncts({ allOf, dynamicRef }: JsonNode): readonly JsonNode[] {
   return dynamicRef === undefined ? allOf : [...allOf, dynamicRef.target];
+}
+
+function isOpen({ additionalProperties, unevaluatedProperties, patternProperties }: JsonNode): boolean {
+  return (additionalProperties ?? unevaluatedProperties ?? ANYTHING) === ANYTHING && patternProperties.length === 0;
 }
 
 function restOfItems(node: JsonNode): JsonNode | undefined {

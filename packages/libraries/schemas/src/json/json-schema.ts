@@ -1,9 +1,10 @@
 import { JsonError, setOwnProperty, utf8Decode, utf8Encode } from '@moldau/base';
+import { javaJson } from '../data/java-json.ts';
 import { jsonText, parseJsonValue } from '../data/json-text.ts';
 import { isList, isObject, type JsonValue } from '../data/json-value.ts';
 import { misfitOf, validationSteps, Walk } from '../data/walk.ts';
 import { MisfitError } from '../errors.ts';
-import type { MessageName, Misfit, Schema, SchemaSource } from '../schema.ts';
+import type { MessageName, Misfit, Schema, SchemaForms, SchemaSource, ValidationOptions } from '../schema.ts';
 import { schemaJson } from '../schema-text.ts';
 import type { JsonNode } from './node.ts';
 import { parseJsonSchema } from './parse.ts';
@@ -13,17 +14,39 @@ import { validateJson } from './validate.ts';
 /** A parsed JSON Schema. A payload is JSON text in UTF-8. */
 export class JsonSchema implements Schema {
   readonly type = 'JSON';
-  readonly text: string;
-  readonly normalized: string;
   readonly messages: readonly MessageName[] = [];
   readonly root: JsonNode;
+  readonly #written: string;
+  readonly #gaps: () => string[];
 
   /** @throws SchemaError */
   constructor(source: SchemaSource) {
-    const json = schemaJson(source.text);
-    this.root = parseJsonSchema(json, source);
-    this.text = jsonText(json);
-    this.normalized = jsonText(json, 'sorted');
+    const { root, gaps } = parseJsonSchema(source);
+    this.root = root;
+    this.#gaps = gaps;
+    this.#written = source.text;
+  }
+
+  get text(): string {
+    return javaJson(this.#written, 'given');
+  }
+
+  get normalized(): string {
+    return javaJson(this.#written, 'sorted');
+  }
+
+  get gaps(): readonly string[] {
+    return this.#gaps();
+  }
+
+  forms(normalize: boolean): SchemaForms {
+    const former = jsonText(schemaJson(this.#written), normalize ? 'sorted' : 'given');
+    return { text: normalize ? this.normalized : this.text, former, key: former };
+  }
+
+  hasTopLevelField(name: string): boolean {
+    const { properties } = this.root.json;
+    return isObject(properties) && Object.hasOwn(properties, name);
   }
 
   recordName(): string | undefined {
@@ -40,15 +63,16 @@ export class JsonSchema implements Schema {
     }
   }
 
-  encode(given: unknown): Uint8Array {
-    const value = jsonOf(given, new Walk(0));
-    const payload = utf8Encode(jsonText(value));
-    this.#check(value, payload);
-    return payload;
+  encode(value: unknown): Uint8Array {
+    return this.#encode(value, {});
   }
 
-  validate(payload: Uint8Array): Misfit | undefined {
-    return misfitOf(() => this.#check(this.decode(payload), payload));
+  encodeStandard(value: unknown): Uint8Array {
+    return this.#encode(value, { checksFormats: true });
+  }
+
+  validate(payload: Uint8Array, _indexes?: readonly number[], options: ValidationOptions = {}): Misfit | undefined {
+    return misfitOf(() => this.#check(this.decode(payload), payload, options));
   }
 
   sample(): JsonValue {
@@ -59,8 +83,19 @@ export class JsonSchema implements Schema {
     return this.text;
   }
 
-  #check(value: JsonValue, payload: Uint8Array): void {
-    const misfit = validateJson(this.root, value, new Walk(validationSteps(payload)));
+  resolved(): string {
+    return this.text;
+  }
+
+  #encode(given: unknown, options: ValidationOptions): Uint8Array {
+    const value = jsonOf(given, new Walk(0));
+    const payload = utf8Encode(jsonText(value));
+    this.#check(value, payload, options);
+    return payload;
+  }
+
+  #check(value: JsonValue, payload: Uint8Array, { checksFormats }: ValidationOptions): void {
+    const misfit = validateJson(this.root, value, new Walk(validationSteps(payload)), checksFormats);
     if (misfit !== undefined) throw new MisfitError(misfit);
   }
 }

@@ -4,8 +4,8 @@ import { quoted } from '@moldau/base';
 import { jsonText } from '../data/json-text.ts';
 import { isList, isNumeric, isObject, type JsonObject, type JsonValue, own } from '../data/json-value.ts';
 import { pathTo } from '../data/walk.ts';
-import { SchemaError } from '../errors.ts';
-import { type Bound, type Draft, type JsonNode, KINDS, NUMBERS } from './node.ts';
+import { formatOf } from './formats.ts';
+import { ANY_KIND, type Bound, type Draft, type JsonNode, KINDS, NOTHING, NUMBERS } from './node.ts';
 import { type Pattern, patternProblem } from './pattern.ts';
 
 const TYPES: ReadonlyMap<JsonValue, number> = new Map([
@@ -18,7 +18,7 @@ const TYPES: ReadonlyMap<JsonValue, number> = new Map([
   ['object', KINDS.object],
 ]);
 
-/** Fills a node from its keywords. @throws SchemaError */
+/** Fills a node from its keywords. */
 export function readKeywords(node: JsonNode, keywords: Keywords, draft: Draft): void {
   readValues(node, keywords, draft);
   readArrays(node, keywords, draft);
@@ -37,12 +37,12 @@ function readValues(node: JsonNode, keywords: Keywords, draft: Draft): void {
   if (type !== undefined) {
     const kinds = (isList(type) ? type : [type]).map((name) => TYPES.get(name));
     if (kinds.length === 0 || !kinds.every((kind) => kind !== undefined))
-      throw keywords.invalid('type', `one or more of ${[...TYPES.keys()].join(', ')}`);
-    node.kinds = kinds.reduce((all, kind) => all | kind);
+      keywords.invalid('type', `one or more of ${[...TYPES.keys()].join(', ')}`);
+    node.kinds = kinds.reduce<number>((all, kind) => all | (kind ?? ANY_KIND), 0);
   }
   const listed = keywords.value('enum');
-  if (listed !== undefined && !isList(listed)) throw keywords.invalid('enum', 'a list');
-  if (listed !== undefined) node.values = new Map(listed.map((value) => [jsonText(value, 'sorted'), value]));
+  if (listed !== undefined && !isList(listed)) keywords.invalid('enum', 'a list');
+  if (isList(listed)) node.values = new Map(listed.map((value) => [jsonText(value, 'sorted'), value]));
   const constant = draft === 4 ? undefined : keywords.value('const');
   if (constant !== undefined) {
     const text = jsonText(constant, 'sorted');
@@ -51,11 +51,13 @@ function readValues(node: JsonNode, keywords: Keywords, draft: Draft): void {
   node.minimum = boundOf(keywords, 'minimum');
   node.maximum = boundOf(keywords, 'maximum');
   node.multipleOf = keywords.number('multipleOf');
-  if (node.multipleOf !== undefined && node.multipleOf <= 0) throw keywords.invalid('multipleOf', 'above 0');
+  if (node.multipleOf !== undefined && node.multipleOf <= 0)
+    node.multipleOf = keywords.invalid('multipleOf', 'above 0');
   node.minLength = keywords.count('minLength') ?? node.minLength;
   node.maxLength = keywords.count('maxLength') ?? node.maxLength;
   const pattern = keywords.text('pattern');
   if (pattern !== undefined) node.pattern = keywords.pattern('pattern', pattern);
+  node.format = formatOf(keywords.value('format'), draft);
 }
 
 function boundOf(keywords: Keywords, keyword: 'minimum' | 'maximum'): Bound | undefined {
@@ -80,8 +82,8 @@ function readArrays(node: JsonNode, keywords: Keywords, draft: Draft): void {
   node.minItems = keywords.count('minItems') ?? node.minItems;
   node.maxItems = keywords.count('maxItems') ?? node.maxItems;
   const unique = keywords.value('uniqueItems') ?? false;
-  if (typeof unique !== 'boolean') throw keywords.invalid('uniqueItems', 'true or false');
-  node.uniqueItems = unique;
+  if (typeof unique !== 'boolean') keywords.invalid('uniqueItems', 'true or false');
+  node.uniqueItems = unique === true;
   if (draft >= 6) node.contains = keywords.node('contains');
   if (draft < 2019) return;
   node.minContains = keywords.count('minContains') ?? node.minContains;
@@ -119,9 +121,10 @@ function readObjects(node: JsonNode, keywords: Keywords, draft: Draft): void {
 interface Maker {
   node(json: JsonValue, path: string): JsonNode;
   pattern(source: string): Pattern;
+  flaw(message: string): void;
 }
 
-/** The keywords of one schema. Each method checks the kind of a value, and returns undefined for an absent keyword. */
+/** The keywords of one schema. Each method returns undefined for an absent keyword, and for one that it reports as a flaw. */
 export class Keywords {
   readonly #json: JsonObject;
   readonly #path: string;
@@ -140,37 +143,37 @@ export class Keywords {
   text(keyword: string): string | undefined {
     const value = this.value(keyword);
     if (value === undefined || typeof value === 'string') return value;
-    throw this.invalid(keyword, 'a string');
+    return this.invalid(keyword, 'a string');
   }
 
   number(keyword: string): number | bigint | undefined {
     const value = this.value(keyword);
     if (value === undefined || isNumeric(value)) return value;
-    throw this.invalid(keyword, 'a number');
+    return this.invalid(keyword, 'a number');
   }
 
   count(keyword: string): number | undefined {
     const value = this.number(keyword);
     if (value === undefined) return undefined;
-    if (value < 0 || !Number.isInteger(Number(value))) throw this.invalid(keyword, 'a whole number, 0 or more');
+    if (value < 0 || !Number.isInteger(Number(value))) return this.invalid(keyword, 'a whole number, 0 or more');
     return Number(value);
   }
 
   names(keyword: string, value: JsonValue | undefined): readonly string[] | undefined {
     if (value === undefined || (isList(value) && value.every((name) => typeof name === 'string'))) return value;
-    throw this.invalid(keyword, 'a list of the names of properties');
+    return this.invalid(keyword, 'a list of the names of properties');
   }
 
   entries(keyword: string): [string, JsonValue][] | undefined {
     const value = this.value(keyword);
-    if (value !== undefined && !isObject(value)) throw this.invalid(keyword, 'an object');
+    if (value !== undefined && !isObject(value)) return this.invalid(keyword, 'an object');
     return value && Object.entries(value);
   }
 
   pattern(keyword: string, source: string): Pattern {
     const problem = patternProblem(source);
-    if (problem === undefined) return this.#maker.pattern(source);
-    throw this.invalid(keyword, `a regular expression, but ${quoted(source)} is not (${problem})`);
+    if (problem !== undefined) this.invalid(keyword, `a regular expression, but ${quoted(source)} is not (${problem})`);
+    return this.#maker.pattern(source);
   }
 
   part(json: JsonValue, ...steps: readonly (string | number)[]): JsonNode {
@@ -184,14 +187,15 @@ export class Keywords {
 
   nodes(keyword: string): JsonNode[] | undefined {
     const value = this.value(keyword);
-    if (value !== undefined && !isList(value)) throw this.invalid(keyword, 'a list of schemas');
+    if (value !== undefined && !isList(value)) return this.invalid(keyword, 'a list of schemas');
     return value?.map((json, index) => this.part(json, keyword, index));
   }
 
   branches(keyword: string): JsonNode[] | undefined {
     const nodes = this.nodes(keyword);
-    if (nodes?.length === 0) throw this.invalid(keyword, 'a list of at least one schema');
-    return nodes;
+    if (nodes?.length !== 0) return nodes;
+    this.invalid(keyword, 'a list of at least one schema');
+    return keyword === 'allOf' ? [] : [NOTHING];
   }
 
   namedNodes(keyword: string): Map<string, JsonNode> | undefined {
@@ -199,7 +203,7 @@ export class Keywords {
     return entries && new Map(entries.map(([name, json]) => [name, this.part(json, keyword, name)]));
   }
 
-  invalid(keyword: string, expected: string): SchemaError {
-    return new SchemaError(`${this.#path}: The keyword "${keyword}" must be ${expected}.`);
+  invalid(keyword: string, expected: string): undefined {
+    this.#maker.flaw(`${this.#path}: The keyword "${keyword}" must be ${expected}.`);
   }
 }

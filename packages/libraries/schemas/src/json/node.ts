@@ -26,6 +26,9 @@ export interface Resource {
 
 export type Draft = 4 | 6 | 7 | 2019 | 2020;
 
+/** Whether a string has a `format`. */
+export type Format = (text: string) => boolean;
+
 /** One schema or subschema. All nodes have all properties, which keeps the code that reads them fast. */
 export class JsonNode {
   readonly id: number;
@@ -44,6 +47,7 @@ export class JsonNode {
   minLength = 0;
   maxLength: number = Number.POSITIVE_INFINITY;
   pattern: Pattern | undefined = undefined;
+  format: Format | undefined = undefined;
 
   prefixItems: readonly JsonNode[] = NONE;
   /** The schema of the items after the prefix. */
@@ -69,6 +73,8 @@ export class JsonNode {
 
   /** The schemas that always apply, including the target of `$ref`. */
   allOf: readonly JsonNode[] = NONE;
+  /** A `$ref` of a registered schema whose target is missing. Confluent's registry may have fetched it. */
+  missingRef: string | undefined = undefined;
   /** The first target of `$dynamicRef` or `$recursiveRef`, and the anchor that can replace it. */
   dynamicRef: { readonly target: JsonNode; readonly anchor: string } | undefined = undefined;
   anyOf: readonly JsonNode[] = NONE;

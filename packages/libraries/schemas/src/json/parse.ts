@@ -1,6 +1,6 @@
 /**
  * A first pass makes the nodes of all documents, and finds their addresses and anchors. References are resolved after
- * it, so they can point forward. Nothing is ever fetched from an address.
+ * it, so they can point forward. Nothing is ever fetched from an address. A flaw counts only if the root leads to it.
  */
 
 import { getOrCreate, quoted } from '@moldau/base';
@@ -35,19 +35,40 @@ interface Link {
   readonly document: string | undefined;
 }
 
+interface Flaw {
+  readonly node: JsonNode;
+  readonly message: string;
+  /** Whether a new schema may have it, because it lies in a reference, which is registered. */
+  readonly isInherited: boolean;
+}
+
 /** Parses a JSON Schema. Without `$schema` it has draft 7, and a reference has the draft of the schema. @throws SchemaError */
-export function parseJsonSchema(json: JsonValue, { references = [] }: SchemaSource): JsonNode {
+export function parseJsonSchema({ text, references = [], isRegistered }: SchemaSource): {
+  root: JsonNode;
+  gaps: () => string[];
+} {
   const parser = new Parser();
-  const root = parser.document(json, DEFAULT_ADDRESS, 7);
+  const root = parser.document(schemaJson(text), DEFAULT_ADDRESS, 7);
   const { address = DEFAULT_ADDRESS, draft = 7 } = root.resource ?? {};
   for (const { name, text } of references) {
     inReference(name, () => parser.reference(schemaJson(text), { name, base: address, draft }));
   }
   parser.link();
-  return root;
+  const used = parser.usedBy(root);
+  const flaws = parser.flaws.filter(({ node }) => used.has(node));
+  const refused = isRegistered ? undefined : flaws.find(({ isInherited }) => !isInherited);
+  if (refused !== undefined) throw new SchemaError(refused.message);
+  const patterns = new Set([...used].flatMap((node) => [node.pattern, ...node.patternProperties.map(([one]) => one)]));
+  return {
+    root,
+    gaps: () => [...flaws.map(({ message }) => message), ...[...patterns].flatMap((one) => one?.problem() ?? [])],
+  };
 }
 
 class Parser {
+  readonly flaws: Flaw[] = [];
+  /** The nodes that each node applies. */
+  readonly #uses = new Map<JsonNode, JsonNode[]>();
   readonly #nodes = new Map<JsonObject, JsonNode>();
   readonly #resources = new Map<string, Resource>();
   readonly #byName = new Map<string, Resource>();
@@ -73,12 +94,34 @@ class Parser {
       const { node, keyword, document } = link;
       this.#document = document;
       const fragment = fragmentOf(link.target);
-      const find = (): JsonNode => this.#target(link, fragment);
-      const target = document === undefined ? find() : inReference(document, find);
+      const target = this.#target(link, fragment);
+      if (typeof target === 'string') {
+        node.missingRef = link.target;
+        this.#flaw(node, `${link.path}: ${target}`, false);
+        continue;
+      }
+      this.#use(node, target);
       if (keyword !== '$ref' && target.resource?.dynamicAnchors.get(fragment) === target)
         node.dynamicRef = { target, anchor: fragment };
       else node.allOf = [target, ...node.allOf];
     }
+  }
+
+  usedBy(root: JsonNode): Set<JsonNode> {
+    const dynamic = [...this.#resources.values()].flatMap(({ dynamicAnchors }) => [...dynamicAnchors.values()]);
+    const used = new Set([root, ...dynamic]);
+    for (const node of used) for (const part of this.#uses.get(node) ?? []) used.add(part);
+    return used;
+  }
+
+  #use(node: JsonNode, part: JsonNode): JsonNode {
+    getOrCreate(this.#uses, node, () => []).push(part);
+    return part;
+  }
+
+  #flaw(node: JsonNode, problem: string, isInherited = this.#document !== undefined): void {
+    const message = this.#document === undefined ? problem : `Reference ${quoted(this.#document)}: ${problem}`;
+    this.flaws.push({ node, message, isInherited });
   }
 
   #resource(json: JsonValue, address: string, around: Draft): Resource {
@@ -89,8 +132,13 @@ class Parser {
 
   #node(json: JsonValue, around: Resource, path: string): JsonNode {
     if (typeof json === 'boolean') return json ? ANYTHING : NOTHING;
-    if (!isObject(json))
-      throw new SchemaError(`${path}: A schema is an object or a boolean, but this is ${kindOf(json)}.`);
+    if (!isObject(json)) {
+      const problem = `${path}: A schema is an object or a boolean, but this is ${kindOf(json)}.`;
+      if (json === around.json) throw new SchemaError(problem);
+      const empty = this.#node({}, around, path);
+      this.#flaw(empty, problem);
+      return empty;
+    }
     const known = this.#nodes.get(json);
     if (known !== undefined) return known;
     // Before 2019-09, `$ref` makes the keywords beside it meaningless.
@@ -100,7 +148,8 @@ class Parser {
     const node = new JsonNode(this.#nodes.size + 2, json, resource);
     this.#nodes.set(json, node);
     const keywords = new Keywords(json, path, {
-      node: (part, at) => this.#node(part, resource, at),
+      node: (part, at) => this.#use(node, this.#node(part, resource, at)),
+      flaw: (problem) => this.#flaw(node, problem),
       pattern: (source) => this.#pattern(source),
     });
     if (typeof id === 'string' && fragmentOf(id) !== '') resource.anchors.set(fragmentOf(id), node);
@@ -112,7 +161,11 @@ class Parser {
       const target = keywords.text(keyword);
       if (target !== undefined) this.#links.push({ node, resource, keyword, target, path, document: this.#document });
     }
-    for (const keyword of ['definitions', '$defs']) keywords.namedNodes(keyword);
+    for (const keyword of ['definitions', '$defs']) {
+      const definitions = own(json, keyword);
+      for (const [name, part] of Object.entries(isObject(definitions) ? definitions : {}))
+        this.#node(part, resource, pathTo(pathTo(path, keyword), name));
+    }
     if (!isOnlyRef) readKeywords(node, keywords, resource.draft);
     return node;
   }
@@ -135,19 +188,21 @@ class Parser {
     });
   }
 
-  #target({ resource: around, target, path }: Link, fragment: string): JsonNode {
+  /** Text says why there is no target. */
+  #target({ resource: around, target }: Link, fragment: string): JsonNode | string {
     const [name = ''] = target.split('#', 1);
     const resource =
       name === '' ? around : (this.#resources.get(addressOf(name, around.address) ?? '') ?? this.#byName.get(name));
     if (resource === undefined && META_SCHEMA.test(name)) return ANYTHING;
     if (resource === undefined)
-      throw new SchemaError(
-        `${path}: The schema ${quoted(name)} is unknown. Add a reference with this name, because no address is fetched.`,
-      );
+      return `The schema ${quoted(name)} is unknown. Add a reference with this name, because no address is fetched.`;
+    // Confluent's registry also finds `definitions` under the name `$defs`.
     const found =
-      fragment === '' || fragment.startsWith('/') ? this.#pointed(resource, fragment) : resource.anchors.get(fragment);
-    if (found === undefined) throw new SchemaError(`${path}: The $ref ${quoted(target)} points to nothing.`);
-    return found;
+      fragment === '' || fragment.startsWith('/')
+        ? (this.#pointed(resource, fragment) ??
+          this.#pointed(resource, fragment.replace(/^\/\$defs\//, '/definitions/')))
+        : resource.anchors.get(fragment);
+    return found ?? `The $ref ${quoted(target)} points to nothing.`;
   }
 
   #pointed(start: Resource, pointer: string): JsonNode | undefined {

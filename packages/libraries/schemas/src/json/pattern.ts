@@ -8,13 +8,21 @@ const MATCH_WORK_MAX = 64 * 1024 * 1024;
 /** That product for one step of a validation. */
 const WORK_PER_STEP = 64;
 
+/** What Java and Python have beyond JavaScript: quoted text, flags, atomic and named groups, possessive repetitions. */
+const FOREIGN = /(\\Q.*?(?:\\E|$))|\\.|(\(\?[idmsuxU-]+\))|(\(\?(?:>|[idmsuxU-]+:|P<\w+>))|([*+?}])\+/gs;
+
+interface CompiledPart {
+  readonly expression: RE2JS;
+  readonly mustMatch: boolean;
+}
+
 /** A regular expression of a schema. It is compiled at its first use. */
 export class Pattern {
   readonly source: string;
   /** An estimate from above, made without compiling. */
   readonly instructions: number;
   #parts: readonly PatternPart[] | string;
-  #compiled: readonly RE2JS[] | undefined;
+  #compiled: readonly CompiledPart[] | undefined;
 
   /** @param instructionsBefore those of the earlier patterns of the schema */
   constructor(source: string, instructionsBefore: number) {
@@ -29,18 +37,26 @@ export class Pattern {
     const work = (text.length + 1) * this.instructions;
     if (work > MATCH_WORK_MAX) throw walk.misfit(`The string is too long for the pattern ${quoted(this.source)}.`);
     walk.spend(2 + work / WORK_PER_STEP);
-    this.#compiled ??= this.#compile();
-    const parts = this.#parts;
-    if (typeof parts === 'string')
-      throw walk.misfit(`The pattern ${quoted(this.source)} cannot be checked, because ${parts}. Simplify it.`);
+    const problem = this.problem();
+    if (problem !== undefined) throw walk.misfit(problem);
     // `test` would keep up to 8 MiB of states for each pattern.
-    return this.#compiled.every((compiled, index) => compiled.matcher(text).find() === parts[index]?.mustMatch);
+    return (this.#compiled ?? []).every(({ expression, mustMatch }) => expression.matcher(text).find() === mustMatch);
   }
 
-  #compile(): readonly RE2JS[] {
+  /** Returns why the pattern cannot run, if so. */
+  problem(): string | undefined {
+    this.#compiled ??= this.#compile();
+    if (typeof this.#parts !== 'string') return undefined;
+    return `The pattern ${quoted(this.source)} cannot be checked, because ${this.#parts}. Simplify it.`;
+  }
+
+  #compile(): readonly CompiledPart[] {
     if (typeof this.#parts === 'string') return [];
     try {
-      return this.#parts.map(({ source }) => RE2JS.compile(RE2JS.translateRegExp(source), RE2JS.LOOKBEHINDS));
+      return this.#parts.map(({ source, mustMatch }) => ({
+        expression: RE2JS.compile(RE2JS.translateRegExp(source), RE2JS.LOOKBEHINDS),
+        mustMatch,
+      }));
     } catch (error) {
       if (!(error instanceof RE2JSException)) throw error;
       this.#parts = 'RE2 does not have its syntax';
@@ -52,8 +68,11 @@ export class Pattern {
 /** Returns why a pattern is not a regular expression, if so. JavaScript's engine only parses it. */
 export function patternProblem(source: string): string | undefined {
   try {
-    // Schemas for Java and Python begin with flags such as `(?i)`.
-    RegExp(source.replace(/^\(\?[ims]+\)/, '').replaceAll('(?P<', '(?<'));
+    RegExp(
+      source.replace(FOREIGN, (found, text, flags, group, repeat) =>
+        text || flags ? 'x' : group ? '(?:' : (repeat ?? found),
+      ),
+    );
     return undefined;
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;

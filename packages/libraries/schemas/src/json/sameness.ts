@@ -56,7 +56,7 @@ function shapeOf(node: JsonNode): Shape {
     ...[node.kinds, node.values && [...node.values.keys()].sort(), node.minimum, node.maximum, node.multipleOf],
     ...[node.minLength, node.maxLength, node.pattern?.source, node.minItems, node.maxItems, node.uniqueItems],
     ...[node.minContains, node.maxContains, node.required.toSorted(), node.minProperties, node.maxProperties],
-    ...[sorted(node.dependentRequired), node.dynamicRef?.anchor],
+    ...[sorted(node.dependentRequired), node.dynamicRef?.anchor, node.missingRef],
     singles.map((part) => Number(part !== undefined)),
     lists.map(({ length }) => length),
     named.map((entries) => entries.map(([name]) => name)),

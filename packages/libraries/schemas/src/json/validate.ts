@@ -24,8 +24,8 @@ interface Failure {
 type Seen = Set<string | number> | undefined;
 
 /** Returns the first misfit of a value. @throws MisfitError if the value cannot be checked within the limits */
-export function validateJson(node: JsonNode, value: JsonValue, walk: Walk): Misfit | undefined {
-  const failure = new Validator(walk).check(node, value, undefined);
+export function validateJson(node: JsonNode, value: JsonValue, walk: Walk, checksFormats = false): Misfit | undefined {
+  const failure = new Validator(walk, checksFormats).check(node, value, undefined);
   return failure && { path: pathOf(failure.trail.reverse()), reason: failure.reason() };
 }
 
@@ -33,8 +33,11 @@ class Validator {
   readonly #walk: Walk;
   /** The resource of each schema that is being applied, for dynamic references. */
   readonly #scope: (Resource | undefined)[] = [];
+  #checksFormats: boolean;
+  #skippedFormats = 0;
 
-  constructor(walk: Walk) {
+  constructor(walk: Walk, checksFormats: boolean) {
+    this.#checksFormats = checksFormats;
     this.#walk = walk;
   }
 
@@ -48,6 +51,10 @@ class Validator {
           : `Expected ${kindsText(node.kinds)}, but found ${kindsText(kind)}.`,
       );
     if (this.#scope.length >= NESTING_MAX) throw this.#walk.misfit('The schema refers to itself too often.');
+    if (node.missingRef !== undefined)
+      throw this.#walk.misfit(
+        `The value cannot be checked, because the $ref ${quoted(node.missingRef)} has no target.`,
+      );
     const rest = isList(value) ? node.unevaluatedItems : isObject(value) ? node.unevaluatedProperties : undefined;
     const seen: Seen = rest === undefined ? outer : new Set();
     this.#scope.push(node.resource);
@@ -83,13 +90,18 @@ class Validator {
     return isMultiple(value, multipleOf) ? undefined : fail(() => `The number must be a multiple of ${multipleOf}.`);
   }
 
-  #string({ minLength, maxLength, pattern }: JsonNode, value: string): Failure | undefined {
+  #string({ minLength, maxLength, pattern, format, json }: JsonNode, value: string): Failure | undefined {
     // A character is one or two units of UTF-16.
     if (value.length < 2 * minLength || value.length > maxLength) {
       this.#walk.spend(value.length >> 3);
       const length = value.length - (value.match(/[\ud800-\udbff][\udc00-\udfff]/g)?.length ?? 0);
       const failure = outside(length, minLength, maxLength, 'characters of the string');
       if (failure !== undefined) return failure;
+    }
+    if (format !== undefined && !this.#checksFormats) this.#skippedFormats++;
+    else if (format !== undefined) {
+      this.#walk.spend(8 + (value.length >> 1));
+      if (!format(value)) return fail(() => `The string does not have the format "${json['format']}".`);
     }
     if (pattern === undefined || pattern.matches(value, this.#walk)) return undefined;
     return fail(() => `The string does not match the pattern ${quoted(pattern.source)}.`);
@@ -181,12 +193,20 @@ class Validator {
 
   #branches(keyword: string, branches: readonly JsonNode[], value: JsonValue, seen: Seen): Failure | undefined {
     let fitting = 0;
+    const skipped = this.#skippedFormats;
     const candidates: Failure[] = [];
     for (const branch of branches) {
       const failure = this.#try(branch, value, seen);
       if (failure === undefined) fitting++;
       else if (branch.kinds & kindBit(value)) candidates.push(failure);
       if (fitting > 0 && keyword === 'anyOf' && seen === undefined) return undefined;
+    }
+    if (fitting > 1 && keyword === 'oneOf' && this.#skippedFormats > skipped) {
+      // The branches may differ only in their formats.
+      this.#checksFormats = true;
+      const failure = this.#branches(keyword, branches, value, undefined);
+      this.#checksFormats = false;
+      return failure;
     }
     if (fitting > 1 && keyword === 'oneOf') return fail(() => 'The value fits several branches of "oneOf".');
     if (fitting > 0) return undefined;

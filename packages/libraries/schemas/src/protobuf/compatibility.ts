@@ -80,11 +80,15 @@ function compareOneofs({ reader, writer }: Pair<ProtoMessage>, comparison: Compa
       );
   }
   const kept = new Set(reader.fields.map(({ oneof }) => oneof));
+  const surviving = new Set(
+    writer.fields.filter(({ number }) => reader.byNumber.has(number)).map(({ oneof }) => oneof),
+  );
   for (const { name, number, oneof } of writer.fields) {
-    if (oneof !== undefined && kept.has(oneof) && !reader.byNumber.has(number))
+    const field = reader.byNumber.get(number);
+    if (oneof !== undefined && (kept.has(oneof) ? field?.oneof !== oneof : field === undefined && surviving.has(oneof)))
       comparison.report(
         `${writer.name}.${name}`,
-        `The oneof ${quoted(oneof)} of the reader lacks the field ${number}, and would look unset.`,
+        `The reader lacks the field ${number} in the oneof ${quoted(oneof)}, which would look unset.`,
       );
   }
 }

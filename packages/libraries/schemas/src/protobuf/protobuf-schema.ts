@@ -3,7 +3,7 @@ import type { JsonValue } from '../data/json-value.ts';
 import type { RawValue } from '../data/scalars.ts';
 import { misfitOf } from '../data/walk.ts';
 import { MisfitError } from '../errors.ts';
-import type { MessageName, Misfit, Schema, SchemaSource } from '../schema.ts';
+import type { MessageName, Misfit, Schema, SchemaForms, SchemaSource } from '../schema.ts';
 import { type FileDeclaration, optionWord } from './declarations.ts';
 import { decodeProtobuf } from './decode.ts';
 import { type DescriptorTypes, descriptorTypes } from './descriptor-options.ts';
@@ -26,6 +26,7 @@ export class ProtobufSchema implements Schema {
   readonly text: string;
   readonly normalized: string;
   readonly messages: readonly MessageName[];
+  readonly gaps: readonly string[] = [];
   readonly file: ProtoFile;
 
   /** @throws SchemaError */
@@ -35,6 +36,17 @@ export class ProtobufSchema implements Schema {
     this.text = printFile(declaration, scope, 'given');
     this.normalized = printFile(withMapFields(declaration, 'all'), scope, 'sorted');
     this.messages = namesOf(messages, []);
+  }
+
+  forms(normalize: boolean): SchemaForms {
+    const text = normalize ? this.normalized : this.text;
+    return { text, former: text, key: text };
+  }
+
+  hasTopLevelField(name: string): boolean {
+    return this.file.messages.some(({ fields }) =>
+      fields.some((field) => field.name === name && field.oneof === undefined),
+    );
   }
 
   /** Returns the message at a path of indexes. @throws MisfitError */
@@ -67,6 +79,10 @@ export class ProtobufSchema implements Schema {
     return encodeProtobuf(this.message(messageIndexes), value, 'json');
   }
 
+  encodeStandard(value: unknown, messageIndexes?: readonly number[]): Uint8Array {
+    return this.encode(value, messageIndexes);
+  }
+
   /** The reverse of `decodeRaw`. */
   encodeRaw(value: RawValue, messageIndexes?: readonly number[]): Uint8Array {
     return encodeProtobuf(this.message(messageIndexes), value, 'raw');
@@ -83,6 +99,10 @@ export class ProtobufSchema implements Schema {
 
   serialized(): string {
     return writeDescriptor(this.file);
+  }
+
+  resolved(): string {
+    return this.text;
   }
 
   #find(indexes: readonly number[] = FIRST_MESSAGE): ProtoMessage | undefined {
