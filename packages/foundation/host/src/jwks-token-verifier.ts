@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { type Ports, readUpTo, sleep, type TokenVerdict, type TokenVerifier } from '@moldau/base';
-import type { JWTPayload, JWTVerifyGetKey } from 'jose';
+import type { JWTPayload, JWTVerifyGetKey, JWTVerifyOptions } from 'jose';
 import { httpRequest } from './http/http-request.ts';
 
 /** The accepted algorithms, which all sign with a private key: with HMAC, whoever can read the key set could make tokens. */
@@ -25,6 +25,9 @@ const READ_TIMEOUT_MS = 4000;
 const READ_PAUSE_MS = 1000;
 /** After a failed read, the known keys serve for this time before the next attempt. */
 const RETRY_MS = 30_000;
+/** Keys that are tried for one token. Each costs the check of a signature. */
+const CANDIDATES_MAX = 16;
+const BAD_SIGNATURE = 'it is not a JSON Web Token with a valid signature';
 
 export interface JwksOptions {
   /** Address of the key set: `https:`, `http:` or `file:`. Redirects are not followed. */
@@ -60,22 +63,24 @@ export class JwksTokenVerifier implements TokenVerifier {
 
   async verify(token: string): Promise<TokenVerdict> {
     const cached = this.#ports.clock.nowMs() < this.#freshUntilMs ? await this.#judge(token) : undefined;
-    if (cached !== undefined) return cached;
+    // A wrong signature leads to a read too: a new key may have the id of the old one, or none.
+    if (typeof cached === 'object') return cached;
     this.#reading ??= this.#read().finally(() => {
       this.#reading = undefined;
     });
     const isRead = await this.#reading;
     const verdict = await this.#judge(token);
+    if (verdict === 'wrong signature') return invalid(BAD_SIGNATURE);
     return verdict ?? (isRead ? invalid('the identity provider does not list its key') : { kind: 'unavailable' });
   }
 
   /** Returns undefined if the key of the token is unknown. */
-  async #judge(token: string): Promise<TokenVerdict | undefined> {
+  async #judge(token: string): Promise<TokenVerdict | 'wrong signature' | undefined> {
     if (this.#keys === undefined) return undefined;
-    const { errors, jwtVerify } = await import('jose');
+    const { errors } = await import('jose');
     const { audiences, issuer, clockSkewSeconds } = this.#options;
     try {
-      const { payload } = await jwtVerify(token, this.#keys, {
+      const payload = await verifiedPayload(token, this.#keys, {
         algorithms: ALGORITHMS,
         clockTolerance: clockSkewSeconds,
         currentDate: new Date(this.#ports.clock.wallMs()),
@@ -85,11 +90,12 @@ export class JwksTokenVerifier implements TokenVerifier {
       return this.#judgeClaims(payload);
     } catch (error) {
       if (error instanceof errors.JWKSNoMatchingKey) return undefined;
+      if (error instanceof errors.JWSSignatureVerificationFailed) return 'wrong signature';
       if (error instanceof errors.JWTExpired) return invalid('it has expired');
       if (error instanceof errors.JWTClaimValidationFailed) return wrongClaim(error.claim);
       // A weak or broken key of the provider causes errors of other classes.
       if (!(error instanceof errors.JOSEError)) this.#ports.logger.warn('an OAuth key cannot be used', { err: error });
-      return invalid('it is not a JSON Web Token with a valid signature');
+      return invalid(BAD_SIGNATURE);
     }
   }
 
@@ -126,6 +132,26 @@ export class JwksTokenVerifier implements TokenVerifier {
     } finally {
       timer.cancel();
     }
+  }
+}
+
+/** Tries each key that suits the header of the token. `kid` is optional, and need not be unique (RFC 7517, 4.5). */
+async function verifiedPayload(token: string, keys: JWTVerifyGetKey, options: JWTVerifyOptions): Promise<JWTPayload> {
+  const { errors, jwtVerify } = await import('jose');
+  try {
+    return (await jwtVerify(token, keys, options)).payload;
+  } catch (error) {
+    if (!(error instanceof errors.JWKSMultipleMatchingKeys)) throw error;
+    let count = 0;
+    for await (const key of error) {
+      if (++count > CANDIDATES_MAX) throw new Error(`more than ${CANDIDATES_MAX} keys suit a token: it needs a kid`);
+      try {
+        return (await jwtVerify(token, key, options)).payload;
+      } catch (failure) {
+        if (!(failure instanceof errors.JWSSignatureVerificationFailed)) throw failure;
+      }
+    }
+    throw new errors.JWSSignatureVerificationFailed();
   }
 }
 

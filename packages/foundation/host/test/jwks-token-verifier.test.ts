@@ -3,12 +3,14 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
+import { getCACertificates, setDefaultCACertificates } from 'node:tls';
 import { pathToFileURL } from 'node:url';
 import { tokenVerifierSuite } from '@moldau/sim-host/suites';
 import { exportJWK, generateKeyPair, SignJWT, UnsecuredJWT } from 'jose';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { pinoLogger } from '../src/index.ts';
 import { type JwksOptions, JwksTokenVerifier } from '../src/jwks-token-verifier.ts';
+import { PAIR, serve, startProxy } from './http/servers.ts';
 
 const NOW_S = 1_800_000_000;
 const CLAIMS = { sub: 'ann', aud: 'moldau', iss: 'provider', exp: NOW_S + 60 };
@@ -16,8 +18,8 @@ const REFRESH_MS = 3_600_000;
 
 async function signingKey(kid: string) {
   const { publicKey, privateKey } = await generateKeyPair('ES256');
-  const sign = (claims: object = {}) =>
-    new SignJWT({ ...CLAIMS, ...claims }).setProtectedHeader({ alg: 'ES256', kid }).sign(privateKey);
+  const sign = (claims: object = {}, header: object = { kid }) =>
+    new SignJWT({ ...CLAIMS, ...claims }).setProtectedHeader({ alg: 'ES256', ...header }).sign(privateKey);
   return { set: JSON.stringify({ keys: [{ ...(await exportJWK(publicKey)), kid }] }), sign };
 }
 
@@ -125,6 +127,37 @@ describe('JWKS verifier', () => {
     expect(provider.reads).toBe(1);
     pass(1000);
     expect([await kinds, provider.reads]).toEqual([['valid', 'valid', 'valid'], 2]);
+  });
+
+  test.each([[{}], [{ kid: '1' }]])('each key that suits the header %j is tried', async (header) => {
+    const { provider, verifier, kindOf, pass } = await open();
+    const keys = [forged, first].flatMap(({ set }) => JSON.parse(set).keys);
+    provider.answer = (response) => response.end(JSON.stringify({ keys }));
+    expect([await kindOf(first.sign({}, header)), await kindOf(forged.sign({}, header))]).toEqual(['valid', 'valid']);
+    expect(await verifier.verify(await first.sign({ exp: 1 }, header))).toMatchObject({ reason: 'it has expired' });
+    pass(1000);
+    expect(await kindOf(second.sign({}, header))).toBe('invalid');
+  });
+
+  test.each([[{}], [{ kid: '1' }]])('a new key is found although the header %j suits the old one', async (header) => {
+    const { provider, kindOf, pass } = await open();
+    await kindOf(first.sign());
+    provider.answer = (response) => response.end(forged.set);
+    pass(1000);
+    expect([await kindOf(forged.sign({}, header)), provider.reads]).toEqual(['valid', 2]);
+  });
+
+  test('keys are read through the proxy of HTTPS_PROXY', async () => {
+    const authorities = getCACertificates();
+    onTestFinished(() => {
+      setDefaultCACertificates(authorities);
+      vi.unstubAllEnvs();
+    });
+    setDefaultCACertificates([PAIR.cert]);
+    const { seen } = await startProxy();
+    const { port } = await serve((_, response) => response.end(first.set), { tls: PAIR });
+    const { kindOf } = await open({ url: new URL(`https://service.test:${port}/keys`) });
+    expect([await kindOf(first.sign()), seen]).toMatchObject(['valid', [{ line: `CONNECT service.test:${port}` }]]);
   });
 
   test('known keys serve during an outage', async () => {

@@ -1,11 +1,8 @@
 import { once } from 'node:events';
-import { createServer, type IncomingMessage } from 'node:http';
-import { type AddressInfo, connect } from 'node:net';
-import { type Duplex, pipeline } from 'node:stream';
-import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { HttpTimeoutError, httpRequest } from '../../src/http/index.ts';
 import { proxyFor, usesProxies } from '../../src/http/proxy-settings.ts';
-import { PAIR, serve } from './servers.ts';
+import { PAIR, serve, setProxy, startProxy } from './servers.ts';
 
 const BOUNDS = { timeoutMs: 30_000, responseBytesMax: 100, tls: { ca: PAIR.cert } };
 const LOGIN = `Basic ${btoa('ann:s@cret')}`;
@@ -13,43 +10,6 @@ const LOGIN = `Basic ${btoa('ann:s@cret')}`;
 const ELSEWHERE = '0.0.0.0';
 
 afterEach(() => vi.unstubAllEnvs());
-
-function setProxy(address: string): void {
-  for (const name of ['http_proxy', 'https_proxy']) vi.stubEnv(name, `http://ann:s%40cret@${address}`);
-  for (const name of ['no_proxy', 'NO_PROXY', 'NODE_OPTIONS']) vi.stubEnv(name, '');
-  vi.stubEnv('NODE_USE_ENV_PROXY', '1');
-}
-
-/** Starts a proxy whose tunnels all lead to loopback. It responds to other requests itself. Status 0 is silence. */
-async function startProxy(status = 200) {
-  const seen: { line: string; login: string | undefined; authorization: string | undefined }[] = [];
-  const tunnels = new Set<Duplex>();
-  const note = ({ method, url, headers }: IncomingMessage) =>
-    seen.push({
-      line: `${method} ${url}`,
-      login: headers['proxy-authorization'],
-      authorization: headers.authorization,
-    });
-  const server = createServer((request, response) => {
-    note(request);
-    response.writeHead(status).end('proxy');
-  }).on('connect', (request, socket) => {
-    note(request);
-    tunnels.add(socket.on('end', () => tunnels.delete(socket.destroy())));
-    if (status === 0) return void socket.resume();
-    socket.write(`HTTP/1.1 ${status} Status\r\n\r\n`);
-    if (status !== 200) return;
-    pipeline(socket, connect(Number(request.url?.split(':')[1]), '127.0.0.1'), socket, () => socket.destroy());
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  onTestFinished(() => {
-    for (const socket of tunnels) socket.destroy();
-    server.close().closeAllConnections();
-  });
-  const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
-  setProxy(address);
-  return { server, address, seen, tunnels };
-}
 
 describe('proxy', () => {
   test('a request without TLS goes to the proxy with its whole URL and both logins', async () => {
