@@ -580,6 +580,9 @@ importers:
       '@moldau/schemas':
         specifier: workspace:*
         version: link:../../libraries/schemas
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
       hono:
         specifier: 'catalog:'
         version: 4.13.27

@@ -56,7 +56,10 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   },
   'admin-plans': { workspace: ['base', 'client', 'metadata', 'settings'], npm: [] },
   streams: { workspace: ['base', 'client', 'host'], npm: ['level'] },
-  connect: { workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas'], npm: ['hono', 're2js'] },
+  connect: {
+    workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas', 'settings'],
+    npm: ['hono', 're2js'],
+  },
   connectors: {
     workspace: ['base', 'client', 'connect', 'host'],
     npm: ['@bradenmacdonald/s3-lite-client', '@redis/client', 'hyparquet-writer', 'mqtt', 'mysql2', 'pg'],

@@ -49,6 +49,7 @@ export {
   type Predicate,
   type PredicatePlugin,
   type Transform,
+  type TransformContext,
   type TransformPlugin,
 } from './sdk/plugin.ts';
 export { startWorker } from './start-worker.ts';
@@ -56,5 +57,13 @@ export type { DriverOptions } from './testing/driver-context.ts';
 export { reviewSettings } from './testing/review-settings.ts';
 export { SinkDriver } from './testing/sink-driver.ts';
 export { SourceDriver, type SourceDriverOptions } from './testing/source-driver.ts';
-export { COMMON_FIELDS, checkPattern, checkTopic, SINK_FIELDS, SOURCE_FIELDS } from './worker/connector-settings.ts';
+export { OTHER_OVERRIDES } from './worker/client-overrides.ts';
+export {
+  COMMON_FIELDS,
+  COMMON_SETTINGS,
+  checkPattern,
+  checkTopic,
+  SINK_FIELDS,
+  SOURCE_FIELDS,
+} from './worker/connector-settings.ts';
 export type { ConfigProviders, ConnectWorker, WorkerOptions } from './worker/worker-options.ts';

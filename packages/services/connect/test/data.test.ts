@@ -112,7 +112,7 @@ test('date pattern: it writes and reads what Date does', () => {
   const pattern = datePattern("yyyy-MM-dd'T'HH:mm:ss.SSSX");
   fc.assert(
     fc.property(fc.date({ min: new Date('0001-01-01'), max: new Date('9999-01-01'), noInvalidDate: true }), (date) => {
-      expect([pattern.format(date.getTime()), pattern.parse(date.toISOString())]).toEqual([
+      expect([pattern.format(date.getTime()), Number(pattern.parseNs(date.toISOString()) / 1_000_000n)]).toEqual([
         date.toISOString(),
         date.getTime(),
       ]);

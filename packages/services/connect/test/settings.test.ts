@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { configOf, defineSink, field, type RawConfig, reviewSettings, SinkDriver } from '../src/index.ts';
+import { configOf, defineSink, defineSource, field, type RawConfig, reviewSettings, SinkDriver } from '../src/index.ts';
 
 const sink = defineSink({
   name: 'Store',
@@ -25,6 +25,16 @@ const sink = defineSink({
       setGauge('batch_records', records.length);
     },
   }),
+});
+
+const source = defineSource({
+  name: 'Feed',
+  version: '1',
+  description: '',
+  config: {},
+  async *poll() {
+    yield { records: [] };
+  },
 });
 
 const review = (config: RawConfig, isStored = false) =>
@@ -68,6 +78,64 @@ test.each([
 
 test.each(['row.filter', 'mask.a.salt.b'])('settings: a stored connector does not run without %s', async (name) => {
   expect(Object.keys((await review({ [name]: 'x' }, true)).problems)).toEqual([name]);
+});
+
+const AVRO = { 'value.converter': 'AvroConverter', 'value.converter.schema.registry.url': 'http://127.0.0.1:1' };
+const reviewSource = (config: RawConfig) => reviewSettings([source], { 'connector.class': 'Feed', ...AVRO, ...config });
+
+test('settings: what people have for Kafka Connect passes without a word, in a source and in a sink', async () => {
+  const usual = {
+    ...AVRO,
+    'key.converter': 'org.apache.kafka.connect.storage.StringConverter',
+    'key.converter.schemas.enable': 'false',
+    'value.converter.schemas.enable': 'true',
+    'value.converter.basic.auth.credentials.source': 'USER_INFO',
+    'value.converter.schema.registry.basic.auth.user.info': 'ann:pw',
+    'config.action.reload': 'restart',
+    'tasks.max.enforce': 'true',
+    'topic.creation.enable': 'true',
+    'producer.override.max.request.size': '10485760',
+    'producer.override.linger.ms': '100',
+    'producer.override.acks': '-1',
+    'producer.override.compression.type': 'lz4',
+    'producer.override.delivery.timeout.ms': '2147483647',
+    'consumer.override.max.poll.records': '500',
+    'consumer.override.fetch.min.bytes': '1000',
+    'admin.override.request.timeout.ms': '20000',
+  };
+  for (const each of [review, reviewSource]) expect(await each(usual)).toEqual({ problems: {}, warnings: {} });
+});
+
+test.each<[string, string, string, RawConfig?]>([
+  ['transforms.mask.fields', 'ssn', 'The list transforms does not have "mask"'],
+  ['topic.creation.big.partitions', '9', 'The list topic.creation.groups does not have "big"'],
+  ['topic.creation.default.partition', '9', 'Did you mean partitions?'],
+  ['topic.creation.default.retention.mss', '9', 'Did you mean retention.ms?'],
+  ['topic.creation.default.exclude', 'a', 'all other topics'],
+  ['transforms.f.negate', 'true', 'without a predicate', { transforms: 'f', 'transforms.f.type': 'Filter' }],
+  [
+    'transforms.f.predicat',
+    'p',
+    'Did you mean transforms.f.predicate?',
+    { transforms: 'f', 'transforms.f.type': 'Filter' },
+  ],
+  ['predicates', 'p', 'No transform uses "p"', { 'predicates.p.type': 'RecordIsTombstone' }],
+  ['errors.log.include.messages', 'true', 'errors.log.enable'],
+  ['value.converter.use.latest.version', 'true', 'auto.register.schemas'],
+  ['value.converter.enhanced.avro.schema.support', 'true', 'enum'],
+  ['value.converter.bearer.auth.token', `\${vault:registry:token}`, 'provider'],
+])('settings: %s=%s has no effect, and the warning says "%s"', async (name, text, warning, others = {}) => {
+  expect(await reviewSource({ [name]: text, ...others })).toEqual({ problems: {}, warnings: saying(name, warning) });
+});
+
+test.each([
+  ['producer.override.sasl.jaas.config', 'login'],
+  ['admin.override.bootstrap.servers', 'cluster'],
+  ['producer.override.partitioner.class', 'transform'],
+  ['consumer.override.anything', 'cannot be overridden'],
+  ['value.converter.rule.executors', 'encrypt'],
+])('settings: %s is refused with advice', async (name, advice) => {
+  expect((await reviewSource({ [name]: 'x' })).problems).toEqual(saying(name, advice));
 });
 
 test('task warnings: a key replaces or removes its text, and their number is bounded', async () => {

@@ -4,9 +4,11 @@ import { fileURLToPath } from 'node:url';
 import {
   BUILT_IN_PLUGINS,
   COMMON_FIELDS,
+  COMMON_SETTINGS,
   type ConfigField,
   type ConfigSchema,
   type ForeignSettings,
+  OTHER_OVERRIDES,
   type Plugin,
   SINK_FIELDS,
   SOURCE_FIELDS,
@@ -76,6 +78,9 @@ test('connectors page: it has every setting as the source defines it, and marks 
     settings(SOURCE_FIELDS),
     'Sinks also have:',
     settings(SINK_FIELDS),
+    ...foreign(COMMON_SETTINGS.foreign),
+    'Below `producer.override.`, `consumer.override.` and `admin.override.`:',
+    ...foreign(OTHER_OVERRIDES),
     ...Object.entries(SECTIONS).flatMap(([title, types]) => [
       `## ${title}`,
       ...plugins.filter(({ type }) => types.includes(type)).flatMap(section),
@@ -87,20 +92,26 @@ test('connectors page: it has every setting as the source defines it, and marks 
 function section(plugin: Plugin): string[] {
   const title = shortName(plugin);
   const others = [plugin.name, ...(plugin.aliases ?? [])].filter((name) => name !== title).map((name) => `\`${name}\``);
+  const owner = shortName(plugins.find((each) => plugin.foreign && each.foreign === plugin.foreign) ?? plugin);
   const text = plugin.description + (others.length === 0 ? '' : ` Also named ${others.join(', ')}.`);
   return [
     `### ${title}`,
     text,
     ...(Object.keys(plugin.config).length === 0 ? [] : [settings(plugin.config)]),
-    ...foreign(plugin.foreign),
+    ...(owner === title ? foreign(plugin.foreign) : [`Other settings are as in [${owner}](#${owner.toLowerCase()}).`]),
   ];
 }
 
 const quoted = (names: readonly string[]): string => names.map((name) => `\`${name}\``).join(', ');
 
-function foreign({ noBearing = [], unsupported = [] }: ForeignSettings = {}): string[] {
+function foreign({ noBearing = [], warned = [], unsupported = [] }: ForeignSettings = {}): string[] {
   const rows = [
     ...noBearing.map(({ names, why }) => [quoted(names), 'no bearing', why]),
+    ...warned.map(({ names, why, harmless }) => [
+      quoted(names),
+      `warning${harmless ? ` unless ${quoted(harmless)}` : ''}`,
+      why,
+    ]),
     ...unsupported.map(({ names, instead, harmless }) => [
       quoted(names),
       harmless === undefined ? 'refused' : `only ${quoted(harmless)}`,

@@ -5,12 +5,12 @@
 
 import { getOrCreate, utf8Encode } from '@moldau/base';
 import { DataError } from '../data/data-error.ts';
-import { parseJson } from '../data/json.ts';
+import { parseExactJson, parseJson } from '../data/json.ts';
 import { type JsonStyle, stringifyJson, writeJson } from '../data/json-writer.ts';
 import type { Schema } from '../data/schema.ts';
 import { utf8Text } from '../data/text.ts';
 import { checkDepth, type Data, fieldOf, isStruct } from '../data/value.ts';
-import { builtIn, problemOf, USES_DEFAULTS } from '../sdk/built-in.ts';
+import { builtIn, idleIf, problemOf, USES_DEFAULTS } from '../sdk/built-in.ts';
 import { field } from '../sdk/config.ts';
 import { type ConverterPlugin, defineConverter } from '../sdk/plugin.ts';
 import { isObject, type Node, parseNode, readSchema, readValue, TYPE_NAMES } from './json-reader.ts';
@@ -38,11 +38,16 @@ export const jsonConverter: ConverterPlugin = defineConverter({
     }),
     ...USES_DEFAULTS,
   },
-  create(config) {
+  foreign: { noBearing: [{ names: ['schemas.cache.size'], why: 'The converter sizes its cache itself.' }] },
+  warnings: (config) =>
+    idleIf(config['schema.content'] !== '' && !config['schemas.enable'], 'schema.content', 'with schemas.enable=false'),
+  create(config, context) {
+    const parse = context?.exactNumbers ? parseExactJson : parseJson;
+    const readPlain = (text: string): Data => ({ value: text.trim() === '' ? null : parse(text) });
     const style = { decimals: config['decimal.format'], usesDefaults: config['replace.null.with.default'] };
     const hasEnvelope = config['schemas.enable'];
     const write = hasEnvelope ? envelopeWriter(style) : (data: Data) => writeJson(data, style);
-    const read = hasEnvelope ? schemaReader(config['schema.content'], style) : readPlain;
+    const read = hasEnvelope ? schemaReader(config['schema.content'], style, parse) : readPlain;
     return {
       encode: (data) =>
         data.value === null && data.schema === undefined ? null : utf8Encode(withJavaEscapes(write(data))),
@@ -60,10 +65,6 @@ function withJavaEscapes(text: string): string {
     const code = hex ?? half?.charCodeAt(0).toString(16);
     return code === undefined ? found : `\\u${code.toUpperCase()}`;
   });
-}
-
-function readPlain(text: string): Data {
-  return { value: text.trim() === '' ? null : parseJson(text) };
 }
 
 function envelopeWriter(style: JsonStyle): (data: Data) => string {
@@ -98,7 +99,7 @@ function schemaMembers(schema: Schema, style: JsonStyle, depth: number): string 
   return members.join(',');
 }
 
-function schemaReader(content: string, { usesDefaults }: JsonStyle): (text: string) => Data {
+function schemaReader(content: string, { usesDefaults }: JsonStyle, parse: typeof parseJson): (text: string) => Data {
   const read = (node: Node | undefined, schema: Schema): Data => ({
     value: readValue(node, schema, usesDefaults),
     schema,
@@ -116,7 +117,7 @@ function schemaReader(content: string, { usesDefaults }: JsonStyle): (text: stri
         'With schemas.enable=true a record must be an object with just "schema" and "payload". For plain JSON, set schemas.enable=false for this converter.',
       );
     if (envelope['schema'] === null) {
-      const plain = parseJson(text);
+      const plain = parse(text);
       return { value: (isStruct(plain) ? fieldOf(plain, 'payload') : null) ?? null };
     }
     if (rememberedLength > REMEMBERED_LENGTH_MAX) {

@@ -6,7 +6,7 @@ import { floatOf, integerOf } from '../data/numbers.ts';
 import type { PrimitiveType, Schema, Value } from '../data/schema.ts';
 import { textOf, utf8Text } from '../data/text.ts';
 import { type Data, mismatch, wholeNumber } from '../data/value.ts';
-import { builtIn } from '../sdk/built-in.ts';
+import { builtIn, NO_ENVELOPE } from '../sdk/built-in.ts';
 import { field } from '../sdk/config.ts';
 import { type Converter, type ConverterPlugin, defineConverter } from '../sdk/plugin.ts';
 
@@ -19,6 +19,7 @@ export const PLAIN_CONVERTERS: readonly ConverterPlugin[] = [
         default: 'UTF-8',
       }),
     },
+    foreign: NO_ENVELOPE,
     create: (config) =>
       config['converter.encoding'] === 'ISO-8859-1'
         ? nullableConverter(
@@ -31,6 +32,7 @@ export const PLAIN_CONVERTERS: readonly ConverterPlugin[] = [
   defineConverter({
     ...builtIn('converters.ByteArrayConverter', 'Bytes, unchanged.'),
     config: {},
+    foreign: NO_ENVELOPE,
     create: () => nullableConverter('bytes', bytesOf, (bytes) => bytes),
   }),
   fixedSizeConverter('Boolean', 'boolean', 1, (bytes, value) => bytes.writeUInt8(bitOf(value)), booleanOf),
@@ -104,6 +106,7 @@ function fixedSizeConverter(
   return defineConverter({
     ...builtIn(`converters.${name}Converter`, description),
     config: {},
+    foreign: NO_ENVELOPE,
     create: () => nullableConverter(type, encode, decode),
   });
 }

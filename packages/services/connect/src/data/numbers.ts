@@ -8,6 +8,7 @@ import {
   unscaledToBytes,
 } from '@moldau/base';
 import { DataError } from './data-error.ts';
+import { isExactNumber } from './exact-number.ts';
 import type { Schema } from './schema.ts';
 import { mismatch, wholeNumber } from './value.ts';
 
@@ -23,6 +24,7 @@ export function fits(value: number | bigint, type: IntegerType): boolean {
 
 /** Returns a value that is a whole number in the range of a type, or throws `DataError`. */
 export function integerOf(value: unknown, type: IntegerType): number | bigint {
+  if (isExactNumber(value)) return integerOf(unscaledAt(decimalOf(value.rawJSON), 0) ?? Number.NaN, type);
   if (typeof value !== 'number' && typeof value !== 'bigint') throw mismatch(`an ${type}`, value);
   if ((typeof value === 'number' && !Number.isInteger(value)) || !fits(value, type))
     throw new DataError(`The number does not fit into an ${type}.`);
@@ -31,6 +33,7 @@ export function integerOf(value: unknown, type: IntegerType): number | bigint {
 
 /** Returns a number in the precision of a type. A float32 gets the fewest digits that identify it: 0.1, not 0.10000000149. */
 export function floatOf(value: unknown, type: FloatType): number {
+  if (isExactNumber(value)) return floatOf(Number(value.rawJSON), type);
   if (typeof value !== 'number' && typeof value !== 'bigint') throw mismatch(`a ${type}`, value);
   if (type === 'float64') return Number(value);
   const rounded = Math.fround(Number(value));

@@ -11,6 +11,7 @@ import {
   withState,
 } from '../storage/connector-record.ts';
 import { startingState } from '../tasks/local-tasks.ts';
+import { storedWarnings } from '../worker/setting-warnings.ts';
 import { findConnector, validate } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
 import { configIn, fieldsOf, isTrue, type Reply, RestError, type RestRequest, type Route } from './route.ts';
@@ -23,7 +24,7 @@ export function connectorRoutes(parts: WorkerParts): Route[] {
   const { configs, statuses } = parts;
   const read = (show: (record: ConnectorRecord, request: RestRequest) => unknown) => async (request: RestRequest) => {
     await catchUp(parts);
-    return { body: show(requireConnector(request.name, configs.get(request.name)), request) };
+    return { body: await show(requireConnector(request.name, configs.get(request.name)), request) };
   };
   const setState = (state: TargetState, status: number) => async (request: RestRequest) => {
     await configs.update(request.name, (current) => withState(requireConnector(request.name, current), state));
@@ -50,7 +51,7 @@ export function connectorRoutes(parts: WorkerParts): Route[] {
     [
       'GET',
       '/connectors/:name/tasks/:task/status',
-      read((record, request) => statusOf(parts, request.name, record).tasks[taskIn(request, record)]),
+      read((record, request) => tasksOf(parts, request.name, record)[taskIn(request, record)]),
     ],
     [
       'POST',
@@ -89,11 +90,12 @@ async function list(parts: WorkerParts, { query }: RestRequest): Promise<Reply> 
   const names = parts.configs.names();
   const expand = query.getAll('expand');
   if (expand.length === 0) return { body: names };
-  const expanded = (name: string, record: ConnectorRecord): object => ({
-    ...(expand.includes('status') && { status: statusOf(parts, name, record) }),
+  const expanded = async (name: string, record: ConnectorRecord): Promise<object> => ({
+    ...(expand.includes('status') && { status: await statusOf(parts, name, record) }),
     ...(expand.includes('info') && { info: infoOf(name, record) }),
   });
-  return { body: Object.fromEntries(names.map((name) => [name, expanded(name, parts.configs.get(name))])) };
+  const entries = await Promise.all(names.map(async (name) => [name, await expanded(name, parts.configs.get(name))]));
+  return { body: Object.fromEntries(entries) };
 }
 
 async function create(parts: WorkerParts, { body }: RestRequest): Promise<Reply> {
@@ -168,14 +170,14 @@ async function restart(parts: WorkerParts, { name, query }: RestRequest): Promis
   const onlyFailed = isTrue(query, 'onlyFailed');
   await parts.statuses.log.readToEnd();
   const { after } = await parts.configs.update(name, (current) => {
-    const { tasks } = statusOf(parts, name, requireConnector(name, current));
+    const tasks = tasksOf(parts, name, requireConnector(name, current));
     const chosen = tasks.filter(({ state }) => includeTasks && (!onlyFailed || state === 'FAILED'));
     return withRestarts(
       current,
       chosen.map(({ id }) => id),
     );
   });
-  return includeTasks || onlyFailed ? { status: 202, body: statusOf(parts, name, after) } : { status: 204 };
+  return includeTasks || onlyFailed ? { status: 202, body: await statusOf(parts, name, after) } : { status: 204 };
 }
 
 function taskIn({ name, task }: RestRequest, record: ConnectorRecord): number {
@@ -189,10 +191,19 @@ function infoOf(name: string, record: ConnectorRecord) {
   return { name, config: record.config, tasks, type: record.type };
 }
 
-function statusOf({ statuses, membership, plugins }: WorkerParts, name: string, record: ConnectorRecord) {
+async function statusOf(parts: WorkerParts, name: string, record: ConnectorRecord) {
+  const { membership, plugins, settings } = parts;
+  const tasks = tasksOf(parts, name, record);
+  const version = findConnector(plugins, record.config)?.version;
+  const warnings = await storedWarnings(record.config, { ...settings, plugins });
+  const connector = { state: record.state, worker_id: membership.leader, version, warnings };
+  return { name, connector, tasks, type: record.type };
+}
+
+function tasksOf({ statuses, membership, plugins }: WorkerParts, name: string, record: ConnectorRecord) {
   const version = findConnector(plugins, record.config)?.version;
   const known = statuses.tasksOf(name, membership.workers);
-  const tasks = taskNumbers(record).map((id) => {
+  return taskNumbers(record).map((id) => {
     const last = known.findLast(({ task }) => task === id);
     // What a worker says about an earlier run must not pass for the result of a restart or a new configuration.
     const current = last?.run === runOf(record, id) ? last : undefined;
@@ -200,6 +211,4 @@ function statusOf({ statuses, membership, plugins }: WorkerParts, name: string, 
     const { trace, note, warnings } = current ?? {};
     return { id, state, worker_id: last?.address ?? '', version, trace, note, warnings };
   });
-  const connector = { state: record.state, worker_id: membership.leader, version };
-  return { name, connector, tasks, type: record.type };
 }

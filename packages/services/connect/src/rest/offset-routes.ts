@@ -5,7 +5,7 @@ import { unlessError } from '@moldau/client/parts';
 import { fenceZombies } from '../cluster/fencing.ts';
 import type { JsonObject, SourceOffset } from '../sdk/connector.ts';
 import type { ConnectorRecord } from '../storage/connector-record.ts';
-import { findConnector, sinkGroup } from '../worker/validation.ts';
+import { findConnector, GROUP_ID, sinkGroup, validate } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
 import { requireConnector } from './connector-routes.ts';
 import { fieldsOf, type Reply, RestError, type Route } from './route.ts';
@@ -20,11 +20,12 @@ export function offsetRoutes(parts: WorkerParts): Route[] {
   ];
 }
 
-async function list({ configs, offsets, client }: WorkerParts, name: string): Promise<Reply> {
+async function list(parts: WorkerParts, name: string): Promise<Reply> {
+  const { configs, offsets, client } = parts;
   await configs.log.readToEnd();
   if (requireConnector(name, configs.get(name)).type === 'source')
     return { body: { offsets: await offsets.read(name) } };
-  const group = await unlessError('GROUP_ID_NOT_FOUND', client.admin().describeGroup(sinkGroup(name)));
+  const group = await unlessError('GROUP_ID_NOT_FOUND', client.admin().describeGroup(await groupOf(parts, name)));
   const committed = (group?.partitions ?? [])
     .filter(({ committedOffset }) => committedOffset !== undefined)
     .map(({ topic, partition, committedOffset }) => ({
@@ -71,7 +72,7 @@ async function changeSource(
 
 async function changeSink(parts: WorkerParts, name: string, wanted: readonly SourceOffset[] | 'reset'): Promise<void> {
   const admin = parts.client.admin();
-  const group = sinkGroup(name);
+  const group = await groupOf(parts, name);
   const all = wanted === 'reset' ? [] : wanted.map(sinkOffset);
   // The thread of a task that was ended has not left its group.
   await awaitStop(
@@ -89,6 +90,12 @@ async function changeSink(parts: WorkerParts, name: string, wanted: readonly Sou
     const codes = ['UNKNOWN_TOPIC_OR_PARTITION', 'INVALID_TOPIC_EXCEPTION', 'INVALID_ARGUMENT'];
     throw error instanceof MoldauError && codes.includes(error.code) ? new RestError(400, error.message) : error;
   }
+}
+
+async function groupOf({ configs, settings, plugins }: WorkerParts, name: string): Promise<string> {
+  const { resolved, problems } = await validate(configs.get(name).config, { ...settings, plugins });
+  if (GROUP_ID in problems) throw new RestError(500, `${GROUP_ID}: ${problems[GROUP_ID]}`);
+  return sinkGroup(name, resolved);
 }
 
 /** Waits until no task of a stopped connector can commit any more. */

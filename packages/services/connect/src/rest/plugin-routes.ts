@@ -3,6 +3,7 @@ import { type ConfigField, type ConfigSchema, field } from '../sdk/config.ts';
 import { findPlugin, type Plugin } from '../sdk/plugin.ts';
 import { PLUGIN_TYPES } from '../worker/plugins.ts';
 import { HIDDEN } from '../worker/secrets.ts';
+import { warningLines } from '../worker/setting-warnings.ts';
 import { findConnector, validate } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
 import { configIn, isTrue, type Reply, RestError, type RestRequest, type Route } from './route.ts';
@@ -21,7 +22,7 @@ export function pluginRoutes(parts: WorkerParts): Route[] {
     [
       'GET',
       '/connector-plugins/:name/config',
-      ({ name }) => ({ body: definitions(requirePlugin(parts, name).config) }),
+      ({ name }) => ({ body: definitions(withAliases(requirePlugin(parts, name).config)) }),
     ],
     ['PUT', '/connector-plugins/:name/config/validate', (request) => validation(parts, request)],
   ];
@@ -38,12 +39,17 @@ async function validation(parts: WorkerParts, { name, body }: RestRequest): Prom
   const config = { 'connector.class': plugin.name, ...configIn(body) };
   if (findConnector(parts.plugins, config) !== plugin)
     throw new RestError(400, `The path and connector.class must name the same connector, not ${name}`);
-  const { fields, problems, unresolved } = await validate(config, { ...parts.settings, plugins: parts.plugins });
-  const others = Object.keys(problems).filter((setting) => !Object.hasOwn(fields, setting));
-  const all = { ...fields, ...Object.fromEntries(others.map((setting) => [setting, UNDEFINED_FIELD])) };
+  const { fields, problems, warnings, unresolved } = await validate(config, {
+    ...parts.settings,
+    plugins: parts.plugins,
+  });
+  // Clients take a setting that is not listed for unknown. One without bearing is not.
+  const known = Object.keys(config).filter((setting) => !Object.hasOwn(warnings, setting));
+  const others = new Set([...Object.keys(problems), ...known].filter((setting) => !Object.hasOwn(fields, setting)));
+  const all = { ...fields, ...Object.fromEntries([...others].map((setting) => [setting, UNDEFINED_FIELD])) };
   const configs = definitions(all).map((definition) => {
     const given = unresolved[definition.name];
-    const isHidden = given !== undefined && (definition.type === 'PASSWORD' || others.includes(definition.name));
+    const isHidden = given !== undefined && (definition.type === 'PASSWORD' || others.has(definition.name));
     const problem = problems[definition.name];
     const value = {
       name: definition.name,
@@ -55,7 +61,23 @@ async function validation(parts: WorkerParts, { name, body }: RestRequest): Prom
     return { definition, value };
   });
   const groups = [...new Set(configs.flatMap(({ definition }) => definition.group ?? []))];
-  return { body: { name: plugin.name, error_count: Object.keys(problems).length, groups, configs } };
+  return {
+    body: {
+      name: plugin.name,
+      error_count: Object.keys(problems).length,
+      groups,
+      configs,
+      warnings: warningLines(warnings),
+    },
+  };
+}
+
+/** Adds the older spellings as settings. A console learns from this list which names are passwords. */
+function withAliases(schema: ConfigSchema): ConfigSchema {
+  const older = Object.entries(schema).flatMap(([name, { type, aliases = [] }]) =>
+    aliases.map((alias) => [alias, { ...UNDEFINED_FIELD, type, doc: `Another name of \`${name}\`.` }]),
+  );
+  return { ...schema, ...Object.fromEntries(older) };
 }
 
 function definitions(schema: ConfigSchema) {

@@ -47,6 +47,12 @@ export interface FamilyMember<T> {
 export interface ForeignSettings {
   /** They are accepted without a word, because no value changes the result. */
   readonly noBearing?: readonly { readonly names: readonly string[]; readonly why: string }[];
+  /** They have no effect, and get a warning unless their value is `harmless`. */
+  readonly warned?: readonly {
+    readonly names: readonly string[];
+    readonly why: string;
+    readonly harmless?: readonly string[];
+  }[];
   /** They refuse a new or changed configuration. A stored connector runs with a warning. */
   readonly unsupported?: readonly {
     readonly names: readonly string[];
@@ -60,6 +66,9 @@ export interface ForeignSettings {
 }
 
 export type ConfigSchema = Readonly<Record<string, ConfigField<unknown>>>;
+
+/** The schema of a configuration of this type. */
+export type Fields<T> = { readonly [Name in keyof T]: ConfigField<T[Name]> };
 
 /** A configuration after validation. */
 export type ConfigOf<S extends ConfigSchema> = {

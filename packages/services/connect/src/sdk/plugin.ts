@@ -3,7 +3,7 @@
 import type { ConnectRecord } from '../data/record.ts';
 import type { Data } from '../data/value.ts';
 import type { ConfigOf, ConfigSchema } from './config.ts';
-import type { Connector, Definition } from './connector.ts';
+import type { Connector, Definition, TaskContext } from './connector.ts';
 
 /** Turns keys, values or the values of headers into bytes and back. Both methods throw `DataError`. */
 export interface Converter {
@@ -25,7 +25,12 @@ export interface ConverterContext {
   readonly part: 'key' | 'value' | 'header';
   /** Aborts when the run of the task ends. */
   readonly signal: AbortSignal;
+  /** Whether `decode` may return exact numbers: the plugin has declared `exactNumbers`. */
+  readonly exactNumbers?: boolean | undefined;
 }
+
+/** What a worker gives a transform when it creates one. */
+export type TransformContext = Pick<TaskContext<unknown>, 'warn'>;
 
 /** Returns the changed record, or null to drop it. Throws `DataError`. */
 export type Transform = (record: ConnectRecord) => ConnectRecord | null;
@@ -46,7 +51,10 @@ export interface ConverterPlugin<S extends ConfigSchema = ConfigSchema, Made ext
 }
 /** Only `header.converter` may name it. */
 export type HeaderConverterPlugin<S extends ConfigSchema = ConfigSchema> = Factory<'header_converter', S, Converter>;
-export type TransformPlugin<S extends ConfigSchema = ConfigSchema> = Factory<'transformation', S, Transform>;
+export interface TransformPlugin<S extends ConfigSchema = ConfigSchema>
+  extends Factory<'transformation', S, Transform> {
+  create(config: ConfigOf<S>, context?: TransformContext): Transform;
+}
 export type PredicatePlugin<S extends ConfigSchema = ConfigSchema> = Factory<'predicate', S, Predicate>;
 
 export type Plugin =

@@ -4,8 +4,9 @@ import type { ConfigField, ConfigProblems, ConfigSchema, RawConfig } from './con
 import { type Configurable, checkConfig } from './parse-config.ts';
 import { givenNames, parametersOf, settingsBelow } from './setting-names.ts';
 
-/** Unknown names that get a suggestion, and their length. Each is compared with every known name. */
+/** Unknown names that get a suggestion, the known names that each is compared with, and the length of both. */
 const SUGGESTIONS_MAX = 20;
+const CANDIDATES_MAX = 500;
 const SUGGESTED_LENGTH_MAX = 100;
 
 /** One of the plugins that share a configuration. */
@@ -51,16 +52,21 @@ export function reviewConfig(parts: readonly ConfigPart[], raw: RawConfig): Conf
 
   const dispensable = [...problems.keys()].filter((name) => fields.get(name)?.lenient && Object.hasOwn(raw, name));
   const unknown: string[] = [];
+  const patterns = foreignPatterns(parts);
   for (const [name, text] of Object.entries(raw)) {
     if (fields.has(name)) continue;
-    const group = foreignGroup(parts, name);
+    const group = patterns.find(
+      ({ head, prefix, pattern }) => name.startsWith(head) && parametersOf(pattern, name.slice(prefix.length)),
+    )?.group;
     if (group === undefined) unknown.push(name);
-    else if ('instead' in group && !['', ...(group.harmless ?? [])].some((each) => isSame(each, text))) {
+    else if (group.kind === 'noBearing' || ['', ...(group.harmless ?? [])].some((each) => isSame(each, text))) continue;
+    else if (group.kind === 'warned') warnings.set(name, `It has no effect. ${group.why}`);
+    else {
       problems.set(name, `This ${group.harmless ? 'value' : 'setting'} is not supported. ${group.instead}`);
       if (!group.protects) dispensable.push(name);
     }
   }
-  const known = parts.flatMap(namesOf);
+  const known = parts.flatMap(namesOf).slice(0, CANDIDATES_MAX);
   for (const [index, name] of unknown.entries()) {
     const near = index < SUGGESTIONS_MAX ? suggestion(name, known) : undefined;
     warnings.set(name, `This setting is unknown, and has no effect.${near ? ` Did you mean ${near}?` : ''}`);
@@ -74,17 +80,25 @@ export function reviewConfig(parts: readonly ConfigPart[], raw: RawConfig): Conf
   };
 }
 
-/** Returns the group of foreign settings that has a name. The longest pattern decides. */
-function foreignGroup(parts: readonly ConfigPart[], name: string) {
-  const matches = parts.flatMap(({ plugin: { foreign }, prefix = '' }) => {
-    if (foreign === undefined || !name.startsWith(prefix)) return [];
-    return [...(foreign.unsupported ?? []), ...(foreign.noBearing ?? [])].flatMap((group) =>
-      group.names
-        .filter((pattern) => parametersOf(pattern, name.slice(prefix.length)) !== undefined)
-        .map((pattern) => ({ group, length: prefix.length + pattern.replaceAll('*', '').length })),
-    );
-  });
-  return matches.sort((left, right) => right.length - left.length)[0]?.group;
+/** Returns the patterns of all foreign settings, the longest first. */
+function foreignPatterns(parts: readonly ConfigPart[]) {
+  const patterns = parts.flatMap(
+    ({ plugin: { foreign: { noBearing = [], warned = [], unsupported = [] } = {} }, prefix = '' }) =>
+      [
+        ...unsupported.map((group) => ({ ...group, kind: 'unsupported' as const })),
+        ...warned.map((group) => ({ ...group, kind: 'warned' as const })),
+        ...noBearing.map((group) => ({ ...group, kind: 'noBearing' as const })),
+      ].flatMap((group) =>
+        group.names.map((pattern) => ({
+          group,
+          prefix,
+          pattern,
+          head: prefix + pattern.replace(/\*.*/, ''),
+          length: prefix.length + pattern.replaceAll('*', '').length,
+        })),
+      ),
+  );
+  return patterns.sort((left, right) => right.length - left.length);
 }
 
 function isSame(value: string, text: string): boolean {
@@ -102,8 +116,9 @@ function suggestion(name: string, known: readonly string[]): string | undefined 
   const byLowerCase = new Map(
     known.filter(({ length }) => length <= SUGGESTED_LENGTH_MAX).map((each) => [each.toLowerCase(), each]),
   );
-  // People often leave out the prefix of a converter or transform.
+  // People often leave out the prefix of a converter.
   return (
-    known.findLast((each) => each.endsWith(`.${name}`)) ?? byLowerCase.get(nearestName(name, byLowerCase.keys()) ?? '')
+    known.findLast((each) => each.endsWith(`.converter.${name}`)) ??
+    byLowerCase.get(nearestName(name, byLowerCase.keys()) ?? '')
   );
 }

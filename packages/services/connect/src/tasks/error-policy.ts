@@ -66,7 +66,8 @@ export class ErrorPolicy {
         const result = convert(input);
         onResult(result instanceof Promise ? await result : result, input);
       } catch (first) {
-        const failed = await this.#retry(async () => onResult(await convert(input), input), first);
+        const retrying = this.#retry(async () => onResult(await convert(input), input), first);
+        const failed = await this.#link.notices.during(`a retry of ${pipeline.step.plugin} after ${first}`, retrying);
         if (failed === undefined) continue;
         if (isDependencyError(failed.error)) throw failed.error;
         const { stage, plugin } = pipeline.step;

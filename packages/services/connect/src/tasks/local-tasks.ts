@@ -1,13 +1,18 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Logger } from '@moldau/base';
 import type { NodeClientOptions } from '@moldau/client';
 import { fence, fenceZombies } from '../cluster/fencing.ts';
 import type { SourceOffset } from '../sdk/connector.ts';
 import { ConfigError, RetriableError } from '../sdk/errors.ts';
+import { parseConfig } from '../sdk/parse-config.ts';
 import { type ConnectorRecord, runOf, type TaskId, taskKey, transactionalId } from '../storage/connector-record.ts';
 import type { TaskState } from '../storage/status-store.ts';
+import { resolveConfig } from '../worker/config-providers.ts';
+import { COMMON_FIELDS } from '../worker/connector-settings.ts';
 import { levelLogger } from '../worker/loggers.ts';
 import { traceOf } from '../worker/secrets.ts';
+import { warningLines } from '../worker/setting-warnings.ts';
 import { validateStored } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
 import type { Counters, TaskSpec } from './messages.ts';
@@ -15,6 +20,8 @@ import { runInThread } from './task-thread.ts';
 
 /** An idle thread with a client takes tens of MiB. */
 const THREADS_MAX = 200;
+/** Time between two looks at the secrets of a task in trouble. */
+const SECRETS_POLL_MS = 1_000;
 
 /** A task of this worker. It is replaced when it must start again. */
 export interface LocalTask extends TaskId {
@@ -105,7 +112,8 @@ export class LocalTasks {
     const { settings, levels, statuses, configs, client } = this.#parts;
     if (this.all.filter(({ running }) => running !== undefined).length >= THREADS_MAX)
       throw new Error(`a worker runs at most ${THREADS_MAX} tasks: add a worker, then restart this task`);
-    const spec = await this.#specOf(task, record);
+    await this.#watchSecrets(task, record, logger);
+    const spec = await this.#specOf(task, record, logger);
     if (task.stop.signal.aborted) return undefined;
     const { sasl } = settings.client;
     const trace = await runInThread(spec, {
@@ -142,13 +150,40 @@ export class LocalTasks {
   }
 
   /**
+   * Replaces a task in trouble when its secrets change. A password often expires before its file is renewed, so this
+   * goes on after a failure. Resolves when it has read the first values, which the task must read after it.
+   */
+  async #watchSecrets(task: LocalTask, record: ConnectorRecord, logger: Logger): Promise<void> {
+    const { connectorDefaults, configProviders } = this.#parts.settings;
+    const read = () => resolveConfig({ ...connectorDefaults, ...record.config }, configProviders);
+    const first = await read();
+    const hasReferences = first.secrets.length + Object.keys(first.problems).length > 0;
+    if (!hasReferences || parseConfig(COMMON_FIELDS, first.config).values['config.action.reload'] === 'none') return;
+    const watch = async (): Promise<void> => {
+      for (; !task.stop.signal.aborted; await sleep(SECRETS_POLL_MS, undefined, { ref: false })) {
+        if (task.trace === undefined || isDeepStrictEqual(await read(), first)) continue;
+        logger.info('connect.secrets_changed');
+        task.stop.abort();
+        this.#onChange();
+      }
+    };
+    watch().catch((err: unknown) => logger.error('connect.secrets_unread', { err }));
+  }
+
+  /**
    * Validates the configuration again, and returns what the task needs. This worker may have other plugins, files and
    * variables than the one that accepted the configuration.
    */
-  async #specOf({ connector, task }: TaskId, record: ConnectorRecord): Promise<TaskSpec> {
+  async #specOf({ connector, task }: TaskId, record: ConnectorRecord, logger: Logger): Promise<TaskSpec> {
     const { settings, plugins } = this.#parts;
     const { groupId } = settings;
-    const { plan, problems, resolved, secrets } = await validateStored(record.config, { ...settings, plugins });
+    const { plan, problems, warnings, resolved, secrets } = await validateStored(record.config, {
+      ...settings,
+      plugins,
+    });
+    // All tasks of a connector have the same settings.
+    if (task === 0)
+      for (const warning of warningLines(warnings) ?? []) logger.warn('connect.setting_warning', { warning });
     if (plan === undefined) throw new ConfigError(problems);
     return {
       connector,

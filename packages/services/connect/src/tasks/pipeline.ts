@@ -1,13 +1,16 @@
 import { present } from '@moldau/base';
 import type { Message, ProducerRecord } from '@moldau/client';
 import type { ConnectRecord, SinkRecord } from '../data/record.ts';
+import { roundedData, roundedRecord } from '../data/rounding.ts';
 import type { Data } from '../data/value.ts';
 import type { RawConfig } from '../sdk/config.ts';
 import { configOf } from '../sdk/parse-config.ts';
 import { type AsyncConverter, type ConverterContext, findPlugin, type Plugin } from '../sdk/plugin.ts';
+import { roundingFor } from '../sdk/rounding-for.ts';
 import { type ChainStep, createChain } from '../transforms/chain.ts';
 import type { CommonSettings } from '../worker/connector-settings.ts';
-import { CONVERTER_TYPES } from '../worker/validation.ts';
+import { CONVERTER_TYPES, findConnector } from '../worker/validation.ts';
+import type { TaskNotices } from './task-notices.ts';
 
 /** Where a record failed, in Kafka's terms. */
 export interface Step {
@@ -22,6 +25,7 @@ export interface Step {
 
 interface ConverterStep extends Step {
   readonly converter: AsyncConverter;
+  readonly round: (data: Data) => Data;
 }
 
 type MaybePromise<T> = T | Promise<T>;
@@ -40,19 +44,32 @@ export class Pipeline {
   readonly #value: ConverterStep;
   readonly #header: ConverterStep;
   readonly #chain: readonly (ChainStep & Step)[];
+  readonly #roundForSink: (record: SinkRecord) => SinkRecord;
+  readonly #notices: TaskNotices;
 
-  constructor(config: RawConfig, settings: CommonSettings, plugins: readonly Plugin[], signal: AbortSignal) {
+  constructor(
+    config: RawConfig,
+    settings: CommonSettings,
+    plugins: readonly Plugin[],
+    { signal, notices }: { readonly signal: AbortSignal; readonly notices: TaskNotices },
+  ) {
     const create = (part: ConverterContext['part'], stage: Step['stage']): ConverterStep => {
       const name = `${part}.converter` as const;
       const plugin = present(findPlugin(plugins, CONVERTER_TYPES[name], settings[name]), 'a validated converter');
       const own = configOf(plugin, config, `${name}.`);
-      const converter = plugin.type === 'converter' ? plugin.create(own, { part, signal }) : plugin.create(own);
-      return { stage, plugin: plugin.name, converter };
+      const converter =
+        plugin.type === 'converter'
+          ? plugin.create(own, { part, signal, exactNumbers: plugin.exactNumbers })
+          : plugin.create(own);
+      return { stage, plugin: plugin.name, converter, round: roundingFor(plugin, roundedData<Data>, notices) };
     };
     this.#key = create('key', 'KEY_CONVERTER');
     this.#value = create('value', 'VALUE_CONVERTER');
     this.#header = create('header', 'HEADER_CONVERTER');
-    this.#chain = createChain(config, plugins).map((step) => ({ ...step, stage: 'TRANSFORMATION' }));
+    this.#chain = createChain(config, plugins, notices).map((step) => ({ ...step, stage: 'TRANSFORMATION' }));
+    const connector = present(findConnector(plugins, config), 'a validated connector');
+    this.#roundForSink = roundingFor(connector, roundedRecord<SinkRecord>, notices);
+    this.#notices = notices;
     this.step = this.#value;
   }
 
@@ -68,7 +85,7 @@ export class Pipeline {
     return this.#inOrder(
       parts,
       // A tombstone stays one, also if it has a schema.
-      (converter, data) => (data.value === null ? null : converter.encode(data, topic)),
+      ({ converter, round }, data) => (data.value === null ? null : converter.encode(round(data), topic)),
       (bytes) => ({
         topic,
         partition,
@@ -85,7 +102,7 @@ export class Pipeline {
     for (const header of message.headers) parts.push(header.value);
     return this.#inOrder(
       parts,
-      (converter, bytes) => converter.decode(bytes, message.topic),
+      ({ converter }, bytes) => converter.decode(bytes, message.topic),
       (decoded) => this.#sinkRecord(message, decoded),
     );
   }
@@ -105,7 +122,7 @@ export class Pipeline {
       origin: { topic, partition, offset },
     };
     const record = this.#transform(original);
-    return record === original ? original : record && { ...record, origin: original.origin };
+    return record && this.#roundForSink(record === original ? original : { ...record, origin: original.origin });
   }
 
   #transform(original: ConnectRecord): ConnectRecord | null {
@@ -121,16 +138,18 @@ export class Pipeline {
   /** Converts the key, the value and the headers, one after the other. It makes no promise unless a converter does. */
   #inOrder<Part, Converted, Result>(
     parts: readonly Part[],
-    convert: (converter: AsyncConverter, part: Part) => MaybePromise<Converted>,
+    convert: (step: ConverterStep, part: Part) => MaybePromise<Converted>,
     finish: (converted: readonly Converted[]) => Result,
     done: Converted[] = [],
   ): MaybePromise<Result> {
     for (const part of parts.slice(done.length)) {
       const step = done.length === 0 ? this.#key : done.length === 1 ? this.#value : this.#header;
       this.step = step;
-      const converted = convert(step.converter, part);
+      const converted = convert(step, part);
       if (converted instanceof Promise)
-        return converted.then((late: Converted) => this.#inOrder(parts, convert, finish, [...done, late]));
+        return this.#notices
+          .during(`the registry or other service of ${step.plugin}`, converted)
+          .then((late: Converted) => this.#inOrder(parts, convert, finish, [...done, late]));
       done.push(converted);
     }
     return finish(done);

@@ -46,12 +46,13 @@ export async function runTask(spec: TaskSpec, link: WorkerLink): Promise<void> {
   while (!stop.aborted) {
     abort = new AbortController();
     let recovery: NodeJS.Timeout | undefined;
+    let reason = '';
     const client = clientOf(spec, link);
     const attempt: Attempt = {
       spec,
       link,
       client,
-      pipeline: new Pipeline(spec.config, settings, plugins, abort.signal),
+      pipeline: new Pipeline(spec.config, settings, plugins, { signal: abort.signal, notices }),
       errors: new ErrorPolicy(spec, settings, link),
       context: { ...context, signal: abort.signal },
       abort: () => abort.abort(),
@@ -62,7 +63,10 @@ export async function runTask(spec: TaskSpec, link: WorkerLink): Promise<void> {
       progressed: recovered,
     };
     try {
-      await attempt.errors.createTopic(client.admin());
+      await notices.during(
+        'the cluster to create the topic of dead letters',
+        attempt.errors.createTopic(client.admin()),
+      );
       await (connector.type === 'source' ? new SourceRun(attempt, connector) : new SinkRun(attempt, connector)).run();
       // A source may have come to its end.
       await aborted(stop);
@@ -72,15 +76,19 @@ export async function runTask(spec: TaskSpec, link: WorkerLink): Promise<void> {
       if (stop.aborted || !isTransient(error)) throw error;
       link.counters.restarts++;
       link.report('RESTARTING', link.traceOf(error));
+      reason = error instanceof Error ? error.message : String(error);
       failures++;
     } finally {
       clearTimeout(recovery);
       abort.abort();
       await client.close();
-      notices.setNote(undefined);
+      notices.endRun();
     }
+    if (stop.aborted) return;
     const delayMs = retryBackoffMs(failures - 1, settings['errors.retry.delay.max.ms']);
+    notices.setNote(`waiting ${delayMs / 1000} s before it starts again: ${reason}`);
     await sleep(delayMs, undefined, { signal: stop }).catch(() => aborted(stop));
+    notices.setNote(undefined);
   }
 }
 

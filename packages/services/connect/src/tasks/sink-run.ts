@@ -1,7 +1,8 @@
 /**
- * One run of a sink task. The reader puts what the consumer delivers into a queue, and each `put` gets all that has
- * gathered there. The loop and the callbacks of rebalances take turns in calling the connector.
+ * One run of a sink task. The reader puts what the consumer delivers into a queue, and each `put` gets what has
+ * gathered there, or a slice of it. The loop and the callbacks of rebalances take turns in calling the connector.
  */
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { JobQueue } from '@moldau/base';
 import {
   type Consumer,
@@ -22,6 +23,7 @@ import { sinkGroup } from '../worker/validation.ts';
 import { type Attempt, awaitEnd } from './attempt.ts';
 import { BatchQueue } from './batch-queue.ts';
 import type { Failure } from './error-policy.ts';
+import { PutSlices } from './put-slices.ts';
 import { isDependencyError } from './retries.ts';
 
 const QUEUE_BYTES_MAX = 2 * 1024 * 1024;
@@ -44,6 +46,7 @@ export class SinkRun {
   readonly #consumer: Consumer;
   readonly #deadLetterProducer: Producer;
   readonly #queue = new BatchQueue<MessageBatch<Uint8Array, Uint8Array>>(QUEUE_BYTES_MAX);
+  readonly #slices: PutSlices;
   readonly #calls = new JobQueue(1);
   readonly #owned = new Set<string>();
   readonly #progress = new Map<string, Progress>();
@@ -52,18 +55,27 @@ export class SinkRun {
   readonly #deadLetters: Promise<void>[] = [];
   readonly #failures: unknown[] = [];
   #task: SinkTask | undefined;
+  /** Present while the task has no partition. */
+  #endIdleWait: (() => void) | undefined;
 
   constructor(attempt: Attempt, connector: SinkConnector) {
     const { client, spec } = attempt;
     this.#attempt = attempt;
     this.#connector = connector;
     this.#settings = configOf({ config: SINK_FIELDS }, spec.config);
+    this.#slices = new PutSlices(this.#settings['consumer.override.max.poll.records']);
     this.#deadLetterProducer = client.producer({ onBadDelay: 'send' });
     this.#consumer = client.consumer({
-      group: sinkGroup(spec.connector),
+      group: sinkGroup(spec.connector, spec.config),
       topics: this.#topics(),
       autoCommit: false,
       autoOffsetReset: this.#settings['consumer.override.auto.offset.reset'],
+      isolation:
+        this.#settings['consumer.override.isolation.level'] === 'read_committed'
+          ? 'read-committed'
+          : 'read-uncommitted',
+      rack: this.#settings['consumer.override.client.rack'] || undefined,
+      maxPollIntervalMs: this.#settings['consumer.override.max.poll.interval.ms'],
       sessionTimeoutMs: spec.sessionTimeoutMs,
       heartbeatIntervalMs: HEARTBEAT_MS,
       metadataMaxAgeMs: METADATA_AGE_MS,
@@ -82,8 +94,10 @@ export class SinkRun {
   /** Resolves when the task stops, and what the connector has made durable is committed. */
   async run(): Promise<void> {
     const { link, context } = this.#attempt;
-    const opened = await this.#connector.open({ ...context, reject: (record, error) => this.#reject(record, error) });
+    const opening = this.#connector.open({ ...context, reject: (record, error) => this.#reject(record, error) });
+    const opened = await this.#waitFor('start', opening);
     this.#task = opened;
+    this.#noteIdleness();
     this.#attempt.started();
     const close = (): void => this.#queue.close();
     link.stop.addEventListener('abort', close);
@@ -97,7 +111,7 @@ export class SinkRun {
         await this.#call((task) => this.#commit(task));
         commitAtMs = performance.now() + intervalMs;
       }
-      await this.#queue.items(commitAtMs - performance.now());
+      await (this.#slices.isEmpty ? this.#queue.items(commitAtMs - performance.now()) : nextTurn());
     }
     link.stop.removeEventListener('abort', close);
     close();
@@ -145,6 +159,16 @@ export class SinkRun {
     });
   }
 
+  #waitFor<T>(action: string, call: T | Promise<T>): Promise<T> {
+    return this.#attempt.link.notices.during(`${this.#connector.name} to ${action}`, call);
+  }
+
+  #noteIdleness(): void {
+    const what = 'partitions: its topics do not exist, other tasks have them all, or the group is forming';
+    this.#endIdleWait?.();
+    this.#endIdleWait = this.#owned.size === 0 ? this.#attempt.link.notices.beginWait(what) : undefined;
+  }
+
   #fail(error: unknown): void {
     this.#failures.push(error);
     this.#task = undefined;
@@ -153,7 +177,8 @@ export class SinkRun {
 
   async #assign(task: SinkTask, partitions: readonly PartitionName[]): Promise<void> {
     for (const partition of partitions) this.#owned.add(partitionKey(partition));
-    const starts = (await task.assigned?.(partitions)) ?? [];
+    this.#noteIdleness();
+    const starts = (await this.#waitFor('take its partitions', task.assigned?.(partitions))) ?? [];
     const assigned = this.#assigned();
     const added = new Set(partitions.map(partitionKey).filter((key) => assigned.has(key)));
     for (const start of starts)
@@ -166,6 +191,8 @@ export class SinkRun {
       this.#progress.delete(key);
     }
     this.#queue.drop((batch) => !this.#owned.has(partitionKey(batch)));
+    this.#slices.drop((slice) => !this.#owned.has(partitionKey(slice)));
+    this.#noteIdleness();
     await task.revoked?.(partitions);
   }
 
@@ -173,7 +200,7 @@ export class SinkRun {
     const { link, pipeline, errors } = this.#attempt;
     const records: SinkRecord[] = [];
     let bad: { readonly origin: Origin; readonly cause: unknown } | undefined;
-    for (const { topic, partition, messages } of this.#queue.take()) {
+    for (const { topic, partition, messages } of this.#slices.next(() => this.#queue.take())) {
       let last: Message | undefined;
       let end = 0n;
       link.topics.add(topic);
@@ -206,9 +233,12 @@ export class SinkRun {
       if (bad !== undefined) break;
     }
     if (records.length > 0) {
-      await task.put(records);
+      const startMs = performance.now();
+      await this.#waitFor(`write ${records.length} records`, task.put(records));
+      this.#slices.measured({ records: records.length, elapsedMs: performance.now() - startMs });
       link.counters.records_written += records.length;
-      this.#attempt.progressed();
+      // A sink that only buffers here has not reached its system yet, so its back-off must keep growing.
+      if (task.flush === undefined) this.#attempt.progressed();
     }
     await this.#awaitDeadLetters();
     if (bad === undefined) return;
@@ -224,7 +254,7 @@ export class SinkRun {
     const all = [...this.#progress.values()];
     if (all.every(({ end, committed }) => end === committed)) return;
     const ends = all.map(({ topic, partition, end }) => ({ topic, partition, offset: end }));
-    const durable = (await task.flush?.(ends)) ?? ends;
+    const durable = (await this.#waitFor('flush', task.flush?.(ends))) ?? ends;
     await this.#awaitDeadLetters();
     const assigned = this.#assigned();
     const offsets = durable.flatMap((each) => {
@@ -235,7 +265,8 @@ export class SinkRun {
       return offset === progress.committed ? [] : [{ ...progress, offset }];
     });
     if (offsets.length === 0) return;
-    await this.#consumer.commit(offsets);
+    await this.#attempt.link.notices.during('the cluster to commit offsets', this.#consumer.commit(offsets));
+    this.#attempt.progressed();
     for (const each of offsets) this.#progress.set(partitionKey(each), { ...each, committed: each.offset });
     this.#attempt.link.counters.commits++;
   }
@@ -265,6 +296,10 @@ export class SinkRun {
 
   /** Waits until the dead letters are acknowledged. No offset above them may be committed earlier. */
   async #awaitDeadLetters(): Promise<void> {
-    while (this.#deadLetters.length > 0) await Promise.all(this.#deadLetters.splice(0));
+    while (this.#deadLetters.length > 0)
+      await this.#attempt.link.notices.during(
+        'the cluster to take dead letters',
+        Promise.all(this.#deadLetters.splice(0)),
+      );
   }
 }

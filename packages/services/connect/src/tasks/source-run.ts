@@ -58,6 +58,10 @@ export class SourceRun {
     this.#producer = attempt.client.producer({
       onBadDelay: 'send',
       compression: this.#settings['producer.override.compression.type'],
+      bufferBytesMax: this.#settings['producer.override.buffer.memory'],
+      requestTimeoutMs: this.#settings['producer.override.request.timeout.ms'],
+      deliveryTimeoutMs: this.#settings['producer.override.delivery.timeout.ms'],
+      transactionTimeoutMs: this.#settings['producer.override.transaction.timeout.ms'],
       ...(transactionalId !== undefined && { transactionalId }),
     });
   }
@@ -65,11 +69,13 @@ export class SourceRun {
   /** Resolves when the connector has ended or the task stops, and all that was read is committed. */
   async run(): Promise<void> {
     const { spec, link, context } = this.#attempt;
+    const endWait = link.notices.beginWait('its offsets in the cluster');
     // The first transaction fences the previous owner of the task. Only then are its offsets final.
     if (spec.transactionalId !== undefined) await this.#producer.transaction(() => undefined);
     const offsets = new Map(
       (await link.offsets()).map((each) => [offsetKey(spec.connector, each.partition), each.offset]),
     );
+    endWait();
     if (link.stop.aborted) return;
     this.#attempt.started();
 
@@ -150,9 +156,11 @@ export class SourceRun {
       const batches = queue.take();
       const records = batches.flatMap((batch) => batch.records);
       const offsets = [...new Map(batches.flatMap((batch) => batch.offsets)).values()];
+      const endWait = this.#attempt.link.notices.beginWait(`the cluster to commit ${records.length} records`);
       for (const { records: own, partitionCount = 1 } of batches)
         for (const topic of new Set(own.map((record) => record.topic))) await this.#prepareTopic(topic, partitionCount);
       if (records.length + offsets.length > 0) await this.#commit(records, offsets);
+      endWait();
       for (const { onCommitted } of batches) await onCommitted?.();
       this.#attempt.progressed();
       if (!queue.isFull && performance.now() < nextMs) await sleep(Math.max(nextMs - performance.now(), 0));

@@ -6,6 +6,8 @@ const TEXT_LENGTH_MAX = 500;
 const WARNINGS_MAX = 20;
 /** Each gauge is a series of the worker's metrics. */
 const GAUGES_MAX = 20;
+/** Shorter waits are ordinary work. Each change of the note is a write to the status topic. */
+const LONG_WAIT_MS = 3_000;
 
 /** What a task says about itself besides its state. */
 export interface Notices {
@@ -17,7 +19,8 @@ export interface Notices {
 /** Collects the notices of a task, in a worker and in the test drivers. See `TaskContext` for the methods. */
 export class TaskNotices implements Notices {
   readonly gauges: Map<string, number> = new Map();
-  note: string | undefined;
+  #note: string | undefined;
+  readonly #waits = new Set<{ readonly what: string; readonly sinceMs: number }>();
   readonly #warnings = new Map<string, string>();
   readonly #logger: Logger;
   readonly #hide: Redact;
@@ -28,15 +31,39 @@ export class TaskNotices implements Notices {
     this.#hide = hide;
   }
 
+  /** The note of the connector, and what the worker has long been waiting for. */
+  get note(): string | undefined {
+    const long = [...this.#waits].filter(({ sinceMs }) => performance.now() - sinceMs >= LONG_WAIT_MS);
+    const text = [this.#note, ...long.map(({ what }) => `waiting for ${what}`)].filter(Boolean).join('; ');
+    return text === '' ? undefined : this.#shown(text);
+  }
+
   get warnings(): readonly string[] {
     const more = this.#hasOverflowed
       ? [`The task had more than ${WARNINGS_MAX} warnings. The others are left out.`]
       : [];
-    return [...this.#warnings.values(), ...more];
+    return [...this.#warnings.values(), ...more].map((text) => this.#shown(text));
   }
 
   setNote(note: string | undefined): void {
-    this.note = note && this.#shown(note);
+    this.#note = note;
+  }
+
+  /** Begins a wait, which the note names if it takes long. Returns the function that ends it. */
+  beginWait(what: string): () => void {
+    const wait = { what, sinceMs: performance.now() };
+    this.#waits.add(wait);
+    return () => this.#waits.delete(wait);
+  }
+
+  during<T>(what: string, work: T | Promise<T>): Promise<T> {
+    return Promise.resolve(work).finally(this.beginWait(what));
+  }
+
+  /** Removes the note and the waits of a run that has ended. */
+  endRun(): void {
+    this.#note = undefined;
+    this.#waits.clear();
   }
 
   warn(key: string, text: string | undefined): void {
@@ -44,7 +71,7 @@ export class TaskNotices implements Notices {
     if (text === undefined) this.#warnings.delete(key);
     else if (isNew && this.#warnings.size >= WARNINGS_MAX) this.#hasOverflowed = true;
     else {
-      this.#warnings.set(key, this.#shown(text));
+      this.#warnings.set(key, text);
       if (isNew) this.#logger.warn('connect.task_warning', { warning: text });
     }
     if (this.#warnings.size === 0) this.#hasOverflowed = false;

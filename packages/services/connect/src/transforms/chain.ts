@@ -1,10 +1,13 @@
-import { present } from '@moldau/base';
+import { present, quoted } from '@moldau/base';
 import type { ConnectRecord } from '../data/record.ts';
+import { roundedRecord } from '../data/rounding.ts';
+import { idleIf } from '../sdk/built-in.ts';
 import { type ConfigField, field, type RawConfig } from '../sdk/config.ts';
 import { ConfigError } from '../sdk/errors.ts';
 import { configOf, parseConfig } from '../sdk/parse-config.ts';
-import { findPlugin, type Plugin, type Predicate, type Transform } from '../sdk/plugin.ts';
+import { findPlugin, type Plugin, type Predicate, type Transform, type TransformContext } from '../sdk/plugin.ts';
 import { type ConfigPart, type ConfigReview, reviewConfig } from '../sdk/review-config.ts';
+import { roundingFor } from '../sdk/rounding-for.ts';
 
 /** Transforms, and predicates, of one connector. Validation does work for each. */
 const ALIASES_MAX = 100;
@@ -20,7 +23,10 @@ export interface ChainStep {
 /** Returns the parts of a configuration that `transforms` and `predicates` name. */
 export function chainParts(raw: RawConfig, plugins: readonly Plugin[]): ConfigPart[] {
   const { transforms = [], predicates = [] } = parseConfig(LISTS, raw).values;
-  const parts: ConfigPart[] = [{ plugin: { config: LISTS } }];
+  const used = new Set(transforms.map((alias) => raw[`transforms.${alias}.predicate`]?.trim()));
+  const unused = predicates.filter((alias) => !used.has(alias)).map(quoted);
+  const warnings = () => (unused.length > 0 ? { predicates: `No transform uses ${unused.join(' or ')}.` } : {});
+  const parts: ConfigPart[] = [{ plugin: { config: LISTS, warnings } }];
   const entries = [
     ...transforms.map((alias) => ({
       prefix: `transforms.${alias}.`,
@@ -43,7 +49,15 @@ export function chainParts(raw: RawConfig, plugins: readonly Plugin[]): ConfigPa
       ...(type === 'transformation' && conditionFields(predicates)),
     };
     const plugin = findPlugin(plugins, [type], raw[`${prefix}type`]?.trim() ?? '');
-    parts.push({ plugin: { config }, prefix, group });
+    parts.push({
+      plugin: {
+        config,
+        warnings: ({ negate, predicate }) =>
+          idleIf(negate === true && predicate === '', 'negate', 'without a predicate'),
+      },
+      prefix,
+      group,
+    });
     if (plugin !== undefined) parts.push({ plugin, prefix, group });
   }
   return parts;
@@ -55,19 +69,25 @@ export function checkChain(raw: RawConfig, plugins: readonly Plugin[]): ConfigRe
 }
 
 /** Creates the transforms of a connector, in their order. Throws `ConfigError`. */
-export function createChain(raw: RawConfig, plugins: readonly Plugin[]): ChainStep[] {
+export function createChain(raw: RawConfig, plugins: readonly Plugin[], task?: TransformContext): ChainStep[] {
   const { problems } = checkChain(raw, plugins);
   if (Object.keys(problems).length > 0) throw new ConfigError(problems);
   const { transforms, predicates } = configOf({ config: LISTS }, raw);
   const nameAt = (prefix: string): string => present(raw[`${prefix}type`], 'a checked type').trim();
   const predicateOf = (prefix: string): Predicate => {
     const plugin = present(findPlugin(plugins, ['predicate'], nameAt(prefix)), 'a checked predicate');
-    return plugin.create(configOf(plugin, raw, prefix));
+    const test = plugin.create(configOf(plugin, raw, prefix));
+    const round = roundingFor(plugin, roundedRecord<ConnectRecord>, task);
+    return (record) => test(round(record));
   };
   return transforms.map((alias) => {
     const prefix = `transforms.${alias}.`;
     const plugin = present(findPlugin(plugins, ['transformation'], nameAt(prefix)), 'a checked transform');
-    const transform = plugin.create(configOf(plugin, raw, prefix));
+    const change = plugin.create(configOf(plugin, raw, prefix), {
+      warn: (key, text) => task?.warn(prefix + key, text && `transforms.${alias}: ${text}`),
+    });
+    const round = roundingFor(plugin, roundedRecord<ConnectRecord>, task);
+    const transform: Transform = (record) => change(round(record));
     const { predicate, negate } = configOf({ config: conditionFields(predicates) }, raw, prefix);
     if (predicate === '') return { alias, plugin: plugin.name, apply: transform };
     const test = predicateOf(`predicates.${predicate}.`);

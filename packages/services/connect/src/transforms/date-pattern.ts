@@ -12,8 +12,10 @@ const ZONE = '(?:GMT)?[+-]\\d\\d(?::?\\d\\d)?|Z|UTC|GMT';
 type Token = { readonly letter: string; readonly count: number } | string;
 
 export interface DatePattern {
-  format(ms: number): string;
-  parse(text: string): number;
+  /** `restNs` is the part of the time below a ms. Default: 0. */
+  format(ms: number, restNs?: number): string;
+  /** Returns Unix time in ns. */
+  parseNs(text: string): bigint;
 }
 
 const pad = (number: number, count: number): string =>
@@ -25,7 +27,7 @@ const dayOfYear = (date: Date): number =>
 /** A week runs from Sunday to Saturday, and belongs to the year in which it ends. */
 const weekEnd = (date: Date): Date => new Date(date.getTime() + (6 - date.getUTCDay()) * DAY_MS);
 
-const WRITERS: Readonly<Record<string, (date: Date, count: number) => string>> = {
+const WRITERS: Readonly<Record<string, (date: Date, count: number, restNs: number) => string>> = {
   y: (date, count) => year(date.getUTCFullYear(), count),
   Y: (date, count) => year(weekEnd(date).getUTCFullYear(), count),
   M: (date, count) => (count > 2 ? word(MONTHS[date.getUTCMonth()], count) : pad(date.getUTCMonth() + 1, count)),
@@ -39,7 +41,8 @@ const WRITERS: Readonly<Record<string, (date: Date, count: number) => string>> =
   h: (date, count) => pad(date.getUTCHours() % 12 || 12, count),
   m: (date, count) => pad(date.getUTCMinutes(), count),
   s: (date, count) => pad(date.getUTCSeconds(), count),
-  S: (date, count) => pad(date.getUTCMilliseconds(), Math.min(count, 3)).padEnd(count, '0'),
+  S: (date, count, restNs) =>
+    pad(date.getUTCMilliseconds(), Math.min(count, 3)).padEnd(count, pad(restNs, 6).padEnd(count, '0')),
   X: () => 'Z',
   Z: () => '+0000',
   z: (_date, count) => (count > 3 ? 'Coordinated Universal Time' : 'UTC'),
@@ -50,13 +53,13 @@ export function datePattern(pattern: string): DatePattern {
   const tokens = tokensOf(pattern);
   const expressions = tokens.map((token, index) => new RegExp(expressionOf(token, tokens[index + 1]), 'iy'));
   return {
-    format(ms) {
+    format(ms, restNs = 0) {
       const date = dateOf(ms);
       return tokens
-        .map((token) => (typeof token === 'string' ? token : WRITERS[token.letter]?.(date, token.count)))
+        .map((token) => (typeof token === 'string' ? token : WRITERS[token.letter]?.(date, token.count, restNs)))
         .join('');
     },
-    parse(text) {
+    parseNs(text) {
       const parts = new Map<string, Part>();
       let at = 0;
       for (const [index, expression] of expressions.entries()) {
@@ -68,7 +71,9 @@ export function datePattern(pattern: string): DatePattern {
         at += found.length;
       }
       if (at < text.length) throw new DataError(`The text continues after the pattern ${pattern}.`);
-      return timeOf(parts);
+      const fraction = parts.get('S');
+      const restNs = fraction !== undefined && fraction.count >= 3 ? fraction.text.padEnd(9, '0').slice(3, 9) : 0;
+      return BigInt(dateOf(timeOf(parts)).getTime()) * 1_000_000n + BigInt(restNs);
     },
   };
 }

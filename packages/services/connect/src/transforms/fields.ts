@@ -5,7 +5,7 @@ import type { ConnectRecord, SinkRecord } from '../data/record.ts';
 import type { Schema, Value } from '../data/schema.ts';
 import { timeSchema } from '../data/time.ts';
 import { checkDepth, type Data, isStruct, wholeNumber } from '../data/value.ts';
-import { builtIn, USES_DEFAULTS } from '../sdk/built-in.ts';
+import { builtIn, idleIf, USES_DEFAULTS } from '../sdk/built-in.ts';
 import { type ConfigField, field } from '../sdk/config.ts';
 import { defineTransform, type TransformPlugin } from '../sdk/plugin.ts';
 import { checkPaths, PATH_SYNTAX, pathReader } from './field-path.ts';
@@ -43,6 +43,8 @@ const insertField = forBothSides('InsertField', 'Adds facts of the record, or a 
     const isIdle = Object.entries(config).every(([name, value]) => !name.endsWith('.field') || value === '');
     return isIdle ? { 'static.field': 'InsertField needs at least one field to insert.' } : {};
   },
+  warnings: (config) =>
+    idleIf(config['static.value'] !== '' && config['static.field'] === '', 'static.value', 'without static.field'),
   create(config, side) {
     const make = structMaker(identityOf);
     const facts: readonly (readonly [string, Schema, (record: ConnectRecord) => Value | undefined])[] = [
@@ -74,8 +76,8 @@ function offsetOf({ origin }: ConnectRecord & Partial<Pick<SinkRecord, 'origin'>
 
 const replaceField = forBothSides('ReplaceField', 'Removes and renames fields.', {
   config: {
-    exclude: field.list({ doc: 'Fields to remove, even if `include` has them.', default: [] }),
-    include: field.list({ doc: 'If not empty, the only fields to keep.', default: [] }),
+    exclude: field.list({ doc: 'Fields to remove, even if `include` has them.', default: [], aliases: ['blacklist'] }),
+    include: field.list({ doc: 'If not empty, the only fields to keep.', default: [], aliases: ['whitelist'] }),
     renames: field.list({
       doc: 'Pairs such as `old:new`.',
       default: [],
@@ -84,6 +86,11 @@ const replaceField = forBothSides('ReplaceField', 'Removes and renames fields.',
     }),
     ...USES_DEFAULTS,
   },
+  targets: ({ exclude, include, renames }) => [
+    ...exclude,
+    ...include,
+    ...renames.map((pair) => pair.replace(/:.*/, '')),
+  ],
   create({ exclude, include, renames, 'replace.null.with.default': usesDefaults }, side) {
     const make = structMaker(identityOf);
     const newNames = new Map(renames.map((pair) => pair.split(':')).map(([from, to]) => [from, to]));

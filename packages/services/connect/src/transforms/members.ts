@@ -1,6 +1,6 @@
 /** Transforms see a struct, with or without a schema, as a list of members. One function then serves both. */
 
-import { present } from '@moldau/base';
+import { present, quoted } from '@moldau/base';
 import { DataError } from '../data/data-error.ts';
 import type { ConnectRecord } from '../data/record.ts';
 import type { Schema } from '../data/schema.ts';
@@ -8,7 +8,7 @@ import { type Data, fieldOf, inField, isStruct, mismatch } from '../data/value.t
 import { builtIn } from '../sdk/built-in.ts';
 import { type ConfigField, type ConfigOf, type ConfigSchema, field } from '../sdk/config.ts';
 import type { Configurable } from '../sdk/parse-config.ts';
-import { defineTransform, type Transform, type TransformPlugin } from '../sdk/plugin.ts';
+import { defineTransform, type Transform, type TransformContext, type TransformPlugin } from '../sdk/plugin.ts';
 
 /** A field with its value. */
 export interface Member extends Data {
@@ -31,19 +31,52 @@ export const VALUE: Side = {
   set: (record, { value, schema }) => ({ ...record, value, valueSchema: schema }),
 };
 
+interface SidedTransform<S extends ConfigSchema> extends Configurable<S> {
+  /** Returns the fields that it is meant to change. */
+  readonly targets?: (config: ConfigOf<S>) => readonly string[];
+  readonly create: (config: ConfigOf<S>, side: Side, context?: TransformContext) => Transform;
+}
+
 /** Defines `NAME$Key` and `NAME$Value`. */
 export function forBothSides<S extends ConfigSchema>(
   name: string,
   description: string,
-  { create, ...settings }: Configurable<S> & { readonly create: (config: ConfigOf<S>, side: Side) => Transform },
+  { create, targets, ...settings }: SidedTransform<S>,
 ): readonly TransformPlugin[] {
   return Object.entries({ Key: KEY, Value: VALUE }).map(([suffix, side]) =>
     defineTransform({
       ...builtIn(`transforms.${name}$${suffix}`, description),
       ...settings,
-      create: (config) => create(config, side),
+      create: (config, context) =>
+        create(config, targets && context ? watchedSide(side, targets(config), context) : side, context),
     }),
   );
+}
+
+/**
+ * Warns of the fields that no record has had. A misspelt or nested field would otherwise stay unmasked without a word.
+ * It is no error, because one connector may have records of several shapes.
+ */
+function watchedSide(side: Side, targets: readonly string[], context: TransformContext): Side {
+  let unseen: readonly string[] | undefined;
+  const get = (record: ConnectRecord): Data => {
+    const data = side.get(record);
+    const { value, schema } = data;
+    if (unseen?.length === 0 || !isStruct(value)) return data;
+    const has = (name: string): boolean =>
+      schema?.type === 'struct' ? schema.fields.some((each) => each.name === name) : Object.hasOwn(value, name);
+    if (unseen?.some(has) === false) return data;
+    unseen = (unseen ?? targets).filter((name) => !has(name));
+    const advice = 'Nested fields stay as they are: put ExtractNewRecordState or Flatten before this transform.';
+    context.warn(
+      'fields',
+      unseen.length === 0
+        ? undefined
+        : `No record has had the field ${unseen.map(quoted).join(' or ')} so far. ${advice}`,
+    );
+    return data;
+  };
+  return { ...side, get };
 }
 
 /** Returns a transform that changes one side, and passes on the records in which that side is null. */

@@ -10,6 +10,19 @@ import { datePattern } from './date-pattern.ts';
 import { changedMembers, factsOf, forBothSides, structMaker } from './members.ts';
 
 const UNIT_NS = { seconds: 1_000_000_000n, milliseconds: 1_000_000n, microseconds: 1000n, nanoseconds: 1n };
+const MS_NS = UNIT_NS.milliseconds;
+/** The schemas of change capture name their unit, which goes before `unix.precision`. */
+const NAMED_UNIT_NS: ReadonlyMap<string | undefined, bigint> = new Map(
+  Object.entries({
+    Date: 86_400n * UNIT_NS.seconds,
+    Time: MS_NS,
+    Timestamp: MS_NS,
+    MicroTime: 1000n,
+    MicroTimestamp: 1000n,
+    NanoTime: 1n,
+    NanoTimestamp: 1n,
+  }).map(([name, ns]) => [`io.debezium.time.${name}`, ns]),
+);
 const KINDS = { Date: 'date', Time: 'time', Timestamp: 'timestamp' } as const;
 
 export const timestampConverter: readonly TransformPlugin[] = forBothSides(
@@ -27,7 +40,7 @@ export const timestampConverter: readonly TransformPlugin[] = forBothSides(
         check: (text) => problemOf(() => datePattern(text)),
       }),
       'unix.precision': field.choice(['seconds', 'milliseconds', 'microseconds', 'nanoseconds'], {
-        doc: 'The unit of Unix time. Parts of a ms are dropped.',
+        doc: 'The unit of Unix time. A schema such as `io.debezium.time.MicroTimestamp` is read in its own unit.',
         default: 'milliseconds',
         importance: 'low',
       }),
@@ -37,23 +50,30 @@ export const timestampConverter: readonly TransformPlugin[] = forBothSides(
       config['target.type'] === 'string' && config.format === ''
         ? { format: 'A pattern is required for the target type string.' }
         : {},
-    create(config, side) {
+    targets: (config) => (config.field === '' ? [] : [config.field]),
+    create(config, side, context) {
       const target = config['target.type'];
       const pattern = datePattern(config.format);
       const unitNs = UNIT_NS[config['unix.precision']];
-      const read = ({ value, schema }: Data): number => {
+      const read = ({ value, schema }: Data): bigint => {
         const kind = timeKindOf(schema);
-        if (kind !== undefined) return timeToMs(value, kind);
+        if (kind !== undefined) return BigInt(timeToMs(value, kind)) * MS_NS;
         if (typeof value !== 'string')
-          return Number((BigInt(integerOf(value, 'int64')) * unitNs) / UNIT_NS.milliseconds);
+          return BigInt(integerOf(value, 'int64')) * (NAMED_UNIT_NS.get(schema?.name) ?? unitNs);
         if (config.format === '') throw new DataError('TimestampConverter needs `format` to read a time from text.');
-        return pattern.parse(value);
+        return pattern.parseNs(value);
       };
-      const write = (ms: number): Value => {
-        if (target === 'string') return pattern.format(ms);
-        return target === 'unix'
-          ? integerOf((BigInt(ms) * UNIT_NS.milliseconds) / unitNs, 'int64')
-          : timeFromMs(ms, KINDS[target]);
+      const write = (ns: bigint): Value => {
+        const restNs = ((ns % MS_NS) + MS_NS) % MS_NS;
+        if (target === 'unix') return integerOf((ns - (restNs % unitNs)) / unitNs, 'int64');
+        const ms = Number((ns - restNs) / MS_NS);
+        if (target === 'string') return pattern.format(ms, Number(restNs));
+        if (restNs > 0n && target !== 'Date')
+          context?.warn(
+            'precision',
+            `A ${target} has whole ms, so digits are dropped. The types string and unix keep them.`,
+          );
+        return timeFromMs(ms, KINDS[target]);
       };
       const required: Schema =
         target === 'string' ? { type: 'string' } : target === 'unix' ? { type: 'int64' } : timeSchema(KINDS[target]);

@@ -2,8 +2,9 @@
 
 import { DECIMAL, NUMBER_LENGTH_MAX } from '@moldau/base';
 import { DataError } from '../data/data-error.ts';
+import { isExactNumber } from '../data/exact-number.ts';
 import { decimalText, floatOf, integerOf } from '../data/numbers.ts';
-import { LOGICAL, type Value } from '../data/schema.ts';
+import { LOGICAL, type Schema, type Value } from '../data/schema.ts';
 import { textOf } from '../data/text.ts';
 import { timeKindOf } from '../data/time.ts';
 import { type Data, isList, isMap, isStruct, mismatch } from '../data/value.ts';
@@ -23,6 +24,10 @@ const cast = forBothSides('Cast', 'Changes the type of fields, or of the whole d
     }),
     ...USES_DEFAULTS,
   },
+  targets(config) {
+    const spec = readSpec(config.spec);
+    return typeof spec === 'string' ? [] : spec.map(([name]) => name);
+  },
   create(config, side) {
     const spec = readSpec(config.spec);
     if (typeof spec === 'string') {
@@ -41,6 +46,7 @@ const cast = forBothSides('Cast', 'Changes the type of fields, or of the whole d
   },
 });
 
+const ANY_DECIMAL: Schema = { type: 'bytes', name: LOGICAL.decimal, parameters: { scale: '0' } };
 const NO_IDENTITY = { name: undefined, version: undefined, parameters: undefined };
 
 function isLogical({ schema }: Data): boolean {
@@ -73,6 +79,7 @@ function castData({ value, schema }: Data, type: Target): Data {
 function castValue(data: Data, type: Target): Value {
   const { value, schema } = data;
   if (value === null) return null;
+  if (isExactNumber(value)) return castValue({ value: value.rawJSON, schema: ANY_DECIMAL }, type);
   if (typeof value === 'object' && !(value instanceof Uint8Array && type === 'string'))
     throw mismatch(`a value that can become ${type}`, value);
   if (type === 'string') return textOf(data);
@@ -111,6 +118,7 @@ const maskField = forBothSides(
       replacement: field.string({ doc: 'The constant, for strings and numbers.', default: '' }),
       ...USES_DEFAULTS,
     },
+    targets: ({ fields }) => fields,
     create({ fields, replacement, 'replace.null.with.default': usesDefaults }, side) {
       const make = structMaker();
       const mask = (data: Data): Data => ({
@@ -130,7 +138,7 @@ function emptyOf({ value, schema }: Data): Value {
   if (schema?.name === LOGICAL.decimal) return decimalText(0, schema);
   if (typeof value === 'string') return '';
   if (typeof value === 'boolean') return false;
-  if (typeof value !== 'object') return 0;
+  if (typeof value !== 'object' || isExactNumber(value)) return 0;
   if (isList(value)) return [];
   if (isMap(value)) return new Map();
   if (!isStruct(value)) return new Uint8Array();
@@ -141,7 +149,10 @@ function emptyOf({ value, schema }: Data): Value {
 function parseReplacement({ value, schema }: Data, replacement: string): Value {
   if (schema?.name === LOGICAL.decimal) return decimalText(replacement, schema);
   if (typeof value === 'string') return replacement;
-  if ((typeof value !== 'number' && typeof value !== 'bigint') || timeKindOf(schema) !== undefined)
+  if (
+    (typeof value !== 'number' && typeof value !== 'bigint' && !isExactNumber(value)) ||
+    timeKindOf(schema) !== undefined
+  )
     throw new DataError('Only a string or a number can get a replacement.');
   const type = TARGETS.find((each) => each === schema?.type) ?? (/^[+-]?\d+$/.test(replacement) ? 'int64' : 'float64');
   return castValue({ value: replacement }, type);

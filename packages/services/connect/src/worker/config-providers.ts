@@ -7,6 +7,8 @@ import type { ConfigProblems, RawConfig } from '../sdk/config.ts';
 import type { ConfigProviders } from './worker-options.ts';
 
 const REFERENCE = /\$\{(env|file):([^${}]*)\}/g;
+/** A reference in Kafka's form `${PROVIDER:PATH:KEY}` to another provider. */
+const OTHER_REFERENCE = /\$\{(?!env:|file:)[\w-]+:[^${}:]*:[^${}]*\}/;
 const FILE_BYTES_MAX = 65_536;
 /** References to providers in one configuration. Each may read a file, and makes the configuration larger. */
 const REFERENCES_MAX = 100;
@@ -46,6 +48,14 @@ export async function resolveConfig(raw: RawConfig, providers: ConfigProviders):
     }
   }
   return { config: Object.fromEntries(config), secrets, problems: Object.fromEntries(problems) };
+}
+
+/** Returns a warning for each setting that names a provider which no worker has. */
+export function providerWarnings(raw: RawConfig): ConfigProblems {
+  const warning = 'The worker has only the providers env and file, so it takes this reference as plain text.';
+  return Object.fromEntries(
+    Object.entries(raw).flatMap(([name, text]) => (OTHER_REFERENCE.test(text) ? [[name, warning]] : [])),
+  );
 }
 
 function fromEnv(name: string, allowed: readonly string[] = []): string {

@@ -1,15 +1,15 @@
 /** The settings that the worker reads from the configuration of a connector. They have Kafka's names. */
 import { topicNameProblem } from '@moldau/base';
-import { problemOf } from '../sdk/built-in.ts';
-import { type ConfigField, type ConfigOf, field } from '../sdk/config.ts';
+import { idleIf, problemOf } from '../sdk/built-in.ts';
+import { type ConfigField, type ConfigOf, type Fields, field } from '../sdk/config.ts';
+import type { Configurable } from '../sdk/parse-config.ts';
 import { compilePattern } from '../sdk/pattern.ts';
+import { CONSUMER_FIELDS, PRODUCER_FIELDS } from './client-overrides.ts';
 
 const NAME_LENGTH_MAX = 200;
 /** Tasks of one connector. Each task is a thread. */
 const TASKS_MAX = 128;
 const JSON_CONVERTER = 'org.apache.kafka.connect.json.JsonConverter';
-
-type Fields<T> = { readonly [Name in keyof T]: ConfigField<T[Name]> };
 
 const common = { group: 'Common' };
 const errors = { group: 'Error Handling' };
@@ -21,6 +21,7 @@ export const COMMON_FIELDS: Fields<{
   'key.converter': string;
   'value.converter': string;
   'header.converter': string;
+  'config.action.reload': 'restart' | 'none';
   'errors.tolerance': 'none' | 'all';
   'errors.retry.timeout': number;
   'errors.retry.delay.max.ms': number;
@@ -39,6 +40,13 @@ export const COMMON_FIELDS: Fields<{
     ...common,
     doc: 'Converter of the values of headers.',
     default: 'org.apache.kafka.connect.storage.SimpleHeaderConverter',
+  }),
+  'config.action.reload': field.choice(['restart', 'none'], {
+    ...common,
+    doc: 'Whether a task that has failed or is restarting starts anew when a file with one of its secrets changes.',
+    default: 'restart',
+    importance: 'low',
+    lenient: true,
   }),
   'errors.tolerance': field.choice(['none', 'all'], {
     ...errors,
@@ -83,8 +91,8 @@ export const COMMON_FIELDS: Fields<{
 export const SOURCE_FIELDS: Fields<{
   'exactly.once.support': 'requested' | 'required' | 'disabled';
   'topic.creation.groups': readonly string[];
-  'producer.override.compression.type': 'none' | 'gzip' | 'snappy' | 'lz4' | 'zstd';
-}> = {
+}> &
+  typeof PRODUCER_FIELDS = {
   'exactly.once.support': field.choice(['requested', 'required', 'disabled'], {
     group: 'Exactly Once Support',
     doc: '`requested` uses transactions if the connector can deliver exactly once. `required` rejects one that cannot.',
@@ -95,19 +103,15 @@ export const SOURCE_FIELDS: Fields<{
     doc: 'Your names for rules of new topics. The first rule that includes a topic applies, and otherwise `default`.',
     default: [],
   }),
-  'producer.override.compression.type': field.choice(['none', 'gzip', 'snappy', 'lz4', 'zstd'], {
-    ...common,
-    doc: 'Compression of the records.',
-    default: 'none',
-  }),
+  ...PRODUCER_FIELDS,
 };
 
 export const SINK_FIELDS: Fields<{
   topics: readonly string[];
   'topics.regex': string;
   'offset.flush.interval.ms': number;
-  'consumer.override.auto.offset.reset': 'earliest' | 'latest' | 'none';
-}> = {
+}> &
+  typeof CONSUMER_FIELDS = {
   topics: field.list({
     ...common,
     doc: 'Topics to read.',
@@ -122,11 +126,54 @@ export const SINK_FIELDS: Fields<{
     check: checkPattern,
   }),
   'offset.flush.interval.ms': field.int({ ...common, doc: 'Time between commits, in ms.', default: 1_000, min: 1 }),
-  'consumer.override.auto.offset.reset': field.choice(['earliest', 'latest', 'none'], {
-    ...common,
-    doc: 'Where a partition without a committed offset starts.',
-    default: 'earliest',
+  ...CONSUMER_FIELDS,
+};
+
+/** The common fields, with Kafka's other settings of every connector. */
+export const COMMON_SETTINGS: Configurable<typeof COMMON_FIELDS> = {
+  config: COMMON_FIELDS,
+  warnings: (config) => ({
+    ...idleIf(
+      config['errors.log.include.messages'] && !config['errors.log.enable'],
+      'errors.log.include.messages',
+      'without errors.log.enable=true',
+    ),
+    ...idleIf(
+      config['errors.deadletterqueue.context.headers.enable'] && config['errors.deadletterqueue.topic.name'] === '',
+      'errors.deadletterqueue.context.headers.enable',
+      'without errors.deadletterqueue.topic.name',
+    ),
   }),
+  foreign: {
+    noBearing: [
+      {
+        names: ['tasks.max.enforce', 'task.class', '*.converter.converter.type'],
+        why: 'The worker makes the tasks and converters.',
+      },
+      {
+        names: ['offset.flush.*', 'transaction.boundary.interval.ms'],
+        why: 'A source commits all the time, and no commit is given up.',
+      },
+      { names: ['confluent.license', 'confluent.topic', 'confluent.topic.*'], why: 'No plugin needs a licence.' },
+    ],
+    warned: [
+      { names: ['*.plugin.version'], why: 'A worker has one version of each plugin.' },
+      {
+        names: ['transaction.boundary'],
+        why: 'A transaction has one or more whole batches.',
+        harmless: ['poll', 'interval'],
+      },
+      {
+        names: ['offsets.storage.topic'],
+        why: 'All offsets are in the topic of the workers. Set them with `moldau connect offsets`.',
+      },
+      { names: ['topic.creation.enable'], why: 'A source creates the topics that are missing.', harmless: ['true'] },
+      {
+        names: ['config.providers', 'config.providers.*'],
+        why: 'Start the worker with `--secret-dir` or `--secret-env`.',
+      },
+    ],
+  },
 };
 
 export type CommonSettings = ConfigOf<typeof COMMON_FIELDS>;

@@ -9,11 +9,16 @@ const CAUSES_MAX = 8;
 /** Removes secrets from a text. */
 export type Redact = (text: string) => string;
 
-/** Returns the values of the password fields, and the password within a value that is a URL. */
+/** Returns the values of the password fields, and the passwords within a value that is a URL. */
 export function passwordsOf(fields: ConfigSchema, config: RawConfig): string[] {
   return Object.entries(config).flatMap(([name, value]) => {
     const inUrl = /:\/\/[^:/@]*:([^/]+)@/.exec(value.slice(0, TRACE_LENGTH_MAX))?.[1];
-    return [...(fields[name]?.type === 'password' ? [value] : []), ...(inUrl === undefined ? [] : [inUrl])];
+    const inParameters = [...value.slice(0, TRACE_LENGTH_MAX).matchAll(/[?&;]\w*password=([^&;]+)/gi)].map(
+      (match) => match[1],
+    );
+    return [fields[name]?.type === 'password' ? value : undefined, inUrl, ...inParameters].filter(
+      (each) => each !== undefined,
+    );
   });
 }
 

@@ -1,10 +1,16 @@
 /** The rules `topic.creation.GROUP.*` for the topics that a source creates (KIP-158). */
+import { nearestName, shortened } from '@moldau/base';
 import type { NewTopicSpec } from '@moldau/client';
+import { TOPIC_CONFIGS } from '@moldau/settings';
+import { idleIf } from '../sdk/built-in.ts';
 import { type ConfigField, field, type RawConfig } from '../sdk/config.ts';
-import { configOf } from '../sdk/parse-config.ts';
+import { type Configurable, configOf } from '../sdk/parse-config.ts';
 import { compilePattern } from '../sdk/pattern.ts';
 import type { ConfigPart } from '../sdk/review-config.ts';
 import { checkPattern, countField } from './connector-settings.ts';
+
+/** Unknown settings of a rule that get a suggestion. */
+const SUGGESTIONS_MAX = 3;
 
 /** Returns the settings of one rule, without their prefix. All other names below it are settings of the topic. */
 function ruleFields(name: string): {
@@ -27,7 +33,25 @@ function ruleFields(name: string): {
 /** Returns the part of a configuration that a rule is. */
 export function rulePart(name: string): ConfigPart {
   const others = field.family(field.string({ doc: 'A setting of the topic.', default: '' }));
-  return { plugin: { config: { '*': others, ...ruleFields(name) } }, prefix: `topic.creation.${name}.` };
+  const config = { '*': others, ...ruleFields(name) };
+  const known = new Set([...Object.keys(ruleFields(name)), ...TOPIC_CONFIGS.map((each) => each.name)]);
+  // The cluster may be another Kafka, so it has the last word.
+  const doubt = ({ name: setting }: { readonly name: string }, index: number): [string, string] => {
+    const near = index < SUGGESTIONS_MAX ? nearestName(shortened(setting), known) : undefined;
+    return [setting, `Moldau's topics have no such setting.${near ? ` Did you mean ${near}?` : ''}`];
+  };
+  const isDefault = name === 'default';
+  const ofDefault = 'in the rule default, which has all other topics';
+  const plugin: Configurable<typeof config> = {
+    config,
+    warnings: ({ include, exclude, '*': all }) => ({
+      ...Object.fromEntries(all.filter((each) => !known.has(each.name)).map(doubt)),
+      ...idleIf(isDefault && include.some((pattern) => pattern !== '.*'), 'include', ofDefault),
+      ...idleIf(isDefault && exclude.length > 0, 'exclude', ofDefault),
+      ...(!isDefault && include.length === 0 && { include: 'The list is empty, so the rule applies to no topic.' }),
+    }),
+  };
+  return { plugin, prefix: `topic.creation.${name}.` };
 }
 
 /** Returns how to create a topic. */

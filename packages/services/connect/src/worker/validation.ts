@@ -1,4 +1,5 @@
 /** Validates the whole configuration of a connector: the worker's settings, the plugin's, converters and transforms. */
+import { quoted } from '@moldau/base';
 import type { ConfigProblems, ConfigSchema, RawConfig } from '../sdk/config.ts';
 import type { Connector } from '../sdk/connector.ts';
 import { configOf, parseConfig } from '../sdk/parse-config.ts';
@@ -6,8 +7,9 @@ import { findPlugin, type Plugin } from '../sdk/plugin.ts';
 import { type ConfigPart, type ConfigReview, reviewConfig } from '../sdk/review-config.ts';
 import type { ConnectorPlan } from '../storage/connector-record.ts';
 import { chainParts } from '../transforms/chain.ts';
-import { resolveConfig } from './config-providers.ts';
-import { COMMON_FIELDS, SINK_FIELDS, SOURCE_FIELDS } from './connector-settings.ts';
+import { OTHER_OVERRIDES, OVERRIDE_PREFIXES } from './client-overrides.ts';
+import { providerWarnings, resolveConfig } from './config-providers.ts';
+import { COMMON_FIELDS, COMMON_SETTINGS, SINK_FIELDS, SOURCE_FIELDS } from './connector-settings.ts';
 import { passwordsOf, secretRedactor } from './secrets.ts';
 import { rulePart } from './topic-creation.ts';
 import type { ConfigProviders } from './worker-options.ts';
@@ -15,6 +17,7 @@ import type { ConfigProviders } from './worker-options.ts';
 /** A configuration is stored in one record. */
 const CONFIG_BYTES_MAX = 262_144;
 const RULES_MAX = 100;
+export const GROUP_ID = 'consumer.override.group.id';
 const UNKNOWN_PLUGIN = 'This worker has no such plugin. `moldau connect plugins` lists them.';
 
 /** The types of plugins that each setting may name. */
@@ -87,8 +90,9 @@ export async function validate(raw: RawConfig, parts: ValidationParts): Promise<
   if (Buffer.byteLength(JSON.stringify(raw)) > CONFIG_BYTES_MAX)
     found.set('name', `The configuration has more than ${CONFIG_BYTES_MAX} bytes.`);
   const problems = { ...hidden(found), ...provided.problems };
+  const doubts = connector && { ...review.warnings, ...unlistedWarnings(review), ...providerWarnings(raw) };
   // The worker's defaults serve connectors of all kinds, so one connector need not know them.
-  const warnings = hidden(Object.entries(review.warnings).filter(([name]) => name in raw || name in fields));
+  const warnings = hidden(Object.entries(doubts ?? {}).filter(([name]) => name in raw || name in fields));
   const isValid = connector !== undefined && Object.keys(problems).length === 0;
   const plan = isValid ? { config: raw, ...planOf(connector, resolved) } : undefined;
   return { fields, problems, warnings, dispensable, unresolved, resolved, secrets, plan };
@@ -104,7 +108,10 @@ function withDefaults(raw: RawConfig, defaults: RawConfig): RawConfig {
 /** Returns the parts that share the configuration of a connector. */
 function partsOf(connector: Connector | undefined, config: RawConfig, plugins: readonly Plugin[]): ConfigPart[] {
   const common = parseConfig(COMMON_FIELDS, config).values;
-  const parts: ConfigPart[] = [{ plugin: { config: COMMON_FIELDS } }];
+  const parts: ConfigPart[] = [
+    { plugin: COMMON_SETTINGS },
+    ...OVERRIDE_PREFIXES.map((prefix) => ({ plugin: { config: {}, foreign: OTHER_OVERRIDES }, prefix })),
+  ];
   if (connector !== undefined) parts.push({ plugin: connector });
   for (const name of CONVERTERS) {
     const plugin = findPlugin(plugins, CONVERTER_TYPES[name], common[name] ?? '');
@@ -147,14 +154,25 @@ function problemsOf(
       problems.set('topics', 'A sink needs either topics or topics.regex.');
     if (sink?.topics.includes(common['errors.deadletterqueue.topic.name'] ?? ''))
       problems.set('errors.deadletterqueue.topic.name', 'The sink must not read its own dead letters.');
-    if (sinkGroup(common.name ?? '') === groupId)
-      problems.set('name', 'The group of this sink is that of the workers.');
+    if (sinkGroup(common.name ?? '', config) === groupId)
+      problems.set(config[GROUP_ID] ? GROUP_ID : 'name', 'The group of this sink is that of the workers.');
   }
-  // To ignore one of these would send records elsewhere, or under another login, than the configuration says.
-  for (const name of Object.keys(config))
-    if (/^(producer|consumer|admin)\.override\./.test(name) && !(name in review.fields))
-      problems.set(name, 'This setting of the client cannot be overridden.');
   return problems;
+}
+
+/** Returns warnings about the settings of transforms, predicates and rules that their lists do not have. */
+function unlistedWarnings({ unknown, fields }: ConfigReview): ConfigProblems {
+  const ownerOf = (name: string) => /^(transforms|predicates|topic\.creation)\.([^.]+)\./.exec(name) ?? [];
+  const listed = new Set(Object.keys(fields).map((name) => ownerOf(name)[0]));
+  return Object.fromEntries(
+    unknown.flatMap((name) => {
+      const [prefix, kind = '', alias = ''] = ownerOf(name);
+      const list = kind === 'topic.creation' ? `${kind}.groups` : kind;
+      return list in fields && !listed.has(prefix)
+        ? [[name, `It has no effect. The list ${list} does not have ${quoted(alias)}.`]]
+        : [];
+    }),
+  );
 }
 
 function planOf(connector: Connector, config: RawConfig): Omit<ConnectorPlan, 'config'> {
@@ -169,6 +187,6 @@ function planOf(connector: Connector, config: RawConfig): Omit<ConnectorPlan, 'c
   };
 }
 
-export function sinkGroup(connector: string): string {
-  return `connect-${connector}`;
+export function sinkGroup(connector: string, resolved: RawConfig): string {
+  return resolved[GROUP_ID]?.trim() || `connect-${connector}`;
 }

@@ -1,5 +1,6 @@
 /** Connectors for the tests of the worker. They tell the test what happens through a BroadcastChannel. */
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { defineSink, defineSource, defineTransform, field, RetriableError } from '../../src/index.ts';
@@ -106,6 +107,26 @@ export const others = [
         config.start < 0 ? undefined : partitions.map((each) => ({ ...each, offset: BigInt(config.start) })),
       revoked: async () => tell(connector, 'revoked'),
     }),
+  }),
+  /** Takes the password `right`. It tells the size of each put, and holds the value `hold` until its file exists. */
+  defineSink({
+    ...about,
+    name: 'Guarded',
+    config: {
+      password: field.password({ doc: 'With `expired` the failure may pass.', default: 'right' }),
+      file: field.string({ doc: 'What it waits for.', default: '' }),
+    },
+    open({ connector, config: { password, file }, warn, setGauge }) {
+      if (password !== 'right') throw new (password === 'expired' ? RetriableError : Error)('no login');
+      return {
+        async put(records) {
+          warn('password', `${password} is weak`);
+          setGauge('put_records', records.length);
+          while (records[0]?.value === 'hold' && !existsSync(file)) await sleep(20);
+          tell(connector, String(records.length));
+        },
+      };
+    },
   }),
   /** Fails twice at the value `slow`, and drops the value `drop`. */
   defineTransform({

@@ -15,6 +15,7 @@ import {
   DataError,
   DependencyError,
   LOGICAL,
+  parseExactJson,
   type Schema,
   stringifyJson,
   type Value,
@@ -62,6 +63,19 @@ async function foreign(subject: string, type: SchemaType, json: object | string,
 }
 
 describe('registry converters', () => {
+  test('an exact number without a schema keeps its digits in a decimal, and becomes a double in a double', async () => {
+    const fields = [
+      { name: 'sum', type: ['null', { type: 'bytes', logicalType: 'decimal', precision: 20, scale: 2 }] },
+      { name: 'share', type: 'double' },
+    ];
+    await foreign('exact-value', 'AVRO', { type: 'record', name: 'R', fields }, { sum: null, share: 0 });
+    const value = parseExactJson('{"sum":99999999999999.99,"share":0.10000000000000001}');
+    expect((await converter('Avro', LATEST).roundTrip({ value }, 'exact')).value).toEqual({
+      sum: '99999999999999.99',
+      share: 0.1,
+    });
+  });
+
   test.each(FORMATS)(
     '%s keeps the value and the schema of each type, and waits only for the first record',
     async (name) => {

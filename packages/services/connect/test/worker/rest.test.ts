@@ -153,6 +153,7 @@ describe('REST API', () => {
     expect(await rig.get('/connector-plugins')).toEqual([
       { class: 'Collect', type: 'sink', version: '1.0.0' },
       { class: 'Faulty', type: 'source', version: '1.0.0' },
+      { class: 'Guarded', type: 'sink', version: '1.0.0' },
       { class: 'Numbers', type: 'source', version: '1.0.0' },
     ]);
     expect(await rig.get('/connector-plugins?connectorsOnly=false')).toContainEqual({

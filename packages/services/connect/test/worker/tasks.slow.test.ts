@@ -1,3 +1,5 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { type Client, string } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -5,10 +7,12 @@ import { eventually, expectNumbers, readAll, TestWorker, told, write } from './r
 
 const cluster = await startCluster();
 const client: Client = cluster.client();
-const rig = await TestWorker.start(cluster.bootstrap);
+const folder = mkdtempSync(`${tmpdir()}/moldau-tasks-`);
+const rig = await TestWorker.start(cluster.bootstrap, { configProviders: { file: [folder] } });
 afterAll(async () => {
   await rig.worker.close();
   await cluster.close();
+  rmSync(folder, { recursive: true });
 });
 const sink = { 'connector.class': 'Collect', 'offset.flush.interval.ms': 20, 'errors.retry.delay.max.ms': 20 };
 const deadLetters = (topic: string) => ({
@@ -166,6 +170,49 @@ describe.concurrent('sink task', () => {
     await rig.put('g', { ...sink, topics: 'g', start: 1, durable: 3 });
     await rig.offsets('g', { kafka_offset: 3 });
     await eventually(() => expect(told('g')).toEqual(['g b', 'g c', 'g d']));
+  });
+});
+
+describe.concurrent('task in trouble', () => {
+  const guarded = { ...sink, 'connector.class': 'Guarded' };
+  const noted = (name: string, note: RegExp) =>
+    eventually(async () => expect((await rig.get(`/connectors/${name}/tasks/0/status`)).note ?? '').toMatch(note));
+
+  test('it starts again when its secret file changes, from a back-off and from a failure', async () => {
+    const setSecret = (secret: string): void => writeFileSync(`${folder}/secret`, secret);
+    setSecret('expired');
+    await rig.put('j', {
+      ...guarded,
+      topics: 'j',
+      password: `\${file:${folder}/secret}`,
+      'errors.retry.delay.max.ms': 60_000,
+    });
+    await noted('j', /^waiting .* before it starts again: no login/);
+    setSecret('wrong');
+    await rig.tasks('j', 'FAILED');
+    setSecret('right');
+    await noted('j', /^waiting for partitions/);
+    await write(client, 'j', 'a');
+    await rig.offsets('j', { kafka_offset: 1 });
+    await noted('j', /^$/);
+  });
+
+  test('a slow sink says so, gets bounded puts, and commits between them in the group that it names', async () => {
+    await write(client, 'k', 'hold', 'b', 'c', 'd', 'e');
+    const overrides = { 'consumer.override.max.poll.records': 2, 'consumer.override.group.id': 'own' };
+    await rig.put('k', { ...guarded, topics: 'k', password: 'right', file: `${folder}/go`, fiel: 'x', ...overrides });
+    await noted('k', /^waiting for Guarded to write 2 records/);
+    expect(await rig.get('/connectors/k/status')).toMatchObject({
+      connector: { warnings: [expect.stringMatching(/^fiel: This setting is unknown/)] },
+      tasks: [{ warnings: ['[hidden] is weak'] }],
+    });
+    expect(await rig.get('/metrics')).toMatch(/task_gauge\{connector="k".*put_records.* 2\n/);
+    writeFileSync(`${folder}/go`, '');
+    await rig.offsets('k', { kafka_offset: 5 });
+    expect(told('k')).toEqual(['2', '2', '1']);
+    await eventually(async () => expect(await rig.metric('commits_total', 'k')).toBeGreaterThan(1));
+    expect((await client.admin().describeGroup('own')).members).toHaveLength(1);
+    expect(rig.log.filter((line) => /"connector":"k".*connect\.(task|setting)_warning/.test(line))).toHaveLength(2);
   });
 });
 

@@ -1,5 +1,6 @@
 import { assert } from '@moldau/base';
 import { AvroSchema, type Schema as RegistrySchema } from '@moldau/schemas';
+import { settledFor } from '../../data/rounding.ts';
 import type { ConfigOf } from '../../sdk/config.ts';
 import { avroMapping } from './avro-mapping.ts';
 import { avroText } from './avro-text.ts';
@@ -16,7 +17,10 @@ export function avroFormat(config: ConfigOf<typeof AVRO_FIELDS>): Format {
     textOf: (schema) => avroText(schema, style),
     writer(target, source) {
       const avro = asAvro(target);
-      if (source === undefined) return { write: (value) => avro.encode(value) };
+      if (source === undefined) {
+        const shape = ifMappable(() => avroMapping(avro.root))?.schema;
+        return { write: (value) => avro.encode(settledFor(shape, value)) };
+      }
       const mapping = avroMapping(avro.root);
       checkUnits(source, mapping.schema);
       return { write: (value) => avro.encodeRaw(write(mapping, value)) };

@@ -1,4 +1,5 @@
 import { DataError } from '../../data/data-error.ts';
+import { isExactNumber } from '../../data/exact-number.ts';
 import { floatOf, integerOf } from '../../data/numbers.ts';
 import { LOGICAL, type PrimitiveType, type Schema, type Value } from '../../data/schema.ts';
 import { checkDepth, fieldOf, inField, insteadOfNull, isList, isMap, isStruct, mismatch } from '../../data/value.ts';
@@ -25,7 +26,7 @@ export function schemaOfPrimitive(value: Value): Schema | undefined {
   if (typeof value === 'string') return PRIMITIVES.string;
   if (typeof value === 'boolean') return PRIMITIVES.boolean;
   if (typeof value === 'bigint' || Number.isSafeInteger(value)) return PRIMITIVES.int64;
-  if (typeof value === 'number') return PRIMITIVES.float64;
+  if (typeof value === 'number' || isExactNumber(value)) return PRIMITIVES.float64;
   return value instanceof Uint8Array ? PRIMITIVES.bytes : undefined;
 }
 

@@ -2,6 +2,7 @@
 
 import { assert, utf8Encode } from '@moldau/base';
 import { JsonSchema, MisfitError, type Schema as RegistrySchema } from '@moldau/schemas';
+import { parseExactJson } from '../../data/json.ts';
 import { writeJson } from '../../data/json-writer.ts';
 import { utf8Text } from '../../data/text.ts';
 import type { ConfigOf } from '../../sdk/config.ts';
@@ -13,7 +14,7 @@ import { ifMappable } from './mapping.ts';
 import type { JSON_FIELDS, RegistrySettings } from './settings.ts';
 
 /** Returns the format of JsonSchemaConverter. */
-export function jsonFormat(config: ConfigOf<typeof JSON_FIELDS> & RegistrySettings): Format {
+export function jsonFormat(config: ConfigOf<typeof JSON_FIELDS> & RegistrySettings, exactNumbers = false): Format {
   const usesDefaults = !config['ignore.default.for.nullables'];
   const style = { decimals: config['decimal.format'], usesDefaults: false, namesPairs: true };
   return {
@@ -28,7 +29,8 @@ export function jsonFormat(config: ConfigOf<typeof JSON_FIELDS> & RegistrySettin
       const schema = ifMappable(() => connectSchema(source.root));
       return (payload) => {
         if (config['json.fail.invalid.schema']) checkPayload(source, payload);
-        if (schema === undefined) return { value: source.decode(payload) };
+        if (schema === undefined)
+          return { value: exactNumbers ? parseExactJson(utf8Text(payload)) : source.decode(payload) };
         return { value: readValue(parseNode(utf8Text(payload)), schema, usesDefaults), schema };
       };
     },

@@ -3,6 +3,7 @@
 import { DependencyError } from '../../sdk/errors.ts';
 import { type AsyncConverter, type ConverterContext, defineConverter, type Plugin } from '../../sdk/plugin.ts';
 import type { Format } from './format.ts';
+import { OTHER_SETTINGS } from './other-settings.ts';
 import {
   AVRO_FIELDS,
   checkRegistry,
@@ -10,39 +11,52 @@ import {
   PROTOBUF_FIELDS,
   REGISTRY_FIELDS,
   type RegistrySettings,
+  registryWarnings,
 } from './settings.ts';
 
 export const REGISTRY_CONVERTERS: readonly Plugin[] = [
   defineConverter({
-    ...pluginNames('avro', 'Avro', 'Avro with its schema in a registry.'),
+    ...sharedFacts('avro', 'Avro', 'Avro with its schema in a registry.'),
     config: { ...REGISTRY_FIELDS, ...AVRO_FIELDS },
     check: (config) => checkRegistry(config),
+    warnings: (config) => registryWarnings(config),
     create: (config, context) =>
       lazyConverter(config, context, async () => (await import('./avro.ts')).avroFormat(config)),
   }),
   defineConverter({
-    ...pluginNames('protobuf', 'Protobuf', 'Protobuf with its schema in a registry.'),
+    ...sharedFacts('protobuf', 'Protobuf', 'Protobuf with its schema in a registry.'),
     config: { ...REGISTRY_FIELDS, ...PROTOBUF_FIELDS },
     check: (config) => checkRegistry(config),
+    warnings: (config) => registryWarnings(config),
     create: (config, context) =>
       lazyConverter(config, context, async () => (await import('./protobuf.ts')).protobufFormat(config)),
   }),
   defineConverter({
-    ...pluginNames('json', 'JsonSchema', 'JSON with its JSON Schema in a registry.'),
+    ...sharedFacts('json', 'JsonSchema', 'JSON with its JSON Schema in a registry.'),
     config: { ...REGISTRY_FIELDS, ...JSON_FIELDS },
     check: (config) => checkRegistry(config),
+    warnings: (config) => registryWarnings(config),
     create: (config, context) =>
-      lazyConverter(config, context, async () => (await import('./json-schema.ts')).jsonFormat(config)),
+      lazyConverter(config, context, async () =>
+        (await import('./json-schema.ts')).jsonFormat(config, context?.exactNumbers),
+      ),
   }),
 ];
 
-function pluginNames(
+function sharedFacts(
   folder: string,
   format: string,
   description: string,
-): Pick<Plugin, 'name' | 'version' | 'description'> & { aliases: string[] } {
+): Pick<Plugin, 'name' | 'version' | 'description' | 'foreign' | 'exactNumbers'> & { aliases: string[] } {
   const short = `${format}Converter`;
-  return { name: `io.confluent.connect.${folder}.${short}`, aliases: [short, format], version: '1', description };
+  return {
+    name: `io.confluent.connect.${folder}.${short}`,
+    aliases: [short, format],
+    version: '1',
+    description,
+    foreign: OTHER_SETTINGS,
+    exactNumbers: true,
+  };
 }
 
 /** Loads the code of the formats at the first record, so that other tasks start without it. */

@@ -1,5 +1,6 @@
 import { assert } from '@moldau/base';
 import { ProtobufSchema, type Schema as RegistrySchema } from '@moldau/schemas';
+import { settledFor } from '../../data/rounding.ts';
 import type { ConfigOf } from '../../sdk/config.ts';
 import type { Format } from './format.ts';
 import { checkUnits, ifMappable, read, write } from './mapping.ts';
@@ -18,7 +19,10 @@ export function protobufFormat(config: ConfigOf<typeof PROTOBUF_FIELDS>): Format
     writer(target, source) {
       const file = asProtobuf(target);
       const messageIndexes = file.messages.find(({ name }) => name === source?.name)?.indexes ?? [0];
-      if (source === undefined) return { messageIndexes, write: (value) => file.encode(value, messageIndexes) };
+      if (source === undefined) {
+        const shape = ifMappable(() => protobufMapping(file.message(messageIndexes)))?.schema;
+        return { messageIndexes, write: (value) => file.encode(settledFor(shape, value), messageIndexes) };
+      }
       const mapping = protobufMapping(file.message(messageIndexes));
       checkUnits(source, mapping.schema);
       return { messageIndexes, write: (value) => file.encodeRaw(write(mapping, value), messageIndexes) };

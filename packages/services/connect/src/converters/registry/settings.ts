@@ -1,7 +1,6 @@
 import { RegistryClient, type RegistryClientOptions, RegistryError } from '@moldau/registry-client';
-import { type ConfigField, type ConfigOf, type ConfigProblems, field } from '../../sdk/config.ts';
-
-type Fields<T> = { readonly [Name in keyof T]: ConfigField<T[Name]> };
+import { idleIf } from '../../sdk/built-in.ts';
+import { type ConfigField, type ConfigOf, type ConfigProblems, type Fields, field } from '../../sdk/config.ts';
 
 /** The last part of the name of a strategy. */
 export const STRATEGY: RegExp =
@@ -12,7 +11,6 @@ const low = { importance: 'low' } as const;
 export const REGISTRY_FIELDS: Fields<{
   'schema.registry.url': string;
   'basic.auth.user.info': string;
-  'schema.registry.basic.auth.user.info': string;
   'bearer.auth.token': string;
   'schema.registry.ssl.truststore.certificates': string;
   'schema.registry.ssl.keystore.certificate.chain': string;
@@ -27,9 +25,18 @@ export const REGISTRY_FIELDS: Fields<{
   'ignore.default.for.nullables': boolean;
 }> = {
   'schema.registry.url': field.string({ doc: 'URLs of the registry, separated by commas.' }),
-  'basic.auth.user.info': userInfo('`user:password` for the registry.'),
-  'schema.registry.basic.auth.user.info': userInfo('The older name of that setting.'),
-  'bearer.auth.token': field.password({ ...low, doc: 'A token for the registry, instead of a password.', default: '' }),
+  'basic.auth.user.info': field.password({
+    doc: '`user:password` for the registry.',
+    default: '',
+    aliases: ['schema.registry.basic.auth.user.info'],
+    check: (text) => (text.includes(':') ? undefined : 'The value must be user:password.'),
+  }),
+  'bearer.auth.token': field.password({
+    ...low,
+    doc: 'A token for the registry, instead of a password.',
+    default: '',
+    aliases: ['schema.registry.bearer.auth.token'],
+  }),
   'schema.registry.ssl.truststore.certificates': field.string({
     doc: 'The trusted authorities, as PEM. Default: the public ones.',
     default: '',
@@ -125,12 +132,6 @@ export const JSON_FIELDS: Fields<{
 
 export type RegistrySettings = ConfigOf<typeof REGISTRY_FIELDS>;
 
-function userInfo(doc: string): ConfigField<string> {
-  const check = (text: string): string | undefined =>
-    text.includes(':') ? undefined : 'The value must be user:password.';
-  return field.password({ doc, default: '', check });
-}
-
 function strategy(doc: string): ConfigField<string> {
   const problem = 'The value must be TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy.';
   return field.string({
@@ -162,9 +163,18 @@ export function checkRegistry(settings: RegistrySettings): ConfigProblems {
   }
 }
 
+export function registryWarnings(settings: RegistrySettings): ConfigProblems {
+  const registers = settings['auto.register.schemas'];
+  const when = 'unless a source has auto.register.schemas=false';
+  return {
+    ...idleIf(registers && settings['use.latest.version'], 'use.latest.version', when),
+    ...idleIf(registers && settings['use.schema.id'] >= 0, 'use.schema.id', when),
+  };
+}
+
 /** Returns the options of the client of the registry. */
 export function clientOptions(settings: RegistrySettings): RegistryClientOptions {
-  const info = settings['basic.auth.user.info'] || settings['schema.registry.basic.auth.user.info'];
+  const info = settings['basic.auth.user.info'];
   const token = settings['bearer.auth.token'];
   const colon = info.indexOf(':');
   const basic = colon < 0 ? undefined : { username: info.slice(0, colon), password: info.slice(colon + 1) };
