@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -60,6 +60,13 @@ test('trading example: it continues an earlier data folder, and after a kill has
   await second.untilSaid(/a worker of its own: \S+\s/);
   const [, url] = /^connect (\S+)/m.exec(second.out) ?? [];
   expect(await (await fetch(`${url}/connector-plugins`)).text()).toContain('SqlSink');
+  await fetch(`${url}/connectors/typo/config`, {
+    method: 'PUT',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify({ 'connector.class': 'FileSource', file: 'in.txt', topic: 'in', topik: 'in' }),
+  });
+  await second.untilSaid(/warn .*topik: .*Did you mean topic\?/);
+  expect(readFileSync(path.join(data, 'connect.log'), 'utf8')).toMatch(/worker_started.*topik/s);
   const [, own] = /a worker of its own: (\S+)/.exec(second.err) ?? [];
   expect(await (await fetch(`${own}/connectors`)).json()).toEqual(
     expect.arrayContaining(['trading-prices', 'trading-orders']),

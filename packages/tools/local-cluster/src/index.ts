@@ -8,3 +8,4 @@ export { openIdentity } from './identity-file.ts';
 export { LocalCluster, type LocalClusterOptions } from './local-cluster.ts';
 export type { NodeProcess } from './node-process.ts';
 export { isAlive } from './pid.ts';
+export { programLog } from './program-log.ts';

@@ -5,7 +5,7 @@ import { type ConnectWorker, startWorker } from '@moldau/connect';
 import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
 import type { ServiceOptions } from '@moldau/console';
 import { runExample } from '@moldau/example';
-import { type DevContext, DevError } from '@moldau/local-cluster';
+import { type DevContext, DevError, programLog } from '@moldau/local-cluster';
 import { packageVersion } from '../../package-version.ts';
 
 interface Programs {
@@ -18,7 +18,9 @@ interface Programs {
 
 /** Runs the trading example and a Connect worker on the local cluster, until it is asked to stop. @throws DevError */
 export async function runPrograms(dev: DevContext, { example, connectPort, workers }: Programs): Promise<void> {
-  await using worker = connectPort === undefined ? undefined : await startConnect(dev, connectPort);
+  using log = programLog(path.join(dev.data, 'connect.log'), dev.notices);
+  await using worker =
+    connectPort === undefined ? undefined : await startConnect({ ...dev, logger: log.logger }, connectPort);
   if (worker !== undefined) {
     workers.set('connect', { url: worker.url });
     dev.services.set('connect', worker.url);
