@@ -195,12 +195,14 @@ describe('console changes', () => {
       'connector.class': 'FileSink',
       topics: 'lines',
       file: 'out.txt',
+      'task.max': '1',
       'value.converter': 'JsonConverter',
     };
     await fill(dialog, { 'Settings as JSON': JSON.stringify(config) });
     await confirm(dialog, 'Save');
     await shown(page, '1 task failed');
     await shown(page, 'Error of task 0');
+    await shown(page, 'Did you mean tasks.max?');
     await confirm(await openDialog(page, 'Edit', { 'value.converter': 'StringConverter' }), 'Save');
     await page.getByRole('row', { name: /^0 Running/ }).waitFor();
     for (const button of ['Restart task 0', 'Restart']) await confirm(await openDialog(page, button), 'Restart');

@@ -241,7 +241,7 @@ describe('registry', () => {
 describe('connect', () => {
   const config = { 'connector.class': 'Sink', pin: 'planted', url: 'pg://ann:planted2@db/x', topics: 'a' };
   const shown = { ...config, pin: '[hidden]', url: 'pg://ann:[hidden]@db/x' };
-  const status = { tasks: [{ state: 'FAILED', trace: 'cannot parse planted3' }] };
+  const status = { tasks: [{ id: 0, state: 'FAILED', trace: 'cannot parse planted3', warnings: ['planted4 is NaN'] }] };
   const responses: Record<string, Response> = {
     'GET /connector-plugins/Sink/config': [
       200,

@@ -9,6 +9,7 @@ interface State {
   readonly worker_id: string | null;
   readonly trace?: string;
   readonly note?: string;
+  readonly warnings?: readonly string[];
 }
 
 export interface ConnectorStatus {
@@ -48,6 +49,7 @@ export interface Setting {
 export interface Validation {
   readonly error_count: number;
   readonly configs: readonly Setting[];
+  readonly warnings?: readonly string[];
 }
 
 /** Returns the group of workers that the address names, or else the first; undefined if the console has none. */

@@ -17,6 +17,7 @@ import { type Config, type ConnectorStatus, useWorkers, workersPath } from './co
 import { ConnectorState } from './connector-state.tsx';
 import { EditConnector } from './edit-connector.tsx';
 import { NoConnect } from './no-connect.tsx';
+import { Warnings, warningsOf } from './warnings.tsx';
 
 /** Tasks follow a change within a moment. */
 const STATUS_POLL_MS = 2_000;
@@ -44,6 +45,7 @@ export function ConnectorPage({ name, query }: PageProps) {
         <Loaded load={load}>
           {(status) => (
             <>
+              <Warnings warnings={warningsOf(status)} />
               <Traces status={status} />
               <Tasks path={path} status={status} />
               <Loaded load={config}>
@@ -108,14 +110,6 @@ function Traces({ status: { connector, tasks } }: { readonly status: ConnectorSt
   return (
     <>
       {all.map(
-        ({ who, note }) =>
-          note && (
-            <Card key={who} title={`Note of ${who}`}>
-              <p>{visible(note)}</p>
-            </Card>
-          ),
-      )}
-      {all.map(
         ({ who, trace }) =>
           trace && (
             <Card key={who} title={`Error of ${who}`}>
@@ -153,6 +147,11 @@ function Tasks({ path, status }: StatusProps) {
         { title: 'Task', value: (task) => task.id },
         { title: 'State', value: (task) => task.state, cell: ({ state }) => <StateBadge state={state} /> },
         { title: 'Worker', value: (task) => task.worker_id },
+        status.tasks.some(({ note }) => note) && {
+          title: 'Note',
+          kind: 'prose',
+          value: ({ note = '' }) => visible(note),
+        },
         !is_read_only && {
           title: 'Actions',
           kind: 'actions',

@@ -2,6 +2,7 @@ import { Badge } from '../parts/badge.tsx';
 import { StateBadge } from '../parts/state-badge.tsx';
 import { pluralize } from '../text/format.ts';
 import type { ConnectorStatus } from './connect-api.ts';
+import { warningsOf } from './warnings.tsx';
 
 /** Returns the state in words. A connector counts as running while its tasks fail, so their failure comes first. */
 export function stateOf(status: ConnectorStatus | undefined): string {
@@ -9,8 +10,14 @@ export function stateOf(status: ConnectorStatus | undefined): string {
   return failed > 0 ? `${pluralize(failed, 'task')} failed` : (status?.connector.state ?? 'UNKNOWN');
 }
 
-/** The badge of {@link stateOf}. */
+/** The badge of {@link stateOf}, and one for warnings. */
 export function ConnectorState({ status }: { readonly status: ConnectorStatus | undefined }) {
   const state = stateOf(status);
-  return state.endsWith(' failed') ? <Badge tone="bad">{state}</Badge> : <StateBadge state={state} />;
+  const warnings = warningsOf(status).length;
+  return (
+    <>
+      {state.endsWith(' failed') ? <Badge tone="bad">{state}</Badge> : <StateBadge state={state} />}{' '}
+      {warnings > 0 && <Badge tone="warn">{pluralize(warnings, 'warning')}</Badge>}
+    </>
+  );
 }

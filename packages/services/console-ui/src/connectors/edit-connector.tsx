@@ -13,6 +13,7 @@ import { pluralize } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
 import { parseConfig } from './config-text.ts';
 import { type Config, connectorLink, type Plugin, type Setting, type Validation, workersPath } from './connect-api.ts';
+import { Warnings } from './warnings.tsx';
 
 const CLASS = 'connector.class';
 
@@ -88,6 +89,7 @@ export function EditConnector({ workers, existing, onClose }: EditConnectorProps
       )}
       <ErrorNote error={action.error} />
       {verdict && <Verdict verdict={verdict} />}
+      <Warnings warnings={verdict?.warnings ?? []} />
     </FormDialog>
   );
 }

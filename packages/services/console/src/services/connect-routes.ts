@@ -142,7 +142,7 @@ class Exchange {
     return restored;
   }
 
-  /** Configurations are below the name `config`, at several depths. A trace, a note and the offset of a source may quote a record. */
+  /** Configurations are below the name `config`, at several depths. A trace, a note, a task's warning and the offset of a source may quote a record. */
   async #shown(json: unknown, isConfig: boolean): Promise<unknown> {
     if (Array.isArray(json)) return await Promise.all(json.map((each) => this.#shown(each, false)));
     if (typeof json !== 'object' || json === null) return json;
@@ -152,6 +152,8 @@ class Exchange {
       return withoutSecrets(fields, await this.#passwordsOf(fields));
     const entries = Object.entries(fields).map(async ([name, value]) => {
       if (this.#isMasking && (name === 'trace' || name === 'note') && typeof value === 'string') return [name, HIDDEN];
+      if (this.#isMasking && name === 'warnings' && 'id' in fields && Array.isArray(value))
+        return [name, value.map(() => HIDDEN)];
       if (this.#isMasking && name === 'offset' && 'partition' in fields && !('kafka_offset' in fieldsOf(value)))
         return [name, HIDDEN];
       return [name, await this.#shown(value, name === 'config')];

@@ -3,7 +3,17 @@ import type { Context } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
 import type { ListingSpec } from '../../output/listing.ts';
 import { type Definition, readDefinitions } from './definitions.ts';
-import { entriesIn, forEachName, listIn, type Rest, type RestOptions, restClient, textIn } from './rest-client.ts';
+import {
+  entriesIn,
+  forEachName,
+  listIn,
+  type Rest,
+  type RestOptions,
+  restClient,
+  textIn,
+  valueIn,
+  warningsIn,
+} from './rest-client.ts';
 
 const HIDDEN = '[hidden]';
 
@@ -13,6 +23,7 @@ interface CheckedDefinition extends Definition {
   /** The settings that the worker knows, and that are no passwords. */
   readonly visible: ReadonlySet<string>;
   readonly problems: readonly JsonError[];
+  readonly warnings: readonly string[];
 }
 
 interface Difference {
@@ -38,7 +49,11 @@ export async function validate(context: Context, options: Options): Promise<numb
   const { checked, errors } = await check(context, options);
   return await context.show({
     kind: 'ConnectorValidationList',
-    items: checked.map(({ name, problems }) => ({ name, valid: problems.length === 0 })),
+    items: checked.map(({ name, problems, warnings }) => ({
+      name,
+      valid: problems.length === 0,
+      ...(warnings.length > 0 && { warnings }),
+    })),
     errors,
     columns: [
       { header: 'CONNECTOR', value: ({ name }) => name },
@@ -111,15 +126,20 @@ async function check(
 async function checkOne(context: Context, rest: Rest, definition: Definition): Promise<CheckedDefinition> {
   const { name, config } = definition;
   const plugin = config.get('connector.class')?.trim() ?? '';
-  const fields = listIn(
-    await rest('PUT', ['connector-plugins', plugin, 'config', 'validate'], { body: Object.fromEntries(config) }),
-    'configs',
-  );
-  const types = new Map(
-    fields.map((field) => [textIn(field, 'definition', 'name'), textIn(field, 'definition', 'type')]),
-  );
-  for (const setting of config.keys())
-    if (!types.has(setting)) context.note(`${name}: the worker does not know the setting ${shortened(setting)}`);
+  const result = await rest('PUT', ['connector-plugins', plugin, 'config', 'validate'], {
+    body: Object.fromEntries(config),
+  });
+  const fields = listIn(result, 'configs');
+  const nameOf = (field: unknown): string => textIn(field, 'definition', 'name');
+  const known = new Set(fields.map(nameOf));
+  // Kafka's workers, and older ones, judge no names.
+  const warnings =
+    valueIn(result, 'warnings') === undefined
+      ? [...config.keys()]
+          .filter((setting) => !known.has(setting))
+          .map((setting) => `the worker does not know the setting ${shortened(setting)}`)
+      : warningsIn(result);
+  for (const warning of warnings) context.note(`${name}: ${warning}`);
   const problems = fields.flatMap((field) =>
     listIn(field, 'value', 'errors').map((problem) => ({
       name,
@@ -130,6 +150,11 @@ async function checkOne(context: Context, rest: Rest, definition: Definition): P
   return {
     ...definition,
     problems,
-    visible: new Set([...types].flatMap(([setting, type]) => (type === 'PASSWORD' ? [] : [setting]))),
+    warnings,
+    visible: new Set(fields.filter(isVisible).map(nameOf)),
   };
+}
+
+function isVisible(field: unknown): boolean {
+  return textIn(field, 'definition', 'type') !== 'PASSWORD' && textIn(field, 'value', 'value') !== HIDDEN;
 }

@@ -141,6 +141,12 @@ export function listIn(json: unknown, ...names: readonly string[]): readonly unk
   return value;
 }
 
+/** Returns the warnings of the object at a path in a response. Only Moldau's workers have any. */
+export function warningsIn(json: unknown, ...names: readonly string[]): readonly string[] {
+  const value = valueIn(json, ...names, 'warnings');
+  return Array.isArray(value) ? value.map((each) => textIn(each)) : [];
+}
+
 /** Returns the members of the object at a path in a response. @throws CliError */
 export function entriesIn(json: unknown, ...names: readonly string[]): readonly (readonly [string, unknown])[] {
   const value = valueIn(json, ...names);

@@ -1,17 +1,28 @@
 import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import { entriesIn, forEachName, listIn, type RestOptions, restClient, textIn, valueIn } from './rest-client.ts';
+import {
+  entriesIn,
+  forEachName,
+  listIn,
+  type RestOptions,
+  restClient,
+  textIn,
+  valueIn,
+  warningsIn,
+} from './rest-client.ts';
 
 interface Status {
   readonly name: string;
   readonly type: string;
   readonly state: string;
+  readonly warnings: readonly string[];
   readonly tasks: readonly {
     readonly task: number;
     readonly state: string;
     readonly worker: string;
     readonly trace: string;
     readonly note: string;
+    readonly warnings: readonly string[];
   }[];
 }
 
@@ -19,7 +30,7 @@ export async function listConnectors(context: Context, options: RestOptions): Pr
   const rest = await restClient(context, options);
   const all = entriesIn(await rest('GET', ['connectors'], { query: 'expand=status&expand=info' }));
   const items = all.map(([, each]) => {
-    const { tasks, ...status } = statusOf(valueIn(each, 'status'));
+    const { tasks, warnings: _warnings, ...status } = statusOf(valueIn(each, 'status'));
     const count = (wanted: string): number => tasks.filter(({ state }) => state === wanted).length;
     return {
       ...status,
@@ -56,10 +67,12 @@ export async function showStatus(context: Context, names: readonly string[], opt
           ),
           errors: [],
         };
-  const items = statuses.map(statusOf).flatMap(({ name, state, tasks }) =>
-    (tasks.length > 0 ? tasks : [{ task: null, state, worker: '', trace: '', note: '' }]).map((task) => ({
+  const all = statuses.map(statusOf);
+  const items = all.flatMap(({ name, state, tasks, warnings }) =>
+    (tasks.length > 0 ? tasks : [{ task: null, state, worker: '', trace: '', note: '', warnings: [] }]).map((task) => ({
       connector: name,
       ...task,
+      warnings: [...warnings, ...task.warnings],
       healthy: task.state === state && state !== 'FAILED',
     })),
   );
@@ -76,6 +89,9 @@ export async function showStatus(context: Context, names: readonly string[], opt
       { header: 'NOTE', value: ({ note }) => note },
     ],
   });
+  for (const { name, warnings, tasks } of all)
+    for (const warning of new Set([...warnings, ...tasks.flatMap((task) => task.warnings)]))
+      context.note(`${name}: ${warning}`);
   return code === EXIT.done && items.some(({ healthy }) => !healthy) ? EXIT.no : code;
 }
 
@@ -86,8 +102,15 @@ function statusOf(json: unknown): Status {
     worker: textIn(task, 'worker_id'),
     trace: textIn(task, 'trace'),
     note: textIn(task, 'note'),
+    warnings: warningsIn(task),
   }));
-  return { name: textIn(json, 'name'), type: textIn(json, 'type'), state: textIn(json, 'connector', 'state'), tasks };
+  return {
+    name: textIn(json, 'name'),
+    type: textIn(json, 'type'),
+    state: textIn(json, 'connector', 'state'),
+    warnings: warningsIn(json, 'connector'),
+    tasks,
+  };
 }
 
 export async function showPlugins(context: Context, name: string | undefined, options: RestOptions): Promise<number> {
