@@ -62,7 +62,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   },
   connectors: {
     workspace: ['base', 'client', 'connect', 'host'],
-    npm: ['@bradenmacdonald/s3-lite-client', '@redis/client', 'hyparquet-writer', 'mqtt', 'mysql2', 'pg'],
+    npm: ['@bradenmacdonald/s3-lite-client', '@redis/client', 'hyparquet-writer', 'mqtt', 'mysql2', 'pg', 'zod'],
   },
   http: { workspace: ['base', 'client', 'host'], npm: ['hono'] },
   'registry-client': { workspace: ['base', 'host'], npm: [] },

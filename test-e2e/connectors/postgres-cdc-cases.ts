@@ -9,7 +9,6 @@ import {
   type SourceDriverOptions,
 } from '@moldau/connect';
 import { extractNewRecordState, postgresCdcSource, sqlSink } from '@moldau/connectors';
-import { pinoLogger } from '@moldau/host';
 import { afterEach, describe, expect, test } from 'vitest';
 import { Snapshot } from '../../packages/services/connectors/src/postgres-cdc/snapshot.ts';
 import type { Database } from '../../packages/services/connectors/src/sql/database.ts';
@@ -303,8 +302,8 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
       const options = {
         publication: 'r',
         cursor: { table: 0 },
-        logger: pinoLogger({ level: 'error' }),
-        isCaptured: () => true,
+        warn: () => undefined,
+        isWanted: () => true,
       };
       for (const change of [
         'ALTER TABLE r.t ALTER id TYPE int8',

@@ -1,8 +1,11 @@
 import { assert, present, unreachable } from '@moldau/base';
-import type { Database, TableName } from '../sql/database.ts';
-import type { Message, RowMessage, Tuple } from './pgoutput.ts';
+import { bytesOf, PAGE_BYTES_MAX } from '../sql/database.ts';
+import { withLargeValues } from './large-values.ts';
+import type { Message, Relation, RowMessage, Tuple } from './pgoutput.ts';
 import type { Position } from './position.ts';
 import type { ReplicationStream } from './replication-stream.ts';
+import { dottedName } from './rules.ts';
+import type { Session } from './start.ts';
 import { type Table, tableOf } from './table.ts';
 
 /** One event: a row that was read, created, updated or deleted, or a truncated table. */
@@ -14,28 +17,36 @@ export interface Change {
   readonly transaction: { readonly timeMs: number; readonly xid?: number };
   readonly before?: Tuple | undefined;
   readonly after?: Tuple | undefined;
+  /** Whether `before` has only the key, and nulls for the other columns. */
+  readonly isKeyOnly?: boolean;
+  /** Whether that is so although the table has REPLICA IDENTITY FULL. Consumers would take the nulls for values. */
+  readonly isMisleading?: boolean;
   /** An update of the key is a delete and a create. Each has the row of the other here. */
   readonly counterpart?: Tuple;
+}
+
+interface StreamedTable extends Table {
+  /** The columns of `message.key.columns`, as indexes. */
+  readonly customKey: readonly number[];
 }
 
 /** Turns the messages of a stream into changes, and counts how far it has come. */
 export class ChangeReader {
   readonly #stream: ReplicationStream;
-  readonly #catalog: Database;
-  readonly #isCaptured: (table: TableName) => boolean;
+  readonly #session: Session;
   /** The tables by their id; null for one that is not captured. */
-  readonly #tables = new Map<number, Table | null>();
+  readonly #tables = new Map<number, StreamedTable | null>();
+  /** The relation of the last message. That of a partition comes right before its first change, which names the root. */
+  #described: Relation | undefined;
+  /** Roots with a partition whose replica identity is not FULL. */
+  readonly #mixedRoots = new Set<number>();
   #position: Position;
   #transaction: { readonly timeMs: number; readonly xid: number; changes: number } | undefined;
 
-  constructor(
-    stream: ReplicationStream,
-    options: { catalog: Database; position: Position; isCaptured: (table: TableName) => boolean },
-  ) {
+  constructor(stream: ReplicationStream, position: Position, session: Session) {
     this.#stream = stream;
-    this.#catalog = options.catalog;
-    this.#position = options.position;
-    this.#isCaptured = options.isCaptured;
+    this.#position = position;
+    this.#session = session;
   }
 
   /** The position after the changes that `read` has returned. */
@@ -47,15 +58,46 @@ export class ChangeReader {
   async read(countMax: number, endLsn?: bigint): Promise<Change[]> {
     await this.#stream.wait();
     const changes: Change[] = [];
+    // The stream's buffer does not bound the values that are read from tables.
+    let readBytes = 0;
     while (changes.length < countMax && (endLsn === undefined || this.#position.lsn < endLsn)) {
       const message = this.#stream.take();
       if (message === undefined) break;
       if (message.type === 'relation') {
-        const { relation } = message;
-        this.#tables.set(relation.oid, this.#isCaptured(relation) ? await tableOf(this.#catalog, relation) : null);
-      } else changes.push(...this.#apply(message));
+        await this.#describe(message.relation);
+        continue;
+      }
+      for (const change of this.#apply(message)) {
+        const whole = change.op === 'c' && change.after?.includes(undefined) ? await this.#completed(change) : change;
+        if (whole !== change) readBytes += bytesOf(whole.after?.map((cell) => cell ?? null) ?? []);
+        changes.push(whole);
+      }
+      if (readBytes >= PAGE_BYTES_MAX) break;
     }
     return changes;
+  }
+
+  async #describe(relation: Relation): Promise<void> {
+    const { database, rules, watch } = this.#session;
+    this.#described = relation;
+    watch.notice(relation);
+    const names = relation.columns.map(({ name }) => name);
+    const customKey = rules.customKeyOf(relation, names).map((name) => names.indexOf(name));
+    this.#tables.set(
+      relation.oid,
+      rules.isCaptured(relation) ? { ...(await tableOf(database, relation)), customKey } : null,
+    );
+  }
+
+  async #completed(change: Change): Promise<Change> {
+    const { context, database } = this.#session;
+    const after = await withLargeValues(database, change.table, change.after ?? []);
+    if (after !== undefined) return { ...change, after };
+    context.warn(
+      'large',
+      `A row of ${dottedName(change.table)} lacks a large value under its new key. Set REPLICA IDENTITY FULL.`,
+    );
+    return change;
   }
 
   #apply(message: Exclude<Message, { type: 'relation' }>): Change[] {
@@ -75,6 +117,10 @@ export class ChangeReader {
         return [];
       case 'row':
       case 'truncate':
+        if (message.type === 'row' && this.#described?.isFull === false && this.#described.oid !== message.oid) {
+          this.#mixedRoots.add(message.oid);
+        }
+        this.#described = undefined;
         return this.#changesOf(message);
       default:
         return unreachable(message);
@@ -98,22 +144,37 @@ export class ChangeReader {
       assert(table !== undefined, 'a table is described before its changes');
       if (table === null) return [];
       const facts = { table, lsn: message.lsn, transaction };
-      return message.type === 'row' ? rowChanges(facts, message) : [{ ...facts, op: 't' }];
+      return message.type === 'row' ? rowChanges(facts, message, this.#mixedRoots.has(oid)) : [{ ...facts, op: 't' }];
     });
   }
 }
 
-function rowChanges(facts: Pick<Change, 'table' | 'lsn' | 'transaction'>, message: RowMessage): Change[] {
-  const { before, isKeyOnly } = message;
-  if (message.after === undefined) return [{ ...facts, op: 'd', before }];
+function rowChanges(
+  facts: Pick<Change, 'lsn' | 'transaction'> & { readonly table: StreamedTable },
+  message: RowMessage,
+  isMixed: boolean,
+): Change[] {
+  const { before } = message;
+  const { key, customKey } = facts.table;
   if (before === undefined) return [{ ...facts, op: message.isInsert ? 'c' : 'u', after: message.after }];
+  // The server marks the old row by the identity of the root, but fills it by that of the partition.
+  const isMisleading =
+    isMixed &&
+    !message.isKeyOnly &&
+    before.length > key.length &&
+    key.length > 0 &&
+    before.every((cell, at) => cell === null || key.includes(at));
+  const isKeyOnly = message.isKeyOnly || isMisleading;
+  const deleted: Change = { ...facts, op: 'd', before, isKeyOnly, isMisleading };
+  if (message.after === undefined) return [deleted];
   // The old row has the large values that the update did not change, or at least those of the key.
   const after = message.after.map((cell, at) => (cell === undefined ? (before[at] ?? undefined) : cell));
-  if (facts.table.key.every((at) => before[at] === after[at])) {
+  const isSame = (at: number): boolean => before[at] === after[at];
+  if (key.every(isSame) && (isKeyOnly || customKey.every(isSame))) {
     return [{ ...facts, op: 'u', before: isKeyOnly ? undefined : before, after }];
   }
   return [
-    { ...facts, op: 'd', before, counterpart: after },
+    { ...deleted, counterpart: after },
     { ...facts, op: 'c', after, counterpart: before },
   ];
 }

@@ -6,28 +6,14 @@ import {
   type Field,
   type Schema,
   type Struct,
-  type Value,
+  stringifyJson,
   wholeNumber,
 } from '@moldau/connect';
-import { type DecimalMode, schemaOfColumn } from '../sql/column-type.ts';
-import type { Column } from '../sql/database.ts';
-import { valueIn } from '../sql/source-record.ts';
-import { topicName } from '../sql/topic-name.ts';
 import type { Change } from './change-reader.ts';
+import { type EventField, fieldsOf } from './event-fields.ts';
 import type { Tuple } from './pgoutput.ts';
+import { type CaptureRules, type Context, dottedName } from './rules.ts';
 import type { Table } from './table.ts';
-
-export interface EnvelopeRules {
-  readonly topicPrefix: string;
-  readonly database: string;
-  readonly version: string;
-  readonly decimals: DecimalMode;
-  readonly hasTombstones: boolean;
-  /** Stands for a large value that the server did not send. */
-  readonly placeholder: string;
-  /** Takes `schema.table.column`. */
-  isColumnWanted(name: string): boolean;
-}
 
 const TEXT: Schema = { type: 'string' };
 const SOURCE: Schema = {
@@ -42,37 +28,66 @@ const SOURCE: Schema = {
   ],
 };
 
-type PlacedColumn = Column & { readonly at: number };
+/** Returns the function that makes the records of a change, or rejects it. */
+export function recordMaker(context: Context, rules: CaptureRules): (change: Change) => ConnectRecord[] {
+  const byTable = new WeakMap<Table, Envelopes>();
+  return (change) => {
+    const { op, table, before, after } = change;
+    if (rules.skipped.includes(op)) {
+      if (op === 't')
+        context.warn(
+          'truncated',
+          `The table ${dottedName(table)} was truncated. skipped.operations leaves that event out.`,
+        );
+      return [];
+    }
+    const envelopes = byTable.get(table) ?? new Envelopes(table, rules, context);
+    byTable.set(table, envelopes);
+    try {
+      return envelopes.recordsOf(change);
+    } catch (error) {
+      if (!(error instanceof DataError)) throw error;
+      const cells = table.columns
+        .map(({ name }, at) => [name, (after ?? before)?.[at] ?? null] as const)
+        .filter(
+          ([name]) => rules.isColumnWanted(dottedName(table, name)) && !rules.isColumnHidden(dottedName(table, name)),
+        );
+      context.reject(stringifyJson({ op, schema: table.schema, table: table.name, row: new Map(cells) }), error);
+      return [];
+    }
+  };
+}
+
+/** Returns the record of a heartbeat. */
+export function heartbeatOf({ heartbeat, topicPrefix }: CaptureRules): ConnectRecord {
+  const prefix = 'io.debezium.connector.common';
+  return {
+    topic: heartbeat.topic,
+    key: { serverName: topicPrefix },
+    keySchema: structSchema(`${prefix}.ServerNameKey`, [{ name: 'serverName', schema: TEXT }]),
+    value: { ts_ms: Date.now() },
+    valueSchema: structSchema(`${prefix}.Heartbeat`, [{ name: 'ts_ms', schema: { type: 'int64' } }]),
+  };
+}
 
 /** Makes the records of one table while its columns stay the same. */
-export class Envelopes {
-  readonly #rules: EnvelopeRules;
+class Envelopes {
+  readonly #rules: CaptureRules;
   readonly #topic: string;
-  readonly #keyColumns: readonly PlacedColumn[];
-  readonly #valueColumns: readonly PlacedColumn[];
+  readonly #keyFields: readonly EventField[];
+  readonly #valueFields: readonly EventField[];
   readonly #keySchema: Schema | undefined;
   readonly #valueSchema: Schema;
 
-  constructor({ schema, name, columns, key }: Table, rules: EnvelopeRules) {
-    const topic = topicName(`${rules.topicPrefix}.${schema}.${name}`);
-    const placed = columns.map((column, at) => ({ ...column, at }));
+  constructor(table: Table, rules: CaptureRules, context: Context) {
+    const topic = rules.topicOf(table);
+    const { key, value } = fieldsOf(table, rules, context);
     this.#rules = rules;
     this.#topic = topic;
-    this.#keyColumns = placed.filter(({ at }) => key.includes(at));
-    this.#valueColumns = placed.filter((column) => rules.isColumnWanted(`${schema}.${name}.${column.name}`));
-    // The stream does not say which columns may be null.
-    const fieldOf = ({ name, type, at }: PlacedColumn): Field => ({
-      name,
-      schema: { ...schemaOfColumn(type, rules.decimals), optional: !key.includes(at) },
-    });
-    const row: Schema = {
-      type: 'struct',
-      name: `${topic}.Value`,
-      optional: true,
-      fields: this.#valueColumns.map(fieldOf),
-    };
-    this.#keySchema =
-      key.length === 0 ? undefined : { type: 'struct', name: `${topic}.Key`, fields: this.#keyColumns.map(fieldOf) };
+    this.#keyFields = key;
+    this.#valueFields = value;
+    const row: Schema = { ...structSchema(`${topic}.Value`, value), optional: true };
+    this.#keySchema = key.length === 0 ? undefined : structSchema(`${topic}.Key`, key);
     this.#valueSchema = {
       type: 'struct',
       name: `${topic}.Envelope`,
@@ -87,10 +102,13 @@ export class Envelopes {
   }
 
   /** Returns the event, and after a delete its tombstone. Throws `DataError`. */
-  recordsOf({ op, table, lsn, transaction, before, after, counterpart }: Change): ConnectRecord[] {
+  recordsOf(change: Change): ConnectRecord[] {
+    const { op, table, lsn, transaction, before, after, counterpart } = change;
     const rules = this.#rules;
     const topic = this.#topic;
-    const key = this.#keySchema === undefined ? null : this.#struct(this.#keyColumns, after ?? before);
+    if (rules.skipsUnchanged && before && after && this.#valueFields.every(({ at }) => before[at] === after[at]))
+      return [];
+    const key = this.#keyOf(change);
     const keySchema = key === null ? undefined : this.#keySchema;
     const source = {
       version: rules.version,
@@ -98,37 +116,43 @@ export class Envelopes {
       name: rules.topicPrefix,
       ts_ms: transaction.timeMs,
       snapshot: String(op === 'r'),
-      db: rules.database,
+      db: rules.server.database,
       schema: table.schema,
       table: table.name,
       txId: transaction.xid ?? null,
       lsn: wholeNumber(lsn),
     };
     const value = {
-      before: this.#struct(this.#valueColumns, before),
-      after: this.#struct(this.#valueColumns, after),
+      before: change.isMisleading ? null : structOf(this.#valueFields, before),
+      after: structOf(this.#valueFields, after),
       source,
       op,
       ts_ms: Date.now(),
     };
     const name = op === 'd' ? '__debezium.newkey' : '__debezium.oldkey';
-    const headers = counterpart && [{ name, value: this.#struct(this.#keyColumns, counterpart), schema: keySchema }];
+    const headers = counterpart && [{ name, value: structOf(this.#keyFields, counterpart), schema: keySchema }];
     const event = { topic, key, keySchema, value, valueSchema: this.#valueSchema, headers };
     return op === 'd' && key !== null && rules.hasTombstones
       ? [event, { topic, key, keySchema, value: null }]
       : [event];
   }
 
-  #struct(columns: readonly PlacedColumn[], row: Tuple | undefined): Struct | null {
-    if (row === undefined) return null;
-    return Object.fromEntries(columns.map((column) => [column.name, this.#value(column, row[column.at])]));
+  #keyOf({ table, before, after, isKeyOnly }: Change): Struct | null {
+    const row = after ?? before;
+    if (row === undefined || this.#keySchema === undefined) return null;
+    const missing = this.#keyFields.find(({ at }) => row[at] === undefined || (row[at] === null && isKeyOnly));
+    if (missing === undefined) return structOf(this.#keyFields, row);
+    throw new DataError(
+      `PostgreSQL did not send the key column "${missing.name}" of ${dottedName(table)}. ` +
+        'Set REPLICA IDENTITY FULL for later changes. To pass this one, change message.key.columns or errors.tolerance.',
+    );
   }
+}
 
-  #value(column: Column, cell: Tuple[number]): Value {
-    if (cell !== undefined) return valueIn(column, cell);
-    const { placeholder, decimals } = this.#rules;
-    if (column.type.kind === 'bytes') return Buffer.from(placeholder);
-    if (schemaOfColumn(column.type, decimals).type === 'string') return placeholder;
-    throw new DataError(`PostgreSQL did not send the unchanged column ${column.name}. Set REPLICA IDENTITY FULL.`);
-  }
+function structSchema(name: string, fields: readonly Field[]): Schema {
+  return { type: 'struct', name, fields: fields.map(({ name, schema }) => ({ name, schema })) };
+}
+
+function structOf(fields: readonly EventField[], row: Tuple | undefined): Struct | null {
+  return row === undefined ? null : Object.fromEntries(fields.map(({ name, at, read }) => [name, read(row[at])]));
 }

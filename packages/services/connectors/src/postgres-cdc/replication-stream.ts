@@ -12,6 +12,8 @@ export interface StreamOptions {
   readonly publication: string;
   readonly lsn: bigint;
   readonly silenceMsMax: number;
+  /** An idle stream has a message at least this often. */
+  readonly idleMsMax: number;
 }
 
 /** The messages of a slot. While a page of them waits, the socket is not read, and the server waits. */
@@ -32,9 +34,9 @@ export class ReplicationStream {
   }
 
   /** Resolves when the slot is ours. The server starts at `lsn`, or silently later if the slot is ahead. */
-  async start({ slot, publication, lsn, silenceMsMax }: StreamOptions): Promise<void> {
+  async start({ slot, publication, lsn, silenceMsMax, idleMsMax }: StreamOptions): Promise<void> {
     const { client } = this.#database;
-    const timer = setInterval(() => this.#tick(silenceMsMax), STATUS_INTERVAL_MS);
+    const timer = setInterval(() => this.#tick(silenceMsMax), Math.min(idleMsMax, STATUS_INTERVAL_MS));
     client.connection.once('replicationStart', () => this.#wake?.());
     client.connection.on('copyData', ({ chunk }: { chunk: Buffer }) => this.#receive(chunk));
     // Commands of replication take no parameters. In their strings only the quote is special.
@@ -44,8 +46,8 @@ export class ReplicationStream {
       .query(`START_REPLICATION SLOT ${POSTGRES.quote(slot)} LOGICAL ${formatLsn(lsn)} (${options})`)
       .finally(() => clearInterval(timer))
       .then(
-        () => this.#fail(new RetriableError('PostgreSQL ended the replication stream.')),
-        (error: unknown) => this.#fail(postgresError(error)),
+        () => this.fail(new RetriableError('PostgreSQL ended the replication stream.')),
+        (error: unknown) => this.fail(postgresError(error)),
       );
     await this.wait();
   }
@@ -62,7 +64,7 @@ export class ReplicationStream {
     return message;
   }
 
-  /** Resolves when a message has arrived. The server answers each status, so an idle stream has one each second. */
+  /** Resolves when a message has arrived. The server answers each status, so an idle stream has them too. */
   async wait(): Promise<void> {
     if (this.#queue.length === 0 && this.#failure === undefined) {
       await new Promise<void>((resolve) => {
@@ -86,7 +88,7 @@ export class ReplicationStream {
       // pg reuses the bytes, so they are decoded at once.
       message = decodeMessage(bytes);
     } catch (error) {
-      this.#fail(error);
+      this.fail(error);
     }
     if (message === undefined) return;
     this.#heardMs = performance.now();
@@ -104,7 +106,7 @@ export class ReplicationStream {
   #tick(silenceMsMax: number): void {
     if (this.#queuedBytes >= PAGE_BYTES_MAX) this.#heardMs = performance.now();
     if (performance.now() - this.#heardMs > silenceMsMax) {
-      this.#fail(new RetriableError(`PostgreSQL has sent nothing for ${silenceMsMax} ms.`));
+      this.fail(new RetriableError(`PostgreSQL has sent nothing for ${silenceMsMax} ms.`));
     } else this.#sendStatus({ flushedLsn: this.#confirmedLsn, isReplyWanted: true });
   }
 
@@ -127,7 +129,8 @@ export class ReplicationStream {
     stream.write(status);
   }
 
-  #fail(error: unknown): void {
+  /** Makes `wait` throw. The first error counts. */
+  fail(error: unknown): void {
     this.#failure ??= { error };
     this.#wake?.();
   }

@@ -8,14 +8,15 @@
  */
 
 import { randomUUID } from 'node:crypto';
-import type { Logger } from '@moldau/base';
 import { RetriableError } from '@moldau/connect';
-import { type Database, quoteTable, type TableName, withParameters } from '../sql/database.ts';
-import { POSTGRES, type PostgresDatabase, SET_TEXT_FORMS } from '../sql/drivers/postgres.ts';
+import { type Database, quoteTable, withParameters } from '../sql/database.ts';
+import { POSTGRES, type PostgresDatabase } from '../sql/drivers/postgres.ts';
 import type { Change } from './change-reader.ts';
 import type { Tuple } from './pgoutput.ts';
-import { type Cursor, parseLsn } from './position.ts';
+import { type Cursor, isBegun, parseLsn } from './position.ts';
+import type { Context } from './rules.ts';
 import { type KeyColumn, keyColumns, type Table, tableOf } from './table.ts';
+import { queryAlone, SET_LOCAL } from './transaction.ts';
 
 interface PublishedTable {
   readonly table: Table;
@@ -23,22 +24,25 @@ interface PublishedTable {
   readonly order: readonly KeyColumn[];
   /** SQL that names the table without the tables that inherit from it. */
   readonly from: string;
-  /** The publication's WHERE. */
+  /** The publication's WHERE, and the bounds of the wanted partitions. */
   readonly filter: string;
 }
 
 export interface SnapshotOptions {
   readonly publication: string;
   readonly cursor: Cursor;
-  readonly logger: Logger;
-  isCaptured(table: TableName): boolean;
+  readonly warn: Context['warn'];
+  isWanted(table: Pick<Table, 'oid' | 'schema' | 'name'>): boolean;
+  /** Returns the OIDs of the partitions to read. Default: all. */
+  partitionsOf?(oid: number): readonly number[] | undefined;
 }
 
-/** Lists of columns and filters of rows exist since PostgreSQL 15, hence the way through JSON. */
+/** Lists of columns and filters of rows exist since PostgreSQL 15, hence the way through JSON. Only 18 sends generated columns. */
 const PUBLISHED = `
   SELECT c.oid, nspname, relname, relkind, coalesce(to_jsonb(p) ->> 'rowfilter', 'true'), (
     SELECT coalesce(json_agg(json_build_array(attname, atttypid::int8, atttypmod) ORDER BY attnum), '[]') FROM pg_attribute
-    WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
+    WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped
+      AND (attgenerated = '' OR current_setting('server_version_num')::int >= 180000)
       AND coalesce(to_jsonb(p) -> 'attnames' ? attname, true))
   FROM pg_publication_tables p JOIN pg_namespace n ON nspname = schemaname
     JOIN pg_class c ON relnamespace = n.oid AND relname = tablename
@@ -57,25 +61,29 @@ export class Snapshot {
   readonly lsn: bigint;
   readonly #database: PostgresDatabase;
   readonly #tables: readonly PublishedTable[];
-  readonly #cursor: Cursor;
+  readonly #options: SnapshotOptions;
   /** The table of the cursor and the key of its last delivered row, if the rest can be read after that row. */
   readonly #resumed: (PublishedTable & { readonly last: readonly string[] }) | undefined;
 
-  private constructor(
-    database: PostgresDatabase,
-    lsn: bigint,
-    tables: PublishedTable[],
-    { cursor, logger }: SnapshotOptions,
-  ) {
+  private constructor(database: PostgresDatabase, lsn: bigint, tables: PublishedTable[], options: SnapshotOptions) {
+    const { cursor, warn } = options;
     this.lsn = lsn;
     this.#database = database;
     this.#tables = tables;
-    this.#cursor = cursor;
+    this.#options = options;
     const [first] = tables;
     if (first?.table.oid !== cursor.table || cursor.key === undefined) return;
     const last: string[] = JSON.parse(cursor.key).values;
     if (first.order.length > 0 && keyText(first.order, last) === cursor.key) this.#resumed = { ...first, last };
-    else logger.warn('the snapshot reads a table again, because it has no key or a new one', { table: first.from });
+    else
+      warn(
+        'snapshot',
+        `The snapshot repeats rows of ${quoteTable(POSTGRES, first.table)}, which has no key or a new one.`,
+      );
+  }
+
+  get tables(): Table[] {
+    return this.#tables.map(({ table }) => table);
   }
 
   /** Takes a view, and locks its tables against changes of their definition. `replication` may be closed afterwards. */
@@ -92,7 +100,7 @@ export class Snapshot {
     const [, lsn, view] = created.rows[0] ?? [];
     await database.query({
       sql: `BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET TRANSACTION SNAPSHOT ${database.client.escapeLiteral(String(view))};
-        SET LOCAL row_security = off; ${SET_TEXT_FORMS}`,
+        ${SET_LOCAL}`,
     });
     const tables = await publishedTables(database, options);
     if (tables.length > 0) {
@@ -109,10 +117,10 @@ export class Snapshot {
 
   /** Returns those of the changes before the view that concern delivered rows. */
   async ofDeliveredRows(changes: readonly Change[]): Promise<Change[]> {
-    const { table, key } = this.#cursor;
-    const begun = changes.filter(({ table: { oid } }) => oid < table || (oid === table && key !== undefined));
+    const { cursor, isWanted } = this.#options;
+    const begun = changes.filter(({ table }) => isBegun(cursor, table.oid) || !isWanted(table));
     const resumed = this.#resumed;
-    const unsure = begun.filter((change) => change.table.oid === table && change.op !== 't');
+    const unsure = begun.filter((change) => change.table.oid === cursor.table && change.op !== 't');
     if (resumed === undefined || unsure.length === 0) return begun;
     // Only the server knows the order of its types and collations.
     const { order, last } = resumed;
@@ -152,12 +160,26 @@ export class Snapshot {
   }
 }
 
+/** Returns those of the tables whose files are empty. They need no snapshot. */
+export async function emptyTables(database: Database, oids: readonly number[]): Promise<number[]> {
+  const sql = 'SELECT oid FROM unnest($1::oid[]) oid WHERE pg_relation_size(oid) = 0';
+  return (await queryAlone(database, { sql, parameters: [`{${oids}}`] })).rows.map(([oid]) => Number(oid));
+}
+
+/** Returns SQL that selects the rows of partitions. They are read through their root, for which the user has the right. */
+async function boundsOf(database: Database, partitions: readonly number[] | undefined): Promise<string> {
+  if (partitions === undefined) return 'true';
+  const sql = `SELECT format('tableoid = %s AND (%s)', oid, coalesce(pg_get_partition_constraintdef(oid), 'true'))
+    FROM unnest($1::oid[]) oid`;
+  return (await database.query({ sql, parameters: [`{${partitions}}`] })).rows.join(' OR ');
+}
+
 async function publishedTables(database: Database, options: SnapshotOptions): Promise<PublishedTable[]> {
   const { rows } = await database.query({ sql: PUBLISHED, parameters: [options.publication, options.cursor.table] });
   const tables: PublishedTable[] = [];
   for (const [oid, schema, name, kind, filter, json] of rows) {
     const relation = { oid: Number(oid), schema: String(schema), name: String(name) };
-    if (!options.isCaptured(relation)) continue;
+    if (!options.isWanted(relation)) continue;
     const described: [string, number, number][] = JSON.parse(String(json));
     const columns = described.map(([name, dataTypeID, dataTypeModifier]) => ({
       name,
@@ -171,7 +193,7 @@ async function publishedTables(database: Database, options: SnapshotOptions): Pr
       table,
       order,
       from: `${kind === 'p' ? '' : 'ONLY '}${quoteTable(POSTGRES, table)}`,
-      filter: String(filter),
+      filter: `(${filter}) AND (${await boundsOf(database, options.partitionsOf?.(table.oid))})`,
     });
   }
   return tables;

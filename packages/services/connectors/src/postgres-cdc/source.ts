@@ -1,22 +1,23 @@
-import {
-  type ConfigField,
-  type ConfigOf,
-  compilePattern,
-  DataError,
-  defineSource,
-  field,
-  type SourceConnector,
-} from '@moldau/connect';
+import { INT32_MAX } from '@moldau/base';
+import { type ConfigOf, type ConfigProblems, defineSource, field, type SourceConnector } from '@moldau/connect';
 import { TLS_FIELDS } from '../services/tls.ts';
-import { DECIMAL_MODE } from '../sql/column-type.ts';
 import { checkSslMode, SERVER_FIELDS, type Server, tlsOf } from '../sql/server.ts';
+import { topicName } from '../sql/topic-name.ts';
 import { untilStopped } from '../sql/until-stopped.ts';
-import type { CaptureRules } from './capture.ts';
+import { FOREIGN } from './foreign-settings.ts';
+import { parseMask } from './masks.ts';
+import { keyPatternsOf, patternsField, patternsOf, problemOf } from './patterns.ts';
 import { checkOffset } from './position.ts';
+import { type CaptureRules, dottedName, type Named, type Pattern, type Selection } from './rules.ts';
 import { PLACEHOLDER } from './unwrap.ts';
 
 const VERSION = '1';
 const group = 'Connection';
+const lenient = true;
+const HEARTBEAT_MS = 10_000;
+/** The checks follow a heartbeat that is shorter than its default, down to this. */
+const CHECK_INTERVAL_MS_MIN = 50;
+const checkTopicPart = matches(/^[\w.-]{1,100}$/, 'up to 100 letters, digits, dots, hyphens and underscores');
 
 const CONFIG = {
   'database.hostname': field.string({
@@ -34,10 +35,21 @@ const CONFIG = {
   'database.dbname': field.string({ doc: 'The database to capture.', group, check: matches(/./, 'a name') }),
   'database.sslmode': SERVER_FIELDS.sslMode,
   ...TLS_FIELDS,
-  'database.query.timeout.ms': SERVER_FIELDS.queryTimeoutMs,
+  'database.query.timeout.ms': {
+    ...SERVER_FIELDS.queryTimeoutMs,
+    doc: `${SERVER_FIELDS.queryTimeoutMs.doc} 0 is no limit.`,
+    min: 0,
+  },
   'topic.prefix': field.string({
     doc: 'Topics are named `PREFIX.SCHEMA.TABLE`. The offset is stored under this name.',
-    check: matches(/^[\w.-]{1,100}$/, 'up to 100 letters, digits, dots, hyphens and underscores'),
+    aliases: ['database.server.name'],
+    check: checkTopicPart,
+  }),
+  'topic.delimiter': field.string({
+    doc: 'Joins the parts of the name of a topic.',
+    default: '.',
+    check: checkTopicPart,
+    lenient,
   }),
   'slot.name': field.string({
     doc: 'The replication slot. Each connector needs its own.',
@@ -45,38 +57,121 @@ const CONFIG = {
     importance: 'high',
     check: matches(/^[a-z\d_]{1,63}$/, 'up to 63 small letters, digits and underscores'),
   }),
+  'slot.failover': field.choice(['auto', 'true', 'false'], {
+    doc: 'Whether standbys of PostgreSQL 17 or newer may copy the slot. `auto` allows it for a new slot, and changes no other.',
+    default: 'auto',
+    lenient,
+  }),
   'publication.name': field.string({ doc: 'The publication that is streamed.', default: 'dbz_publication' }),
-  'publication.autocreate.mode': field.choice(['filtered', 'all_tables', 'disabled'], {
-    doc: '`filtered` creates the publication for the captured tables, and adds new ones at each start. `all_tables` needs a superuser.',
+  'publication.autocreate.mode': field.choice(['filtered', 'all_tables', 'no_tables', 'disabled'], {
+    doc: '`filtered` creates the publication for the captured tables, and adds new ones. `all_tables` needs a superuser. `no_tables` creates it empty.',
     default: 'filtered',
   }),
-  'schema.include.list': patterns('Schemas to capture. Default: all.'),
-  'schema.exclude.list': patterns('Schemas to leave out.'),
-  'table.include.list': patterns('Tables to capture, as `SCHEMA.TABLE`. Default: all.'),
-  'table.exclude.list': patterns('Tables to leave out, as `SCHEMA.TABLE`.'),
-  'column.include.list': patterns('Columns that values have, as `SCHEMA.TABLE.COLUMN`. Default: all.'),
-  'column.exclude.list': patterns('Columns to leave out of values, as `SCHEMA.TABLE.COLUMN`.'),
-  'snapshot.mode': field.choice(['initial', 'no_data'], {
-    doc: 'Whether a connector without an offset first reads the rows that exist.',
+  'publish.via.partition.root': field.boolean({
+    doc: 'Whether a publication that the connector creates gives a partitioned table one topic.',
+    default: true,
+    lenient,
+  }),
+  'schema.include.list': patternsField('Schemas to capture. Default: all.', 'schema.whitelist'),
+  'schema.exclude.list': patternsField('Schemas to leave out.', 'schema.blacklist'),
+  'table.include.list': patternsField('Tables to capture, as `SCHEMA.TABLE`. Default: all.', 'table.whitelist'),
+  'table.exclude.list': patternsField('Tables to leave out, as `SCHEMA.TABLE`.', 'table.blacklist'),
+  'column.include.list': patternsField(
+    'Columns that values have, as `SCHEMA.TABLE.COLUMN`. Default: all.',
+    'column.whitelist',
+  ),
+  'column.exclude.list': patternsField('Columns to leave out of values, as `SCHEMA.TABLE.COLUMN`.', 'column.blacklist'),
+  'column.mask.with.*.chars': field.family(patternsField('Columns whose values become so many asterisks.')),
+  'column.mask.hash.*.with.salt.*': field.family(
+    patternsField(
+      'Columns whose values become hashes. The name has the algorithm, such as `SHA-256` or `v2.SHA-256`, and the salt.',
+    ),
+  ),
+  'column.truncate.to.*.chars': field.family(
+    patternsField('Columns whose values are cut to so many characters or bytes.'),
+  ),
+  'message.key.columns': field.string({
+    doc: 'Other keys than the primary keys, as `SCHEMA.TABLE:COLUMN,COLUMN;…` with regular expressions.',
+    default: '',
+    check: (text) => problemOf(() => keyPatternsOf(text)),
+    lenient,
+  }),
+  'snapshot.mode': field.choice(['initial', 'no_data', 'initial_only', 'when_needed', 'always', 'never', 'exported'], {
+    doc:
+      '`initial` (once `exported`) reads the rows that exist, then the changes. `no_data` (once `never`) reads only the changes, and ' +
+      '`initial_only` only the rows. `when_needed` reads the rows again if the slot is lost, and `always` at each start of the task.',
     default: 'initial',
   }),
+  'snapshot.include.collection.list': {
+    ...patternsField('Captured tables whose rows are read. Default: all.'),
+    lenient,
+  },
   'skipped.operations': field.list({
     doc: 'Events to leave out: `c`, `u`, `d`, `t` (truncate), or `none`.',
     default: ['t'],
     check: (ops) => (ops.every((op) => /^([cudt]|none)$/.test(op)) ? undefined : 'Write c, u, d, t or none.'),
   }),
   'tombstones.on.delete': field.boolean({ doc: 'Whether a tombstone follows each delete event.', default: true }),
-  'decimal.handling.mode': DECIMAL_MODE,
-  'unavailable.value.placeholder': PLACEHOLDER,
+  'skip.messages.without.change': field.boolean({
+    doc: 'Whether to leave out an update that changes no captured column. It needs REPLICA IDENTITY FULL.',
+    default: false,
+    lenient,
+  }),
+  'decimal.handling.mode': field.choice(['precise', 'string', 'double'], {
+    doc: '`precise` gives a decimal column with a fixed scale the schema Decimal. `string` makes it text. `double` rounds it.',
+    default: 'precise',
+  }),
+  'time.precision.mode': field.choice(
+    ['default', 'adaptive', 'adaptive_time_microseconds', 'connect', 'microseconds', 'nanoseconds', 'isostring'],
+    {
+      doc: 'The unit of times without a zone. `default` is microseconds. `connect` is ms, and so is `adaptive` for a column with up to 3 digits.',
+      default: 'default',
+      lenient,
+    },
+  ),
+  'binary.handling.mode': field.choice(['bytes', 'base64', 'base64-url-safe', 'hex'], {
+    doc: 'The form of `bytea`.',
+    default: 'bytes',
+    lenient,
+  }),
+  'interval.handling.mode': field.choice(['default', 'numeric', 'string'], {
+    doc: 'An interval is short ISO 8601 text, microseconds, or ISO 8601 text with all six parts.',
+    default: 'default',
+    lenient,
+  }),
+  'hstore.handling.mode': field.choice(['default', 'json'], {
+    doc: "An `hstore` is PostgreSQL's text, or JSON.",
+    default: 'default',
+    lenient,
+  }),
+  'unavailable.value.placeholder': { ...PLACEHOLDER, aliases: ['toasted.value.placeholder'], lenient },
   'heartbeat.interval.ms': field.int({
-    doc: 'Time without captured changes after which the offset and the slot advance anyway, in ms.',
-    default: 10_000,
-    min: 1,
+    doc: 'Time after which the offset and the slot advance without captured changes, in ms. 0 is the default time without a query or a topic.',
+    default: HEARTBEAT_MS,
+    min: 0,
+  }),
+  'heartbeat.action.query': field.string({
+    doc: 'SQL to run at each heartbeat. The slot advances without it too.',
+    default: '',
+  }),
+  'topic.heartbeat.prefix': field.string({
+    doc: 'If it is set, each heartbeat writes a record to the topic `THIS.PREFIX`.',
+    default: '',
+    aliases: ['heartbeat.topics.prefix'],
+    check: checkTopicPart,
+    lenient,
   }),
   'max.batch.size': field.int({ doc: 'Most changes or rows in a batch.', default: 2048, min: 1, max: 100_000 }),
 };
 
 type Config = ConfigOf<typeof CONFIG>;
+
+/** If several match a column, the one that hides most wins. */
+const MASKS = [
+  ['stars', 'column.mask.with.*.chars'],
+  ['hash', 'column.mask.hash.*.with.salt.*'],
+  ['truncate', 'column.truncate.to.*.chars'],
+] as const;
 
 /** Captures the changes of a PostgreSQL database. */
 export const postgresCdcSource: SourceConnector = defineSource({
@@ -85,11 +180,21 @@ export const postgresCdcSource: SourceConnector = defineSource({
   version: VERSION,
   description: 'Reads the rows of PostgreSQL tables, and then each change of them from the write-ahead log.',
   config: CONFIG,
-  check: (config) => checkSslMode(config, config['database.sslmode']),
+  foreign: FOREIGN,
+  check(config) {
+    const masks = MASKS.flatMap(([kind, family]) =>
+      config[family].map(({ name, parameters }) => [name, problemOf(() => parseMask(kind, parameters))]),
+    );
+    return {
+      ...Object.fromEntries(masks.filter(([, problem]) => problem)),
+      ...checkSslMode(config, config['database.sslmode']),
+    };
+  },
+  warnings: warningsOf,
   isExactlyOnce: () => true,
-  checkOffset({ partition: { server }, offset }) {
+  checkOffset({ partition: { server, page }, offset }) {
     if (typeof server !== 'string') return 'The partition needs `server`, which is the topic.prefix.';
-    return offset === null ? undefined : checkOffset(offset);
+    return offset === null || page !== undefined ? undefined : checkOffset(offset);
   },
   poll: (context) =>
     untilStopped(context.signal, async function* (own) {
@@ -98,25 +203,99 @@ export const postgresCdcSource: SourceConnector = defineSource({
     }),
 });
 
+function warningsOf(config: Config): ConfigProblems {
+  const idle = (['heartbeat.action.query', 'topic.heartbeat.prefix'] as const).filter(
+    (name) => config[name] !== '' && config['heartbeat.interval.ms'] === 0,
+  );
+  return {
+    ...Object.fromEntries(idle.map((name) => [name, 'It has no effect while heartbeat.interval.ms is 0.'])),
+    ...(config['publication.autocreate.mode'] === 'all_tables' && {
+      'publication.autocreate.mode':
+        'PostgreSQL will reject UPDATE and DELETE on each new table without a key. `filtered` avoids that.',
+    }),
+    ...(config['unavailable.value.placeholder'].startsWith('hex:') && {
+      'unavailable.value.placeholder': 'The text is used as it is. `hex:` has no special meaning.',
+    }),
+  };
+}
+
 function rulesOf(config: Config): CaptureRules {
-  const isSchemaWanted = filterOf(config, 'schema');
-  const isTableWanted = filterOf(config, 'table');
+  const { 'snapshot.mode': mode, 'topic.prefix': topicPrefix, 'topic.delimiter': delimiter } = config;
+  const snapshot = mode === 'never' ? 'no_data' : mode === 'exported' ? 'initial' : mode;
+  const hasHeartbeat = config['heartbeat.interval.ms'] > 0;
+  const intervalMs = config['heartbeat.interval.ms'] || HEARTBEAT_MS;
+  const heartbeatPrefix = hasHeartbeat ? config['topic.heartbeat.prefix'] : '';
   return {
     server: serverOf(config),
     slot: config['slot.name'],
-    publication: { name: config['publication.name'], mode: config['publication.autocreate.mode'] },
-    hasSnapshot: config['snapshot.mode'] === 'initial',
+    failover: config['slot.failover'],
+    publication: {
+      name: config['publication.name'],
+      mode: config['publication.autocreate.mode'],
+      isViaRoot: config['publish.via.partition.root'],
+    },
+    snapshot,
     skipped: config['skipped.operations'],
+    skipsUnchanged: config['skip.messages.without.change'],
     batchChangesMax: config['max.batch.size'],
-    heartbeatMs: config['heartbeat.interval.ms'],
-    isCaptured: ({ schema = '', name }) => isSchemaWanted(schema) && isTableWanted(`${schema}.${name}`),
-    topicPrefix: config['topic.prefix'],
-    database: config['database.dbname'],
+    heartbeat: {
+      intervalMs,
+      query: hasHeartbeat ? config['heartbeat.action.query'] : '',
+      topic: heartbeatPrefix && heartbeatPrefix + delimiter + topicPrefix,
+    },
+    checkIntervalMs: Math.max(CHECK_INTERVAL_MS_MIN, Math.min(intervalMs, HEARTBEAT_MS)),
+    topicPrefix,
+    topicOf: ({ schema, name }) => topicName([topicPrefix, schema, name].join(delimiter)),
     version: VERSION,
-    decimals: config['decimal.handling.mode'],
+    modes: {
+      decimal: config['decimal.handling.mode'],
+      time: config['time.precision.mode'],
+      binary: config['binary.handling.mode'],
+      interval: config['interval.handling.mode'],
+      hstore: config['hstore.handling.mode'],
+    },
     hasTombstones: config['tombstones.on.delete'],
     placeholder: config['unavailable.value.placeholder'],
-    isColumnWanted: filterOf(config, 'column'),
+    ...selectionOf(config, snapshot !== 'no_data'),
+  };
+}
+
+function selectionOf(config: Config, hasSnapshot: boolean): Selection {
+  const compiled = (name: keyof Config & `${string}.list`): Pattern[] => patternsOf(name, config[name]);
+  const listsOf = (level: 'schema' | 'table' | 'column') => ({
+    included: compiled(`${level}.include.list`),
+    excluded: compiled(`${level}.exclude.list`),
+  });
+  const [schemas, tables, columns] = [listsOf('schema'), listsOf('table'), listsOf('column')];
+  const inSnapshot = compiled('snapshot.include.collection.list');
+  const keys = keyPatternsOf(config['message.key.columns']);
+  const masks = MASKS.flatMap(([kind, family]) =>
+    config[family].flatMap(({ parameters, value }) =>
+      patternsOf(family, value).map((pattern) => ({ ...pattern, mask: parseMask(kind, parameters) })),
+    ),
+  );
+  const hidden = [...columns.excluded, ...masks];
+  const listed = new Set(tables.included.map(({ text }) => text.replaceAll('\\', '').toLowerCase()));
+
+  const has = (list: readonly Pattern[], name: string): boolean => list.some(({ matches }) => matches(name));
+  const allows = (list: readonly Pattern[], name: string): boolean => list.length === 0 || has(list, name);
+  const isExcluded = (table: Named): boolean =>
+    has(schemas.excluded, table.schema) || has(tables.excluded, dottedName(table));
+  const isCaptured = (table: Named): boolean =>
+    allows(schemas.included, table.schema) && allows(tables.included, dottedName(table)) && !isExcluded(table);
+  return {
+    hasIncludeList: schemas.included.length + tables.included.length > 0,
+    expected: { tables: [...tables.included, ...inSnapshot], columns: [...columns.included, ...hidden, ...keys] },
+    isCaptured,
+    isExcluded,
+    isListed: (table) => listed.has(dottedName(table).toLowerCase()),
+    isInSnapshot: (table) => hasSnapshot && isCaptured(table) && allows(inSnapshot, dottedName(table)),
+    customKeyOf: (table, names) => [
+      ...new Set(keys.flatMap(({ matches }) => names.filter((name) => matches(dottedName(table, name))))),
+    ],
+    isColumnWanted: (name) => allows(columns.included, name) && !has(columns.excluded, name),
+    isColumnHidden: (name) => has(hidden, name),
+    maskOf: (name) => masks.find(({ matches }) => matches(name))?.mask,
   };
 }
 
@@ -128,36 +307,8 @@ function serverOf(config: Config): Server {
     user: config['database.user'],
     password: config['database.password'],
     ...tlsOf(config, config['database.sslmode']),
-    queryTimeoutMs: config['database.query.timeout.ms'],
+    queryTimeoutMs: config['database.query.timeout.ms'] || INT32_MAX,
   };
-}
-
-function filterOf(config: Config, level: 'schema' | 'table' | 'column'): (name: string) => boolean {
-  const included = config[`${level}.include.list`].map(matcherOf);
-  const excluded = config[`${level}.exclude.list`].map(matcherOf);
-  return (name) =>
-    (included.length === 0 || included.some((each) => each(name))) && !excluded.some((each) => each(name));
-}
-
-function matcherOf(pattern: string): (name: string) => boolean {
-  const compiled = compilePattern(`(?is)${pattern}`);
-  return (name) => compiled.matches(name);
-}
-
-function patterns(doc: string): ConfigField<readonly string[]> {
-  return field.list({
-    doc: `${doc} Each is a regular expression (RE2) for the whole name, in any case.`,
-    default: [],
-    check(list) {
-      try {
-        list.forEach(matcherOf);
-        return undefined;
-      } catch (error) {
-        if (!(error instanceof DataError)) throw error;
-        return error.message;
-      }
-    },
-  });
 }
 
 function matches(pattern: RegExp, what: string): (text: string) => string | undefined {

@@ -1,0 +1,178 @@
+/**
+ * Which rows the topics have. The stream says nothing when a table is replaced, published, renamed or attached, so the
+ * connector remembers how each part of a table reached the stream. A part that now reaches it in another way may have
+ * changed unseen, and its rows are read.
+ */
+
+import { hash } from 'node:crypto';
+import { type Catalog, type CatalogTable, quoted } from './catalog.ts';
+import { type Findings, lackingOperations, lackingText } from './findings.ts';
+import type { Part, Route } from './routes.ts';
+import { type CaptureRules, dottedName, type Named } from './rules.ts';
+
+export interface Coverage {
+  /** A table with a higher OID was created later. */
+  readonly oidMax: number;
+  /** Operations that the publication left out from the start. */
+  readonly lacking: readonly string[];
+  readonly tables: readonly CoveredTable[];
+}
+
+export interface CoveredTable extends Named {
+  readonly oid: number;
+  /** A hash of its columns. */
+  readonly shape: string;
+  /** The names of its masked and excluded columns, by their numbers. */
+  readonly hidden: Readonly<Record<string, string>>;
+  /** How each part reaches the stream, by its OID. Empty while none does. */
+  readonly stamps: Readonly<Record<string, string>>;
+  /** The parts whose rows are still to be read. */
+  readonly unread: readonly number[];
+}
+
+export interface Survey {
+  readonly catalog: Catalog;
+  readonly routes: readonly Route[];
+  readonly rules: CaptureRules;
+}
+
+export interface ReadPolicy {
+  /** Whether its rows need no reading, because the first snapshot has them. */
+  isSettled(table: CatalogTable): boolean;
+  /** Whether its rows are wanted if its name is new. */
+  isWanted(table: CatalogTable): boolean;
+}
+
+/** Names that are remembered after their tables are gone, in case they come back. */
+const GONE_TABLES_MAX = 100;
+
+/** Returns the coverage after a survey, what has happened since the last, and why the task must stop. */
+export function nextCoverage(
+  last: Coverage | undefined,
+  { catalog, routes, rules }: Survey,
+  policy: ReadPolicy,
+): { coverage: Coverage; news: Findings; failure: string | undefined } {
+  const known = new Map(last?.tables.map((table) => [quoted(table), table]));
+  const lacking = lackingOperations(catalog, rules);
+  const dropped = lacking.find((operation) => last?.lacking.includes(operation) === false);
+  let failure = dropped && lackingText(dropped);
+  const news: Record<string, string[]> = {};
+  const tables: CoveredTable[] = [];
+
+  for (const route of dropped === undefined ? routes : []) {
+    const { table } = route;
+    const name = quoted(table);
+    const old = known.get(name);
+    if (isFatal(route, old, rules)) failure ??= route.gap?.text;
+    const parts = route.parts.filter(({ published }) => published.length > 0);
+    if (parts.length === 0) continue;
+    known.delete(name);
+    const unseen = policy.isSettled(table) ? [] : parts.filter((part) => isUnseen(part, { table, old, last }));
+    const isRead = old !== undefined || policy.isWanted(table);
+    const now: CoveredTable = {
+      ...{ schema: table.schema, name: table.name, oid: table.oid },
+      shape: hash('sha256', table.columns.map(({ number, name, type }) => [number, name, type]).join(), 'base64').slice(
+        0,
+        8,
+      ),
+      hidden: Object.fromEntries(
+        table.columns
+          .filter(({ name }) => rules.isColumnHidden(dottedName(table, name)))
+          .map(({ number, name }) => [number, name]),
+      ),
+      stamps: Object.fromEntries(parts.map((part) => [part.leaf.oid, stampOf(part)])),
+      unread: isRead ? unseen.map(({ leaf }) => leaf.oid) : [],
+    };
+    tables.push(now);
+    if (!isRead && unseen.length > 0)
+      news['not read'] = [
+        `The table ${name} is captured without the rows that it had, as the settings of the snapshot say.`,
+      ];
+    if (old !== undefined) Object.assign(news, newsOf(old, now));
+  }
+
+  const gone = [...known.values()].map((table) => ({ ...table, stamps: {}, unread: [] }));
+  const coverage = {
+    oidMax: catalog.tables.at(-1)?.oid ?? 0,
+    lacking: lacking.filter((operation) => last?.lacking.includes(operation) !== false),
+    tables: [...tables, ...(failure === undefined ? gone.slice(0, GONE_TABLES_MAX) : gone)],
+  };
+  return { coverage, news, failure };
+}
+
+/** Throws if a masked or excluded column has got a name under which the settings show it. */
+export function checkHidden(last: Coverage | undefined, { routes, rules }: Survey): void {
+  const owners = new Map(
+    last?.tables
+      .toReversed()
+      .flatMap((table) => [table.oid, ...Object.keys(table.stamps)].map((oid) => [Number(oid), table])),
+  );
+  for (const { table, parts } of routes) {
+    const streamed = parts.filter(({ published }) => published.length > 0);
+    const chain = streamed[0]?.chain ?? [];
+    const formers = new Set(streamed.flatMap(({ leaf }) => [table, leaf]).flatMap(({ oid }) => owners.get(oid) ?? []));
+    for (const { name, number } of table.columns) {
+      const own = dottedName(table, name);
+      const hidden = [
+        ...chain.slice(0, chain.indexOf(table)).map((above) => dottedName(above, name)),
+        ...[...formers].map((former) =>
+          dottedName(former, (former.oid === table.oid && former.hidden[number]) || name),
+        ),
+      ].find((other) => other !== own && rules.isColumnHidden(other));
+      if (hidden === undefined || rules.isColumnHidden(own) || !rules.isColumnWanted(own)) continue;
+      throw new Error(
+        `The settings hide the column ${hidden}, but its values now arrive as ${own}. Hide that name too, or remove the first.`,
+      );
+    }
+  }
+}
+
+/** A topic that has had events must not fall silent. A new table must not stop the capture of the others. */
+function isFatal({ table, gap, parts }: Route, old: CoveredTable | undefined, rules: CaptureRules): boolean {
+  if (gap === undefined || old === undefined) return gap?.kind === 'misnamed';
+  const isDeselected = gap.kind === 'unpublished' && old.oid === table.oid && !rules.hasIncludeList;
+  return !isDeselected && parts.every(({ published }) => published.length === 0);
+}
+
+function stampOf({ published: [top, ...below] }: Part): string {
+  return [top?.membership, ...below.map(({ parent }) => parent?.xid)].join();
+}
+
+/** Whether a part may have rows that the topic lacks. */
+function isUnseen(
+  part: Part,
+  { table, old, last }: { table: CatalogTable; old: CoveredTable | undefined; last: Coverage | undefined },
+): boolean {
+  const {
+    leaf,
+    published: [top, ...below],
+  } = part;
+  const isSame = old?.oid === table.oid && Object.keys(old.stamps).length > 0;
+  if (isSame && old.stamps[leaf.oid] === stampOf(part)) return old.unread.includes(leaf.oid);
+  // The stream has all rows of a table that was created in its published place.
+  const isNew = leaf.oid > Math.max(last?.oidMax ?? Number.POSITIVE_INFINITY, Number(top?.membership));
+  return !(isNew && [leaf, ...below, ...(isSame ? [] : [table])].every(({ isAsCreated }) => isAsCreated));
+}
+
+function newsOf(old: CoveredTable, now: CoveredTable): Findings {
+  const name = quoted(now);
+  const oids = Object.keys(old.stamps).filter((oid) => oid in now.stamps || Number(oid) !== now.oid);
+  const wasAway =
+    Object.keys(old.stamps).length === 0 ||
+    oids.some((oid) => oid in now.stamps && now.stamps[oid] !== old.stamps[oid]);
+  if (old.oid !== now.oid || wasAway) {
+    return {
+      replaced: [
+        `The table ${name} was replaced or not published for a time. The topic gets its rows, but no deletes for those that are gone.`,
+      ],
+    };
+  }
+  return {
+    ...(old.shape !== now.shape && {
+      altered: [`The columns of ${name} have changed. The topic has each row in its old form until the row changes.`],
+    }),
+    ...(oids.some((oid) => !(oid in now.stamps)) && {
+      detached: [`The table ${name} has lost a partition. Its rows have no delete events.`],
+    }),
+  };
+}

@@ -1,0 +1,82 @@
+/** The fields of the keys and the values of a table's events. */
+
+import { present } from '@moldau/base';
+import { DataError, type Field, type Value } from '@moldau/connect';
+import { type Format, formatOf } from './column-format.ts';
+import { withMask } from './masks.ts';
+import type { Tuple } from './pgoutput.ts';
+import { type CaptureRules, type Context, dottedName } from './rules.ts';
+import type { Table } from './table.ts';
+
+export interface EventField extends Field {
+  /** The index of its column. */
+  readonly at: number;
+  /** Throws `DataError`. */
+  readonly read: (cell: Tuple[number]) => Value;
+}
+
+/** Returns the fields, with their modes and masks. */
+export function fieldsOf(table: Table, rules: CaptureRules, { warn }: Context): Record<'key' | 'value', EventField[]> {
+  const names = table.columns.map(({ name }) => name);
+  const custom = rules.customKeyOf(table, names).map((name) => names.indexOf(name));
+  const fieldAt = (at: number, isKey: boolean): EventField => {
+    const column = present(table.columns[at], 'the column of a field');
+    const { name, typeName, modifier } = column;
+    const path = dottedName(table, name);
+    const plain = formatOf(column, rules.modes);
+    const mask = rules.maskOf(path);
+    // Keys must stay distinct, which only a whole hash ensures.
+    const masked =
+      mask && (!isKey || mask.kind === 'hash')
+        ? withMask(plain, mask, !isKey && typeName === 'character' && modifier > 0 ? modifier - 4 : undefined)
+        : undefined;
+    if (mask !== undefined && mask.kind !== 'truncate' && masked === undefined) {
+      if (isKey)
+        throw new Error(
+          `The key would show the masked column ${path}. Hash it if it is text, or set message.key.columns.`,
+        );
+      warn('mask', `The masked column ${path} is no text, so its values are null.`);
+      return { name, at, schema: { ...plain.schema, optional: true }, read: () => null };
+    }
+    if (masked === undefined && rules.isColumnHidden(path)) {
+      warn(
+        'shown',
+        `The column ${path} is whole in ${isKey ? 'the keys. Set message.key.columns' : 'the values, because only text and bytes can be truncated'}.`,
+      );
+    }
+    const format = masked ?? plain;
+    const read = (cell: Tuple[number]): Value => {
+      const value = readCell(cell, format, { name, placeholder: rules.placeholder });
+      if (value !== null || cell === null) return value;
+      const problem = `The column ${path} has the value ${cell}, which only the handling mode string can show.`;
+      if (isKey) throw new DataError(problem);
+      warn('null', `${problem} The event has null.`);
+      return null;
+    };
+    // The stream does not say which columns may be null.
+    return { name, at, schema: { ...format.schema, optional: !table.key.includes(at) }, read };
+  };
+  return {
+    key: (custom.length > 0 ? custom : table.key).map((at) => fieldAt(at, true)),
+    value: names.flatMap((name, at) => (rules.isColumnWanted(dottedName(table, name)) ? fieldAt(at, false) : [])),
+  };
+}
+
+function readCell(
+  cell: Tuple[number],
+  { schema, read, forNull = null }: Format,
+  { name, placeholder }: { name: string; placeholder: string },
+): Value {
+  if (cell === null) return forNull;
+  if (cell === undefined) {
+    if (schema.type === 'string') return placeholder;
+    if (schema.type === 'bytes' && schema.name === undefined) return Buffer.from(placeholder);
+    throw new DataError(`PostgreSQL did not send the unchanged column ${name}. Set REPLICA IDENTITY FULL.`);
+  }
+  try {
+    return read(cell);
+  } catch (error) {
+    if (!(error instanceof DataError)) throw error;
+    throw new DataError(`Column ${JSON.stringify(name)}: ${error.message}`, { cause: error });
+  }
+}

@@ -1,0 +1,205 @@
+import { expect, test } from 'vitest';
+import { connectTo, type DatabaseServer } from '../../support/databases.ts';
+import { Capture, eventOf, ONLY_T, OWN, PARTITIONED, READ_MS, TABLE } from './fixture.ts';
+
+const ALL = 'CREATE PUBLICATION p FOR ALL TABLES WITH (publish_via_partition_root)';
+const FILLED = 'CREATE TABLE n (LIKE t INCLUDING ALL); INSERT INTO n VALUES (12)';
+const SWAP = `${FILLED}; ALTER TABLE t RENAME TO old; ALTER TABLE n RENAME TO t`;
+const RECREATE = `DROP TABLE t; ${TABLE}; INSERT INTO t VALUES (12)`;
+
+/** Every row arrives, or the task says why not. */
+export function tableCases(server: () => DatabaseServer): void {
+  const sql: DatabaseServer['sql'] = (...statements) => server().sql(...statements);
+
+  test.each([
+    ['a table that is created again', TABLE, RECREATE],
+    ['a swapped table', TABLE, SWAP],
+    ['a swapped table in a publication of all tables', `${TABLE}; ${ALL}`, SWAP],
+    ['an attached partition', PARTITIONED, `${FILLED}; ALTER TABLE t ATTACH PARTITION n DEFAULT`],
+    [
+      'a partition that was detached for a moment',
+      `${PARTITIONED}; CREATE TABLE n PARTITION OF t DEFAULT`,
+      'ALTER TABLE t DETACH PARTITION n; INSERT INTO n VALUES (12); ALTER TABLE t ATTACH PARTITION n DEFAULT',
+    ],
+    [
+      'a table that had another name for a moment',
+      TABLE,
+      'ALTER TABLE t RENAME TO n; DELETE FROM n; INSERT INTO n VALUES (12); ALTER TABLE n RENAME TO t',
+    ],
+    [
+      'a table that was unpublished for a moment',
+      TABLE,
+      'ALTER PUBLICATION p DROP TABLE t; TRUNCATE t; INSERT INTO t VALUES (12); ALTER PUBLICATION p ADD TABLE t',
+    ],
+  ])('the rows of %s are read', async (_, setup, change) => {
+    await sql(setup, 'INSERT INTO t VALUES (1)');
+    await using task = await new Capture(server(), ONLY_T).streaming();
+    await sql(change);
+    await task.delivers('t r 12');
+    await task.streaming();
+    await task.pause();
+    await sql('INSERT INTO t VALUES (13)');
+    await task.delivers('t c 13');
+    expect(task.events).toEqual(['t r 1', 't r 12', 't c 13']);
+  });
+
+  test('tables and partitions that are published from their creation are not read', async () => {
+    await sql(PARTITIONED, ALL);
+    await using task = await new Capture(server()).streaming();
+    await task.pause();
+    await sql(`${FILLED}; CREATE TABLE t2 PARTITION OF t DEFAULT; INSERT INTO t VALUES (11);
+      CREATE UNLOGGED TABLE last (id int PRIMARY KEY); INSERT INTO last VALUES (1); ALTER TABLE last SET LOGGED`);
+    await task.delivers('last r 1');
+    expect(task.events).toEqual(['n c 12', 't c 11', 'last r 1']);
+  });
+
+  test('a table that joins an offset of an earlier version is read once, through restarts', async () => {
+    await sql(`${TABLE}; INSERT INTO t VALUES (1); ${FILLED}, (13), (14)`);
+    await using first = await new Capture(server(), ONLY_T).streaming();
+    await first.pause();
+    const { system = null, lsn = null } = first.offsets[0]?.offset ?? {};
+    const offsets = [{ partition: { server: 'db' }, offset: { system, lsn, changes: 0 } }];
+    await using task = new Capture(server(), { 'max.batch.size': '1' }, offsets);
+    await task.read(1, READ_MS);
+    await task.pause();
+    await sql('INSERT INTO t VALUES (2); DELETE FROM n WHERE id = 12');
+    await task.delivers('n r 14');
+    expect(task.events).toEqual(['n r 12', 't c 2', 'n d 12', 'n r 13', 'n r 14']);
+  });
+
+  test.each([
+    ['is created again', 'TABLE t', RECREATE, /"t" is not in the publication/, 'ALTER PUBLICATION p ADD TABLE t'],
+    [
+      'becomes unlogged',
+      'ALL TABLES',
+      'ALTER TABLE t SET UNLOGGED; INSERT INTO t VALUES (12)',
+      /"t" is unlogged/,
+      'ALTER TABLE t SET LOGGED',
+    ],
+    [
+      'loses its inserts',
+      'TABLE t',
+      "ALTER PUBLICATION p SET (publish = 'update, delete'); INSERT INTO t VALUES (12)",
+      /does not publish insert/,
+      "ALTER PUBLICATION p SET (publish = 'insert, update, delete')",
+    ],
+  ])(
+    "a table of the user's publication that %s stops the task until it is mended",
+    async (_, what, change, message, mend) => {
+      await sql(TABLE, `CREATE PUBLICATION p FOR ${what}`);
+      await using task = await new Capture(server(), OWN).streaming();
+      await sql(change);
+      for (const _ of ['running', 'restarted']) await task.fails(message);
+      await sql(mend);
+      await task.delivers('t r 12');
+    },
+  );
+
+  test.each([
+    [
+      'partitions under their own names',
+      `${PARTITIONED}; CREATE PUBLICATION p FOR TABLE t`,
+      { ...OWN, ...ONLY_T },
+      /publish_via_partition_root/,
+    ],
+    [
+      'a named table outside the publication',
+      `${TABLE}; CREATE PUBLICATION p`,
+      { ...OWN, ...ONLY_T },
+      /"t" is not in the publication/,
+    ],
+    ['a named table that is unlogged', `${TABLE}; ALTER TABLE t SET UNLOGGED`, ONLY_T, /"t" is unlogged/],
+    [
+      'two tables with one topic',
+      'CREATE TABLE "ä" (id int PRIMARY KEY); CREATE TABLE "ö" (id int PRIMARY KEY)',
+      {},
+      /"ä" and .*"ö"/,
+    ],
+    [
+      'row-level security',
+      `${TABLE}; ${ALL}; GRANT SELECT ON t TO reader; ALTER TABLE t ENABLE ROW LEVEL SECURITY`,
+      { 'database.user': 'reader' },
+      /row-level security/,
+    ],
+  ])('the start fails for %s', async (_, setup, config, message) => {
+    await sql(setup);
+    await using task = new Capture(server(), config);
+    await task.fails(message);
+  });
+
+  test('a table that the user publishes later is read', async () => {
+    await sql(TABLE, FILLED, 'CREATE PUBLICATION p FOR TABLE t');
+    await using task = await new Capture(server(), OWN).streaming();
+    await sql('ALTER PUBLICATION p ADD TABLE n');
+    await task.delivers('n r 12');
+    await sql('DROP PUBLICATION p');
+    await task.fails(/publication "p" is gone/);
+  });
+
+  test('without a snapshot a new table is read, and an old one is reported', async () => {
+    await sql(TABLE, 'CREATE TABLE old AS SELECT 1 AS id', 'CREATE PUBLICATION p FOR TABLE t');
+    await using task = await new Capture(server(), { ...OWN, 'snapshot.mode': 'no_data' }).streaming();
+    await sql(`${FILLED}; ALTER PUBLICATION p ADD TABLE old, n`);
+    await task.delivers('n r 12');
+    await task.warns(/"old" is captured without the rows/);
+    expect(task.events).toEqual(['n r 12']);
+  });
+
+  test('partitions that the settings name have their own topics', async () => {
+    await sql(PARTITIONED, 'INSERT INTO t VALUES (1)');
+    await using task = await new Capture(server(), { 'table.include.list': 'public.t\\d' }).streaming();
+    await sql('INSERT INTO t VALUES (2)');
+    await task.delivers('t1 c 2');
+    expect(task.events).toEqual(['t1 r 1', 't1 c 2']);
+  });
+
+  test('changes without events are reported', async () => {
+    await sql(PARTITIONED);
+    await using task = await new Capture(server(), ONLY_T).streaming();
+    await sql('TRUNCATE t; ALTER TABLE t ADD n int DEFAULT 5; DROP TABLE t1');
+    for (const warning of [/truncated/, /columns of .*"t" have changed/, /lost a partition/]) await task.warns(warning);
+    await sql('ALTER TABLE t RENAME TO n');
+    await task.warns(/public.t of table.include.list matches nothing/);
+  });
+
+  test('a new table that is locked does not hold up the others', async () => {
+    await sql(TABLE);
+    await using task = await new Capture(server()).streaming();
+    await task.pause();
+    await sql(FILLED, 'INSERT INTO t VALUES (1)');
+    const holder = await connectTo(server().settings);
+    await holder.query({ sql: 'BEGIN; LOCK n' });
+    await task.delivers('t c 1').finally(() => holder.close());
+    await task.delivers('n r 12');
+  });
+
+  test('a partition without the FULL identity of its parent gives no invented null', async () => {
+    await sql(`${PARTITIONED}; ALTER TABLE t REPLICA IDENTITY FULL; INSERT INTO t VALUES (1, 'paid'), (2, 'paid')`);
+    await using task = await new Capture(server()).streaming();
+    await sql('DELETE FROM t WHERE id = 1');
+    await task.delivers('t d 1');
+    expect(eventOf(task.records[2]).before).toBeNull();
+    await task.warns(/"t1" has another replica identity/);
+    await sql('ALTER TABLE t1 REPLICA IDENTITY FULL; DELETE FROM t');
+    await task.delivers('t d 2');
+    expect(eventOf(task.records[3]).before).toEqual({ id: 2, v: 'paid' });
+  });
+
+  test('a row with a new key keeps its large value', async () => {
+    await sql(`${TABLE}; ALTER TABLE t ALTER v SET STORAGE EXTERNAL; INSERT INTO t VALUES (1, repeat('x', 9000))`);
+    await using task = await new Capture(server()).streaming();
+    await sql('UPDATE t SET id = 2');
+    await task.delivers('t c 2');
+    expect(eventOf(task.records[2]).after).toEqual({ id: 2, v: 'x'.repeat(9000) });
+    await sql('UPDATE t SET id = 3; DELETE FROM t');
+    await task.warns(/lacks a large value/);
+  });
+
+  test('an enum may be empty, and be created again with its table', async () => {
+    const create = `CREATE TYPE mood AS ENUM ('ok'); CREATE TABLE t (id mood PRIMARY KEY)`;
+    await sql('CREATE TYPE nothing AS ENUM ()', create);
+    await using task = await new Capture(server()).streaming();
+    await sql(`DROP TABLE t; DROP TYPE mood; ${create}; INSERT INTO t VALUES ('ok')`);
+    await task.delivers('t r ok');
+  });
+}
