@@ -151,6 +151,7 @@ test('connect: status says what a running task waits for', async () => {
 test('connect: apply shows differences without passwords', async () => {
   const config = { 'connector.class': 'Vault', topics: 'lines', token: 'secret1', tokn: 'secret2', 'tasks.max': 1 };
   await items(`apply -f ${save('v.json', [{ name: 'v', config, initial_state: 'STOPPED' }])}`);
+  expect(await items('list')).toMatchObject([{ warnings: 1 }]);
   expect((await moldau('status v')).err).toMatch(/v: tokn: .*Did you mean token\?/);
   const { tokn: _, ...kept } = config;
   const changed = { ...kept, token: 'secret3', 'tasks.max': 2, url: 'db://u:secret4@h/\u001b[2J' };

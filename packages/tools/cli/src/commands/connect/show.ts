@@ -30,7 +30,7 @@ export async function listConnectors(context: Context, options: RestOptions): Pr
   const rest = await restClient(context, options);
   const all = entriesIn(await rest('GET', ['connectors'], { query: 'expand=status&expand=info' }));
   const items = all.map(([, each]) => {
-    const { tasks, warnings: _warnings, ...status } = statusOf(valueIn(each, 'status'));
+    const { tasks, warnings, ...status } = statusOf(valueIn(each, 'status'));
     const count = (wanted: string): number => tasks.filter(({ state }) => state === wanted).length;
     return {
       ...status,
@@ -38,6 +38,7 @@ export async function listConnectors(context: Context, options: RestOptions): Pr
       tasks: tasks.length,
       running: count('RUNNING'),
       failed: count('FAILED'),
+      warnings: allWarnings({ warnings, tasks }).size,
     };
   });
   return await context.show({
@@ -51,6 +52,7 @@ export async function listConnectors(context: Context, options: RestOptions): Pr
       { header: 'RUNNING', value: ({ running }) => running, right: true },
       { header: 'FAILED', value: ({ failed }) => failed, right: true },
       { header: 'CLASS', value: (item) => item.class },
+      { header: 'WARNINGS', value: ({ warnings }) => warnings, right: true },
     ],
   });
 }
@@ -89,10 +91,12 @@ export async function showStatus(context: Context, names: readonly string[], opt
       { header: 'NOTE', value: ({ note }) => note },
     ],
   });
-  for (const { name, warnings, tasks } of all)
-    for (const warning of new Set([...warnings, ...tasks.flatMap((task) => task.warnings)]))
-      context.note(`${name}: ${warning}`);
+  for (const status of all) for (const warning of allWarnings(status)) context.note(`${status.name}: ${warning}`);
   return code === EXIT.done && items.some(({ healthy }) => !healthy) ? EXIT.no : code;
+}
+
+function allWarnings({ warnings, tasks }: Pick<Status, 'warnings' | 'tasks'>): ReadonlySet<string> {
+  return new Set([...warnings, ...tasks.flatMap((task) => task.warnings)]);
 }
 
 function statusOf(json: unknown): Status {
