@@ -6,6 +6,7 @@ import {
   configOf,
   DataError,
   LOGICAL,
+  parseExactJson,
   parseJson,
   type Schema,
   stringifyJson,
@@ -41,9 +42,10 @@ test.each([
   '',
   '1e999',
   '1'.repeat(1001),
+  `0.1${'0'.repeat(1_000_000)}1`,
   '['.repeat(100_000),
 ])('JSON: %.20s is rejected', (text) => {
-  expect(() => parseJson(text)).toThrow(DataError);
+  for (const parse of [parseJson, parseExactJson]) expect(() => parse(text)).toThrow(DataError);
 });
 
 test('JSON: a whole number with a point keeps its digits', () => {

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { configOf, defineSink, defineSource, field, type RawConfig, reviewSettings, SinkDriver } from '../src/index.ts';
+import { passwordsOf } from '../src/worker/secrets.ts';
+import { warningLines } from '../src/worker/setting-warnings.ts';
 
 const sink = defineSink({
   name: 'Store',
@@ -136,6 +138,23 @@ test.each([
   ['value.converter.rule.executors', 'encrypt'],
 ])('settings: %s is refused with advice', async (name, advice) => {
   expect((await reviewSource({ [name]: 'x' })).problems).toEqual(saying(name, advice));
+});
+
+test('settings: very many unknown names give a bounded list', async () => {
+  const aliases = Array.from({ length: 100 }, (_, index) => `t${index}`);
+  const { warnings } = await review({
+    transforms: aliases.join(),
+    ...Object.fromEntries(aliases.map((alias) => [`transforms.${alias}.type`, 'Filter'])),
+    ...Object.fromEntries(Array.from({ length: 10_000 }, (_, index) => [`name.${index}`, ''])),
+  });
+  expect(warningLines(warnings)?.slice(100)).toEqual(['9900 more settings have a warning.']);
+});
+
+test('secrets: passwords in the parameters of a URL count', () => {
+  expect(passwordsOf({}, { url: 'jdbc:postgresql://db/x?user=ann&password=a%20b&sslPassword=c' })).toEqual([
+    'a%20b',
+    'c',
+  ]);
 });
 
 test('task warnings: a key replaces or removes its text, and their number is bounded', async () => {

@@ -24,7 +24,7 @@ export function parseExactJson(text: string): Value {
   });
 }
 
-/** Returns the significant digits of a number. */
+/** Returns the significant digits of a number. If its nearest double has the same ones, it also has the same exponent. */
 function digitsOf(literal: string): string {
   return /[1-9](?:\d*[1-9])?/.exec(literal.replace('.', '').replace(/e.*/i, ''))?.[0] ?? '';
 }

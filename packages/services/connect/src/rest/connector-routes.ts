@@ -12,7 +12,7 @@ import {
 } from '../storage/connector-record.ts';
 import { startingState } from '../tasks/local-tasks.ts';
 import { storedWarnings } from '../worker/setting-warnings.ts';
-import { findConnector, validate } from '../worker/validation.ts';
+import { findConnector, validateChange } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
 import { configIn, fieldsOf, isTrue, type Reply, RestError, type RestRequest, type Route } from './route.ts';
 
@@ -138,7 +138,10 @@ async function configure(
     const config = { name, ...configFrom(current) };
     if (config.name !== name || name !== name.trim())
       throw new RestError(400, 'The name in the configuration must be that of the connector, without outer blanks');
-    const { plan, problems } = await validate(config, { ...settings, plugins });
+    const { plan, problems } = await validateChange(
+      { stored: current.config, wanted: config },
+      { ...settings, plugins },
+    );
     if (plan === undefined) {
       const lines = Object.entries(problems).map(([setting, problem]) => `${setting}: ${problem}`);
       const title = `Connector configuration is invalid and contains the following ${lines.length} error(s):`;

@@ -1,10 +1,10 @@
 /** The routes below /connector-plugins, from which user interfaces build their forms. */
-import { type ConfigField, type ConfigSchema, field } from '../sdk/config.ts';
+import { type ConfigField, type ConfigSchema, field, type RawConfig } from '../sdk/config.ts';
 import { findPlugin, type Plugin } from '../sdk/plugin.ts';
 import { PLUGIN_TYPES } from '../worker/plugins.ts';
 import { HIDDEN } from '../worker/secrets.ts';
 import { warningLines } from '../worker/setting-warnings.ts';
-import { findConnector, validate } from '../worker/validation.ts';
+import { findConnector, validateChange } from '../worker/validation.ts';
 import type { WorkerParts } from '../worker/worker-parts.ts';
 import { configIn, isTrue, type Reply, RestError, type RestRequest, type Route } from './route.ts';
 
@@ -36,10 +36,11 @@ function requirePlugin({ plugins }: WorkerParts, name: string): Plugin {
 
 async function validation(parts: WorkerParts, { name, body }: RestRequest): Promise<Reply> {
   const plugin = requirePlugin(parts, name);
-  const config = { 'connector.class': plugin.name, ...configIn(body) };
+  const config: RawConfig = { 'connector.class': plugin.name, ...configIn(body) };
   if (findConnector(parts.plugins, config) !== plugin)
     throw new RestError(400, `The path and connector.class must name the same connector, not ${name}`);
-  const { fields, problems, warnings, unresolved } = await validate(config, {
+  const change = { stored: parts.configs.get(config['name'] ?? '').config, wanted: config };
+  const { fields, problems, warnings, unresolved } = await validateChange(change, {
     ...parts.settings,
     plugins: parts.plugins,
   });

@@ -66,7 +66,7 @@ export function checkConfig<S extends ConfigSchema>(
   raw: RawConfig,
   prefix = '',
 ): ParsedConfig<S> {
-  const own = settingsBelow(raw, prefix);
+  const own = settingsBelow(Object.entries(raw), prefix);
   const { values, problems, config } = parseConfig(plugin.config, own);
   const asGiven = (name: string): string => {
     const field = plugin.config[name];

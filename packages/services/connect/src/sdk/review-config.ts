@@ -31,11 +31,12 @@ export interface ConfigReview {
 
 /** Validates a configuration for all its parts. A field of any part goes before the foreign settings of all. */
 export function reviewConfig(parts: readonly ConfigPart[], raw: RawConfig): ConfigReview {
+  const settings = Object.entries(raw);
   const fields = new Map<string, ConfigField<unknown>>();
   const problems = new Map<string, string>();
   const warnings = new Map<string, string>();
   for (const { plugin, prefix = '', group } of parts) {
-    const own = settingsBelow(raw, prefix);
+    const own = settingsBelow(settings, prefix);
     for (const [name, field] of Object.entries(plugin.config)) {
       const given = givenNames(name, field, own);
       for (const each of field.member ? given : [name, ...given])
@@ -53,7 +54,7 @@ export function reviewConfig(parts: readonly ConfigPart[], raw: RawConfig): Conf
   const dispensable = [...problems.keys()].filter((name) => fields.get(name)?.lenient && Object.hasOwn(raw, name));
   const unknown: string[] = [];
   const patterns = foreignPatterns(parts);
-  for (const [name, text] of Object.entries(raw)) {
+  for (const [name, text] of settings) {
     if (fields.has(name)) continue;
     const group = patterns.find(
       ({ head, prefix, pattern }) => name.startsWith(head) && parametersOf(pattern, name.slice(prefix.length)),

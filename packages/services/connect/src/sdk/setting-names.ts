@@ -26,8 +26,7 @@ export function givenNames(name: string, field: ConfigField<unknown>, raw: RawCo
 }
 
 /** Returns the settings that begin with a prefix, without it. */
-export function settingsBelow(raw: RawConfig, prefix: string): RawConfig {
-  return Object.fromEntries(
-    Object.entries(raw).flatMap(([name, text]) => (name.startsWith(prefix) ? [[name.slice(prefix.length), text]] : [])),
-  );
+export function settingsBelow(settings: readonly (readonly [name: string, text: string])[], prefix: string): RawConfig {
+  const below = settings.filter(([name]) => name.startsWith(prefix));
+  return Object.fromEntries(below.map(([name, text]) => [name.slice(prefix.length), text]));
 }

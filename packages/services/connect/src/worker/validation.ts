@@ -1,4 +1,5 @@
 /** Validates the whole configuration of a connector: the worker's settings, the plugin's, converters and transforms. */
+import { isDeepStrictEqual } from 'node:util';
 import { quoted } from '@moldau/base';
 import type { ConfigProblems, ConfigSchema, RawConfig } from '../sdk/config.ts';
 import type { Connector } from '../sdk/connector.ts';
@@ -55,6 +56,14 @@ export function findConnector(plugins: readonly Plugin[], config: RawConfig): Co
   return findPlugin(plugins, ['source', 'sink'], config['connector.class']?.trim() ?? '');
 }
 
+/** Validates what a request would store. Deployments send the stored configuration again and again. */
+export function validateChange(
+  change: { readonly stored: RawConfig; readonly wanted: RawConfig },
+  parts: ValidationParts,
+): Promise<Validation> {
+  return (isDeepStrictEqual(change.stored, change.wanted) ? validateStored : validate)(change.wanted, parts);
+}
+
 /** Validates a stored configuration. What an earlier version accepted and ignored is left out, with a warning. */
 export async function validateStored(raw: RawConfig, parts: ValidationParts): Promise<Validation> {
   const whole = await validate(raw, parts);
@@ -64,7 +73,11 @@ export async function validateStored(raw: RawConfig, parts: ValidationParts): Pr
     Object.fromEntries(Object.entries(config).filter(([name]) => !dropped.has(name)));
   const rest = await validateStored(without(raw), { ...parts, connectorDefaults: without(parts.connectorDefaults) });
   const warnings = [...dropped].map((name) => [name, `The connector runs without it. ${whole.problems[name]}`]);
-  return { ...rest, warnings: { ...Object.fromEntries(warnings), ...rest.warnings } };
+  return {
+    ...rest,
+    plan: rest.plan && { ...rest.plan, config: raw },
+    warnings: { ...Object.fromEntries(warnings), ...rest.warnings },
+  };
 }
 
 /** Validates a new or changed configuration. */
@@ -81,7 +94,9 @@ export async function validate(raw: RawConfig, parts: ValidationParts): Promise<
     ]),
   );
   const review = reviewConfig(partsOf(connector, resolved, parts.plugins), resolved);
-  const { fields, dispensable } = review;
+  const { fields } = review;
+  // A reference that cannot be resolved says nothing about its value.
+  const dispensable = review.dispensable.filter((name) => !Object.hasOwn(provided.problems, name));
   const secrets = [...provided.secrets, ...passwordsOf(fields, resolved)];
   const hide = secretRedactor(secrets);
   const hidden = (texts: Iterable<readonly [string, string]>): ConfigProblems =>

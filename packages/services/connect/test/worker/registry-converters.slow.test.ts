@@ -334,6 +334,9 @@ describe('registry converters in a worker', { timeout: 180_000 }, () => {
     const settings = settingsFor(door.url, { 'value.converter.basic.auth.user.info': 'ann:se:cret' });
     await client.admin().createTopics([{ name: 'rows', partitions: 1 }]);
     await rig.put('source', { 'connector.class': 'Rows', topic: 'rows', ...settings });
+    await eventually(async () =>
+      expect((await rig.get('/connectors/source/tasks/0/status')).note).toMatch(/^waiting .*registry/),
+    );
     expect((await rig.tasks('source', 'RESTARTING'))[0]?.trace).toContain('cannot use the schema registry');
     door.state.mode = 'up';
     await rig.offsets('source', { isDone: true });

@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { type Client, string } from '@moldau/client';
 import { startCluster } from '@moldau/testing';
 import { afterAll, describe, expect, test } from 'vitest';
+import { NO_CONNECTOR } from '../../src/storage/connector-record.ts';
+import { logRecord } from '../../src/storage/topic-log.ts';
 import { eventually, expectNumbers, readAll, TestWorker, told, write } from './rig.ts';
 
 const cluster = await startCluster();
@@ -197,6 +199,23 @@ describe.concurrent('task in trouble', () => {
     await noted('j', /^$/);
   });
 
+  test('a stored connector with a value that is no longer valid runs, and only a change of it is refused', async () => {
+    const config = { name: 'l', 'connector.class': 'Numbers', topic: 'l', 'config.action.reload': 'always' };
+    await using producer = client.producer();
+    const record = { ...NO_CONNECTOR, revision: 1, epoch: 1, state: 'RUNNING', taskCount: 1, config };
+    await producer.send('moldau-connect-configs', logRecord('["connector","l","k"]', record));
+    await rig.offsets('l', { next: 10 });
+    const warnings = [expect.stringContaining('config.action.reload: The connector runs without it.')];
+    expect((await rig.get('/connectors/l/status')).connector).toMatchObject({ warnings });
+    await rig.call('PUT', '/connectors/l/stop');
+    expect((await rig.call('PUT', '/connector-plugins/Numbers/config/validate', config)).body).toMatchObject({
+      error_count: 0,
+      warnings,
+    });
+    expect(await rig.call('PUT', '/connectors/l/config', config)).toMatchObject({ status: 200, body: { config } });
+    expect((await rig.call('PATCH', '/connectors/l/config', { count: '11' })).status).toBe(400);
+  });
+
   test('a slow sink says so, gets bounded puts, and commits between them in the group that it names', async () => {
     await write(client, 'k', 'hold', 'b', 'c', 'd', 'e');
     const overrides = { 'consumer.override.max.poll.records': 2, 'consumer.override.group.id': 'own' };
@@ -216,12 +235,17 @@ describe.concurrent('task in trouble', () => {
   });
 });
 
-test.concurrent('worker: a source and a sink run over kafka://', async () => {
+test.concurrent('worker: a source and a sink run over kafka://, and the source says when it waits', async () => {
   await using own = await TestWorker.start(
     cluster.kafka.map((address) => `kafka://${address}`),
     { groupId: 'kafka' },
   );
+  const fault = cluster.inject({ api: 'CreateTopics', error: 'NOT_CONTROLLER', times: Infinity });
   await own.put('h', { 'connector.class': 'Numbers', topic: 'h', 'topic.creation.default.partitions': 1 });
+  await eventually(async () =>
+    expect((await own.get('/connectors/h/tasks/0/status')).note).toMatch(/^waiting for the cluster to commit/),
+  );
+  fault.cancel();
   await own.offsets('h', { next: 10 });
   await own.put('h-out', { ...sink, topics: 'h' });
   await own.offsets('h-out', { kafka_offset: expect.any(Number) });
