@@ -78,6 +78,12 @@ export interface RegistryConfig {
   readonly alias?: string | undefined;
   /** A property of the metadata. Only versions with the same value of it are compared. */
   readonly compatibilityGroup?: string | undefined;
+  /** STRICT (default), or LENIENT, under which an open object of JSON Schema may gain and lose properties. */
+  readonly compatibilityPolicy?: string | undefined;
+  /** Whether the names in the property `confluent:reserved` stay reserved and unused. Default false. */
+  readonly validateFields?: boolean | undefined;
+  /** With false, a new schema is checked only as leniently as a stored one. Default true. */
+  readonly validateNewSchemas?: boolean | undefined;
   readonly defaultMetadata?: SchemaMetadata | undefined;
   readonly overrideMetadata?: SchemaMetadata | undefined;
   readonly defaultRuleSet?: RuleSet | undefined;

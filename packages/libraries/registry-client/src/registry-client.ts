@@ -32,6 +32,8 @@ import {
 } from './transport.ts';
 
 const NOT_FOUND: readonly number[] = [ERROR_CODES.subjectNotFound, ERROR_CODES.versionNotFound];
+/** Callers use the id of a version in their own context. There the id of another context names another schema. */
+const OWN_CONTEXT = { searchContexts: false };
 
 /** The options of a call: these, all optional, with a deadline and a signal. */
 type Options<T> = RegistryCallOptions & { readonly [Name in keyof T]?: T[Name] | undefined };
@@ -105,7 +107,11 @@ export class RegistryClient {
     schema: SchemaDefinition,
     options: Options<Normalized & Deleted> = {},
   ): Promise<SchemaVersion> {
-    const call = { ...options, query: pick(options, 'normalize', 'deleted'), body: bodyOf(schema) };
+    const call = {
+      ...options,
+      query: { ...pick(options, 'normalize', 'deleted'), ...OWN_CONTEXT },
+      body: bodyOf(schema),
+    };
     return schemaVersionOf(await this.#transport.send('POST', `/subjects/${subjectSegment(subject)}`, call));
   }
 
@@ -118,8 +124,13 @@ export class RegistryClient {
     const { version, normalize } = options;
     const path =
       version === undefined ? `/subjects/${subjectSegment(subject)}/versions` : versionPath(subject, version);
-    const call = { ...options, query: { normalize, verbose: true }, body: bodyOf(schema) };
-    const response = objectOf(await this.#transport.send('POST', `/compatibility${path}`, call));
+    const ask = async (verbose: boolean) => {
+      const call = { ...options, query: { normalize, verbose }, body: bodyOf(schema) };
+      return objectOf(await this.#transport.send('POST', `/compatibility${path}`, call));
+    };
+    // A verbose check calls an invalid schema incompatible. Only the short one rejects it.
+    const short = await ask(false);
+    const response = short['is_compatible'] === false ? await ask(true) : short;
     const { is_compatible: isCompatible, messages } = response;
     if (typeof isCompatible !== 'boolean') throw badResponse('lacks is_compatible');
     return { isCompatible, messages: listOf(messages ?? [], textOf) };
@@ -147,8 +158,9 @@ export class RegistryClient {
 
   /** Returns one version of a subject. */
   async version(subject: string, version: number | 'latest', options: Options<Deleted> = {}): Promise<SchemaVersion> {
-    const query = pick(options, 'deleted');
-    return schemaVersionOf(await this.#get(versionPath(subject, version), { ...options, query }));
+    const query = { ...pick(options, 'deleted'), ...OWN_CONTEXT };
+    const name = options.deleted ? await this.#amongDeleted(subject, version, options) : version;
+    return schemaVersionOf(await this.#get(versionPath(subject, name), { ...options, query }));
   }
 
   /**
@@ -160,7 +172,7 @@ export class RegistryClient {
     version: number | 'latest',
     options: RegistryCallOptions = {},
   ): Promise<SchemaVersion> {
-    const call = { ...options, deleted: true };
+    const call = { ...options, deleted: version !== 'latest' };
     try {
       const found = await this.version(subject, version, call);
       if (qualified(found.subject) === qualified(subject)) return found;
@@ -197,7 +209,8 @@ export class RegistryClient {
     version: number | 'latest',
     options: RegistryCallOptions = {},
   ): Promise<number[]> {
-    return listOf(await this.#get(`${versionPath(subject, version)}/referencedby`, options), integerOf);
+    const call = { ...options, query: OWN_CONTEXT };
+    return listOf(await this.#get(`${versionPath(subject, version)}/referencedby`, call), integerOf);
   }
 
   /** Returns the versions that have the schema of an id. */
@@ -225,7 +238,8 @@ export class RegistryClient {
     version: number | 'latest',
     options: Options<{ permanent: boolean }> = {},
   ): Promise<number> {
-    return integerOf(await this.#delete(versionPath(subject, version), options));
+    const name = options.permanent ? await this.#amongDeleted(subject, version, options) : version;
+    return integerOf(await this.#delete(versionPath(subject, name), options));
   }
 
   /** Returns the settings that apply. With `defaultToGlobal: false`, a subject without its own is an error. */
@@ -271,6 +285,16 @@ export class RegistryClient {
   /** Returns the formats that the registry knows. */
   async schemaTypes(options: RegistryCallOptions = {}): Promise<string[]> {
     return listOf(await this.#get('/schemas/types', options), textOf);
+  }
+
+  /** Names a version that may be soft-deleted. In the API, `latest` never is. */
+  async #amongDeleted(
+    subject: string,
+    version: number | 'latest',
+    options: RegistryCallOptions,
+  ): Promise<number | 'latest'> {
+    if (version !== 'latest') return version;
+    return (await this.versions(subject, { ...options, deleted: true })).at(-1) ?? version;
   }
 
   #get(path: string, call: Call): Promise<unknown> {

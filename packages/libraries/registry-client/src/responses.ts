@@ -63,7 +63,8 @@ export function schemaVersionOf(json: unknown): SchemaVersion {
 }
 
 export function configOf(json: unknown): RegistryConfig {
-  const config = objectOf(json);
+  const { isLevelInherited, ...config }: Record<string, unknown> = objectOf(json);
+  if (isLevelInherited === true) config['compatibilityLevel'] = null;
   if (config['compatibilityLevel'] != null) oneOf(COMPATIBILITY_LEVELS, config['compatibilityLevel']);
   return Object.fromEntries(Object.entries(config).filter(([, value]) => value !== null));
 }

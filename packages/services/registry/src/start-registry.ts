@@ -3,14 +3,16 @@ import { createClient, type NodeClientOptions } from '@moldau/client';
 import { pinoLogger, sharedExposition } from '@moldau/host';
 import { Callers, checkListen, type ListenOptions, type PasswordMechanism, serveHttp } from '@moldau/http';
 import { Checker } from './checker/checker.ts';
+import type { ConfigRules } from './core/registry-state.ts';
 import { registryApp, rejectionResponse } from './rest/registry-app.ts';
 import { Rights } from './rest/rights.ts';
+import { reportStored } from './start-report.ts';
 import { topicSpec } from './store/schemas-topic.ts';
 import { TopicReader } from './store/topic-reader.ts';
 import { TopicWriter } from './store/topic-writer.ts';
 import { Submissions } from './submissions.ts';
 
-export interface RegistryOptions extends ListenOptions {
+export interface RegistryOptions extends ListenOptions, ConfigRules {
   /** The cluster, and the login with which the registry reads and writes its topic. */
   readonly client: NodeClientOptions;
   /** Default `_schemas`. Instances with the same topic are one registry. */
@@ -50,13 +52,15 @@ export async function startRegistry(options: RegistryOptions): Promise<Registry>
     const hasLogins = await callers.needsLogin();
     checkListen({ ...options, listen, hasLogins });
     const spec = topicSpec(topic, options.replicationFactor);
-    const reader = new TopicReader(client, topic, logger);
+    const reader = new TopicReader(client, topic, logger, options);
     const writer = new TopicWriter(client, reader, spec);
     await reader.catchUp();
+    const { state } = reader;
+    const submissions = new Submissions(state, checker);
     const app = registryApp({
       reader,
       writer,
-      submissions: new Submissions(reader.state, checker),
+      submissions,
       callers,
       rights: new Rights(spec, logger),
       logger,
@@ -66,13 +70,23 @@ export async function startRegistry(options: RegistryOptions): Promise<Registry>
     });
     const realm = 'moldau registry';
     const server = await serveHttp({ ...options, listen, hasLogins, logger, app, realm, rejection: rejectionResponse });
-    logger.info('registry.started', { url: server.url, topic, ...reader.state.counts });
+    logger.info('registry.started', {
+      url: server.url,
+      topic,
+      ...state.counts,
+      configInheritance: state.configInheritance,
+    });
+    const closing = new AbortController();
+    const reported = reportStored(state, submissions, logger, closing.signal).catch((err: unknown) => {
+      if (!closing.signal.aborted) logger.error('registry.check_failed', { err });
+    });
 
     const stop = deferred<undefined>();
     const failed = reader.failed.then((failure) => ({ failure }));
     const closed = Promise.race([stop.promise, failed]).then(async (outcome) => {
       if (outcome !== undefined) logger.error('registry.failed', { err: outcome.failure });
-      await server.close();
+      closing.abort();
+      await Promise.all([server.close(), reported]);
       await release();
       return outcome;
     });

@@ -1,7 +1,9 @@
 /** Answers the requests that bring a schema. The core decides, and the checker does the slow work between its steps. */
 import { createHash } from 'node:crypto';
-import type { SchemaSource } from '@moldau/schemas';
-import type { Checker, Forms } from './checker/checker.ts';
+import { present, quoted } from '@moldau/base';
+import type { SchemaForms, SchemaSource } from '@moldau/schemas';
+import type { Checker } from './checker/checker.ts';
+import { reservationProblems, reservedNames } from './core/data-contract.ts';
 import { type VersionName, type Visibility, versionOf, versionsOf } from './core/queries.ts';
 import { sourceOf } from './core/references.ts';
 import {
@@ -10,12 +12,14 @@ import {
   comparisonsOf,
   type Proposal,
   planVersion,
+  printedAs,
   proposalOf,
+  reusableVersions,
   type Submission,
-  storedText,
 } from './core/registration.ts';
 import type { Plan, RegistryState, Version } from './core/registry-state.ts';
-import { quoted, Rejection } from './core/rejection.ts';
+import { orRejection, Rejection } from './core/rejection.ts';
+import { policyOf } from './core/settings.ts';
 
 /** With so many reasons, further versions are not compared. */
 const MESSAGES_MAX = 100;
@@ -24,8 +28,8 @@ const MESSAGES_MAX = 100;
 export class Submissions {
   readonly #state: RegistryState;
   readonly #checker: Checker;
-  /** Hashes of the forms of stored versions. Another registry, or an earlier release, may have printed them differently. */
-  readonly #digests = new WeakMap<Version, Forms | undefined>();
+  /** Hashes of the keys of stored versions. Another registry, or an earlier release, may have printed them differently. */
+  readonly #digests = new WeakMap<Version, Map<string, string | Rejection>>();
 
   constructor(state: RegistryState, checker: Checker) {
     this.#state = state;
@@ -34,11 +38,8 @@ export class Submissions {
 
   async planRegistration(submission: Submission, signal: AbortSignal): Promise<Plan<Version>> {
     const proposal = proposalOf(this.#state, submission);
-    const { subject, id, version, live, isImport, config } = proposal;
-    const wanted = live.filter(
-      (each) => (version ?? each.version) === each.version && (!isImport || (id ?? each.id) === each.id),
-    );
-    const existing = await this.#find(proposal, wanted, signal);
+    const { subject, id, isImport, config } = proposal;
+    const existing = await this.#find(proposal, reusableVersions(proposal), signal);
     if (existing !== undefined) {
       if ((id ?? existing.id) === existing.id) return { changes: [], result: existing };
       throw new Rejection('idDoesNotMatch', `The schema has the id ${existing.id}, not ${id}. Send no id.`);
@@ -46,7 +47,7 @@ export class Submissions {
     checkAddable(this.#state, proposal);
     const forms = await this.#forms(proposal, signal);
     const messages = isImport ? [] : await this.#compare(proposal, undefined, signal);
-    if (messages.length === 0) return planVersion(this.#state, proposal, storedText(proposal, forms), Date.now());
+    if (messages.length === 0) return planVersion(this.#state, proposal, forms, Date.now());
     throw new Rejection(
       'incompatibleSchema',
       `The schema is incompatible with an earlier schema of ${quoted(subject)} at the level ${config.compatibilityLevel}. ${messages.join(' ')} Change the schema, or the level of the subject.`,
@@ -70,79 +71,103 @@ export class Submissions {
     const only =
       typeof name === 'number' ? versionOf(this.#state, proposal.subject, name, 'live') : name && proposal.live.at(-1);
     await this.#forms(proposal, signal);
-    if (name === undefined && (await this.#find(proposal, proposal.live, signal))) return [];
+    if (
+      name === undefined &&
+      (await this.#find(proposal, proposal.asLatest ? proposal.live.slice(-1) : proposal.live, signal))
+    )
+      return [];
     return await this.#compare(proposal, only, signal);
   }
 
-  /** Returns the text of a version for a request's `format`. Only `serialized` changes it, and only for Protobuf. */
-  async formatted(version: Version, format: string | undefined, signal: AbortSignal): Promise<Version> {
-    if (format !== 'serialized' || version.schemaType !== 'PROTOBUF') return version;
-    const schema = await this.#checker.serialized(this.#stored(version), signal);
-    return { ...version, schema };
+  /** Returns the text of a version in a `format`. Each one changes the schemas of only one type. */
+  async formatted(version: Version, kind: 'serialized' | 'resolved', signal: AbortSignal): Promise<string> {
+    if (version.schemaType !== (kind === 'serialized' ? 'PROTOBUF' : 'AVRO')) return version.schema;
+    return present((await this.#checker.run({ kind, source: this.#stored(version) }, signal))[0], 'the text');
   }
 
+  /** Returns why a stored schema, or a part of it, cannot be used for data. */
+  async gapsOf(version: Version, signal: AbortSignal): Promise<readonly string[]> {
+    const gaps = await orRejection(['invalidSchema', 'schemaTooLarge'], () =>
+      this.#checker.run({ kind: 'gaps', source: this.#stored(version) }, signal),
+    );
+    return gaps instanceof Rejection ? [gaps.message] : gaps;
+  }
+
+  /** Several versions can have one key, so the text decides first. */
   async #find(proposal: Proposal, versions: readonly Version[], signal: AbortSignal): Promise<Version | undefined> {
-    const candidates = candidatesOf(proposal, versions);
-    const same = candidates.find(({ schema }) => schema === proposal.content.schema);
-    if (same !== undefined || candidates.length === 0) return same;
-    const form = proposal.normalize ? 'normalized' : 'text';
-    const wanted = digest((await this.#forms(proposal, signal))[form]);
-    for (const version of candidates) if ((await this.#digestsOf(version, signal))?.[form] === wanted) return version;
+    const { content, normalize } = proposal;
+    const { direct, resolved } = candidatesOf(proposal, versions);
+    const same = direct.find(({ schema }) => schema === content.schema);
+    if (same !== undefined || direct.length + resolved.length === 0) return same;
+    const forms = await this.#forms({ ...proposal, isLenient: true }, signal);
+    const printed = printedAs(direct, forms);
+    if (printed !== undefined) return printed;
+    const wanted = digest(forms.key);
+    for (const [at, version] of [...direct, ...resolved].entries())
+      if ((await this.#digestOf(version, { normalize, resolve: at >= direct.length }, signal)) === wanted)
+        return version;
     return undefined;
   }
 
   async #compare(proposal: Proposal, only: Version | undefined, signal: AbortSignal): Promise<string[]> {
     const proposed = this.#proposed(proposal);
-    const messages: string[] = [];
+    const policy = policyOf(proposal.config) ?? 'STRICT';
+    const messages = await this.#fieldProblems(proposal, only ?? proposal.live.at(-1), signal);
     for (const { version, direction } of comparisonsOf(proposal, only)) {
-      const found = await unlessInvalid(() => {
+      const found = await orRejection(['invalidSchema'], () => {
         const earlier = this.#stored(version);
         const [reader, writer] = direction === 'backward' ? [proposed, earlier] : [earlier, proposed];
-        return this.#checker.incompatibilities({ reader, writer }, signal);
+        return this.#checker.run({ kind: 'compare', reader, writer, policy }, signal);
       });
       const where =
         direction === 'backward'
           ? `The new schema cannot read data of version ${version.version}`
           : `Version ${version.version} cannot read data of the new schema`;
-      if (found instanceof Rejection) messages.push(`Version ${version.version} cannot be compared. ${found.message}`);
+      if (found instanceof Rejection)
+        messages.push(
+          `Version ${version.version} cannot be compared. ${found.message} A soft delete of it keeps its id, and ends the comparison.`,
+        );
       else messages.push(...found.map((reason) => `${where}: ${reason}`));
       if (messages.length >= MESSAGES_MAX) break;
     }
     return messages;
   }
 
-  #forms(proposal: Proposal, signal: AbortSignal): Promise<Forms> {
-    return this.#checker.forms(this.#proposed(proposal), signal);
+  async #fieldProblems(proposal: Proposal, previous: Version | undefined, signal: AbortSignal): Promise<string[]> {
+    const { config, completed: next } = proposal;
+    if (config.validateFields !== true) return [];
+    const reserved = [...reservedNames(next)];
+    const used = await this.#checker.run({ kind: 'fields', source: this.#proposed(proposal), reserved }, signal);
+    return reservationProblems({ next, previous, used }).slice(0, MESSAGES_MAX);
   }
 
-  /**
-   * Returns the source of a proposal. An import is checked leniently, because the other registry may have been lenient.
-   */
-  #proposed({ subject, content, isImport }: Proposal): SchemaSource {
-    return { ...sourceOf(this.#state, subject, content), isRegistered: isImport };
+  #forms(proposal: Proposal, signal: AbortSignal): Promise<SchemaForms> {
+    return this.#checker.forms(this.#proposed(proposal), proposal.normalize, signal);
+  }
+
+  #proposed({ subject, content, isLenient }: Proposal): SchemaSource {
+    return { ...sourceOf(this.#state, subject, content), isRegistered: isLenient };
   }
 
   #stored(version: Version): SchemaSource {
     return { ...sourceOf(this.#state, version.subject, version), isRegistered: true };
   }
 
-  /** Returns undefined for a version that another registry has accepted and this one cannot parse. */
-  async #digestsOf(version: Version, signal: AbortSignal): Promise<Forms | undefined> {
-    if (this.#digests.has(version)) return this.#digests.get(version);
-    const forms = await unlessInvalid(() => this.#checker.forms(this.#stored(version), signal));
-    const digests =
-      forms instanceof Rejection ? undefined : { text: digest(forms.text), normalized: digest(forms.normalized) };
-    this.#digests.set(version, digests);
-    return digests;
-  }
-}
-
-async function unlessInvalid<T>(work: () => Promise<T>): Promise<T | Rejection> {
-  try {
-    return await work();
-  } catch (error) {
-    if (error instanceof Rejection && error.reason === 'invalidSchema') return error;
-    throw error;
+  /** Returns a Rejection for a version that another registry has accepted and this one cannot parse. */
+  async #digestOf(
+    version: Version,
+    form: { readonly normalize: boolean; readonly resolve: boolean },
+    signal: AbortSignal,
+  ): Promise<string | Rejection> {
+    const compute = async (): Promise<string> => {
+      const resolved = form.resolve && { schema: await this.formatted(version, 'resolved', signal), references: [] };
+      return digest((await this.#checker.forms(this.#stored({ ...version, ...resolved }), form.normalize, signal)).key);
+    };
+    const known = this.#digests.get(version) ?? new Map<string, string | Rejection>();
+    const name = JSON.stringify(form);
+    const found = known.get(name) ?? (await orRejection(['invalidSchema'], compute));
+    this.#digests.set(version, known.set(name, found));
+    return found;
   }
 }
 

@@ -23,7 +23,13 @@ async function send(line: string, body?: unknown, headers: Record<string, string
   const text = typeof body === 'string' ? body : JSON.stringify(body);
   const response = await fetch(registry.url + path, { method, headers, ...(body !== undefined && { body: text }) });
   const answer = await response.text();
-  return { status: response.status, type: response.headers.get('content-type'), json: answer && JSON.parse(answer) };
+  const warning = response.headers.get('warning') ?? undefined;
+  return {
+    status: response.status,
+    warning,
+    type: response.headers.get('content-type'),
+    json: answer && JSON.parse(answer),
+  };
 }
 
 async function get(path: string): Promise<unknown> {
@@ -122,10 +128,11 @@ describe('registry', () => {
     await expect(api.deleteSubject(subject, { permanent: true })).rejects.toMatchObject(rejected(40405));
     expect(await api.deleteSubject(subject)).toEqual([1, 3]);
     await expect(api.deleteSubject(subject)).rejects.toMatchObject(rejected(40404));
-    await expect(api.config({ subject, defaultToGlobal: false })).rejects.toMatchObject(rejected(40408));
+    expect(await get(`/config/${subject}`)).toEqual({ compatibilityLevel: 'NONE' });
     expect(await api.subjects({ subjectPrefix: subject })).toEqual([]);
     expect(await api.subjects({ subjectPrefix: subject, deletedOnly: true })).toEqual([subject]);
-    expect(await api.deleteSubject(subject, { permanent: true })).toEqual([1, 2, 3]);
+    expect(await api.deleteSubject(subject, { permanent: true })).toEqual([1, 3]);
+    await expect(api.config({ subject, defaultToGlobal: false })).rejects.toMatchObject(rejected(40408));
     expect(await get(`/schemas/ids/${ids[0]}`)).toMatchObject({ error_code: 40403 });
     expect(await api.register(subject, record('Gone', 'a'))).toBeGreaterThan(Math.max(...ids));
   });
@@ -187,6 +194,7 @@ describe('registry', () => {
     for (let round = 0; round < 2; round++) await api.register(subject, spaced, { id: 70, version: 7 });
     await api.register(subject, record('R'), { id: 30, version: 3 });
     await expect(api.register(subject, record('S'), { id: 70, version: 8 })).rejects.toMatchObject(rejected(42205));
+    await api.register(`${subject}2`, { ...spaced, references: [{ name: 'L', subject, version: 7 }] }, { id: 31 });
     await expect(api.register(subject, record('S'), { id: 71, version: 7 })).rejects.toMatchObject(rejected(42205));
     expect(await api.version(subject, 'latest')).toMatchObject({ id: 70, version: 7, ...spaced });
     await api.setMode('READWRITE', { subject: scope });
@@ -266,7 +274,8 @@ describe('registry', () => {
     expect(await api.config({ subject: 'nickname' })).toEqual({ alias: 'first', compatibilityLevel: 'FULL' });
     expect(await api.version('nickname', 1)).toMatchObject({ subject: 'first' });
     await send('PUT /config/nickname', { alias: null, normalize: true });
-    expect(await get('/config/nickname')).toEqual({ normalize: true });
+    expect(await get('/config/nickname')).toMatchObject({ normalize: true, compatibilityLevel: 'FULL' });
+    expect(await api.config({ subject: 'nickname', defaultToGlobal: false })).toEqual({ normalize: true });
     expect((await send('DELETE /config')).json).toEqual({ compatibilityLevel: 'FULL' });
     expect(await api.config()).toEqual({ compatibilityLevel: 'BACKWARD' });
   });
@@ -305,6 +314,11 @@ describe('registry', () => {
     ['POST /subjects/s/versions', { schema: '"int"', references: [{}] }, 400],
     ['POST /subjects/s/versions', { schema: '"int"', metadata: { tags: { a: 1 } } }, 400],
     ['POST /subjects/s/versions', { schema: '"int"', ruleSet: { domainRules: [{}] } }, 42210],
+    ['POST /subjects/s/versions', { schema: '"int"', ruleSet: { domainRules: [{ name: 'r', kind: 'NOPE' }] } }, 400],
+    ['POST /subjects/s/versions', { schema: '"int"', ruleSet: { enableAt: 'NOPE' } }, 400],
+    ['PUT /config/s', { defaultRuleSet: { domainRules: [{ name: 'r', mode: 'NOPE' }] } }, 400],
+    ['POST /subjects/first/versions/1/tags', {}, 42205],
+    ['POST /associations', {}, 42205],
     ['POST /subjects/a%00b/versions', { schema: '"int"' }, 42208],
     ['POST /subjects/:.context:/versions', { schema: '"int"' }, 42208],
     ['POST /compatibility/subjects/first/versions/9', { schema: '"int"' }, 40402],
@@ -331,9 +345,163 @@ describe('registry', () => {
     const { clusterId } = await cluster.client().admin().describeCluster();
     expect(await get('/v1/metadata/id')).toMatchObject({ scope: { clusters: { 'kafka-cluster': clusterId } } });
     expect(await get('/v1/metadata/version')).toMatchObject({ version: '1.2.3' });
+    expect(await get('/v1/metadata/deployment')).toEqual({ attributes: [] });
     expect(await api.schemaTypes()).toEqual(['AVRO', 'JSON', 'PROTOBUF']);
     expect(await api.subjects({ offset: 1, limit: 2 })).toEqual((await api.subjects()).slice(1, 3));
     const metrics = await (await fetch(`${registry.url}/metrics`)).text();
     expect(metrics).toContain(`\nmoldau_registry_subjects ${(await api.subjects({ deleted: true })).length}\n`);
+  });
+});
+
+describe("registry beside Confluent's", () => {
+  const register = async (subject: string, body: object) =>
+    (await send(`POST /subjects/${subject}/versions`, body)).json;
+  const openObject = (...names: string[]) => ({
+    schemaType: 'JSON',
+    schema: JSON.stringify({
+      type: 'object',
+      properties: Object.fromEntries(names.map((name) => [name, { type: 'string' }])),
+    }),
+  });
+
+  test('compatibilityPolicy LENIENT lets an open object grow', async () => {
+    await register('lenient', openObject('a'));
+    expect(await register('lenient', openObject('a', 'b'))).toMatchObject({ error_code: 40901 });
+    await send('PUT /config/lenient', { compatibilityPolicy: 'lenient' });
+    expect(await register('lenient', openObject('a', 'b'))).toMatchObject({ version: 2 });
+  });
+
+  test('validateFields keeps reserved names free and reserved, at any level', async () => {
+    const reserving = (names: string) => ({ metadata: { properties: { 'confluent:reserved': names } } });
+    await send('PUT /config/reserved', { validateFields: true, compatibility: 'NONE' });
+    await register('reserved', { ...record('R', 'a'), ...reserving('x, b') });
+    for (const body of [record('R', 'a', 'b'), openObject('b'), { ...record('R', 'a'), ...reserving('x') }])
+      expect(await register('reserved', body)).toEqual({ error_code: 40901, message: expect.stringContaining('"b"') });
+    expect(await register('reserved', openObject('$$a'))).toMatchObject({ error_code: 42201 });
+    await send('PUT /config/reserved', { validateFields: false });
+    expect(await register('reserved', record('R', 'a', 'b'))).toMatchObject({ version: 2 });
+  });
+
+  test('without validateNewSchemas a wrong default is stored, and is found again with it', async () => {
+    const schema = '{"type": "record", "name": "R", "fields": [{"name": "a", "type": "int", "default": null}]}';
+    expect(await register('lax', { schema })).toMatchObject({ error_code: 42201 });
+    for (const validateNewSchemas of [false, true]) {
+      await send('PUT /config/lax', { validateNewSchemas });
+      expect(await register('lax', { schema })).toMatchObject({ version: 1 });
+    }
+  });
+
+  test('version -1 and confluent:version make an old schema the latest again', async () => {
+    const numbered = (version: number) => ({ metadata: { properties: { 'confluent:version': String(version) } } });
+    const [old, next] = [record('Again', 'a'), record('Again', 'b')];
+    await register('again', old);
+    await register('again', next);
+    for (let round = 0; round < 2; round++)
+      expect(await register('again', { ...old, version: -1 })).toMatchObject({ version: 3, ...numbered(3) });
+    expect(await register('again', old)).toMatchObject({ version: 1 });
+    for (const version of [2, 4, 4])
+      expect(await register('again', { ...next, ...numbered(version) })).toMatchObject({ version });
+    expect(await register('again', record('Again', 'c'))).toMatchObject(numbered(5));
+  });
+
+  test('latest is never a deleted version, and the settings go with the last version', async () => {
+    const subject = 'last';
+    for (const field of ['a', 'b']) await register(subject, record('R', field));
+    await api.setConfig({ normalize: true }, { subject });
+    await api.deleteVersion(subject, 2);
+    expect(await get('/subjects/last/versions/latest?deleted=true')).toMatchObject({ version: 1 });
+    expect(await get('/subjects/last/versions?deletedAsNegative=true')).toEqual([1, -2]);
+    expect((await send('DELETE /subjects/last/versions/latest?permanent=true')).json).toMatchObject({
+      error_code: 40407,
+    });
+    // The client names the version by its number.
+    expect(await api.version(subject, 'latest', { deleted: true })).toMatchObject({ version: 2 });
+    expect(await api.deleteVersion(subject, 'latest', { permanent: true })).toBe(2);
+    expect(await get('/config/last')).toMatchObject({ compatibilityLevel: 'BACKWARD' });
+    for (const permanent of [false, true]) await api.deleteVersion(subject, 1, { permanent });
+    expect(await get('/config/last')).toMatchObject({ error_code: 40408 });
+  });
+
+  test("a subject without its context is searched in the others, but not for Moldau's client", async () => {
+    const [subject, schema] = [':.far:away', record('Away')];
+    await register(subject, schema);
+    expect(await get('/subjects/away/versions/latest')).toMatchObject({ subject });
+    expect((await send('POST /subjects/away', schema)).json).toMatchObject({ subject });
+    expect(await get('/subjects/:.near:away/versions/1')).toMatchObject({ error_code: 40401 });
+    await expect(api.version('away', 1)).rejects.toMatchObject(rejected(40401));
+    await expect(api.lookup('away', schema)).rejects.toMatchObject(rejected(40401));
+  });
+
+  const inner = { type: 'enum', name: 'E', symbols: ['A'] };
+  const outer = (type: unknown) => JSON.stringify({ type: 'record', name: 'R', fields: [{ name: 'e', type }] });
+  async function referring(context: string): Promise<number> {
+    await api.register(`${context}in`, { schema: JSON.stringify(inner) });
+    return await api.register(`${context}out`, {
+      schema: outer('E'),
+      references: [{ name: 'E', subject: 'in', version: 1 }],
+    });
+  }
+
+  test('references can be written out or qualified, and an id names its place', async () => {
+    const [id, subject] = [await referring(':.formats:'), ':.formats:out'];
+    expect(await get(`/subjects/${subject}/versions/1?format=resolved`)).toMatchObject({ schema: outer(inner) });
+    expect(await get(`/schemas/ids/${id}?subject=${subject}&referenceFormat=qualified`)).toMatchObject({
+      subject,
+      version: 1,
+      references: [{ subject: ':.formats:in' }],
+    });
+    await api.setConfig({ alias: 'out' }, { subject: ':.formats:nick' });
+    expect(await get('/schemas?subjectPrefix=:.formats:ni&aliases=true')).toMatchObject([
+      { subject, aliases: [':.formats:nick'] },
+    ]);
+  });
+
+  test("an Avro schema is found with its references written out, as Java's generated classes send it", async () => {
+    const id = await referring(':.inline:');
+    expect((await api.lookup(':.inline:out', { schema: outer(inner) })).id).toBe(id);
+    expect(await api.register(':.inline:out', { schema: outer(inner) })).toBe(id);
+    expect(await api.register(':.inline:out', { schema: outer({ ...inner, symbols: ['A', 'B'] }) })).toBe(id + 1);
+  });
+
+  test('a soft-deleted version that is referenced stays when its schema is registered again', async () => {
+    await referring(':.kept:');
+    for (const subject of [':.kept:out', ':.kept:in']) await api.deleteSubject(subject);
+    await api.register(':.kept:in', { schema: JSON.stringify(inner) });
+    expect(await api.versions(':.kept:in', { deleted: true })).toEqual([1, 2]);
+  });
+
+  test('an import overwrites a version', async () => {
+    const subject = ':.over:s';
+    await api.setMode('IMPORT', { subject });
+    for (const id of [9, 5]) await api.register(subject, record(`R${id}`), { id, version: 1 });
+    expect(await api.version(subject, 1)).toMatchObject({ id: 5 });
+  });
+
+  test('a verbose check of an invalid schema is an answer', async () => {
+    expect(
+      (await send('POST /compatibility/subjects/first/versions/latest?verbose=true', { schema: '{' })).json,
+    ).toEqual({
+      is_compatible: false,
+      messages: [expect.stringContaining('not valid')],
+    });
+    await expect(api.checkCompatibility('first', { schema: '{' })).rejects.toMatchObject(rejected(42201));
+  });
+
+  test.for<[string, object | undefined, string | undefined]>([
+    [
+      'POST /subjects/idle/versions?normalize=true',
+      { schema: '"int"', subject: 'x', propagateSchemaTags: false },
+      undefined,
+    ],
+    ['POST /subjects/idle/versions', { schema: '"int"', propagateSchemaTags: true }, 'propagateSchemaTags'],
+    ['GET /subjects/idle/versions/1?findTags=PII', undefined, 'findTags'],
+    ['GET /subjects/idle/versions/1?format=ignore_extensions', undefined, 'format'],
+    ['GET /subjects?deleted=true&deletedOnly=true&aliases=false', undefined, undefined],
+    ['GET /subjects?%0A%E2%82%AC=1', undefined, 'parameter'],
+    ['PUT /config/idle', { normalize: true, compatability: 'FULL' }, 'compatability'],
+    ['PUT /config/idle', { compatibilityPolicy: 'LAX' }, 'compatibilityPolicy'],
+    ['PUT /config/idle', { validateRules: true }, 'validateRules'],
+  ])('%s warns of what has no effect (%#)', async ([line, body, name]) => {
+    expect(await send(line, body)).toMatchObject({ status: 200, warning: name && expect.stringContaining(name) });
   });
 });

@@ -1,4 +1,6 @@
+import { createHash } from 'node:crypto';
 import { type Client, string } from '@moldau/client';
+import { pinoLogger } from '@moldau/host';
 import { RegistryClient } from '@moldau/registry-client';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
@@ -17,7 +19,8 @@ beforeAll(async () => {
 afterAll(() => cluster.close());
 
 async function start(topic: string, options: Partial<RegistryOptions> = {}) {
-  const logger = client.ports.logger;
+  const log: string[] = [];
+  const logger = pinoLogger({ level: 'info', write: (line) => log.push(line) });
   const registry = await startRegistry({
     client: { bootstrap: cluster.bootstrap },
     listen: '127.0.0.1:0',
@@ -26,7 +29,8 @@ async function start(topic: string, options: Partial<RegistryOptions> = {}) {
     ...options,
   });
   onTestFinished(() => registry.close());
-  return { registry, api: new RegistryClient({ url: registry.url, timeoutMs: 120_000 }) };
+  const get = async (path: string) => (await fetch(registry.url + path)).json();
+  return { registry, log, get, api: new RegistryClient({ url: registry.url, timeoutMs: 120_000 }) };
 }
 
 function overKafka(): Partial<RegistryOptions> {
@@ -37,6 +41,14 @@ async function fill(topic: string, records: Iterable<readonly [string | null, st
   await cluster.createTopic(topic, COMPACTED);
   await using producer = client.producer({ key: string(), value: string() });
   await Promise.all([...records].map(([key, value]) => producer.send(topic, { key, value })));
+}
+
+/** A version as Confluent's registry stores it. Moldau adds `ts`. */
+function schema(subject: string, version: number, fields: object): [string, string] {
+  return [
+    JSON.stringify({ keytype: 'SCHEMA', subject, version, magic: 1 }),
+    JSON.stringify({ subject, version, ...fields }),
+  ];
 }
 
 /** Returns what compaction leaves of a topic in the end: the last record of each key, and no tombstone. */
@@ -123,11 +135,6 @@ describe('registry store', () => {
   });
 
   test("another registry's topic is taken over", async () => {
-    const schema = (subject: string, version: number, fields: object) =>
-      [
-        JSON.stringify({ keytype: 'SCHEMA', subject, version, magic: 1 }),
-        JSON.stringify({ subject, version, ...fields }),
-      ] as const;
     const proto = 'syntax = "proto3";\n\n\nmessage  M {\n    string a = 1;\n}\n';
     await fill('theirs', [
       ['{"keytype":"NOOP","magic":0}', null],
@@ -139,7 +146,7 @@ describe('registry store', () => {
       ['{"subject":"odd","version":1,"magic":1,"keytype":"SCHEMA"}', '{"id":23,"schema":"\\"long\\""}'],
       ['{"keytype":"MODE","subject":"proto","magic":0}', '{"mode":"READONLY"}'],
       schema('plugin', 1, { id: 40, schemaType: 'XML', schema: '<a/>' }),
-      ['{"keytype":"ASSOC","magic":0}', '{}'],
+      ['{"keytype":"EXPORTER","magic":0}', '{}'],
       ['not json', '{}'],
     ]);
     const { api, registry } = await start('theirs');
@@ -216,5 +223,121 @@ describe('registry store', () => {
     expect((await api.schemaById(id)).schema).toBe('"int"');
     await cluster.start(1);
     expect(await api.register('s', { schema: '"long"' })).toBe(id + 1);
+  });
+});
+
+describe('registry takeover', () => {
+  const CONFIGS = [
+    ['{"keytype":"CONFIG","magic":0}', '{"compatibilityLevel":"NONE"}'],
+    ['{"keytype":"CONFIG","subject":"s","magic":0}', '{"subject":"s","normalize":true}'],
+  ] as const;
+  const [theirs, ours] = [
+    schema('a', 1, { id: 1, schema: '"int"' }),
+    schema('b', 1, { id: 2, schema: '"long"', ts: 1 }),
+  ];
+
+  test.for([
+    ['confluent', [theirs], {}, 'BACKWARD'],
+    ['confluent-full', [theirs], { defaultCompatibility: 'FULL' }, 'FULL'],
+    ['confluent-merged', [theirs], { configInheritance: 'merged' }, 'NONE'],
+    ['moldau', [ours], {}, 'NONE'],
+    ['taken-earlier', [theirs, ours], {}, 'NONE'],
+  ] as const)(
+    'the level in force of %s stays, also when its schemas are gone',
+    async ([topic, versions, options, level]) => {
+      await fill(topic, [...CONFIGS, ...versions]);
+      const { api } = await start(topic, options);
+      expect(await api.config({ subject: 's' })).toMatchObject({ compatibilityLevel: level });
+      const last = (await api.subjects()).at(-1) ?? '';
+      for (const permanent of [false, true]) await api.deleteSubject(last, { permanent });
+      await fill(`${topic}-later`, await compacted(topic));
+      const later = (await start(`${topic}-later`, options)).api;
+      expect(await later.config({ subject: 's' })).toMatchObject({ compatibilityLevel: level });
+      expect(await later.config({ subject: 'other' })).toMatchObject({ compatibilityLevel: 'NONE' });
+    },
+  );
+
+  test('encrypted metadata is neither served, inherited nor lost', async () => {
+    const metadata = (properties: object) => ({ properties: { ...properties, owner: 'shop' }, sensitive: ['key'] });
+    const md5 = createHash('md5').update('"int"\x01keysecretownershopkey').digest('base64');
+    const stored = { id: 1, md5, schema: '"int"', metadata: metadata({ __enc__: 'true', key: 'Y2lwaGVy' }) };
+    await fill('encrypted', [schema('s', 1, stored)]);
+    const { api, get, log } = await start('encrypted');
+    await api.register('s', { schema: '"long"' });
+    for (const path of ['/schemas', '/schemas/ids/1', '/subjects/s/versions/1'])
+      expect(JSON.stringify(await get(path))).not.toMatch(/__enc__|Y2lwaGVy/);
+    expect((await api.version('s', 2)).metadata).toEqual(metadata({}));
+    expect(await api.register('s', { schema: '"int"', metadata: metadata({ key: 'secret' }) })).toBe(1);
+    await expect.poll(() => log.join('')).toMatch(/are encrypted.*schema_unreadable/);
+    await api.deleteVersion('s', 1);
+    const [key] = schema('s', 1, {});
+    expect(JSON.parse((await compacted('encrypted')).get(key) ?? '')).toMatchObject({ ...stored, deleted: true });
+  });
+
+  test('the start lists the stored schemas that cannot be read', async () => {
+    await fill('listed', [
+      theirs,
+      schema('broken', 1, { id: 2, schema: '"Unknown"' }),
+      schema('orphan', 1, { id: 3, schema: '"E"', references: [{ name: 'E', subject: 'gone', version: 1 }] }),
+      schema('unpinned', 1, { id: 4, schema: '"int"', references: [{ name: 'E', subject: 'a', version: -1 }] }),
+      schema('plugin', 1, { id: 5, schemaType: 'XML', schema: '<a/>' }),
+    ]);
+    const { log } = await start('listed');
+    await expect.poll(() => log.join(''), { timeout: 10_000 }).toContain('registry.schemas_checked');
+    const listed = log.filter((line) => line.includes('schema_unreadable')).map((line) => JSON.parse(line).subject);
+    expect(listed.sort()).toEqual(['broken', 'orphan', 'plugin']);
+  });
+
+  test('a request finds the version that Confluent gave for it', async () => {
+    const rule = { name: 'r', type: 'CEL' };
+    const ruleSet = { domainRules: [{ ...rule, kind: 'TRANSFORM', mode: 'WRITEREAD', disabled: false }] };
+    await fill('ruled', [theirs, schema('a', 2, { id: 2, schema: '"int"', ruleSet })]);
+    const { api } = await start('ruled');
+    expect(await api.register('a', { schema: '"int"' })).toBe(1);
+    expect(await api.register('a', { schema: '"int"', ruleSet: { domainRules: [rule] } })).toBe(2);
+  });
+
+  test('serializers find the subject that is associated with their topic, as long as it exists', async () => {
+    const names = {
+      resourceName: 'orders',
+      resourceNamespace: 'c1',
+      resourceType: 'topic',
+      associationType: 'value',
+      subject: 'a',
+    };
+    const key = JSON.stringify({ keytype: 'ASSOC', tenant: 'default', ...names, magic: 0 });
+    await fill('associated', [theirs, [key, JSON.stringify({ ...names, resourceId: 'r1', lifecycle: 'WEAK' })]]);
+    const { api, get } = await start('associated');
+    for (const path of ['resources/-/orders?resourceType=topic&associationType=value', 'resources/r1', 'subjects/a'])
+      expect(await get(`/associations/${path}`)).toMatchObject([names]);
+    for (const path of ['c2/orders', 'c1/orders?associationType=key'])
+      expect(await get(`/associations/resources/${path}`)).toEqual([]);
+    for (const permanent of [false, true]) await api.deleteSubject('a', { permanent });
+    expect(await get('/associations/resources/-/orders')).toEqual([]);
+  });
+
+  const oneof = '  oneof how {\n    string card = 1;\n  }\n';
+  const pay = (body: string) => `syntax = "proto3";\n\nmessage Pay {\n${body}}\n`;
+  const priced = (zero: string) =>
+    `{"type":"record","name":"R","fields":[{"name":"f","type":"double","default":${zero}}]}`;
+  const SOURCES = {
+    PROTOBUF: 'syntax = "proto3"; message Pay { oneof how { string card = 1; } int32 amount = 3; }',
+    AVRO: priced(' 0.0'),
+  };
+
+  // The first text is what that registry stored for the source. The others came from other sources.
+  test.for([
+    ['our-oneof', 'PROTOBUF', 1, [pay(`${oneof}  int32 amount = 3;\n`), pay(`  int32 amount = 3;\n\n${oneof}`)]],
+    ['their-zero', 'AVRO', undefined, [priced('0.0'), priced('0')]],
+    ['our-zero', 'AVRO', 1, [priced('0')]],
+  ] as const)('the source of %s keeps its id, also in a new subject', async ([topic, schemaType, ts, texts]) => {
+    await fill(
+      topic,
+      texts.map((text, at) => schema('s', at + 1, { id: at + 1, schemaType, schema: text, ts })),
+    );
+    const { api } = await start(topic);
+    const source = { schemaType, schema: SOURCES[schemaType] };
+    expect((await api.lookup('s', source)).id).toBe(1);
+    expect(await api.register('new', source)).toBe(1);
   });
 });

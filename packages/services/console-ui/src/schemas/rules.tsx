@@ -60,13 +60,13 @@ async function loadRule(
   subject: string | undefined,
   signal: AbortSignal,
 ): Promise<Value> {
-  const at = async (below: string): Promise<string | undefined> =>
-    (await get<Record<string, string>>(path + below, signal))[read];
+  const at = (below: string) => get<Record<string, string>>(path + below, signal);
   const unset = (error: unknown): undefined => {
     if (!(error instanceof ApiError && error.status === 404)) throw error;
   };
   const own = subject === undefined ? undefined : await at(encoded`/${subject}`).catch(unset);
-  return { value: own ?? (await at('')) ?? '', inherited: subject !== undefined && own === undefined };
+  const inherited = subject !== undefined && (own?.[read] === undefined || 'isLevelInherited' in own);
+  return { value: own?.[read] ?? (await at(''))[read] ?? '', inherited };
 }
 
 interface ChangeRuleProps {

@@ -1,7 +1,7 @@
 /** Entry of the thread that parses and compares schemas. */
 import { isDeepStrictEqual } from 'node:util';
 import { parentPort } from 'node:worker_threads';
-import { present, unreachable } from '@moldau/base';
+import { present, quoted, unreachable } from '@moldau/base';
 import { incompatibilities, parseSchema, type Schema, SchemaError, type SchemaSource } from '@moldau/schemas';
 import type { Job, Outcome } from '../checker/messages.ts';
 
@@ -26,16 +26,35 @@ function outcomeOf(job: Job): Outcome {
 function run(job: Job): readonly string[] {
   switch (job.kind) {
     case 'forms': {
-      const { text, normalized } = parseCached(job.source);
-      return [text, normalized];
+      const { text, former, key } = parseCached(job.source).forms(job.normalize);
+      return [text, former, key];
     }
     case 'serialized':
-      return [parseCached(job.source).serialized()];
+    case 'resolved':
+      return [parseCached(job.source)[job.kind]()];
+    case 'gaps':
+      return parseCached(job.source).gaps;
+    case 'fields': {
+      const schema = parseCached(job.source);
+      checkFields(schema);
+      return job.reserved.filter((name) => schema.hasTopLevelField(name));
+    }
     case 'compare':
-      return incompatibilities({ reader: parseCached(job.reader), writer: parseCached(job.writer) });
+      return incompatibilities({
+        reader: parseCached(job.reader),
+        writer: parseCached(job.writer),
+        policy: job.policy,
+      });
     default:
       return unreachable(job);
   }
+}
+
+/** @throws SchemaError */
+function checkFields({ type, text, gaps: [gap] }: Schema): void {
+  if (type === 'PROTOBUF' && gap !== undefined) throw new SchemaError(gap);
+  const name = type === 'JSON' && Object.keys(JSON.parse(text).properties ?? {}).find((each) => each.startsWith('$$'));
+  if (name) throw new SchemaError(`The property ${quoted(name)} begins with $$, which validateFields forbids.`);
 }
 
 function parseCached(source: SchemaSource): Schema {

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { boundedDelayMs, counter, JobQueue, type MetricSample, present } from '@moldau/base';
-import type { SchemaSource } from '@moldau/schemas';
+import type { SchemaForms, SchemaSource } from '@moldau/schemas';
 import { CHECKER_ENTRY_FILE } from '../checker-entry-file.ts';
 import { Rejection } from '../core/rejection.ts';
 import type { Job, Outcome } from './messages.ts';
@@ -9,12 +9,6 @@ import type { Job, Outcome } from './messages.ts';
 /** For parsing one schema, or comparing two. Usual ones take a few ms. */
 const CHECK_MS_MAX = 10_000;
 const CHECK_MEMORY_MIB_MAX = 1_024;
-
-/** The texts under which a schema may be stored. */
-export interface Forms {
-  readonly text: string;
-  readonly normalized: string;
-}
 
 /**
  * Parses and compares schemas in a thread, one job at a time, so that a costly schema holds up no read. A job that exceeds
@@ -32,22 +26,13 @@ export class Checker {
   }
 
   /** @throws Rejection */
-  async forms(source: SchemaSource, signal: AbortSignal): Promise<Forms> {
-    const [text, normalized] = await this.#run({ kind: 'forms', source }, signal);
-    return { text: present(text, 'the text'), normalized: present(normalized, 'the normalized text') };
-  }
-
-  /** @throws Rejection */
-  async serialized(source: SchemaSource, signal: AbortSignal): Promise<string> {
-    return present((await this.#run({ kind: 'serialized', source }, signal))[0], 'the text');
-  }
-
-  /** @throws Rejection */
-  incompatibilities(
-    pair: { readonly reader: SchemaSource; readonly writer: SchemaSource },
-    signal: AbortSignal,
-  ): Promise<readonly string[]> {
-    return this.#run({ kind: 'compare', ...pair }, signal);
+  async forms(source: SchemaSource, normalize: boolean, signal: AbortSignal): Promise<SchemaForms> {
+    const [text, former, key] = await this.run({ kind: 'forms', source, normalize }, signal);
+    return {
+      text: present(text, 'the text'),
+      former: present(former, 'the former text'),
+      key: present(key, 'the key'),
+    };
   }
 
   *samples(): Iterable<MetricSample> {
@@ -60,7 +45,8 @@ export class Checker {
     await this.#queue.run(() => this.#stop());
   }
 
-  #run(job: Job, signal: AbortSignal): Promise<readonly string[]> {
+  /** @throws Rejection */
+  run(job: Job, signal: AbortSignal): Promise<readonly string[]> {
     return this.#queue.run(async () => {
       signal.throwIfAborted();
       if (this.#isClosed) throw new Rejection('busy', 'The registry is stopping. Use another instance.');

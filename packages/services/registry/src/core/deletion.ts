@@ -1,12 +1,12 @@
 /** A soft delete hides versions, and their ids still resolve. A permanent delete removes what is soft-deleted. */
-import { present } from '@moldau/base';
+import { present, quoted } from '@moldau/base';
 import { contextOf, DEFAULT_CONTEXT } from '@moldau/registry-client';
 import { type VersionName, versionOf, versionsOf } from './queries.ts';
 import type { Change, Plan, RegistryState, Version } from './registry-state.ts';
-import { quoted, Rejection } from './rejection.ts';
+import { Rejection } from './rejection.ts';
 import { checkWritable } from './settings.ts';
 
-/** Plans to delete a subject with its config and mode. The result is the deleted versions. @throws Rejection */
+/** Plans to delete a subject. The result is the deleted versions. @throws Rejection */
 export function planSubjectDeletion(state: RegistryState, subject: string, permanent: boolean): Plan<number[]> {
   const all = versionsOf(state, subject, 'all');
   const live = all.filter(({ deleted }) => !deleted);
@@ -17,15 +17,10 @@ export function planSubjectDeletion(state: RegistryState, subject: string, perma
   checkWritable(state, subject);
   const versions = permanent ? all : live;
   checkUnreferenced(state, versions, permanent);
-  const changes: Change[] = permanent ? removals(state, subject, versions) : [];
-  // It replaces the earlier record of this key, so it must cover the versions that were deleted before.
-  changes.push({
-    kind: 'delete-subject',
-    subject,
-    value: permanent ? undefined : present(all.at(-1), 'a version').version,
-  });
-  if (state.configs.has(subject)) changes.push({ kind: 'config', scope: subject, value: undefined });
-  if (state.modes.has(subject)) changes.push({ kind: 'mode', scope: subject, value: undefined });
+  // A soft delete replaces the earlier record of its key, so it must cover the versions that were deleted before.
+  const changes: Change[] = permanent
+    ? removals(state, subject, versions)
+    : [{ kind: 'delete-subject', subject, value: present(all.at(-1), 'a version').version }];
   return { changes, result: versions.map(({ version }) => version) };
 }
 
@@ -63,13 +58,23 @@ export function planContextDeletion(state: RegistryState, context: string): Plan
 const SOFT_FIRST = 'Delete it without permanent first.';
 const PERMANENT_NEXT = 'A permanent delete removes it.';
 
-/** Returns the changes of a permanent delete. The ids stay reserved, because records in topics may still carry them. */
+/**
+ * Returns the changes of a permanent delete. The ids stay reserved, because records in topics may still carry them. The
+ * settings of a subject go with its last version.
+ */
 function removals(state: RegistryState, subject: string, versions: readonly Version[]): Change[] {
   const context = contextOf(subject);
-  return [
+  const changes: Change[] = [
     { kind: 'highest-id', context, value: state.highestId(context) },
     ...versions.map(({ version }): Change => ({ kind: 'version', subject, version, value: undefined })),
   ];
+  if (versions.length < state.versions(subject).length) return changes;
+  changes.push({ kind: 'delete-subject', subject, value: undefined });
+  if (state.configs.has(subject)) changes.push({ kind: 'config', scope: subject, value: undefined });
+  if (state.modes.has(subject)) changes.push({ kind: 'mode', scope: subject, value: undefined });
+  for (const [key, association] of state.associations)
+    if (association['subject'] === subject) changes.push({ kind: 'association', key, value: undefined });
+  return changes;
 }
 
 /**

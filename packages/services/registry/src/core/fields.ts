@@ -1,5 +1,5 @@
 /** Reads the JSON of requests and of stored records. Null is the same as a missing field. All throw a Rejection. */
-import { INT32_MAX } from '@moldau/base';
+import { INT32_MAX, quoted } from '@moldau/base';
 import {
   COMPATIBILITY_LEVELS,
   MODES,
@@ -13,7 +13,7 @@ import {
 } from '@moldau/registry-client';
 import { list, readShape, record, wholeNumber } from '@moldau/shapes';
 import { z } from 'zod';
-import { quoted, type Reason, Rejection } from './rejection.ts';
+import { type Reason, Rejection } from './rejection.ts';
 
 /** Ids and versions are 32 bits wide in records and in clients. */
 export const NUMBER_MAX: number = INT32_MAX;
@@ -74,7 +74,16 @@ const RULE_SET = optionalFields({
   enableAt: TEXT,
 });
 
-/** The last five settings are only stored. */
+/** The words that Confluent's registry and clients can read. Stored rules may have others. */
+const RULE_WORDS = optionalFields({
+  kind: z.enum(['TRANSFORM', 'CONDITION']),
+  mode: z.enum(['UPGRADE', 'DOWNGRADE', 'UPDOWN', 'WRITE', 'READ', 'WRITEREAD']),
+});
+const RULE_SET_WORDS = optionalFields({
+  ...Object.fromEntries(RULE_LISTS.map((name) => [name, list(RULE_WORDS)])),
+  enableAt: z.enum(['ALL', 'CLIENT', 'GATEWAY', 'SERVER', 'NONE']),
+});
+
 const CONFIG = optionalFields({
   compatibilityLevel: z
     .unknown()
@@ -111,6 +120,11 @@ export function contentOf(fields: Fields): Content {
 
 export function configOf(fields: Fields): RegistryConfig {
   return readerOf(CONFIG)(fields, 'the config');
+}
+
+/** Checks a rule set that is about to be stored. */
+export function checkRuleSet(ruleSet: RuleSet | undefined, name: string): void {
+  readerOf(RULE_SET_WORDS)(ruleSet ?? {}, name);
 }
 
 export function modeOf(json: unknown): Mode {

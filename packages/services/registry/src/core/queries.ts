@@ -1,9 +1,10 @@
 /** Finds versions. What is missing is a Rejection. */
 
+import { quoted } from '@moldau/base';
 import { contextOf, DEFAULT_CONTEXT, qualified, split } from '@moldau/registry-client';
 import { NUMBER_MAX } from './fields.ts';
 import type { RegistryState, Version } from './registry-state.ts';
-import { quoted, Rejection } from './rejection.ts';
+import { Rejection } from './rejection.ts';
 
 /** Which versions a request sees. */
 export type Visibility = 'live' | 'all' | 'deleted';
@@ -27,12 +28,13 @@ export function versionsOf(state: RegistryState, subject: string, visibility: Vi
   throw new Rejection('subjectNotFound', `Subject ${quoted(subject)} not found. ${advice}`);
 }
 
+/** Returns one version. `latest` is never a soft-deleted one. */
 export function versionOf(state: RegistryState, subject: string, name: VersionName, visibility: Visibility): Version {
   const versions = versionsOf(state, subject, visibility);
-  const found = versions.findLast(({ version }) => name === 'latest' || version === name);
+  const found = versions.findLast(({ version, deleted }) => (name === 'latest' ? !deleted : version === name));
   if (found !== undefined) return found;
-  const latest = versions.at(-1)?.version;
-  throw new Rejection('versionNotFound', `Version ${name} not found. The latest of ${quoted(subject)} is ${latest}.`);
+  const highest = versions.at(-1)?.version;
+  throw new Rejection('versionNotFound', `Version ${name} not found. The highest of ${quoted(subject)} is ${highest}.`);
 }
 
 export function versionNameOf(text: string): VersionName {

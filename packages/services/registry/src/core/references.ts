@@ -1,10 +1,11 @@
+import { quoted } from '@moldau/base';
 import type { SchemaReference } from '@moldau/registry-client';
 import { contextOf, qualified } from '@moldau/registry-client';
 import type { ReferencedText, SchemaSource } from '@moldau/schemas';
 import type { Content } from './fields.ts';
 import { liveVersions } from './queries.ts';
 import type { RegistryState } from './registry-state.ts';
-import { quoted, Rejection } from './rejection.ts';
+import { Rejection } from './rejection.ts';
 
 /** Direct and indirect references of one schema. */
 const REFERENCES_MAX = 1_000;
@@ -37,7 +38,7 @@ export function sourceOf(state: RegistryState, subject: string, content: Content
   const texts = new Map<string, ReferencedText>();
   const referrers = [{ subject, references: content.references }];
   for (const referrer of referrers) {
-    for (const reference of referrer.references) {
+    for (const reference of pinReferences(state, referrer.subject, referrer.references)) {
       const found = state.version({ ...reference, subject: qualified(reference.subject, contextOf(referrer.subject)) });
       if (found === undefined) throw missingReference(reference);
       const key = JSON.stringify([reference.name, found.subject, found.version]);

@@ -1,13 +1,15 @@
 /** The decisions about a new version. Parsing and comparing schemas is slow, so `submissions.ts` does that between them. */
 import { isDeepStrictEqual } from 'node:util';
+import { quoted } from '@moldau/base';
 import { contextOf, DEFAULT_CONTEXT } from '@moldau/registry-client';
-import { contractOf } from './data-contract.ts';
-import { type Content, NUMBER_MAX } from './fields.ts';
+import type { SchemaForms } from '@moldau/schemas';
+import { contractOf, fitsContract, isPreferred, numberedMetadata } from './data-contract.ts';
+import { type Content, checkRuleSet, NUMBER_MAX } from './fields.ts';
 import { guidOf } from './guid.ts';
 import { liveVersions } from './queries.ts';
 import { checkReferencesLive, pinReferences } from './references.ts';
 import type { Change, Plan, RegistryState, Version } from './registry-state.ts';
-import { quoted, Rejection } from './rejection.ts';
+import { Rejection } from './rejection.ts';
 import { checkWritable, type EffectiveConfig, effectiveConfig, effectiveMode } from './settings.ts';
 import { checkSubject } from './subject-name.ts';
 
@@ -19,6 +21,8 @@ export interface Submission {
   readonly normalize: boolean;
   readonly id: number | undefined;
   readonly version: number | undefined;
+  /** Whether the schema must become the latest version, even if an earlier one has it. */
+  readonly asLatest: boolean;
 }
 
 /** A submission with what the state adds to it. */
@@ -27,6 +31,8 @@ export interface Proposal extends Submission {
   readonly completed: Content;
   readonly config: EffectiveConfig;
   readonly isImport: boolean;
+  /** Whether it is checked only as a stored schema is. */
+  readonly isLenient: boolean;
   readonly live: readonly Version[];
 }
 
@@ -59,24 +65,46 @@ export function proposalOf(state: RegistryState, submission: Submission): Propos
     normalize: submission.normalize || (!isImport && config.normalize === true),
     config,
     isImport,
+    isLenient: isImport || config.validateNewSchemas === false,
     live,
   };
 }
 
+/** Returns the live versions that a registration may answer with, instead of adding one. */
+export function reusableVersions({ live, id, version, asLatest, isImport }: Proposal): Version[] {
+  if (asLatest && !isImport) return live.slice(-1);
+  return live.filter(
+    (each) => (version ?? each.version) === each.version && (!isImport || (id ?? each.id) === each.id),
+  );
+}
+
 /**
- * Returns the versions that are the proposal if their text is the same, the latest first. A serializer knows nothing
- * of metadata and rules, so those count only if the request has them.
+ * Returns the versions that are the proposal if their schema is the same, the preferred and the latest first. `resolved`
+ * are those whose references it may have written out, as the classes that Avro generates do.
  */
-export function candidatesOf({ content, completed, normalize }: Proposal, versions: readonly Version[]): Version[] {
+export function candidatesOf(
+  proposal: Proposal,
+  versions: readonly Version[],
+): { readonly direct: Version[]; readonly resolved: Version[] } {
+  const { content, normalize } = proposal;
   const references = (each: Content) => (normalize ? sortedReferences(each) : each.references);
-  const fits = (version: Version, part: 'metadata' | 'ruleSet'): boolean =>
-    content[part] === undefined ||
-    [content, completed].some((each) => isDeepStrictEqual(each[part], version[part] ?? {}));
   const wanted = references(content);
-  return versions
-    .filter((each) => each.schemaType === content.schemaType && isDeepStrictEqual(references(each), wanted))
-    .filter((each) => fits(each, 'metadata') && fits(each, 'ruleSet'))
+  const fitting = versions
+    .filter((each) => each.schemaType === content.schemaType && fitsContract(each, proposal))
     .reverse();
+  const ranked = [...new Set([...fitting.filter((each) => isPreferred(each, content)), ...fitting])];
+  const mayBeResolved = content.schemaType === 'AVRO' && wanted.length === 0;
+  return {
+    direct: ranked.filter((each) => isDeepStrictEqual(references(each), wanted)),
+    resolved: ranked.filter((each) => mayBeResolved && each.references.length > 0),
+  };
+}
+
+/** Returns the version that was stored for a source. Earlier releases printed it otherwise, and their ids must stay. */
+export function printedAs(versions: readonly Version[], { text, former }: SchemaForms): Version | undefined {
+  return (
+    versions.find((each) => each.schema === former && !each.isForeign) ?? versions.find((each) => each.schema === text)
+  );
 }
 
 /** Returns what the level demands, the latest version first. With `only`, it is compared with that version alone. */
@@ -93,55 +121,83 @@ export function comparisonsOf({ config, completed, live }: Proposal, only?: Vers
 }
 
 /** Checks what does not depend on the text of the schema. @throws Rejection */
-export function checkAddable(state: RegistryState, { subject, content, id, isImport }: Proposal): void {
+export function checkAddable(state: RegistryState, { subject, content, id, isImport, isLenient }: Proposal): void {
+  checkRuleSet(content.ruleSet, 'ruleSet');
   checkSubject(subject);
   checkWritable(state, subject);
   if (isImport && id === undefined)
     throw notPermitted(`Subject ${quoted(subject)} is in import mode. Send an id, or set the mode READWRITE.`);
   if (!isImport && id !== undefined)
     throw notPermitted(`Subject ${quoted(subject)} is not in import mode. Send no id, or set the mode IMPORT.`);
-  if (!isImport) checkReferencesLive(state, subject, content);
+  if (!isLenient) checkReferencesLive(state, subject, content);
 }
 
-/**
- * Returns the text to store. An import keeps the text, and so its guid, unless it is a Protobuf descriptor in base64.
- */
-export function storedText(
-  { content, normalize, isImport }: Proposal,
-  forms: { readonly text: string; readonly normalized: string },
-): string {
-  if (normalize) return forms.normalized;
-  return isImport && /[";{]/.test(content.schema) ? content.schema : forms.text;
-}
-
-/** Gives the proposal its id and version. `text` is the form in which the schema is stored. @throws Rejection */
-export function planVersion(state: RegistryState, proposal: Proposal, text: string, nowMs: number): Plan<Version> {
-  const { subject, completed, normalize } = proposal;
+/** Gives the proposal its id and version. @throws Rejection */
+export function planVersion(
+  state: RegistryState,
+  proposal: Proposal,
+  forms: SchemaForms,
+  nowMs: number,
+): Plan<Version> {
+  const { subject } = proposal;
   const context = contextOf(subject);
-  const content = {
-    ...completed,
-    schema: text,
-    references: normalize ? sortedReferences(completed) : completed.references,
-  };
-  const guid = guidOf(content);
-  const twin = state.withGuid(guid).find((each) => contextOf(each.subject) === context && isSame(each, content));
-  const id = proposal.id ?? twin?.id ?? nextNumber(state.highestId(context), 'id');
   const version = versionNumber(state, proposal);
+  const { content, twin } = storedContent(state, proposal, forms, version);
+  const id = proposal.id ?? twin?.id ?? nextNumber(state.highestId(context), 'id');
   const owner = state.withId(context, id).find((each) => !isSame(each, content));
   if (owner !== undefined && proposal.id !== undefined)
     throw notPermitted(
       `The id ${id} belongs to another schema, in ${quoted(owner.subject)}. Import into another context.`,
     );
-  const occupant = state.version({ subject, version });
-  if (occupant !== undefined && occupant.id !== id)
-    throw notPermitted(
-      `Version ${version} of ${quoted(subject)} has the id ${occupant.id}. Delete it permanently first.`,
-    );
-  const value: Version = { subject, version, id, guid, ...content, ts: nowMs, deleted: false };
-  const changes: Change[] = [{ kind: 'version', subject, version, value }];
+  const value: Version = { subject, version, id, guid: guidOf(content), ...content, ts: nowMs, deleted: false };
+  const changes: Change[] = [{ kind: 'version', subject, version, value }, ...replacements(state, value)];
   if (context !== DEFAULT_CONTEXT && !state.hasContextRecord(context))
     changes.unshift({ kind: 'context', context, value: true });
   return { changes, result: value };
+}
+
+/** Returns what to store, and a version of the context that has it already. */
+function storedContent(
+  state: RegistryState,
+  proposal: Proposal,
+  forms: SchemaForms,
+  version: number,
+): { readonly content: Content; readonly twin?: Version | undefined } {
+  const { subject, completed, normalize, isImport, asLatest } = proposal;
+  // An import keeps the text, and so its guid, unless it is a Protobuf descriptor in base64.
+  if (isImport && !normalize && /[";{]/.test(completed.schema)) return { content: completed };
+  const parts = {
+    ...completed,
+    references: normalize ? sortedReferences(completed) : completed.references,
+    metadata: isImport
+      ? completed.metadata
+      : numberedMetadata(completed, version, asLatest || proposal.version !== undefined),
+  };
+  const twins = [forms.text, forms.former]
+    .map((schema) => ({ ...parts, schema }))
+    .flatMap((content) => state.withGuid(guidOf(content)).filter((each) => isSame(each, content)))
+    .filter((each) => contextOf(each.subject) === contextOf(subject));
+  const twin = printedAs(twins, forms);
+  return { content: { ...parts, schema: twin?.schema ?? forms.text }, twin };
+}
+
+/**
+ * Returns the changes for what a new version replaces: soft-deleted versions with its id, and the version that an import
+ * overwrites. A referenced version stays, because its referrers would change. @throws Rejection
+ */
+function replacements(state: RegistryState, { subject, version, id }: Version): Change[] {
+  const isFree = (each: Version): boolean => state.referrersOf(each).length === 0;
+  const changes = state
+    .versions(subject)
+    .filter((each) => each.deleted && each.id === id && each.version < version && isFree(each))
+    .map((each): Change => ({ kind: 'version', subject, version: each.version, value: undefined }));
+  const occupant = state.version({ subject, version });
+  if (occupant === undefined || occupant.id === id) return changes;
+  const context = contextOf(subject);
+  if (isFree(occupant)) return [...changes, { kind: 'highest-id', context, value: state.highestId(context) }];
+  throw notPermitted(
+    `Version ${version} of ${quoted(subject)} has the id ${occupant.id}, and is referenced. Import as another version.`,
+  );
 }
 
 function versionNumber(state: RegistryState, { subject, version, isImport }: Proposal): number {

@@ -1,15 +1,30 @@
 import { getOrCreate, unreachable } from '@moldau/base';
-import type { Mode, RegistryConfig, SubjectVersion } from '@moldau/registry-client';
+import type { CompatibilityLevel, Mode, RegistryConfig, SubjectVersion } from '@moldau/registry-client';
 import { contextOf, DEFAULT_CONTEXT, qualified } from '@moldau/registry-client';
-import type { Content } from './fields.ts';
+import type { Content, Fields } from './fields.ts';
 import { isInScope } from './subject-name.ts';
 
-/** A version of a subject. It is immutable, and the API shows it as it is. */
+/** A version of a subject. It is immutable. */
 export interface Version extends SubjectVersion, Content {
   readonly id: number;
   readonly guid: string;
   readonly ts: number;
   readonly deleted: boolean;
+  /** Whether another registry has written its record. */
+  readonly isForeign?: boolean;
+  /** The properties that Confluent's registry has encrypted. `metadata` lacks them, and they are only written back. */
+  readonly encrypted?: Fields;
+}
+
+/** What Confluent's registry does not keep in the topic. All instances need the same values. */
+export interface ConfigRules {
+  /** The level where no config has one. Default BACKWARD. */
+  readonly defaultCompatibility?: CompatibilityLevel | undefined;
+  /**
+   * `merged`: each setting comes from the nearest config that has it. `nearest`: the nearest config hides the others, as in
+   * Confluent's registry. Default: `nearest` for a topic that was taken over, otherwise `merged`.
+   */
+  readonly configInheritance?: 'merged' | 'nearest' | undefined;
 }
 
 /** One record of the topic. A `value` of undefined removes the thing. */
@@ -22,6 +37,12 @@ export type Change =
   /** Removes the soft-deleted versions. Only Confluent's registry writes it. */
   | { readonly kind: 'clear-deleted'; readonly scope: string; readonly value: true | undefined }
   | { readonly kind: 'context'; readonly context: string; readonly value: true | undefined }
+  /** Gives a topic its subject. Only Confluent's registry creates it. */
+  | { readonly kind: 'association'; readonly key: string; readonly value: Fields | undefined }
+  /** A version in the format of a plugin. It cannot be served, but its id, the `value`, is in use. */
+  | ({ readonly kind: 'plugin-version'; readonly value: number } & SubjectVersion)
+  /** Says that the topic began with another registry, also after the versions of that one are gone. */
+  | { readonly kind: 'takeover'; readonly value: true | undefined }
   /** Keeps an id used after compaction has removed its schema. */
   | { readonly kind: 'highest-id'; readonly context: string; readonly value: number | undefined };
 
@@ -57,13 +78,22 @@ export class RegistryState {
   readonly #modes = new Map<string, Mode>();
   readonly #contexts = new Set<string>();
   readonly #highestIds = new Map<string, number>();
+  readonly #associations = new Map<string, Fields>();
+  readonly #rules: ConfigRules;
+  /** Whose records the topic has had. */
+  readonly #seen = { foreign: false, own: false, takeover: false };
   #revision = 0;
   #versionCount = 0;
+
+  constructor(rules: ConfigRules) {
+    this.#rules = rules;
+  }
 
   apply(change: Change): void {
     this.#revision++;
     switch (change.kind) {
       case 'version':
+        if (change.value) this.#seen[change.value.isForeign ? 'foreign' : 'own'] = true;
         this.#put(change, change.value);
         return;
       case 'config':
@@ -84,7 +114,17 @@ export class RegistryState {
         if (change.value) this.#contexts.add(change.context);
         else this.#contexts.delete(change.context);
         return;
+      case 'association':
+        setOrDelete(this.#associations, change.key, change.value);
+        return;
+      case 'plugin-version':
+        this.#useId(contextOf(change.subject), change.value);
+        return;
+      case 'takeover':
+        this.#seen.takeover = change.value === true;
+        return;
       case 'highest-id':
+        this.#seen.own = true;
         this.#useId(change.context, change.value ?? 0);
         return;
       default:
@@ -99,6 +139,23 @@ export class RegistryState {
 
   get counts(): { readonly subjects: number; readonly versions: number } {
     return { subjects: this.#subjects.size, versions: this.#versionCount };
+  }
+
+  /** Whether the next write is the first after a takeover, and must record it (decision 74). */
+  get needsTakeoverRecord(): boolean {
+    return this.#seen.foreign && !this.#seen.own && !this.#seen.takeover;
+  }
+
+  get configInheritance(): 'merged' | 'nearest' {
+    return this.#rules.configInheritance ?? (this.#seen.takeover || this.needsTakeoverRecord ? 'nearest' : 'merged');
+  }
+
+  get defaultCompatibility(): CompatibilityLevel {
+    return this.#rules.defaultCompatibility ?? 'BACKWARD';
+  }
+
+  get associations(): ReadonlyMap<string, Fields> {
+    return this.#associations;
   }
 
   get configs(): ReadonlyMap<string, RegistryConfig> {
@@ -117,6 +174,12 @@ export class RegistryState {
   /** Returns the contexts, sorted, with the default one. */
   contexts(): string[] {
     return [...new Set([DEFAULT_CONTEXT, ...this.#contexts, ...[...this.#subjects.keys()].map(contextOf)])].sort();
+  }
+
+  /** Returns the subjects of this name in the other contexts, sorted. Only a subject of the default context has any. */
+  namesakesOf(subject: string): string[] {
+    const names = [...this.#highestIds.keys()].sort().map((context) => qualified(subject, context));
+    return names.filter((each) => each !== subject && this.#subjects.has(each));
   }
 
   hasContextRecord(context: string): boolean {

@@ -9,7 +9,6 @@ const CODES = {
   unsupportedMediaType: 415,
   busy: 503,
 };
-const QUOTED_CHARACTERS_MAX = 300;
 
 export type Reason =
   | keyof typeof ERROR_CODES
@@ -36,7 +35,12 @@ export class Rejection extends Error {
   }
 }
 
-/** Quotes a caller's text for a message. */
-export function quoted(text: string): string {
-  return `'${text.length > QUOTED_CHARACTERS_MAX ? `${text.slice(0, QUOTED_CHARACTERS_MAX)}...` : text}'`;
+/** Returns the result of some work, or its rejection if that has one of the reasons. */
+export async function orRejection<T>(reasons: readonly Reason[], work: () => T | Promise<T>): Promise<T | Rejection> {
+  try {
+    return await work();
+  } catch (error) {
+    if (error instanceof Rejection && reasons.includes(error.reason)) return error;
+    throw error;
+  }
 }

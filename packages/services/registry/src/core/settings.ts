@@ -1,19 +1,38 @@
 /** Config and mode. A subject inherits from its context, and a context from the global scope. */
 import { isDeepStrictEqual } from 'node:util';
+import { quoted } from '@moldau/base';
 import type { CompatibilityLevel, Mode, RegistryConfig } from '@moldau/registry-client';
 import { contextOf, qualified, split } from '@moldau/registry-client';
+import { checkRuleSet } from './fields.ts';
 import { liveVersions } from './queries.ts';
 import type { Change, Plan, RegistryState } from './registry-state.ts';
-import { quoted, Rejection } from './rejection.ts';
+import { Rejection } from './rejection.ts';
 import { checkScope, GLOBAL_SCOPE, isInScope } from './subject-name.ts';
 
 export type EffectiveConfig = RegistryConfig & { readonly compatibilityLevel: CompatibilityLevel };
 
-/** Returns the config that applies to a scope. Each setting comes from the nearest scope that has it. */
+/** Returns the config that applies to a scope. */
 export function effectiveConfig(state: RegistryState, scope: string): EffectiveConfig {
-  const configs = scopesOf(scope).map((each) => state.configs.get(each));
-  const merged: RegistryConfig = Object.assign({}, ...configs.toReversed());
-  return { ...merged, alias: configs[0]?.alias, compatibilityLevel: merged.compatibilityLevel ?? 'BACKWARD' };
+  const configs = scopesOf(scope).flatMap((each) => state.configs.get(each) ?? []);
+  const config: RegistryConfig =
+    state.configInheritance === 'nearest' ? (configs[0] ?? {}) : Object.assign({}, ...configs.toReversed());
+  const { compatibilityLevel = state.defaultCompatibility } = config;
+  return { ...config, alias: state.configs.get(scope)?.alias, compatibilityLevel };
+}
+
+/** Returns the policy of a config; undefined for an unknown one, which counts as STRICT. */
+export function policyOf({ compatibilityPolicy = 'STRICT' }: RegistryConfig): 'STRICT' | 'LENIENT' | undefined {
+  return (['STRICT', 'LENIENT'] as const).find((each) => each === compatibilityPolicy.toUpperCase());
+}
+
+/** Returns a sentence for each setting that is stored without an effect. */
+export function configWarnings(config: RegistryConfig): string[] {
+  return [
+    policyOf(config) === undefined && 'The compatibilityPolicy counts as STRICT. Use STRICT or LENIENT.',
+    Reflect.get(config, 'validateRules') === true &&
+      'validateRules has no effect: only clients check the expressions of rules.',
+    'aliasForDeks' in config && 'aliasForDeks has no effect: this registry keeps no encryption keys.',
+  ].filter((each) => each !== false);
 }
 
 /** The mode of the nearest scope, unless an outer one has READONLY_OVERRIDE. */
@@ -24,13 +43,19 @@ export function effectiveMode(state: RegistryState, scope: string): Mode {
 
 /**
  * Returns the config that the API shows. With `inherits: false` the scope must have its own config. The default context
- * always has one.
+ * always has one. Confluent's clients expect a level in each config.
  * @throws Rejection
  */
-export function shownConfig(state: RegistryState, scope: string, inherits: boolean): RegistryConfig {
+export function shownConfig(
+  state: RegistryState,
+  scope: string,
+  inherits: boolean,
+): RegistryConfig & { readonly isLevelInherited?: true } {
   if (inherits || scope === '') return effectiveConfig(state, scope);
   const own = state.configs.get(scope);
-  if (own !== undefined) return own;
+  if (own?.compatibilityLevel !== undefined) return own;
+  if (own !== undefined)
+    return { ...own, compatibilityLevel: effectiveConfig(state, scope).compatibilityLevel, isLevelInherited: true };
   const message = `Subject ${quoted(scope)} has no config of its own. defaultToGlobal=true shows the one that applies.`;
   throw new Rejection('configNotFound', message);
 }
@@ -59,6 +84,7 @@ export function planConfig(
 ): Plan<undefined> {
   checkScope(scope);
   checkWritable(state, scope);
+  for (const name of ['defaultRuleSet', 'overrideRuleSet'] as const) checkRuleSet(given[name], name);
   if (given.alias && split(scope).name === '')
     throw new Rejection('invalidSubject', 'Only a subject can be an alias. Send the setting to /config/SUBJECT.');
   const old = state.configs.get(scope) ?? {};
@@ -74,7 +100,7 @@ export function planConfigRemoval(state: RegistryState, scope: string): Plan<Reg
   if (own === undefined && scope !== '') throw nothingToRemove(scope, 'config');
   checkWritable(state, scope);
   const changes: Change[] = own === undefined ? [] : [{ kind: 'config', scope, value: undefined }];
-  return { changes, result: own ?? effectiveConfig(state, scope) };
+  return { changes, result: shownConfig(state, scope, false) };
 }
 
 /** @throws Rejection */

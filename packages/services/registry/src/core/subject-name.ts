@@ -1,6 +1,7 @@
 /** A scope is what can have settings: a subject, a context (`:.shop:`), or the default context (``). */
+import { quoted } from '@moldau/base';
 import { contextOf, split } from '@moldau/registry-client';
-import { quoted, Rejection } from './rejection.ts';
+import { Rejection } from './rejection.ts';
 
 /** The scope whose settings apply to all contexts. */
 export const GLOBAL_SCOPE = ':.__GLOBAL:';

@@ -1,3 +1,4 @@
+import { quoted } from '@moldau/base';
 import { type HttpEnv, mediaType, readText } from '@moldau/http';
 import { CONTENT_TYPE, DEFAULT_CONTEXT, qualified } from '@moldau/registry-client';
 import type { Context } from 'hono';
@@ -10,12 +11,32 @@ import { ANY_CONTEXT } from '../core/subject-name.ts';
 
 /** The types of JSON, the preferred one first. */
 const MEDIA_TYPES: readonly string[] = [CONTENT_TYPE, 'application/vnd.schemaregistry+json', 'application/json'];
+export const NO_TAGS = 'This registry does not edit tags. Put them into the schema or its metadata.';
 const TAG_FIELDS = ['schemaTagsToAdd', 'schemaTagsToRemove'];
+/** The fields of a schema in a request. Tools also send a saved response, which has the last four. */
+const SCHEMA_FIELDS = [
+  ...TAG_FIELDS,
+  'schema',
+  'schemaType',
+  'references',
+  'metadata',
+  'ruleSet',
+  'id',
+  'version',
+  'subject',
+  'guid',
+  'ts',
+  'deleted',
+];
+/** Warnings of one response. Proxies limit the size of headers. */
+const WARNINGS_MAX = 5;
 
 /** The parameters of one request. Each getter throws a Rejection for a wrong one. */
 export class ApiRequest {
   readonly #request: Context<HttpEnv>['req'];
   readonly #state: RegistryState;
+  readonly #usedParameters = new Set<string>();
+  readonly #warnings = new Set<string>();
   /** Empty for a request without a body. */
   readonly body: Fields;
 
@@ -30,11 +51,40 @@ export class ApiRequest {
   }
 
   query(name: string): string | undefined {
-    return this.#request.query(name);
+    return this.queries(name)[0];
   }
 
   queries(name: string): readonly string[] {
+    this.#usedParameters.add(name);
     return this.#request.queries(name) ?? [];
+  }
+
+  /** Returns a parameter if it has one of these values. Confluent's registry too serves a request with another one. */
+  choice<T extends string>(name: string, values: readonly T[]): T | undefined {
+    const given = this.query(name)?.toLowerCase() || 'default';
+    const found = values.find((each) => each === given);
+    if (found === undefined && given !== 'default')
+      this.warn(`The ${name} ${quoted(given)} has no effect. Use ${values.join(' or ')}.`);
+    return found;
+  }
+
+  /** Notes that a part of the request has no effect. */
+  warn(...sentences: readonly string[]): void {
+    for (const sentence of sentences) if (this.#warnings.size < WARNINGS_MAX) this.#warnings.add(sentence);
+  }
+
+  /** Warns of the other fields of the body, unless they are off. */
+  warnOfFieldsBesides(known: readonly string[]): void {
+    for (const [name, value] of Object.entries(this.body))
+      if (value && !known.includes(name)) this.warn(`The field ${quoted(name)} has no effect.`);
+  }
+
+  /** Returns the warnings once the route is done. A parameter that it has not read gets one, unless it is off. */
+  warnings(): string[] {
+    for (const [name, value] of Object.entries(this.#request.query()))
+      if (!this.#usedParameters.has(name) && !/^(false)?$/i.test(value))
+        this.warn(`The parameter ${quoted(name)} has no effect.`);
+    return [...this.#warnings];
   }
 
   flag(name: string): boolean {
@@ -67,16 +117,15 @@ export class ApiRequest {
   }
 
   get visibility(): Visibility {
-    return this.flag('deletedOnly') ? 'deleted' : this.flag('deleted') ? 'all' : 'live';
+    const otherwise = this.flag('deleted') ? 'all' : 'live';
+    return this.flag('deletedOnly') ? 'deleted' : otherwise;
   }
 
   get submission(): Submission {
     if (TAG_FIELDS.some((name) => Object.keys(this.body[name] ?? []).length > 0))
-      throw new Rejection(
-        'invalidSchema',
-        'This registry does not edit tags. Put them into the schema or its metadata.',
-      );
-    // Clients send 0 or -1 for none.
+      throw new Rejection('invalidSchema', NO_TAGS);
+    this.warnOfFieldsBesides(SCHEMA_FIELDS);
+    // Clients send 0 or -1 for no number.
     const number = (name: string): number | undefined =>
       Math.max(optional(this.body, name, integerOf) ?? 0, 0) || undefined;
     return {
@@ -85,6 +134,7 @@ export class ApiRequest {
       normalize: this.flag('normalize'),
       id: number('id'),
       version: number('version'),
+      asLatest: optional(this.body, 'version', integerOf) === -1,
     };
   }
 

@@ -1,6 +1,6 @@
 import type { Logger } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
-import { type Callers, type HttpEnv, HttpError } from '@moldau/http';
+import { type Caller, type Callers, type HttpEnv, HttpError } from '@moldau/http';
 import { CONTENT_TYPE } from '@moldau/registry-client';
 import { type Context, Hono } from 'hono';
 import { Rejection } from '../core/rejection.ts';
@@ -8,6 +8,7 @@ import type { TopicReader } from '../store/topic-reader.ts';
 import type { TopicWriter } from '../store/topic-writer.ts';
 import type { Submissions } from '../submissions.ts';
 import { ApiRequest, readBody, responseType } from './api-request.ts';
+import { ASSOCIATION_ROUTES } from './association-routes.ts';
 import type { Rights } from './rights.ts';
 import { RawBody, type Route } from './route.ts';
 import { SCHEMA_ROUTES } from './schema-routes.ts';
@@ -20,6 +21,8 @@ const REQUEST_MS_MAX = 60_000;
 const REQUESTS_OPEN_MAX = 2_000;
 /** The sum of their bodies. */
 const CHARACTERS_OPEN_MAX = 128 * 1024 * 1024;
+/** Different warnings that an instance logs. Each is logged once. */
+const WARNINGS_LOGGED_MAX = 1_000;
 
 /** Advice for the errors that a retry does not cure. */
 const SETUP_ADVICE: Partial<Record<MoldauError['code'], string>> = {
@@ -51,7 +54,7 @@ export function registryApp(parts: AppParts): Hono<HttpEnv> {
   const add = (route: Route, prefix = '') => app.on(route.method, prefix + route.path, (c) => api.serve(c, route));
   const constant = (path: string, response: object) =>
     add({ method: 'GET', path, isImmutable: true, read: () => response });
-  for (const route of [...SUBJECT_ROUTES, ...SCHEMA_ROUTES, ...SETTING_ROUTES]) {
+  for (const route of [...SUBJECT_ROUTES, ...SCHEMA_ROUTES, ...SETTING_ROUTES, ...ASSOCIATION_ROUTES]) {
     add(route);
     add(route, '/contexts/:context');
   }
@@ -59,6 +62,7 @@ export function registryApp(parts: AppParts): Hono<HttpEnv> {
   constant('/', {});
   constant('/v1/metadata/id', { scope: { path: [], clusters: { 'kafka-cluster': clusterId } }, id: '' });
   constant('/v1/metadata/version', { version, commitId: '' });
+  constant('/v1/metadata/deployment', { attributes: [] });
   app.get('/health', async (c) => {
     try {
       await parts.reader.catchUp();
@@ -82,10 +86,21 @@ export function rejectionResponse({ status, errorCode, message }: HttpError): Re
   return new Response(body, { status, headers: { 'content-type': CONTENT_TYPE } });
 }
 
+/** A request of a caller who may read. */
+interface Admitted {
+  readonly request: ApiRequest;
+  readonly caller: Caller;
+  /** The length of its body. */
+  readonly characters: number;
+  readonly target: string;
+  readonly signal: AbortSignal;
+}
+
 /** Takes each request through the same steps: login, rights, the news of other instances, the route, the write. */
 class Api {
   readonly #parts: AppParts;
   readonly #open = { requests: 0, characters: 0 };
+  readonly #logged = new Set<string>();
 
   constructor(parts: AppParts) {
     this.#parts = parts;
@@ -96,9 +111,15 @@ class Api {
     const timer = setTimeout(() => late.abort(), REQUEST_MS_MAX);
     const signal = AbortSignal.any([c.req.raw.signal, late.signal]);
     try {
-      const headers = { 'content-type': responseType(c.req.header('accept')) };
-      const response = await this.#answer(c, route, signal);
-      if (response === undefined) return new Response(null, { status: 204 });
+      const { callers, rights, reader } = this.#parts;
+      const headers = new Headers({ 'content-type': responseType(c.req.header('accept')) });
+      const caller = await callers.of(c);
+      await rights.demandRead(caller);
+      const { body, characters } = await readBody(c);
+      const request = new ApiRequest(c, reader.state, body);
+      const response = await this.#answer(route, { request, caller, characters, target: c.env.target, signal });
+      for (const reason of request.warnings()) this.#warn(headers, reason);
+      if (response === undefined) return new Response(null, { status: 204, headers });
       return new Response(response instanceof RawBody ? response.text : JSON.stringify(response), { headers });
     } catch (cause) {
       const rejection = rejectionOf(cause, signal);
@@ -110,13 +131,17 @@ class Api {
     }
   }
 
-  async #answer(c: Context<HttpEnv>, route: Route, signal: AbortSignal): Promise<unknown> {
-    const { callers, rights, reader, writer, submissions, logger } = this.#parts;
+  /** Reports in the header of RFC 7234, and in the log, because serializers show no headers. */
+  #warn(headers: Headers, reason: string): void {
+    headers.append('warning', `299 - ${JSON.stringify(reason.replace(/[^ -~]/g, '?'))}`);
+    if (this.#logged.has(reason) || this.#logged.size >= WARNINGS_LOGGED_MAX) return;
+    this.#logged.add(reason);
+    this.#parts.logger.warn('registry.ignored', { reason });
+  }
+
+  async #answer(route: Route, { request, caller, characters, target, signal }: Admitted): Promise<unknown> {
+    const { rights, reader, writer, submissions, logger } = this.#parts;
     const { state } = reader;
-    const caller = await callers.of(c);
-    await rights.demandRead(caller);
-    const { body, characters } = await readBody(c);
-    const request = new ApiRequest(c, state, body);
     const call = { request, state, submissions, signal };
     if ('read' in route && route.isImmutable && !request.flag('fetchMaxId')) {
       try {
@@ -135,8 +160,7 @@ class Api {
         isChanging = true;
       };
       const result = await writer.write({ decide: () => route.plan(call), authorize, signal });
-      if (isChanging)
-        logger.info('registry.changed', { user: caller.name, method: route.method, target: c.env.target });
+      if (isChanging) logger.info('registry.changed', { user: caller.name, method: route.method, target });
       return result;
     } finally {
       leave?.();

@@ -1,4 +1,5 @@
 import type { Plan, RegistryState } from '../core/registry-state.ts';
+import { Rejection } from '../core/rejection.ts';
 import type { Submissions } from '../submissions.ts';
 import type { ApiRequest } from './api-request.ts';
 import type { Right } from './rights.ts';
@@ -30,3 +31,8 @@ export type Route = { readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE'; readon
     }
   | { readonly right: Right; readonly plan: (call: Call) => Plan<unknown> | Promise<Plan<unknown>> }
 );
+
+/** An operation of Confluent's API that this registry lacks. The message says what to do instead. */
+export function missingRoute(method: Route['method'], path: string, message: string): Route {
+  return { method, path, read: () => Promise.reject(new Rejection('operationNotPermitted', message)) };
+}

@@ -1,10 +1,11 @@
-import { contextOf, SCHEMA_TYPES } from '@moldau/registry-client';
+import { getOrCreate } from '@moldau/base';
+import { contextOf, SCHEMA_TYPES, type Schema } from '@moldau/registry-client';
 import { RULE_LISTS, rulesOf } from '../core/fields.ts';
-import { isVisible, versionsWithGuid, versionsWithId } from '../core/queries.ts';
+import { isVisible, versionsWithGuid, versionsWithId, withoutAlias } from '../core/queries.ts';
 import type { Version } from '../core/registry-state.ts';
 import { hasPrefix } from '../core/subject-name.ts';
 import { type Call, RawBody, type Route } from './route.ts';
-import { formatVersion } from './subject-routes.ts';
+import { formatVersion, shownVersion } from './shown-version.ts';
 
 export const SCHEMA_ROUTES: readonly Route[] = [
   { method: 'GET', path: '/schemas', read: schemas },
@@ -16,7 +17,11 @@ export const SCHEMA_ROUTES: readonly Route[] = [
     read: async (call) => {
       const version = await formatVersion(call, withId(call)[0]);
       const maxId = call.request.flag('fetchMaxId') ? call.state.highestId(contextOf(version.subject)) : undefined;
-      return { ...contentOf(version), maxId };
+      const place = call.request.query('subject') !== undefined && {
+        subject: version.subject,
+        version: version.version,
+      };
+      return { ...place, ...contentOf(version), maxId };
     },
   },
   {
@@ -51,20 +56,29 @@ export const SCHEMA_ROUTES: readonly Route[] = [
   },
 ];
 
-function schemas({ request, state }: Call): Version[] {
+function schemas(call: Call): object[] {
+  const { request, state } = call;
   const { visibility } = request;
   const prefix = request.prefix('');
   const isLatestOnly = request.flag('latestOnly');
   const ruleType = request.query('ruleType');
   const hasRule = ({ ruleSet }: Version): boolean =>
     RULE_LISTS.some((list) => rulesOf(ruleSet, list).some((rule) => rule['type'] === ruleType));
+  const aliases = new Map<string, string[]>();
+  for (const name of request.flag('aliases') ? [...state.configs.keys()].sort() : []) {
+    const subject = withoutAlias(state, name);
+    if (subject !== name && hasPrefix(name, prefix)) getOrCreate(aliases, subject, () => []).push(name);
+  }
   const versions = state.subjects().flatMap((subject) => {
-    const visible = hasPrefix(subject, prefix)
-      ? state.versions(subject).filter((each) => isVisible(each, visibility))
-      : [];
+    const visible =
+      hasPrefix(subject, prefix) || aliases.has(subject)
+        ? state.versions(subject).filter((each) => isVisible(each, visibility))
+        : [];
     return isLatestOnly ? visible.slice(-1) : visible;
   });
-  return request.page(ruleType ? versions.filter(hasRule) : versions);
+  return request
+    .page(ruleType ? versions.filter(hasRule) : versions)
+    .map((each) => ({ ...shownVersion(call, each), aliases: aliases.get(each.subject) }));
 }
 
 function withId({ request, state }: Call): [Version, ...Version[]] {
@@ -84,6 +98,6 @@ function usesOfId(call: Call): Version[] {
     );
 }
 
-function contentOf({ guid, schemaType, schema, references, metadata, ruleSet }: Version): object {
+function contentOf({ guid, schemaType, schema, references, metadata, ruleSet }: Schema): object {
   return { guid, schemaType, schema, references, metadata, ruleSet };
 }

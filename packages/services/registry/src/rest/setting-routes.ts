@@ -2,7 +2,15 @@ import { planContextDeletion } from '../core/deletion.ts';
 import { configOf, modeOf } from '../core/fields.ts';
 import type { Plan } from '../core/registry-state.ts';
 import { Rejection } from '../core/rejection.ts';
-import { planConfig, planConfigRemoval, planMode, planModeRemoval, shownConfig, shownMode } from '../core/settings.ts';
+import {
+  configWarnings,
+  planConfig,
+  planConfigRemoval,
+  planMode,
+  planModeRemoval,
+  shownConfig,
+  shownMode,
+} from '../core/settings.ts';
 import type { Call, Route } from './route.ts';
 
 export const SETTING_ROUTES: readonly Route[] = [
@@ -61,6 +69,8 @@ function changeConfig({ request, state }: Call): Plan<object> {
       'invalidCompatibilityLevel',
       'The request has no setting. Send one, such as {"compatibility":"FULL"}.',
     );
+  request.warnOfFieldsBesides(['compatibility', 'isLevelInherited', ...Object.keys(given)]);
+  request.warn(...configWarnings(given));
   const { compatibilityLevel, ...rest } = given;
   return {
     ...planConfig(state, request.scope, { given, removed }),
@@ -70,6 +80,7 @@ function changeConfig({ request, state }: Call): Plan<object> {
 
 function changeMode({ request, state }: Call): Plan<object> {
   const mode = modeOf(request.body['mode']);
+  request.warnOfFieldsBesides(['mode']);
   return { ...planMode(state, request.scope, { mode, force: request.flag('force') }), result: { mode } };
 }
 

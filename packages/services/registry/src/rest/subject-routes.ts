@@ -1,9 +1,13 @@
+import { quoted } from '@moldau/base';
 import { planSubjectDeletion, planVersionDeletion } from '../core/deletion.ts';
-import { isVisible, type VersionName, versionOf, versionsOf } from '../core/queries.ts';
+import { flagOf } from '../core/fields.ts';
+import { isVisible, type VersionName, type Visibility, versionOf, versionsOf } from '../core/queries.ts';
 import type { Version } from '../core/registry-state.ts';
-import { quoted, Rejection } from '../core/rejection.ts';
+import { orRejection, Rejection } from '../core/rejection.ts';
 import { ANY_CONTEXT, hasPrefix } from '../core/subject-name.ts';
-import { type Call, RawBody, type Route } from './route.ts';
+import { NO_TAGS } from './api-request.ts';
+import { type Call, missingRoute, RawBody, type Route } from './route.ts';
+import { formatVersion } from './shown-version.ts';
 
 const SUBJECT = '/subjects/:subject';
 const VERSION = `${SUBJECT}/versions/:version`;
@@ -15,7 +19,9 @@ export const SUBJECT_ROUTES: readonly Route[] = [
     path: SUBJECT,
     read: async (call) => {
       const { request, submissions, signal } = call;
-      return await formatVersion(call, await submissions.lookup(request.submission, request.visibility, signal));
+      const { submission, visibility } = request;
+      const lookup = (subject: string) => submissions.lookup({ ...submission, subject }, visibility, signal);
+      return await formatVersion(call, await inAnyContext(call, lookup));
     },
   },
   {
@@ -24,12 +30,7 @@ export const SUBJECT_ROUTES: readonly Route[] = [
     right: 'AlterConfigs',
     plan: ({ request, state }) => planSubjectDeletion(state, request.subject, request.flag('permanent')),
   },
-  {
-    method: 'GET',
-    path: `${SUBJECT}/versions`,
-    read: ({ request, state }) =>
-      request.page(versionsOf(state, request.subject, request.visibility)).map(({ version }) => version),
-  },
+  { method: 'GET', path: `${SUBJECT}/versions`, read: versionNumbers },
   {
     method: 'POST',
     path: `${SUBJECT}/versions`,
@@ -40,7 +41,7 @@ export const SUBJECT_ROUTES: readonly Route[] = [
     },
   },
   { method: 'GET', path: `${SUBJECT}/metadata`, read: (call) => formatVersion(call, latestWithMetadata(call)) },
-  { method: 'GET', path: VERSION, read: (call) => formatVersion(call, requestedVersion(call)) },
+  { method: 'GET', path: VERSION, read: async (call) => formatVersion(call, await requestedVersion(call)) },
   {
     method: 'DELETE',
     path: VERSION,
@@ -53,16 +54,13 @@ export const SUBJECT_ROUTES: readonly Route[] = [
   {
     method: 'GET',
     path: `${VERSION}/schema`,
-    read: async (call) => new RawBody((await formatVersion(call, requestedVersion(call))).schema),
+    read: async (call) => new RawBody((await formatVersion(call, await requestedVersion(call))).schema),
   },
   { method: 'GET', path: `${VERSION}/referencedby`, read: referrers },
+  missingRoute('POST', `${VERSION}/tags`, NO_TAGS),
   { method: 'POST', path: `/compatibility${SUBJECT}/versions`, read: (call) => compatibility(call, undefined) },
   { method: 'POST', path: `/compatibility${VERSION}`, read: (call) => compatibility(call, call.request.version) },
 ];
-
-export function formatVersion({ request, submissions, signal }: Call, version: Version): Promise<Version> {
-  return submissions.formatted(version, request.query('format'), signal);
-}
 
 function subjects({ request, state }: Call): string[] {
   const { visibility } = request;
@@ -72,8 +70,32 @@ function subjects({ request, state }: Call): string[] {
   return request.page(state.subjects().filter((subject) => hasPrefix(subject, prefix) && isListed(subject)));
 }
 
-function requestedVersion({ request, state }: Call): Version {
-  return versionOf(state, request.subject, request.version, request.visibility);
+function versionNumbers({ request, state }: Call): number[] {
+  const { subject, visibility } = request;
+  const isSigned = request.flag('deletedAsNegative');
+  const versions = request.page(versionsOf(state, subject, isSigned ? 'all' : visibility));
+  return versions.map(({ version, deleted }) => (isSigned && deleted ? -version : version));
+}
+
+function requestedVersion(call: Call, visibility: Visibility = call.request.visibility): Promise<Version> {
+  return inAnyContext(call, (subject) => versionOf(call.state, subject, call.request.version, visibility));
+}
+
+/** Finds a version in the subject of the request. If that names no context and lacks it, the other contexts are searched. */
+async function inAnyContext(
+  { request, state }: Call,
+  find: (subject: string) => Version | Promise<Version>,
+): Promise<Version> {
+  const searches = flagOf(request.query('searchContexts') || true, 'searchContexts');
+  const attempt = (subject: string) =>
+    orRejection(['subjectNotFound', 'versionNotFound', 'schemaNotFound', 'invalidSchema'], () => find(subject));
+  const own = await attempt(request.subject);
+  if (!(own instanceof Rejection)) return own;
+  for (const subject of searches ? state.namesakesOf(request.subject) : []) {
+    const other = await attempt(subject);
+    if (!(other instanceof Rejection)) return other;
+  }
+  throw own;
 }
 
 function latestWithMetadata({ request, state }: Call): Version {
@@ -86,13 +108,18 @@ function latestWithMetadata({ request, state }: Call): Version {
   throw new Rejection('schemaNotFound', message);
 }
 
-function referrers({ request, state }: Call): number[] {
-  const found = state.referrersOf(versionOf(state, request.subject, request.version, 'all'));
-  const ids = new Set(found.filter((each) => isVisible(each, request.visibility)).map(({ id }) => id));
+async function referrers(call: Call): Promise<number[]> {
+  const { request, state } = call;
+  const { visibility } = request;
+  const found = state.referrersOf(await requestedVersion(call, 'all'));
+  const ids = new Set(found.filter((each) => isVisible(each, visibility)).map(({ id }) => id));
   return request.page([...ids].sort((left, right) => left - right));
 }
 
 async function compatibility({ request, submissions, signal }: Call, name: VersionName | undefined): Promise<object> {
-  const messages = await submissions.incompatibilities(request.submission, name, signal);
-  return { is_compatible: messages.length === 0, ...(request.flag('verbose') && { messages }) };
+  const check = () => submissions.incompatibilities(request.submission, name, signal);
+  if (!request.flag('verbose')) return { is_compatible: (await check()).length === 0 };
+  const found = await orRejection(['invalidSchema'], check);
+  const messages = found instanceof Rejection ? [found.message] : found;
+  return { is_compatible: messages.length === 0, messages };
 }

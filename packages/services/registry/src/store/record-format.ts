@@ -7,19 +7,23 @@
  *   {"keytype":"DELETE_SUBJECT","subject":S,"magic":0}          {"subject","version"}
  *   {"keytype":"CLEAR_SUBJECT","subject":S,"magic":0}           {"subject"}
  *   {"keytype":"CONTEXT","tenant":"default","context":C,"magic":0}
+ *   {"keytype":"ASSOC","resourceName":T,...}                    {"subject","resourceName","associationType",...}
+ *   {"keytype":"NOOP","subject":"__takeover","magic":0}         {}
  *   {"keytype":"NOOP","subject":":C:__highest_id","magic":0}    {"highestId"}
  *
- * The last one is Moldau's own. It is a NOOP, which other registries skip.
+ * The last two are Moldau's own. They are NOOPs, which other registries skip. Only Moldau gives a version its `ts`.
  */
 import { unreachable } from '@moldau/base';
 import { contextOf, guidText, qualified, SCHEMA_TYPES, split } from '@moldau/registry-client';
 import {
+  type Content,
   configOf,
   contentOf,
   type Fields,
   fieldsOf,
   flagOf,
   integerOf,
+  metadataOf,
   modeOf,
   optional,
   textOf,
@@ -28,6 +32,9 @@ import { guidOf } from '../core/guid.ts';
 import type { Change, Version } from '../core/registry-state.ts';
 
 const HIGHEST_ID = '__highest_id';
+const TAKEOVER = '__takeover';
+/** This property says that the sensitive ones are encrypted with `metadata.encoder.secret`. */
+const ENCRYPTED = '__enc__';
 const TENANT = 'default';
 
 export interface StoredRecord {
@@ -45,6 +52,7 @@ export function keyOf(change: Change): string {
     JSON.stringify({ keytype, subject: subject || undefined, magic: 0 });
   switch (change.kind) {
     case 'version':
+    case 'plugin-version':
       return JSON.stringify({ keytype: 'SCHEMA', subject: change.subject, version: change.version, magic: 1 });
     case 'config':
       return key('CONFIG', change.scope);
@@ -56,6 +64,10 @@ export function keyOf(change: Change): string {
       return key('CLEAR_SUBJECT', change.scope);
     case 'context':
       return JSON.stringify({ keytype: 'CONTEXT', tenant: TENANT, context: change.context, magic: 0 });
+    case 'association':
+      return change.key;
+    case 'takeover':
+      return key('NOOP', TAKEOVER);
     case 'highest-id':
       return key('NOOP', qualified(HIGHEST_ID, change.context));
     default:
@@ -71,9 +83,8 @@ export function decodeChange(record: StoredRecord, timestamp: number): Change | 
   switch (textOf(key['keytype'], 'keytype')) {
     case 'SCHEMA': {
       const version = integerOf(key['version'], 'version');
-      // A format of a plugin cannot be served, but its id is in use.
       if (fields && !SCHEMA_TYPES.some((type) => type === (fields['schemaType'] ?? 'AVRO')))
-        return { kind: 'highest-id', context: contextOf(subject), value: integerOf(fields['id'], 'id') };
+        return { kind: 'plugin-version', subject, version, value: integerOf(fields['id'], 'id') };
       return {
         kind: 'version',
         subject,
@@ -91,7 +102,10 @@ export function decodeChange(record: StoredRecord, timestamp: number): Change | 
       return { kind: 'clear-deleted', scope: subject, value: fields && true };
     case 'CONTEXT':
       return { kind: 'context', context: textOf(key['context'], 'context'), value: fields && true };
+    case 'ASSOC':
+      return { kind: 'association', key: record.key, value: fields };
     case 'NOOP':
+      if (subject === TAKEOVER) return { kind: 'takeover', value: fields && true };
       if (split(subject).name !== HIGHEST_ID) return undefined;
       return { kind: 'highest-id', context: contextOf(subject), value: fields && integerOf(fields['highestId'], 'id') };
     default:
@@ -106,9 +120,20 @@ function versionOf(fields: Fields, timestamp: number): Omit<Version, 'subject' |
     id: integerOf(fields['id'], 'id'),
     guid: md5.length === 16 ? guidText(md5) : guidOf(content),
     ...content,
+    ...withoutCiphertext(content),
+    isForeign: typeof fields['ts'] !== 'number',
     ts: typeof fields['ts'] === 'number' ? fields['ts'] : timestamp,
     deleted: optional(fields, 'deleted', flagOf) ?? false,
   };
+}
+
+function withoutCiphertext({ metadata }: Content): Pick<Version, 'metadata' | 'encrypted'> {
+  const { [ENCRYPTED]: mark, ...properties } = metadata?.properties ?? {};
+  if (mark === undefined) return { metadata };
+  const sensitive = new Set(metadata?.sensitive);
+  const part = (isSensitive: boolean): Fields =>
+    Object.fromEntries(Object.entries(properties).filter(([name]) => sensitive.has(name) === isSensitive));
+  return { metadata: metadataOf({ ...metadata, properties: part(false) }, 'metadata'), encrypted: part(true) };
 }
 
 function storedValue(change: Change): object | undefined {
@@ -125,6 +150,12 @@ function storedValue(change: Change): object | undefined {
       return { subject: change.scope || undefined };
     case 'context':
       return { tenant: TENANT, context: change.context };
+    case 'association':
+      return change.value;
+    case 'plugin-version':
+      return { id: change.value };
+    case 'takeover':
+      return {};
     case 'highest-id':
       return { highestId: change.value };
     default:
@@ -132,7 +163,9 @@ function storedValue(change: Change): object | undefined {
   }
 }
 
-function storedVersion({ subject, version, id, guid, schemaType, references, ...others }: Version): object {
+function storedVersion(value: Version): object {
+  const { subject, version, id, guid, schemaType, references, schema, metadata, encrypted, ruleSet, ts, deleted } =
+    value;
   return {
     subject,
     version,
@@ -140,6 +173,12 @@ function storedVersion({ subject, version, id, guid, schemaType, references, ...
     md5: Buffer.from(guid.replaceAll('-', ''), 'hex').toString('base64'),
     schemaType: schemaType === 'AVRO' ? undefined : schemaType,
     references: references.length === 0 ? undefined : references,
-    ...others,
+    schema,
+    metadata: encrypted
+      ? { ...metadata, properties: { ...metadata?.properties, ...encrypted, [ENCRYPTED]: 'true' } }
+      : metadata,
+    ruleSet,
+    ts,
+    deleted,
   };
 }

@@ -10,7 +10,7 @@ import {
 } from '@moldau/base';
 import { type Client, type Isolation, type Message, MoldauError } from '@moldau/client';
 import { TopicStore } from '@moldau/client/parts';
-import { type Change, RegistryState } from '../core/registry-state.ts';
+import { type Change, type ConfigRules, RegistryState } from '../core/registry-state.ts';
 import { Rejection } from '../core/rejection.ts';
 import { decodeChange, keyOf } from './record-format.ts';
 import { checkTopic } from './schemas-topic.ts';
@@ -20,7 +20,7 @@ const CALL_MS_MAX = 15_000;
 
 /** Applies the committed records of the topic to the state, from the moment that the topic exists. */
 export class TopicReader {
-  readonly state: RegistryState = new RegistryState();
+  readonly state: RegistryState;
   /** Called with the offset of each committed record. */
   onRecord: ((offset: bigint) => void) | undefined;
   readonly #client: Client;
@@ -33,7 +33,8 @@ export class TopicReader {
   #next: Promise<void> | undefined;
   #skippedCount = 0;
 
-  constructor(client: Client, topic: string, logger: Logger) {
+  constructor(client: Client, topic: string, logger: Logger, rules: ConfigRules) {
+    this.state = new RegistryState(rules);
     this.#client = client;
     this.#topic = topic;
     this.#logger = logger;
@@ -126,6 +127,15 @@ export class TopicReader {
       this.#logger.warn('registry.record_skipped', { offset: Number(offset), reason: error.message });
     }
     if (change === undefined) return;
+    if (change.kind === 'plugin-version') {
+      const { subject, version, value: id } = change;
+      this.#logger.warn('registry.schema_unreadable', {
+        subject,
+        version,
+        id,
+        reason: 'Its type is that of a plugin.',
+      });
+    }
     this.state.apply(change);
     const ownKey = keyOf(change);
     if (ownKey === record.key) return;

@@ -128,8 +128,10 @@ export class TopicWriter {
   }
 
   async #decide<T>({ decide }: Write<T>): Promise<Decided<T>> {
-    const { revision } = this.#reader.state;
-    return { ...(await decide()), revision };
+    const { revision, needsTakeoverRecord } = this.#reader.state;
+    const { changes, result } = await decide();
+    const first: Change[] = needsTakeoverRecord && changes.length > 0 ? [{ kind: 'takeover', value: true }] : [];
+    return { changes: [...first, ...changes], result, revision };
   }
 
   /** A removal covers all spellings of the key. Otherwise the thing would return when compaction drops the tombstone. */

@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { Act } from '../../context.ts';
 import { addHttpFlags } from '../../http/http-flags.ts';
 import { integer } from '../../input/option-values.ts';
@@ -8,6 +8,13 @@ export function addRegistry(program: Command, act: Act): void {
   addHttpFlags(program.command('registry').description("serve a schema registry with Confluent's REST API"), 8081)
     .option('--schemas-topic <name>', 'where the schemas are stored; default _schemas')
     .option('-r, --replication-factor <count>', 'of that topic; default: that of the cluster', integer(1))
+    .option('--default-compatibility <level>', 'the level where no config has one; default BACKWARD')
+    .addOption(
+      new Option(
+        '--config-inheritance <rule>',
+        'which configs apply to a subject; default: nearest after a takeover, else merged',
+      ).choices(['merged', 'nearest']),
+    )
     .action((options, command: Command) =>
       act(command, async (context) => (await import('./registry.ts')).runRegistry(context, options)),
     );

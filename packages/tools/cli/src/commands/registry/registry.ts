@@ -1,4 +1,6 @@
 import { startRegistry } from '@moldau/registry';
+import { COMPATIBILITY_LEVELS } from '@moldau/registry-client';
+import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { HttpFlags } from '../../http/http-flags.ts';
 import { runHttpServer } from '../../http/http-server.ts';
@@ -7,15 +9,22 @@ import { packageVersion } from '../../package-version.ts';
 interface Flags extends HttpFlags {
   readonly schemasTopic?: string;
   readonly replicationFactor?: number;
+  readonly defaultCompatibility?: string;
+  readonly configInheritance?: 'merged' | 'nearest';
 }
 
 /** Serves until SIGTERM or SIGINT, or until the registry cannot follow its topic. */
 export function runRegistry(context: Context, flags: Flags): Promise<number> {
-  const { schemasTopic: topic, replicationFactor } = flags;
+  const { schemasTopic: topic, replicationFactor, configInheritance } = flags;
+  const level = flags.defaultCompatibility?.toUpperCase().replaceAll('-', '_');
+  const defaultCompatibility = COMPATIBILITY_LEVELS.find((each) => each === level);
+  if (defaultCompatibility !== level)
+    throw usageError(`--default-compatibility must be one of ${COMPATIBILITY_LEVELS.join(', ')}`);
+  const settings = { topic, replicationFactor, defaultCompatibility, configInheritance };
   return runHttpServer(context, { name: 'registry', flags }, async (options) => {
     // As for other commands, a cluster that does not response is reported within --timeout.
     await context.client();
     await context.close();
-    return await startRegistry({ ...options, topic, replicationFactor, version: packageVersion() });
+    return await startRegistry({ ...options, ...settings, version: packageVersion() });
   });
 }
