@@ -133,7 +133,7 @@ describe('gateway produce', () => {
         "413 the body has more than 10000 records: send fewer, or JSON lines without Idempotency-Key",
         "413 the body has more than 8388608 bytes: send less in one request",
         "501 the value needs a schema: start this server with --registry URL",
-        "422 Subject 'T-value' not found. Check its name.",
+        "422 Subject "T-value" not found. Check its name.",
         "416 partition 0 of topic T can be read from the offsets 0 to 0, not 5: use one of them, earliest or latest",
         "400 the query is not valid: offset: must be a whole number from 0 to 9007199254740991",
         "404 topic T has partitions 0 to 0, not 3",
@@ -215,6 +215,78 @@ describe('gateway produce', () => {
     expect(lines[1].value).toMatchObject({ type: 'AVRO', subject: `${name}-value`, schema_version: 1 });
     expect(valuesOf(await api.get(read))).toEqual([{ name: '}"{' }, { a: 'x' }, { a: null }, null]);
     expect((await api.post(`/v3/clusters/another/topics/${name}/records`, {})).status).toBe(404);
+  });
+});
+
+describe('gateway beside the REST Proxy', () => {
+  const avro = (type: unknown) => ({
+    type: 'AVRO',
+    schema: JSON.stringify({ type: 'record', name: 'R', fields: [{ name: 'f', type }] }),
+  });
+  const decimal = { type: 'bytes', logicalType: 'decimal', precision: 9, scale: 2 };
+
+  /** Returns the report of one value, with its payload in hex. */
+  async function written(value: object, query = '', by = api) {
+    const { name, read } = await newTopic();
+    const { json } = await by.post(`/v3/clusters/-/topics/${name}/records${query}`, { value });
+    const [hex] = valuesOf(await api.get(`${read}?value_format=hex`));
+    return { warnings: [], ...json, payload: String(hex).slice(10) };
+  }
+
+  test.for([
+    ['abcd', 'bytes', '0861626364', '0669b71d'],
+    ['09', decimal, '043039', '040384'],
+  ])('%s has the bytes of the named encoding, and a warning without one', async ([f, type, confluent, readable]) => {
+    const value = { ...avro(type), data: { f } };
+    expect(await written(value)).toMatchObject({
+      payload: readable,
+      warnings: [expect.stringContaining('encoding=confluent')],
+    });
+    expect(await written(value, '?encoding=confluent')).toMatchObject({ payload: confluent, warnings: [] });
+    const proxy = await startApi({
+      client: { bootstrap: cluster.bootstrap },
+      registry: { url: registry.url },
+      v3Encoding: 'confluent',
+    });
+    onTestFinished(() => proxy.close());
+    expect(await written(value, '', proxy)).toMatchObject({ payload: confluent, warnings: [] });
+    expect(await written(value, '?encoding=readable', proxy)).toMatchObject({ payload: readable, warnings: [] });
+  });
+
+  test('a value that only the other encoding reads is rejected with its name, and a plain one has no warning', async () => {
+    expect(await written({ ...avro('bytes'), data: { f: 'ÿ!' } })).toMatchObject({
+      error_code: 422,
+      message: expect.stringContaining('encoding=confluent'),
+    });
+    expect(await written({ ...avro('string'), data: { f: 'a' } })).toMatchObject({ payload: '0261', warnings: [] });
+  });
+
+  test.for([
+    ['POST /topics/t', 'POST /topics/{topic}/records'],
+    ['POST /topics/t/partitions/0', 'partition_id'],
+    ['GET /topics', 'GET /v3/clusters/{cluster_id}/topics'],
+    ['GET /topics/t', '{topic_name}'],
+    ['GET /topics/t/partitions', '/partitions'],
+    ['GET /topics/t/partitions/0', '{partition_id}'],
+    ['GET /topics/t/partitions/0/offsets', '/offset'],
+    ['GET /brokers', '/brokers'],
+    ['POST /consumers/g', '/poll'],
+    ['DELETE /consumers/g/instances/i', 'DELETE /groups'],
+    ['GET /consumers/g/instances/i/records', '/poll'],
+    ['POST /consumers/g/instances/i/subscription', '/poll'],
+    ['POST /consumers/g/instances/i/offsets', '/ack'],
+    ['GET /consumers/g/instances/i/offsets', '/lags'],
+    ['POST /consumers/g/instances/i/positions', 'offsets:reset'],
+    ['POST /consumers/g/instances/i/positions/end', 'offsets:reset'],
+    ['POST /consumers/g/instances/i/assignments', '/records'],
+    ['GET /consumers/g/instances/i/assignments', '/assignments'],
+    ['POST /v3/clusters/-/topics/t/records:batch', '/records'],
+  ] as const)('%s answers with the route that replaces it', async ([line, part]) => {
+    const [method = '', path = ''] = line.split(' ');
+    const { error_code, message } = JSON.parse((await api.send(method, path)).text);
+    expect([error_code, message]).toEqual([404, expect.stringContaining(part)]);
+    const [, verb = '', route = ''] = /use ([A-Z]+) (\S+)/.exec(message) ?? [];
+    expect(api.document.paths).toHaveProperty([route, verb.toLowerCase()]);
   });
 });
 

@@ -18,6 +18,7 @@ import { Members } from './groups/members.ts';
 import { Idempotency } from './idempotency/idempotency.ts';
 import { produceRoutes } from './produce/produce-routes.ts';
 import { sampleRoute } from './produce/sample-route.ts';
+import type { Encoding } from './produce/shapes.ts';
 import { scanRoute } from './scan/scan-route.ts';
 import { Scans } from './scan/scans.ts';
 
@@ -45,6 +46,8 @@ export interface GatewayAppOptions {
   readonly ownClient?: Client | undefined;
   /** A consumer without a request leaves its group after this time. Default 60,000. */
   readonly consumerIdleMs?: number | undefined;
+  /** How the v3 route reads data with a schema, unless the request says. Default: `readable`, with warnings. */
+  readonly v3Encoding?: Encoding | undefined;
   /** Routes of the server beside this app, for the OpenAPI document. */
   readonly alsoServed?: readonly RouteDefinition[];
   /** The version of Moldau, for the OpenAPI document. */
@@ -73,7 +76,7 @@ export function gatewayApp(options: GatewayAppOptions): GatewayApp {
   const idempotency = new Idempotency(options.ownClient);
   const scans = new Scans();
   const routes: readonly Route[] = [
-    ...produceRoutes({ idempotency, uploads }),
+    ...produceRoutes({ idempotency, uploads, v3Encoding: options.v3Encoding }),
     ...consumeRoutes(readers),
     scanRoute(scans),
     sampleRoute(),

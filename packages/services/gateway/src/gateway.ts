@@ -10,12 +10,13 @@ import {
   serveHttp,
 } from '@moldau/http';
 import { Hono } from 'hono';
+import { replacedPaths } from './app/replaced-paths.ts';
 import { HEALTH, METRICS } from './app/service-definitions.ts';
 import { type GatewayAppOptions, gatewayApp } from './gateway-app.ts';
 
 export interface GatewayOptions
   extends ListenOptions,
-    Pick<GatewayAppOptions, 'registry' | 'masks' | 'consumerIdleMs' | 'version'> {
+    Pick<GatewayAppOptions, 'registry' | 'masks' | 'consumerIdleMs' | 'v3Encoding' | 'version'> {
   /** How to reach the cluster. Each caller brings its own login. One that is given here serves only idempotency keys. */
   readonly client: NodeClientOptions;
   /**
@@ -56,7 +57,8 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
           headers: { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' },
         });
       })
-      .route('/', routes.app);
+      .route('/', routes.app)
+      .route('/', replacedPaths());
     const server = await serveHttp({ ...options, listen, app, logger, hasLogins, realm: 'moldau gateway' });
     const close = async (): Promise<void> => {
       await server.close();

@@ -1,5 +1,5 @@
 import { z } from '@hono/zod-openapi';
-import { childTexts, InputError, JsonError } from '@moldau/base';
+import { childTexts, InputError, JsonError, RecentlyUsed } from '@moldau/base';
 import type { ProducerRecord } from '@moldau/client';
 import {
   HttpError,
@@ -22,12 +22,14 @@ import { type DraftFactory, deliveries, untilInterrupted } from './deliveries.ts
 import { concatenatedObjects, type RecordText, recordLines, textChunks } from './json-texts.ts';
 import { PlainRecords } from './plain-records.ts';
 import { SchemaEncoder } from './schema-encoder.ts';
-import { DeliveryReport, NewRecord, Outcomes, ProduceQuery, TypedRecord } from './shapes.ts';
+import { DeliveryReport, Encoding, NewRecord, Outcomes, ProduceQuery, TypedRecord } from './shapes.ts';
 import { typedRecord } from './typed-records.ts';
 
 /** Records of a request whose response is made whole. */
 const RECORDS_MAX = 10_000;
 const STREAM_BYTES_MAX = 2 ** 40;
+/** The log has one warning about the encoding for each of so many topics. */
+const WARNED_TOPICS_MAX = 1_000;
 const LINES = 'application/x-ndjson';
 const KINDS: ReadonlyMap<string, 'json' | 'lines' | 'bytes'> = new Map([
   ['application/json', 'json'],
@@ -40,9 +42,11 @@ const KINDS: ReadonlyMap<string, 'json' | 'lines' | 'bytes'> = new Map([
 interface Parts {
   readonly idempotency: Idempotency;
   readonly uploads: Slots;
+  readonly v3Encoding: Encoding | undefined;
 }
 
 export function produceRoutes(parts: Parts): Route[] {
+  const warnedTopics = new RecentlyUsed<string, true>({ entriesMax: WARNED_TOPICS_MAX });
   const responses = { ...jsonContent(z.union([Written, Outcomes])), [LINES]: { schema: Outcome } };
   return [
     route(
@@ -86,6 +90,7 @@ export function produceRoutes(parts: Parts): Route[] {
         description: 'The body is one or more objects, one after the other. Each gets a report, in the same order.',
         changes: true,
         params: z.object({ cluster_id: z.string(), topic_name: z.string() }),
+        query: z.object({ encoding: Encoding.optional() }),
         bodies: jsonContent(TypedRecord),
         responses: {
           200: {
@@ -94,7 +99,13 @@ export function produceRoutes(parts: Parts): Route[] {
           },
         },
       },
-      (request) => produceTyped(request, request.params, parts),
+      (request) =>
+        produceTyped(
+          request,
+          request.params,
+          { ...parts, v3Encoding: request.query.encoding ?? parts.v3Encoding },
+          warnedTopics,
+        ),
     ),
   ];
 }
@@ -141,7 +152,8 @@ async function produce(scope: Scope, topic: string, query: ProduceQuery, parts: 
 async function produceTyped(
   scope: Scope,
   { cluster_id: wanted, topic_name }: { readonly cluster_id: string; readonly topic_name: string },
-  { uploads }: Parts,
+  { uploads, v3Encoding: encoding }: Parts,
+  warnedTopics: RecentlyUsed<string, true>,
 ): Promise<Response> {
   const { c, client, signal } = scope;
   if (KINDS.get(mediaType(c)) !== 'json' && KINDS.get(mediaType(c)) !== 'lines')
@@ -156,7 +168,12 @@ async function produceTyped(
     concatenatedObjects(textChunks(streamedBody(scope))),
     (text): DraftFactory<DeliveryReport> =>
       async () => {
-        const { record, sizes } = await typedRecord(text, encoder);
+        const { record, notes } = await typedRecord(text, { encoder, encoding });
+        // Programs that were written for the REST Proxy do not read the warnings of a report.
+        if (notes.warnings !== undefined && !warnedTopics.get(topic_name)) {
+          warnedTopics.set(topic_name, true);
+          c.env.logger.warn('gateway.ambiguous_encoding', { topic: topic_name, reason: notes.warnings.join('; ') });
+        }
         return {
           record,
           report: ({ partition, offset, timestamp }) => ({
@@ -166,7 +183,7 @@ async function produceTyped(
             partition_id: partition,
             offset: Number(offset),
             timestamp: new Date(timestamp).toISOString(),
-            ...sizes,
+            ...notes,
           }),
         };
       },

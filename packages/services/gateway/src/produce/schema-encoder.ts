@@ -4,6 +4,7 @@ import { MisfitError, parseSchema, type Schema, type SchemaCache, SchemaError, t
 import { rejectionOf } from '../app/rejection.ts';
 import type { Scope } from '../app/route.ts';
 import { badRecord } from './bad-record.ts';
+import type { Encoding } from './shapes.ts';
 
 /** Which schema a key or a value has. Without an id, a version and a text it is the latest of its subject. */
 export interface SchemaChoice {
@@ -95,7 +96,7 @@ export class SchemaEncoder {
     }
     if (text === undefined) return await registry.version(this.#subject(choice), version ?? 'latest', { signal });
     if (type === undefined) throw badRecord('a schema needs its type: AVRO, JSONSCHEMA or PROTOBUF');
-    const subject = this.#subject(choice, parseSchema({ type, text }));
+    const subject = this.#subject(choice, parseSchema({ type, text, isRegistered: true }));
     const definition = { schema: text, schemaType: type };
     if (mayRegister) await registry.schemaId(subject, definition, { signal });
     return await registry.lookup(subject, definition, { signal });
@@ -111,13 +112,50 @@ export class SchemaEncoder {
 }
 
 /** Returns the value in Confluent's frame. @throws HttpError */
-export function encodeBy({ schema, id, messageIndexes }: ChosenSchema, value: unknown, part: string): Uint8Array {
+export function encodeBy(
+  chosen: ChosenSchema,
+  value: unknown,
+  part: string,
+  encoding: Encoding = 'readable',
+): Uint8Array {
+  const bytes = framed(chosen, value, encoding);
+  if (bytes instanceof MisfitError) throw misfit(chosen, part, bytes);
+  return bytes;
+}
+
+/** Like {@link encodeBy}, for a caller who has named no encoding and may mean Confluent's. @throws HttpError */
+export function encodeWarily(
+  chosen: ChosenSchema,
+  value: unknown,
+  part: string,
+): { readonly bytes: Uint8Array; readonly warning?: string } {
+  // JSON has the same bytes in both.
+  if (chosen.schema.type === 'JSON') return { bytes: encodeBy(chosen, value, part) };
+  const [bytes, theirs] = [framed(chosen, value, 'readable'), framed(chosen, value, 'confluent')];
+  if (bytes instanceof MisfitError)
+    throw misfit(chosen, part, bytes, theirs instanceof MisfitError ? '' : ' without ?encoding=confluent');
+  if (theirs instanceof MisfitError || Buffer.compare(bytes, theirs) === 0) return { bytes };
+  const advice = 'add ?encoding=confluent or ?encoding=readable, or start the gateway with --v3-encoding';
+  return { bytes, warning: `Confluent's REST Proxy would write other bytes for this ${part}: ${advice}` };
+}
+
+function framed(
+  { schema, id, messageIndexes }: ChosenSchema,
+  value: unknown,
+  encoding: Encoding,
+): Uint8Array | MisfitError {
   try {
-    return frame(id, schema.encode(value, messageIndexes), messageIndexes);
+    const payload =
+      encoding === 'confluent' ? schema.encodeStandard(value, messageIndexes) : schema.encode(value, messageIndexes);
+    return frame(id, payload, messageIndexes);
   } catch (error) {
-    if (!(error instanceof MisfitError)) throw error;
-    throw badRecord(`the ${part} does not fit schema ${id}: ${error.message}`, error);
+    if (error instanceof MisfitError) return error;
+    throw error;
   }
+}
+
+function misfit({ id }: ChosenSchema, part: string, error: MisfitError, condition = ''): HttpError {
+  return badRecord(`the ${part} does not fit schema ${id}${condition}: ${error.message}`, error);
 }
 
 function indexesOf({ type, messages }: Schema, wanted: string | undefined): readonly number[] | undefined {

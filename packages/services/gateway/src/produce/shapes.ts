@@ -55,6 +55,13 @@ export const NewRecord = z
 
 export const Outcomes = z.object({ records: z.array(Outcome) }).openapi('Outcomes');
 
+export const Encoding = z.enum(['readable', 'confluent']).openapi('Encoding', {
+  description:
+    'How data with a schema is read. `readable` is the form that reads return, with bytes in base64. `confluent` is ' +
+    "that of the REST Proxy, in which a character of Avro's bytes and decimals is one byte.",
+});
+export type Encoding = z.infer<typeof Encoding>;
+
 /** A key or a value in Confluent's REST API v3. `HEX` and `message` are additions. */
 export const TypedData = z
   .object({
@@ -101,6 +108,7 @@ export const DeliveryReport = z
     timestamp: z.string().openapi({ format: 'date-time' }),
     key: TypedSize.optional(),
     value: TypedSize.optional(),
+    warnings: z.array(z.string()).optional(),
   })
   .openapi('ProduceResponse');
 export type DeliveryReport = z.infer<typeof DeliveryReport>;

@@ -4,12 +4,19 @@ import type { ProducerRecord } from '@moldau/client';
 import { parseJson } from '@moldau/http';
 import { parseRequestPart } from '../app/route.ts';
 import { badRecord } from './bad-record.ts';
-import { encodeBy, type SchemaEncoder } from './schema-encoder.ts';
-import { type DeliveryReport, type TypedData, TypedRecord } from './shapes.ts';
+import { encodeBy, encodeWarily, type SchemaEncoder } from './schema-encoder.ts';
+import { type DeliveryReport, type Encoding, type TypedData, TypedRecord } from './shapes.ts';
 
 interface EncodedPart {
   readonly bytes: Uint8Array | null;
   readonly report: DeliveryReport['key'];
+  readonly warning?: string | undefined;
+}
+
+interface Reading {
+  readonly encoder: SchemaEncoder;
+  /** Undefined if neither the request nor the gateway names one. */
+  readonly encoding: Encoding | undefined;
 }
 
 const STRING_FORMATS = { STRING: 'text', HEX: 'hex', BINARY: 'base64' } as const;
@@ -18,28 +25,32 @@ const SCHEMA_TYPES = { AVRO: 'AVRO', JSONSCHEMA: 'JSON', PROTOBUF: 'PROTOBUF' } 
 /** Returns the record with what its delivery report says of its parts. @throws HttpError */
 export async function typedRecord(
   text: string,
-  encoder: SchemaEncoder,
-): Promise<{ readonly record: ProducerRecord; readonly sizes: Pick<DeliveryReport, 'key' | 'value'> }> {
+  reading: Reading,
+): Promise<{ readonly record: ProducerRecord; readonly notes: Pick<DeliveryReport, 'key' | 'value' | 'warnings'> }> {
   const given = parseRequestPart(TypedRecord, parseJson(text), 'the record');
   const texts = memberTexts(text);
   const part = (name: 'key' | 'value'): Promise<EncodedPart> =>
-    encodePart(name, given[name], { encoder, dataText: () => memberTexts(texts.get(name) ?? '{}').get('data') ?? '' });
+    encodePart(name, given[name], {
+      ...reading,
+      dataText: () => memberTexts(texts.get(name) ?? '{}').get('data') ?? '',
+    });
   const [key, value] = [await part('key'), await part('value')];
   const headers = (given.headers ?? []).map(({ name, value: data }, index) => ({
     name,
     value: data === null || data === undefined ? null : bytesOfString(data, 'base64', `header ${index + 1}`),
   }));
   const timestamp = typeof given.timestamp === 'string' ? timeOf(given.timestamp) : undefined;
+  const warnings = [key, value].flatMap(({ warning }) => warning ?? []);
   return {
     record: { key: key.bytes, value: value.bytes, headers, partition: given.partition_id ?? undefined, timestamp },
-    sizes: { key: key.report, value: value.report },
+    notes: { key: key.report, value: value.report, ...(warnings.length > 0 && { warnings }) },
   };
 }
 
 async function encodePart(
   part: 'key' | 'value',
   given: TypedData | null | undefined,
-  { encoder, dataText }: { readonly encoder: SchemaEncoder; readonly dataText: () => string },
+  { encoder, encoding, dataText }: Reading & { readonly dataText: () => string },
 ): Promise<EncodedPart> {
   if (given?.data === null || given?.data === undefined) return { bytes: null, report: undefined };
   const { type, data } = given;
@@ -58,10 +69,12 @@ async function encodePart(
     return { bytes, report: { type, size: bytes.length } };
   }
   const chosen = await encoder.choose({ part, ...choice, type: type ? SCHEMA_TYPES[type] : undefined });
-  const bytes = encodeBy(chosen, data, part);
+  const { bytes, warning } = encoding
+    ? { bytes: encodeBy(chosen, data, part, encoding) }
+    : encodeWarily(chosen, data, part);
   const { schema, subject, id: schema_id, version: schema_version } = chosen;
   const found = schema.type === 'JSON' ? 'JSONSCHEMA' : schema.type;
-  return { bytes, report: { type: found, size: bytes.length, subject, schema_id, schema_version } };
+  return { bytes, warning, report: { type: found, size: bytes.length, subject, schema_id, schema_version } };
 }
 
 function timeOf(text: string): number {

@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import type { Act } from '../../context.ts';
 import { addHttpFlags } from '../../http/http-flags.ts';
 
@@ -9,6 +9,12 @@ export function addGateway(program: Command, act: Act): void {
     .option('--registry <url>', 'schema registry, for records with a schema; it gets the login of each caller')
     .option('--registry-ca <file>', 'authorities of its certificate; default: the public ones')
     .option('--consumer-idle <duration>', 'time without a request after which a consumer leaves its group; default 60s')
+    .addOption(
+      new Option(
+        '--v3-encoding <name>',
+        "how the v3 route reads data with a schema; confluent is the REST Proxy's way",
+      ).choices(['readable', 'confluent']),
+    )
     .action((options, command: Command) =>
       act(command, async (context) => (await import('./gateway.ts')).runGateway(context, options)),
     );

@@ -13,6 +13,7 @@ interface Flags extends HttpFlags {
   readonly registry?: string;
   readonly registryCa?: string;
   readonly consumerIdle?: string;
+  readonly v3Encoding?: 'readable' | 'confluent';
 }
 
 const IDLE_MS_MIN = 1_000;
@@ -20,7 +21,7 @@ const IDLE_MS_MAX = 86_400_000;
 
 /** Runs the gateway until SIGTERM or SIGINT. */
 export async function runGateway(context: Context, flags: Flags): Promise<number> {
-  const { registry: url, registryCa, consumerIdle } = flags;
+  const { registry: url, registryCa, consumerIdle, v3Encoding } = flags;
   if (url === undefined && registryCa !== undefined) throw usageError('--registry-ca needs --registry');
   const consumerIdleMs = consumerIdle === undefined ? undefined : durationMs(consumerIdle);
   if (consumerIdleMs !== undefined && (consumerIdleMs < IDLE_MS_MIN || consumerIdleMs > IDLE_MS_MAX))
@@ -28,8 +29,10 @@ export async function runGateway(context: Context, flags: Flags): Promise<number
   const ca = registryCa === undefined ? undefined : await readSmallFile(path.resolve(context.io.directory, registryCa));
   const registry = url === undefined ? undefined : { url, tls: ca && { ca } };
   return await runHttpServer(context, { name: 'gateway', flags }, (options) =>
-    startGateway({ ...options, registry, consumerIdleMs, version: packageVersion() }).catch((error: unknown) => {
-      throw error instanceof RegistryError ? usageError(error.message) : error;
-    }),
+    startGateway({ ...options, registry, consumerIdleMs, v3Encoding, version: packageVersion() }).catch(
+      (error: unknown) => {
+        throw error instanceof RegistryError ? usageError(error.message) : error;
+      },
+    ),
   );
 }
