@@ -1,6 +1,8 @@
 import { cpSync } from 'node:fs';
 import path from 'node:path';
 import { createClient } from '@moldau/client';
+import { startRegistry } from '@moldau/registry';
+import { frame, RegistryClient } from '@moldau/registry-client';
 import { afterAll, expect, test } from 'vitest';
 import { moldau } from './support/command.ts';
 import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
@@ -101,4 +103,26 @@ test('stored node: a directory of level 12 opens with its delayed run and its to
   await worker.close();
   expect(offsets).toEqual([4n]);
   expect(await client.admin().describeQueues('all')).toMatchObject([{ counts: { waiting: 0, delayed: 2, failed: 1 } }]);
+});
+
+// The sample is such a directory after `topic create` with the validation of values and of formats.
+test('stored node: a directory of level 13 opens, and its topic checks formats as long as it asks for that', async () => {
+  const directory = path.join(nodes.root, 'formats');
+  cpSync(path.join(import.meta.dirname, 'samples/level-13'), directory, { recursive: true });
+  const port = await freePort(2);
+  const listen = `127.0.0.1:${port + 1}`;
+  const settings = { ...combined(port, directory), 'confluent.schema.registry.url': `http://${listen}` };
+  const bootstrap = [(await nodes.untilReady('formats', nodes.start('formats', settings))).grpc];
+  await using client = createClient({ bootstrap });
+  await using registry = await startRegistry({ client: { bootstrap }, listen });
+  const schema = { schemaType: 'JSON', schema: '{"type":"string","format":"date"}' } as const;
+  const id = await new RegistryClient({ url: registry.url }).register('days-value', schema);
+  const producer = client.producer();
+  const send = (day: string) => producer.send('days', { value: frame(id, Buffer.from(`"${day}"`)) });
+  await send('2026-02-28');
+  await expect(send('soon')).rejects.toThrow('format');
+  await client
+    .admin()
+    .alterConfigs([{ type: 'topic', name: 'days', setting: 'schema.validation.formats.enable', value: 'false' }]);
+  await expect.poll(() => send('soon')).toMatchObject({ offset: 1n });
 });

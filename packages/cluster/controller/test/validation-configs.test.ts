@@ -52,3 +52,9 @@ test('validation configs: the validation of batches can be turned off from level
   expect(topicConfig(apply(atLevel(9), create(atLevel(9), {}).records), 't').validatesBatches).toBe(true);
   expect(topicConfig(apply(atLevel(10), create(atLevel(10), off).records), 't').validatesBatches).toBe(false);
 });
+
+test('validation configs: formats can be checked from level 13 on', () => {
+  const on = { [VALUES]: 'true', 'schema.validation.formats.enable': 'true' };
+  expect(create(atLevel(12), on).respond(0).topics[0]?.outcome?.message).toContain('needs level 13');
+  expect(topicConfig(apply(atLevel(13), create(atLevel(13), on).records), 't').schemaRules?.checksFormats).toBe(true);
+});

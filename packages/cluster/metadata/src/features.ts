@@ -45,20 +45,24 @@ const SCALE_LEVEL = 11;
 /** Level at which the state of a share group stores many delayed records as one batch, and has totals. */
 const QUEUES_LEVEL = 12;
 
+/** Level at which every leader checks the `format` of JSON Schema for a topic that asks for it. */
+const FORMATS_LEVEL = 13;
+
 /**
  * Levels that this version reads and writes. Level 1: the records of the first release. Level 2: {@link allowsDirectWrites}. Level 3:
  * {@link confirmsLeadership}. Level 4: {@link namesListeners}. Level 5: {@link allowsCompaction}. Level 6: {@link
  * allowsTransactions}, {@link allowsServerAssignment}, {@link allowsShareGroups}. Level 7: {@link allowsSecurityRecords}.
  * Level 8: {@link allowsDeploymentFeatures}. Level 9: {@link allowsSchemaValidation}. Level 10: {@link allowsTuningConfigs}.
  * Level 11: {@link allowsPooledFiles}, {@link allowsManyPartitions}. Level 12: {@link allowsFoldedDelays}.
+ * Level 13: {@link allowsFormatValidation}.
  * A level is added with each new record, field or frame that an older version would not understand.
  */
 export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
-  { name: METADATA_VERSION, minLevel: 1, maxLevel: QUEUES_LEVEL },
+  { name: METADATA_VERSION, minLevel: 1, maxLevel: FORMATS_LEVEL },
 ];
 
 /** The level with which a new cluster starts. */
-export const METADATA_VERSION_DEFAULT: number = QUEUES_LEVEL;
+export const METADATA_VERSION_DEFAULT: number = FORMATS_LEVEL;
 
 /**
  * Whether the levels in force allow direct writes: every registered broker can then read such a directory after a
@@ -131,6 +135,11 @@ export function allowsManyPartitions(features: ReadonlyMap<string, number>): boo
 /** Whether the levels in force allow delayed batches and totals in the states of share groups: every broker reads them. */
 export function allowsFoldedDelays(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= QUEUES_LEVEL;
+}
+
+/** Whether the levels in force allow the config with which a topic checks the `format` of JSON Schema. */
+export function allowsFormatValidation(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= FORMATS_LEVEL;
 }
 
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {

@@ -12,7 +12,7 @@ export { MIRROR_CONFIGS, type MirrorState, mirrorStateOf } from './configs/mirro
 export { NODE_CONFIGS } from './configs/node-configs.ts';
 export { isThrottled, type ThrottledReplicas, throttledReplicas } from './configs/throttled-replicas.ts';
 export { TOPIC_CONFIGS } from './configs/topic-configs.ts';
-export { BATCH_VALIDATION, SCHEMA_CONFIGS, schemaRulesOf } from './configs/validation-configs.ts';
+export { BATCH_VALIDATION, FORMAT_VALIDATION, SCHEMA_CONFIGS, schemaRulesOf } from './configs/validation-configs.ts';
 export { CLUSTER_DEFAULT_NAMES, GREATER_UNITS, SETTING_DEFINITIONS } from './node/definitions.ts';
 export { literalDoubt } from './node/literal-values.ts';
 export { splitPrincipals } from './node/principal-list.ts';

@@ -1,6 +1,18 @@
 /** Checks of topic configs that depend on the state of the cluster. `settings` checks the values themselves. */
-import { BATCH_VALIDATION, MIRROR_CONFIGS, type MirrorState, mirrorStateOf, SCHEMA_CONFIGS } from '@moldau/settings';
-import { allowsDeploymentFeatures, allowsSchemaValidation, allowsTuningConfigs } from '../features.ts';
+import {
+  BATCH_VALIDATION,
+  FORMAT_VALIDATION,
+  MIRROR_CONFIGS,
+  type MirrorState,
+  mirrorStateOf,
+  SCHEMA_CONFIGS,
+} from '@moldau/settings';
+import {
+  allowsDeploymentFeatures,
+  allowsFormatValidation,
+  allowsSchemaValidation,
+  allowsTuningConfigs,
+} from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { isInternalTopic } from '../topic-name.ts';
 
@@ -29,6 +41,7 @@ export function validationConfigProblem(
   if (value === undefined) return undefined;
   const needs = (level: number): string => `${name} needs level ${level} of metadata.version. Raise it first.`;
   if (name === BATCH_VALIDATION) return allowsTuningConfigs(features) ? undefined : needs(10);
+  if (name === FORMAT_VALIDATION) return allowsFormatValidation(features) ? undefined : needs(13);
   const isOfSchemas = SCHEMA_CONFIGS.some((definition) => definition.name === name);
   return isOfSchemas && !allowsSchemaValidation(features) ? needs(9) : undefined;
 }

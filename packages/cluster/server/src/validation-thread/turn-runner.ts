@@ -78,7 +78,7 @@ export class TurnRunner {
       const message = `has the schema id ${id}, which is not registered under the subject ${subject}`;
       return { message, unlisted: { id, subject } };
     }
-    const misfit = schema.validate(payload, messageIndexes);
+    const misfit = schema.validate(payload, messageIndexes, turn.rules);
     return misfit && { message: `does not fit schema ${id}: ${misfit.path}: ${misfit.reason}` };
   }
 

@@ -5,6 +5,8 @@ export type SubjectStrategy = 'topic' | 'record' | 'topic-record';
 export interface SchemaRules {
   readonly key: SubjectStrategy | undefined;
   readonly value: SubjectStrategy | undefined;
+  /** Whether strings must have the `format` of their JSON Schema. Default false. */
+  readonly checksFormats?: boolean;
 }
 
 /** Keys and values of consecutive records of one batch. */

@@ -9,7 +9,7 @@ const STRATEGIES: ReadonlyMap<string, SubjectStrategy> = new Map([
   [`${CLASSES}.TopicRecordNameStrategy`, 'topic-record'],
 ]);
 
-function ofPart(part: keyof SchemaRules): ConfigDefinition[] {
+function ofPart(part: 'key' | 'value'): ConfigDefinition[] {
   const validation = `confluent.${part}.schema.validation`;
   const strategy = `confluent.${part}.subject.name.strategy`;
   return [
@@ -41,6 +41,7 @@ function ofPart(part: keyof SchemaRules): ConfigDefinition[] {
 export const SCHEMA_CONFIGS: readonly ConfigDefinition[] = [...ofPart('value'), ...ofPart('key')];
 
 export const BATCH_VALIDATION = 'batch.validation.enable';
+export const FORMAT_VALIDATION = 'schema.validation.formats.enable';
 
 /** Validation of the records of a topic. */
 export const VALIDATION_CONFIGS: readonly ConfigDefinition[] = [
@@ -54,6 +55,15 @@ export const VALIDATION_CONFIGS: readonly ConfigDefinition[] = [
     doc: 'Whether the leader decompresses each produced batch and checks its records. false saves that time, but one faulty producer can then stop all consumers of a partition. The records are still checked if another config needs them: compaction, message.timestamp.before.max.ms, compression.type or a schema validation. Needs level 10 of metadata.version.',
   },
   ...SCHEMA_CONFIGS,
+  {
+    name: FORMAT_VALIDATION,
+    defaultName: FORMAT_VALIDATION,
+    type: { kind: 'boolean' },
+    defaultValue: 'false',
+    scopes: ['topic'],
+    isListedOnlyIfSet: true,
+    doc: "Whether confluent.value.schema.validation and confluent.key.schema.validation also check the keyword format of JSON Schema, as Confluent's serializers do. Needs level 13 of metadata.version.",
+  },
 ];
 
 const TEXT = { kind: 'text' } as const;
@@ -92,10 +102,11 @@ export const REGISTRY_CONFIGS: readonly ConfigDefinition[] = [
 
 /** Returns what a topic validates; undefined if it validates nothing. */
 export function schemaRulesOf(valueInForce: (name: string) => string): SchemaRules | undefined {
-  const strategyOf = (part: keyof SchemaRules): SubjectStrategy | undefined =>
+  const strategyOf = (part: 'key' | 'value'): SubjectStrategy | undefined =>
     valueInForce(`confluent.${part}.schema.validation`) === 'true'
       ? STRATEGIES.get(valueInForce(`confluent.${part}.subject.name.strategy`))
       : undefined;
   const rules = { key: strategyOf('key'), value: strategyOf('value') };
-  return rules.key === undefined && rules.value === undefined ? undefined : rules;
+  if (rules.key === undefined && rules.value === undefined) return undefined;
+  return valueInForce(FORMAT_VALIDATION) === 'true' ? { ...rules, checksFormats: true } : rules;
 }
