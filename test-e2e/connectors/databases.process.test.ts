@@ -4,19 +4,37 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { connectTo, DatabaseServer, installMariadb, installPostgres, runOn } from '../support/databases.ts';
+import {
+  connectTo,
+  DatabaseServer,
+  installMariadb,
+  installPgBouncer,
+  installPostgres,
+  installPostgres18,
+  runOn,
+} from '../support/databases.ts';
 import type { Installed } from '../support/installed.ts';
+import { IS_NIGHTLY } from '../support/tier.ts';
 import { runFaults } from './cdc-faults.ts';
 import { postgresCdcCases } from './postgres-cdc-cases.ts';
-import { type SqlFixture, sqlCases } from './sql-cases.ts';
+import { randomCopyCases } from './random-copy.ts';
+import { type Product, type SqlFixture, sqlCases } from './sql-cases.ts';
+import { sqlServerCases } from './sql-server-cases.ts';
+import { sqlSinkCases } from './sql-sink-cases.ts';
+import { sqlSourceCases } from './sql-source-cases.ts';
 
-const [postgres, mariadb] = await Promise.all([installPostgres(), installMariadb()]);
+const [postgres, postgres18, pgBouncer, mariadb] = await Promise.all([
+  installPostgres(),
+  installPostgres18(),
+  installPgBouncer(),
+  installMariadb(),
+]);
 
 describe('SQLite', () => {
   const folder = mkdtempSync(path.join(tmpdir(), 'moldau-sqlite-'));
   afterAll(() => rmSync(folder, { recursive: true }));
   const settings = { 'connection.url': 'jdbc:sqlite:test.db' };
-  sqlCases('sqlite', () => ({
+  allSqlCases('sqlite', () => ({
     settings,
     directories: [folder],
     sql: (...statements) => runOn(connectTo(settings, [folder]), statements),
@@ -30,12 +48,15 @@ describe('SQLite', () => {
 
 describe('MariaDB', () => {
   const server = started(mariadb, DatabaseServer.mariadb);
-  sqlCases('mariadb', () => fixtureOf(server()));
+  allSqlCases('mariadb', () => fixtureOf(server()));
+  randomCopyCases('mariadb', server, [0]);
 });
 
 describe('PostgreSQL', () => {
   const server = started(postgres, (folder) => DatabaseServer.postgres(folder, ['fsync=off']));
-  sqlCases('postgresql', () => fixtureOf(server()));
+  allSqlCases('postgresql', () => fixtureOf(server()));
+  randomCopyCases('postgresql', server, [1, 2]);
+  if (IS_NIGHTLY) sqlServerCases(server, pgBouncer);
   postgresCdcCases(server);
 
   test('PostgresCdcSource: the topic has every row once after kills of worker, broker and database', async () => {
@@ -44,6 +65,17 @@ describe('PostgreSQL', () => {
     expect(result.rows).toBeGreaterThan(1000);
   });
 });
+
+describe('PostgreSQL 18', () => {
+  const server = started(postgres18, (folder) => DatabaseServer.postgres(folder, ['fsync=off']));
+  if (IS_NIGHTLY) allSqlCases('postgresql', () => fixtureOf(server()));
+  randomCopyCases('postgresql', server, [3, 4]);
+  sqlServerCases(server, pgBouncer);
+});
+
+function allSqlCases(product: Product, fixture: () => SqlFixture): void {
+  for (const cases of [sqlSourceCases, sqlSinkCases, sqlCases]) cases(product, fixture);
+}
 
 function started(installed: Installed, start: (folder: string) => Promise<DatabaseServer>): () => DatabaseServer {
   let server: DatabaseServer;

@@ -1,5 +1,6 @@
 /** What the SQL sink and source do on each database. */
 
+import { rootCertificates } from 'node:tls';
 import {
   ConfigError,
   type ConnectRecord,
@@ -29,18 +30,23 @@ export interface SqlFixture {
 
 const BIG = 9_007_199_254_740_993n;
 const CREATING = { 'auto.create': 'true', 'auto.evolve': 'true' };
-const KEYED = { ...CREATING, 'insert.mode': 'upsert', 'pk.mode': 'record_key', 'pk.fields': 'id' };
-const BY_ID = { mode: 'incrementing', 'incrementing.column.name': 'id' };
-const BY_TIME = { mode: 'timestamp', 'timestamp.column.name': 'at' };
-const BY_BOTH = { ...BY_ID, ...BY_TIME, mode: 'timestamp+incrementing' };
-const QUIET_MS = 60;
+export const KEYED = { ...CREATING, 'insert.mode': 'upsert', 'pk.mode': 'record_key', 'pk.fields': 'id' };
+export const BY_ID = { mode: 'incrementing', 'incrementing.column.name': 'id' };
+export const BY_TIME = { mode: 'timestamp', 'timestamp.column.name': 'at' };
+export const BY_BOTH = { ...BY_ID, ...BY_TIME, mode: 'timestamp+incrementing' };
+export const QUIET_MS = 60;
 
-const ids = (records: readonly ConnectRecord[]): unknown[] => records.map(({ value }) => (value as { id?: Value }).id);
-const range = (start: number, end: number): number[] => Array.from({ length: end - start }, (_, at) => start + at);
-const numbered = (topic: string, all: number[]): ConnectRecord[] =>
+export const ids = (records: readonly ConnectRecord[]): unknown[] =>
+  records.map(({ value }) => (value as { id?: Value }).id);
+export const range = (start: number, end: number): number[] =>
+  Array.from({ length: end - start }, (_, at) => start + at);
+export const numbered = (topic: string, all: number[]): ConnectRecord[] =>
   all.map((id) => ({ topic, key: id, value: { id } }));
 
-export function sqlCases(product: 'sqlite' | 'mariadb' | 'postgresql', fixture: () => SqlFixture): void {
+export type Product = 'sqlite' | 'mariadb' | 'postgresql';
+
+/** Returns what the cases do with a database. */
+export function toolsOf(product: Product, fixture: () => SqlFixture) {
   const sink = (config: RawConfig): SinkDriver =>
     new SinkDriver(sqlSink, { ...fixture().settings, ...config }, fixture());
   const source = (config: RawConfig, task = {}): SourceDriver =>
@@ -52,6 +58,11 @@ export function sqlCases(product: 'sqlite' | 'mariadb' | 'postgresql', fixture: 
   const sql: SqlFixture['sql'] = (...statements) => fixture().sql(...statements);
   const text = async (query: string): Promise<string[]> => (await sql(query)).map((row) => row.map(String).join('|'));
   const timestamp = { sqlite: 'TEXT', mariadb: 'DATETIME(6)', postgresql: 'timestamp' }[product];
+  return { sink, source, sql, text, timestamp };
+}
+
+export function sqlCases(product: Product, fixture: () => SqlFixture): void {
+  const { sink, source, sql, text, timestamp } = toolsOf(product, fixture);
 
   test('SqlSink: delivers', async () => {
     const typed: [string, Schema, ConnectRecord['value'], string][] = [
@@ -250,7 +261,12 @@ export function sqlCases(product: 'sqlite' | 'mariadb' | 'postgresql', fixture: 
       `CREATE TABLE young (id INT, at ${timestamp})`,
       `INSERT INTO young VALUES (1, '${ago(11)}'), (2, '${ago(5)}'), (3, NULL)`,
     );
-    await using task = source({ ...BY_BOTH, 'table.whitelist': 'young', 'timestamp.delay.interval.ms': '600000' });
+    await using task = source({
+      ...BY_BOTH,
+      'table.whitelist': 'young',
+      'timestamp.delay.interval.ms': '600000',
+      'validate.non.null': 'false',
+    });
     expect(ids([...(await task.read(1)), ...(await task.readFor(QUIET_MS))])).toEqual([1]);
   });
 
@@ -358,6 +374,10 @@ export function sqlCases(product: 'sqlite' | 'mariadb' | 'postgresql', fixture: 
       name: 'Error',
       message: expect.stringMatching(/self.signed/),
     });
+    await expect(version('require', { 'ssl.truststore.certificates': rootCertificates[0] })).rejects.toThrow(
+      /self.signed/,
+    );
+    await expect(version('prefer', trusting)).rejects.toThrow(/checks no certificate/);
     await expect(version('verify-full', byAddress)).rejects.toThrow(/altnames|needs a host name/);
   });
 

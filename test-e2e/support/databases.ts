@@ -23,6 +23,7 @@ import { killOnExit } from '@moldau/harness';
 import { findFreePorts } from '@moldau/local-cluster';
 import { CONNECTION_FIELDS, openDatabase } from '../../packages/services/connectors/src/sql/connection.ts';
 import type { Cell, Database } from '../../packages/services/connectors/src/sql/database.ts';
+import { SET_TEXT_FORMS } from '../../packages/services/connectors/src/sql/drivers/postgres.ts';
 import { installConda } from './conda.ts';
 import { unpackDebian } from './debian.ts';
 import { cached, type Installed } from './installed.ts';
@@ -57,10 +58,17 @@ export function installMariadb(): Promise<Installed> {
   return cached(path.join(CACHE, 'mariadb'), (folder) => unpackDebian(folder, ['mariadb-server-core']));
 }
 
-/** Opens a connection with the settings of the SQL connectors. */
-export function connectTo(settings: Readonly<Record<string, string>>, directories: string[] = []): Promise<Database> {
+/** Opens a connection with the settings of the SQL connectors. Its session has times in ISO 8601 and UTC. */
+export async function connectTo(
+  settings: Readonly<Record<string, string>>,
+  directories: string[] = [],
+): Promise<Database> {
   const config = configOf({ config: CONNECTION_FIELDS }, settings);
-  return openDatabase({ config, directories }, { isReadOnly: false });
+  const database = await openDatabase({ config, directories }, { isReadOnly: false });
+  const url = config['connection.url'];
+  if (url.includes('postgresql:')) await database.query({ sql: SET_TEXT_FORMS.replaceAll('LOCAL ', '') });
+  if (url.includes('mariadb:')) await database.query({ sql: "SET time_zone = '+00:00'" });
+  return database;
 }
 
 /** Runs statements on a new connection. Returns the rows of the last. */

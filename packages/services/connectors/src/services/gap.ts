@@ -4,11 +4,14 @@ type OnGap = 'warn' | 'fail';
 
 export const ON_GAP: ConfigField<OnGap> = field.choice(['warn', 'fail'], {
   default: 'warn',
+  lenient: true,
   doc: 'What the task does when the other system has deleted data before it was read.',
 });
 
-/** Logs that data is lost, or fails the task. `what` is a sentence. */
-export function reportGap({ config, logger }: TaskContext<{ readonly 'on.gap': OnGap }>, what: string): void {
-  if (config['on.gap'] === 'fail') throw new Error(`${what} To continue with what is left, set on.gap=warn.`);
-  logger.warn('source.gap', { reason: what });
+/** Warns that data is lost, or fails the task. `what` is a sentence. */
+export function reportGap(context: TaskContext<{ readonly 'on.gap': OnGap }>, what: string): void {
+  if (context.config['on.gap'] === 'fail') throw new Error(`${what} To continue with what is left, set on.gap=warn.`);
+  // The log has every gap, and the status the last one.
+  context.logger.warn('source.gap', { reason: what });
+  context.warn('gap', what);
 }

@@ -1,6 +1,6 @@
 /** What the SQL connectors need of a database. `drivers/` has the implementations. */
 
-import { DataError } from '@moldau/connect';
+import { DataError, RetriableError } from '@moldau/connect';
 import type { ColumnType, Kind } from './column-type.ts';
 
 /** A value as a driver returns or takes it. Decimals and times are text, so that they stay exact. */
@@ -16,6 +16,8 @@ export interface Column {
 export interface Rows {
   readonly columns: readonly Column[];
   readonly rows: readonly (readonly Cell[])[];
+  /** Rows that an UPDATE has found. */
+  readonly matchCount?: number;
 }
 
 export interface Statement {
@@ -34,19 +36,36 @@ export interface Dialect {
   quote(name: string): string;
   /** Returns the same text for two names of the same column. */
   fold(name: string): string;
+  /** Returns the name that a name without quotes stands for. */
+  unquoted(name: string): string;
   /** Returns the placeholder of a parameter, counted from 1. */
   placeholder(position: number): string;
   /** Returns the type of a new column. */
   typeName(kind: Kind, isKey: boolean): string;
   /** Returns the end of an INSERT that sets `updated`, which is not empty, if the key exists. */
   onConflict(columns: { readonly keys: readonly string[]; readonly updated: readonly string[] }): string;
-  /** Returns the condition that a time is before the last whole second that is `delayMs` old, by the database's clock. */
-  isPast(column: string, delayMs: number): string;
-  /** Selects the names of the columns, and nothing if the table does not exist. */
-  columnNames(table: TableName): Statement;
-  /** Begins a transaction in which each statement checks its constraints. */
-  readonly begin: string;
+  /** Whether one statement can upsert a row twice. */
+  readonly upsertsTwice: boolean;
+  /** Returns the condition that a time is before a limit. `text` is in the zone of the column. */
+  isBefore(column: string, limit: { readonly unixMs: number; readonly text: string }): string;
+  /** Returns the condition that `isBefore` is never true. */
+  isNoTime(column: string): string;
+  /** Selects the fields of `TableColumn`, and nothing if the table does not exist. */
+  columns(table: TableName): Statement;
+  /** Selects catalog, schema, name and JDBC's type of the users' tables. A pattern is empty, or one of LIKE. */
+  tables(patterns: { readonly catalog: string; readonly schema: string }): Statement;
+  /** Selects something that changes when a table is created again. */
+  storage(table: TableName): Statement;
+  /** Selects the fields of `ServerState`. */
+  readonly state: string;
+  /** Selects id and name of the other open transactions, and whether each writes to what this transaction has read. */
+  openTransactions?(facts: { readonly isReplica: boolean; readonly hasTime: boolean }): string;
+  /** Whether `read uncommitted` differs from `read`. */
+  readonly showsUncommitted: boolean;
 }
+
+/** In `read` each statement sees what has committed before it. In `write` each statement checks its constraints. */
+export type Access = 'read' | 'read uncommitted' | 'write';
 
 /**
  * One connection, for one call at a time. A call throws `RetriableError` if it may succeed on a new connection, and
@@ -54,11 +73,26 @@ export interface Dialect {
  */
 export interface Database {
   readonly dialect: Dialect;
+  /** Only within a transaction do values have the forms and the zone that the connectors expect. */
+  begin(access: Access): Promise<void>;
+  /** Leaves nothing in the session: behind a pool it belongs to other clients too. */
+  end(how: 'COMMIT' | 'ROLLBACK'): Promise<void>;
   query(statement: Statement): Promise<Rows>;
   /** Reads one result in pages. A caller that stops early closes the connection. */
-  pages(statement: Statement, rowsMax: number): AsyncIterable<Rows>;
+  pagesInTransaction(statement: Statement, rowsMax: number): AsyncIterable<Rows>;
   /** Ends a running call, and rolls an open transaction back. May be called again. */
   close(): void;
+}
+
+/** Commits the work, or rolls it back and throws its error. */
+export async function inTransaction<T>(database: Database, access: Access, work: () => Promise<T>): Promise<T> {
+  await database.begin(access);
+  const result = await work().catch(async (error: unknown) => {
+    if (!(error instanceof RetriableError)) await database.end('ROLLBACK');
+    throw error;
+  });
+  await database.end('COMMIT');
+  return result;
 }
 
 /** A page ends at about this size, so that wide rows do not fill the memory of a task. */

@@ -14,10 +14,18 @@ export interface Server {
   readonly sslMode: SslMode;
   readonly tls: TlsOptions & { readonly rejectUnauthorized: boolean };
   readonly queryTimeoutMs: number;
+  /** Default: `CONNECT_TIMEOUT_MS`. */
+  readonly connectTimeoutMs?: number;
+  /** These two are PostgreSQL's. */
+  readonly searchPath?: string;
+  readonly applicationName?: string;
 }
 
 /** A server that does not complete a login in this time counts as lost. */
 export const CONNECT_TIMEOUT_MS = 10_000;
+
+/** How the drivers and PostgreSQL refuse TLS. After another error, such as a wrong password, no login goes out in plain text. */
+const TLS_REFUSED = /does not support (SSL|secure) connection|pg_hba\.conf/;
 
 const group = 'Connection';
 
@@ -61,7 +69,7 @@ export async function negotiateTls<T>(server: Server, open: (server: Server) => 
   if (!isOptional(server.sslMode)) return open(server);
   const isPreferred = server.sslMode === 'prefer';
   return open({ ...server, sslMode: isPreferred ? 'require' : 'disable' }).catch((first: Error) => {
-    if (first instanceof RetriableError) throw first;
+    if (first instanceof RetriableError || (isPreferred && !TLS_REFUSED.test(first.message))) throw first;
     return open({ ...server, sslMode: isPreferred ? 'disable' : 'require' }).catch((second: Error) => {
       if (second instanceof RetriableError || second.message === first.message) throw second;
       throw new Error(`${first.message}. ${isPreferred ? 'Without' : 'With'} TLS: ${second.message}`, {

@@ -1,11 +1,13 @@
 import { type PartitionName, partitionKey } from '@moldau/client';
 import { type Origin, RetriableError } from '@moldau/connect';
-import { type Database, quoteTable, type TableName, withParameters } from './database.ts';
-import type { RowField } from './sink-row.ts';
-import { statementsOf } from './sink-statements.ts';
+import type { Kind } from './column-type.ts';
+import { type Cell, type Database, quoteTable, type TableName, withParameters } from './database.ts';
+import { writeChanges } from './sink-statements.ts';
 import { SinkTables } from './sink-tables.ts';
 
 const KEY_COUNT = 3;
+
+type RowField = { readonly name: string; readonly kind: Kind; readonly cell: Cell };
 
 /** The offsets of a sink in a table of its database. They change in the transaction that writes their records. */
 export class SinkOffsets {
@@ -64,9 +66,10 @@ export class SinkOffsets {
   }
 
   async #upsert(rows: readonly RowField[][]): Promise<void> {
-    const changes = rows.map((fields) => ({ table: this.#table, isDelete: false, keyCount: KEY_COUNT, fields }));
-    for (const statement of statementsOf(this.#database.dialect, changes, 'upsert'))
-      await this.#database.query(statement);
+    await writeChanges(
+      this.#database,
+      rows.map((fields) => ({ table: this.#table, action: 'upsert', keyCount: KEY_COUNT, fields })),
+    );
   }
 
   #fields({ topic, partition, offset }: Origin): RowField[] {

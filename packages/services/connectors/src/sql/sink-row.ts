@@ -1,8 +1,8 @@
 /** Turns a record into the change of a row. */
 
 import { type Data, DataError, fieldOf, isMap, isStruct, type SinkRecord } from '@moldau/connect';
-import { cellOfData, type Kind, kindOfData } from './column-type.ts';
-import type { Cell, TableName } from './database.ts';
+import { SCHEMAS } from './column-type.ts';
+import type { TableName } from './database.ts';
 
 /** Below what each of the databases allows in a table. */
 const COLUMNS_MAX = 1000;
@@ -16,22 +16,20 @@ export interface RowRules {
   /** Empty: all. */
   readonly valueFields: readonly string[];
   readonly canDelete: boolean;
-}
-
-export interface RowField {
-  readonly name: string;
-  /** Absent for null without a schema. */
-  readonly kind: Kind | undefined;
-  readonly cell: Cell;
+  readonly replacesNull: boolean;
+  /** The column for a value that is text. Empty: such a value is rejected. */
+  readonly textColumn: string;
+  /** Fields that are timestamps, though their schema does not say so. */
+  readonly timeFields: readonly string[];
+  readonly timeUnit: 'microseconds' | 'nanoseconds';
 }
 
 export interface SinkRow {
-  readonly record: SinkRecord;
   readonly table: TableName;
   readonly isDelete: boolean;
   readonly keyCount: number;
   /** The key comes first. */
-  readonly fields: readonly RowField[];
+  readonly fields: readonly Named[];
 }
 
 type Named = Data & { readonly name: string };
@@ -42,21 +40,39 @@ export function rowOf(record: SinkRecord, rules: RowRules): SinkRow {
   if (isDelete && !rules.canDelete) {
     throw new DataError('The record is a tombstone. Set delete.enabled=true, or drop tombstones with a transform.');
   }
-  const values = isDelete ? [] : fieldsOf({ value: record.value, schema: record.valueSchema });
-  if (values === undefined) {
-    throw new DataError('The value is not a struct or a JSON object. The transform HoistField makes it one.');
-  }
+  const values = isDelete ? [] : valuesOf(record, rules);
   const keys = keysOf(record, values, rules);
   const isWanted = (name: string): boolean => rules.valueFields.length === 0 || rules.valueFields.includes(name);
   const fields = [...keys, ...values.filter(({ name }) => isWanted(name) && !keys.some((key) => key.name === name))];
   if (fields.length > COLUMNS_MAX) throw new DataError(`The record has more than ${COLUMNS_MAX} fields.`);
   return {
-    record,
     table: { schema: rules.table.schema, name: rules.table.name.split(/\$\{topic\}/).join(record.topic) },
     isDelete,
     keyCount: keys.length,
-    fields: fields.map((each) => ({ name: each.name, kind: kindOfData(each), cell: cellOfData(each) })),
+    fields: fields.map((each) => (rules.timeFields.includes(each.name) ? asTimestamp(each, rules) : each)),
   };
+}
+
+function valuesOf(
+  { value, valueSchema: schema }: SinkRecord,
+  { textColumn, replacesNull }: RowRules,
+): readonly Named[] {
+  if (typeof value === 'string' && textColumn !== '') return [{ name: textColumn, value, schema }];
+  const fields = fieldsOf({ value, schema });
+  if (fields === undefined) {
+    throw new DataError('The value is not a struct or a JSON object. The transform HoistField makes it one.');
+  }
+  return replacesNull ? fields.map((each) => ({ ...each, value: each.value ?? each.schema?.default ?? null })) : fields;
+}
+
+function asTimestamp(field: Named, { timeUnit }: RowRules): Named {
+  const { name, value, schema } = field;
+  if (schema?.name !== undefined) return field;
+  if (typeof value === 'string' && !/^-?\d{1,19}$/.test(value)) {
+    return { name, value, schema: { type: 'string', name: 'io.debezium.time.IsoTimestamp' } };
+  }
+  const unit = timeUnit === 'nanoseconds' ? 'io.debezium.time.NanoTimestamp' : SCHEMAS.timestamp.name;
+  return { name, value: typeof value === 'string' ? BigInt(value) : value, schema: { type: 'int64', name: unit } };
 }
 
 function keysOf(record: SinkRecord, values: readonly Named[], { keyMode, keyFields }: RowRules): readonly Named[] {

@@ -1,13 +1,28 @@
 import { DataError, RetriableError } from '@moldau/connect';
-import { type Database, quoteTable, type TableName } from './database.ts';
-import type { RowField, SinkRow } from './sink-row.ts';
+import { columnsOf, type TableColumn, unquotedTable } from './catalog.ts';
+import type { Kind } from './column-type.ts';
+import { type Database, inTransaction, quoteTable, type TableName } from './database.ts';
+import { cellOfData, isRounded, kindOfData } from './sink-cell.ts';
+import type { SinkRow } from './sink-row.ts';
+import type { Change, InsertMode } from './sink-statements.ts';
+import type { TimeZone } from './time-zone.ts';
 
-/** What a table must have. The key comes first. */
+/** What a table must have. The key comes first. Null without a schema has no kind. */
 type TableRequirements = Pick<SinkRow, 'table' | 'keyCount'> & {
-  readonly fields: readonly Pick<RowField, 'name' | 'kind'>[];
+  readonly fields: readonly { readonly name: string; readonly kind: Kind | undefined }[];
 };
 
-export interface TableRights {
+/** By their folded names. */
+type Columns = ReadonlyMap<string, TableColumn>;
+
+export interface FitRules extends TableRights {
+  readonly mode: InsertMode;
+  readonly zone: TimeZone;
+  readonly isUnquoted: boolean;
+  warn(text: string): void;
+}
+
+interface TableRights {
   readonly canCreate: boolean;
   readonly canEvolve: boolean;
 }
@@ -18,30 +33,52 @@ export interface TableRights {
  */
 export class SinkTables {
   readonly #database: Database;
-  /** Folded names of the columns, by the quoted name of the table. */
-  readonly #known = new Map<string, ReadonlySet<string>>();
+  /** Both by the quoted name of the table. */
+  readonly #known = new Map<string, Columns>();
+  readonly #unquotedTables = new Map<string, TableName>();
 
   constructor(database: Database) {
     this.#database = database;
   }
 
-  /** Prepares the table, and returns the row without its nulls that have no column. Throws `DataError`. */
-  async fit(row: SinkRow, rights: TableRights): Promise<SinkRow> {
+  /** Prepares the table, and returns the change without the nulls that have no column. Throws `DataError`. */
+  async fit(given: SinkRow, rules: FitRules): Promise<Change> {
     const { fold } = this.#database.dialect;
-    if (new Set(row.fields.map(({ name }) => fold(name))).size < row.fields.length) {
-      throw new DataError('Two fields of the record name the same column.');
-    }
-    const columns = await this.ensure(row, rights);
-    const fields = row.fields.filter(({ name }) => columns.has(fold(name)));
+    const row = rules.isUnquoted ? await this.#unquoted(given) : given;
+    const { table, keyCount } = row;
+    const names = new Set(row.fields.map(({ name }) => fold(name)));
+    if (names.size < row.fields.length) throw new DataError('Two fields of the record name the same column.');
+    const needed = row.fields.map((field) => ({ name: field.name, kind: kindOfData(field) }));
+    const columns = await this.ensure({ table, keyCount, fields: needed }, rules);
+    const fields = row.fields.flatMap((field) => {
+      const column = columns.get(fold(field.name));
+      if (column === undefined) return [];
+      const cell = cellOfData(field, { holds: column.holds, isArray: column.isArray, zone: rules.zone });
+      if (isRounded(cell, column)) {
+        rules.warn(
+          `The column ${JSON.stringify(column.name)} of ${JSON.stringify(table.name)} rounds numbers. Give it a type with more digits.`,
+        );
+      }
+      return [{ name: field.name, cell, column }];
+    });
     if (fields.length === 0) throw new DataError('The record has no field to write.');
-    return { ...row, fields };
+    if (row.isDelete || rules.mode !== 'upsert')
+      return { table, keyCount, fields, action: row.isDelete ? 'delete' : rules.mode };
+    if (fields.slice(0, keyCount).every(({ column }) => column.lacksUniqueIndex)) {
+      throw new Error(
+        `The table ${JSON.stringify(table.name)} has no unique index on the key, so each upsert would add a row. Create one.`,
+      );
+    }
+    const isPartial =
+      fields.length < columns.size && [...columns].some(([name, { isRequired }]) => isRequired && !names.has(name));
+    return { table, keyCount, fields, action: isPartial ? 'patch' : 'upsert' };
   }
 
   /** Returns the columns of the table, once it has one for each field with a kind. */
-  async ensure(needed: TableRequirements, rights: TableRights): Promise<ReadonlySet<string>> {
+  async ensure(needed: TableRequirements, rights: TableRights): Promise<Columns> {
     const { dialect } = this.#database;
     const table = quoteTable(dialect, needed.table);
-    const lacking = (columns: ReadonlySet<string>): TableRequirements['fields'][number] | undefined =>
+    const lacking = (columns: Columns): TableRequirements['fields'][number] | undefined =>
       needed.fields.find(({ name, kind }) => kind !== undefined && !columns.has(dialect.fold(name)));
     const known = this.#known.get(table);
     if (known !== undefined && lacking(known) === undefined) return known;
@@ -51,7 +88,7 @@ export class SinkTables {
       const sql = columns.size === 0 ? this.#create(needed, rights) : this.#add(needed, field, rights);
       let failure: unknown = new DataError(`The table ${table} did not get the column ${JSON.stringify(field.name)}.`);
       try {
-        await this.#database.query({ sql });
+        await inTransaction(this.#database, 'write', () => this.#database.query({ sql }));
       } catch (error) {
         if (error instanceof RetriableError) throw error;
         // Another task may have done the same meanwhile.
@@ -60,14 +97,31 @@ export class SinkTables {
       columns = await this.#columns(needed.table);
       if (!columns.has(dialect.fold(field.name))) throw failure;
     }
-    this.#known.set(table, columns);
     return columns;
   }
 
-  async #columns(table: TableName): Promise<ReadonlySet<string>> {
-    const { dialect } = this.#database;
-    const { rows } = await this.#database.query(dialect.columnNames(table));
-    return new Set(rows.map(([name]) => dialect.fold(String(name))));
+  async #columns(table: TableName): Promise<Columns> {
+    const database = this.#database;
+    const list = await inTransaction(database, 'read', () => columnsOf(database, table));
+    const columns = new Map(list.map((column) => [database.dialect.fold(column.name), column]));
+    this.#known.set(quoteTable(database.dialect, table), columns);
+    return columns;
+  }
+
+  /** Returns the row with the names that it means without quotes. */
+  async #unquoted(row: SinkRow): Promise<SinkRow> {
+    const database = this.#database;
+    const { dialect } = database;
+    const written = quoteTable(dialect, row.table);
+    const table =
+      this.#unquotedTables.get(written) ??
+      (await inTransaction(database, 'read', () => unquotedTable(database, row.table)));
+    this.#unquotedTables.set(written, table);
+    const columns = this.#known.get(quoteTable(dialect, table)) ?? (await this.#columns(table));
+    const fields = row.fields.map((field) =>
+      columns.has(field.name) ? field : { ...field, name: dialect.unquoted(field.name) },
+    );
+    return { ...row, table, fields };
   }
 
   #create({ table, fields, keyCount }: TableRequirements, { canCreate }: TableRights): string {

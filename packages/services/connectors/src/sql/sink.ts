@@ -4,6 +4,7 @@ import {
   type ConfigProblems,
   DataError,
   defineSink,
+  type ForeignSettings,
   field,
   type Origin,
   type SinkConnector,
@@ -11,15 +12,24 @@ import {
   type SinkRecord,
   type SinkTask,
 } from '@moldau/connect';
-import { CONNECTION_FIELDS, checkConnection, openDatabase } from './connection.ts';
-import { type Database, parseTableName } from './database.ts';
+import {
+  CONNECTION_FIELDS,
+  CONNECTION_FOREIGN,
+  checkConnection,
+  connectionWarnings,
+  openDatabase,
+  zoneOf,
+} from './connection.ts';
+import { type Database, inTransaction, parseTableName } from './database.ts';
 import { SinkOffsets } from './sink-offsets.ts';
-import { type RowRules, rowOf, type SinkRow } from './sink-row.ts';
-import { statementsOf } from './sink-statements.ts';
-import { SinkTables } from './sink-tables.ts';
+import { type RowRules, rowOf } from './sink-row.ts';
+import { type Change, writeChanges } from './sink-statements.ts';
+import { type FitRules, SinkTables } from './sink-tables.ts';
 
 // biome-ignore lint/suspicious/noTemplateCurlyInString: users write this placeholder
 const TOPIC = '${topic}';
+
+const RARE = { lenient: true, importance: 'low' } as const;
 
 const CONFIG = {
   ...CONNECTION_FIELDS,
@@ -27,8 +37,8 @@ const CONFIG = {
     doc: `\`TABLE\` or \`SCHEMA.TABLE\`. \`${TOPIC}\` in the table stands for the topic.`,
     default: TOPIC,
   }),
-  'insert.mode': field.choice(['insert', 'upsert'], {
-    doc: '`upsert` updates the row if its key exists.',
+  'insert.mode': field.choice(['insert', 'upsert', 'update'], {
+    doc: '`upsert` updates the row if its key exists. `update` never inserts, and warns of a record without a row.',
     default: 'insert',
     importance: 'high',
   }),
@@ -45,7 +55,28 @@ const CONFIG = {
   'delete.enabled': field.boolean({ doc: 'Whether a tombstone deletes its row.', default: false }),
   'auto.create': field.boolean({ doc: 'Whether a missing table is created.', default: false }),
   'auto.evolve': field.boolean({ doc: 'Whether a missing column is added.', default: false }),
-  'batch.size': field.int({ doc: 'Most records in one transaction.', default: 3000, min: 1 }),
+  'batch.size': field.int({ doc: 'Most records in one transaction. 0 means 1.', default: 3000, min: 0 }),
+  'replace.null.with.default': field.boolean({
+    ...RARE,
+    doc: "Whether null becomes the default of its schema. Confluent's default is true.",
+    default: false,
+  }),
+  'string.output.value.column.name': field.string({
+    ...RARE,
+    doc: 'The column for a value that is text. Without it such a record is rejected.',
+    default: '',
+  }),
+  'timestamp.fields.list': field.list({
+    ...RARE,
+    doc: 'Fields without a logical type that are timestamps: Unix time, or text in ISO 8601.',
+    default: [],
+    aliases: ['timestamp.fields.whitelist'],
+  }),
+  'timestamp.precision.mode': field.choice(['microseconds', 'nanoseconds'], {
+    ...RARE,
+    doc: 'The unit of Unix time in those fields.',
+    default: 'microseconds',
+  }),
   'exactly.once': field.boolean({
     doc: 'Whether the offsets are stored in the database, in the transaction of their records.',
     default: false,
@@ -57,7 +88,31 @@ const CONFIG = {
   }),
 };
 
+const FOREIGN: ForeignSettings = {
+  noBearing: [
+    ...CONNECTION_FOREIGN.noBearing,
+    {
+      names: ['table.types'],
+      why: 'The sink writes to whatever has the name: a table, a partitioned table or a view.',
+    },
+    { names: ['mssql.use.merge.holdlock'], why: 'It concerns SQL Server.' },
+  ],
+  warned: [
+    ...CONNECTION_FOREIGN.warned,
+    { names: ['date.timezone'], why: 'A date is the same day in each time zone.', harmless: ['UTC'] },
+  ],
+  unsupported: [
+    ...CONNECTION_FOREIGN.unsupported,
+    {
+      names: ['trim.sensitive.log'],
+      instead: "Remove it. An error has no statement and no row, but the database's message may quote one value.",
+      harmless: ['false'],
+    },
+  ],
+};
+
 type Config = ConfigOf<typeof CONFIG>;
+type SinkRow = Change & { readonly record: SinkRecord };
 
 /** Writes records to PostgreSQL, MariaDB or SQLite. */
 export const sqlSink: SinkConnector = defineSink({
@@ -66,6 +121,9 @@ export const sqlSink: SinkConnector = defineSink({
   version: '1',
   description: 'Writes records to tables of PostgreSQL, MariaDB or SQLite.',
   config: CONFIG,
+  foreign: FOREIGN,
+  exactNumbers: true,
+  warnings: (config) => connectionWarnings(config),
   check: (config) => ({ ...checkConnection(config), ...checkKeys(config) }),
   async open(context) {
     return new SqlSinkTask(context, await openDatabase(context, { isReadOnly: false }));
@@ -76,7 +134,8 @@ function checkKeys(config: Config): ConfigProblems {
   const mode = config['pk.mode'];
   const count = config['pk.fields'].length;
   if (config['delete.enabled'] && mode !== 'record_key') return { 'pk.mode': 'delete.enabled needs record_key.' };
-  if (config['insert.mode'] === 'upsert' && mode === 'none') return { 'pk.mode': 'An upsert needs a primary key.' };
+  if (config['insert.mode'] !== 'insert' && mode === 'none')
+    return { 'pk.mode': `An ${config['insert.mode']} needs a primary key.` };
   if (mode === 'none' && count > 0) return { 'pk.mode': 'pk.fields is set, so say where these fields are.' };
   if (mode === 'kafka' && count !== 0 && count !== 3) {
     return { 'pk.fields': 'With pk.mode=kafka, name three columns: for topic, partition and offset.' };
@@ -88,7 +147,7 @@ function checkKeys(config: Config): ConfigProblems {
 class SqlSinkTask implements SinkTask {
   readonly #context: SinkContext<Config>;
   readonly #database: Database;
-  readonly #rules: RowRules;
+  readonly #rules: RowRules & FitRules;
   readonly #offsets: SinkOffsets | undefined;
 
   constructor(context: SinkContext<Config>, database: Database) {
@@ -101,28 +160,37 @@ class SqlSinkTask implements SinkTask {
       keyFields: config['pk.fields'],
       valueFields: config['fields.whitelist'],
       canDelete: config['delete.enabled'],
+      canCreate: config['auto.create'],
+      canEvolve: config['auto.evolve'],
+      replacesNull: config['replace.null.with.default'],
+      textColumn: config['string.output.value.column.name'],
+      timeFields: config['timestamp.fields.list'],
+      timeUnit: config['timestamp.precision.mode'],
+      mode: config['insert.mode'],
+      zone: zoneOf(config),
+      isUnquoted: config['quote.sql.identifiers'] === 'never',
+      warn: (text) => context.warn(text, text),
     };
     const offsetsTable = parseTableName(config['offsets.table']);
     this.#offsets = config['exactly.once'] ? new SinkOffsets(database, offsetsTable, connector) : undefined;
   }
 
   async assigned(partitions: readonly PartitionName[]): Promise<readonly Origin[] | undefined> {
-    await this.#offsets?.create();
-    return this.#offsets?.read(partitions);
+    const offsets = this.#offsets;
+    await offsets?.create();
+    return offsets && inTransaction(this.#database, 'read', () => offsets.read(partitions));
   }
 
-  /**
-   * Writes the records in one transaction. After an error the worker closes the task, which rolls the transaction back.
-   */
+  /** Writes each batch in one transaction. */
   async put(records: readonly SinkRecord[]): Promise<void> {
-    const size = this.#context.config['batch.size'];
+    const size = Math.max(1, this.#context.config['batch.size']);
     for (let start = 0; start < records.length; start += size) {
       const batch = records.slice(start, start + size);
       const rows = await this.#rowsOf(batch);
-      await this.#database.query({ sql: this.#database.dialect.begin });
-      await this.#offsets?.advance(batch.map(({ origin }) => origin));
-      await this.#write(rows);
-      await this.#database.query({ sql: 'COMMIT' });
+      await inTransaction(this.#database, 'write', async () => {
+        await this.#offsets?.advance(batch.map(({ origin }) => origin));
+        await this.#write(rows);
+      });
     }
   }
 
@@ -131,13 +199,11 @@ class SqlSinkTask implements SinkTask {
   }
 
   async #rowsOf(records: readonly SinkRecord[]): Promise<SinkRow[]> {
-    const { config } = this.#context;
-    const rights = { canCreate: config['auto.create'], canEvolve: config['auto.evolve'] };
     const tables = new SinkTables(this.#database);
     const rows: SinkRow[] = [];
     for (const record of records) {
       try {
-        rows.push(await tables.fit(rowOf(record, this.#rules), rights));
+        rows.push({ ...(await tables.fit(rowOf(record, this.#rules), this.#rules)), record });
       } catch (error) {
         if (!(error instanceof DataError)) throw error;
         this.#context.reject(record, error);
@@ -164,8 +230,10 @@ class SqlSinkTask implements SinkTask {
     let rejection: DataError | undefined;
     await database.query({ sql: 'SAVEPOINT attempt' });
     try {
-      for (const each of statementsOf(database.dialect, rows, this.#context.config['insert.mode'])) {
-        await database.query(each);
+      for (const { table } of await writeChanges(database, rows)) {
+        this.#rules.warn(
+          `Some records found no row to update in ${JSON.stringify(table.name)}. insert.mode=upsert would add them.`,
+        );
       }
     } catch (error) {
       if (!(error instanceof DataError)) throw error;

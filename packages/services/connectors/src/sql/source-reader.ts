@@ -1,83 +1,158 @@
 /** Reads what is new in one table or query. */
 
-import { type JsonObject, stringifyJson, wholeNumber } from '@moldau/connect';
-import { type Cell, type Database, type Rows, type Statement, withParameters } from './database.ts';
+import { type JsonObject, stringifyJson } from '@moldau/connect';
+import { type ServerState, stateOf } from './catalog.ts';
+import { type Cell, type Column, type Database, inTransaction, type Rows } from './database.ts';
+import { Audit, type AuditRules } from './source-audit.ts';
+import { Horizon, type HorizonRules, type Wait } from './source-horizon.ts';
+import type { Position, RowOrder } from './source-order.ts';
+import { formatTimestamp } from './times.ts';
 
-export interface ReadRules {
-  /** A quoted table, or a query in parentheses. */
-  readonly from: string;
-  /** Columns that the mode uses. With neither, each round reads all rows. */
-  readonly incrementing: string | undefined;
-  readonly timestamp: string | undefined;
-  readonly delayMs: number;
+/** Rows beyond a page that share its last id. They must be in one batch, because an offset cannot point between them. */
+const TIED_ROWS_MAX = 10_000;
+
+export interface ReadRules extends HorizonRules, AuditRules {
   readonly rowsMax: number;
+  /** Without an offset, the Unix time in ms after which rows are read. */
+  readonly initial: number | 'now' | undefined;
 }
 
 export interface Page extends Rows {
-  /** Absent if it has not moved. */
+  /** Absent if it has not changed. */
   readonly offset?: JsonObject | undefined;
-  /** Whether the next round may find more at once. */
-  readonly isFull?: boolean;
 }
 
-/** Reads one round of the rows after an offset. The offset has the values of the database's last row, to all digits. */
-export async function* readRound(database: Database, rules: ReadRules, offset: JsonObject): AsyncIterable<Page> {
-  const statement = selectOf(database, rules, offset);
-  const { incrementing, timestamp, rowsMax } = rules;
-  if (incrementing !== undefined) {
-    // The order is total, so each page is a short query of its own, and no transaction stays open.
-    const page = await database.query({ ...statement, sql: `${statement.sql} LIMIT ${rowsMax}` });
-    if (page.rows.length === 0) return;
-    const id = String(cellsOf(database, page, incrementing).at(-1));
-    if (!isWhole(id))
-      throw new Error(`The column ${incrementing} has ${stringifyJson(id)}, which is not a whole number.`);
-    const time = timestamp === undefined ? {} : { timestamp: toOffsetTime(cellsOf(database, page, timestamp).at(-1)) };
-    yield { ...page, offset: { ...time, incrementing: id }, isFull: page.rows.length === rowsMax };
-  } else if (timestamp === undefined) yield* database.pages(statement, rowsMax);
-  else {
-    // Rows with one timestamp may fill many pages. The offset is therefore the last timestamp that is complete.
-    let last: Cell | undefined;
-    for await (const page of database.pages(statement, rowsMax)) {
-      const times = [last, ...cellsOf(database, page, timestamp)];
-      last = times.at(-1);
-      const complete = times.findLast((time) => time !== last);
-      yield { ...page, offset: complete === undefined ? undefined : { timestamp: toOffsetTime(complete) } };
-    }
-    if (last !== undefined) yield { columns: [], rows: [], offset: { timestamp: toOffsetTime(last) } };
+export class Reader {
+  /** What the last turn ended with. */
+  wait: Wait = { waitMs: 0 };
+  readonly #database: Database;
+  readonly #order: RowOrder;
+  readonly #rules: ReadRules;
+  readonly #horizon: Horizon;
+  readonly #audit: Audit;
+  #offsetText: string;
+  #position: Position | undefined;
+  /** The rows up to here can be read. */
+  #end: Position | undefined;
+
+  constructor(database: Database, order: RowOrder, rules: ReadRules, offset: JsonObject) {
+    this.#database = database;
+    this.#order = order;
+    this.#rules = rules;
+    this.#horizon = new Horizon(database, order, rules);
+    this.#audit = new Audit(database, order, rules, offset);
+    this.#offsetText = JSON.stringify(offset);
+    this.#position = order.positionIn(offset);
   }
-}
 
-/** Whether a value is a whole number, or its text. */
-export function isWhole(value: unknown): boolean {
-  return /^-?\d+$/.test(String(value));
-}
+  /** Reads one page in the modes with an id, and otherwise all rows that are due. */
+  async *turn(): AsyncIterable<Page> {
+    const database = this.#database;
+    const order = this.#order;
+    const { pollMs, rowsMax } = this.#rules;
+    this.wait = { waitMs: pollMs };
+    if (order.keys.length === 0) {
+      await database.begin('read');
+      yield* database.pagesInTransaction({ sql: `SELECT * FROM ${order.from}` }, rowsMax);
+      return await database.end('COMMIT');
+    }
 
-function selectOf({ dialect }: Database, rules: ReadRules, offset: JsonObject): Statement {
-  const [time, id] = [rules.timestamp, rules.incrementing].map((name) => name && `polled.${dialect.quote(name)}`);
-  const { timestamp: lastTime = null, incrementing } = offset;
-  const lastId = isWhole(incrementing) ? BigInt(String(incrementing)) : undefined;
-  return withParameters(dialect, (bind) => {
-    const conditions = [time && dialect.isPast(time, rules.delayMs), id && `${id} IS NOT NULL`];
-    if (time !== undefined && lastTime !== null) {
-      if (id === undefined || lastId === undefined) conditions.push(`${time} > ${bind(lastTime)}`);
-      else conditions.push(`${time} >= ${bind(lastTime)} AND (${time} > ${bind(lastTime)} OR ${id} > ${bind(lastId)})`);
-    } else if (time === undefined && id !== undefined && lastId !== undefined)
-      conditions.push(`${id} > ${bind(lastId)}`);
-    const select = `SELECT * FROM ${rules.from} AS polled`;
-    const order = [time, id].filter(Boolean).join(', ');
-    return order === '' ? select : `${select} WHERE ${conditions.filter(Boolean).join(' AND ')} ORDER BY ${order}`;
-  });
-}
+    const state = await stateOf(database);
+    this.#position ??= await this.#initial(state);
+    const end = this.#end ?? (await this.#horizon.find(this.#position, state));
+    let rest: Rows = { columns: [], rows: [] };
+    await database.begin('read');
+    await this.#audit.run(this.#position, state);
+    if ('waitMs' in end) this.wait = end;
+    else {
+      if (order.id === undefined) yield* this.#readAll(end);
+      else rest = await this.#readPage(end);
+      if (this.#end !== undefined || this.#horizon.hasMore) this.wait = { waitMs: 0 };
+    }
+    await database.end('COMMIT');
+    const page = this.#pageOf(rest);
+    if (page.offset !== undefined) yield page;
+  }
 
-function cellsOf({ dialect: { fold } }: Database, { columns, rows }: Rows, column: string): Cell[] {
-  const at = columns.findIndex(({ name }) => fold(name) === fold(column));
-  if (at < 0) throw new Error(`The column ${column} is not among those that SELECT * returns.`);
-  return rows.map((row) => row[at] ?? null);
-}
+  /** Each page is a short query of its own, so no transaction stays open while the cluster is slow. */
+  async #readPage(last: Position): Promise<Rows> {
+    const order = this.#order;
+    const { rowsMax, label } = this.#rules;
+    const after = this.#position;
+    let { columns, rows } = await this.#database.query(order.rows({ after, last }, rowsMax + 1));
+    const next = rows[rowsMax];
+    this.#end = next && last;
+    rows = rows.slice(0, rowsMax);
+    if (next !== undefined && order.isTie(next, rows.at(-1))) {
+      const tie = order.positionOf(next);
+      ({ columns, rows } = await this.#database.query(order.rows({ after, last: tie }, rowsMax + TIED_ROWS_MAX + 1)));
+      if (rows.length > rowsMax + TIED_ROWS_MAX) {
+        throw new Error(
+          `The ${label} has more than ${TIED_ROWS_MAX} rows at ${stringifyJson(tie)}. Name a unique column in incrementing.column.name.`,
+        );
+      }
+    }
+    this.#advance(rows.length, columns, rows.at(-1));
+    return { columns, rows };
+  }
 
-/** Returns a time in the form that an offset stores: text, or in SQLite also a number. */
-function toOffsetTime(time: Cell | undefined): string | number | null {
-  if (time === null) return null;
-  const value = typeof time === 'bigint' ? wholeNumber(time) : time;
-  return typeof value === 'number' ? value : String(value);
+  /** Rows with one timestamp may fill many pages. The position is therefore the last timestamp that is complete. */
+  async *#readAll(last: Position): AsyncIterable<Page> {
+    const statement = this.#order.rows({ after: this.#position, last });
+    let columns: readonly Column[] = [];
+    let previous: readonly Cell[] | undefined;
+    let tieCount = 0;
+    for await (const page of this.#database.pagesInTransaction(statement, this.#rules.rowsMax)) {
+      ({ columns } = page);
+      for (const row of page.rows) {
+        if (!this.#order.isTie(row, previous)) {
+          this.#advance(tieCount, columns, previous);
+          tieCount = 0;
+        }
+        previous = row;
+        tieCount++;
+      }
+      yield this.#pageOf(page);
+    }
+    this.#advance(tieCount, columns, previous);
+  }
+
+  #advance(count: number, columns: readonly Column[], row: readonly Cell[] | undefined): void {
+    if (row === undefined) return;
+    const position = this.#order.positionOf(row);
+    if (JSON.stringify(position) === JSON.stringify(this.#position)) {
+      throw new Error(
+        `The ${this.#rules.label} returns the row at ${stringifyJson(position)} again. Name other columns for the mode.`,
+      );
+    }
+    this.#position = position;
+    this.#audit.advance(count, columns, row);
+  }
+
+  #pageOf({ columns, rows }: Rows): Page {
+    const { length } = this.#order.keys;
+    const page = { columns: columns.slice(length), rows: rows.map((row) => row.slice(length)) };
+    const offset = this.#position && this.#audit.offsetAt(this.#position);
+    if (offset === undefined || JSON.stringify(offset) === this.#offsetText) return page;
+    this.#offsetText = JSON.stringify(offset);
+    return { ...page, offset };
+  }
+
+  /** Returns `timestamp.initial` in the form of the column. */
+  async #initial(state: ServerState): Promise<Position | undefined> {
+    const { initial, zone, delayMs } = this.#rules;
+    const database = this.#database;
+    if (initial === undefined || this.#order.time === undefined) return undefined;
+    // Rows to come may have the start of this second as their time.
+    const unixMs = initial === 'now' ? Math.floor((state.completeMs - delayMs) / 1000) * 1000 - 1 : initial;
+    const { columns, rows } = await inTransaction(database, 'read', () => database.query(this.#order.top({})));
+    const sample = rows[0]?.[0];
+    // In SQLite a number sorts before each text, so it also serves an empty table.
+    if (columns[0]?.isLoose && typeof sample !== 'string') return { timestamp: unixMs };
+    const instant = BigInt(unixMs) * 1000n;
+    const time = columns[0]?.type.kind === 'zoned' ? instant : zone.localMinFrom(instant);
+    return {
+      timestamp: formatTimestamp(time, { hasTime: true }).replace(' ', String(sample).includes('T') ? 'T' : ' '),
+    };
+  }
 }

@@ -1,52 +1,45 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { getOrCreate } from '@moldau/base';
 import {
-  type ConfigOf,
-  type ConfigProblems,
   DataError,
   defineSource,
-  field,
+  RetriableError,
   type SourceBatch,
   type SourceConnector,
   type SourceContext,
   stringifyJson,
 } from '@moldau/connect';
-import { DECIMAL_MODE } from './column-type.ts';
-import { CONNECTION_FIELDS, checkConnection, openDatabase } from './connection.ts';
-import { type Database, parseTableName, quoteTable } from './database.ts';
-import { isWhole, type Page, type ReadRules, readRound } from './source-reader.ts';
-import { recordMaker } from './source-record.ts';
-import { topicName } from './topic-name.ts';
+import { reportGap } from '../services/gap.ts';
+import { stateOf } from './catalog.ts';
+import { openDatabase, zoneOf } from './connection.ts';
+import { type Database, inTransaction } from './database.ts';
+import {
+  checkSource,
+  queryOf,
+  SOURCE_FIELDS,
+  SOURCE_FOREIGN,
+  type SourceConfig,
+  sourceWarnings,
+} from './source-config.ts';
+import { type Input, inputsOf, orderOf } from './source-inputs.ts';
+import { isWhole } from './source-order.ts';
+import { type Page, Reader, type ReadRules } from './source-reader.ts';
+import { recordMaker, type ValueRules } from './source-record.ts';
+import type { TimeZone } from './time-zone.ts';
 import { type CloseOnStop, untilStopped } from './until-stopped.ts';
 
-const CONFIG = {
-  ...CONNECTION_FIELDS,
-  'table.whitelist': field.list({
-    doc: 'Tables or views to read, each as `TABLE` or `SCHEMA.TABLE`.',
-    default: [],
-    importance: 'high',
-  }),
-  query: field.string({ doc: 'A SELECT to read instead of tables.', default: '' }),
-  mode: field.choice(['bulk', 'incrementing', 'timestamp', 'timestamp+incrementing'], {
-    doc: 'The columns by which new rows are found. `bulk` reads all rows each time.',
-  }),
-  'incrementing.column.name': field.string({ doc: 'A unique whole number that grows with each row.', default: '' }),
-  'timestamp.column.name': field.string({ doc: 'The time of the last change of a row, in UTC.', default: '' }),
-  'timestamp.delay.interval.ms': field.int({
-    doc: 'Age that a timestamp must have before its row is read, in ms. Set it above your longest transaction.',
-    default: 0,
-    min: 0,
-  }),
-  'topic.prefix': field.string({
-    doc: 'The topic is this text and the name of the table. With `query` it is the whole name.',
-    default: '',
-    importance: 'high',
-  }),
-  'poll.interval.ms': field.int({ doc: 'Wait after a table had no more rows, in ms.', default: 5000, min: 1 }),
-  'batch.max.rows': field.int({ doc: 'Most rows in a page.', default: 100, min: 1, max: 100_000 }),
-  'decimal.handling.mode': DECIMAL_MODE,
-};
+/** The status names a wait that lasts longer. Shorter ones are part of each round. */
+const NOTE_AFTER_MS = 1000;
 
-type Config = ConfigOf<typeof CONFIG>;
+type Context = SourceContext<SourceConfig>;
+
+interface Polled extends Input {
+  readonly rules: ReadRules & ValueRules;
+  reader?: Reader;
+  dueMs: number;
+  /** When it last had no rows that waited. */
+  freeMs: number;
+}
 
 /** Polls PostgreSQL, MariaDB or SQLite. */
 export const sqlSource: SourceConnector = defineSource({
@@ -54,9 +47,12 @@ export const sqlSource: SourceConnector = defineSource({
   aliases: ['io.confluent.connect.jdbc.JdbcSourceConnector', 'JdbcSourceConnector'],
   version: '1',
   description: 'Polls tables or a query of PostgreSQL, MariaDB or SQLite for new and changed rows.',
-  config: CONFIG,
-  check: (config) => ({ ...checkConnection(config), ...checkInput(config) }),
-  tasksMax: (config) => Math.max(1, config['table.whitelist'].length),
+  config: SOURCE_FIELDS,
+  foreign: SOURCE_FOREIGN,
+  check: checkSource,
+  warnings: sourceWarnings,
+  tasksMax: (config) =>
+    isSearching(config) ? Number.POSITIVE_INFINITY : Math.max(1, config['table.whitelist'].length),
   isExactlyOnce: (config) => config.mode.includes('incrementing'),
   checkOffset({ partition: { table, query }, offset }) {
     if (typeof (table ?? query) !== 'string') return 'The partition needs `table` or `query`.';
@@ -68,63 +64,127 @@ export const sqlSource: SourceConnector = defineSource({
   poll: (context) => untilStopped(context.signal, (own) => poll(context, own)),
 });
 
-function checkInput(config: Config): ConfigProblems {
-  const tables = config['table.whitelist'];
-  if ((config.query === '') === (tables.length === 0)) return { query: 'Set either table.whitelist or query.' };
-  if (new Set(tables).size < tables.length) return { 'table.whitelist': 'A table is named twice.' };
-  if (config.query !== '' && config['topic.prefix'] === '') return { 'topic.prefix': 'A query needs a topic.' };
-  for (const column of ['incrementing', 'timestamp'] as const) {
-    const name = `${column}.column.name` as const;
-    if (config.mode.includes(column) && config[name] === '') return { [name]: `The mode ${config.mode} needs it.` };
-  }
-  return {};
-}
-
 /** Reads the tables of a task in turns, so that a long backlog of one does not hold up the others. */
-async function* poll(context: SourceContext<Config>, own: CloseOnStop): AsyncIterable<SourceBatch> {
+async function* poll(context: Context, own: CloseOnStop): AsyncIterable<SourceBatch> {
   const { config, signal, taskId, taskCount } = context;
-  const tables = config.query === '' ? config['table.whitelist'] : [undefined];
-  const inputs = tables
-    .filter((_, at) => at % taskCount === taskId)
-    .map((table) => {
-      const partition = table === undefined ? { query: 'query' } : { table };
-      const topic = topicName(config['topic.prefix'] + (table ?? ''));
-      return { table, partition, topic, offset: context.offset(partition) ?? {}, dueMs: 0 };
-    });
   const database = own(await openDatabase(context, { isReadOnly: true }));
+  const zone = zoneOf(config);
+  const isBlind = config.mode !== 'bulk' && database.dialect.showsUncommitted && (await stateOf(database)).isReplica;
+  const advice = 'Read the primary, or use a timestamp with timestamp.delay.interval.ms above the lag.';
+  context.warn(
+    'replica',
+    isBlind ? `A replica of MariaDB does not show which rows are still to come. ${advice}` : undefined,
+  );
+  // A table that has gone stays here: if it comes back, it continues where it was.
+  const known = new Map<string, Polled>();
   while (!signal.aborted) {
-    for (const input of inputs.filter(({ dueMs }) => dueMs <= performance.now())) {
-      let isFull = false;
-      for await (const page of readRound(database, rulesOf(config, database, input.table), input.offset)) {
-        const { offset } = page;
-        input.offset = offset ?? input.offset;
-        isFull = page.isFull === true;
-        yield {
-          records: recordsOf(context, input.topic, page),
-          offsets: offset && [{ partition: input.partition, offset }],
-        };
-      }
-      input.dueMs = isFull ? 0 : performance.now() + config['poll.interval.ms'];
-    }
-    const waitMs = Math.min(config['poll.interval.ms'], ...inputs.map(({ dueMs }) => dueMs - performance.now()));
-    await sleep(Math.max(0, waitMs), undefined, { signal });
+    const all = await inTransaction(database, 'read', () => inputsOf(database, config));
+    context.warn('tables', all.length === 0 ? 'No table matches the settings.' : undefined);
+    const outside = all.find(({ isOutside }) => isOutside);
+    context.warn(
+      'pattern',
+      outside && `The ${outside.label} is read, though it is outside schema.pattern or catalog.pattern.`,
+    );
+    const inputs = all
+      .filter(({ number }) => number % taskCount === taskId)
+      .map((input) =>
+        getOrCreate(known, input.label, () => ({
+          ...input,
+          rules: rulesOf(context, input, zone),
+          dueMs: 0,
+          freeMs: performance.now(),
+        })),
+      );
+    const searchMs = isSearching(config)
+      ? performance.now() + config['table.poll.interval.ms']
+      : Number.POSITIVE_INFINITY;
+    do {
+      for (const input of inputs.filter(({ dueMs }) => dueMs <= performance.now()))
+        yield* turn(context, database, input);
+      const nowMs = performance.now();
+      const waiting = inputs.find(({ reader, freeMs }) => reader?.wait.reason && nowMs - freeMs >= NOTE_AFTER_MS);
+      context.setNote(waiting && `Rows of the ${waiting.label} wait for ${waiting.reader?.wait.reason}.`);
+      const nextMs = inputs.reduce((first, { dueMs }) => Math.min(first, dueMs), searchMs);
+      await sleep(Math.max(0, Math.min(config['poll.interval.ms'], nextMs - nowMs)), undefined, { signal });
+    } while (performance.now() < searchMs);
   }
 }
 
-function rulesOf(config: Config, { dialect }: Database, table: string | undefined): ReadRules {
-  // Within a SELECT the query cannot be SQLite's ATTACH or VACUUM INTO, which reach other files. The line break ends a comment.
-  const query = `(${config.query.trimEnd().replace(/;$/, '')}\n)`;
+async function* turn(context: Context, database: Database, input: Polled): AsyncIterable<SourceBatch> {
+  const { config } = context;
+  const { label, partition, rules } = input;
+  const watch = (): NodeJS.Timeout =>
+    setTimeout(
+      () =>
+        context.setNote(`The task waits for the database to read the ${label}, which may be locked or lack an index.`),
+      NOTE_AFTER_MS,
+    );
+  let timer = watch();
+  try {
+    if (input.reader === undefined) {
+      const order = await inTransaction(database, 'read', () => orderOf(database, config, input));
+      input.reader = new Reader(database, order, rules, context.offset(partition) ?? {});
+    }
+    for await (const page of input.reader.turn()) {
+      clearTimeout(timer);
+      yield { records: recordsOf(context, input, page), offsets: page.offset && [{ partition, offset: page.offset }] };
+      timer = watch();
+    }
+    input.dueMs = performance.now() + input.reader.wait.waitMs;
+    if (input.reader.wait.reason === undefined) input.freeMs = input.dueMs;
+  } catch (error) {
+    if (
+      error instanceof RetriableError ||
+      context.signal.aborted ||
+      !isSearching(config) ||
+      (await isListed(context, label))
+    )
+      throw error;
+    throw new RetriableError(`The ${label} is gone. The task continues with the others.`, { cause: error });
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
+/** Uses a new connection, because that of the task may be in the middle of a result. */
+async function isListed(context: Context, label: string): Promise<boolean> {
+  const database = await openDatabase(context, { isReadOnly: true });
+  const inputs = await inputsOf(database, context.config).finally(() => database.close());
+  return inputs.some((input) => input.label === label);
+}
+
+/** Whether the tables are those that the database lists, and may come and go. */
+function isSearching(config: SourceConfig): boolean {
+  return queryOf(config) === '' && config['table.whitelist'].length === 0;
+}
+
+function rulesOf(context: Context, { label, table }: Input, zone: TimeZone): Polled['rules'] {
+  const { config } = context;
+  const { 'timestamp.initial': initial, 'numeric.mapping': numerics } = config;
   return {
-    from: table === undefined ? query : quoteTable(dialect, parseTableName(table)),
-    incrementing: config.mode.includes('incrementing') ? config['incrementing.column.name'] : undefined,
-    timestamp: config.mode.includes('timestamp') ? config['timestamp.column.name'] : undefined,
+    ...{ label, table, zone },
+    initial: initial === '' ? undefined : initial === '-1' ? 'now' : Number(initial),
     delayMs: config['timestamp.delay.interval.ms'],
+    idleWaitMs: config['idle.transaction.wait.ms'],
+    pollMs: config['poll.interval.ms'],
     rowsMax: config['batch.max.rows'],
+    failsOnNull: config['validate.non.null'],
+    decimals: config['decimal.handling.mode'],
+    numerics: numerics === 'none' && config['numeric.precision.mapping'] ? 'precision_only' : numerics,
+    granularity: config['timestamp.granularity'],
+    reportGap: (what) => reportGap(context, what),
+    warn: (key, text) => context.warn(`${key} ${label}`, text),
+    onNull(column, cell) {
+      const place = `The column ${JSON.stringify(column)} of the ${label}`;
+      const what = cell === 'NaN' ? 'NaN' : 'a time beyond the range of its schema';
+      context.warn(place, `${place} has ${what}. The record has null there.`);
+      return null;
+    },
   };
 }
 
-function recordsOf(context: SourceContext<Config>, topic: string, { columns, rows }: Page): SourceBatch['records'] {
-  const recordOf = recordMaker(topic, columns, context.config['decimal.handling.mode']);
+function recordsOf(context: Context, { topic, rules }: Polled, { columns, rows }: Page): SourceBatch['records'] {
+  const recordOf = recordMaker(topic, columns, rules);
   return rows.flatMap((row) => {
     try {
       return [recordOf(row)];

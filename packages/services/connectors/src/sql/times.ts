@@ -42,6 +42,11 @@ export function formatTime(micros: bigint): string {
   return `${pad(seconds / 3600n, 2)}:${pad((seconds / 60n) % 60n, 2)}:${pad(seconds % 60n, 2)}.${pad(micros % 1_000_000n, 6)}`;
 }
 
+/** Divides by a positive number, and rounds down also before 1970. */
+export function divideDown(time: bigint, unit: bigint): bigint {
+  return time / unit - (time % unit < 0n ? 1n : 0n);
+}
+
 function pad(value: number | bigint, digits: number): string {
   return String(value).padStart(digits, '0');
 }

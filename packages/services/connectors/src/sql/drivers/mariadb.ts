@@ -2,7 +2,18 @@ import { connect, type Socket } from 'node:net';
 import { DataError, RetriableError } from '@moldau/connect';
 import mysql, { type FieldPacket } from 'mysql2';
 import type { ColumnType, Kind } from '../column-type.ts';
-import { type Cell, type Database, type Dialect, quoteName, type Rows, type Statement, takePage } from '../database.ts';
+import {
+  type Access,
+  type Cell,
+  type Database,
+  type Dialect,
+  quoteName,
+  type Rows,
+  type Statement,
+  type TableName,
+  takePage,
+  withParameters,
+} from '../database.ts';
 import { CONNECT_TIMEOUT_MS, isNetworkError, negotiateTls, type Server } from '../server.ts';
 
 const NAME_LENGTH_MAX = 64;
@@ -15,17 +26,28 @@ const PARAMETER_BYTES = 32;
 const UNSIGNED_FLAG = 32;
 const BINARY_CHARSET = 63;
 
-/** The settings of each session. Without the strict mode MariaDB would cut a value that does not fit. */
-const SESSION =
-  "SET time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION', autocommit = 1";
+/** The settings of each transaction. Without the strict mode MariaDB would cut a value that does not fit. */
+const SET = "SET time_zone = '+00:00', sql_mode = 'STRICT_ALL_TABLES,NO_AUTO_VALUE_ON_ZERO,NO_ENGINE_SUBSTITUTION'";
+const RESET = 'SET time_zone = DEFAULT, sql_mode = DEFAULT';
 
-/** Too many connections, shutdown, wait for a lock, deadlock, read-only after a failover, killed query or connection. */
-const TRANSIENT_CODES = new Set([1040, 1053, 1205, 1213, 1290, 1317, 1927]);
+const TRANSIENT_CODES = new Set([
+  // A full disk, too many connections.
+  ...[1021, 1114, 1040, 1203, 1226],
+  // A shutdown, the network, a query or connection that was killed or took too long.
+  ...[1053, 1152, 1158, 1159, 1160, 1161, 1317, 1927, 1969, 3024, 4031],
+  // A conflict with another transaction, or with ALTER TABLE.
+  ...[1020, 1205, 1213, 1412, 1615],
+  // A failover: Galera's node is not ready, or the server is read-only.
+  ...[1047, 1290, 1792, 1836],
+]);
+/** An expression that fails with the code `SEVERAL_ROWS` when it is evaluated. */
+const FAILURE = '(SELECT NULL UNION ALL SELECT NULL)';
+const SEVERAL_ROWS = 1242;
 /** Besides SQLSTATE 22 and 23: key too long, too many columns, row too large, bad name, cut data, no default, SIGNAL. */
 const REJECTED = new Set([1071, 1117, 1118, 1166, 1265, 1300, 1364, 1644]);
 
-/** The default collation would take `a`, `A` and `a ` for the same key. */
-const EXACT_TEXT = 'CHARACTER SET utf8mb4 COLLATE utf8mb4_nopad_bin';
+/** The default collation would take `a`, `A` and `a ` for the same key. MariaDB reads the first comment, and MySQL the second. */
+const EXACT_TEXT = 'CHARACTER SET utf8mb4 /*M! COLLATE utf8mb4_nopad_bin */ /*!80017 COLLATE utf8mb4_0900_bin */';
 const TYPE_NAMES: Readonly<Record<Kind, string>> = {
   boolean: 'BOOLEAN',
   int16: 'SMALLINT',
@@ -58,6 +80,7 @@ const KINDS = new Map<number | undefined, readonly [ColumnType['kind'], ColumnTy
   [Types.FLOAT, ['float32']],
   [Types.DOUBLE, ['float64']],
   [Types.NEWDECIMAL, ['decimal']],
+  [Types.JSON, ['json']],
   [Types.DATE, ['date']],
   [Types.TIME, ['time']],
   [Types.DATETIME, ['timestamp']],
@@ -67,19 +90,51 @@ const KINDS = new Map<number | undefined, readonly [ColumnType['kind'], ColumnTy
 const MARIADB: Dialect = {
   quote: (name) => quoteName(name, { mark: '`', fits: name.length <= NAME_LENGTH_MAX }),
   fold: (name) => name.toLowerCase(),
+  unquoted: (name) => name,
   placeholder: () => '?',
   typeName: (kind, isKey) => (isKey ? KEY_TYPE_NAMES[kind] : undefined) ?? TYPE_NAMES[kind],
-  onConflict: ({ updated }) =>
-    `ON DUPLICATE KEY UPDATE ${updated.map((name) => `${name} = VALUES(${name})`).join(', ')}`,
-  isPast: (column, delayMs) => `${column} < FROM_UNIXTIME(FLOOR(UNIX_TIMESTAMP(NOW(6)) - ${delayMs} / 1000))`,
-  columnNames: ({ schema, name }) => ({
-    sql: `SELECT column_name FROM information_schema.columns WHERE table_schema = ${schema === undefined ? 'DATABASE()' : '?'} AND table_name = ?`,
-    parameters: schema === undefined ? [name] : [schema, name],
+  onConflict({ keys, updated }) {
+    // Any unique index sets off the update, which would overwrite a row with another key.
+    const isOwn = keys.map((name) => `${name} <=> VALUES(${name})`).join(' AND ');
+    const guard = `${keys[0]} = IF(${isOwn} OR ${FAILURE}, ${keys[0]}, ${keys[0]})`;
+    return `ON DUPLICATE KEY UPDATE ${guard}, ${updated.map((name) => `${name} = VALUES(${name})`).join(', ')}`;
+  },
+  upsertsTwice: true,
+  isBefore: (column, { text }) => `${column} < TIMESTAMP '${text}'`,
+  // IS NULL would also find the zero date.
+  isNoTime: (column) => `${column} <=> NULL`,
+  columns: (table) =>
+    aboutTable(
+      table,
+      (isTable) => `SELECT column_name,
+          CASE WHEN data_type IN ('tinyint', 'smallint', 'mediumint', 'int', 'bigint') THEN 'decimal' WHEN data_type = 'double' THEN 'float'
+            WHEN data_type = 'datetime' THEN 'timestamp' WHEN data_type = 'timestamp' THEN 'zoned' ELSE CAST(data_type AS CHAR) END,
+          false, numeric_scale, is_nullable = 'NO' AND column_default IS NULL AND extra = '', extra LIKE '%auto_increment%',
+          column_name NOT IN (SELECT column_name FROM information_schema.statistics WHERE ${isTable()} AND non_unique = 0)
+            AND EXISTS (SELECT 1 FROM information_schema.tables WHERE ${isTable()} AND table_type <> 'VIEW')
+        FROM information_schema.columns WHERE ${isTable()} ORDER BY ordinal_position`,
+    ),
+  tables: ({ catalog }) => ({
+    sql: `SELECT NULL, table_schema, table_name, IF(table_type = 'VIEW', 'VIEW', 'TABLE') FROM information_schema.tables
+      WHERE table_schema ${catalog === '' ? '= DATABASE()' : 'LIKE ?'} AND table_type IN ('BASE TABLE', 'SYSTEM VERSIONED', 'VIEW')
+        AND table_schema NOT IN ('mysql', 'performance_schema', 'sys') ORDER BY 2, 3`,
+    parameters: catalog === '' ? [] : [catalog],
   }),
-  begin: 'START TRANSACTION',
+  storage: (table) =>
+    aboutTable(table, (isTable) => `SELECT create_time FROM information_schema.tables WHERE ${isTable()}`),
+  state:
+    "SELECT CONCAT(@@read_only) NOT IN ('0', 'OFF'), TIMESTAMPDIFF(MICROSECOND, '1970-01-01', UTC_TIMESTAMP(6)) DIV 1000",
+  showsUncommitted: true,
 };
 
-/** A connection to MariaDB. Each statement is prepared by the server, so no value is ever written into SQL. */
+/** Builds a query of information_schema. `write` gets the condition that a row belongs to the table. */
+function aboutTable({ schema, name }: TableName, write: (isTable: () => string) => string): Statement {
+  return withParameters(MARIADB, (bind) =>
+    write(() => `table_schema = ${schema === undefined ? 'DATABASE()' : bind(schema)} AND table_name = ${bind(name)}`),
+  );
+}
+
+/** A connection to MariaDB or MySQL. The server prepares each statement with values, so none is ever written into SQL. */
 export class MariaDatabase implements Database {
   readonly dialect: Dialect = MARIADB;
   readonly #socket: Socket;
@@ -89,14 +144,24 @@ export class MariaDatabase implements Database {
   #lost: Error | undefined;
   #rejectCall: ((error: unknown) => void) | undefined;
 
-  private constructor({ host, port, database, user, password, sslMode, tls, queryTimeoutMs }: Server) {
+  private constructor({
+    host,
+    port,
+    database,
+    user,
+    password,
+    sslMode,
+    tls,
+    queryTimeoutMs,
+    connectTimeoutMs,
+  }: Server) {
     this.#queryTimeoutMs = queryTimeoutMs;
     // mysql2 only half closes a socket of its own, which stays open if the server is gone.
     this.#socket = connect({ host, port, noDelay: true, keepAlive: true, keepAliveInitialDelay: CONNECT_TIMEOUT_MS });
     this.#connection = mysql.createConnection({
       ...{ host, port, database, user, password, stream: this.#socket },
       ...(sslMode !== 'disable' && { ssl: { ...tls, verifyIdentity: sslMode === 'verify-full' } }),
-      connectTimeout: CONNECT_TIMEOUT_MS,
+      connectTimeout: connectTimeoutMs ?? CONNECT_TIMEOUT_MS,
       flags: ['-LOCAL_FILES'],
       maxPreparedStatements: PREPARED_STATEMENTS_MAX,
       rowsAsArray: true,
@@ -108,13 +173,10 @@ export class MariaDatabase implements Database {
     this.#connection.on('error', (error: Error) => this.#fail(error));
   }
 
-  static async open(server: Server, { isReadOnly }: { isReadOnly: boolean }): Promise<MariaDatabase> {
+  static async open(server: Server): Promise<MariaDatabase> {
     return negotiateTls(server, async (settled) => {
       const database = new MariaDatabase(settled);
       try {
-        await database.query({ sql: SESSION });
-        const access = isReadOnly ? 'ONLY' : 'WRITE';
-        await database.query({ sql: `SET SESSION TRANSACTION READ ${access}` });
         const { rows } = await database.query({ sql: 'SELECT @@max_allowed_packet' });
         database.#packetBytesMax = Number(rows[0]?.[0]);
       } catch (error) {
@@ -125,21 +187,41 @@ export class MariaDatabase implements Database {
     });
   }
 
-  async query({ sql, parameters = [] }: Statement): Promise<Rows> {
-    const values = this.#valuesOf(parameters);
+  async begin(access: Access): Promise<void> {
+    if (access !== 'write') {
+      await this.query({
+        sql: `SET TRANSACTION ISOLATION LEVEL READ ${access === 'read' ? 'COMMITTED' : 'UNCOMMITTED'}`,
+      });
+    }
+    await this.query({ sql: `START TRANSACTION READ ${access === 'write' ? 'WRITE' : 'ONLY'}` });
+    await this.query({ sql: SET });
+  }
+
+  async end(how: 'COMMIT' | 'ROLLBACK'): Promise<void> {
+    await this.query({ sql: RESET });
+    await this.query({ sql: how });
+  }
+
+  async query({ sql, parameters }: Statement): Promise<Rows> {
+    const values = parameters && this.#valuesOf(parameters);
     return this.#call(
       () =>
         new Promise((resolve, reject) => {
-          this.#connection.execute<mysql.RowDataPacket[][]>(sql, values, (error, rows, fields) => {
-            if (error) reject(error);
-            else
-              resolve(fields === undefined ? { columns: [], rows: [] } : rowsOf(fields, rows as unknown as Cell[][]));
-          });
+          const done = (error: mysql.QueryError | null, result: mysql.QueryResult, fields?: FieldPacket[]): void => {
+            if (error?.errno === SEVERAL_ROWS && sql.includes(FAILURE)) {
+              reject(new DataError('MariaDB: A row with another key has the same value in a unique index.'));
+            } else if (error) reject(error);
+            else if (Array.isArray(result)) resolve(rowsOf(fields ?? [], result as unknown as Cell[][]));
+            else resolve({ columns: [], rows: [], matchCount: result.affectedRows });
+          };
+          // MySQL cannot prepare the statements that control a transaction.
+          if (values === undefined) this.#connection.query(sql, done);
+          else this.#connection.execute(sql, values, done);
         }),
     );
   }
 
-  async *pages({ sql, parameters = [] }: Statement, rowsMax: number): AsyncIterable<Rows> {
+  async *pagesInTransaction({ sql, parameters = [] }: Statement, rowsMax: number): AsyncIterable<Rows> {
     let fields: readonly FieldPacket[] = [];
     const rows = await this.#call(async () => {
       const stream = this.#connection.execute(sql, this.#valuesOf(parameters)).stream();
@@ -201,13 +283,7 @@ export class MariaDatabase implements Database {
 }
 
 function rowsOf(fields: readonly FieldPacket[], rows: Cell[][]): Rows {
-  const columns = fields.map((each) => ({ name: each.name, type: typeOf(each) }));
-  for (const [at, { type }] of columns.entries()) {
-    if (type.kind !== 'date' && type.kind !== 'timestamp' && type.kind !== 'zoned') continue;
-    // MariaDB's zero date stands for no date.
-    for (const row of rows) if (String(row[at]).startsWith('0000-00-00')) row[at] = null;
-  }
-  return { columns, rows };
+  return { columns: fields.map((each) => ({ name: each.name, type: typeOf(each) })), rows };
 }
 
 function typeOf({ columnType, flags, decimals, characterSet, extendedFormat }: FieldPacket): ColumnType {
@@ -217,7 +293,7 @@ function typeOf({ columnType, flags, decimals, characterSet, extendedFormat }: F
 }
 
 function mariaError(error: unknown): unknown {
-  if (!(error instanceof Error) || error instanceof RetriableError) return error;
+  if (!(error instanceof Error) || error instanceof RetriableError || error instanceof DataError) return error;
   const { code, errno = 0, sqlState = '' }: Error & Partial<mysql.QueryError> = error;
   const isTransient = isNetworkError(error) || code === 'PROTOCOL_CONNECTION_LOST' || TRANSIENT_CODES.has(errno);
   const Class = isTransient ? RetriableError : /^2[23]/.test(sqlState) || REJECTED.has(errno) ? DataError : Error;

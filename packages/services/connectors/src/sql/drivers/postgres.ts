@@ -1,7 +1,9 @@
+import { INT32_MAX } from '@moldau/base';
 import { DataError, RetriableError } from '@moldau/connect';
 import pg from 'pg';
 import type { ColumnType, Kind } from '../column-type.ts';
 import {
+  type Access,
   bytesOf,
   type Cell,
   type Database,
@@ -14,6 +16,7 @@ import {
   type Statement,
 } from '../database.ts';
 import { CONNECT_TIMEOUT_MS, isNetworkError, negotiateTls, type Server } from '../server.ts';
+import { COLUMNS, openTransactions, STATE, TABLES } from './postgres-catalog.ts';
 
 /** PostgreSQL cuts a longer name without an error. */
 const NAME_BYTES_MAX = 63;
@@ -30,7 +33,8 @@ const TEXT_FORMS = [
 ];
 /** Each transaction that reads or writes values begins with this. Behind a pool a session belongs to other clients too. */
 export const SET_TEXT_FORMS: string = TEXT_FORMS.map((setting) => `SET LOCAL ${setting}`).join('; ');
-const SESSION = TEXT_FORMS.map((setting) => `SET ${setting}`).join('; ');
+/** A connection for replication is never pooled, and its stream is outside of transactions. */
+const REPLICATION_SESSION = TEXT_FORMS.map((setting) => `SET ${setting}`).join('; ');
 
 /**
  * SQLSTATE: connection, rollback, resources, shutdown, a standby, a transaction that took too long, an object in use, a lock
@@ -82,15 +86,22 @@ const KINDS = new Map<number, ColumnType['kind']>([
 export const POSTGRES: Dialect = {
   quote: (name) => quoteName(name, { mark: '"', fits: Buffer.byteLength(name) <= NAME_BYTES_MAX }),
   fold: (name) => name,
+  unquoted: (name) => name.replace(/[A-Z]/g, (letter) => letter.toLowerCase()),
   placeholder: (position) => `$${position}`,
   typeName: (kind) => TYPE_NAMES[kind],
   onConflict: onConflictUpdate,
-  isPast: (column, delayMs) => `${column} < date_trunc('second', now() - ${delayMs} * interval '1 ms')`,
-  columnNames: (table) => ({
-    sql: 'SELECT attname FROM pg_attribute WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped',
+  upsertsTwice: false,
+  isBefore: (column, { text }) => `${column} < TIMESTAMP '${text}'`,
+  isNoTime: (column) => `${column} IS NULL`,
+  columns: (table) => ({ sql: COLUMNS, parameters: [quoteTable(POSTGRES, table)] }),
+  tables: ({ schema }) => ({ sql: TABLES, parameters: [schema || '%'] }),
+  storage: (table) => ({
+    sql: 'SELECT oid, relfilenode FROM pg_class WHERE oid = to_regclass($1)',
     parameters: [quoteTable(POSTGRES, table)],
   }),
-  begin: 'BEGIN ISOLATION LEVEL READ COMMITTED; SET CONSTRAINTS ALL IMMEDIATE',
+  state: STATE,
+  openTransactions,
+  showsUncommitted: false,
 };
 
 /** A connection to PostgreSQL. All cells that it returns are text or null. */
@@ -98,11 +109,13 @@ export class PostgresDatabase implements Database {
   readonly dialect: Dialect = POSTGRES;
   readonly client: pg.Client;
   readonly #queryTimeoutMs: number;
+  readonly #searchPath: string | undefined;
   #lost: Error | undefined;
 
   private constructor(server: Server, isReplication: boolean) {
     const { host, port, database, user, password, sslMode, tls } = server;
     this.#queryTimeoutMs = server.queryTimeoutMs;
+    this.#searchPath = server.searchPath;
     this.client = new pg.Client({
       ...{ host, port, database, user, ...(isReplication && { replication: 'database' }) },
       // For an empty text pg would send the worker's PGPASSWORD, or one from its ~/.pgpass.
@@ -111,8 +124,8 @@ export class PostgresDatabase implements Database {
         ...tls,
         ...(sslMode === 'verify-ca' && { checkServerIdentity: () => undefined }),
       },
-      application_name: 'moldau-connect',
-      connectionTimeoutMillis: CONNECT_TIMEOUT_MS,
+      application_name: server.applicationName ?? 'moldau-connect',
+      connectionTimeoutMillis: server.connectTimeoutMs ?? CONNECT_TIMEOUT_MS,
       keepAlive: true,
       keepAliveInitialDelayMillis: CONNECT_TIMEOUT_MS,
       types: { getTypeParser: () => String },
@@ -123,21 +136,37 @@ export class PostgresDatabase implements Database {
   }
 
   /** Opens a connection. A connection for replication takes no parameters. */
-  static async open(
-    server: Server,
-    { isReadOnly = false, isReplication = false }: { isReadOnly?: boolean; isReplication?: boolean },
-  ): Promise<PostgresDatabase> {
+  static async open(server: Server, { isReplication = false }: { isReplication?: boolean }): Promise<PostgresDatabase> {
     return negotiateTls(server, async (settled) => {
       const database = new PostgresDatabase(settled, isReplication);
       try {
         await database.client.connect();
-        await database.query({ sql: isReadOnly ? `${SESSION}; SET default_transaction_read_only = on` : SESSION });
+        if (isReplication) await database.query({ sql: REPLICATION_SESSION });
       } catch (error) {
         database.close();
         throw postgresError(error);
       }
       return database;
     });
+  }
+
+  async begin(access: Access): Promise<void> {
+    const mode = access === 'write' ? '; SET CONSTRAINTS ALL IMMEDIATE' : ' READ ONLY';
+    const statements = [
+      `BEGIN ISOLATION LEVEL READ COMMITTED${mode}`,
+      SET_TEXT_FORMS,
+      // The server would go on with a query that the task has given up, and each retry would add another.
+      `SELECT set_config('statement_timeout', '${Math.min(INT32_MAX, this.#queryTimeoutMs + CONNECT_TIMEOUT_MS)}', true)
+        WHERE current_setting('statement_timeout') = '0'`,
+    ];
+    if (this.#searchPath !== undefined) {
+      statements.push(`SELECT set_config('search_path', ${pg.escapeLiteral(this.#searchPath)}, true)`);
+    }
+    await this.query({ sql: statements.join('; ') });
+  }
+
+  async end(how: 'COMMIT' | 'ROLLBACK'): Promise<void> {
+    await this.query({ sql: how });
   }
 
   async query({ sql, parameters = [] }: Statement): Promise<Rows> {
@@ -148,12 +177,21 @@ export class PostgresDatabase implements Database {
     );
     try {
       // Several statements have a list as their result, without these two.
-      const { fields = [], rows = [] } = await this.client.query<Cell[]>({
+      const {
+        fields = [],
+        rows = [],
+        rowCount,
+      } = await this.client.query<Cell[]>({
         text: sql,
-        values: [...parameters],
+        // pg would drop the sign of zero.
+        values: parameters.map((cell) => (Object.is(cell, -0) ? '-0' : cell)),
         rowMode: 'array',
       });
-      return { columns: fields.map((each) => ({ name: each.name, type: postgresType(each) })), rows };
+      return {
+        columns: fields.map((each) => ({ name: each.name, type: postgresType(each) })),
+        rows,
+        matchCount: rowCount ?? 0,
+      };
     } catch (error) {
       throw postgresError(error);
     } finally {
@@ -161,13 +199,6 @@ export class PostgresDatabase implements Database {
     }
   }
 
-  async *pages(statement: Statement, rowsMax: number): AsyncIterable<Rows> {
-    await this.query({ sql: 'BEGIN' });
-    yield* this.pagesInTransaction(statement, rowsMax);
-    await this.query({ sql: 'COMMIT' });
-  }
-
-  /** Yields pages like `pages`, within a transaction of the caller. */
   async *pagesInTransaction({ sql, parameters = [] }: Statement, rowsMax: number): AsyncIterable<Rows> {
     await this.query({ sql: `DECLARE pages NO SCROLL CURSOR FOR ${sql}`, parameters });
     for (let count = Math.min(FIRST_PAGE_ROWS, rowsMax); ; ) {
@@ -192,7 +223,9 @@ export function postgresType(type: { readonly dataTypeID: number; readonly dataT
   const kind = KINDS.get(type.dataTypeID) ?? 'string';
   if (kind !== 'decimal' || type.dataTypeModifier < 0) return { kind };
   // The modifier is 4 + (precision << 16 | scale). The scale has 11 bits and a sign.
-  return { kind, scale: Math.max(0, ((type.dataTypeModifier - 4) << 21) >> 21) };
+  const modifier = type.dataTypeModifier - 4;
+  const scale = (modifier << 21) >> 21;
+  return { kind, scale: Math.max(0, scale), precision: (modifier >> 16) - Math.min(0, scale) };
 }
 
 /** Returns the error of the connectors for one of pg. */

@@ -2,6 +2,7 @@ import { DatabaseSync, type SQLInputValue, type StatementSync } from 'node:sqlit
 import { DataError, RetriableError } from '@moldau/connect';
 import type { Kind } from '../column-type.ts';
 import {
+  type Access,
   type Cell,
   type Column,
   type Database,
@@ -36,16 +37,27 @@ const TYPE_NAMES: Partial<Record<Kind, string>> = {
 const SQLITE: Dialect = {
   quote: (name) => quoteName(name, { mark: '"', fits: true }),
   fold: (name) => name.replace(/[A-Z]/g, (letter) => letter.toLowerCase()),
+  unquoted: (name) => name,
   placeholder: () => '?',
   typeName: (kind) => TYPE_NAMES[kind] ?? 'TEXT',
   onConflict: onConflictUpdate,
-  isPast: (column, delayMs) =>
-    `iif(typeof(${column}) = 'text', unixepoch(${column}), ${column} / 1000) < CAST(unixepoch('subsec') - ${delayMs} / 1000.0 AS INTEGER)`,
-  columnNames: ({ schema = 'main', name }) => ({
-    sql: 'SELECT name FROM pragma_table_info(?, ?)',
+  upsertsTwice: true,
+  isBefore: (column, { unixMs, text }) =>
+    `iif(typeof(${column}) = 'text', unixepoch(${column}) < unixepoch('${text}'), ${column} < ${unixMs})`,
+  isNoTime: (column) => `iif(typeof(${column}) = 'text', unixepoch(${column}), ${column}) IS NULL`,
+  columns: ({ schema = 'main', name }) => ({
+    sql: `SELECT name,
+        CASE WHEN type LIKE '%INT%' THEN 'decimal' WHEN upper(substr(type, 1, 4)) IN ('NUME', 'DECI', 'REAL', 'FLOA', 'DOUB') THEN 'float' END,
+        false, NULL, "notnull" AND dflt_value IS NULL, pk = 1 AND type LIKE 'INTEGER' AND max(pk) OVER () = 1, false
+      FROM pragma_table_info(?, ?)`,
     parameters: [name, schema],
   }),
-  begin: 'BEGIN IMMEDIATE',
+  tables: () => ({
+    sql: "SELECT NULL, 'main', name, upper(type) FROM sqlite_schema WHERE type IN ('table', 'view') AND name NOT GLOB 'sqlite_*' ORDER BY 3",
+  }),
+  storage: () => ({ sql: 'PRAGMA schema_version' }),
+  state: "SELECT false, unixepoch('subsec') * 1000",
+  showsUncommitted: false,
 };
 
 /** An open file of SQLite. */
@@ -66,9 +78,21 @@ export class SqliteDatabase implements Database {
     }
   }
 
+  async begin(access: Access): Promise<void> {
+    await this.query({ sql: access === 'write' ? 'BEGIN IMMEDIATE' : 'BEGIN' });
+  }
+
+  async end(how: 'COMMIT' | 'ROLLBACK'): Promise<void> {
+    // A constraint or a trigger may have rolled back already.
+    if (how === 'COMMIT' || this.#database.isTransaction) await this.query({ sql: how });
+  }
+
   async query({ sql, parameters = [] }: Statement): Promise<Rows> {
     try {
       const prepared = this.#prepare(sql);
+      if (prepared.columns().length === 0) {
+        return { columns: [], rows: [], matchCount: Number(prepared.run(...parameters.map(inputOf)).changes) };
+      }
       const rows = prepared.all(...parameters.map(inputOf)) as unknown as Cell[][];
       return { columns: columnsOf(prepared), rows };
     } catch (error) {
@@ -76,7 +100,7 @@ export class SqliteDatabase implements Database {
     }
   }
 
-  async *pages({ sql, parameters = [] }: Statement, rowsMax: number): AsyncIterable<Rows> {
+  async *pagesInTransaction({ sql, parameters = [] }: Statement, rowsMax: number): AsyncIterable<Rows> {
     try {
       const prepared = this.#prepare(sql);
       const rows = prepared.iterate(...parameters.map(inputOf)) as unknown as Iterator<Cell[]>;
@@ -104,6 +128,8 @@ function inputOf(cell: Cell): SQLInputValue {
   if (typeof cell === 'bigint' && BigInt.asIntN(64, cell) !== cell) {
     throw new DataError(`SQLite has no integer as large as ${cell}.`);
   }
+  // SQLite would store null.
+  if (Number.isNaN(cell)) return 'NaN';
   // Node binds each number as a float, which a text column would store as `1.0`.
   return typeof cell === 'boolean' || (typeof cell === 'number' && Number.isSafeInteger(cell)) ? BigInt(cell) : cell;
 }

@@ -1,0 +1,196 @@
+/**
+ * Finds rows that the source would never read: rows behind its position, rows of a table that was replaced, and rows without a
+ * position. What it compares is in the field `audit` of the offset, so it also finds what happened while the task was stopped.
+ */
+
+import { hash } from 'node:crypto';
+import { type JsonObject, stringifyJson } from '@moldau/connect';
+import type { ServerState } from './catalog.ts';
+import type { Cell, Column, Database, Rows, TableName } from './database.ts';
+import type { Position, Range, RowOrder } from './source-order.ts';
+
+/** The source counts about so many rows behind its position. */
+const AUDITED_ROWS = 10_000;
+/** After a longer backlog the count starts anew, because counting might take longer than a query may. */
+const AUDITED_ROWS_MAX = 1_000_000;
+/** Columns by which the last row is recognised. */
+const WITNESS_COLUMNS_MAX = 16;
+/** The pause between two audits is at least this multiple of their duration. Without an index they read the whole table. */
+const PAUSE_FACTOR = 10;
+const SEAL_LENGTH = 8;
+
+interface Facts {
+  /** `count` rows lay between this position and that of the source. Absent: from the first row on. */
+  first?: Position | undefined;
+  count?: number | undefined;
+  /** Changes when the table is created again, but also when it is only rebuilt. */
+  storage?: string | undefined;
+  /** The last row, which tells these two apart. It has a digest of each value, by a digest of its column. */
+  witness?: { readonly position: Position; readonly digests: Readonly<Record<string, string>> } | undefined;
+  /** Whether rows without a position were there before any audit. They do not stop a connector that has run with them. */
+  hasOldNulls?: boolean | undefined;
+}
+
+export interface AuditRules {
+  /** Names the table or the query in a sentence. */
+  readonly label: string;
+  readonly table: TableName | undefined;
+  readonly pollMs: number;
+  readonly failsOnNull: boolean;
+  /** Fails the task, or warns. */
+  reportGap(what: string): void;
+  warn(key: string, text: string | undefined): void;
+}
+
+export class Audit {
+  readonly #database: Database;
+  readonly #order: RowOrder;
+  readonly #rules: AuditRules;
+  readonly #facts: Facts;
+  #dueMs = 0;
+
+  constructor(database: Database, order: RowOrder, rules: AuditRules, offset: JsonObject) {
+    this.#database = database;
+    this.#order = order;
+    this.#rules = rules;
+    const position = order.positionIn(offset);
+    const { audit } = offset;
+    const text = String(audit).slice(SEAL_LENGTH);
+    const isOwn = position !== undefined && audit === this.#sealed(position, text);
+    this.#facts = isOwn ? JSON.parse(text) : { hasOldNulls: position !== undefined };
+  }
+
+  offsetAt(position: Position): JsonObject {
+    return { ...position, audit: this.#sealed(position, JSON.stringify(this.#facts)) };
+  }
+
+  /** Takes note that the position has moved over `count` rows, up to this one. */
+  advance(count: number, columns: readonly Column[], row: readonly Cell[]): void {
+    this.#facts.count = (this.#facts.count ?? 0) + count;
+    if (this.#facts.storage !== undefined) this.#facts.witness = this.#witnessOf(columns, row);
+  }
+
+  /** Runs in the transaction of each page, before it. */
+  async run(position: Position | undefined, state: ServerState): Promise<void> {
+    const startMs = performance.now();
+    const storage = await this.#storage();
+    const isRebuilt = storage !== this.#facts.storage;
+    if (startMs < this.#dueMs && !isRebuilt) return;
+    await this.#checkNulls();
+    if (position !== undefined) {
+      const isAhead = await this.#checkEnd(position, state);
+      // The rows that a replica has yet to get would count as late.
+      if (isAhead && state.isReplica) return;
+      if (storage !== undefined) await this.#checkWitness(position, isRebuilt);
+      await this.#checkCount(position);
+    }
+    this.#facts.storage = storage;
+    this.#dueMs = startMs + Math.max(this.#rules.pollMs, PAUSE_FACTOR * (performance.now() - startMs));
+  }
+
+  /** Only ids start again in a new table. Its times go on. */
+  async #storage(): Promise<string | undefined> {
+    const { table } = this.#rules;
+    if (table === undefined || this.#order.time !== undefined) return undefined;
+    // The lock of this query keeps the table in place until the page is read.
+    await this.#database.query(this.#order.rows({}, 0));
+    return String((await this.#database.query(this.#database.dialect.storage(table))).rows);
+  }
+
+  async #checkNulls(): Promise<void> {
+    const { label, failsOnNull, warn } = this.#rules;
+    const { keys, from, time } = this.#order;
+    for (const key of keys) {
+      const condition = key === time ? this.#database.dialect.isNoTime(key) : `${key} IS NULL`;
+      const { rows } = await this.#database.query({ sql: `SELECT 1 FROM ${from} WHERE ${condition} LIMIT 1` });
+      if (rows.length === 0) continue;
+      const what = `The ${label} has rows with null${key === time ? ' or no time' : ''} in ${key.replaceAll('polled.', '')}, which are not read.`;
+      if (!failsOnNull || this.#facts.hasOldNulls) return warn('null', what);
+      throw new Error(`${what} Give them a value, or set validate.non.null=false to leave them out.`);
+    }
+    this.#facts.hasOldNulls = undefined;
+    warn('null', undefined);
+  }
+
+  /** Returns whether the position is after all rows. */
+  async #checkEnd(position: Position, { isReplica }: ServerState): Promise<boolean> {
+    const { label, warn } = this.#rules;
+    if (this.#order.time !== undefined && !isReplica) return false;
+    const isAhead = (await this.#top({ first: position })) === undefined;
+    const causes = `${isReplica ? 'The replica lags, or its' : 'Its'} last rows were deleted. If its ids have started again, reset the offsets.`;
+    const isOdd = isAhead && (await this.#top({})) !== undefined;
+    warn('end', isOdd ? `The ${label} ends before the offset ${stringifyJson(position)}. ${causes}` : undefined);
+    return isAhead;
+  }
+
+  async #checkWitness(position: Position, isRebuilt: boolean): Promise<void> {
+    const { witness } = this.#facts;
+    const last = await this.#top({ last: position });
+    if (isRebuilt && witness !== undefined && last !== undefined) {
+      const { columns, rows } = await this.#rowsAt(witness.position, AUDITED_ROWS);
+      const isSame = (row: readonly Cell[]): boolean =>
+        Object.entries(this.#witnessOf(columns, row).digests).every(
+          ([name, own]) => (witness.digests[name] ?? own) === own,
+        );
+      if (!rows.some(isSame)) {
+        this.#rules.reportGap(
+          `The ${this.#rules.label} was replaced or refilled: its rows up to the offset ${stringifyJson(position)} differ from those that were read. Reset the offsets to read them.`,
+        );
+      }
+    }
+    const found = last && (await this.#rowsAt(last, 1));
+    this.#facts.witness = found?.rows[0] && this.#witnessOf(found.columns, found.rows[0]);
+  }
+
+  /** Deletes and updates lower the number of rows behind the position. Only a row that was not read raises it. */
+  async #checkCount(last: Position): Promise<void> {
+    const { first, count = Number.POSITIVE_INFINITY } = this.#facts;
+    const isMoved = count > 2 * AUDITED_ROWS || (first !== undefined && count < AUDITED_ROWS / 2);
+    const nextFirst = isMoved ? await this.#top({ last }, AUDITED_ROWS) : first;
+    // The old range is counted last, so that a row that commits between the two counts is found.
+    const nextCount = await this.#count({ first: nextFirst, last });
+    if (count <= AUDITED_ROWS_MAX) {
+      const lateCount = (isMoved ? await this.#count({ first, last }) : nextCount) - count;
+      if (lateCount > 0) {
+        const advice =
+          this.#order.time === undefined
+            ? 'Each row needs a higher id than all before it.'
+            : 'Check db.timezone, and raise timestamp.delay.interval.ms.';
+        this.#rules.reportGap(
+          `The ${this.#rules.label} has got rows behind the offset ${stringifyJson(last)}, at least ${lateCount}. Reset or lower the offset to read them. ${advice}`,
+        );
+      }
+    }
+    this.#facts.first = nextFirst;
+    this.#facts.count = nextCount;
+  }
+
+  async #count(range: Range): Promise<number> {
+    return Number((await this.#database.query(this.#order.count(range))).rows[0]?.[0]);
+  }
+
+  async #top(range: Range, skipped = 0): Promise<Position | undefined> {
+    const [row] = (await this.#database.query(this.#order.top(range, skipped))).rows;
+    return row && this.#order.positionOf(row);
+  }
+
+  #rowsAt(position: Position, limit: number): Promise<Rows> {
+    return this.#database.query(this.#order.rows({ first: position, last: position }, limit));
+  }
+
+  #witnessOf(columns: readonly Column[], row: readonly Cell[]): NonNullable<Facts['witness']> {
+    const digests = columns
+      .slice(0, WITNESS_COLUMNS_MAX)
+      .map((column, at) => [digestOf(JSON.stringify(column), 4), digestOf(stringifyJson(row[at] ?? null), 3)]);
+    return { position: this.#order.positionOf(row), digests: Object.fromEntries(digests) };
+  }
+
+  /** The facts hold only for one position, query and mode. Operators may change each of them. */
+  #sealed(position: Position, facts: string): string {
+    return digestOf(JSON.stringify([position, this.#order.from, this.#order.keys, facts]), SEAL_LENGTH) + facts;
+  }
+}
+
+function digestOf(text: string, length: number): string {
+  return hash('sha256', text, 'base64url').slice(0, length);
+}
