@@ -9,6 +9,9 @@ catalogs:
     '@bradenmacdonald/s3-lite-client':
       specifier: ^1.0.0
       version: 1.0.0
+    '@bufbuild/protobuf':
+      specifier: ^2.10.0
+      version: 2.17.0
     '@grpc/grpc-js':
       specifier: ^1.14.0
       version: 1.14.7
@@ -111,6 +114,9 @@ importers:
       '@bradenmacdonald/s3-lite-client':
         specifier: ^1.0.0
         version: 1.0.0
+      '@bufbuild/protobuf':
+        specifier: ^2.10.0
+        version: 2.17.0
       '@grpc/grpc-js':
         specifier: ^1.14.0
         version: 1.14.7
@@ -485,6 +491,9 @@ importers:
 
   packages/libraries/schemas:
     dependencies:
+      '@bufbuild/protobuf':
+        specifier: 'catalog:'
+        version: 2.17.0
       '@moldau/base':
         specifier: workspace:*
         version: link:../../foundation/base
@@ -1337,6 +1346,9 @@ packages:
 
   '@bradenmacdonald/s3-lite-client@1.0.0':
     resolution: {integrity: sha512-j83jujGwsJDfXPybSF+wA3orT9hO9xIM1HseCk9IDCmdn3zU2WdCK3vk6DSuys7VilB/cVNXcmb7zOpUgor/jQ==}
+
+  '@bufbuild/protobuf@2.17.0':
+    resolution: {integrity: sha512-hcPkSz6D7MiTU/5VBBhK+kxaYDoOdQ6yJRFJ3kS8Nydp+VZXfg1vrpABKPNod8bXMufsVCmiUJVIKFzCzta4uw==}
 
   '@emnapi/core@1.11.2':
     resolution: {integrity: sha512-TC8MkTuZUtcTSiFeuC0ksCh9QIJ5+F21MvZ4Wn4ORfYaFJ/0dsiudv5tVkejgwZlwQ39jL9WWDe2lz8x0WglOA==}
@@ -3661,6 +3673,8 @@ snapshots:
     optional: true
 
   '@bradenmacdonald/s3-lite-client@1.0.0': {}
+
+  '@bufbuild/protobuf@2.17.0': {}
 
   '@emnapi/core@1.11.2':
     dependencies:

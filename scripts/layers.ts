@@ -66,7 +66,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   },
   http: { workspace: ['base', 'client', 'host'], npm: ['hono'] },
   'registry-client': { workspace: ['base', 'host'], npm: [] },
-  schemas: { workspace: ['base', 'registry-client'], npm: ['re2js', 'diff'] },
+  schemas: { workspace: ['base', 'registry-client'], npm: ['@bufbuild/protobuf', 're2js', 'diff'] },
   registry: {
     workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas', 'shapes'],
     npm: ['hono', 'zod'],

@@ -21,3 +21,5 @@ export const DECODING_STEPS_MAX: number = 16 * 1024 * 1024;
 export const COMPARISON_STEPS_MAX = 4_000_000;
 /** Values in a sample. Further ones are left out where the schema allows it. */
 export const SAMPLE_VALUES_MAX = 2000;
+/** Gaps that a schema names. The first ones tell enough. */
+export const GAPS_MAX = 100;

@@ -314,6 +314,7 @@ describe("json schema as in Confluent's registry", () => {
   });
 
   test.each([
+    [{ pattern: '(?iu)\\A[\\p{Digit}_]\\p{IsLatin}\\h\\P{Alpha}é\\Z' }, '1a -É', '1ah-éZ'],
     [{ pattern: '^(?i)abc$' }, 'ABC', 'x'],
     [{ ...TEXT, definitions: { X: { $ref: '#/definitions/Y' }, Z: { type: 'text' }, note: 1 } }, 'a', 1],
     [{ $ref: '#/$defs/a', definitions: { a: TEXT } }, 'a', 1],

@@ -31,16 +31,17 @@ const parse = (text: string, references: Record<string, string> = {}): Schema =>
     references: Object.entries(references).map(([name, text]) => ({ name, text })),
   });
 const proto3 = (body: string, references = {}): Schema => parse(`syntax = "proto3"; ${body}`, references);
+const keyOf = (schema: Schema, normalize = false): string => schema.forms(normalize).key;
 const hex = (text: string) => Buffer.from(text, 'hex');
 const hexOf = (bytes: Uint8Array) => Buffer.from(bytes).toString('hex');
 
 describe('protobuf parsing', () => {
-  test('a text and its descriptor have the same stored text', () => {
+  test('a text and its descriptor have the same key', () => {
     const schema = parse(ORDER);
-    expect(parse(ORDER_DESCRIPTOR).text).toBe(schema.text);
-    expect(parse(schema.serialized()).text).toBe(schema.text);
+    expect(keyOf(parse(ORDER_DESCRIPTOR))).toBe(keyOf(schema));
+    expect(keyOf(parse(schema.serialized()))).toBe(keyOf(schema));
     expect(parse(`\ufeff${schema.text.replaceAll('\n', '\r\n')}`).text).toBe(schema.text);
-    expect(schema.text).toContain(
+    expect(schema.forms(false).former).toContain(
       '  oneof pay {\n    string card = 3;\n    Line voucher = 4;\n  }\n  map<string, Line> lines = 5;',
     );
     expect(schema.messages).toEqual([
@@ -58,7 +59,7 @@ describe('protobuf parsing', () => {
       }
       extend A { optional string more = 100; }`);
     const again = parse(schema.serialized());
-    expect(again.text).toBe(schema.text);
+    expect(keyOf(again)).toBe(keyOf(schema));
     const [field] = again instanceof ProtobufSchema ? again.message().fields : [];
     expect(field && ProtobufSchema.metaOf(field)).toEqual(new Map([['k', 'é']]));
     expect(again.decode(hex('0a00a2060161'))).toEqual({ a: '', '[more]': 'a' });
@@ -101,8 +102,8 @@ describe('protobuf parsing', () => {
     ['message A { int32 a = 19000; }', 'not 19000'],
     ['message A { required int32 a = 1; }', 'no required fields'],
     ['message A { map<double, int32> a = 1; }', 'The key of a map'],
-    ['enum E { A = 1; }', 'must be 0'],
-    ['import "b.proto";', 'Add a reference'],
+    ['enum E { A = 0; A = 1; }', 'defined twice'],
+    ['import "b.proto"; message A { B b = 1; }', 'Add a reference'],
     ['/* open', 'has no end'],
     ['message A {'.repeat(1000), 'nested more than 32'],
   ])('text %# is rejected', (body, message) => {
@@ -110,9 +111,9 @@ describe('protobuf parsing', () => {
     expect(() => proto3(body)).toThrow(message);
   });
 
-  test('editions, groups and other base64 are rejected', () => {
+  test('editions, groups in proto3 and other base64 are rejected', () => {
     expect(() => parse('edition = "2023";')).toThrow('Editions are not supported');
-    expect(() => parse('message A { optional group G = 1 {} }')).toThrow('Groups are not supported');
+    expect(() => proto3('message A { optional group G = 1 {} }')).toThrow('Groups are not supported');
     expect(() => parse('nonsense')).toThrow('neither a .proto file nor');
   });
 
@@ -281,5 +282,133 @@ describe('protobuf compatibility', () => {
     expect(found(required, empty)).toContain('The reader requires the field 1');
     expect(found(empty, required)).toContain('The reader lacks the required field 1');
     expect(found(using('string'), using('int32'))).toContain('B.x: ');
+  });
+});
+
+describe("protobuf as in Confluent's registry", () => {
+  const stored = (body: string): Schema =>
+    parseSchema({ type: 'PROTOBUF', text: `syntax = "proto3"; ${body}`, isRegistered: true });
+  const rules = `syntax = "proto3"; package rules; import "google/protobuf/descriptor.proto";
+    message Text { int32 min = 1; repeated string in = 2; float part = 3; } message Field { Text text = 1; repeated Text all = 2; }
+    extend google.protobuf.FieldOptions { Field field = 50001; }`;
+  const ruled = (options: string): Schema =>
+    proto3(`import "rules"; message A { string a = 1 [${options}]; }`, { rules });
+
+  test('oneofs are stored last, repeated keys as a list, and the former text is still known', () => {
+    const schema = proto3(`message A { oneof o { .A a = 1; } int32 b = 2 [json_name = "b", (x) = { k: "'" k: 1.0 }];
+      message B { int32 c = 1; reserved 3; reserved 2; } }`);
+    const { text, former, key } = schema.forms(false);
+    expect(text).toBe(
+      'syntax = "proto3";\n\nmessage A {\n  int32 b = 2 [\n    (x) = {\n      k: [\n        "\\\'",\n        1.0\n      ]\n    },\n    json_name = "b"\n  ];\n\n' +
+        '  oneof o {\n    .A a = 1;\n  }\n\n  message B {\n    reserved 3;\n    reserved 2;\n  \n    int32 c = 1;\n  }\n}\n',
+    );
+    expect(former).toBe(
+      'syntax = "proto3";\n\nmessage A {\n  oneof o {\n    A a = 1;\n  }\n  int32 b = 2 [(x) = {k: "\'", k: 1.0}];\n  message B {\n    reserved 3, 2;\n    int32 c = 1;\n  }\n}\n',
+    );
+    expect([keyOf(parse(text)), keyOf(parse(former))]).toEqual([key, key]);
+  });
+
+  test.each([
+    ['(rules.field) = { text { in: "a" in: "b" } }', '(rules.field) = { text: { in: ["a", "b"] } }'],
+    ['(rules.field).text.min = 1', '(.rules.field) = { text: { min: 0x1 } }'],
+    [
+      '(rules.field).text.part = 0.1, (rules.field).text.in = "a"',
+      '(rules.field).text = { in: ["a"] part: 0.10 min: 0 }',
+    ],
+  ])('%s is the same version as %s, and as its descriptor', (one, other) => {
+    const schema = ruled(one);
+    const normal = parse(schema.normalized, { rules });
+    for (const same of [ruled(other), parse(schema.serialized(), { rules }), parse(normal.serialized(), { rules })])
+      expect([keyOf(same), keyOf(same, true)]).toEqual([keyOf(schema), keyOf(normal, true)]);
+  });
+
+  test('the normalised text has braces for dots, and the items of a list stay apart', () => {
+    expect(ruled('(rules.field).text.min = 1').normalized).toBe(ruled('(rules.field) = { text { min: 1 } }').text);
+    expect(keyOf(ruled('(rules.field) = { all { min: 1 } all { in: "a" } }'))).not.toBe(
+      keyOf(ruled('(rules.field) = { all { min: 1 in: "a" } }')),
+    );
+  });
+
+  test.each([
+    ['message M { A a = 1; } enum A { UNKNOWN = 0; } enum B { UNKNOWN = 0; }', '', 'UNKNOWN'],
+    ['message M { google.protobuf.Timestamp a = 1; }', '0a00', '1970-01-01T00:00:00Z'],
+    ['import "checks.proto"; message M { string a = 1 [(checks.min) = 1]; }', '0a0161', 'a'],
+    ['message M { A a = 1; } enum A { X = 1; }', '', 0],
+    [
+      'import "google/protobuf/descriptor.proto"; message M { google.protobuf.SourceCodeInfo a = 1; }',
+      '0a00',
+      { location: [] },
+    ],
+    ['package my-app.2x; message M { .my-app.2x.M a = 1; }', '0a00', {}],
+    ['package p; message M { p.M a = 1; message p { bool b = 1; } }', '0a00', {}],
+  ])('%s is registered and decoded', (body, bytes, a) => {
+    const schema = proto3(body);
+    for (const same of [schema, parse(schema.normalized), parse(schema.serialized())])
+      expect(same.decode(hex(bytes))).toEqual({ a });
+  });
+
+  test.each([
+    'int32 b = 1;',
+    'int32 a = 2;',
+    'reserved 1;',
+    'reserved 5 to 2;',
+    'int32 b = 19000;',
+    'int32 b = 2 [default = 1];',
+    'int32 b-c = 2;',
+    'oneof o {}',
+    'oneof o { map<bool, bool> b = 2; }',
+    'enum E {}',
+    'enum E { X = 0; Y = 0; }',
+    'map<string, Missing> b = 2;',
+  ])('a message with %s is read only if it is stored, and can be corrected', (flaw) => {
+    const body = `message M { int32 a = 1; ${flaw} }`;
+    expect(() => proto3(body)).toThrow(SchemaError);
+    expect(stored(body).decode(hex('0801'))).toMatchObject({ a: 1 });
+    expect(incompatibilities({ reader: proto3('message M { int32 a = 1; }'), writer: stored(body) })).toEqual([]);
+  });
+
+  test('a field of an unknown type is named, and its data is not dropped silently', () => {
+    const schema = stored('message M { Missing a = 1; }');
+    expect(schema.gaps).toEqual([expect.stringContaining('M.a: The type "Missing" is not defined')]);
+    expect(() => schema.decode(hex('0801'))).toThrow('declares the field 1 wrongly');
+  });
+
+  test('the entries of a map keep their zero values, as in Java', () => {
+    expect(hexOf(proto3('message A { map<string, int32> a = 1; }').encodeStandard({ a: { a: 0 } }))).toBe(
+      '0a050a01611000',
+    );
+  });
+
+  test('groups have the bytes of protobufjs, survive a descriptor, and are bounded', () => {
+    const text =
+      'message M { repeated group G = 1 { optional int32 a = 2; optional group H = 3 { optional M m = 4; } } message N {} }';
+    const [schema, theirs] = [parse(text), protobuf.parse(text).root.lookupType('M')];
+    const value = { g: [{ a: 1, h: { m: { g: [] } } }, {}] };
+    const bytes = theirs.encode(theirs.fromObject(value)).finish();
+    expect(hexOf(schema.encode(value))).toBe(hexOf(bytes));
+    for (const same of [parse(schema.text), parse(parse(schema.serialized()).text)]) {
+      expect(same.decode(bytes)).toEqual(value);
+      expect([keyOf(same), same.recordName([0, 0])]).toEqual([keyOf(schema), 'M.N']);
+    }
+    for (const bad of ['0b1001', '0b14', '0a00', '0b'.repeat(100_000)]) expect(schema.validate(hex(bad))).toBeDefined();
+    const reader = parse('message M { repeated G g = 1; message G {} message N {} }');
+    expect(incompatibilities({ reader, writer: schema })).toEqual([expect.stringContaining('group M.G')]);
+  });
+
+  test.each([
+    ['google.protobuf.FieldMask', 'aB,,c', { paths: ['a_b', 'c'] }],
+    ['google.protobuf.Any', { '@type': 'x/B', b: 1 }, { type_url: 'x/B', value: 'CAE=' }],
+    [
+      'google.protobuf.Any',
+      { '@type': 'x/google.protobuf.Duration', value: '1s' },
+      { type_url: 'x/google.protobuf.Duration', value: 'CAE=' },
+    ],
+    ['optional google.protobuf.NullValue', null, 'NULL_VALUE'],
+    ['repeated int32', ['1e2', '1.0'], [100, 1]],
+    ['bool', 'true', true],
+    ['string', 1, '1'],
+  ])("%s reads %j in Protobuf's own JSON", (type, given, a) => {
+    const schema = proto3(`message A { ${type} a = 1; } message B { int32 b = 1; }`);
+    expect(schema.decode(schema.encodeStandard({ a: given }))).toEqual({ a });
   });
 });

@@ -7,7 +7,7 @@ import { getOrCreate, quoted } from '@moldau/base';
 import { isList, isObject, type JsonObject, type JsonValue, kindOf, own } from '../data/json-value.ts';
 import { pathTo } from '../data/walk.ts';
 import { SchemaError } from '../errors.ts';
-import { NAME_LENGTH_MAX } from '../limits.ts';
+import { GAPS_MAX, NAME_LENGTH_MAX } from '../limits.ts';
 import type { SchemaSource } from '../schema.ts';
 import { inReference, schemaJson } from '../schema-text.ts';
 import { Keywords, readKeywords } from './keywords.ts';
@@ -61,7 +61,11 @@ export function parseJsonSchema({ text, references = [], isRegistered }: SchemaS
   const patterns = new Set([...used].flatMap((node) => [node.pattern, ...node.patternProperties.map(([one]) => one)]));
   return {
     root,
-    gaps: () => [...flaws.map(({ message }) => message), ...[...patterns].flatMap((one) => one?.problem() ?? [])],
+    gaps: () =>
+      [...flaws.map(({ message }) => message), ...[...patterns].flatMap((one) => one?.problem() ?? [])].slice(
+        0,
+        GAPS_MAX,
+      ),
   };
 }
 

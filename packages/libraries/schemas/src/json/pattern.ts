@@ -11,6 +11,15 @@ const WORK_PER_STEP = 64;
 /** What Java and Python have beyond JavaScript: quoted text, flags, atomic and named groups, possessive repetitions. */
 const FOREIGN = /(\\Q.*?(?:\\E|$))|\\.|(\(\?[idmsuxU-]+\))|(\(\?(?:>|[idmsuxU-]+:|P<\w+>))|([*+?}])\+/gs;
 
+/** Java's names for the classes of ASCII. */
+const POSIX = /^\\([pP])\{(Lower|Upper|Alpha|Digit|Alnum|Punct|Graph|Print|Blank|Cntrl|XDigit|Space)\}$/;
+/** Escapes of Java, which re2js would read as letters. */
+const ESCAPES: ReadonlyMap<string, string> = new Map([
+  ['\\h', '[\\t\\p{Zs}]'],
+  ['\\R', '(?:\\r\\n|[\\n-\\r\\x85\\u2028\\u2029])'],
+  ['\\Z', '(?:\\r?\\n)?\\z'],
+]);
+
 interface CompiledPart {
   readonly expression: RE2JS;
   readonly mustMatch: boolean;
@@ -27,7 +36,7 @@ export class Pattern {
   /** @param instructionsBefore those of the earlier patterns of the schema */
   constructor(source: string, instructionsBefore: number) {
     this.source = source;
-    const { instructions, parts } = planPattern(source, instructionsBefore);
+    const { instructions, parts } = planPattern(fromJava(source), instructionsBefore);
     this.instructions = instructions;
     this.#parts = parts;
   }
@@ -63,6 +72,20 @@ export class Pattern {
       return [];
     }
   }
+}
+
+/** Respells the classes, escapes and flags of Java that RE2 has under other names. */
+function fromJava(source: string): string {
+  let isInClass = false;
+  return source.replace(/\\Q.*?(?:\\E|$)|\\[pP]\{\w+\}|\\.|[[\]]|\(\?(?:iu|ui)\)/gs, (token) => {
+    if (token.length === 1) isInClass = token === '[';
+    if (token.startsWith('(')) return isInClass ? token : '(?i)';
+    const [, letter, name] = POSIX.exec(token) ?? [];
+    const spelling =
+      name === undefined ? ESCAPES.get(token) : `[[:${letter === 'P' ? '^' : ''}${name.toLowerCase()}:]]`;
+    if (spelling === undefined) return token.replace(/^(\\[pP]\{)Is/, '$1');
+    return !isInClass ? spelling : spelling.startsWith('[') ? spelling.slice(1, -1) : token;
+  });
 }
 
 /** Returns why a pattern is not a regular expression, if so. JavaScript's engine only parses it. */

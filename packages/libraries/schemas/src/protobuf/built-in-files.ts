@@ -1,172 +1,77 @@
 /**
- * The files that Confluent's serializers import without a reference. They have only what decides the wire format, and
- * descriptor.proto only what describes proto2 and proto3.
+ * The files that Confluent's serializers import without a reference. Those of google/protobuf come from
+ * `@bufbuild/protobuf`. The others have only what decides the wire format.
  */
 
-/** `'string a, repeated B b'` becomes fields that are numbered from 1. A field can set its own number with `=`. */
+import { type DescFile, toJson } from '@bufbuild/protobuf';
+import * as known from '@bufbuild/protobuf/wkt';
+import { getOrCreate } from '@moldau/base';
+import type { FileDeclaration } from './declarations.ts';
+import type { FileDescriptor } from './descriptor-shape.ts';
+import { withMapFields } from './map-entries.ts';
+import { parseText } from './parse-text.ts';
+import { readDescriptor } from './read-descriptor.ts';
+
+const declarations = new Map<string, FileDeclaration>();
+
+/** Returns the built-in file of a path, if there is one. */
+export function builtInFile(path: string): FileDeclaration | undefined {
+  const source = BUILT_IN_FILES.get(path);
+  if (source === undefined) return undefined;
+  return getOrCreate(declarations, path, () =>
+    typeof source === 'string' ? parseText(source) : declarationOf(source),
+  );
+}
+
+export function isBuiltInFile(file: FileDeclaration): boolean {
+  return [...declarations.values()].includes(file);
+}
+
+function declarationOf({ proto }: DescFile): FileDeclaration {
+  const json = toJson(known.FileDescriptorProtoSchema, proto, { useProtoFieldName: true, alwaysEmitImplicit: true });
+  const declaration = readDescriptor(json as unknown as FileDescriptor, (_kind, options) =>
+    ['map_entry', 'packed'].flatMap((name) => (options?.[name] ? { name, value: { kind: 'word', text: 'true' } } : [])),
+  );
+  return withMapFields(declaration, 'all');
+}
+
+/** `'string a, repeated B b'` becomes fields that are numbered from 1. */
 function message(name: string, fields: string, more = ''): string {
   const lines = fields === '' ? [] : fields.split(/,(?![^<]*>)/);
-  return `message ${name} { ${lines.map((line, index) => `${line}${line.includes('=') ? '' : ` = ${index + 1}`};`).join(' ')} ${more} }`;
+  return `message ${name} { ${lines.map((line, index) => `${line} = ${index + 1};`).join(' ')} ${more} }`;
 }
 
-/** Like `message`, but for proto2. Fields are optional unless they are repeated. */
-function message2(name: string, fields: string, more = ''): string {
-  return message(name, fields.replace(/(^|,\s*)(?=\w)(?!repeated)/g, '$1optional '), more);
-}
-
-function options(name: string, fields: string, more = ''): string {
-  return message2(`${name}Options`, fields, `${more} extensions 1000 to max;`);
-}
-
-function enumeration(name: string, values: string, first = 0): string {
+function enumeration(name: string, values: string): string {
   return `enum ${name} { ${values
     .split(' ')
-    .map((value, index) => `${value} = ${first + index};`)
+    .map((value, index) => `${value} = ${index};`)
     .join(' ')} }`;
 }
 
 function file(path: string, imports: readonly string[], ...definitions: string[]): [string, string] {
   const name = path.slice(0, path.lastIndexOf('/')).replace('/', '.');
-  const syntax = path.endsWith('descriptor') ? 'proto2' : 'proto3';
-  const head = `syntax = "${syntax}"; package ${name}; ${imports.map((one) => `import "google/protobuf/${one}.proto";`).join(' ')}`;
+  const head = `syntax = "proto3"; package ${name}; ${imports.map((one) => `import "google/protobuf/${one}.proto";`).join(' ')}`;
   return [`${path}.proto`, `${head} ${definitions.join(' ')}`];
 }
 
-const FIELD_TYPES =
-  'TYPE_DOUBLE TYPE_FLOAT TYPE_INT64 TYPE_UINT64 TYPE_INT32 TYPE_FIXED64 TYPE_FIXED32 TYPE_BOOL TYPE_STRING TYPE_GROUP TYPE_MESSAGE TYPE_BYTES TYPE_UINT32 TYPE_ENUM TYPE_SFIXED32 TYPE_SFIXED64 TYPE_SINT32 TYPE_SINT64';
-const WRAPPERS = {
-  Double: 'double',
-  Float: 'float',
-  Int64: 'int64',
-  UInt64: 'uint64',
-  Int32: 'int32',
-  UInt32: 'uint32',
-  Bool: 'bool',
-  String: 'string',
-  Bytes: 'bytes',
-};
 const METAS = { File: 'file', Message: 'message', Field: 'field', Enum: 'enum', EnumValue: 'enum_value' };
-const RANGE = 'int32 start, int32 end';
+const WELL_KNOWN = [
+  known.file_google_protobuf_any,
+  known.file_google_protobuf_api,
+  known.file_google_protobuf_descriptor,
+  known.file_google_protobuf_duration,
+  known.file_google_protobuf_empty,
+  known.file_google_protobuf_field_mask,
+  known.file_google_protobuf_source_context,
+  known.file_google_protobuf_struct,
+  known.file_google_protobuf_timestamp,
+  known.file_google_protobuf_type,
+  known.file_google_protobuf_wrappers,
+];
 
-const DESCRIPTOR = file(
-  'google/protobuf/descriptor',
-  [],
-  message2('FileDescriptorSet', 'repeated FileDescriptorProto file'),
-  message2(
-    'FileDescriptorProto',
-    'string name, string package, repeated string dependency, repeated DescriptorProto message_type, repeated EnumDescriptorProto enum_type, repeated ServiceDescriptorProto service, repeated FieldDescriptorProto extension, FileOptions options, repeated int32 public_dependency = 10, repeated int32 weak_dependency = 11, string syntax = 12',
-  ),
-  message2(
-    'DescriptorProto',
-    'string name, repeated FieldDescriptorProto field, repeated DescriptorProto nested_type, repeated EnumDescriptorProto enum_type, repeated ExtensionRange extension_range, repeated FieldDescriptorProto extension, MessageOptions options, repeated OneofDescriptorProto oneof_decl, repeated ReservedRange reserved_range, repeated string reserved_name',
-    message2('ExtensionRange', RANGE) + message2('ReservedRange', RANGE),
-  ),
-  message2(
-    'FieldDescriptorProto',
-    'string name, string extendee, int32 number, Label label, Type type, string type_name, string default_value, FieldOptions options, int32 oneof_index, string json_name, bool proto3_optional = 17',
-    enumeration('Type', FIELD_TYPES, 1) + enumeration('Label', 'LABEL_OPTIONAL LABEL_REQUIRED LABEL_REPEATED', 1),
-  ),
-  message2('OneofDescriptorProto', 'string name, OneofOptions options'),
-  message2(
-    'EnumDescriptorProto',
-    'string name, repeated EnumValueDescriptorProto value, EnumOptions options, repeated EnumReservedRange reserved_range, repeated string reserved_name',
-    message2('EnumReservedRange', RANGE),
-  ),
-  message2('EnumValueDescriptorProto', 'string name, int32 number, EnumValueOptions options'),
-  message2('ServiceDescriptorProto', 'string name, repeated MethodDescriptorProto method, ServiceOptions options'),
-  message2(
-    'MethodDescriptorProto',
-    'string name, string input_type, string output_type, MethodOptions options, bool client_streaming, bool server_streaming',
-  ),
-  options(
-    'File',
-    'string java_package = 1, string java_outer_classname = 8, OptimizeMode optimize_for = 9, bool java_multiple_files = 10, string go_package = 11, bool cc_generic_services = 16, bool java_generic_services = 17, bool py_generic_services = 18, bool java_generate_equals_and_hash = 20, bool deprecated = 23, bool java_string_check_utf8 = 27, bool cc_enable_arenas = 31, string objc_class_prefix = 36, string csharp_namespace = 37, string swift_prefix = 39, string php_class_prefix = 40, string php_namespace = 41, string php_metadata_namespace = 44, string ruby_package = 45',
-    enumeration('OptimizeMode', 'SPEED CODE_SIZE LITE_RUNTIME', 1),
-  ),
-  options(
-    'Message',
-    'bool message_set_wire_format, bool no_standard_descriptor_accessor, bool deprecated, bool map_entry = 7',
-  ),
-  options(
-    'Field',
-    'CType ctype, bool packed, bool deprecated, bool lazy = 5, JSType jstype = 6, bool weak = 10, bool unverified_lazy = 15, bool debug_redact = 16',
-    enumeration('CType', 'STRING CORD STRING_PIECE') + enumeration('JSType', 'JS_NORMAL JS_STRING JS_NUMBER'),
-  ),
-  options('Oneof', ''),
-  options('ExtensionRange', ''),
-  options('Enum', 'bool allow_alias = 2, bool deprecated = 3'),
-  options('EnumValue', 'bool deprecated, bool debug_redact = 3'),
-  options('Service', 'bool deprecated = 33'),
-  options(
-    'Method',
-    'bool deprecated = 33, IdempotencyLevel idempotency_level = 34',
-    enumeration('IdempotencyLevel', 'IDEMPOTENCY_UNKNOWN NO_SIDE_EFFECTS IDEMPOTENT'),
-  ),
-);
-
-/** The text of each file by its path. */
-export const BUILT_IN_FILES: ReadonlyMap<string, string> = new Map([
-  DESCRIPTOR,
-  file('google/protobuf/any', [], message('Any', 'string type_url, bytes value')),
-  file('google/protobuf/duration', [], message('Duration', 'int64 seconds, int32 nanos')),
-  file('google/protobuf/timestamp', [], message('Timestamp', 'int64 seconds, int32 nanos')),
-  file('google/protobuf/empty', [], message('Empty', '')),
-  file('google/protobuf/field_mask', [], message('FieldMask', 'repeated string paths')),
-  file('google/protobuf/source_context', [], message('SourceContext', 'string file_name')),
-  file(
-    'google/protobuf/wrappers',
-    [],
-    ...Object.entries(WRAPPERS).map(([name, type]) => message(`${name}Value`, `${type} value`)),
-  ),
-  file(
-    'google/protobuf/struct',
-    [],
-    message('Struct', 'map<string, Value> fields'),
-    message(
-      'Value',
-      '',
-      'oneof kind { NullValue null_value = 1; double number_value = 2; string string_value = 3; bool bool_value = 4; Struct struct_value = 5; ListValue list_value = 6; }',
-    ),
-    enumeration('NullValue', 'NULL_VALUE'),
-    message('ListValue', 'repeated Value values'),
-  ),
-  file(
-    'google/protobuf/type',
-    ['any', 'source_context'],
-    message(
-      'Type',
-      'string name, repeated Field fields, repeated string oneofs, repeated Option options, SourceContext source_context, Syntax syntax, string edition',
-    ),
-    message(
-      'Field',
-      'Kind kind, Cardinality cardinality, int32 number, string name, string type_url = 6, int32 oneof_index = 7, bool packed = 8, repeated Option options = 9, string json_name = 10, string default_value = 11',
-      enumeration('Kind', `TYPE_UNKNOWN ${FIELD_TYPES}`) +
-        enumeration(
-          'Cardinality',
-          'CARDINALITY_UNKNOWN CARDINALITY_OPTIONAL CARDINALITY_REQUIRED CARDINALITY_REPEATED',
-        ),
-    ),
-    message(
-      'Enum',
-      'string name, repeated EnumValue enumvalue, repeated Option options, SourceContext source_context, Syntax syntax, string edition',
-    ),
-    message('EnumValue', 'string name, int32 number, repeated Option options'),
-    message('Option', 'string name, Any value'),
-    enumeration('Syntax', 'SYNTAX_PROTO2 SYNTAX_PROTO3 SYNTAX_EDITIONS'),
-  ),
-  file(
-    'google/protobuf/api',
-    ['source_context', 'type'],
-    message(
-      'Api',
-      'string name, repeated Method methods, repeated Option options, string version, SourceContext source_context, repeated Mixin mixins, Syntax syntax, string edition',
-    ),
-    message(
-      'Method',
-      'string name, string request_type_url, bool request_streaming, string response_type_url, bool response_streaming, repeated Option options, Syntax syntax, string edition',
-    ),
-    message('Mixin', 'string name, string root'),
-  ),
+/** The descriptor or the text of each file by its path. */
+export const BUILT_IN_FILES: ReadonlyMap<string, DescFile | string> = new Map<string, DescFile | string>([
+  ...WELL_KNOWN.map((one) => [one.proto.name, one] as const),
   file(
     'google/type/calendar_period',
     [],

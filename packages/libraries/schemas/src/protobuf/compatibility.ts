@@ -51,13 +51,17 @@ function compareFields({ reader, writer }: Pair<ProtoMessage>, comparison: Compa
     if (written === undefined) return [];
     const [ours, theirs] = [field.type, written.type];
     const areMaps = field.label === 'map' && written.label === 'map';
-    if (!areMaps && groupOf(ours) !== groupOf(theirs)) {
+    if (!areMaps && (groupOf(ours) !== groupOf(theirs) || field.wire !== written.wire)) {
       report(
         `The field ${field.number} has the type ${typeText(written)} for the writer, but ${typeText(field)} for the reader. Give the new type a new number.`,
       );
       return [];
     }
-    if (field.wire !== DELIMITED && (field.label === 'repeated') !== (written.label === 'repeated'))
+    if (
+      field.wire !== DELIMITED &&
+      ours.kind !== 'message' &&
+      (field.label === 'repeated') !== (written.label === 'repeated')
+    )
       report(
         `The field ${field.number} is repeated only for the ${field.label === 'repeated' ? 'reader' : 'writer'}. Only strings, bytes and messages can change in this way.`,
       );
@@ -98,7 +102,8 @@ function groupOf(type: ProtoType): string {
   return type.kind === 'enum' ? 'varint' : SCALARS[type.kind].group;
 }
 
-function typeText({ label, type }: ProtoField): string {
+function typeText({ label, type, declaration }: ProtoField): string {
+  if (declaration.group !== undefined) return `group ${nameOf(type)}`;
   if (label !== 'map' || type.kind !== 'message') return nameOf(type);
   return `map<${type.fields.map((field) => nameOf(field.type)).join(', ')}>`;
 }

@@ -38,11 +38,15 @@ export interface FieldDeclaration extends Declaration {
   readonly oneof: string | undefined;
   /** The message that an extension adds this field to. */
   readonly extendee: string | undefined;
+  /** Whether the extension is the first in its `extend` block. */
+  readonly opensBlock?: boolean;
+  /** The message of a group. As with Confluent's serializers, message indexes do not count it. */
+  readonly group?: MessageDeclaration | undefined;
 }
 
 export interface Reservations {
-  readonly reserved: NumberRange[];
-  readonly reservedNames: string[];
+  /** The numbers and names of each `reserved` statement. */
+  readonly reserved: (NumberRange | string)[][];
 }
 
 export interface EnumDeclaration extends Declaration, Reservations {
@@ -59,7 +63,7 @@ export interface Container extends Declaration {
 export interface MessageDeclaration extends Container, Reservations {
   readonly fields: FieldDeclaration[];
   readonly oneofs: Declaration[];
-  readonly extensionRanges: NumberRange[];
+  readonly extensionRanges: { readonly ranges: NumberRange[]; readonly options: Option[] }[];
 }
 
 export interface MethodDeclaration extends Declaration {
@@ -79,6 +83,7 @@ interface Import {
 /** A parsed file. Its `name` is the package, which can be empty. */
 export interface FileDeclaration extends Container {
   readonly syntax: 'proto2' | 'proto3';
+  readonly statesSyntax: boolean;
   readonly imports: Import[];
   readonly services: ServiceDeclaration[];
 }
@@ -86,7 +91,23 @@ export interface FileDeclaration extends Container {
 /** Returns a message without content. */
 export function emptyMessage(name: string): MessageDeclaration {
   const lists = { fields: [], oneofs: [], messages: [], enums: [], extensions: [], extensionRanges: [] };
-  return { name, options: [], ...lists, reserved: [], reservedNames: [] };
+  return { name, options: [], ...lists, reserved: [] };
+}
+
+/** Returns what all `reserved` statements name. */
+export function reservedBy({ reserved }: Reservations): { ranges: NumberRange[]; names: string[] } {
+  const all = reserved.flat();
+  return { ranges: all.filter((one) => typeof one !== 'string'), names: all.filter((one) => typeof one === 'string') };
+}
+
+/** Returns the items of a list, or else the value alone. */
+export function itemsOf(value: OptionValue): readonly OptionValue[] {
+  return value.kind === 'list' ? value.items : [value];
+}
+
+/** Returns the items in the order of their keys. Those with equal keys keep their order. */
+export function sortedBy<T>(items: readonly T[], keyOf: (item: T) => string | number): T[] {
+  return items.toSorted((a, b) => Number(keyOf(a) > keyOf(b)) - Number(keyOf(a) < keyOf(b)));
 }
 
 /** Returns the word of an option, such as `true`. */

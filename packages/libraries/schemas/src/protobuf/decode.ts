@@ -8,11 +8,8 @@ import { base64Encode, setOwnProperty, unreachable } from '@moldau/base';
 import { type Form, floatJson, type RawObject, type RawValue } from '../data/scalars.ts';
 import { joinHalves, Source } from '../data/source.ts';
 import { decodingSteps, nameSteps, OBJECT_STEPS, validationSteps } from '../data/walk.ts';
-import { DELIMITED, type ProtoField, type ProtoMessage, type ProtoType } from './types.ts';
+import { DELIMITED, GROUP_END, GROUP_START, type ProtoField, type ProtoMessage, type ProtoType } from './types.ts';
 import { readableOf } from './well-known.ts';
-
-const GROUP_START = 3;
-const GROUP_END = 4;
 
 /** The form of the decoded value. With `none` the payload is only checked. */
 type Result = Form | 'none';
@@ -42,6 +39,8 @@ function readMessage(message: ProtoMessage, ranges: Ranges, source: Source, resu
       const tag = readTag(source);
       const field = message.byNumber.get(tag >>> 3);
       if (field === undefined) {
+        if (message.unreadable.has(tag >>> 3))
+          throw source.misfit(`The schema declares the field ${tag >>> 3} wrongly.`);
         skip(tag, source);
         continue;
       }
@@ -73,16 +72,17 @@ function readMessage(message: ProtoMessage, ranges: Ranges, source: Source, resu
 function readField(field: ProtoField, wire: number, slot: Slot, source: Source, result: Result): Slot {
   const { type } = field;
   const isList = field.label === 'repeated' || field.label === 'map';
-  if (wire !== field.wire && !(isList && wire === DELIMITED))
+  if (wire !== field.wire && !(isList && wire === DELIMITED && type.kind !== 'message'))
     throw source.misfit(`The field has the wire type ${wire}, but its type has ${field.wire}.`);
   if (!isList && type.kind !== 'message') return readScalar(type, source, result);
   const list = (slot ?? []) as RawValue[];
   if (type.kind === 'message') {
-    const start = source.skip(readLength(source));
-    if (!isList) list.push(start, source.position);
+    const start = wire === GROUP_START ? source.position : source.skip(readLength(source));
+    const end = wire === GROUP_START ? skipGroup(field.number, source) : source.position;
+    if (!isList) list.push(start, end);
     else {
       source.enter(list.length);
-      list.push(readMessage(type, [start, source.position], source, result));
+      list.push(readMessage(type, [start, end], source, result));
       source.leave();
     }
   } else if (wire === field.wire) list.push(readScalar(type, source, result));
@@ -193,10 +193,20 @@ function skip(tag: number, source: Source): void {
   else if (wire === DELIMITED) source.skip(readLength(source));
   else if (wire === GROUP_START) {
     source.enter(tag >>> 3);
-    for (let inner = readTag(source); inner !== tag - GROUP_START + GROUP_END; inner = readTag(source))
-      skip(inner, source);
+    skipGroup(tag >>> 3, source);
     source.leave();
   } else throw source.misfit(`The field ${tag >>> 3} has the wire type ${wire}, which cannot begin a field.`);
+}
+
+/** Returns where the fields of a group end. Nested groups are passed once for each level, so that costs steps. */
+function skipGroup(number: number, source: Source): number {
+  for (;;) {
+    const end = source.position;
+    const tag = readTag(source);
+    if (tag === number * 8 + GROUP_END) return end;
+    source.spend(1);
+    skip(tag, source);
+  }
 }
 
 function readTag(source: Source): number {

@@ -3,10 +3,8 @@
 import { assert, setOwnProperty, utf8Encode } from '@moldau/base';
 import { isList, isObject, own } from '../data/json-value.ts';
 import type { RawObject, RawValue } from '../data/scalars.ts';
-import { BUILT_IN_FILES } from './built-in-files.ts';
-import type { Option, OptionValue } from './declarations.ts';
-import { link, type ProtoFile } from './link.ts';
-import { parseText } from './parse-text.ts';
+import { itemsOf, type Option, type OptionValue } from './declarations.ts';
+import { linkBuiltIn, type ProtoFile } from './link.ts';
 import type { Scope } from './scope.ts';
 import { integerLiteral, textOf } from './tokens.ts';
 import { addField, type ProtoField, type ProtoMessage, type ProtoType } from './types.ts';
@@ -16,13 +14,13 @@ export type DescriptorTypes = (name: string) => ProtoMessage;
 
 /** Returns the types of descriptors, with the options that these extensions declare. */
 export function descriptorTypes(extensions: ProtoFile['extensions']): DescriptorTypes {
-  const { scope } = link(parseText(BUILT_IN_FILES.get('google/protobuf/descriptor.proto') ?? ''), () => undefined);
+  const scope = linkBuiltIn(['google/protobuf/descriptor.proto']);
   for (const { extendee, field } of extensions) {
     const type = extendee.endsWith('Options') ? scope.resolve(`.${extendee}`)?.type : undefined;
     if (type?.kind === 'message' && !type.byNumber.has(field.number)) addField(type, field, field.name);
   }
   return (name) => {
-    const type = scope.child(name)?.type;
+    const type = scope.resolve(`google.protobuf.${name}`)?.type;
     assert(type?.kind === 'message', 'descriptor.proto has the message', { name });
     return type;
   };
@@ -31,7 +29,7 @@ export function descriptorTypes(extensions: ProtoFile['extensions']): Descriptor
 /** Returns the options in a decoded message. */
 export function optionsOf(message: ProtoMessage, fields: RawObject | undefined): Option[] {
   return entriesOf(message, fields ?? {}).flatMap(({ name, value }) =>
-    (value.kind === 'list' ? value.items : [value]).map((item) => ({
+    itemsOf(value).map((item) => ({
       name: name.replace(/^\[(.*)\]$/, '($1)'),
       value: item,
     })),
@@ -47,7 +45,8 @@ function entriesOf(message: ProtoMessage, fields: RawObject): Option[] {
   });
 }
 
-function isUnset({ label, type }: ProtoField, value: RawValue): boolean {
+/** Whether a descriptor leaves the value out. */
+export function isUnset({ label, type }: ProtoField, value: RawValue): boolean {
   if (isList(value) || value instanceof Uint8Array) return value.length === 0 && label !== 'optional';
   return label === 'implicit' && (type.kind === 'enum' ? value === type.first : !value);
 }
@@ -63,17 +62,20 @@ function optionValue(type: ProtoType, value: RawValue): OptionValue {
 /** Returns the fields of a message of options. An option that no file declares has no number, and is left out. */
 export function optionFields(message: ProtoMessage, options: readonly Option[], scope: Scope): RawObject | undefined {
   const fields: Record<string, RawValue> = {};
-  for (const { name, value } of options) {
-    const [first = '', ...rest] = Array.from(name.matchAll(/\(([^)]*)\)|[^.]+/g), ([part, extension]) =>
-      extension === undefined ? part : `[${scope.resolve(extension, 'any')?.name}]`,
-    );
-    const nested = rest.reduceRight<OptionValue>(
-      (inner, part) => ({ kind: 'message', entries: [{ name: part, value: inner }] }),
-      value,
-    );
-    assign(fields, message, { name: first, value: nested });
-  }
+  for (const option of options) assign(fields, message, withBraces(option, scope));
   return Object.keys(fields).length === 0 ? undefined : fields;
+}
+
+/** Returns `(a).b = 1` as `[full.a] = { b: 1 }`. */
+export function withBraces({ name, value }: Option, scope: Scope): Option {
+  const [first = '', ...rest] = Array.from(name.matchAll(/\(([^)]*)\)|[^.]+/g), ([part, extension]) =>
+    extension === undefined ? part : `[${scope.find(extension, 'any')?.name ?? extension}]`,
+  );
+  const nest = (inner: OptionValue, part: string): OptionValue => ({
+    kind: 'message',
+    entries: [{ name: part, value: inner }],
+  });
+  return { name: first, value: rest.reduceRight(nest, value) };
 }
 
 function assign(fields: Record<string, RawValue>, message: ProtoMessage, { name, value }: Option): void {
@@ -84,14 +86,18 @@ function assign(fields: Record<string, RawValue>, message: ProtoMessage, { name,
     setOwnProperty(fields, field.name, rawOf(field.type, value, earlier));
   else {
     const list: RawValue[] = Array.isArray(earlier) ? earlier : [];
-    for (const item of value.kind === 'list' ? value.items : [value]) list.push(rawOf(field.type, item, undefined));
+    for (const item of itemsOf(value)) list.push(rawOf(field.type, item, undefined));
     setOwnProperty(fields, field.name, list);
   }
 }
 
 /** A value of the wrong kind is passed on, so that the encoder reports it. */
-function rawOf(type: ProtoType, value: OptionValue, earlier: RawValue | undefined): RawValue {
-  if (value.kind === 'list') return [];
+export function rawOf(type: ProtoType, value: OptionValue, earlier: RawValue | undefined): RawValue {
+  // A normalised text has the parts of one message as a list.
+  if (value.kind === 'list')
+    return type.kind === 'message'
+      ? value.items.reduce((all: RawValue, item) => rawOf(type, item, all), earlier ?? {})
+      : [];
   if (value.kind === 'string') return type.kind === 'bytes' ? value.bytes : textOf(value.bytes);
   if (value.kind === 'word') return wordValue(value.text, type);
   const fields = (isObject(earlier) ? earlier : {}) as Record<string, RawValue>;

@@ -17,8 +17,12 @@ export function entryName(field: string): string {
   return `${camelName(`_${field}`)}Entry`;
 }
 
-/** Returns the message that a map field stands for. */
-export function entryMessage({ name, keyType = '', type }: FieldDeclaration, syntax: string): MessageDeclaration {
+/** Returns the messages that the maps and groups of a message stand for. */
+export function impliedMessages({ fields }: MessageDeclaration, syntax: string): MessageDeclaration[] {
+  return fields.flatMap((field) => field.group ?? (field.keyType === undefined ? [] : entryMessage(field, syntax)));
+}
+
+function entryMessage({ name, keyType = '', type }: FieldDeclaration, syntax: string): MessageDeclaration {
   const label = syntax === 'proto2' ? 'optional' : undefined;
   const plain = { label, keyType: undefined, oneof: undefined, extendee: undefined } as const;
   return {

@@ -1,4 +1,4 @@
-import type { Declaration, Option, OptionValue } from './declarations.ts';
+import { type Declaration, itemsOf, type Option, type OptionValue } from './declarations.ts';
 import { textOf } from './tokens.ts';
 
 /** Returns the `params` of the options of confluent/meta.proto, in which converters keep what Protobuf has no word for. */
@@ -17,8 +17,4 @@ export function metaParameters({ options }: Declaration): Map<string, string> {
 function partsOf(value: OptionValue, name: string): OptionValue[] {
   const entries: readonly Option[] = value.kind === 'message' ? value.entries : [];
   return entries.filter((entry) => entry.name === name).map((entry) => entry.value);
-}
-
-function itemsOf(value: OptionValue): readonly OptionValue[] {
-  return value.kind === 'list' ? value.items : [value];
 }

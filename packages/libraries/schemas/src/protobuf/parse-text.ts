@@ -3,7 +3,6 @@
 import { INT32_MAX, quoted } from '@moldau/base';
 import {
   type Container,
-  camelName,
   type Declaration,
   type EnumDeclaration,
   emptyMessage,
@@ -23,24 +22,27 @@ import { Tokens, textOf } from './tokens.ts';
 
 const LABELS = ['optional', 'required', 'repeated'] as const;
 
-/** Parses the text of a .proto file. @throws SchemaError */
-export function parseText(text: string): FileDeclaration {
-  return new Parser(text).file();
+/** Parses the text of a .proto file. A registered one may break the rules that Confluent's parser lacks. @throws SchemaError */
+export function parseText(text: string, isRegistered = false): FileDeclaration {
+  return new Parser(text, isRegistered).file();
 }
 
 class Parser {
   readonly #tokens: Tokens;
   #syntax: 'proto2' | 'proto3' = 'proto2';
+  readonly #isStrict: boolean;
 
-  constructor(text: string) {
+  constructor(text: string, isRegistered: boolean) {
+    this.#isStrict = !isRegistered;
     this.#tokens = new Tokens(text);
   }
 
   file(): FileDeclaration {
     const tokens = this.#tokens;
+    const statesSyntax = /^syntax$/.test(tokens.next);
     this.#header();
     const lists = { options: [], imports: [], messages: [], enums: [], extensions: [], services: [] };
-    const file: FileDeclaration = { name: '', syntax: this.#syntax, ...lists };
+    const file: FileDeclaration = { name: '', syntax: this.#syntax, statesSyntax, ...lists };
     let name = '';
     while (tokens.next !== '') {
       if (tokens.takes(';') || this.#option(file) || this.#member(file, 0)) continue;
@@ -75,48 +77,58 @@ class Parser {
   /** Reads a message, an enum or extensions, if one of them is next. */
   #member(container: Container, depth: number): boolean {
     const tokens = this.#tokens;
-    if (tokens.takes('message')) container.messages.push(this.#message(depth));
+    if (tokens.takes('message')) container.messages.push(this.#message(tokens.name(), depth));
     else if (tokens.takes('enum')) container.enums.push(this.#enum());
     else if (tokens.takes('extend')) {
       const extendee = tokens.dottedName();
-      this.#body(undefined, () => container.extensions.push(this.#field({ extendee })));
+      const { extensions } = container;
+      const start = extensions.length;
+      this.#body(undefined, () =>
+        extensions.push({ ...this.#field({ extendee }, depth), opensBlock: extensions.length === start }),
+      );
     } else return false;
     return true;
   }
 
-  #message(depth: number): MessageDeclaration {
+  #message(name: string, depth: number): MessageDeclaration {
     const tokens = this.#tokens;
     if (depth >= NESTING_MAX) throw tokens.error(`Messages are nested more than ${NESTING_MAX} levels deep.`);
-    const message = emptyMessage(tokens.name());
+    const message = emptyMessage(name);
     this.#body(message, () => {
       if (this.#member(message, depth + 1)) return;
       if (tokens.takes('reserved')) this.#reserved(message, FIELD_NUMBER_MAX);
       else if (tokens.takes('extensions')) {
-        this.#ranges(message.extensionRanges, FIELD_NUMBER_MAX);
-        this.#endWithOptions();
+        const ranges = this.#list(() => this.#range(FIELD_NUMBER_MAX));
+        message.extensionRanges.push({ ranges, options: this.#endWithOptions() });
       } else if (tokens.takes('oneof')) {
         const oneof = { name: tokens.name(), options: [] };
         const before = message.fields.length;
-        this.#body(oneof, () => message.fields.push(this.#field({ oneof: oneof.name })));
-        if (message.fields.length === before) throw tokens.error(`The oneof ${quoted(oneof.name)} has no field.`);
+        this.#body(oneof, () => message.fields.push(this.#field({ oneof: oneof.name }, depth)));
+        if (message.fields.length === before && this.#isStrict)
+          throw tokens.error(`The oneof ${quoted(oneof.name)} has no field.`);
         message.oneofs.push(oneof);
-      } else message.fields.push(this.#field({}));
+      } else message.fields.push(this.#field({}, depth));
     });
     return message;
   }
 
-  #field({ oneof, extendee }: { readonly oneof?: string; readonly extendee?: string }): FieldDeclaration {
+  #field(
+    { oneof, extendee }: { readonly oneof?: string; readonly extendee?: string },
+    depth: number,
+  ): FieldDeclaration {
     const tokens = this.#tokens;
     const label = LABELS.find((word) => tokens.takes(word));
     let type = tokens.dottedName();
     let keyType: string | undefined;
-    if (type === 'group') throw tokens.error('Groups are not supported. Use a nested message.');
+    const isGroup = type === 'group';
+    if (isGroup && (extendee !== undefined || (this.#syntax === 'proto3' && this.#isStrict)))
+      throw tokens.error('Groups are not supported in proto3 or as extensions. Use a nested message.');
     if (type === 'map' && tokens.takes('<')) {
       keyType = tokens.name();
       tokens.expect(',');
       type = tokens.dottedName();
       tokens.expect('>');
-      if (label ?? oneof ?? extendee)
+      if (label !== undefined || (this.#isStrict && (oneof ?? extendee) !== undefined))
         throw tokens.error('A map cannot have a label, be in a oneof, or be an extension.');
     }
     if (label !== undefined && oneof !== undefined) throw tokens.error(`A field of a oneof cannot be ${label}.`);
@@ -128,10 +140,10 @@ class Parser {
     const name = tokens.name();
     tokens.expect('=');
     const number = tokens.integer();
-    const isImplied = ({ name: option, value }: Option): boolean =>
-      option === 'json_name' && value.kind === 'string' && textOf(value.bytes) === camelName(name);
-    const options = this.#endWithOptions().filter((option) => !isImplied(option));
-    return { name, number, label, type, keyType, oneof, extendee, options };
+    const field = { name, number, label, type, keyType, oneof, extendee, options: this.#inBrackets() };
+    if (isGroup) return { ...field, name: name.toLowerCase(), type: name, group: this.#message(name, depth + 1) };
+    tokens.expect(';');
+    return field;
   }
 
   #enum(): EnumDeclaration {
@@ -141,7 +153,6 @@ class Parser {
       options: [],
       values: [],
       reserved: [],
-      reservedNames: [],
     };
     this.#body(declaration, () => {
       if (tokens.takes('reserved')) this.#reserved(declaration, INT32_MAX);
@@ -182,25 +193,25 @@ class Parser {
     }
   }
 
-  #reserved({ reserved, reservedNames }: Reservations, max: number): void {
+  #reserved({ reserved }: Reservations, max: number): void {
     const tokens = this.#tokens;
-    if (!tokens.isAtString) this.#ranges(reserved, max);
-    else {
-      do reservedNames.push(textOf(tokens.string()));
-      while (tokens.takes(','));
-    }
+    reserved.push(this.#list(() => (tokens.isAtString ? textOf(tokens.string()) : this.#range(max))));
     tokens.expect(';');
   }
 
-  #ranges(ranges: NumberRange[], max: number): void {
+  #range(max: number): NumberRange {
     const tokens = this.#tokens;
-    do {
-      const first = tokens.integer();
-      const last = !tokens.takes('to') ? first : tokens.takes('max') ? max : tokens.integer();
-      if (last < first || first < -(2 ** 31) || last > max)
-        throw tokens.error(`A range goes upward, to at most ${max}.`);
-      ranges.push({ first, last });
-    } while (tokens.takes(','));
+    const first = tokens.integer();
+    const last = !tokens.takes('to') ? first : tokens.takes('max') ? max : tokens.integer();
+    if (this.#isStrict && (last < first || first < -(2 ** 31) || last > max))
+      throw tokens.error(`A range goes upward, to at most ${max}.`);
+    return { first, last };
+  }
+
+  #list<T>(item: () => T): T[] {
+    const items = [item()];
+    while (this.#tokens.takes(',')) items.push(item());
+    return items;
   }
 
   #option({ options }: Declaration): boolean {
@@ -211,14 +222,15 @@ class Parser {
   }
 
   #endWithOptions(): Option[] {
-    const tokens = this.#tokens;
-    const options: Option[] = [];
-    if (tokens.takes('[')) {
-      do options.push(this.#assignment());
-      while (tokens.takes(','));
-      tokens.expect(']');
-    }
-    tokens.expect(';');
+    const options = this.#inBrackets();
+    this.#tokens.expect(';');
+    return options;
+  }
+
+  #inBrackets(): Option[] {
+    if (!this.#tokens.takes('[')) return [];
+    const options = this.#list(() => this.#assignment());
+    this.#tokens.expect(']');
     return options;
   }
 
@@ -254,14 +266,14 @@ class Parser {
     const sign = tokens.takes('-') ? '-' : '';
     if (sign === '') tokens.takes('+');
     if (!/^\.?\w/.test(tokens.next)) throw tokens.unexpected('a value');
-    return { kind: 'word', text: sign + tokens.take() };
+    return { kind: 'word', text: sign + (/^[A-Za-z_]/.test(tokens.next) ? tokens.dottedName() : tokens.take()) };
   }
 
   #aggregate(closing: string, depth: number): OptionValue {
     const tokens = this.#tokens;
     const entries: Option[] = [];
     while (!tokens.takes(closing)) {
-      let name = tokens.takes('[') ? `[${tokens.dottedName()}` : tokens.name();
+      let name = tokens.takes('[') ? `[${tokens.dottedName()}` : tokens.dottedName();
       if (name.startsWith('[')) {
         name += `${tokens.takes('/') ? `/${tokens.dottedName()}` : ''}]`;
         tokens.expect(']');

@@ -1,6 +1,9 @@
+/**
+ * The layout of Confluent's registry, to the blank, because a guid is a hash of the stored text. It differs only where
+ * Confluent's text changes the meaning: rounded numbers, escaped bytes, weak imports, the first value of an enum.
+ */
+
 import { getOrCreate, INT32_MAX, utf8Encode } from '@moldau/base';
-import { SchemaError } from '../errors.ts';
-import { SCHEMA_LENGTH_MAX } from '../limits.ts';
 import {
   type Container,
   type Declaration,
@@ -10,178 +13,235 @@ import {
   type FileDeclaration,
   type MessageDeclaration,
   type MethodDeclaration,
-  type NumberRange,
   type Option,
   type OptionValue,
   type Reservations,
+  reservedBy,
+  sortedBy,
 } from './declarations.ts';
-import { Scope } from './scope.ts';
+import { Lines, rangeText } from './lines.ts';
+import { folded, type Respell } from './option-forms.ts';
+import type { Scope } from './scope.ts';
 import { escaped } from './tokens.ts';
 import { scalarOf } from './types.ts';
 
-/**
- * Returns the text of a file. It is the same for a text and for its descriptor: options are sorted, and each type has
- * one spelling. `sorted` also sorts imports, fields, enums and reservations. Messages keep their order, because records
- * name them by it. Without a scope, types are spelled as they are given. @throws SchemaError if the text is too long
- */
-export function printFile(file: FileDeclaration, scope: Scope | undefined, order: 'given' | 'sorted'): string {
-  return new Printer(file, order === 'sorted').file(scope ?? new Scope());
+/** A statement: its whole line, or a function that prints it. */
+type Item = string | (() => void);
+
+/** Returns the text to store. With `normal` it is the normalised one. @throws SchemaError if the text is too long */
+export function printFile(file: FileDeclaration, scope: Scope, normal?: Respell): string {
+  return new Printer(normal).file(file, scope) || 'syntax = "proto2";\n';
 }
 
 class Printer {
-  readonly #file: FileDeclaration;
-  readonly #sorts: boolean;
-  #text = '';
-  #indent = '';
+  readonly #normal: Respell | undefined;
+  readonly #lines = new Lines();
 
-  constructor(file: FileDeclaration, sorts: boolean) {
-    this.#file = file;
-    this.#sorts = sorts;
+  constructor(normal: Respell | undefined) {
+    this.#normal = normal;
   }
 
-  file(scope: Scope): string {
-    const file = this.#file;
-    this.#line(`syntax = "${file.syntax}";`);
-    if (file.name !== '') this.#line(`package ${file.name};`);
-    if (file.imports.length > 0) this.#gap();
-    for (const { path, kind } of this.#ordered(file.imports, ({ path }) => path))
-      this.#line(`import ${kind === undefined ? '' : `${kind} `}${stringText(path)};`);
-    if (file.options.length > 0) this.#gap();
-    this.#options(file);
-    this.#members(file, scope);
-    for (const service of this.#ordered(file.services, ({ name }) => name)) {
-      this.#gap();
-      this.#block(`service ${service.name}`, service, () => {
-        for (const method of service.methods) this.#method(method, scope);
-      });
-    }
-    return this.#text;
-  }
-
-  #members({ messages, enums, extensions }: Container, scope: Scope): void {
-    for (const message of messages) this.#message(message, scope.child(message.name) ?? scope);
-    for (const declaration of this.#ordered(enums, ({ name }) => name)) this.#enum(declaration);
-    const groups = new Map<string, FieldDeclaration[]>();
-    for (const field of this.#ordered(extensions, ({ name }) => name))
-      getOrCreate(groups, this.#type(field.extendee ?? '', scope), () => []).push(field);
-    for (const [extendee, fields] of groups) {
-      this.#gap();
-      this.#block(`extend ${extendee}`, undefined, () => this.#fields(fields, scope));
-    }
-  }
-
-  #message(message: MessageDeclaration, scope: Scope): void {
-    const oneofs = new Map(message.oneofs.map((oneof) => [oneof.name, oneof]));
-    const groups = new Map<Declaration, FieldDeclaration[]>();
-    for (const field of this.#ordered(message.fields, ({ number }) => number))
-      getOrCreate(groups, oneofs.get(field.oneof ?? '') ?? field, () => []).push(field);
-    this.#gap();
-    this.#block(`message ${message.name}`, message, () => {
-      this.#reservations(message, FIELD_NUMBER_MAX);
-      for (const [owner, fields] of groups) {
-        if (owner === fields[0]) this.#fields(fields, scope);
-        else this.#block(`oneof ${owner.name}`, owner, () => this.#fields(fields, scope));
-      }
-      this.#ranges('extensions', message.extensionRanges, FIELD_NUMBER_MAX);
-      this.#members(message, scope);
-    });
-  }
-
-  #fields(fields: readonly FieldDeclaration[], scope: Scope): void {
-    for (const { label, type, keyType, name, number, options } of fields) {
-      const written = keyType === undefined ? this.#type(type, scope) : `map<${keyType}, ${this.#type(type, scope)}>`;
-      this.#line(`${label === undefined ? '' : `${label} `}${written} ${name} = ${number}${inBrackets(options)};`);
-    }
-  }
-
-  #enum(declaration: EnumDeclaration): void {
-    // The first value is the default.
-    const { values } = declaration;
-    const ordered = [...values.slice(0, 1), ...this.#ordered(values.slice(1), ({ number }) => number)];
-    this.#gap();
-    this.#block(`enum ${declaration.name}`, declaration, () => {
-      this.#reservations(declaration, INT32_MAX);
-      for (const { name, number, options } of ordered) this.#line(`${name} = ${number}${inBrackets(options)};`);
-    });
-  }
-
-  #method(method: MethodDeclaration, scope: Scope): void {
-    const side = ({ isStream, type }: MethodDeclaration['input']): string =>
-      `(${isStream ? 'stream ' : ''}${this.#type(type, scope)})`;
-    const head = `rpc ${method.name} ${side(method.input)} returns ${side(method.output)}`;
-    if (method.options.length === 0) this.#line(`${head};`);
-    else this.#block(head, method);
-  }
-
-  #reservations({ reserved, reservedNames }: Reservations, max: number): void {
-    this.#ranges('reserved', reserved, max);
-    const names = this.#ordered(reservedNames, (name) => name);
-    if (names.length > 0) this.#line(`reserved ${names.map(stringText).join(', ')};`);
-  }
-
-  #ranges(keyword: string, ranges: readonly NumberRange[], max: number): void {
-    const texts = this.#ordered(ranges, ({ first }) => first).map(({ first, last }) =>
-      first === last ? first : `${first} to ${last === max ? 'max' : last}`,
+  file(file: FileDeclaration, scope: Scope): string {
+    if (file.syntax === 'proto3' || (file.statesSyntax && !this.#normal)) this.#print([`syntax = "${file.syntax}";`]);
+    if (file.name !== '') this.#print([`package ${file.name};`]);
+    const imports = sortedBy(
+      this.#ordered(file.imports, ({ path }) => path),
+      ({ kind }) => kind ?? '',
+    ).map(({ path, kind }) => `import ${kind === undefined ? '' : `${kind} `}${stringText(utf8Encode(path))};`);
+    const services = file.services.map((service) =>
+      this.#block(`service ${service.name}`, [
+        this.#options(service, scope),
+        service.methods.map((method) => this.#method(method, scope)),
+      ]),
     );
-    if (texts.length > 0) this.#line(`${keyword} ${texts.join(', ')};`);
+    const head = [this.#normal ? [...new Set(imports)] : imports, this.#options(file, scope)];
+    for (const section of [...head, this.#types(file, scope), this.#extensions(file, scope), services])
+      if (section.length > 0) this.#print(['', ...section]);
+    return this.#lines.text;
   }
 
-  #options({ options }: Declaration): void {
-    for (const option of sortedBy(options, ({ name }) => name)) this.#line(`option ${assignment(option)};`);
+  #types({ messages, enums }: Container, scope: Scope): Item[] {
+    return [
+      ...messages.map((one) => this.#message(`message ${one.name}`, one, scope)),
+      ...enums.map((one) => this.#enum(one, scope)),
+    ];
+  }
+
+  #message(head: Item, message: MessageDeclaration, around: Scope): Item {
+    const scope = around.child(message.name) ?? around;
+    const members = new Map<string | undefined, FieldDeclaration[]>();
+    for (const field of this.#ordered(message.fields, ({ number }) => number))
+      getOrCreate(members, field.oneof, () => []).push(field);
+    const fields = (oneof: string | undefined, areGroups: boolean): Item[] =>
+      (members.get(oneof) ?? [])
+        .filter(({ group }) => Boolean(group) === areGroups)
+        .map((one) => this.#field(one, scope));
+    const oneofs = this.#ordered(message.oneofs, ({ name }) => members.get(name)?.[0]?.number ?? 0).map((oneof) =>
+      this.#block(`oneof ${oneof.name}`, [
+        this.#options(oneof, scope),
+        fields(oneof.name, false),
+        fields(oneof.name, true),
+      ]),
+    );
+    const statements = message.extensionRanges.flatMap((all) =>
+      this.#normal ? all.ranges.map((range) => ({ ...all, ranges: [range] })) : all,
+    );
+    const ranges = this.#ordered(statements, ({ ranges }) => ranges[0]?.first ?? 0).map(({ ranges, options }) =>
+      this.#statement(
+        `extensions ${ranges.map((range) => rangeText(range, FIELD_NUMBER_MAX)).join(', ')}`,
+        options,
+        scope,
+      ),
+    );
+    return this.#block(head, [
+      this.#reserved(message, FIELD_NUMBER_MAX),
+      this.#options(message, scope),
+      fields(undefined, false),
+      oneofs,
+      fields(undefined, true),
+      ranges,
+      this.#extensions(message, scope),
+      this.#types(message, scope),
+    ]);
+  }
+
+  #field({ label, type, keyType, name, number, options, group }: FieldDeclaration, scope: Scope): Item {
+    const start = label === undefined ? '' : `${label} `;
+    if (group !== undefined)
+      return this.#message(
+        this.#statement(`${start}group ${group.name} = ${number}`, options, scope, ''),
+        group,
+        scope,
+      );
+    const written = keyType === undefined ? this.#type(type, scope) : `map<${keyType}, ${this.#type(type, scope)}>`;
+    const ordered = sortedBy(options, (option) => ['default', 'json_name'].indexOf(option.name));
+    return this.#statement(`${start}${written} ${name} = ${number}`, ordered, scope);
+  }
+
+  #extensions({ extensions }: Container, scope: Scope): Item[] {
+    const blocks = new Map<string, { readonly extendee: string; readonly fields: FieldDeclaration[] }>();
+    let count = 0;
+    for (const field of extensions) {
+      if (field.opensBlock && !this.#normal) count++;
+      const extendee = this.#type(field.extendee ?? '', scope);
+      getOrCreate(blocks, `${count} ${extendee}`, () => ({ extendee, fields: [] })).fields.push(field);
+    }
+    return Array.from(blocks.values(), ({ extendee, fields }) =>
+      this.#block(`extend ${extendee}`, [
+        this.#ordered(fields, ({ number }) => number).map((one) => this.#field(one, scope)),
+      ]),
+    );
+  }
+
+  #enum(declaration: EnumDeclaration, scope: Scope): Item {
+    // The first value is the default.
+    const first = declaration.values[0]?.number;
+    const byName = this.#ordered(declaration.values, ({ name }) => name);
+    const values = this.#ordered(byName, ({ number }) => (number === first ? Number.NEGATIVE_INFINITY : number));
+    const statements = values.map(({ name, number, options }) =>
+      this.#statement(`${name} = ${number}`, options, scope),
+    );
+    return this.#block(`enum ${declaration.name}`, [
+      [...this.#reserved(declaration, INT32_MAX), ...this.#options(declaration, scope), ...statements],
+    ]);
+  }
+
+  #method(method: MethodDeclaration, scope: Scope): Item {
+    const [input, output] = [method.input, method.output].map(
+      ({ isStream, type }) => `${isStream ? 'stream ' : ''}${this.#type(type, scope)}`,
+    );
+    const head = `rpc ${method.name} (${input}) returns (${output})`;
+    return method.options.length === 0 ? `${head};` : this.#block(head, [this.#options(method, scope)], '};');
+  }
+
+  #reserved(owner: Reservations, max: number): Item[] {
+    const { ranges, names } = reservedBy(owner);
+    const single = [...sortedBy(ranges, ({ first }) => first), ...names.sort()].map((one) => [one]);
+    return (this.#normal ? single : owner.reserved).map((parts) => {
+      const texts = parts.map((part) =>
+        typeof part === 'string' ? stringText(utf8Encode(part)) : rangeText(part, max),
+      );
+      return `reserved ${texts.join(', ')};`;
+    });
+  }
+
+  #options({ options }: Declaration, scope: Scope): Item[] {
+    return (this.#normal?.(options, scope) ?? options).map(({ name, value }) => () => {
+      this.#value(`option ${name} = `, value);
+      this.#lines.add(';\n');
+    });
+  }
+
+  #statement(head: string, given: readonly Option[], scope: Scope, end = ';\n'): Item {
+    return () => {
+      const options = this.#normal?.(given, scope) ?? given;
+      const [first, second] = options;
+      if (first === undefined) this.#lines.add(head);
+      else if (second === undefined) this.#value(`${head} [${first.name} = `, first.value);
+      else this.#list(`${head} [`, options, ' = ');
+      this.#lines.add(first === undefined ? end : `]${end}`);
+    };
+  }
+
+  #value(before: string, value: OptionValue): void {
+    if (value.kind === 'word') this.#lines.add(before + value.text);
+    else if (value.kind === 'string') this.#lines.add(before + stringText(value.bytes));
+    else {
+      if (value.kind === 'message') this.#list(`${before}{`, folded(value.entries), ': ');
+      else
+        this.#list(
+          `${before}[`,
+          value.items.map((item) => ({ name: '', value: item })),
+          '',
+        );
+      this.#lines.add(value.kind === 'message' ? '}' : ']');
+    }
+  }
+
+  #list(opening: string, entries: readonly Option[], sign: string): void {
+    this.#lines.add(`${opening}\n`);
+    this.#lines.indented(() => {
+      for (const [index, { name, value }] of entries.entries()) {
+        this.#value(name + sign, value);
+        this.#lines.add(index < entries.length - 1 ? ',\n' : '\n');
+      }
+    });
+  }
+
+  #block(head: Item, sections: readonly (readonly Item[])[], end = '}'): Item {
+    return () => {
+      if (typeof head === 'string') this.#lines.add(head);
+      else head();
+      this.#lines.add(' {');
+      for (const section of sections.filter(({ length }) => length > 0)) {
+        this.#lines.add('\n');
+        this.#lines.indented(() => this.#print(section));
+      }
+      this.#print([end]);
+    };
+  }
+
+  #print(items: readonly Item[]): void {
+    for (const item of items) {
+      if (typeof item === 'string') this.#lines.add(`${item}\n`);
+      else item();
+    }
   }
 
   #type(name: string, scope: Scope): string {
-    return scalarOf(name) ?? scope.spelling(name, this.#file);
-  }
-
-  #block(head: string, owner: Declaration | undefined, body?: () => void): void {
-    this.#line(`${head} {`);
-    this.#indent += '  ';
-    if (owner !== undefined) this.#options(owner);
-    body?.();
-    this.#indent = this.#indent.slice(2);
-    this.#line('}');
-  }
-
-  #gap(): void {
-    if (this.#indent === '') this.#text += '\n';
-  }
-
-  #line(line: string): void {
-    this.#text += `${this.#indent}${line}\n`;
-    if (this.#text.length > SCHEMA_LENGTH_MAX)
-      throw new SchemaError(`The formatted schema has more than ${SCHEMA_LENGTH_MAX} characters.`);
+    return this.#normal ? (scalarOf(name) ?? scope.absolute(name)) : name;
   }
 
   #ordered<T>(items: readonly T[], keyOf: (item: T) => string | number): readonly T[] {
-    return this.#sorts ? sortedBy(items, keyOf) : items;
+    return this.#normal ? sortedBy(items, keyOf) : items;
   }
 }
 
-function sortedBy<T>(items: readonly T[], keyOf: (item: T) => string | number): T[] {
-  return items.toSorted((a, b) => Number(keyOf(a) > keyOf(b)) - Number(keyOf(a) < keyOf(b)));
-}
-
-function inBrackets(options: readonly Option[]): string {
-  return options.length === 0
-    ? ''
-    : ` [${sortedBy(options, ({ name }) => name)
-        .map(assignment)
-        .join(', ')}]`;
-}
-
-function assignment({ name, value }: Option): string {
-  return `${name} = ${valueText(value)}`;
-}
-
-function valueText(value: OptionValue): string {
-  if (value.kind === 'word') return value.text;
-  if (value.kind === 'string') return `"${escaped(value.bytes, true)}"`;
-  if (value.kind === 'list') return `[${value.items.map(valueText).join(', ')}]`;
-  const entries = sortedBy(value.entries, ({ name }) => name);
-  return `{${entries.map((entry) => `${entry.name}: ${valueText(entry.value)}`).join(', ')}}`;
-}
-
-function stringText(text: string): string {
-  return `"${escaped(utf8Encode(text), true)}"`;
+/** The characters 7 to 13 have letters. */
+function stringText(bytes: Uint8Array): string {
+  const short = (found: string, octal?: string): string =>
+    octal ? `\\${'abtnvfr'[Number.parseInt(octal, 8) - 7]}` : found;
+  return `"${escaped(bytes, true)
+    .replace(/\\(?:(007|01[0-5])|.)/g, short)
+    .replaceAll("'", "\\'")}"`;
 }

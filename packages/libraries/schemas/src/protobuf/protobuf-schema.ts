@@ -1,46 +1,65 @@
-import { getOrCreate } from '@moldau/base';
 import type { JsonValue } from '../data/json-value.ts';
 import type { RawValue } from '../data/scalars.ts';
 import { misfitOf } from '../data/walk.ts';
 import { MisfitError } from '../errors.ts';
 import type { MessageName, Misfit, Schema, SchemaForms, SchemaSource } from '../schema.ts';
-import { type FileDeclaration, optionWord } from './declarations.ts';
+import { optionWord } from './declarations.ts';
 import { decodeProtobuf } from './decode.ts';
-import { type DescriptorTypes, descriptorTypes } from './descriptor-options.ts';
 import { encodeProtobuf } from './encode.ts';
-import { link, type ProtoFile } from './link.ts';
 import { withMapFields } from './map-entries.ts';
 import { metaParameters } from './meta.ts';
+import { comparableOptions, normalOptions, type Respell } from './option-forms.ts';
+import { type ParsedProtobuf, parseProtobuf } from './parse.ts';
 import { parseText } from './parse-text.ts';
 import { printFile } from './print.ts';
-import { isDescriptor, readDescriptor } from './read-descriptor.ts';
+import { printCompact } from './print-compact.ts';
 import { protobufSample } from './sample.ts';
 import type { ProtoField, ProtoMessage } from './types.ts';
 import { writeDescriptor } from './write-descriptor.ts';
 
 const FIRST_MESSAGE: readonly number[] = [0];
+/** The options that earlier releases did not read from a descriptor. */
+const LATER_OPTION =
+  /^(retention|targets|features|feature_support|edition_defaults|uninterpreted_option|deprecated_\w+)$/;
 
 /** A parsed .proto file. */
 export class ProtobufSchema implements Schema {
   readonly type = 'PROTOBUF';
-  readonly text: string;
-  readonly normalized: string;
   readonly messages: readonly MessageName[];
-  readonly gaps: readonly string[] = [];
-  readonly file: ProtoFile;
+  readonly gaps: readonly string[];
+  readonly file: ParsedProtobuf;
 
   /** @throws SchemaError */
   constructor(source: SchemaSource) {
-    this.file = parseAndLink(source);
-    const { declaration, scope, messages } = this.file;
-    this.text = printFile(declaration, scope, 'given');
-    this.normalized = printFile(withMapFields(declaration, 'all'), scope, 'sorted');
-    this.messages = namesOf(messages, []);
+    this.file = parseProtobuf(source);
+    this.gaps = this.file.gaps;
+    this.messages = namesOf(this.file.messages, []);
+  }
+
+  get text(): string {
+    return printFile(this.file.written, this.file.scope);
+  }
+
+  get normalized(): string {
+    return printFile(withMapFields(this.file.written, 'all'), this.file.scope, normalOptions(this.file));
   }
 
   forms(normalize: boolean): SchemaForms {
+    const { declaration, scope, isDescriptor } = this.file;
+    const file = normalize ? withMapFields(declaration, 'all') : declaration;
+    const earlier: Respell = (options) => options.filter(({ name }) => !(isDescriptor && LATER_OPTION.test(name)));
     const text = normalize ? this.normalized : this.text;
-    return { text, former: text, key: text };
+    // Lists and braces add levels to an option, and what is stored must be read again.
+    parseText(text, true);
+    return {
+      text,
+      former: printCompact(file, scope, { sorts: normalize, respell: earlier }),
+      key: printCompact(file, scope, {
+        sorts: normalize,
+        isKey: true,
+        respell: comparableOptions(this.file, normalize),
+      }),
+    };
   }
 
   hasTopLevelField(name: string): boolean {
@@ -76,11 +95,11 @@ export class ProtobufSchema implements Schema {
   }
 
   encode(value: unknown, messageIndexes?: readonly number[]): Uint8Array {
-    return encodeProtobuf(this.message(messageIndexes), value, 'json');
+    return encodeProtobuf(this.message(messageIndexes), value, 'json', this.file.scope);
   }
 
   encodeStandard(value: unknown, messageIndexes?: readonly number[]): Uint8Array {
-    return this.encode(value, messageIndexes);
+    return encodeProtobuf(this.message(messageIndexes), value, 'standard', this.file.scope);
   }
 
   /** The reverse of `decodeRaw`. */
@@ -110,25 +129,6 @@ export class ProtobufSchema implements Schema {
     for (let level = 1; level < indexes.length; level++) message = message?.nested[indexes[level] ?? 0];
     return message;
   }
-}
-
-function parseAndLink({ text, references = [] }: SchemaSource): ProtoFile {
-  let plain: DescriptorTypes | undefined;
-  const read = (written: string): FileDeclaration => {
-    if (!isDescriptor(written)) return withMapFields(parseText(written), 'trailing');
-    plain ??= descriptorTypes([]);
-    return withMapFields(readDescriptor(written, plain), 'trailing');
-  };
-  const texts = new Map(references.map((reference) => [reference.name, reference.text]));
-  const files = new Map<string, FileDeclaration>();
-  const load = (path: string): FileDeclaration | undefined => {
-    const found = texts.get(path);
-    return found === undefined ? undefined : getOrCreate(files, path, () => read(found));
-  };
-  const file = link(read(text), load);
-  if (!isDescriptor(text) || file.extensions.length === 0) return file;
-  // The types of custom options are known only now.
-  return link(withMapFields(readDescriptor(text, descriptorTypes(file.extensions)), 'trailing'), load);
 }
 
 function namesOf(messages: readonly ProtoMessage[], around: readonly number[]): MessageName[] {

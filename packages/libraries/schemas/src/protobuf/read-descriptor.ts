@@ -1,5 +1,5 @@
-import { base64Decode, MalformedBytesError, quoted, utf8Encode } from '@moldau/base';
-import { MisfitError, SchemaError } from '../errors.ts';
+import { quoted, utf8Encode } from '@moldau/base';
+import { SchemaError } from '../errors.ts';
 import {
   type Declaration,
   type EnumDeclaration,
@@ -9,9 +9,8 @@ import {
   type MessageDeclaration,
   type NumberRange,
   type Option,
+  optionWord,
 } from './declarations.ts';
-import { decodeProtobuf } from './decode.ts';
-import { type DescriptorTypes, optionsOf } from './descriptor-options.ts';
 import type {
   EnumDescriptor,
   FieldDescriptor,
@@ -20,40 +19,23 @@ import type {
   Named,
   RangeDescriptor,
 } from './descriptor-shape.ts';
-import { parseText } from './parse-text.ts';
-import { printFile } from './print.ts';
 import { unescaped } from './tokens.ts';
 import { scalarOf } from './types.ts';
 
-/** Whether a text is base64. A .proto file has other characters, such as `;` or `{`. */
-export function isDescriptor(text: string): boolean {
-  return /^[A-Za-z0-9+/]+={0,2}$/.test(text.trim());
-}
+/** Returns the options of a `File`, a `Field` or another kind. */
+type OptionReader = (kind: string, options: Named['options']) => Option[];
 
-/** Reads a FileDescriptorProto in base64. Options that `types` does not know are dropped. @throws SchemaError */
-export function readDescriptor(text: string, types: DescriptorTypes): FileDeclaration {
-  const declaration = new Reader(types).file(decodeDescriptor(text, types));
-  // What the parser accepts can be stored as text, and be read again.
-  return parseText(printFile(declaration, undefined, 'given'));
-}
-
-function decodeDescriptor(text: string, types: DescriptorTypes): FileDescriptor {
-  try {
-    return decodeProtobuf(types('FileDescriptorProto'), base64Decode(text.trim()), 'raw') as unknown as FileDescriptor;
-  } catch (error) {
-    if (!(error instanceof MisfitError || error instanceof MalformedBytesError)) throw error;
-    throw new SchemaError(
-      `The schema is neither a .proto file nor a FileDescriptorProto in base64 (${error.message}).`,
-    );
-  }
+/** Returns what a descriptor declares. @throws SchemaError */
+export function readDescriptor(file: FileDescriptor, options: OptionReader): FileDeclaration {
+  return new Reader(options).file(file);
 }
 
 class Reader {
-  readonly #types: DescriptorTypes;
+  readonly #options: OptionReader;
   #isProto3 = false;
 
-  constructor(types: DescriptorTypes) {
-    this.#types = types;
+  constructor(options: OptionReader) {
+    this.#options = options;
   }
 
   file(file: FileDescriptor): FileDeclaration {
@@ -68,7 +50,8 @@ class Reader {
     return {
       name: file.package ? checkDottedName(file.package) : '',
       syntax,
-      options: optionsOf(this.#types('FileOptions'), file.options),
+      statesSyntax: Boolean(file.syntax),
+      options: this.#options('File', file.options),
       imports: file.dependency.map((path, index) => ({ path, kind: kinds.get(index) })),
       messages: file.message_type.map((message) => this.#message(message)),
       enums: file.enum_type.map((one) => this.#enum(one)),
@@ -90,22 +73,34 @@ class Reader {
       first: start,
       last: Math.min(end - 1, FIELD_NUMBER_MAX),
     });
+    const nested = message.nested_type.map((one) => this.#message(one));
+    // Text cannot give the message of a group an index, so no other index may depend on it.
+    const groupNames = new Set(message.field.map(groupName));
+    const counted = nested.findLastIndex((one) => !groupNames.has(one.name) && optionWord(one, 'map_entry') !== 'true');
+    const groups = new Map(nested.slice(counted + 1).map((one) => [one.name, one]));
+    const fields = message.field.map((field) => this.#field(field, oneofs, groups));
+    const used = new Set(fields.map(({ oneof }) => oneof));
     return {
       ...this.#named(message, 'Message'),
-      fields: message.field.map((field) => this.#field(field, oneofs)),
-      oneofs,
-      messages: message.nested_type.map((nested) => this.#message(nested)),
+      fields,
+      oneofs: oneofs.filter(({ name }) => used.has(name)),
+      messages: nested.filter(({ name }) => !groupNames.has(name)),
       enums: message.enum_type.map((one) => this.#enum(one)),
       extensions: message.extension.map((field) => this.#field(field, [])),
-      extensionRanges: message.extension_range.map(range),
-      reserved: message.reserved_range.map(range),
-      reservedNames: [...message.reserved_name],
+      extensionRanges: message.extension_range.map((one) => ({ ranges: [range(one)], options: [] })),
+      reserved: [...message.reserved_range.map(range), ...message.reserved_name].map((one) => [one]),
     };
   }
 
-  #field(field: FieldDescriptor, oneofs: readonly Declaration[]): FieldDeclaration {
+  #field(
+    field: FieldDescriptor,
+    oneofs: readonly Declaration[],
+    groups?: Map<string, MessageDeclaration>,
+  ): FieldDeclaration {
     const { name, options } = this.#named(field, 'Field');
-    if (field.type === 'TYPE_GROUP') throw new SchemaError(`${name}: Groups are not supported. Use a nested message.`);
+    const group = groups?.get(groupName(field));
+    if (field.type === 'TYPE_GROUP' && !groups?.delete(groupName(field)))
+      throw new SchemaError(`${name}: In a descriptor, a group must follow the nested messages, and be no extension.`);
     const type = scalarOf(String(field.type).slice('TYPE_'.length).toLowerCase()) ?? checkDottedName(field.type_name);
     const oneof = field.proto3_optional ? undefined : oneofs[field.oneof_index ?? -1]?.name;
     const isOptional = oneof === undefined && (!this.#isProto3 || field.proto3_optional === true);
@@ -116,21 +111,27 @@ class Reader {
     if (field.default_value !== undefined) options.push(defaultOption(field.default_value, type));
     const extendee = field.extendee === undefined ? undefined : checkDottedName(field.extendee);
     const label = given ?? (isOptional ? 'optional' : undefined);
-    return { name, options, number: field.number ?? 0, label, type, keyType: undefined, oneof, extendee };
+    return { name, options, number: field.number ?? 0, label, type, keyType: undefined, oneof, extendee, group };
   }
 
   #enum(descriptor: EnumDescriptor): EnumDeclaration {
     return {
       ...this.#named(descriptor, 'Enum'),
       values: descriptor.value.map((value) => ({ ...this.#named(value, 'EnumValue'), number: value.number ?? 0 })),
-      reserved: descriptor.reserved_range.map(({ start = 0, end = 0 }) => ({ first: start, last: end })),
-      reservedNames: [...descriptor.reserved_name],
+      reserved: [
+        ...descriptor.reserved_range.map(({ start = 0, end = 0 }) => [{ first: start, last: end }]),
+        ...descriptor.reserved_name.map((name) => [name]),
+      ],
     };
   }
 
   #named({ name = '', options }: Named, kind: string): Declaration {
-    return { name: checkWord(name, /^[A-Za-z_]\w*$/), options: optionsOf(this.#types(`${kind}Options`), options) };
+    return { name: checkWord(name, /^[A-Za-z_]\w*$/), options: this.#options(kind, options) };
   }
+}
+
+function groupName({ type, type_name: name = '' }: FieldDescriptor): string {
+  return type === 'TYPE_GROUP' ? name.slice(name.lastIndexOf('.') + 1) : '';
 }
 
 function defaultOption(text: string, type: string): Option {
@@ -140,7 +141,7 @@ function defaultOption(text: string, type: string): Option {
 }
 
 function checkDottedName(name = ''): string {
-  return checkWord(name, /^[\w.]+$/);
+  return checkWord(name, /^[\w.-]+$/);
 }
 
 function checkWord(word: string, pattern: RegExp): string {

@@ -1,4 +1,3 @@
-import { quoted } from '@moldau/base';
 import { SchemaError } from '../errors.ts';
 import { NAME_LENGTH_MAX } from '../limits.ts';
 import type { FileDeclaration } from './declarations.ts';
@@ -12,6 +11,8 @@ export class Scope {
   /** The file that defines it. A package has none. */
   readonly file: FileDeclaration | undefined;
   type: ProtoMessage | ProtoEnum | undefined;
+  /** Of the root: returns the root of all built-in files. */
+  builtIn: (() => Scope) | undefined;
   #children: Map<string, Scope> | undefined;
 
   constructor(name = '', parent?: Scope, file?: FileDeclaration) {
@@ -24,15 +25,12 @@ export class Scope {
     return this.#children?.get(name);
   }
 
-  /** Adds a name. Only a package can be added again. @throws SchemaError */
+  /** Adds a name, unless it is there. @throws SchemaError */
   define(name: string, file: FileDeclaration | undefined): Scope {
     const full = this.name === '' ? name : `${this.name}.${name}`;
     if (full.length > NAME_LENGTH_MAX)
       throw new SchemaError(`A full name has more than ${NAME_LENGTH_MAX} characters.`);
-    const known = this.child(name);
-    if (known !== undefined && (known.file ?? file) !== undefined)
-      throw new SchemaError(`The name ${quoted(full)} is defined twice.`);
-    const scope = known ?? new Scope(full, this, file);
+    const scope = this.child(name) ?? new Scope(full, this, file);
     this.#children ??= new Map();
     this.#children.set(name, scope);
     return scope;
@@ -50,9 +48,23 @@ export class Scope {
     return undefined;
   }
 
+  /** Like `resolve`. If that fails, it searches as Confluent does: further outward, and in the built-in files. */
+  find(name: string, wanted: 'type' | 'any' = 'type'): Scope | undefined {
+    const found = this.resolve(name, wanted);
+    if (found !== undefined) return found;
+    if (this.parent !== undefined) return this.parent.find(name, wanted);
+    return /^\.?(google|confluent)\./.test(name) ? this.builtIn?.().resolve(name, wanted) : undefined;
+  }
+
+  /** Returns the full name of a type, with a dot before it. The name of an unknown type stays as it is. */
+  absolute(name: string): string {
+    const found = this.find(name);
+    return found === undefined ? name : `.${found.name}`;
+  }
+
   /** Returns the usual spelling of a name: relative within the package of `file`, and otherwise in full. */
   spelling(name: string, file: FileDeclaration): string {
-    const target = this.resolve(name);
+    const target = this.find(name);
     if (target === undefined) return name;
     const candidates = [target.name];
     if (target.file?.name === file.name) {

@@ -3,8 +3,8 @@ import { SchemaError } from '../errors.ts';
 import { NAME_LENGTH_MAX } from '../limits.ts';
 
 const SPACE = /[\s\ufeff]+|\/\/[^\r\n]*/y;
-/** A name, a number, or one other character. */
-const TOKEN = /[A-Za-z_]\w*|0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?f?|./suy;
+/** A name, a number, or one other character. Confluent's parser allows packages such as `my-app.2026`. */
+const TOKEN = /[A-Za-z_][\w-]*(?:\.\d[\w-]*){0,32}|0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?f?|./suy;
 const ESCAPE = /\\(?:([0-7]{1,3})|[xX]([\da-fA-F]{1,2})|u([\da-fA-F]{4})|U(000[\da-fA-F]{5}|0010[\da-fA-F]{4})|(.))/gs;
 const LETTERS: Readonly<Record<string, string>> = { a: '\x07', b: '\b', f: '\f', n: '\n', r: '\r', t: '\t', v: '\v' };
 

@@ -25,6 +25,9 @@ export type ScalarName = keyof typeof SCALARS;
 
 /** The wire type of values that follow their length. */
 export const DELIMITED = 2;
+/** The wire types of the tags around a group. */
+export const GROUP_START = 3;
+export const GROUP_END = 4;
 
 export interface ProtoEnum {
   readonly kind: 'enum';
@@ -32,7 +35,8 @@ export interface ProtoEnum {
   readonly numbers: ReadonlyMap<string, number>;
   /** The first name of each number. */
   readonly names: ReadonlyMap<number, string>;
-  readonly first: string;
+  /** The value of an absent field. In proto3 it is 0, even if that has no name. */
+  readonly first: string | number;
 }
 
 export interface ProtoMessage {
@@ -50,6 +54,10 @@ export interface ProtoMessage {
   readonly required: ProtoField[];
   /** The messages that message indexes count. */
   readonly nested: ProtoMessage[];
+  /** The messages of its maps and groups. */
+  readonly implied: readonly MessageDeclaration[];
+  /** The numbers of fields that a registered schema declares wrongly. Data that has one cannot be read. */
+  readonly unreadable: Set<number>;
 }
 
 export type ProtoType = { readonly kind: ScalarName } | ProtoEnum | ProtoMessage;

@@ -61,6 +61,22 @@ const DECIMAL: ShortForm = {
   },
 };
 
+/** It is shown with its fields, and is also read from `"a,b.camelCase"`. */
+const FIELD_MASK: ShortForm = {
+  sample: { paths: [''] },
+  read: () => undefined,
+  write: (value) =>
+    typeof value === 'string'
+      ? {
+          paths: value
+            .replace(/(?<=[^,])[A-Z]/g, '_$&')
+            .toLowerCase()
+            .split(',')
+            .filter(Boolean),
+        }
+      : value,
+};
+
 const ANY_VALUE: ShortForm = {
   sample: null,
   read: (fields) => ('null_value' in fields ? null : (Object.values(fields)[0] ?? null)),
@@ -81,6 +97,7 @@ const SHORT_FORMS: ReadonlyMap<string, ShortForm> = new Map([
   ['google.protobuf.Timestamp', TIMESTAMP],
   ['google.protobuf.Duration', DURATION],
   ['confluent.type.Decimal', DECIMAL],
+  ['google.protobuf.FieldMask', FIELD_MASK],
   [VALUE, ANY_VALUE],
   ['google.protobuf.Struct', wrapper('fields', {})],
   ['google.protobuf.ListValue', wrapper('values', [])],

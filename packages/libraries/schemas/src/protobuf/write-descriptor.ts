@@ -1,11 +1,12 @@
 import { base64Encode } from '@moldau/base';
 import { MisfitError, SchemaError } from '../errors.ts';
-import type {
-  Declaration,
-  EnumDeclaration,
-  FieldDeclaration,
-  MessageDeclaration,
-  NumberRange,
+import {
+  type Declaration,
+  type EnumDeclaration,
+  type FieldDeclaration,
+  type MessageDeclaration,
+  type NumberRange,
+  reservedBy,
 } from './declarations.ts';
 import { type DescriptorTypes, descriptorTypes, optionFields, wordValue } from './descriptor-options.ts';
 import type {
@@ -18,7 +19,7 @@ import type {
 } from './descriptor-shape.ts';
 import { encodeProtobuf } from './encode.ts';
 import type { ProtoFile } from './link.ts';
-import { entryMessage, entryName } from './map-entries.ts';
+import { entryName, impliedMessages } from './map-entries.ts';
 import type { Scope } from './scope.ts';
 import { escaped, textOf } from './tokens.ts';
 import { scalarOf } from './types.ts';
@@ -60,8 +61,8 @@ class Writer {
         ...this.#named(service, 'Service', scope),
         method: service.methods.map((method) => ({
           ...this.#named(method, 'Method', scope),
-          input_type: absolute(method.input.type, scope),
-          output_type: absolute(method.output.type, scope),
+          input_type: scope.absolute(method.input.type),
+          output_type: scope.absolute(method.output.type),
           client_streaming: method.input.isStream || undefined,
           server_streaming: method.output.isStream || undefined,
         })),
@@ -84,7 +85,7 @@ class Writer {
       return { ...field, oneof_index: oneofs.push({ name }) - 1 };
     });
     // Entries come last, so that the indexes of the other messages are those of the text.
-    const entries = message.fields.flatMap((field) => (field.keyType === undefined ? [] : entryMessage(field, syntax)));
+    const entries = impliedMessages(message, syntax);
     const range = ({ first, last }: NumberRange): RangeDescriptor => ({ start: first, end: last + 1 });
     return {
       ...this.#named(message, 'Message', scope),
@@ -93,9 +94,9 @@ class Writer {
       nested_type: [...message.messages, ...entries].map((nested) => this.#message(nested, scope)),
       enum_type: message.enums.map((one) => this.#enum(one, scope)),
       extension: message.extensions.map((field) => this.#field(field, scope)),
-      extension_range: message.extensionRanges.map(range),
-      reserved_range: message.reserved.map(range),
-      reserved_name: message.reservedNames,
+      extension_range: message.extensionRanges.flatMap(({ ranges }) => ranges.map(range)),
+      reserved_range: reservedBy(message).ranges.map(range),
+      reserved_name: reservedBy(message).names,
     };
   }
 
@@ -108,9 +109,9 @@ class Writer {
       ...this.#named(field, 'Field', scope),
       number: field.number,
       label: `LABEL_${(isMap ? 'repeated' : (field.label ?? 'optional')).toUpperCase()}`,
-      type: `TYPE_${(scalar ?? scope.resolve(type)?.type?.kind ?? '').toUpperCase()}`,
-      type_name: scalar === undefined ? absolute(type, scope) : undefined,
-      extendee: field.extendee && absolute(field.extendee, scope),
+      type: field.group ? 'TYPE_GROUP' : `TYPE_${(scalar ?? scope.find(type)?.type?.kind ?? 'message').toUpperCase()}`,
+      type_name: scalar === undefined ? scope.absolute(type) : undefined,
+      extendee: field.extendee && scope.absolute(field.extendee),
       default_value: defaultText(field),
       json_name: jsonName?.kind === 'string' ? textOf(jsonName.bytes) : undefined,
       proto3_optional: (field.label === 'optional' && this.#file.declaration.syntax === 'proto3') || undefined,
@@ -121,18 +122,14 @@ class Writer {
     return {
       ...this.#named(declaration, 'Enum', scope),
       value: declaration.values.map((value) => ({ ...this.#named(value, 'EnumValue', scope), number: value.number })),
-      reserved_range: declaration.reserved.map(({ first, last }) => ({ start: first, end: last })),
-      reserved_name: declaration.reservedNames,
+      reserved_range: reservedBy(declaration).ranges.map(({ first, last }) => ({ start: first, end: last })),
+      reserved_name: reservedBy(declaration).names,
     };
   }
 
   #named({ name, options }: Declaration, kind: string, scope: Scope): Named {
     return { name, options: optionFields(this.#types(`${kind}Options`), options, scope) };
   }
-}
-
-function absolute(type: string, scope: Scope): string {
-  return `.${scope.resolve(type)?.name}`;
 }
 
 function defaultText({ options, type }: FieldDeclaration): string | undefined {

@@ -56,7 +56,7 @@ class Writer {
   #required(schema: Schema, depth: number): Value {
     const facts = this.#facts(schema);
     if (schema.type === 'struct')
-      return this.#record(schema.name ?? `${NAMESPACE}.ConnectDefault`, schema.fields, facts, depth);
+      return this.#record(schema.name ?? `${NAMESPACE}.ConnectDefault`, schema.fields, facts, depth, schema.parameters);
     if (schema.type === 'array') return { type: 'array', items: this.type(schema.items, depth), ...facts };
     if (schema.type !== 'map') {
       const isNarrow = this.#style.keepsFacts && (schema.type === 'int8' || schema.type === 'int16');
@@ -91,8 +91,15 @@ class Writer {
 
   /**
    * Defines an Avro record, or refers to its earlier definition. A different record with the same name gets a number.
+   * Avro's own docs come from the parameters. The `doc` of a schema is only its `connect.doc`.
    */
-  #record(wanted: string, fields: readonly Field[], facts: Struct, depth: number): Value {
+  #record(
+    wanted: string,
+    fields: readonly Field[],
+    facts: Struct,
+    depth: number,
+    parameters: Schema['parameters'] = {},
+  ): Value {
     const content = schemaKey({ type: 'struct', name: wanted, fields }) + stringifyJson(facts);
     const known = this.#names.get(content);
     if (known !== undefined) return known;
@@ -112,16 +119,19 @@ class Writer {
       type: 'record',
       name: name.slice(dot + 1),
       namespace: name.slice(0, Math.max(dot, 0)),
-      fields: fields.map((field) => inField(field.name, () => this.#field(field, depth))),
+      ...withoutUndefined({ doc: parameters[`${NAMESPACE}.record.doc`] }),
+      fields: fields.map((field) =>
+        inField(field.name, () => this.#field(field, parameters[`${NAMESPACE}.field.doc.${field.name}`], depth)),
+      ),
       ...facts,
     };
   }
 
-  #field({ name, schema }: Field, depth: number): Value {
+  #field({ name, schema }: Field, doc: string | undefined, depth: number): Value {
     return withoutUndefined({
       name: validName(name, this.#style.scrubs),
       type: this.type(schema, depth),
-      doc: schema.doc,
+      doc,
       default: this.#defaultOf(schema) ?? (schema.optional ? null : undefined),
     });
   }
