@@ -150,7 +150,8 @@ export class RegistryConverter implements AsyncConverter {
     const { type } = this.#format;
     const target = parseSchema({ type, text: this.#format.textOf(source) });
     const subject = this.#subject(topic, recordName(target));
-    const definition = { schemaType: type, schema: target.text };
+    // Another spelling would be another version in a registry of Confluent.
+    const definition = { schemaType: type, schema: target.forms(false).former };
     return { id: await this.#registry.schemaId(subject, definition, { register, normalize, signal }), target };
   }
 
