@@ -308,6 +308,7 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
       for (const change of [
         'ALTER TABLE r.t ALTER id TYPE int8',
         'ALTER TABLE r.t RENAME TO old; CREATE TABLE r.t (id int)',
+        'ALTER TABLE r.old RENAME TO older',
       ]) {
         const database = await PostgresDatabase.open(target, {});
         const exporter = await PostgresDatabase.open(target, { isReplication: true });
@@ -320,7 +321,10 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
         };
         const error = await Snapshot.take(database, late, options).catch((error) => error);
         for (const each of [database, exporter]) each.close();
-        expect(error).toMatchObject({ name: 'RetriableError', message: expect.stringMatching(/table t was altered/) });
+        expect(error).toMatchObject({
+          name: 'RetriableError',
+          message: expect.stringMatching(change.endsWith('older') ? /dropped or renamed/ : /table t was altered/),
+        });
       }
     });
 

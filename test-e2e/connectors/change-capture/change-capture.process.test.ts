@@ -6,6 +6,7 @@ import { DatabaseServer, installPostgres, installPostgres18, PASSWORD } from '..
 import { IS_NIGHTLY } from '../../support/tier.ts';
 import { untilReleased } from './fixture.ts';
 import { harmCases } from './harm-cases.ts';
+import { migrationCases } from './migration-cases.ts';
 import { serverCases } from './server-cases.ts';
 import { settingCases } from './setting-cases.ts';
 import { tableCases } from './table-cases.ts';
@@ -43,4 +44,5 @@ describe.each(servers)('change capture on PostgreSQL $version', ({ version, inst
   tableCases(() => server);
   settingCases(() => server);
   serverCases(() => server, version);
+  migrationCases(() => server, IS_NIGHTLY ? 20 : 1);
 });

@@ -209,6 +209,9 @@ class Run {
     exporter.close();
     for (const table of snapshot.tables) watch.notice(table);
     await watch.guard();
+    // The view lacks a table that has another name just now.
+    const seen = new Set(snapshot.tables.map(({ oid }) => oid));
+    watch.forget((table) => table.oid >= options.cursor.table && options.isWanted(table) && !seen.has(table.oid));
     context.setNote('The task reads a snapshot. Changes follow after it.');
     context.logger.info('snapshot begins', { isResumed: options.cursor.table > 0, tables: snapshot.tables.length });
     return snapshot;

@@ -16,7 +16,7 @@ import type { Tuple } from './pgoutput.ts';
 import { type Cursor, isBegun, parseLsn } from './position.ts';
 import type { Context } from './rules.ts';
 import { type KeyColumn, keyColumns, type Table, tableOf } from './table.ts';
-import { queryAlone, SET_LOCAL } from './transaction.ts';
+import { queryAlone, SET_LOCAL, stateOf } from './transaction.ts';
 
 interface PublishedTable {
   readonly table: Table;
@@ -54,6 +54,9 @@ const REPLACED = `
   WHERE relkind = 'r' AND c.oid >= 16384 AND relfilenode <> pg_relation_filenode(c.oid)
       AND c.oid IN (SELECT relation FROM pg_locks WHERE pid = pg_backend_pid())
     OR CASE WHEN c.oid = ANY ($1) THEN to_regclass(format('%I.%I', nspname, relname)) IS DISTINCT FROM c.oid END`;
+
+/** SQLSTATE: a table, a schema or an OID of the view is gone. The server counts the last as an internal error. */
+const VANISHED = /^(42P01|3F000|XX000)$/;
 
 /** One view of the database, in an open transaction. */
 export class Snapshot {
@@ -102,16 +105,10 @@ export class Snapshot {
       sql: `BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY; SET TRANSACTION SNAPSHOT ${database.client.escapeLiteral(String(view))};
         ${SET_LOCAL}`,
     });
-    const tables = await publishedTables(database, options);
-    if (tables.length > 0) {
-      await database.query({ sql: `LOCK TABLE ${tables.map(({ from }) => from).join(', ')} IN ACCESS SHARE MODE` });
-      // A table that was rewritten between the view and the lock looks empty, and the stream would not have its rows either.
-      const { rows } = await database.query({
-        sql: REPLACED,
-        parameters: [`{${tables.map(({ table }) => table.oid)}}`],
-      });
-      if (rows.length > 0) throw new RetriableError(`The table ${rows[0]?.[0]} was altered while the snapshot began.`);
-    }
+    const tables = await lockedTables(database, options).catch((error: unknown) => {
+      if (!VANISHED.test(stateOf(error))) throw error;
+      throw new RetriableError(`A table was dropped or renamed while the snapshot began. ${error}`, { cause: error });
+    });
     return new Snapshot(database, parseLsn(String(lsn)), tables, options);
   }
 
@@ -172,6 +169,16 @@ async function boundsOf(database: Database, partitions: readonly number[] | unde
   const sql = `SELECT format('tableoid = %s AND (%s)', oid, coalesce(pg_get_partition_constraintdef(oid), 'true'))
     FROM unnest($1::oid[]) oid`;
   return (await database.query({ sql, parameters: [`{${partitions}}`] })).rows.join(' OR ');
+}
+
+async function lockedTables(database: Database, options: SnapshotOptions): Promise<PublishedTable[]> {
+  const tables = await publishedTables(database, options);
+  if (tables.length === 0) return tables;
+  await database.query({ sql: `LOCK TABLE ${tables.map(({ from }) => from).join(', ')} IN ACCESS SHARE MODE` });
+  // A table that was rewritten between the view and the lock looks empty, and the stream would not have its rows either.
+  const { rows } = await database.query({ sql: REPLACED, parameters: [`{${tables.map(({ table }) => table.oid)}}`] });
+  if (rows.length > 0) throw new RetriableError(`The table ${rows[0]?.[0]} was altered while the snapshot began.`);
+  return tables;
 }
 
 async function publishedTables(database: Database, options: SnapshotOptions): Promise<PublishedTable[]> {

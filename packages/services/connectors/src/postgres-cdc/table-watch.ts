@@ -26,6 +26,8 @@ export class TableWatch {
   #firstPage: Pages['first'] = {};
   /** The tables of the last survey, by their OIDs. */
   #surveyed = new Map<number, CatalogTable>();
+  /** The unread table of which an earlier run has delivered some rows. */
+  #resumedOid: number | undefined;
   #dueMs = 0;
   #isSurprised = false;
 
@@ -62,6 +64,7 @@ export class TableWatch {
   /** Continues with the stored coverage. The tables before the cursor are read. */
   resume(catchUp: Cursor | undefined): void {
     this.#coverage = storedCoverage(this.#context, this.#rules.topicPrefix);
+    this.#resumedOid = catchUp?.table;
     this.markRead(this.unread.flatMap(({ oid, unread }) => (oid < (catchUp?.table ?? 0) ? unread : [])));
   }
 
@@ -115,16 +118,19 @@ export class TableWatch {
   ): void {
     const surveyed = this.#surveyed.get(relation.oid);
     const names = new Set(surveyed?.columns.map(({ name }) => name));
-    if (this.#rules.isCaptured(relation) && !relation.columns.every(({ name }) => names.has(name)))
-      this.#isSurprised = true;
-    if (surveyed === undefined || quoted(surveyed) === quoted(relation)) return;
-    this.#isSurprised = true;
-    // Its topic misses these changes, and the old name may be back before the next survey.
-    this.#update((table) =>
-      table.oid === relation.oid && table.unread.length < Object.keys(table.stamps).length
-        ? { ...table, stamps: {}, unread: [] }
-        : table,
-    );
+    const isKnown =
+      surveyed && quoted(surveyed) === quoted(relation) && relation.columns.every(({ name }) => names.has(name));
+    if (!isKnown && this.#rules.isCaptured(relation)) this.#isSurprised = true;
+    const covered = this.#coverage?.tables.find(({ oid }) => oid === relation.oid);
+    if (covered === undefined || quoted(covered) === quoted(relation)) return;
+    // Its topic misses these changes, and the old name may be back before the next check.
+    const hasRows = covered.unread.length < Object.keys(covered.stamps).length || covered.oid === this.#resumedOid;
+    if (hasRows) this.forget((table) => table === covered);
+  }
+
+  /** Makes the next check read these tables again. */
+  forget(isMissed: (table: CoveredTable) => boolean): void {
+    this.#update((table) => (isMissed(table) ? { ...table, stamps: {}, unread: [] } : table));
   }
 
   /** Notes that the rows of these parts are delivered. */
