@@ -88,6 +88,14 @@ test('KafkaSource: delivers over TLS with a login, and a wrong password fails th
   expect(await failureOf(rejected.read(1, 30_000))).toMatch(/^Error: (?!.*wr0ng).*AUTHENTICATION_FAILED/);
 });
 
+test('KafkaSource: says which topics it waits for', async () => {
+  await using other = await otherCluster();
+  await using source = other.source({ 'source.topics': 'a,b' });
+  await expect.poll(() => source.status.note, { timeout: 10_000 }).toMatch(/^waiting for .*: b$/);
+  await other.cluster.createTopic('b', { partitions: 1 });
+  await expect.poll(() => source.status.note, { timeout: 10_000 }).toBeUndefined();
+});
+
 test('KafkaSource: resumes', async () => {
   await using other = await otherCluster();
   for (const n of range(0, 4)) await other.send(String(n));
@@ -117,6 +125,7 @@ test.each(['no longer has the next offset', 'created again'])('KafkaSource: resu
   expect(await failureOf(strict.read(1))).toMatch(new RegExp(`^Error: .*${gap}`));
   expect(texts(await source.read(1))).toEqual(['a/0 left']);
   expect(logger.lines).toContainEqual(expect.stringContaining(gap));
+  expect(source.status.warnings).toEqual([expect.stringContaining(gap)]);
 });
 
 test('KafkaSource: tasks divide the partitions', async () => {

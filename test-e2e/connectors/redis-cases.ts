@@ -101,6 +101,7 @@ describe.skipIf(debian.missing !== undefined)('with Redis', () => {
     ['XTRIM s MAXLEN 2', 'has lost 3 entries', [6, 7]],
     ['XDEL s 4-0 5-0 7-0', 'has lost 3 entries', [3, 6]],
     ['DEL s\nXADD s 1-0 n 1', 'was replaced', [1]],
+    ['DEL s\nXADD s 9-0 n 9', 'was replaced', [9]],
   ])('RedisStreamSource: resumes after %j, and reports the gap', async (command, report, left) => {
     add(1, 3);
     const logger = recordingLogger();
@@ -112,7 +113,20 @@ describe.skipIf(debian.missing !== undefined)('with Redis', () => {
     await using strict = new SourceDriver(redisSource, config({ 'on.gap': 'fail' }), { offsets: source.offsets });
     expect(await failureOf(strict.read(1))).toMatch(new RegExp(`^Error: .*${report}.*on.gap=warn`));
     expect(values(await source.read(left.length))).toEqual(objects(...left));
-    expect(logger.lines).toEqual([expect.stringContaining(report)]);
+    expect(logger.lines.filter((line) => line.startsWith('source.gap'))).toEqual([expect.stringContaining(report)]);
+    expect(source.status.warnings).toEqual([expect.stringContaining(report)]);
+  });
+
+  test('RedisStreamSource: reports a deleted stream once, and says that it waits for it', async () => {
+    add(1, 3);
+    await using source = new SourceDriver(redisSource, config());
+    await source.read(2);
+    cli('DEL s');
+    await source.restart();
+    await until('it waits', () => source.status.note === 'waiting for streams that do not exist: s');
+    add(3, 4);
+    expect(values(await source.read(1))).toEqual(objects(3));
+    expect([source.status.note, source.status.warnings]).toEqual([undefined, [expect.stringContaining('was deleted')]]);
   });
 
   test('RedisStreamSource: tasks divide the streams', async () => {

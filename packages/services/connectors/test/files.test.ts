@@ -7,6 +7,7 @@ import {
   renameSync,
   rmSync,
   symlinkSync,
+  utimesSync,
   writeFileSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -167,6 +168,40 @@ test.each(
   await driver.restart();
   appendFileSync(file, 'end\n');
   expect(await read(1)).toEqual(['end']);
+});
+
+test.each([
+  ['.2', ['two', 'three', 'four'], []],
+  ['.2.gz', ['three', 'four'], [expect.stringContaining('a.log.2.gz')]],
+])('FileSource: resumes after several rotations, one of them to a.log%s', async (suffix, expected, warnings) => {
+  const writeAt = (path: string, text: string, seconds: number): void => {
+    writeFileSync(path, text);
+    utimesSync(path, seconds, seconds);
+  };
+  writeAt(`${file}.4`, 'older\n', 1);
+  writeAt(file, 'one\n', 2);
+  const { driver, read } = source();
+  await read(1);
+  await driver.stop();
+  renameSync(file, `${file}.3`);
+  writeAt(file + suffix, 'two\n', 3);
+  writeAt(`${file}.1`, 'three\n', 4);
+  writeAt(`${file}.bak`, 'no rotation\n', 5);
+  writeAt(file, 'four\n', 6);
+  for (const line of expected) {
+    expect(await read(1)).toEqual([line]);
+    await driver.restart();
+  }
+  expect(driver.status.warnings).toEqual(warnings);
+});
+
+test('FileSource: reports a file that was overwritten', async () => {
+  writeFileSync(file, 'one\n');
+  const { driver, read } = source({ 'on.gap': 'fail' });
+  await read(1);
+  await driver.stop();
+  writeFileSync(file, 'other\n');
+  await expect(read(1)).rejects.toThrow('was truncated or replaced');
 });
 
 test("FileSource: continues at an offset of Kafka's connector", async () => {

@@ -32,6 +32,7 @@ export const fileSink: SinkConnector = defineSink({
   name: 'FileSink',
   aliases: ['org.apache.kafka.connect.file.FileStreamSinkConnector', 'FileStreamSinkConnector', 'FileStreamSink'],
   version: '1',
+  exactNumbers: true,
   description:
     'Appends the value of each record to a file as a line of UTF-8, at least once. A tombstone is `null`. It starts a new file when the old one is moved or deleted.',
   config: CONFIG,

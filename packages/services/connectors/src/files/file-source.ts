@@ -1,3 +1,4 @@
+import type { Stats } from 'node:fs';
 import type { FileHandle } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { byteOrderMark, ENCODINGS, type Encoding } from '@moldau/base';
@@ -8,15 +9,17 @@ import {
   DataError,
   defineSource,
   field,
-  parseJson,
+  parseExactJson,
   type Schema,
   type SourceBatch,
   type SourceConnector,
   type SourceContext,
 } from '@moldau/connect';
+import { ON_GAP, reportGap } from '../services/gap.ts';
 import { type FileOffset, findContinuation, HASHED_BYTES, hashBefore, openAt, readFrom } from './file-offset.ts';
 import { decodeLine, linesOf } from './lines.ts';
 import { readAt, successorOf } from './open-file.ts';
+import { rotatedAfter } from './rotated-files.ts';
 
 /** About what a topic accepts by default. */
 const LINE_BYTES_MAX = 1024 * 1024;
@@ -47,6 +50,7 @@ const CONFIG = {
     default: -1,
     min: -1,
   }),
+  'on.gap': ON_GAP,
   'batch.size': field.int({ doc: 'Most records in a batch.', default: 2000, min: 1, importance: 'low' }),
   'poll.interval.ms': field.int({
     doc: 'Wait at the end of the file.',
@@ -65,7 +69,7 @@ export const fileSource: SourceConnector = defineSource({
   version: '1',
   description:
     'Reads each line of a file exactly once, while the file grows, is truncated or is rotated. A line may have 1 MiB. ' +
-    'After a rotation it reads the old file to its end, if that is still in the folder and not compressed. Of several rotations before it reaches that end, it misses the files in between.',
+    'After a rotation it reads the old file to its end, if that is still in the folder and not compressed. Then it reads the newer rotated files, if their names append a number or a date, such as `app.log.1`.',
   config: CONFIG,
   isExactlyOnce: () => true,
   checkOffset({ partition, offset }) {
@@ -89,12 +93,13 @@ export const fileSource: SourceConnector = defineSource({
         isMissing ? `waiting for the file ${JSON.stringify(config.file)}, which does not exist` : undefined,
       );
       if (handle === undefined) await pause(context);
-      else {
-        if (continued === undefined && offset.position > 0)
-          logger.warn('the file was truncated or replaced, and is read from its start', {
-            file: config.file,
-            positionBytes: offset.position,
-          });
+      else if (continued === undefined && offset.position > 0) {
+        await handle.close();
+        const lost = `Lines that it had after byte ${offset.position} were not read.`;
+        reportGap(context, `The file ${JSON.stringify(config.file)} was truncated or replaced. ${lost}`);
+        const { modified = Number.POSITIVE_INFINITY } = offset;
+        offset = await startAfter(context, path, { mtimeMs: modified, birthtimeMs: modified });
+      } else {
         try {
           offset = yield* follow(context, handle, continued === undefined ? START : offset);
         } finally {
@@ -143,7 +148,7 @@ async function* follow(
       };
       yield { records, offsets: [{ partition: { filename: file }, offset }] };
     }
-    if (isFinal && isAtEnd) return START;
+    if (isFinal && isAtEnd) return await startAfter(context, path, await handle.stat());
     // What is left may be only the LF of a CRLF whose line was read, in UTF-16 with a zero byte.
     const isPartial = offset === before && read.bytes.subarray(read.from).some((byte) => byte !== 0x0a && byte !== 0);
     const isWaiting = isPartial && stillMs > PARTIAL_NOTE_MS;
@@ -156,6 +161,22 @@ async function* follow(
     await pause(context);
   }
   return offset;
+}
+
+/** Returns the start of the file that follows one that was read: a rotated one, or the one at the path. */
+async function startAfter(
+  context: Context,
+  path: string,
+  read: Pick<Stats, 'mtimeMs' | 'birthtimeMs'>,
+): Promise<FileOffset> {
+  for (const { name, inode, isCompressed } of await rotatedAfter(path, read)) {
+    if (!isCompressed) return { ...START, inode };
+    reportGap(
+      context,
+      `The rotated file ${JSON.stringify(name)} is compressed, and may have lines that were not read.`,
+    );
+  }
+  return START;
 }
 
 /** Bytes of the file. `offset` is at `from` in them. */
@@ -214,7 +235,7 @@ function recordOf(
   try {
     const text = decodeLine(line, encoding);
     if (format === 'lines') return { topic, value: text, valueSchema: STRING };
-    return text.trim() === '' ? undefined : { topic, value: parseJson(text) };
+    return text.trim() === '' ? undefined : { topic, value: parseExactJson(text) };
   } catch (error) {
     if (error instanceof DataError) return error;
     throw error;

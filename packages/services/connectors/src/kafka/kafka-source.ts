@@ -104,6 +104,8 @@ async function* copy(context: Context, client: Client, offsets: Map<string, Json
   const all = await sourcePartitions(context, client);
   const absent = context.config['source.topics'].filter((name) => !all.some(({ topic }) => topic === name));
   if (absent.length > 0) context.logger.warn('kafka_source.topics_absent_or_not_allowed', { topics: absent });
+  const note = `waiting for topics that do not exist, or that the user may not describe: ${absent.join(', ')}`;
+  context.setNote(absent.length > 0 ? note : all.length === 0 ? 'waiting for a topic that matches' : undefined);
   const own = all.filter((each) => isOwn(context, each));
   const topics = new Map(own.map((each) => [each.topic, each]));
   const assignments = own.map((each) => {

@@ -39,6 +39,7 @@ const CONFIG = {
 export const redisSink: SinkConnector = defineSink({
   name: 'RedisStreamSink',
   version: '1',
+  exactNumbers: true,
   description: 'Appends records to Redis streams.',
   config: CONFIG,
   defaults: (config) => ({

@@ -35,6 +35,7 @@ const CONFIG = {
 };
 
 type Context = SourceContext<ConfigOf<typeof CONFIG>>;
+type Read = Pick<SourceBatch, 'records'> & { readonly position: Position };
 type Entry = readonly [id: Buffer, namesAndValues: readonly Buffer[]];
 type ReadReply = readonly (readonly [stream: Buffer, entries: readonly Entry[]])[] | null;
 
@@ -59,17 +60,28 @@ export const redisSource: SourceConnector = defineSource({
     const { config, signal, taskId, taskCount } = context;
     const streams = config['redis.streams'].filter((_, index) => index % taskCount === taskId);
     const positions = new Map(streams.map((stream) => [stream, positionOf(context.offset({ stream }) ?? {}) ?? START]));
+    const absent = new Set<string>();
     let redis: Redis | undefined;
     try {
       redis = await connectRedis(config, signal);
-      // The first round looks at each stream, also at one that has lost its entries.
-      for (let due = streams; !signal.aborted; due = await streamsWithNewEntries(redis, positions)) {
+      let allAtMs = 0;
+      for (let news: string[] = []; !signal.aborted; news = await streamsWithNewEntries(redis, positions)) {
+        // A stream that was deleted, or replaced by one with lower ids, never has news.
+        const due = news.length === 0 || performance.now() >= allAtMs ? streams : news;
+        if (due === streams) allAtMs = performance.now() + BLOCK_MS;
         for (const stream of due) {
-          const read = await readStream(context, redis, stream, positions.get(stream) ?? START);
+          const from = positions.get(stream) ?? START;
+          const found = await readStream(context, redis, stream, from);
+          if (found === 'absent') absent.add(stream);
+          else absent.delete(stream);
+          const read = found === 'absent' ? afterDeletion(context, stream, from) : found;
           if (read === undefined) continue;
           positions.set(stream, read.position);
           yield { records: read.records, offsets: [{ partition: { stream }, offset: { ...read.position } }] };
         }
+        context.setNote(
+          absent.size > 0 ? `waiting for streams that do not exist: ${[...absent].join(', ')}` : undefined,
+        );
       }
     } catch (error) {
       if (!signal.aborted) throw error;
@@ -82,8 +94,14 @@ export const redisSource: SourceConnector = defineSource({
 async function streamsWithNewEntries(redis: Redis, positions: ReadonlyMap<string, Position>): Promise<string[]> {
   const after = [...positions.keys(), ...Array.from(positions.values(), ({ id }) => id)];
   const [reply] = await redis.send<[ReadReply]>([['XREAD', 'COUNT', '1', 'BLOCK', `${BLOCK_MS}`, 'STREAMS', ...after]]);
-  // A stream that was replaced by one with lower ids never has news, so a quiet time is used to look at all.
-  return reply?.map(([stream]) => stream.toString()) ?? [...positions.keys()];
+  return reply?.map(([stream]) => stream.toString()) ?? [];
+}
+
+/** Reports once that a stream is gone. The next one with its key counts its entries from 0. */
+function afterDeletion(context: Context, stream: string, { id, count }: Position): Read | undefined {
+  if (id === START.id || count === 0) return undefined;
+  reportGap(context, `The stream ${stream} was deleted. Entries that it had after ${id} were not read.`);
+  return { records: [], position: { id, count: 0 } };
 }
 
 /** Returns undefined if nothing has changed. */
@@ -92,15 +110,17 @@ async function readStream(
   redis: Redis,
   stream: string,
   from: Position,
-): Promise<(Pick<SourceBatch, 'records'> & { readonly position: Position }) | undefined> {
+): Promise<Read | 'absent' | undefined> {
   const countMax = context.config['batch.size'];
   const read = ['XREAD', 'COUNT', `${countMax}`, 'STREAMS', stream, from.id];
   const commands = [['MULTI'], read, ['XINFO', 'STREAM', stream], ['EXEC']];
   const [, , , [reply, info]] = await redis.send<[unknown, unknown, unknown, [ReadReply, unknown[]]]>(commands);
-  if (info instanceof Error && info.message === 'ERR no such key') return undefined;
+  if (info instanceof Error && info.message === 'ERR no such key') return 'absent';
   const failure = redis.failureOf(reply) ?? redis.failureOf(info);
   if (failure !== undefined) throw failure;
   const facts = factsOf(info);
+  if (facts.addedCount === undefined)
+    context.warn('version', 'Redis before version 7 does not tell of trimmed entries, so on.gap misses them.');
   if (isAfter(from.id, facts.lastId)) {
     reportGap(context, `The stream ${stream} ends before the entry ${from.id}: it was replaced, or lost its end.`);
     // What the stream has may have been read before, but skipping it could lose entries.
@@ -110,6 +130,8 @@ async function readStream(
   const ids = entries.map(([id]) => id.toString());
   const { position, missingCount } = advance(from, { ids, isAll: ids.length < countMax }, facts);
   if (missingCount > 0) reportGap(context, `The stream ${stream} has lost ${missingCount} entries that were not read.`);
+  if (missingCount < 0)
+    reportGap(context, `The stream ${stream} was replaced, or lost its end, after the entry ${from.id} was read.`);
   if (position.id === from.id && position.count === from.count) return undefined;
   return { records: entries.flatMap((entry) => recordsOf(context, stream, entry)), position };
 }

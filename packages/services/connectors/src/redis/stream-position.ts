@@ -38,8 +38,8 @@ export function isAfter(id: string, other: string): boolean {
 }
 
 /**
- * Returns the position after the entries with these ids, and how many entries are found to be missing. `facts` must be
- * of the same moment as the entries.
+ * Returns the position after the entries with these ids, and how many entries are found to be missing. That number is
+ * negative if the stream has forgotten entries that were read. `facts` must be of the same moment as the entries.
  */
 export function advance(
   from: Position,
@@ -52,7 +52,6 @@ export function advance(
   const before = addedCount === undefined || unreadCount === undefined ? from.count : addedCount - unreadCount;
   return {
     position: { id, count: before === null ? null : before + ids.length },
-    // A stream that was created again counts from 0.
-    missingCount: before === null || from.count === null ? 0 : Math.max(before - from.count, 0),
+    missingCount: before === null || from.count === null ? 0 : before - from.count,
   };
 }
