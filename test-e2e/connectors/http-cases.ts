@@ -5,7 +5,7 @@ import https from 'node:https';
 import { text } from 'node:stream/consumers';
 import { type ConnectRecord, checkConfig, type RawConfig, SinkDriver, SourceDriver, type Value } from '@moldau/connect';
 import { httpSink, webhookSource } from '@moldau/connectors';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { until } from '../support/until.ts';
 import {
   type Certificates,
@@ -100,6 +100,41 @@ test('HttpSink: lost server that is silent, fails, and asks for patience', async
   const [, , third, fourth] = server.requests;
   expect(Number(fourth?.atMs) - Number(third?.atMs)).toBeGreaterThan(950);
   expect(new Set(server.requests.map(({ headers }) => headers['idempotency-key'])).size).toBe(1);
+});
+
+test('HttpSink: repeats a request unchanged while a slow receiver still works on it, also after a restart', async () => {
+  const notes: unknown[] = [];
+  const statuses = [undefined, 409, 200, 409, 200];
+  using server = await receiver((response, _, index) => index > 0 && response.writeHead(statuses[index] ?? 200).end());
+  const config = { 'http.url': server.url, 'request.timeout.ms': '500' };
+  await using sink = new SinkDriver(httpSink, config, { onNote: (note) => notes.push(note) });
+  await sink.put(records(1, 2));
+  await sink.restart();
+  expect(server.bodies()).toEqual(statuses.map(() => '[1,2]'));
+  expect(new Set(server.requests.map(({ headers }) => headers['idempotency-key'])).size).toBe(1);
+  expect([...notes.filter(Boolean).slice(0, 2), sink.status.note]).toEqual([
+    expect.stringContaining('request.timeout.ms'),
+    expect.stringContaining('409'),
+    undefined,
+  ]);
+});
+
+test('HttpSink: bad input is also what always gets 409, and only the first such request is repeated', async () => {
+  using server = await receiver((response, body) => response.writeHead(body.includes('bad') ? 409 : 200).end());
+  await using sink = server.sink({ 'errors.tolerance': 'all', 'retry.timeout.ms': '200' });
+  await sink.put(records(1, 'bad'));
+  expect(server.bodies().filter((body) => body !== '[1,"bad"]')).toEqual(['[1]', '["bad"]']);
+  expect(sink.rejected).toHaveLength(1);
+});
+
+test('HttpSink: delivers through the proxy of the environment', async () => {
+  using proxy = await receiver();
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const env = { NODE_USE_ENV_PROXY: '1', http_proxy: proxy.url, no_proxy: 'other.invalid' };
+  for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
+  await using sink = proxy.sink({ 'http.url': 'http://receiver.invalid/' });
+  await sink.put(records(1));
+  expect(proxy.requests).toMatchObject([{ body: '[1]', headers: { host: 'receiver.invalid' } }]);
 });
 
 test('HttpSink: lost server', async () => {
@@ -258,9 +293,13 @@ test('WebhookSource: delivers to the HttpSink in a worker', async () => {
   const sink = { 'connector.class': 'HttpSink', topics: 'hooks', 'http.url': server.url };
   await using _source = await runInWorker('webhook', source);
   await until('the webhook listens', () => isListening(port));
-  const response = await fetch(`http://127.0.0.1:${port}`, { method: 'POST', headers: { id: 'k' }, body: '{"a":1}' });
+  const response = await fetch(`http://127.0.0.1:${port}`, {
+    method: 'POST',
+    headers: { id: 'k' },
+    body: '{"a":99999999999999.99}',
+  });
   expect(response.status).toBe(204);
   await using _sink = await runInWorker('http', sink);
   await until('the request has come', () => server.requests.length > 0);
-  expect(server.bodies()).toEqual(['[{"a":1}]']);
+  expect(server.bodies()).toEqual(['[{"a":99999999999999.99}]']);
 });

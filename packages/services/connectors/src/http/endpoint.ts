@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { exponentialBackoffMs, type Logger, printable } from '@moldau/base';
 import { DataError, RetriableError } from '@moldau/connect';
-import { type HttpResponse, httpRequest } from '@moldau/host/http';
+import { type HttpResponse, HttpTimeoutError, httpRequest } from '@moldau/host/http';
 import { connectionError } from '../services/connection.ts';
 import type { TlsOptions } from '../services/tls.ts';
 
@@ -35,31 +35,52 @@ export interface EndpointOptions {
   readonly retryTimeoutMs: number;
   readonly signal: AbortSignal;
   readonly logger: Logger;
+  setNote(note: string | undefined): void;
 }
 
 /** The receiver of the HTTP sink. Messages name only its host, since the path of a webhook is often its secret. */
 export class Endpoint {
   readonly #options: EndpointOptions;
+  /** Whether a request got nothing but 409 for all its time. That is then how the receiver rejects a content. */
+  #rejectsWithConflict = false;
 
   constructor(options: EndpointOptions) {
     this.#options = options;
   }
 
-  /** Sends a body until it is accepted. Returns the reason if the receiver rejects its content. */
+  /**
+   * Sends a body until it is accepted. Returns the reason if the receiver rejects its content.
+   *
+   * A receiver answers 409 while it works on a request with the same key, which may be one of an earlier task. The halves
+   * of that batch would have new keys, and deliver each record twice.
+   */
   async send(body: Buffer, idempotencyKey: string): Promise<DataError | undefined> {
-    const { url, retryTimeoutMs, signal, logger } = this.#options;
+    const { url, retryTimeoutMs, signal, logger, setNote } = this.#options;
     const endMs = performance.now() + retryTimeoutMs;
+    let hasOnlyConflicts = true;
     for (let failures = 1; ; failures++) {
-      const response = await this.#request(body, idempotencyKey).catch((error) => connectionError(url.host, error));
+      const response = await this.#request(body, idempotencyKey).catch((error) =>
+        error instanceof HttpTimeoutError
+          ? new RetriableError(`${url.host} gave ${error.message}. If it is slow, raise request.timeout.ms.`)
+          : connectionError(url.host, error),
+      );
+      setNote(undefined);
       const failure = response instanceof Error ? response : this.#failureOf(response);
-      if (failure === undefined || failure instanceof DataError) return failure;
-      if (!(failure instanceof RetriableError) || signal.aborted) throw failure;
+      if (failure === undefined) return undefined;
+      const isConflict = !(response instanceof Error) && response.status === 409;
+      hasOnlyConflicts &&= isConflict;
+      if (failure instanceof DataError) {
+        if (!isConflict || (hasOnlyConflicts && this.#rejectsWithConflict)) return failure;
+      } else if (!(failure instanceof RetriableError) || signal.aborted) throw failure;
       const backoffMs = exponentialBackoffMs({ msMin: BACKOFF_MS_MIN, msMax: BACKOFF_MS_MAX }, failures);
       const waitMs = Math.max(backoffMs, response instanceof Error ? 0 : retryAfterMs(response.headers['retry-after']));
       const leftMs = Math.max(endMs - performance.now(), 0);
       logger.warn('http_sink.request_failed', { reason: failure.message, waitMs });
+      setNote(`waiting for the receiver: ${failure.message}`);
       const hasWaited = await sleep(Math.min(waitMs, leftMs), true, { signal }).catch(() => false);
-      if (!hasWaited || waitMs >= leftMs) throw failure;
+      if (hasWaited && waitMs < leftMs) continue;
+      if (!hasWaited || !hasOnlyConflicts) throw new RetriableError(failure.message);
+      this.#rejectsWithConflict = true;
     }
   }
 

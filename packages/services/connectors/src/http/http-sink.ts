@@ -69,6 +69,7 @@ interface Item {
 export const httpSink: SinkConnector = defineSink({
   name: 'HttpSink',
   version: '1',
+  exactNumbers: true,
   description: 'Sends records to an HTTP endpoint, in batches or one by one.',
   config: CONFIG,
   defaults: (config) => ({
@@ -95,6 +96,7 @@ export const httpSink: SinkConnector = defineSink({
       retryTimeoutMs: config['retry.timeout.ms'],
       signal,
       logger,
+      setNote: (note) => context.setNote(note),
     });
 
     /** Sends a batch. The halves of a rejected batch are sent separately, to find the records at fault. */

@@ -6,7 +6,7 @@ import {
   DataError,
   defineSource,
   field,
-  parseJson,
+  parseExactJson,
   type SourceConnector,
   type Value,
 } from '@moldau/connect';
@@ -135,10 +135,10 @@ function recordsOf({ body, headers: all }: Delivery, config: ConfigOf<typeof CON
 
 function valuesOf(body: Buffer, format: 'json' | 'json-lines' | 'bytes'): Value[] {
   if (format === 'bytes') return [body];
-  if (format === 'json') return [parseJson(textOf(body))];
+  if (format === 'json') return [parseExactJson(textOf(body))];
   const lines = textOf(body)
     .split('\n')
     .filter((line) => line.trim() !== '');
   if (lines.length > LINES_MAX) throw new DataError(`The body has more than ${LINES_MAX} lines.`);
-  return lines.map(parseJson);
+  return lines.map(parseExactJson);
 }
