@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type ConnectRecord, checkConfig, type RawConfig, SinkDriver, SourceDriver } from '@moldau/connect';
+import { type ConnectRecord, checkConfig, configOf, type RawConfig, SinkDriver, SourceDriver } from '@moldau/connect';
 import { mqttSink, mqttSource } from '@moldau/connectors';
 import { killOnExit } from '@moldau/harness';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
@@ -27,13 +27,15 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
   const env = debianEnv(folder);
   let port: number;
   let tlsPort: number;
+  /** Grants only QoS 0. */
+  let lossyPort: number;
   let stop: () => Promise<void>;
   /** The first level of the topics of a test, and the name of its connectors. */
   let own: string;
   let count = 0;
 
   beforeAll(async () => {
-    [port, tlsPort] = [await freePort(), await freePort()];
+    [port, tlsPort, lossyPort] = [await freePort(), await freePort(), await freePort()];
     const file = (name: string, ...lines: string[]): string => {
       writeFileSync(path.join(certificates.folder, name), `${lines.join('\n')}\n`);
       return path.join(certificates.folder, name);
@@ -46,13 +48,14 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
       `password_file ${passwords}`,
       `acl_file ${file('acls', 'user ann', 'topic deny locked/#', 'topic readwrite #')}`,
       'max_packet_size 2000000',
-      'max_queued_messages 5000',
       'set_tcp_nodelay true',
       `listener ${tlsPort} 127.0.0.1`,
       `cafile ${certificates.caFile}`,
       `certfile ${certificates.serverFile}`,
       `keyfile ${certificates.serverFile}`,
       'require_certificate true',
+      `listener ${lossyPort} 127.0.0.1`,
+      'max_qos 0',
       `listener ${port} 127.0.0.1`,
     );
     stop = await startServer([path.join(folder, 'usr/sbin/mosquitto'), '-c', settings], { port, env });
@@ -82,7 +85,9 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
   async function subscribed(more?: RawConfig): Promise<SourceDriver> {
     const logger = recordingLogger();
     const source = new SourceDriver(mqttSource, config(more), { logger });
-    await until('the source has subscribed', () => logger.lines.length > 0);
+    await until('the source has subscribed', () =>
+      logger.lines.some((line) => line.startsWith('mqtt_source.subscribed')),
+    );
     return source;
   }
 
@@ -122,8 +127,8 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
     expect(texts(await source.read(10))).toEqual(range(0, 10).map(String));
     publishLines([10]);
     await source.stop();
-    publishLines(range(11, 1500));
-    expect(texts(await source.read(1490, 30_000))).toEqual(range(10, 1500).map(String));
+    publishLines(range(11, 1000));
+    expect(texts(await source.read(990, 30_000))).toEqual(range(10, 1000).map(String));
   });
 
   test('MqttSource: delivers several messages for one commit, but at most 8 MiB', async () => {
@@ -135,6 +140,93 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
     await sleep(100);
     expect(source.rejected).toHaveLength(8);
     expect(await source.read(1)).toMatchObject([{ value: 1 }]);
+  });
+
+  test.each([
+    [5000, 0],
+    // More than the task and the sockets hold.
+    [5000, 5000],
+  ])('MqttSource: delivers a burst of %i messages with %i further bytes while no commit ends', async (total, bytes) => {
+    await using source = await subscribed();
+    publishLines(range(0, total).map((n) => `${n}${' '.repeat(bytes)}`));
+    expect(texts(await source.read(total, 30_000)).map(Number)).toEqual(range(0, total));
+  });
+
+  test('MqttSource: delivers in order what comes while it fetches the rest of a burst', async () => {
+    await using source = await subscribed();
+    publishLines(range(0, 3000).map((n) => `${n}${' '.repeat(8000)}`));
+    let total = 3000;
+    await until('the burst has come', async () => {
+      publishLines([total++]);
+      await source.readFor(100);
+      return source.records.length >= 3000;
+    });
+    await source.read(total - source.records.length, 30_000);
+    expect(texts(source.records).map(Number)).toEqual(range(0, total));
+    expect(source.status.warnings).toEqual([]);
+  });
+
+  test('MqttSource: warns of a burst that the broker has dropped', async () => {
+    await using source = await subscribed({ 'mqtt.version': '3.1.1' });
+    publishLines(range(0, 1100));
+    // 20 in flight, and 1,000 in the queue.
+    await source.read(1020, 30_000);
+    publishLines(['next']);
+    expect(texts(await source.read(1))).toEqual(['next']);
+    expect(source.status.warnings).toEqual([expect.stringContaining('skipped 80 packet ids')]);
+  });
+
+  test('MqttSource: delivers without waiting for commits if it is told to, and warns of the price', async () => {
+    const old = { 'mqtt.version': '3.1.1' };
+    const early = { ...old, 'mqtt.acknowledge': 'receipt' };
+    await using source = await subscribed(early);
+    publishLines(range(0, 100));
+    // Mosquitto sends 20 messages ahead. The driver commits nothing.
+    await expect.poll(() => source.status.gauges.get('mqtt_waiting_messages'), { timeout: 10_000 }).toBe(100);
+    expect(texts(await source.read(100))).toEqual(range(0, 100).map(String));
+    const warnings = (more: RawConfig) => Object.keys(mqttSource.warnings?.(configOf(mqttSource, config(more))) ?? {});
+    expect([{}, old, early].map(warnings)).toEqual([[], ['mqtt.version'], ['mqtt.acknowledge']]);
+  });
+
+  test('MqttSource: delivers a message once if one filter includes another, also in an older session', async () => {
+    await (await subscribed({ 'mqtt.topics': `${own}/a=t` })).stop();
+    await using source = await subscribed({ 'mqtt.topics': `${own}/a=first,${own}/#=rest` });
+    publishLines([1]);
+    publish('b', '2', '-s');
+    expect((await source.read(2)).map(({ topic }) => topic)).toEqual(['first', 'rest']);
+  });
+
+  test('MqttSource: delivers the messages of $queue/, and warns of those that no filter selects', async () => {
+    // Mosquitto has no $queue/. With the filter that the session keeps, it sends what EMQX would.
+    await (await subscribed()).stop();
+    await using source = await subscribed({ 'mqtt.topics': `$queue/${own}/a/#=t` });
+    publish('b', '0', '-s');
+    publish('a/1', '1', '-s');
+    expect(await source.read(1)).toMatchObject([{ key: `${own}/a/1` }]);
+    expect(source.status.warnings).toEqual([expect.stringContaining(`${own}/b`)]);
+  });
+
+  test('MqttSource: delivers each message of $share/ to one connector', async () => {
+    const shared = { 'mqtt.topics': `$share/g/${own}/#=t` };
+    await using one = await subscribed(shared);
+    await using other = await subscribed({ ...shared, name: `${own}-other` });
+    publishLines(range(0, 4));
+    expect(texts([...(await one.read(2)), ...(await other.read(2))]).sort()).toEqual(['0', '1', '2', '3']);
+  });
+
+  test('MqttSource: warns if the broker grants a lower QoS', async () => {
+    await using source = await subscribed({ 'mqtt.url': `mqtt://127.0.0.1:${lossyPort}` });
+    expect(source.status.warnings).toEqual([expect.stringContaining('only QoS 0')]);
+  });
+
+  test('MqttSource: resumes, and reports that the broker has lost the session', async () => {
+    await using source = await subscribed({ 'on.gap': 'fail' });
+    publishLines([1]);
+    await source.read(1);
+    await source.stop();
+    // A client with the same id and without a session ends it.
+    publish('a', '2', '-s', '-i', `moldau-${own}`);
+    expect(await failureOf(source.read(1))).toMatch(/^Error: .*no longer has the session/);
   });
 
   test('MqttSource: resumes without repeating retained messages', async () => {

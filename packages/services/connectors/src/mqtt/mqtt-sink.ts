@@ -17,6 +17,7 @@ const KEY = `\${key}`;
 export const mqttSink: SinkConnector = defineSink({
   name: 'MqttSink',
   version: '1',
+  exactNumbers: true,
   description: 'Publishes records to an MQTT broker.',
   config: {
     'mqtt.topic': field.string({

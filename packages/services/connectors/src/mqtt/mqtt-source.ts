@@ -1,10 +1,4 @@
-/**
- * The library acknowledges a message when its handler calls back, and reads the next packet only then. That would allow
- * one message for each commit. A handler that calls back with an error makes it read on without an acknowledgement, so
- * this source does that, and writes the PUBACK packets itself after the commit.
- *
- * QoS 2 is not offered: the library answers PUBREC while the message is only in memory, and the broker then forgets it.
- */
+/** QoS 2 is not offered: the library answers PUBREC while the message is only in memory, and the broker then forgets it. */
 
 import {
   type ConfigOf,
@@ -13,20 +7,19 @@ import {
   DataError,
   defineSource,
   field,
-  parseJson,
+  parseExactJson,
+  type SourceBatch,
   type SourceConnector,
   type SourceContext,
 } from '@moldau/connect';
 import type { IPublishPacket, MqttClient } from 'mqtt';
+import { connectionError } from '../services/connection.ts';
+import { ON_GAP, reportGap } from '../services/gap.ts';
 import { Inbox } from '../services/inbox.ts';
 import { bytesOf, textOf } from '../services/payload.ts';
 import { checkMqtt, connectMqtt, MQTT_FIELDS } from './mqtt-connection.ts';
-import { isFilter, matches } from './mqtt-topics.ts';
-
-/** Messages that may wait for their commit. MQTT 5 tells the broker; with 3.1.1 the broker has its own limit. */
-const MESSAGES_MAX = 1000;
-const BYTES_MAX = 8 * 1024 * 1024;
-const ACKNOWLEDGED_LATER = new Error('the message is acknowledged after its commit');
+import { CONNECT_AGAIN, MESSAGES_MAX, type ReceiverOptions, receive } from './mqtt-receiver.ts';
+import { isFilter, matches, widestFilters } from './mqtt-topics.ts';
 
 const CONFIG = {
   'mqtt.topics': field.list({
@@ -39,6 +32,12 @@ const CONFIG = {
     },
   }),
   'mqtt.qos': field.int({ default: 1, min: 0, max: 1, doc: '1: at least once. 0: messages can be lost.' }),
+  'mqtt.acknowledge': field.choice(['commit', 'receipt'], {
+    default: 'commit',
+    lenient: true,
+    doc: 'When a message is acknowledged. With `receipt` a task that ends loses the messages that it has not committed.',
+  }),
+  'on.gap': ON_GAP,
   'mqtt.session.expiry.s': field.int({
     default: 86_400,
     min: 0,
@@ -49,6 +48,13 @@ const CONFIG = {
 };
 
 type Config = ConfigOf<typeof CONFIG>;
+
+/** What outlasts a connection. */
+interface Run {
+  readonly ids: ReceiverOptions['ids'];
+  /** The old one ends after the new one has connected: a broker keeps fewer messages for a session without one. */
+  readonly clients: MqttClient[];
+}
 
 interface Route {
   readonly filter: string;
@@ -66,91 +72,96 @@ export const mqttSource: SourceConnector = defineSource({
     ...(format === 'bytes' ? { 'value.converter': 'ByteArrayConverter' } : {}),
   }),
   check: (config) => checkMqtt(config),
+  warnings: (config) => ({
+    ...(config['mqtt.acknowledge'] === 'receipt'
+      ? { 'mqtt.acknowledge': 'A task that stops or crashes loses the messages that it has not committed.' }
+      : config['mqtt.version'] === '3.1.1' && {
+          'mqtt.version':
+            'With 3.1.1 a broker sends few messages ahead, and drops a burst that exceeds its queue. Use 5, or raise its limits.',
+        }),
+    ...(config['mqtt.topics'].some((entry) => entry.startsWith('$queue/')) && {
+      'mqtt.topics':
+        'A broker that does not know $queue/, such as Mosquitto, sends nothing. $share/GROUP/ is standard.',
+    }),
+  }),
   async *poll(context) {
-    const { config, signal } = context;
-    const routes = config['mqtt.topics'].map(routeOf);
-    const inbox = new Inbox<IPublishPacket>(signal);
-    const expiry = config['mqtt.session.expiry.s'];
-    const session = {
-      clientId: config['mqtt.client.id'] || `moldau-${context.connector}`,
-      clean: expiry === 0,
-      properties: { sessionExpiryInterval: expiry, receiveMaximum: MESSAGES_MAX },
-    };
-    const client = await connectMqtt(config, session, (error) => inbox.fail(error));
+    const run: Run = { ids: { last: 0, run: 0 }, clients: [] };
     try {
-      const acknowledge = receive(client, inbox);
-      client.once('connect', ({ sessionPresent }) => {
-        // The response comes behind the messages that the session has collected, so nothing waits for it.
-        client.subscribe(
-          [...new Set(routes.map(({ filter }) => filter))],
-          subscription(config),
-          (error, _, response) => {
-            if (!error) context.logger.info('mqtt_source.subscribed', { isSessionResumed: sessionPresent });
-            else if (response !== undefined)
-              inbox.fail(
-                new Error(`The broker rejected mqtt.topics (${error.message}). Check the user's permissions.`),
-              );
-          },
-        );
-      });
-      const recordsOf = recordMaker(context, routes);
-      for await (const packets of inbox)
-        yield { records: packets.flatMap(recordsOf), onCommitted: () => acknowledge(packets) };
+      while (!context.signal.aborted) yield* readConnection(context, run);
     } finally {
-      await client.endAsync(true);
+      for (const client of run.clients) await client.endAsync(true);
     }
   },
 });
 
-/**
- * Returns the options of a subscription. `rh: 1` asks for the retained messages only when the session does not have the
- * subscription yet.
- */
-function subscription(config: Config): { qos: 0 | 1; rh: number } {
-  return { qos: config['mqtt.qos'] === 0 ? 0 : 1, rh: 1 };
+async function* readConnection(context: SourceContext<Config>, { ids, clients }: Run): AsyncGenerator<SourceBatch> {
+  const { config, signal } = context;
+  const routes = config['mqtt.topics'].map(routeOf);
+  const inbox = new Inbox<IPublishPacket>(signal);
+  const expiry = config['mqtt.session.expiry.s'];
+  const clientId = config['mqtt.client.id'] || `moldau-${context.connector}`;
+  const properties = { sessionExpiryInterval: expiry, receiveMaximum: MESSAGES_MAX };
+  const client = await connectMqtt(config, { clientId, clean: expiry === 0, properties }, (error) => inbox.fail(error));
+  clients.push(client);
+  const committed = receive(context, client, inbox, {
+    acknowledgesEarly: config['mqtt.acknowledge'] === 'receipt',
+    canFetchAgain: expiry > 0 && config['mqtt.version'] === '5',
+    ids,
+  });
+  // The offset only tells the next task to expect a session.
+  const partition = { session: clientId };
+  const offsets = expiry === 0 ? [] : [{ partition, offset: { exists: true } }];
+  const expectsSession = expiry > 0 && context.offset(partition) !== undefined;
+  const onConnect = async (isSessionResumed: boolean): Promise<void> => {
+    context.setNote(undefined);
+    for (const old of clients.splice(0, clients.length - 1)) old.end(true);
+    // The response comes behind the messages that the session has collected, so the loop does not wait for it.
+    await subscribe(context, client, routes);
+    context.logger.info('mqtt_source.subscribed', { isSessionResumed });
+    if (expectsSession && !isSessionResumed)
+      reportGap(context, `The broker no longer has the session ${clientId}, nor messages that came while no task ran.`);
+  };
+  try {
+    context.setNote('waiting for the MQTT broker to accept the connection');
+    client.once('connect', ({ sessionPresent }) => void onConnect(sessionPresent).catch((error) => inbox.fail(error)));
+    const recordsOf = recordMaker(context, routes);
+    for await (const packets of inbox) {
+      const records = packets.flatMap(recordsOf);
+      yield { records, offsets: offsets.splice(0), onCommitted: () => committed(packets) };
+    }
+  } catch (error) {
+    if (error !== CONNECT_AGAIN) throw error;
+    context.logger.info('mqtt_source.connecting_again_after_burst');
+  }
 }
 
-/** Fills the inbox, and stops reading while too much waits. Returns the function that acknowledges. */
-function receive(client: MqttClient, inbox: Inbox<IPublishPacket>): (packets: readonly IPublishPacket[]) => void {
-  let count = 0;
-  let bytes = 0;
-  let readOn: (() => void) | undefined;
-  const readIfRoom = (): void => {
-    if (count > MESSAGES_MAX || bytes > BYTES_MAX) return;
-    const read = readOn;
-    readOn = undefined;
-    read?.();
-  };
-  client.handleMessage = (packet, done) => {
-    inbox.add(packet);
-    count++;
-    bytes += packet.topic.length + packet.payload.length;
-    readOn = () => done(packet.qos === 1 ? ACKNOWLEDGED_LATER : undefined);
-    readIfRoom();
-  };
-  return (packets) => {
-    const pubacks = packets.flatMap(({ qos, messageId = 0 }) =>
-      qos === 1 ? [0x40, 2, messageId >> 8, messageId & 0xff] : [],
-    );
-    // Without the connection the broker sends these messages again.
-    if (client.stream.writable) client.stream.write(Buffer.from(pubacks));
-    count -= packets.length;
-    for (const { topic, payload } of packets) bytes -= topic.length + payload.length;
-    readIfRoom();
-  };
+async function subscribe(context: SourceContext<Config>, client: MqttClient, routes: readonly Route[]): Promise<void> {
+  const filters = new Set(routes.map(({ filter }) => filter));
+  const widest = widestFilters([...filters]);
+  for (const filter of widest) filters.delete(filter);
+  const qos = context.config['mqtt.qos'] === 0 ? 0 : 1;
+  try {
+    // `rh: 1` asks for the retained messages only when the session does not have the subscription yet.
+    const lower = (await client.subscribeAsync(widest, { qos, rh: 1 })).find((granted) => granted.qos < qos);
+    const advice = 'Allow QoS 1 there, or set mqtt.qos=0.';
+    context.warn('qos', lower && `The broker grants only QoS 0 for ${lower.topic}, so messages can be lost. ${advice}`);
+    if (filters.size > 0) await client.unsubscribeAsync([...filters]);
+  } catch (error) {
+    if (error instanceof Error && 'packet' in error && error.packet !== undefined)
+      throw new Error(`The broker rejected mqtt.topics (${error.message}). Check the user's permissions.`);
+    throw connectionError(new URL(context.config['mqtt.url']).host, error);
+  }
 }
 
 function recordMaker(
   context: SourceContext<Config>,
   routes: readonly Route[],
 ): (packet: IPublishPacket) => ConnectRecord[] {
-  let hasWarned = false;
   return ({ topic: key, payload, properties }) => {
     const route = routes.find(({ filter }) => matches({ filter, topic: key }));
     if (route === undefined) {
-      // A session keeps the subscriptions of earlier configurations.
-      if (!hasWarned) context.logger.warn('mqtt_source.messages_of_old_subscription_dropped', { topic: key });
-      hasWarned = true;
+      const why = 'The session keeps the filters of earlier configurations; a new mqtt.client.id starts another one.';
+      context.warn('unmatched', `Messages on ${JSON.stringify(key)} match no filter, and are dropped. ${why}`);
       return [];
     }
     const headers = Object.entries(properties?.userProperties ?? {}).flatMap(([name, values]) =>
@@ -160,7 +171,7 @@ function recordMaker(
     const record = { topic: route.topic, key, headers };
     if (bytes.length === 0) return [{ ...record, value: null }];
     try {
-      return [{ ...record, value: context.config.format === 'json' ? parseJson(textOf(bytes)) : bytes }];
+      return [{ ...record, value: context.config.format === 'json' ? parseExactJson(textOf(bytes)) : bytes }];
     } catch (error) {
       if (!(error instanceof DataError)) throw error;
       context.reject(bytes, error);
