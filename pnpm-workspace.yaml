@@ -6,7 +6,8 @@ packages:
 
 # Every version stands once, here. A package of the workspace says "catalog:".
 catalog:
-  "@bradenmacdonald/s3-lite-client": ^1.0.0
+  "@aws-sdk/client-s3": ^3.1180.0
+  "@aws-sdk/credential-providers": ^3.1180.0
   "@bufbuild/protobuf": ^2.10.0
   "@grpc/grpc-js": ^1.14.0
   "@hono/zod-openapi": ^1.1.0

@@ -65,6 +65,7 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
     modules: /^(local-cluster\/|server\/src\/(index|entry-file|node-file))/,
   },
   { name: 'node', modules: /^(host|server)\// },
+  { name: 's3', modules: /^s3\// },
   { name: 'admin-plans', modules: /^admin-plans\// },
   { name: 'http', modules: /^http\// },
   // Every command loads this file, even `--help`. Subcommands and profiles need the code of the files above.

@@ -22,6 +22,7 @@ export interface Layer {
 export const LAYERS: Readonly<Record<string, Layer>> = {
   base: { workspace: [], npm: [], pure: true },
   history: { workspace: [], npm: [], pure: true },
+  s3: { workspace: ['base', 'host'], npm: ['@aws-sdk/client-s3', '@aws-sdk/credential-providers'] },
   shapes: { workspace: ['base'], npm: ['zod'] },
   proto: { workspace: ['base'], npm: ['protobufjs'] },
   records: { workspace: ['base'], npm: [], pure: true },
@@ -61,8 +62,8 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     npm: ['hono', 're2js'],
   },
   connectors: {
-    workspace: ['base', 'client', 'connect', 'host'],
-    npm: ['@bradenmacdonald/s3-lite-client', '@redis/client', 'hyparquet-writer', 'mqtt', 'mysql2', 'pg', 'zod'],
+    workspace: ['base', 'client', 'connect', 'host', 's3'],
+    npm: ['@redis/client', 'hyparquet-writer', 'mqtt', 'mysql2', 'pg', 'zod'],
   },
   http: { workspace: ['base', 'client', 'host'], npm: ['hono'] },
   'registry-client': { workspace: ['base', 'host'], npm: [] },

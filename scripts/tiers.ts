@@ -24,9 +24,9 @@ export function installNotice(mayInstallSystemPackages: boolean): string {
   return `The tests download what they need into node_modules/.cache and dist/versions, once:
   npm          Kafka clients, package managers, bundlers, Jest, Bun, Deno, versions of Node,
                the dependencies of two old versions of Moldau
-  PyPI         Kafka clients, moto, kubernetes-validate
+  PyPI         Kafka clients, pyarrow, fastavro, kubernetes-validate
   Maven        Apache Kafka
-  conda-forge  PostgreSQL, Helm, Docker Compose
+  conda-forge  PostgreSQL, Helm, Docker Compose, SeaweedFS
   Debian       kcat, PostgreSQL, PgBouncer, MariaDB, Redis, Mosquitto, Chromium, Prometheus; unpacked, not installed
 ${
   mayInstallSystemPackages

@@ -14,28 +14,30 @@ import type { DriverOptions } from '@moldau/connect';
 import { killOnExit } from '@moldau/harness';
 import { findFreePorts } from '@moldau/local-cluster';
 import { afterAll } from 'vitest';
+import { installConda } from '../support/conda.ts';
 import { unpackDebian } from '../support/debian.ts';
 import { cached, type Installed, step } from '../support/installed.ts';
 import { until } from '../support/until.ts';
 
 const CACHE = fileURLToPath(new URL('../../node_modules/.cache/services', import.meta.url));
-/** pyarrow is a reader of Parquet that shares no code with the writer. */
-const PYPI = ['moto[s3]==5.2.5', 'flask==3.1.3', 'flask-cors==6.0.5', 'pyarrow==27.0.0'];
+/** Readers of Parquet and Avro that share no code with the writers. */
+const PYPI = ['pyarrow==27.0.0', 'fastavro==1.12.1', 'cramjam==2.11.0'];
 
-export const { debian, python } = await installServices();
+export const { debian, python, seaweed } = await installServices();
 export const certificates: Certificates = await makeCertificates();
 
-async function installServices(): Promise<{ readonly debian: Installed; readonly python: Installed }> {
-  const [debian, python] = await Promise.all([
+async function installServices(): Promise<Record<'debian' | 'python' | 'seaweed', Installed>> {
+  const [debian, python, seaweed] = await Promise.all([
     cached(path.join(CACHE, 'debian'), (folder) =>
       unpackDebian(folder, ['mosquitto', 'mosquitto-clients', 'redis-server', 'redis-tools']),
     ),
-    cached(path.join(CACHE, 'python'), async (folder) => {
+    cached(path.join(CACHE, 'readers'), async (folder) => {
       await step('python3', ['-m', 'venv', folder]);
       await step(path.join(folder, 'bin/pip'), ['install', '-q', '--no-compile', '--only-binary', ':all:', ...PYPI]);
     }),
+    installConda('seaweedfs', ['seaweedfs=4.18']),
   ]);
-  return { debian, python };
+  return { debian, python, seaweed };
 }
 
 /** Returns the environment of a program that was unpacked with its libraries. */

@@ -1,8 +1,9 @@
 export { BUILT_IN_PLUGINS } from './built-in-plugins.ts';
+export { loadAvroEncoder } from './converters/registry/avro-encoder.ts';
 export { DataError } from './data/data-error.ts';
 export { type ExactNumber, isExactNumber } from './data/exact-number.ts';
 export { parseExactJson, parseJson } from './data/json.ts';
-export { stringifyJson } from './data/json-writer.ts';
+export { stringifyJson, writeJson } from './data/json-writer.ts';
 export type { ConnectRecord, Header, Origin, SinkRecord } from './data/record.ts';
 export { type Field, LOGICAL, type PrimitiveType, type Schema, type Struct, type Value } from './data/schema.ts';
 export { textOf } from './data/text.ts';
@@ -57,6 +58,8 @@ export type { DriverOptions } from './testing/driver-context.ts';
 export { reviewSettings } from './testing/review-settings.ts';
 export { SinkDriver } from './testing/sink-driver.ts';
 export { SourceDriver, type SourceDriverOptions } from './testing/source-driver.ts';
+export { datePattern } from './transforms/date-pattern.ts';
+export { pathReader } from './transforms/field-path.ts';
 export { OTHER_OVERRIDES } from './worker/client-overrides.ts';
 export {
   COMMON_FIELDS,

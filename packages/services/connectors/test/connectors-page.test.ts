@@ -122,7 +122,8 @@ function foreign({ noBearing = [], warned = [], unsupported = [] }: ForeignSetti
 }
 
 function settings(schema: ConfigSchema): string {
-  const shown = (value: unknown): string => (value === undefined ? 'required' : String(value) && `\`${value}\``);
+  const shown = (value: unknown): string =>
+    value === undefined ? 'required' : String(value) && `\`${String(value).replaceAll('\n', '\\n')}\``;
   return table(
     ['setting', 'values', 'default', 'meaning'],
     Object.entries(schema).map(([name, field]) => [

@@ -17,6 +17,8 @@ export interface FieldOptions<T> {
   /** Inclusive bounds of a number. */
   readonly min?: number;
   readonly max?: number;
+  /** Whether white space around the value is a part of it. Default: false. */
+  readonly keepsSpaces?: boolean;
   /** Older spellings of its name. The name goes before them. */
   readonly aliases?: readonly string[];
   /**

@@ -91,7 +91,7 @@ function parseField(field: ConfigField<unknown>, text: string | undefined): Outc
   if (field.default === undefined && (text ?? '').trim() === '') return { problem: 'A value is required.' };
   if (text === undefined) return { value: field.default };
   // Kafka trims passwords too, so configurations that work there rely on it.
-  const outcome = parseText(field, text.trim());
+  const outcome = parseText(field, field.keepsSpaces ? text : text.trim());
   if ('problem' in outcome || outcome.value === field.default) return outcome;
   const problem = field.check?.(outcome.value);
   return problem === undefined ? outcome : { problem };

@@ -1,10 +1,10 @@
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
 import type { SinkRecord } from '@moldau/connect';
-import { type RecordForm, recordJson } from '../services/payload.ts';
 
 export interface ObjectContent {
   readonly bytes: Uint8Array<ArrayBuffer>;
+  /** With its dot. */
   readonly extension: string;
   /** The media type. */
   readonly type: string;
@@ -25,18 +25,29 @@ export interface ObjectFormat<T> {
   content(rows: readonly T[]): Promise<ObjectContent>;
 }
 
-/** One line of JSON for each record. */
-export function jsonLines(form: RecordForm, isCompressed: boolean): ObjectFormat<string> {
+interface LineStyle extends Omit<ObjectContent, 'bytes'> {
+  readonly separator: string;
+  /** -1 is the usual level. Default: no compression. */
+  readonly gzipLevel?: number | undefined;
+}
+
+export const JSON_LINES: LineStyle = { separator: '\n', extension: '.json', type: 'application/x-ndjson' };
+
+/** One line for each record for which `lineOf` returns one. */
+export function lines(
+  lineOf: (record: SinkRecord) => string | Uint8Array | undefined,
+  { separator, extension, type, gzipLevel: level }: LineStyle,
+): ObjectFormat<string | Uint8Array> {
+  const end = Buffer.from(separator);
   return {
     row(record) {
-      const data = recordJson(record, form);
-      return data === undefined ? undefined : { data, bytes: Buffer.byteLength(data) + 1, layout: '' };
+      const data = lineOf(record);
+      return data === undefined ? undefined : { data, bytes: Buffer.byteLength(data) + end.length, layout: '' };
     },
-    async content(lines) {
-      const bytes = Buffer.from(`${lines.join('\n')}\n`);
-      return isCompressed
-        ? { bytes: await promisify(gzip)(bytes), extension: 'json.gz', type: 'application/gzip' }
-        : { bytes, extension: 'json', type: 'application/x-ndjson' };
+    async content(rows) {
+      const bytes = Buffer.concat(rows.flatMap((row) => [typeof row === 'string' ? Buffer.from(row) : row, end]));
+      if (level === undefined) return { bytes, extension, type };
+      return { bytes: await promisify(gzip)(bytes, { level }), extension: `${extension}.gz`, type: 'application/gzip' };
     },
   };
 }

@@ -3,6 +3,7 @@
 import { unreachable } from '@moldau/base';
 import { DataError, fieldOf, isList, isMap, isStruct, LOGICAL, type Schema, type Value } from '@moldau/connect';
 import type { SchemaElement } from 'hyparquet-writer';
+import { parseTimestamp } from '../sql/times.ts';
 
 /** The most that readers accept, and what 16 bytes hold. */
 const DECIMAL_DIGITS_MAX = 38;
@@ -29,8 +30,12 @@ interface Shape {
 }
 
 /** Throws `DataError` for a schema that Parquet cannot express. */
-export function columnOf(name: string, schema: Schema): Column {
-  const { element, children = [], cell } = logicalShape(schema) ?? shapeOf(schema);
+export function columnOf(name: string, schema: Schema, debeziumTimes: boolean): Column {
+  const {
+    element,
+    children = [],
+    cell,
+  } = logicalShape(schema) ?? (debeziumTimes ? debeziumShape(schema) : undefined) ?? shapeOf(schema, debeziumTimes);
   return {
     elements: [{ ...element, name, repetition_type: schema.optional ? 'OPTIONAL' : 'REQUIRED' }, ...children],
     cell(given, size) {
@@ -44,7 +49,7 @@ export function columnOf(name: string, schema: Schema): Column {
   };
 }
 
-function shapeOf(schema: Schema): Shape {
+function shapeOf(schema: Schema, debeziumTimes: boolean): Shape {
   switch (schema.type) {
     case 'boolean':
       return { element: { type: 'BOOLEAN' }, cell: (value) => (typeof value === 'boolean' ? value : undefined) };
@@ -74,7 +79,7 @@ function shapeOf(schema: Schema): Shape {
         cell: (value, size) => (value instanceof Uint8Array ? countBytes(new Uint8Array(value), size) : undefined),
       };
     case 'array': {
-      const item = columnOf('element', schema.items);
+      const item = columnOf('element', schema.items, debeziumTimes);
       return {
         element: { converted_type: 'LIST', num_children: 1 },
         children: [{ name: 'list', repetition_type: 'REPEATED', num_children: 1 }, ...item.elements],
@@ -82,8 +87,8 @@ function shapeOf(schema: Schema): Shape {
       };
     }
     case 'map': {
-      const keys = columnOf('key', { ...schema.keys, optional: false });
-      const values = columnOf('value', schema.values);
+      const keys = columnOf('key', { ...schema.keys, optional: false }, debeziumTimes);
+      const values = columnOf('value', schema.values, debeziumTimes);
       const pair: SchemaElement = { name: 'key_value', repetition_type: 'REPEATED', num_children: 2 };
       return {
         element: { converted_type: 'MAP', num_children: 1 },
@@ -96,7 +101,10 @@ function shapeOf(schema: Schema): Shape {
     }
     case 'struct': {
       if (schema.fields.length === 0) throw new DataError('Parquet has no struct without fields.');
-      const fields = schema.fields.map(({ name, schema: own }) => ({ name, column: columnOf(name, own) }));
+      const fields = schema.fields.map(({ name, schema: own }) => ({
+        name,
+        column: columnOf(name, own, debeziumTimes),
+      }));
       return {
         element: { num_children: fields.length },
         children: fields.flatMap(({ column }) => column.elements),
@@ -116,6 +124,27 @@ function logicalShape({ name, parameters }: Schema): Shape | undefined {
   if (name === LOGICAL.time) return integer({ type: 'INT32', converted_type: 'TIME_MILLIS' }, 32);
   if (name === LOGICAL.timestamp) return integer({ type: 'INT64', converted_type: 'TIMESTAMP_MILLIS' }, 64);
   return name === LOGICAL.decimal ? decimal(Number(parameters?.['scale'])) : undefined;
+}
+
+/** Only a ZonedTimestamp is an instant. The other times are those of a clock without a zone. */
+function debeziumShape({ name = '' }: Schema): Shape | undefined {
+  if (name === 'io.debezium.time.Date') return integer({ type: 'INT32', converted_type: 'DATE' }, 32);
+  if (name === 'io.debezium.time.ZonedTimestamp')
+    return {
+      element: { type: 'INT64', converted_type: 'TIMESTAMP_MICROS' },
+      cell(value) {
+        if (value === 'infinity' || value === '-infinity') return (2n ** 63n - 1n) * (value === 'infinity' ? 1n : -1n);
+        return typeof value === 'string' ? parseTimestamp(value) : undefined;
+      },
+    };
+  const [found, prefix, stamp] = /^io\.debezium\.time\.(Micro|Nano)?Time(stamp)?$/.exec(name) ?? [];
+  if (found === undefined) return undefined;
+  const unit = prefix === undefined ? 'MILLIS' : prefix === 'Micro' ? 'MICROS' : 'NANOS';
+  const bits = prefix === undefined && stamp === undefined ? 32 : 64;
+  return integer(
+    { type: `INT${bits}`, logical_type: { type: stamp ? 'TIMESTAMP' : 'TIME', isAdjustedToUTC: false, unit } },
+    bits,
+  );
 }
 
 function integer(element: Shape['element'], bits: number): Shape {

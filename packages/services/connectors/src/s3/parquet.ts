@@ -16,6 +16,12 @@ interface ParquetRow {
   readonly cells: readonly unknown[];
 }
 
+interface ParquetOptions {
+  readonly compression: 'none' | 'gzip' | 'snappy';
+  readonly extension: string;
+  readonly debeziumTimes: boolean;
+}
+
 const JSON_TEXT: Schema = { type: 'string' };
 /** The library holds several copies of the group that it encodes. */
 const GROUP_ROWS_MAX = 20_000;
@@ -24,12 +30,16 @@ const GROUP_ROWS_MAX = 20_000;
  * Returns the format Parquet. The fields of a struct become columns. Any other value is the column `value`; without a
  * schema it is JSON text.
  */
-export async function parquet(compression: 'none' | 'gzip' | 'snappy'): Promise<ObjectFormat<ParquetRow>> {
+export async function parquet({
+  compression,
+  extension,
+  debeziumTimes,
+}: ParquetOptions): Promise<ObjectFormat<ParquetRow>> {
   const { parquetWriteBuffer } = await import('hyparquet-writer');
   const tables = new WeakMap<Schema, Table>();
   let latest: Table | undefined;
   const tableFor = (schema: Schema): Table => {
-    const table = tables.get(schema) ?? tableOf(schema);
+    const table = tables.get(schema) ?? tableOf(schema, debeziumTimes);
     // A converter may make a new schema for each record. Their rows share one table.
     if (table.layout !== latest?.layout) latest = table;
     tables.set(schema, latest);
@@ -55,15 +65,15 @@ export async function parquet(compression: 'none' | 'gzip' | 'snappy'): Promise<
         compressors: { GZIP: (bytes) => gzipSync(bytes) },
         rowGroupSize: GROUP_ROWS_MAX,
       });
-      return { bytes: new Uint8Array(buffer), extension: 'parquet', type: 'application/vnd.apache.parquet' };
+      return { bytes: new Uint8Array(buffer), extension, type: 'application/vnd.apache.parquet' };
     },
   };
 }
 
-function tableOf(schema: Schema): Table {
+function tableOf(schema: Schema, debeziumTimes: boolean): Table {
   const fields = schema.type === 'struct' ? schema.fields : [{ name: 'value', schema }];
   if (fields.length === 0) throw new DataError('Parquet has no struct without fields.');
-  const columns = fields.map((each) => ({ name: each.name, column: columnOf(each.name, each.schema) }));
+  const columns = fields.map((each) => ({ name: each.name, column: columnOf(each.name, each.schema, debeziumTimes) }));
   // The defaults are part of it, because the columns fill them in.
   const text = JSON.stringify(fields, (_, value) => (typeof value === 'bigint' ? String(value) : value));
   return { columns, layout: createHash('sha256').update(text).digest('base64') };

@@ -5,18 +5,21 @@
  *
  * An upload never replaces an object, and a partition has one upload at a time. Two tasks that both believe to own a
  * partition therefore want the same name next. One gets it; the other starts again and follows the chain.
+ *
+ * A chain has holes where objects have expired. A new object ends before the next one that exists. If records choose
+ * their folders, each folder has its own chain.
  */
 
-import type { PartitionName } from '@moldau/client';
 import type { SinkRecord } from '@moldau/connect';
-import type { Bucket } from './bucket.ts';
 import type { ObjectContent } from './object-format.ts';
+import type { Store } from './store.ts';
 
 const OFFSET_DIGITS = 10;
-const END_OFFSET = 'x-amz-meta-end-offset';
+const END_OFFSET = 'end-offset';
 /** Tells the records of a topic from those of an earlier topic with the same name. */
-const LAST_TIMESTAMP = 'x-amz-meta-last-timestamp';
-const FIRST_TIMESTAMP = 'x-amz-meta-first-timestamp';
+const LAST_TIMESTAMP = 'last-timestamp';
+const FIRST_TIMESTAMP = 'first-timestamp';
+const MAX_TIMESTAMP = 'max-timestamp';
 
 /** The first and the last record of an object. */
 export interface Span {
@@ -24,67 +27,99 @@ export interface Span {
   readonly end: bigint;
   readonly firstTimestamp: string;
   readonly lastTimestamp: string;
+  /** In a folder of its own choice, a record of a later topic is seldom the first or the last. */
+  readonly maxTimestamp: number;
 }
 
 /** Returns the span of an object that gets one more record, or of a new one. */
 export function extendSpan(span: Span | undefined, { origin, timestamp }: SinkRecord): Span {
   const time = String(timestamp ?? -1);
   const { start = origin.offset, firstTimestamp = time } = span ?? {};
-  return { start, firstTimestamp, end: origin.offset + 1n, lastTimestamp: time };
+  return {
+    start,
+    firstTimestamp,
+    end: origin.offset + 1n,
+    lastTimestamp: time,
+    maxTimestamp: Math.max(span?.maxTimestamp ?? -1, timestamp ?? -1),
+  };
 }
 
-/** The objects of one partition, for as long as it is assigned. */
+/** The objects of one partition in one folder, for as long as it is assigned. */
 export class PartitionObjects {
-  readonly #bucket: Bucket;
+  readonly #store: Store;
   readonly #prefix: string;
   /** The object that contained the last record. */
   #found: Span | undefined;
-  #isPastChain = false;
+  /** No object of an earlier task lies between the last record and this offset. */
+  #holeEnd: bigint | undefined;
 
-  constructor(bucket: Bucket, directory: string, { topic, partition }: PartitionName) {
-    this.#bucket = bucket;
-    this.#prefix = `${directory}/${topic}/partition=${partition}/${topic}+${partition}+`;
+  /** `prefix` is the part of the names before the offset. */
+  constructor(store: Store, prefix: string) {
+    this.#store = store;
+    this.#prefix = prefix;
   }
 
-  /** Whether an object of an earlier task has the record. Records must come in order. */
-  async contains(record: SinkRecord): Promise<boolean> {
-    if (this.#isPastChain) return false;
+  /**
+   * Returns whether an object of an earlier task has the record, or whether the record begins an object, or may follow
+   * the last one in its object. Records must come in order.
+   */
+  async find(record: SinkRecord): Promise<'stored' | 'begins' | 'follows'> {
+    // A new folder takes one request.
+    this.#holeEnd ??= (await this.#store.hasNames(this.#prefix)) ? 0n : 2n ** 63n;
+    if (record.origin.offset < this.#holeEnd) return 'follows';
     const own = extendSpan(undefined, record);
     if (this.#found === undefined || own.start >= this.#found.end) this.#found = await this.#spanAround(own.start);
     const found = this.#found;
     if (found === undefined) {
-      this.#isPastChain = true;
-      return false;
+      this.#holeEnd = await this.#startAfter(own.start);
+      return 'begins';
     }
     if (
+      own.maxTimestamp > found.maxTimestamp ||
       (own.start === found.start && own.firstTimestamp !== found.firstTimestamp) ||
       (own.end === found.end && own.lastTimestamp !== found.lastTimestamp)
     )
       throw this.#taken(found.start);
-    return true;
+    return 'stored';
   }
 
-  async add(span: Span, { bytes, extension, type }: ObjectContent): Promise<void> {
-    await this.#bucket.create(`${this.#prefix}${digitsOf(span.start)}.${extension}`, bytes, {
-      'content-type': type,
+  async add(span: Span, { bytes, extension, type }: ObjectContent, tags?: Record<string, string>): Promise<void> {
+    const metadata = {
       [END_OFFSET]: String(span.end),
       [FIRST_TIMESTAMP]: span.firstTimestamp,
       [LAST_TIMESTAMP]: span.lastTimestamp,
-    });
+      [MAX_TIMESTAMP]: String(span.maxTimestamp),
+    };
+    await this.#store.create({ name: this.#prefix + digitsOf(span.start) + extension, bytes, type, metadata, tags });
+  }
+
+  /** Returns where the next object begins. Only names of one length are in order, so it looks no further than those. */
+  async #startAfter(offset: bigint): Promise<bigint> {
+    const digits = digitsOf(offset);
+    for await (const name of this.#store.names({ prefix: this.#prefix, after: this.#prefix + digits })) {
+      const own = this.#digitsIn(name);
+      if (own?.length === digits.length && own > digits) return BigInt(own);
+    }
+    return 10n ** BigInt(digits.length);
+  }
+
+  #digitsIn(name: string): string | undefined {
+    return /^\d+(?=\.)/.exec(name.slice(this.#prefix.length))?.[0];
   }
 
   async #spanAround(offset: bigint): Promise<Span | undefined> {
     const last = await this.#lastUpTo(offset);
     if (last === undefined) return undefined;
-    const metadata = await this.#bucket.metadata(last.name);
+    const metadata = await this.#store.metadata(last.name);
     const { [END_OFFSET]: end = '', [FIRST_TIMESTAMP]: first = '', [LAST_TIMESTAMP]: lastTimestamp = '' } = metadata;
     // An object of another program ends before the committed offset, unless it begins there.
     if (!/^\d+$/.test(end)) {
       if (last.start === offset) throw this.#taken(offset);
       return undefined;
     }
+    const maxTimestamp = Number(metadata[MAX_TIMESTAMP] ?? Number.POSITIVE_INFINITY);
     return offset < BigInt(end)
-      ? { start: last.start, end: BigInt(end), firstTimestamp: first, lastTimestamp }
+      ? { start: last.start, end: BigInt(end), firstTimestamp: first, lastTimestamp, maxTimestamp }
       : undefined;
   }
 
@@ -96,8 +131,8 @@ export class PartitionObjects {
     const digits = digitsOf(offset);
     for (const prefix of [digits.slice(0, -4), digits.slice(0, -6), digits.slice(0, -8), '']) {
       let last: { readonly name: string; readonly start: bigint } | undefined;
-      for await (const name of this.#bucket.names(this.#prefix + prefix)) {
-        const own = /^\d+(?=\.)/.exec(name.slice(this.#prefix.length))?.[0];
+      for await (const name of this.#store.names({ prefix: this.#prefix + prefix })) {
+        const own = this.#digitsIn(name);
         if (own === undefined || (prefix !== '' && own.length !== digits.length)) continue;
         const start = BigInt(own);
         if (start <= offset && start > (last?.start ?? -1n)) last = { name, start };

@@ -2,58 +2,78 @@ import { getOrCreate } from '@moldau/base';
 import { type PartitionName, partitionKey } from '@moldau/client';
 import type { Origin, SinkContext, SinkRecord, SinkTask } from '@moldau/connect';
 import { orRejected } from '../services/payload.ts';
-import type { Bucket } from './bucket.ts';
 import type { ObjectFormat, Row } from './object-format.ts';
 import { extendSpan, PartitionObjects, type Span } from './partition-objects.ts';
+import type { Place } from './partitioner.ts';
+import type { Store } from './store.ts';
+import type { StoreConfig } from './store-settings.ts';
 
 /** What a waiting record takes in memory besides its data. */
 const ROW_OVERHEAD_BYTES = 64;
+/** Folders of a partition whose objects a task knows. With more it uploads what it holds, and looks them up again. */
+const FOLDERS_MAX = 1000;
 
-export interface S3TaskConfig {
-  readonly 'topics.dir': string;
-  readonly 'flush.size': number;
-  readonly 'rotate.bytes': number;
-  readonly 'rotate.age.ms': number;
-  readonly 'buffer.bytes': number;
+type Context = SinkContext<StoreConfig & { readonly 'flush.size': number }>;
+
+/** How records become objects. */
+export interface ObjectRules<T> {
+  readonly format: ObjectFormat<T>;
+  /** Separates topic, partition and offset in a name. */
+  readonly delimiter: string;
+  /** Throws `DataError`. */
+  placeOf(record: SinkRecord): Place;
+  /** Returns the time in ms for which an object that begins now may wait. It can be infinite. */
+  ageMsMax(): number;
+  /** Whether the waiting records are uploaded before the next one is added. */
+  rotates?(places: { readonly first: Place; readonly next: Place }): boolean;
+  tagsOf?(span: Span, recordCount: number): Record<string, string> | undefined;
 }
 
-/** An object that is not uploaded yet. */
+/** The records of a partition that are not uploaded yet. */
 interface Draft<T> {
-  readonly objects: PartitionObjects;
+  readonly start: bigint;
+  readonly first: Place;
   readonly layout: string;
-  readonly openedMs: number;
-  readonly rows: T[];
-  span: Span;
+  readonly dueMs: number;
+  /** One object for each folder. */
+  readonly parts: Map<PartitionObjects, { readonly rows: T[]; span: Span }>;
+  count: number;
   bytes: number;
 }
 
-/** Collects the records of each partition in memory, and uploads them as one object. */
+/** Collects the records of each partition in memory, and uploads them together. */
 export class S3Task<T> implements SinkTask {
-  readonly #context: SinkContext<S3TaskConfig>;
-  readonly #bucket: Bucket;
-  readonly #format: ObjectFormat<T>;
-  readonly #objects = new Map<string, PartitionObjects>();
+  readonly #context: Context;
+  readonly #store: Store;
+  readonly #rules: ObjectRules<T>;
+  /** By partition and folder. */
+  readonly #objects = new Map<string, Map<string, PartitionObjects>>();
   readonly #drafts = new Map<string, Draft<T>>();
   #heldBytes = 0;
 
-  constructor(context: SinkContext<S3TaskConfig>, bucket: Bucket, format: ObjectFormat<T>) {
+  constructor(context: Context, store: Store, rules: ObjectRules<T>) {
     this.#context = context;
-    this.#bucket = bucket;
-    this.#format = format;
+    this.#store = store;
+    this.#rules = rules;
   }
 
   async put(records: readonly SinkRecord[]): Promise<void> {
     const { config } = this.#context;
+    const rules = this.#rules;
     for (const record of records) {
-      const row = orRejected(this.#context, record, () => this.#format.row(record));
-      if (row === undefined) continue;
+      const row = orRejected(this.#context, record, () => rules.format.row(record));
+      const place = row && orRejected(this.#context, record, () => rules.placeOf(record));
+      if (row === undefined || place === undefined) continue;
       const key = partitionKey(record.origin);
-      const create = (): PartitionObjects => new PartitionObjects(this.#bucket, config['topics.dir'], record.origin);
-      const objects = getOrCreate(this.#objects, key, create);
-      if (await objects.contains(record)) continue;
-      if ((this.#drafts.get(key)?.layout ?? row.layout) !== row.layout) await this.#upload(key);
-      const { rows, bytes } = this.#append(objects, record, row);
-      if (rows.length >= config['flush.size'] || bytes >= config['rotate.bytes']) await this.#upload(key);
+      const objects = await this.#objectsIn(place, record.origin);
+      const state = await objects.find(record);
+      if (state !== 'follows' && this.#drafts.get(key)?.parts.has(objects)) await this.#upload(key);
+      const draft = this.#drafts.get(key);
+      if (draft && rules.rotates?.({ first: draft.first, next: place })) await this.#upload(key);
+      if (state === 'stored') continue;
+      if (draft && draft.layout !== row.layout) await this.#upload(key);
+      const { count, bytes } = this.#append(objects, record, row, place);
+      if (count >= config['flush.size'] || bytes >= config['rotate.bytes']) await this.#upload(key);
       while (this.#heldBytes > config['buffer.bytes']) await this.#upload(this.#largest());
     }
     await this.#uploadOld();
@@ -61,7 +81,7 @@ export class S3Task<T> implements SinkTask {
 
   async flush(ends: readonly Origin[]): Promise<readonly Origin[]> {
     await this.#uploadOld();
-    return ends.map((end) => ({ ...end, offset: this.#drafts.get(partitionKey(end))?.span.start ?? end.offset }));
+    return ends.map((end) => ({ ...end, offset: this.#drafts.get(partitionKey(end))?.start ?? end.offset }));
   }
 
   async revoked(partitions: readonly PartitionName[]): Promise<void> {
@@ -71,26 +91,46 @@ export class S3Task<T> implements SinkTask {
     }
   }
 
-  #append(objects: PartitionObjects, record: SinkRecord, { data, bytes, layout }: Row<T>): Draft<T> {
-    const draft = getOrCreate(this.#drafts, partitionKey(record.origin), () => {
-      return { objects, layout, openedMs: performance.now(), rows: [], span: extendSpan(undefined, record), bytes: 0 };
+  async #objectsIn({ folder }: Place, origin: Origin): Promise<PartitionObjects> {
+    const folders = getOrCreate(this.#objects, partitionKey(origin), () => new Map<string, PartitionObjects>());
+    if (folders.size >= FOLDERS_MAX && !folders.has(folder)) {
+      await this.#upload(partitionKey(origin));
+      folders.clear();
+    }
+    return getOrCreate(folders, folder, () => {
+      const { topic, partition } = origin;
+      const path = `${this.#context.config['topics.dir']}/${topic}/${folder}`.split('/').filter((part) => part !== '');
+      return new PartitionObjects(this.#store, [...path, [topic, partition, ''].join(this.#rules.delimiter)].join('/'));
     });
-    draft.rows.push(data);
-    draft.span = extendSpan(draft.span, record);
+  }
+
+  #append(objects: PartitionObjects, record: SinkRecord, { data, bytes, layout }: Row<T>, first: Place): Draft<T> {
+    const draft = getOrCreate(this.#drafts, partitionKey(record.origin), (): Draft<T> => {
+      const dueMs = performance.now() + this.#rules.ageMsMax();
+      return { start: record.origin.offset, first, layout, dueMs, parts: new Map(), count: 0, bytes: 0 };
+    });
+    const part = getOrCreate(draft.parts, objects, () => ({ rows: [], span: extendSpan(undefined, record) }));
+    part.rows.push(data);
+    part.span = extendSpan(part.span, record);
+    draft.count++;
     draft.bytes += bytes;
     this.#heldBytes += bytes + ROW_OVERHEAD_BYTES;
     return draft;
   }
 
   async #uploadOld(): Promise<void> {
-    const dueMs = performance.now() - this.#context.config['rotate.age.ms'];
-    for (const [key, { openedMs }] of this.#drafts) if (openedMs <= dueMs) await this.#upload(key);
+    const nowMs = performance.now();
+    for (const [key, { dueMs }] of this.#drafts) if (dueMs <= nowMs) await this.#upload(key);
+    const waits = this.#drafts.size > 0 && this.#rules.ageMsMax() === Number.POSITIVE_INFINITY;
+    this.#context.setNote(
+      waits ? 'waiting for more records before an upload; see rotate.schedule.interval.ms' : undefined,
+    );
   }
 
   async #upload(key: string): Promise<void> {
-    const draft = this.#drafts.get(key);
-    if (draft === undefined) return;
-    await draft.objects.add(draft.span, await this.#format.content(draft.rows));
+    this.#context.setNote(undefined);
+    for (const [objects, { span, rows }] of this.#drafts.get(key)?.parts ?? [])
+      await objects.add(span, await this.#rules.format.content(rows), this.#rules.tagsOf?.(span, rows.length));
     // Only now, so that no flush after a failed upload reports its records as durable.
     this.#discard(key);
   }
@@ -106,6 +146,6 @@ export class S3Task<T> implements SinkTask {
   }
 }
 
-function heldBytes({ bytes, rows }: Draft<unknown>): number {
-  return bytes + rows.length * ROW_OVERHEAD_BYTES;
+function heldBytes({ bytes, count }: Draft<unknown>): number {
+  return bytes + count * ROW_OVERHEAD_BYTES;
 }

@@ -201,7 +201,7 @@ function withConnectErrors<T>(work: () => T | Promise<T>): T | Promise<T> {
   }
 }
 
-function connectError(error: unknown): unknown {
+export function connectError(error: unknown): unknown {
   if (error instanceof MisfitError || error instanceof MalformedBytesError)
     return new DataError(`The data does not fit its schema. ${error.message}`);
   if (error instanceof SchemaError) return new DataError(`The schema is not valid. ${error.message}`);
