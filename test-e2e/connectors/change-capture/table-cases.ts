@@ -127,6 +127,33 @@ export function tableCases(server: () => DatabaseServer): void {
     await task.fails(message);
   });
 
+  test.each([2, 4])('an offset of an earlier version continues after %d of 4 rows, and repeats none', async (count) => {
+    await sql(`${TABLE}; INSERT INTO t VALUES (1); ${FILLED}, (13), (14)`);
+    await using first = new Capture(server(), { 'max.batch.size': '1' });
+    await (count === 4 ? first.streaming() : first.read(count, READ_MS));
+    await first.pause();
+    const old = Object.entries(first.offsets[0]?.offset ?? {}).filter(([name]) =>
+      /^(system|lsn|changes|snapshot_)/.test(name),
+    );
+    await using task = await new Capture(server(), {}, [
+      { partition: { server: 'db' }, offset: Object.fromEntries(old) },
+    ]).streaming();
+    for (const id of [2, 3]) await sql(`INSERT INTO t VALUES (${id})`).then(() => task.delivers(`t c ${id}`));
+    expect([...first.events, ...task.events]).toEqual(['t r 1', 'n r 12', 'n r 13', 'n r 14', 't c 2', 't c 3']);
+  });
+
+  test('a table that has another name only during the snapshot is read', async () => {
+    await sql(`${TABLE}; INSERT INTO t SELECT generate_series(1, 30); ${FILLED}; ${ALL}`);
+    const holder = await connectTo(server().settings);
+    await holder.query({ sql: 'BEGIN; ALTER TABLE n RENAME TO away' });
+    await using task = new Capture(server(), { 'table.exclude.list': 'public.away', 'max.batch.size': '1' });
+    await task.until('the slot waits', async () => (await sql('TABLE pg_replication_slots')).length > 0);
+    await holder.query({ sql: 'COMMIT' }).finally(() => holder.close());
+    await task.read(1, READ_MS);
+    await sql('ALTER TABLE away RENAME TO n');
+    await task.delivers('n r 12');
+  });
+
   test('a table that the user publishes later is read', async () => {
     await sql(TABLE, FILLED, 'CREATE PUBLICATION p FOR TABLE t');
     await using task = await new Capture(server(), OWN).streaming();

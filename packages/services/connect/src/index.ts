@@ -9,6 +9,7 @@ export { type Field, LOGICAL, type PrimitiveType, type Schema, type Struct, type
 export { textOf } from './data/text.ts';
 export { type Data, fieldOf, isList, isMap, isStruct, wholeNumber } from './data/value.ts';
 export { allowedPath } from './sdk/allowed-path.ts';
+export { problemOf } from './sdk/built-in.ts';
 export {
   type ConfigField,
   type ConfigOf,

@@ -45,6 +45,7 @@ test('settings of change capture: a configuration of Debezium 1 is taken as it i
 test.each([
   ['provide.transaction.metadata', 'true', 'warnings'],
   ['signal.data.collection', 'public.signals', 'warnings'],
+  ['snapshot.select.statement.overrides', 'public.t', 'warnings'],
   ['time.precision.mode', 'structured', 'warnings'],
   ['message.key.columns', 'public.t', 'warnings'],
   ['column.mask.with.eight.chars', 'public.t.c', 'problems'],

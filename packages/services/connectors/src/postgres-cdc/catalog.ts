@@ -97,6 +97,6 @@ export async function readCatalog(database: Database, version: number, publicati
 }
 
 /** Returns the name of a table as SQL and messages have it. */
-export function quoted(table: Named): string {
+export function sqlName(table: Named): string {
   return quoteTable(POSTGRES, table);
 }

@@ -5,7 +5,7 @@
  */
 
 import { hash } from 'node:crypto';
-import { type Catalog, type CatalogTable, quoted } from './catalog.ts';
+import { type Catalog, type CatalogTable, sqlName } from './catalog.ts';
 import { type Findings, lackingOperations, lackingText } from './findings.ts';
 import type { Part, Route } from './routes.ts';
 import { type CaptureRules, dottedName, type Named } from './rules.ts';
@@ -52,7 +52,7 @@ export function nextCoverage(
   { catalog, routes, rules }: Survey,
   policy: ReadPolicy,
 ): { coverage: Coverage; news: Findings; failure: string | undefined } {
-  const known = new Map(last?.tables.map((table) => [quoted(table), table]));
+  const known = new Map(last?.tables.map((table) => [sqlName(table), table]));
   const lacking = lackingOperations(catalog, rules);
   const dropped = lacking.find((operation) => last?.lacking.includes(operation) === false);
   let failure = dropped && lackingText(dropped);
@@ -61,7 +61,7 @@ export function nextCoverage(
 
   for (const route of dropped === undefined ? routes : []) {
     const { table } = route;
-    const name = quoted(table);
+    const name = sqlName(table);
     const old = known.get(name);
     if (isFatal(route, old, rules)) failure ??= route.gap?.text;
     const parts = route.parts.filter(({ published }) => published.length > 0);
@@ -155,7 +155,7 @@ function isUnseen(
 }
 
 function newsOf(old: CoveredTable, now: CoveredTable): Findings {
-  const name = quoted(now);
+  const name = sqlName(now);
   const oids = Object.keys(old.stamps).filter((oid) => oid in now.stamps || Number(oid) !== now.oid);
   const wasAway =
     Object.keys(old.stamps).length === 0 ||

@@ -1,7 +1,7 @@
 /** What is wrong with the tables and the publication as they are now. */
 
 import { getOrCreate } from '@moldau/base';
-import { type Catalog, type CatalogTable, quoted } from './catalog.ts';
+import { type Catalog, type CatalogTable, sqlName } from './catalog.ts';
 import { identityProblem } from './identity.ts';
 import { partsOf, type Route } from './routes.ts';
 import { type CaptureRules, dottedName, type Pattern } from './rules.ts';
@@ -17,7 +17,7 @@ export function findingsOf(catalog: Catalog, routes: readonly Route[], rules: Ca
   return {
     writes: rejectedWrites(catalog),
     gaps: routes.flatMap(({ table, gap, isToPublish }) => {
-      if (isToPublish) return `The connector waits for a lock on ${quoted(table)} to publish it.`;
+      if (isToPublish) return `The connector waits for a lock on ${sqlName(table)} to publish it.`;
       return gap === undefined || (gap.kind === 'unpublished' && !rules.hasIncludeList) ? [] : gap.text;
     }),
     operations: lackingOperations(catalog, rules).map(lackingText),
@@ -26,21 +26,21 @@ export function findingsOf(catalog: Catalog, routes: readonly Route[], rules: Ca
       .filter((table) => !rules.isExcluded(table))
       .map(
         (table) =>
-          `The table ${quoted(table)} inherits from a captured table, but is not captured. Include or exclude it.`,
+          `The table ${sqlName(table)} inherits from a captured table, but is not captured. Include or exclude it.`,
       ),
     identities: routes.flatMap(({ table, parts }) =>
       parts
         .filter(({ leaf }) => !leaf.isFull && identityOf(leaf).join() !== identityOf(table).join())
         .map(
           ({ leaf }) =>
-            `The partition ${quoted(leaf)} has another replica identity than ${quoted(table)}, so its events lack old values. Give both the same.`,
+            `The partition ${sqlName(leaf)} has another replica identity than ${sqlName(table)}, so its events lack old values. Give both the same.`,
         ),
     ),
     'new partitions': routes
       .filter(({ table, parts, gap }) => gap === undefined && !table.hasPrimaryKey && parts[0]?.leaf !== table)
       .map(
         ({ table }) =>
-          `A new partition of ${quoted(table)} will not inherit a replica identity. Give it one when you create it, or its UPDATE and DELETE fail.`,
+          `A new partition of ${sqlName(table)} will not inherit a replica identity. Give it one when you create it, or its UPDATE and DELETE fail.`,
       ),
     keys: routes.flatMap(({ table }) =>
       rules
@@ -50,7 +50,7 @@ export function findingsOf(catalog: Catalog, routes: readonly Route[], rules: Ca
         )
         .map(
           (name) =>
-            `The column "${name}" of message.key.columns is not in the replica identity of ${quoted(table)}. A delete will fail, and an update leaves the old key behind. Set REPLICA IDENTITY FULL.`,
+            `The column "${name}" of message.key.columns is not in the replica identity of ${sqlName(table)}. A delete will fail, and an update leaves the old key behind. Set REPLICA IDENTITY FULL.`,
         ),
     ),
     'table patterns': unmatched(
@@ -70,7 +70,7 @@ export function checkTopics(routes: readonly Route[], rules: CaptureRules): void
     const first = getOrCreate(owners, topic, () => table);
     if (first === table) continue;
     throw new Error(
-      `The tables ${quoted(first)} and ${quoted(table)} would share the topic ${topic}. ` +
+      `The tables ${sqlName(first)} and ${sqlName(table)} would share the topic ${topic}. ` +
         'Rename one, or capture it with another connector.',
     );
   }

@@ -73,7 +73,6 @@ export const FOREIGN: ForeignSettings = {
     {
       names: names('snapshot.select.statement.overrides snapshot.select.statement.overrides.*'),
       instead: 'Give the publication a row filter or a column list, which the snapshot follows.',
-      protects: true,
     },
     {
       names: names('column.mask.* column.truncate.*'),

@@ -1,13 +1,13 @@
 /** When a publication makes PostgreSQL reject UPDATE and DELETE. The conditions are those of its CheckCmdReplicaIdentity. */
 
-import { type Catalog, type CatalogTable, quoted } from './catalog.ts';
+import { type Catalog, type CatalogTable, sqlName } from './catalog.ts';
 
 /**
  * Returns why the changes of a table cannot be published, and what to do. A partition has its own identity, and the row
  * filter and the column list of the table that it is published as.
  */
 export function identityProblem(table: CatalogTable, publishedAs: CatalogTable, catalog: Catalog): string | undefined {
-  const name = quoted(table);
+  const name = sqlName(table);
   const rejects = (reason: string): string =>
     `In a publication, PostgreSQL rejects UPDATE and DELETE because ${reason}`;
   const identity = table.columns.filter(({ isIdentity }) => isIdentity);

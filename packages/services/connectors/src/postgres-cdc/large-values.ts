@@ -1,6 +1,6 @@
 import { type Database, withParameters } from '../sql/database.ts';
 import { POSTGRES } from '../sql/drivers/postgres.ts';
-import { quoted } from './catalog.ts';
+import { sqlName } from './catalog.ts';
 import type { Tuple } from './pgoutput.ts';
 import type { Table } from './table.ts';
 import { queryAlone, stateOf } from './transaction.ts';
@@ -18,7 +18,7 @@ export async function withLargeValues(database: Database, table: Table, row: Tup
   const statement = withParameters(POSTGRES, (bind) => {
     const key = table.key.map((at) => `${names[at]} = ${bind(row[at] ?? null)}`).join(' AND ');
     // The last condition leaves out the tables that inherit from it, and one that has taken its name.
-    return `SELECT ${names.map((name, at) => (row[at] === undefined ? name : 'NULL'))} FROM ${quoted(table)}
+    return `SELECT ${names.map((name, at) => (row[at] === undefined ? name : 'NULL'))} FROM ${sqlName(table)}
       WHERE ${key} AND (tableoid = ${table.oid} OR pg_partition_root(tableoid) = pg_partition_root(${table.oid}))`;
   });
   try {

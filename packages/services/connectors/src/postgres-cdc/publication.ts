@@ -2,7 +2,7 @@
 
 import type { Database } from '../sql/database.ts';
 import { POSTGRES } from '../sql/drivers/postgres.ts';
-import { type CatalogTable, quoted } from './catalog.ts';
+import { type CatalogTable, sqlName } from './catalog.ts';
 import type { Survey } from './coverage.ts';
 import { identityProblem } from './identity.ts';
 import { partsOf } from './routes.ts';
@@ -38,7 +38,7 @@ export function checkFirstStart({ catalog, routes, rules }: Survey): void {
 /** Creates the publication. Call it before the slot is created. */
 export async function createPublication(database: Database, { routes, rules }: Survey): Promise<void> {
   const { name, mode, isViaRoot } = rules.publication;
-  const tables = routes.flatMap(({ table, isToPublish }) => (isToPublish ? `ONLY ${quoted(table)}` : []));
+  const tables = routes.flatMap(({ table, isToPublish }) => (isToPublish ? `ONLY ${sqlName(table)}` : []));
   const what = mode === 'all_tables' ? 'FOR ALL TABLES' : mode === 'filtered' ? `FOR TABLE ${tables.join(', ')}` : '';
   const sql = `CREATE PUBLICATION ${POSTGRES.quote(name)} ${what} WITH (publish_via_partition_root = ${isViaRoot})`;
   await queryAlone(database, { sql });
@@ -46,7 +46,7 @@ export async function createPublication(database: Database, { routes, rules }: S
 
 /** Adds a table to the publication, unless another session is in the way. */
 export async function tryToPublish(database: Database, publication: string, table: CatalogTable): Promise<void> {
-  const sql = `SET LOCAL lock_timeout = ${LOCK_WAIT_MS}; ALTER PUBLICATION ${POSTGRES.quote(publication)} ADD TABLE ONLY ${quoted(table)}`;
+  const sql = `SET LOCAL lock_timeout = ${LOCK_WAIT_MS}; ALTER PUBLICATION ${POSTGRES.quote(publication)} ADD TABLE ONLY ${sqlName(table)}`;
   try {
     await queryAlone(database, { sql });
   } catch (error) {

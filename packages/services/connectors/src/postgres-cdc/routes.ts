@@ -1,7 +1,7 @@
 /** Decides for each table that the settings want whether the stream has its changes, and under which name. */
 
 import { getOrCreate } from '@moldau/base';
-import { type Catalog, type CatalogTable, quoted } from './catalog.ts';
+import { type Catalog, type CatalogTable, sqlName } from './catalog.ts';
 import { identityProblem } from './identity.ts';
 import type { CaptureRules } from './rules.ts';
 
@@ -48,7 +48,7 @@ export function routesOf(catalog: Catalog, rules: CaptureRules): Route[] {
     const other = parts.map(streamedAs).find((streamed) => streamed !== undefined && streamed !== table);
     if (other === undefined) return [{ table, parts, ...standingOf({ table, parts }, catalog, rules) }];
     const text =
-      `The publication sends the changes of ${quoted(table)} as those of ${quoted(other)}, which is not captured. ` +
+      `The publication sends the changes of ${sqlName(table)} as those of ${sqlName(other)}, which is not captured. ` +
       'Change its option publish_via_partition_root, or table.include.list.';
     const lost = parts.map((part) => ({ ...part, published: [] }));
     return [{ table, parts: lost, isToPublish: false, gap: { kind: 'misnamed', text } }];
@@ -83,10 +83,10 @@ function standingOf(
     if (silent === undefined) return { isToPublish: false, gap: undefined };
     return gap(
       'unlogged',
-      `The table ${quoted(silent)} is ${silent.kind}, so the WAL lacks its changes. Make it a logged table, or exclude it.`,
+      `The table ${sqlName(silent)} is ${silent.kind}, so the WAL lacks its changes. Make it a logged table, or exclude it.`,
     );
   }
-  const missing = `The table ${quoted(table)} is not in the publication.`;
+  const missing = `The table ${sqlName(table)} is not in the publication.`;
   if (rules.publication.mode !== 'filtered') return gap('unpublished', `${missing} Add it, or exclude it.`);
   const problem = [...logged.map(({ leaf }) => leaf), table]
     .map((each) => identityProblem(each, table, catalog))

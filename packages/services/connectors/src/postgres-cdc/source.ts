@@ -5,10 +5,9 @@ import { checkSslMode, SERVER_FIELDS, type Server, tlsOf } from '../sql/server.t
 import { topicName } from '../sql/topic-name.ts';
 import { untilStopped } from '../sql/until-stopped.ts';
 import { FOREIGN } from './foreign-settings.ts';
-import { parseMask } from './masks.ts';
-import { keyPatternsOf, patternsField, patternsOf, problemOf } from './patterns.ts';
 import { checkOffset } from './position.ts';
-import { type CaptureRules, dottedName, type Named, type Pattern, type Selection } from './rules.ts';
+import type { CaptureRules } from './rules.ts';
+import { checkMasks, SELECTION_FIELDS, selectionOf } from './selection.ts';
 import { PLACEHOLDER } from './unwrap.ts';
 
 const VERSION = '1';
@@ -72,40 +71,13 @@ const CONFIG = {
     default: true,
     lenient,
   }),
-  'schema.include.list': patternsField('Schemas to capture. Default: all.', 'schema.whitelist'),
-  'schema.exclude.list': patternsField('Schemas to leave out.', 'schema.blacklist'),
-  'table.include.list': patternsField('Tables to capture, as `SCHEMA.TABLE`. Default: all.', 'table.whitelist'),
-  'table.exclude.list': patternsField('Tables to leave out, as `SCHEMA.TABLE`.', 'table.blacklist'),
-  'column.include.list': patternsField(
-    'Columns that values have, as `SCHEMA.TABLE.COLUMN`. Default: all.',
-    'column.whitelist',
-  ),
-  'column.exclude.list': patternsField('Columns to leave out of values, as `SCHEMA.TABLE.COLUMN`.', 'column.blacklist'),
-  'column.mask.with.*.chars': field.family(patternsField('Columns whose values become so many asterisks.')),
-  'column.mask.hash.*.with.salt.*': field.family(
-    patternsField(
-      'Columns whose values become hashes. The name has the algorithm, such as `SHA-256` or `v2.SHA-256`, and the salt.',
-    ),
-  ),
-  'column.truncate.to.*.chars': field.family(
-    patternsField('Columns whose values are cut to so many characters or bytes.'),
-  ),
-  'message.key.columns': field.string({
-    doc: 'Other keys than the primary keys, as `SCHEMA.TABLE:COLUMN,COLUMN;…` with regular expressions.',
-    default: '',
-    check: (text) => problemOf(() => keyPatternsOf(text)),
-    lenient,
-  }),
+  ...SELECTION_FIELDS,
   'snapshot.mode': field.choice(['initial', 'no_data', 'initial_only', 'when_needed', 'always', 'never', 'exported'], {
     doc:
       '`initial` (once `exported`) reads the rows that exist, then the changes. `no_data` (once `never`) reads only the changes, and ' +
       '`initial_only` only the rows. `when_needed` reads the rows again if the slot is lost, and `always` at each start of the task.',
     default: 'initial',
   }),
-  'snapshot.include.collection.list': {
-    ...patternsField('Captured tables whose rows are read. Default: all.'),
-    lenient,
-  },
   'skipped.operations': field.list({
     doc: 'Events to leave out: `c`, `u`, `d`, `t` (truncate), or `none`.',
     default: ['t'],
@@ -166,13 +138,6 @@ const CONFIG = {
 
 type Config = ConfigOf<typeof CONFIG>;
 
-/** If several match a column, the one that hides most wins. */
-const MASKS = [
-  ['stars', 'column.mask.with.*.chars'],
-  ['hash', 'column.mask.hash.*.with.salt.*'],
-  ['truncate', 'column.truncate.to.*.chars'],
-] as const;
-
 /** Captures the changes of a PostgreSQL database. */
 export const postgresCdcSource: SourceConnector = defineSource({
   name: 'PostgresCdcSource',
@@ -181,15 +146,7 @@ export const postgresCdcSource: SourceConnector = defineSource({
   description: 'Reads the rows of PostgreSQL tables, and then each change of them from the write-ahead log.',
   config: CONFIG,
   foreign: FOREIGN,
-  check(config) {
-    const masks = MASKS.flatMap(([kind, family]) =>
-      config[family].map(({ name, parameters }) => [name, problemOf(() => parseMask(kind, parameters))]),
-    );
-    return {
-      ...Object.fromEntries(masks.filter(([, problem]) => problem)),
-      ...checkSslMode(config, config['database.sslmode']),
-    };
-  },
+  check: (config) => ({ ...checkMasks(config), ...checkSslMode(config, config['database.sslmode']) }),
   warnings: warningsOf,
   isExactlyOnce: () => true,
   checkOffset({ partition: { server, page }, offset }) {
@@ -257,45 +214,6 @@ function rulesOf(config: Config): CaptureRules {
     hasTombstones: config['tombstones.on.delete'],
     placeholder: config['unavailable.value.placeholder'],
     ...selectionOf(config, snapshot !== 'no_data'),
-  };
-}
-
-function selectionOf(config: Config, hasSnapshot: boolean): Selection {
-  const compiled = (name: keyof Config & `${string}.list`): Pattern[] => patternsOf(name, config[name]);
-  const listsOf = (level: 'schema' | 'table' | 'column') => ({
-    included: compiled(`${level}.include.list`),
-    excluded: compiled(`${level}.exclude.list`),
-  });
-  const [schemas, tables, columns] = [listsOf('schema'), listsOf('table'), listsOf('column')];
-  const inSnapshot = compiled('snapshot.include.collection.list');
-  const keys = keyPatternsOf(config['message.key.columns']);
-  const masks = MASKS.flatMap(([kind, family]) =>
-    config[family].flatMap(({ parameters, value }) =>
-      patternsOf(family, value).map((pattern) => ({ ...pattern, mask: parseMask(kind, parameters) })),
-    ),
-  );
-  const hidden = [...columns.excluded, ...masks];
-  const listed = new Set(tables.included.map(({ text }) => text.replaceAll('\\', '').toLowerCase()));
-
-  const has = (list: readonly Pattern[], name: string): boolean => list.some(({ matches }) => matches(name));
-  const allows = (list: readonly Pattern[], name: string): boolean => list.length === 0 || has(list, name);
-  const isExcluded = (table: Named): boolean =>
-    has(schemas.excluded, table.schema) || has(tables.excluded, dottedName(table));
-  const isCaptured = (table: Named): boolean =>
-    allows(schemas.included, table.schema) && allows(tables.included, dottedName(table)) && !isExcluded(table);
-  return {
-    hasIncludeList: schemas.included.length + tables.included.length > 0,
-    expected: { tables: [...tables.included, ...inSnapshot], columns: [...columns.included, ...hidden, ...keys] },
-    isCaptured,
-    isExcluded,
-    isListed: (table) => listed.has(dottedName(table).toLowerCase()),
-    isInSnapshot: (table) => hasSnapshot && isCaptured(table) && allows(inSnapshot, dottedName(table)),
-    customKeyOf: (table, names) => [
-      ...new Set(keys.flatMap(({ matches }) => names.filter((name) => matches(dottedName(table, name))))),
-    ],
-    isColumnWanted: (name) => allows(columns.included, name) && !has(columns.excluded, name),
-    isColumnHidden: (name) => has(hidden, name),
-    maskOf: (name) => masks.find(({ matches }) => matches(name))?.mask,
   };
 }
 

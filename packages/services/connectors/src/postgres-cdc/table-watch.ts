@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Database } from '../sql/database.ts';
-import { type CatalogTable, quoted, readCatalog } from './catalog.ts';
+import { type CatalogTable, readCatalog, sqlName } from './catalog.ts';
 import { type Coverage, type CoveredTable, checkHidden, nextCoverage, type Survey } from './coverage.ts';
 import { type Pages, pagesOf, storedCoverage } from './coverage-pages.ts';
 import { checkTopics, findingsOf } from './findings.ts';
@@ -119,10 +119,10 @@ export class TableWatch {
     const surveyed = this.#surveyed.get(relation.oid);
     const names = new Set(surveyed?.columns.map(({ name }) => name));
     const isKnown =
-      surveyed && quoted(surveyed) === quoted(relation) && relation.columns.every(({ name }) => names.has(name));
+      surveyed && sqlName(surveyed) === sqlName(relation) && relation.columns.every(({ name }) => names.has(name));
     if (!isKnown && this.#rules.isCaptured(relation)) this.#isSurprised = true;
     const covered = this.#coverage?.tables.find(({ oid }) => oid === relation.oid);
-    if (covered === undefined || quoted(covered) === quoted(relation)) return;
+    if (covered === undefined || sqlName(covered) === sqlName(relation)) return;
     // Its topic misses these changes, and the old name may be back before the next check.
     const hasRows = covered.unread.length < Object.keys(covered.stamps).length || covered.oid === this.#resumedOid;
     if (hasRows) this.forget((table) => table === covered);
