@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import http from 'node:http';
 import path from 'node:path';
 import process from 'node:process';
@@ -19,7 +20,7 @@ import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } fro
 import { until } from '../support/until.ts';
 import { startSeaweed } from './seaweed.ts';
 import { failureOf, freePort, python, range, seaweed, startRelay } from './services.ts';
-import { client, runInWorker } from './shared-worker.ts';
+import { client, runInWorker, secrets } from './shared-worker.ts';
 
 /** Without threads: one of Arrow's that still holds a Python object when Python ends aborts the process. */
 const READ_PARQUET = `
@@ -479,15 +480,16 @@ describe.skipIf((python.missing ?? seaweed.missing) !== undefined)('with Seaweed
     };
     for (const [name, value] of Object.entries(env)) vi.stubEnv(`AWS_${name}`, value);
     const keyless = { 'aws.access.key.id': '', 'aws.secret.access.key': '' };
-    await confluent(keyless).put(numbers(0, 3));
+    expect(await failureOf(confluent(keyless).put(numbers(0, 3)))).toContain('--allow-cloud-credentials');
+    const allowed = (more: RawConfig) =>
+      new SinkDriver(confluentS3Sink, pasted(more), { allowsCloudCredentials: true });
+    await allowed(keyless).put(numbers(0, 3));
     expect(await objects()).toEqual([range(0, 3)]);
     const role = {
       's3.credentials.provider.class': 'io.confluent.connect.s3.auth.AwsAssumeRoleCredentialsProvider',
       's3.credentials.provider.sts.role.arn': 'arn:aws:iam::123456789012:role/lake',
     };
-    expect(await failureOf(confluent({ ...keyless, ...role }).put(numbers(0, 3)))).toMatch(
-      /^Error: .*STS answered 403/,
-    );
+    expect(await failureOf(allowed({ ...keyless, ...role }).put(numbers(0, 3)))).toMatch(/^Error: .*STS answered 403/);
     expect(logins).toEqual([expect.stringMatching(/Credential=key.*us-west-2.sts/)]);
   });
 
@@ -514,6 +516,26 @@ describe.skipIf((python.missing ?? seaweed.missing) !== undefined)('with Seaweed
   ])('S3SinkConnector: bad config is named in %j', async (more, refused, warned) => {
     const { problems, warnings } = await reviewSettings([confluentS3Sink], pasted(more));
     expect([Object.keys(problems), Object.keys(warnings)]).toEqual([refused, warned]);
+  });
+
+  test('S3Sink: goes on in a worker when the file of an expired token is renewed', async () => {
+    const file = path.join(secrets, 'token');
+    writeFileSync(file, 'expired-token');
+    let rejectedCount = 0;
+    using store = await otherStore(({ headers }) => {
+      const isRenewed = headers['x-amz-security-token'] === 'renewed-token';
+      delete headers['x-amz-security-token'];
+      if (!isRenewed) rejectedCount++;
+      return isRenewed ? undefined : [400, 'ExpiredToken'];
+    });
+    await client.admin().createTopics([{ name: 'renewed', partitions: 1 }]);
+    await client.producer({ value: string() }).send('renewed', { value: '7' });
+    const more = { 'connector.class': 'S3Sink', topics: 'renewed', 'flush.size': '1', 'store.url': store.url };
+    await using _ = await runInWorker('s3-token', config({ ...more, 'aws.session.token': `\${file:${file}}` }));
+    await until('the token is rejected', () => rejectedCount > 0);
+    writeFileSync(file, 'renewed-token');
+    await until('the record is uploaded', async () => (await names()).length > 0);
+    expect(await objects()).toEqual([[7]]);
   });
 
   test('S3Sink: delivers in a worker, also the last records of a quiet topic', async () => {

@@ -1,3 +1,5 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import type { Client, Message } from '@moldau/client';
@@ -10,17 +12,22 @@ import { recordingLogger } from './services.ts';
 // As under the command line. Each thread would otherwise strip the types of all sources again.
 process.env['NODE_COMPILE_CACHE'] ??= path.join(import.meta.dirname, '../../node_modules/.cache/node-compile');
 
+/** The folder from which the worker reads secrets. */
+export const secrets: string = mkdtempSync(path.join(tmpdir(), 'moldau-secrets-'));
+
 const cluster = await startCluster();
 const logger = recordingLogger();
 const worker = await startWorker({
   client: { bootstrap: cluster.bootstrap, logger },
   plugins: [new URL('../../packages/services/connectors/src/index.ts', import.meta.url)],
   listen: '127.0.0.1:0',
+  configProviders: { file: [secrets] },
   connectorDefaults: { 'value.converter': 'JsonConverter', 'value.converter.schemas.enable': 'false' },
 });
 afterAll(async () => {
   await worker.close();
   await cluster.close();
+  rmSync(secrets, { recursive: true });
 });
 
 /** A client of the cluster of the worker. */

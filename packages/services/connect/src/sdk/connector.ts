@@ -32,6 +32,8 @@ export interface TaskContext<C> {
   readonly logger: Logger;
   /** The worker's option `directories`: where connectors may use files. Default: nowhere. See `allowedPath`. */
   readonly directories: readonly string[];
+  /** The worker's option: whether the task may act with the cloud credentials of its machine. Default: false. */
+  readonly allowsCloudCredentials?: boolean | undefined;
   /** Shows a sentence in the status of the running task, such as what it waits for. `undefined` removes it. */
   setNote(note: string | undefined): void;
   /** Shows a warning in the status of the task, and logs it once. The same key replaces it, and `undefined` removes it. */

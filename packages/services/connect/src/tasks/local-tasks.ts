@@ -195,6 +195,7 @@ export class LocalTasks {
       groupId,
       modules: settings.modules,
       directories: settings.directories,
+      allowsCloudCredentials: settings.allowsCloudCredentials,
       ...clientData(settings.client),
       sessionTimeoutMs: settings.sessionTimeoutMs,
       stopMsMax: settings.taskStopMsMax,

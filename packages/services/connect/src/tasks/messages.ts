@@ -18,6 +18,7 @@ export interface TaskSpec extends TaskId {
   readonly groupId: string;
   readonly modules: readonly string[];
   readonly directories: readonly string[];
+  readonly allowsCloudCredentials: boolean;
   readonly client: Pick<NodeClientOptions, 'bootstrap' | 'clientId' | 'attemptTimeoutMs'> & Pick<ClientSecurity, 'tls'>;
   readonly sasl: PasswordLogin | Omit<OAuthLogin, 'token'> | undefined;
   readonly sessionTimeoutMs: number;

@@ -29,6 +29,7 @@ export async function runTask(spec: TaskSpec, link: WorkerLink): Promise<void> {
     taskId: spec.task,
     taskCount: spec.taskCount,
     directories: spec.directories,
+    allowsCloudCredentials: spec.allowsCloudCredentials,
     logger,
     setNote: notices.setNote.bind(notices),
     warn: notices.warn.bind(notices),

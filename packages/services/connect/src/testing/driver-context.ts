@@ -12,6 +12,8 @@ export interface DriverOptions {
   readonly taskCount?: number;
   /** Where the connector may use files. Default: nowhere. */
   readonly directories?: readonly string[];
+  /** Default: false. */
+  readonly allowsCloudCredentials?: boolean;
   /** Default: none. */
   readonly logger?: Logger;
   /** Gets each note that the task sets for its status. */
@@ -32,6 +34,7 @@ export function driverContext<S extends ConfigSchema>(
     taskId: options.taskId ?? 0,
     taskCount: options.taskCount ?? 1,
     directories: options.directories ?? [],
+    allowsCloudCredentials: options.allowsCloudCredentials,
     logger,
     setNote: (note: string | undefined) => {
       notices.setNote(note);

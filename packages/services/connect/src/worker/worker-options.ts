@@ -27,6 +27,8 @@ export interface WorkerOptions {
   readonly insecure?: boolean | undefined;
   /** Folders in which connectors may use files. Default: none. */
   readonly directories?: readonly string[] | undefined;
+  /** Whether connectors may act with the role, profiles and keys that this machine has for AWS. Default: false. */
+  readonly allowsCloudCredentials?: boolean | undefined;
   /** Default: none may be read. */
   readonly configProviders?: ConfigProviders | undefined;
   /** Settings of connectors that do not have their own, such as `value.converter`. */

@@ -30,6 +30,7 @@ export function workerSettings(options: WorkerOptions): WorkerSettings {
     tls: options.tls,
     users: options.users,
     directories: options.directories ?? [],
+    allowsCloudCredentials: options.allowsCloudCredentials ?? false,
     configProviders: options.configProviders ?? {},
     connectorDefaults: options.connectorDefaults ?? {},
     replicationFactor: options.replicationFactor,

@@ -148,6 +148,11 @@ export async function openStore(context: TaskContext<StoreConfig>, source: Crede
     'aws.secret.access.key': secretAccessKey,
     'aws.session.token': sessionToken,
   } = config;
+  // Whoever may create connectors would otherwise get the rights of the machine.
+  if (accessKeyId === '' && !context.allowsCloudCredentials)
+    throw new Error(
+      'The connector has no key. Set aws.access.key.id, or start the worker with --allow-cloud-credentials.',
+    );
   const { 'aws.role.arn': arn, 'aws.role.session.name': sessionName, 's3.sse.customer.key': customerKey } = config;
   const [url, kmsKeyId, profile] = [given('store.url'), given('s3.sse.kms.key.id'), given('aws.profile')];
   const algorithm = config['s3.ssea.name'] || (kmsKeyId === undefined ? undefined : 'aws:kms');

@@ -18,6 +18,7 @@ export function addConnect(program: Command, act: Act): void {
     .option('--group <id>', 'workers with the same id share their connectors; default moldau-connect')
     .option('--plugin <file>', 'module with your connectors, converters or transforms; repeatable', collect)
     .option('--allow-dir <directory>', 'let connectors read and write the files below it; repeatable', collect)
+    .option('--allow-cloud-credentials', "let connectors use this machine's role, profiles and keys of AWS")
     .option('--secret-env <name>', `let \${env:NAME} read this variable; NAME* for a prefix; repeatable`, collect)
     .option('--secret-dir <directory>', `let \${file:PATH:KEY} read the files below it; repeatable`, collect)
     .option('--default <name=value>', 'setting of the connectors that do not have it; repeatable', collect)

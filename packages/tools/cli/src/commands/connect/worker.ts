@@ -18,6 +18,7 @@ interface Flags {
   readonly group?: string;
   readonly plugin?: readonly string[];
   readonly allowDir?: readonly string[];
+  readonly allowCloudCredentials?: boolean;
   readonly secretEnv?: readonly string[];
   readonly secretDir?: readonly string[];
   readonly default?: readonly string[];
@@ -74,6 +75,7 @@ async function optionsOf(context: Context, flags: Flags): Promise<WorkerOptions>
     listen: flags.listen,
     plugins,
     directories: allowed,
+    allowsCloudCredentials: flags.allowCloudCredentials,
     configProviders: { env: flags.secretEnv, file: directories(flags.secretDir) },
     connectorDefaults: Object.fromEntries(settings(flags.default ?? [])),
     tls: await serverTls(context, flags),
