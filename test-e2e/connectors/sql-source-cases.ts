@@ -3,7 +3,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { JsonObject, RawConfig, SourceDriver } from '@moldau/connect';
 import { expect, onTestFinished, test } from 'vitest';
-import { connectTo } from '../support/databases.ts';
+import { connectTo, runOn } from '../support/databases.ts';
 import { until } from '../support/until.ts';
 import { BY_BOTH, BY_ID, BY_TIME, ids, type Product, QUIET_MS, range, type SqlFixture, toolsOf } from './sql-cases.ts';
 
@@ -160,7 +160,18 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
     await untilSays(views, /No table matches/);
   });
 
-  if (product === 'sqlite') return;
+  if (product === 'sqlite') {
+    test('SqlSource: with only a prefix it reads all tables, by a column in any case', async () => {
+      const own = { 'connection.url': 'jdbc:sqlite:payments.db' };
+      await runOn(connectTo(own, fixture().directories), [
+        'CREATE TABLE payments (id integer PRIMARY KEY, Timestamp DATETIME DEFAULT CURRENT_TIMESTAMP)',
+        'INSERT INTO payments (id) VALUES (3)',
+      ]);
+      await using task = source({ ...own, ...BY_TIME, 'timestamp.column.name': 'timestamp', 'topic.prefix': 'db-' });
+      expect(await task.read(1)).toMatchObject([{ topic: 'db-payments', value: { id: 3 } }]);
+    });
+    return;
+  }
 
   test('SqlSource: rows wait for a transaction that commits an earlier one, also through a query', async () => {
     await sql(`CREATE TABLE late (id ${counter} PRIMARY KEY, at ${timestamp})`);

@@ -25,6 +25,7 @@ test.each([
   ['mysql://h?sslMode=VERIFY_IDENTITY&connectTimeout=3', { sslMode: 'verify-full', connectTimeoutMs: 3 }],
   ['mysql://h/d?useSSL=false&characterEncoding=UTF-8&password=a%26b', { sslMode: 'disable', password: 'a&b' }],
   ['mysql://h/d?useSSL=true&verifyServerCertificate=true', { sslMode: 'verify-ca' }],
+  ['mysql://h/d?allowPublicKeyRetrieval=true', { allowsKeyRetrieval: true }],
   ['mariadb://h/d?useSsl=true', { sslMode: 'verify-full' }],
 ])('JDBC URL: %s', (url, options) => {
   expect(parseUrl(`jdbc:${url}`)).toHaveProperty('options', options);

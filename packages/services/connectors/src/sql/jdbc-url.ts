@@ -48,7 +48,7 @@ const FLAGS = { '': true, true: true, false: false };
 
 /** Parameters that tune Java's drivers, and values that mean what the connectors do anyway. */
 const NO_BEARING = new Set(
-  `allowMultiQueries allowPublicKeyRetrieval assumeMinServerVersion autoReconnect autosave binaryTransfer cachePrepStmts
+  `allowMultiQueries assumeMinServerVersion autoReconnect autosave binaryTransfer cachePrepStmts
   defaultFetchSize defaultRowFetchSize failOverReadOnly loggerLevel maxReconnects nullCatalogMeansCurrent permitMysqlScheme
   preparedStatementCacheQueries prepareThreshold prepStmtCacheSize prepStmtCacheSqlLimit reWriteBatchedInserts
   rewriteBatchedStatements tcpKeepAlive useBulkStmts useCompression useCursorFetch useJDBCCompliantTimezoneShift
@@ -108,6 +108,7 @@ function mariaOptions(parameters: Parameters, scheme: string): Found {
   return {
     sslMode: parameters.choice('sslMode', SSL_MODES) ?? byFlags,
     timeZone,
+    allowsKeyRetrieval: parameters.choice('allowPublicKeyRetrieval', FLAGS),
     connectTimeoutMs: parameters.timeoutMs('connectTimeout', 1),
     queryTimeoutMs: parameters.timeoutMs('socketTimeout', 1),
   };

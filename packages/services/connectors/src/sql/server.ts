@@ -19,6 +19,8 @@ export interface Server {
   /** These two are PostgreSQL's. */
   readonly searchPath?: string;
   readonly applicationName?: string;
+  /** Whether a login to MySQL without TLS trusts the public key that the server sends. Default: false. */
+  readonly allowsKeyRetrieval?: boolean;
 }
 
 /** A server that does not complete a login in this time counts as lost. */

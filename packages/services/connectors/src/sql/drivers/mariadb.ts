@@ -43,8 +43,11 @@ const TRANSIENT_CODES = new Set([
 /** An expression that fails with the code `SEVERAL_ROWS` when it is evaluated. */
 const FAILURE = '(SELECT NULL UNION ALL SELECT NULL)';
 const SEVERAL_ROWS = 1242;
-/** Besides SQLSTATE 22 and 23: key too long, too many columns, row too large, bad name, cut data, no default, SIGNAL. */
-const REJECTED = new Set([1071, 1117, 1118, 1166, 1265, 1300, 1364, 1644]);
+/**
+ * Besides SQLSTATE 22 and 23: key too long, too many columns, row too large, bad name, cut data, no default, wrong type, SIGNAL,
+ * CHECK in MySQL.
+ */
+const REJECTED = new Set([1071, 1117, 1118, 1166, 1265, 1300, 1364, 1366, 1644, 3819]);
 
 /** The default collation would take `a`, `A` and `a ` for the same key. MariaDB reads the first comment, and MySQL the second. */
 const EXACT_TEXT = 'CHARACTER SET utf8mb4 /*M! COLLATE utf8mb4_nopad_bin */ /*!80017 COLLATE utf8mb4_0900_bin */';
@@ -144,17 +147,8 @@ export class MariaDatabase implements Database {
   #lost: Error | undefined;
   #rejectCall: ((error: unknown) => void) | undefined;
 
-  private constructor({
-    host,
-    port,
-    database,
-    user,
-    password,
-    sslMode,
-    tls,
-    queryTimeoutMs,
-    connectTimeoutMs,
-  }: Server) {
+  private constructor(server: Server) {
+    const { host, port, database, user, password, sslMode, tls, queryTimeoutMs, connectTimeoutMs } = server;
     this.#queryTimeoutMs = queryTimeoutMs;
     // mysql2 only half closes a socket of its own, which stays open if the server is gone.
     this.#socket = connect({ host, port, noDelay: true, keepAlive: true, keepAliveInitialDelay: CONNECT_TIMEOUT_MS });
@@ -162,6 +156,7 @@ export class MariaDatabase implements Database {
       ...{ host, port, database, user, password, stream: this.#socket },
       ...(sslMode !== 'disable' && { ssl: { ...tls, verifyIdentity: sslMode === 'verify-full' } }),
       connectTimeout: connectTimeoutMs ?? CONNECT_TIMEOUT_MS,
+      allowPublicKeyRetrieval: server.allowsKeyRetrieval ?? false,
       flags: ['-LOCAL_FILES'],
       maxPreparedStatements: PREPARED_STATEMENTS_MAX,
       rowsAsArray: true,
