@@ -44,13 +44,13 @@ export function sqlServerCases(server: () => DatabaseServer, pgBouncer: Installe
 
     // The transaction that is open has the lower row, but began to write later.
     const [slow, quick] = [await connectTo(primary.settings), await connectTo(primary.settings)];
+    onTestFinished(() => slow.close());
     await quick.query({ sql: 'BEGIN; SELECT txid_current()' });
     await slow.query({ sql: `BEGIN; ${insert}` });
     await quick.query({ sql: `${insert}; COMMIT` }).finally(() => quick.close());
     await using byId = new SourceDriver(sqlSource, { ...settings, ...BY_ID });
-    await untilSays(byId, /transaction \d+ of the primary/).finally(() =>
-      slow.query({ sql: 'COMMIT' }).finally(() => slow.close()),
-    );
+    await untilSays(byId, /transaction \d+ of the primary/);
+    await slow.query({ sql: 'COMMIT' });
     expect(ids(await byId.read(2))).toEqual([1, 2]);
 
     // Two rows have the same time, and the standby has only one when that time is over.

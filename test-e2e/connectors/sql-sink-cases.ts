@@ -155,9 +155,8 @@ export function sqlSinkCases(product: Product, fixture: () => SqlFixture): void 
     );
     await sql('CREATE TABLE demoted (id INT)', 'SET GLOBAL read_only = 1');
     await using task = sink({ 'connection.user': 'writer', 'connection.password': 'w' });
-    await expect(task.put(numbered('demoted', [1])).finally(() => sql('SET GLOBAL read_only = 0'))).rejects.toThrow(
-      RetriableError,
-    );
+    await expect(task.put(numbered('demoted', [1]))).rejects.toThrow(RetriableError);
+    await sql('SET GLOBAL read_only = 0');
     await task.put([]);
     expect(await text('SELECT id FROM demoted')).toEqual(['1']);
   });

@@ -12,5 +12,5 @@ export { redisSink } from './redis/redis-sink.ts';
 export { redisSource } from './redis/redis-source.ts';
 export { confluentS3Sink } from './s3/confluent-sink.ts';
 export { s3Sink } from './s3/s3-sink.ts';
-export { sqlSink } from './sql/sink.ts';
-export { sqlSource } from './sql/source.ts';
+export { sqlSink } from './sql/sink/sink.ts';
+export { sqlSource } from './sql/source/source.ts';

@@ -1,8 +1,8 @@
 import { type RawConfig, reviewSettings } from '@moldau/connect';
 import { expect, test } from 'vitest';
 import { parseUrl } from '../src/sql/jdbc-url.ts';
-import { sqlSink } from '../src/sql/sink.ts';
-import { sqlSource } from '../src/sql/source.ts';
+import { sqlSink } from '../src/sql/sink/sink.ts';
+import { sqlSource } from '../src/sql/source/source.ts';
 
 const URL = { 'connection.url': 'jdbc:postgresql://db/shop?user=u&password=p' };
 const SOURCE = {

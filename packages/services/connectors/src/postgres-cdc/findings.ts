@@ -1,6 +1,6 @@
 /** What is wrong with the tables and the publication as they are now. */
 
-import { getOrCreate } from '@moldau/base';
+import { topicClash } from '../sql/topic-name.ts';
 import { type Catalog, type CatalogTable, sqlName } from './catalog.ts';
 import { identityProblem } from './identity.ts';
 import { partsOf, type Route } from './routes.ts';
@@ -63,17 +63,12 @@ export function findingsOf(catalog: Catalog, routes: readonly Route[], rules: Ca
 
 /** Throws if two tables would share a topic. */
 export function checkTopics(routes: readonly Route[], rules: CaptureRules): void {
-  const owners = new Map<string, CatalogTable>();
-  for (const { table, parts, isToPublish } of routes) {
-    if (!isToPublish && parts.every(({ published }) => published.length === 0)) continue;
-    const topic = rules.topicOf(table);
-    const first = getOrCreate(owners, topic, () => table);
-    if (first === table) continue;
-    throw new Error(
-      `The tables ${sqlName(first)} and ${sqlName(table)} would share the topic ${topic}. ` +
-        'Rename one, or capture it with another connector.',
-    );
-  }
+  const clash = topicClash(
+    routes
+      .filter(({ parts, isToPublish }) => isToPublish || parts.some(({ published }) => published.length > 0))
+      .map(({ table }) => ({ label: `table ${sqlName(table)}`, topic: rules.topicOf(table) })),
+  );
+  if (clash !== undefined) throw new Error(clash);
 }
 
 /** Returns the operations that the settings want and the publication leaves out. */

@@ -59,7 +59,7 @@ export async function unquotedTable(database: Database, table: TableName): Promi
   return { schema: table.schema && unquoted(table.schema), name: unquoted(table.name) };
 }
 
-export async function stateOf(database: Database): Promise<ServerState> {
+export async function serverStateOf(database: Database): Promise<ServerState> {
   const [isReplica, completeMs] = (await database.query({ sql: database.dialect.state })).rows[0] ?? [];
   return { isReplica: isTrue(isReplica), completeMs: Number(completeMs) };
 }

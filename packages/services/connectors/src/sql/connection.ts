@@ -12,7 +12,7 @@ import {
   RetriableError,
 } from '@moldau/connect';
 import { TLS_FIELDS } from '../services/tls.ts';
-import { stateOf } from './catalog.ts';
+import { serverStateOf } from './catalog.ts';
 import type { Database } from './database.ts';
 import { parseUrl, type ServerUrl } from './jdbc-url.ts';
 import { checkSslMode, SERVER_FIELDS, type Server, type SslMode, tlsOf } from './server.ts';
@@ -121,7 +121,7 @@ export async function openDatabase(
         url.product === 'mariadb'
           ? await (await import('./drivers/mariadb.ts')).MariaDatabase.open(server)
           : await (await import('./drivers/postgres.ts')).PostgresDatabase.open(server, {});
-      if (role === undefined || (await stateOf(database)).isReplica === (role === 'replica')) return database;
+      if (role === undefined || (await serverStateOf(database)).isReplica === (role === 'replica')) return database;
       throw new RetriableError(`The server is not a ${role}.`);
     } catch (error) {
       database?.close();

@@ -9,7 +9,7 @@ export function topicClash(tables: readonly { readonly label: string; readonly t
   for (const { label, topic } of tables) {
     const other = labels.get(topic);
     labels.set(topic, label);
-    if (other === undefined) continue;
+    if (other === undefined || other === label) continue;
     return `The ${other} and the ${label} would share the topic ${topic}. Read one of them with another connector and topic.prefix.`;
   }
   return undefined;

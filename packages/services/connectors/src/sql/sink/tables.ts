@@ -1,11 +1,11 @@
 import { DataError, RetriableError } from '@moldau/connect';
-import { columnsOf, type TableColumn, unquotedTable } from './catalog.ts';
-import type { Kind } from './column-type.ts';
-import { type Database, inTransaction, quoteTable, type TableName } from './database.ts';
-import { cellOfData, isRounded, kindOfData } from './sink-cell.ts';
-import type { SinkRow } from './sink-row.ts';
-import type { Change, InsertMode } from './sink-statements.ts';
-import type { TimeZone } from './time-zone.ts';
+import { columnsOf, type TableColumn, unquotedTable } from '../catalog.ts';
+import type { Kind } from '../column-type.ts';
+import { type Database, inTransaction, quoteTable, type TableName } from '../database.ts';
+import type { TimeZone } from '../time-zone.ts';
+import { cellOfData, isRounded, kindOfData } from './cell.ts';
+import type { SinkRow } from './row.ts';
+import type { Change, InsertMode } from './statements.ts';
 
 /** What a table must have. The key comes first. Null without a schema has no kind. */
 type TableRequirements = Pick<SinkRow, 'table' | 'keyCount'> & {

@@ -1,9 +1,9 @@
 import { type PartitionName, partitionKey } from '@moldau/client';
 import { type Origin, RetriableError } from '@moldau/connect';
-import type { Kind } from './column-type.ts';
-import { type Cell, type Database, quoteTable, type TableName, withParameters } from './database.ts';
-import { writeChanges } from './sink-statements.ts';
-import { SinkTables } from './sink-tables.ts';
+import type { Kind } from '../column-type.ts';
+import { type Cell, type Database, quoteTable, type TableName, withParameters } from '../database.ts';
+import { writeChanges } from './statements.ts';
+import { SinkTables } from './tables.ts';
 
 const KEY_COUNT = 3;
 

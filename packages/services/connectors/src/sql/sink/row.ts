@@ -1,8 +1,8 @@
 /** Turns a record into the change of a row. */
 
 import { type Data, DataError, fieldOf, isMap, isStruct, type SinkRecord } from '@moldau/connect';
-import { SCHEMAS } from './column-type.ts';
-import type { TableName } from './database.ts';
+import { SCHEMAS } from '../column-type.ts';
+import type { TableName } from '../database.ts';
 
 /** Below what each of the databases allows in a table. */
 const COLUMNS_MAX = 1000;

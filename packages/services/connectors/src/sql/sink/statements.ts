@@ -11,7 +11,7 @@ import {
   type Statement,
   type TableName,
   withParameters,
-} from './database.ts';
+} from '../database.ts';
 
 /** SQLite's limit, the lowest of the three. */
 const PARAMETERS_MAX = 32_766;

@@ -8,12 +8,12 @@ import {
   type ForeignSettings,
   field,
 } from '@moldau/connect';
-import { ON_GAP } from '../services/gap.ts';
-import { DECIMAL_MODE } from './column-type.ts';
-import { CONNECTION_FIELDS, CONNECTION_FOREIGN, checkConnection, connectionWarnings } from './connection.ts';
-import { parseUrl } from './jdbc-url.ts';
-import { GRANULARITIES, NUMERIC_MAPPINGS, type ValueRules } from './source-record.ts';
-import { topicClash, topicName } from './topic-name.ts';
+import { ON_GAP } from '../../services/gap.ts';
+import { DECIMAL_MODE } from '../column-type.ts';
+import { CONNECTION_FIELDS, CONNECTION_FOREIGN, checkConnection, connectionWarnings } from '../connection.ts';
+import { parseUrl } from '../jdbc-url.ts';
+import { topicClash, topicName } from '../topic-name.ts';
+import { GRANULARITIES, NUMERIC_MAPPINGS, type ValueRules } from './record.ts';
 
 type Fields<Name extends string, T> = Readonly<Record<Name, ConfigField<T>>>;
 type SourceFields = typeof CONNECTION_FIELDS &

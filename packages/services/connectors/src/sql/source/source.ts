@@ -9,24 +9,17 @@ import {
   type SourceContext,
   stringifyJson,
 } from '@moldau/connect';
-import { reportGap } from '../services/gap.ts';
-import { stateOf } from './catalog.ts';
-import { openDatabase, zoneOf } from './connection.ts';
-import { type Database, inTransaction } from './database.ts';
-import {
-  checkSource,
-  queryOf,
-  SOURCE_FIELDS,
-  SOURCE_FOREIGN,
-  type SourceConfig,
-  sourceWarnings,
-} from './source-config.ts';
-import { type Input, inputsOf, orderOf } from './source-inputs.ts';
-import { isWhole } from './source-order.ts';
-import { type Page, Reader, type ReadRules } from './source-reader.ts';
-import { recordMaker, type ValueRules } from './source-record.ts';
-import type { TimeZone } from './time-zone.ts';
-import { type CloseOnStop, untilStopped } from './until-stopped.ts';
+import { reportGap } from '../../services/gap.ts';
+import { serverStateOf } from '../catalog.ts';
+import { openDatabase, zoneOf } from '../connection.ts';
+import { type Database, inTransaction } from '../database.ts';
+import type { TimeZone } from '../time-zone.ts';
+import { type CloseOnStop, untilStopped } from '../until-stopped.ts';
+import { checkSource, queryOf, SOURCE_FIELDS, SOURCE_FOREIGN, type SourceConfig, sourceWarnings } from './config.ts';
+import { type Input, inputsOf, orderOf } from './inputs.ts';
+import { isWhole } from './order.ts';
+import { type Page, Reader, type ReadRules } from './reader.ts';
+import { recordMaker, type ValueRules } from './record.ts';
 
 /** The status names a wait that lasts longer. Shorter ones are part of each round. */
 const NOTE_AFTER_MS = 1000;
@@ -69,7 +62,8 @@ async function* poll(context: Context, own: CloseOnStop): AsyncIterable<SourceBa
   const { config, signal, taskId, taskCount } = context;
   const database = own(await openDatabase(context, { isReadOnly: true }));
   const zone = zoneOf(config);
-  const isBlind = config.mode !== 'bulk' && database.dialect.showsUncommitted && (await stateOf(database)).isReplica;
+  const isBlind =
+    config.mode !== 'bulk' && database.dialect.showsUncommitted && (await serverStateOf(database)).isReplica;
   const advice = 'Read the primary, or use a timestamp with timestamp.delay.interval.ms above the lag.';
   context.warn(
     'replica',

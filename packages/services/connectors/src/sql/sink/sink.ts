@@ -19,12 +19,12 @@ import {
   connectionWarnings,
   openDatabase,
   zoneOf,
-} from './connection.ts';
-import { type Database, inTransaction, parseTableName } from './database.ts';
-import { SinkOffsets } from './sink-offsets.ts';
-import { type RowRules, rowOf } from './sink-row.ts';
-import { type Change, writeChanges } from './sink-statements.ts';
-import { type FitRules, SinkTables } from './sink-tables.ts';
+} from '../connection.ts';
+import { type Database, inTransaction, parseTableName } from '../database.ts';
+import { SinkOffsets } from './offsets.ts';
+import { type RowRules, rowOf } from './row.ts';
+import { type Change, writeChanges } from './statements.ts';
+import { type FitRules, SinkTables } from './tables.ts';
 
 // biome-ignore lint/suspicious/noTemplateCurlyInString: users write this placeholder
 const TOPIC = '${topic}';

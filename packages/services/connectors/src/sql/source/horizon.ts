@@ -6,11 +6,11 @@
  * PostgreSQL lists the open transactions, and MariaDB shows their rows. SQLite has one writer at a time.
  */
 
-import { isTrue, type ServerState } from './catalog.ts';
-import { type Column, type Database, inTransaction } from './database.ts';
-import type { Position, RowOrder } from './source-order.ts';
-import type { TimeZone } from './time-zone.ts';
-import { divideDown, formatTimestamp, MICROS_PER_DAY } from './times.ts';
+import { isTrue, type ServerState } from '../catalog.ts';
+import { type Column, type Database, inTransaction } from '../database.ts';
+import type { TimeZone } from '../time-zone.ts';
+import { divideDown, formatTimestamp, MICROS_PER_DAY } from '../times.ts';
+import type { Position, RowOrder } from './order.ts';
 
 /** Positions that one search for uncommitted rows compares. */
 const COMPARED_POSITIONS_MAX = 10_000;

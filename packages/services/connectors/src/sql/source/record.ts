@@ -1,8 +1,8 @@
 import { type ConnectRecord, DataError, LOGICAL, type Schema, type Value, wholeNumber } from '@moldau/connect';
-import { type ColumnType, type DecimalMode, schemaOfColumn, valueOfCell } from './column-type.ts';
-import type { Cell, Column } from './database.ts';
-import type { TimeZone } from './time-zone.ts';
-import { divideDown, formatTimestamp, parseTimestamp } from './times.ts';
+import { type ColumnType, type DecimalMode, schemaOfColumn, valueOfCell } from '../column-type.ts';
+import type { Cell, Column } from '../database.ts';
+import type { TimeZone } from '../time-zone.ts';
+import { divideDown, formatTimestamp, parseTimestamp } from '../times.ts';
 
 export const NUMERIC_MAPPINGS = ['none', 'precision_only', 'best_fit', 'best_fit_eager_double'] as const;
 export const GRANULARITIES = [

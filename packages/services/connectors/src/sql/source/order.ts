@@ -1,5 +1,5 @@
 import { type JsonObject, stringifyJson, wholeNumber } from '@moldau/connect';
-import { type Cell, type Dialect, type Statement, withParameters } from './database.ts';
+import { type Cell, type Dialect, type Statement, withParameters } from '../database.ts';
 
 /** The values of a row in the columns of the mode, to all digits. Only SQLite has a time that is a number. */
 export type Position = { readonly timestamp?: string | number; readonly incrementing?: string };

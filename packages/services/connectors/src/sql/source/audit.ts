@@ -5,9 +5,9 @@
 
 import { hash } from 'node:crypto';
 import { type JsonObject, stringifyJson } from '@moldau/connect';
-import type { ServerState } from './catalog.ts';
-import type { Cell, Column, Database, Rows, TableName } from './database.ts';
-import type { Position, Range, RowOrder } from './source-order.ts';
+import type { ServerState } from '../catalog.ts';
+import type { Cell, Column, Database, Rows, TableName } from '../database.ts';
+import type { Position, Range, RowOrder } from './order.ts';
 
 /** The source counts about so many rows behind its position. */
 const AUDITED_ROWS = 10_000;

@@ -2,11 +2,11 @@
 
 import { crc32 } from 'node:zlib';
 import { compilePattern, type JsonObject } from '@moldau/connect';
-import { columnsOf, unquotedTable } from './catalog.ts';
-import { type Database, parseTableName, quoteTable, type TableName } from './database.ts';
-import { mappingOf, queryOf, type SourceConfig } from './source-config.ts';
-import { RowOrder } from './source-order.ts';
-import { topicClash, topicName } from './topic-name.ts';
+import { columnsOf, unquotedTable } from '../catalog.ts';
+import { type Database, parseTableName, quoteTable, type TableName } from '../database.ts';
+import { topicClash, topicName } from '../topic-name.ts';
+import { mappingOf, queryOf, type SourceConfig } from './config.ts';
+import { RowOrder } from './order.ts';
 
 /** A table or the query. */
 export interface Input {

@@ -1,12 +1,12 @@
 /** Reads what is new in one table or query. */
 
 import { type JsonObject, stringifyJson } from '@moldau/connect';
-import { type ServerState, stateOf } from './catalog.ts';
-import { type Cell, type Column, type Database, inTransaction, type Rows } from './database.ts';
-import { Audit, type AuditRules } from './source-audit.ts';
-import { Horizon, type HorizonRules, type Wait } from './source-horizon.ts';
-import type { Position, RowOrder } from './source-order.ts';
-import { formatTimestamp } from './times.ts';
+import { type ServerState, serverStateOf } from '../catalog.ts';
+import { type Cell, type Column, type Database, inTransaction, type Rows } from '../database.ts';
+import { formatTimestamp } from '../times.ts';
+import { Audit, type AuditRules } from './audit.ts';
+import { Horizon, type HorizonRules, type Wait } from './horizon.ts';
+import type { Position, RowOrder } from './order.ts';
 
 /** Rows beyond a page that share its last id. They must be in one batch, because an offset cannot point between them. */
 const TIED_ROWS_MAX = 10_000;
@@ -57,7 +57,7 @@ export class Reader {
       return await database.end('COMMIT');
     }
 
-    const state = await stateOf(database);
+    const state = await serverStateOf(database);
     this.#position ??= await this.#initial(state);
     const end = this.#end ?? (await this.#horizon.find(this.#position, state));
     let rest: Rows = { columns: [], rows: [] };

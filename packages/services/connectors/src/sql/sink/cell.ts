@@ -20,11 +20,11 @@ import {
   type Struct,
   stringifyJson,
 } from '@moldau/connect';
-import type { TableColumn } from './catalog.ts';
-import { INFINITY, type Kind, SCHEMAS } from './column-type.ts';
-import type { Cell } from './database.ts';
-import type { TimeZone } from './time-zone.ts';
-import { divideDown, formatTime, formatTimestamp, MICROS_PER_DAY, parseTimestamp } from './times.ts';
+import type { TableColumn } from '../catalog.ts';
+import { INFINITY, type Kind, SCHEMAS } from '../column-type.ts';
+import type { Cell } from '../database.ts';
+import type { TimeZone } from '../time-zone.ts';
+import { divideDown, formatTime, formatTimestamp, MICROS_PER_DAY, parseTimestamp } from '../times.ts';
 
 const DAY = MICROS_PER_DAY * 1000n;
 const MILLI = 1_000_000n;
