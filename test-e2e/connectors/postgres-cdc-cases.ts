@@ -291,7 +291,7 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
     });
 
     test('PostgresCdcSource: a snapshot starts again if a table is rewritten or replaced before it is locked', async () => {
-      await sql('CREATE SCHEMA r; CREATE TABLE r.t (id int PRIMARY KEY); CREATE PUBLICATION r FOR TABLE r.t');
+      await sql('CREATE SCHEMA r; CREATE TABLE r.t (id int PRIMARY KEY, a int); CREATE PUBLICATION r FOR TABLE r.t');
       const login = { host: '127.0.0.1', port: server().port, database: 'postgres', user: USER, password: PASSWORD };
       const target = {
         ...login,
@@ -307,6 +307,8 @@ export function postgresCdcCases(server: () => DatabaseServer): void {
       };
       for (const change of [
         'ALTER TABLE r.t ALTER id TYPE int8',
+        'ALTER TABLE r.t RENAME a TO b',
+        'ALTER TABLE r.t DROP b',
         'ALTER TABLE r.t RENAME TO old; CREATE TABLE r.t (id int)',
         'ALTER TABLE r.old RENAME TO older',
       ]) {

@@ -48,12 +48,14 @@ const PUBLISHED = `
     JOIN pg_class c ON relnamespace = n.oid AND relname = tablename
   WHERE pubname = $1 AND c.oid >= $2 ORDER BY c.oid`;
 
-/** Finds a locked table whose file or name is no longer the one in the view. */
+/** Finds a locked table whose file, name or names of columns are no longer those in the view. The functions see today's. */
 const REPLACED = `
   SELECT relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
   WHERE relkind = 'r' AND c.oid >= 16384 AND relfilenode <> pg_relation_filenode(c.oid)
       AND c.oid IN (SELECT relation FROM pg_locks WHERE pid = pg_backend_pid())
-    OR CASE WHEN c.oid = ANY ($1) THEN to_regclass(format('%I.%I', nspname, relname)) IS DISTINCT FROM c.oid END`;
+    OR CASE WHEN c.oid = ANY ($1) THEN to_regclass(format('%I.%I', nspname, relname)) IS DISTINCT FROM c.oid OR EXISTS (
+      SELECT FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0
+        AND attname <> (pg_identify_object_as_address(c.tableoid, c.oid, attnum)).object_names[3]) END`;
 
 /** SQLSTATE: a table, a schema or an OID of the view is gone. The server counts the last as an internal error. */
 const VANISHED = /^(42P01|3F000|XX000)$/;
