@@ -261,6 +261,14 @@ describe('gateway beside the REST Proxy', () => {
     expect(await written({ ...avro('string'), data: { f: 'a' } })).toMatchObject({ payload: '0261', warnings: [] });
   });
 
+  test('a FieldMask is a string', async () => {
+    const schema =
+      'syntax = "proto3"; import "google/protobuf/field_mask.proto"; message M { google.protobuf.FieldMask f = 1; }';
+    expect(await written({ type: 'PROTOBUF', schema, data: { f: 'a,b' } })).toMatchObject({
+      payload: '000a060a01610a0162',
+    });
+  });
+
   test.for([
     ['POST /topics/t', 'POST /topics/{topic}/records'],
     ['POST /topics/t/partitions/0', 'partition_id'],

@@ -327,6 +327,7 @@ describe('registry takeover', () => {
 
   // The first text is what that registry stored for the source. The others came from other sources.
   test.for([
+    ['their-oneof', 'PROTOBUF', undefined, [pay(`  int32 amount = 3;\n\n${oneof}`)]],
     ['our-oneof', 'PROTOBUF', 1, [pay(`${oneof}  int32 amount = 3;\n`), pay(`  int32 amount = 3;\n\n${oneof}`)]],
     ['their-zero', 'AVRO', undefined, [priced('0.0'), priced('0')]],
     ['our-zero', 'AVRO', 1, [priced('0')]],
@@ -339,5 +340,14 @@ describe('registry takeover', () => {
     const source = { schemaType, schema: SOURCES[schemaType] };
     expect((await api.lookup('s', source)).id).toBe(1);
     expect(await api.register('new', source)).toBe(1);
+  });
+
+  test('a subject whose stored schema breaks the rules of its format gets a corrected version', async () => {
+    const proto = (imports: string) => ({
+      schemaType: 'PROTOBUF' as const,
+      schema: `syntax = "proto3"; ${imports} message M { google.protobuf.Timestamp at = 1; }`,
+    });
+    await fill('stuck', [schema('s', 1, { id: 1, ...proto('import "validate/validate.proto";') })]);
+    expect(await (await start('stuck')).api.register('s', proto('import "google/protobuf/timestamp.proto";'))).toBe(2);
   });
 });
