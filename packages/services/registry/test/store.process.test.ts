@@ -238,6 +238,7 @@ describe('registry takeover', () => {
 
   test.for([
     ['confluent', [theirs], {}, 'BACKWARD'],
+    ['confluent-restored', [schema('a', 1, { id: 1, schema: '"int"', offset: 0, ts: 1 })], {}, 'BACKWARD'],
     ['confluent-full', [theirs], { defaultCompatibility: 'FULL' }, 'FULL'],
     ['confluent-merged', [theirs], { configInheritance: 'merged' }, 'NONE'],
     ['moldau', [ours], {}, 'NONE'],

@@ -11,7 +11,7 @@
  *   {"keytype":"NOOP","subject":"__takeover","magic":0}         {}
  *   {"keytype":"NOOP","subject":":C:__highest_id","magic":0}    {"highestId"}
  *
- * The last two are Moldau's own. They are NOOPs, which other registries skip. Only Moldau gives a version its `ts`.
+ * The last two are Moldau's own. They are NOOPs, which other registries skip.
  */
 import { unreachable } from '@moldau/base';
 import { contextOf, guidText, qualified, SCHEMA_TYPES, split } from '@moldau/registry-client';
@@ -121,7 +121,8 @@ function versionOf(fields: Fields, timestamp: number): Omit<Version, 'subject' |
     guid: md5.length === 16 ? guidText(md5) : guidOf(content),
     ...content,
     ...withoutCiphertext(content),
-    isForeign: typeof fields['ts'] !== 'number',
+    // Confluent's registry writes `ts` only when it restores a record from its cache, and then with `offset`.
+    isForeign: typeof fields['ts'] !== 'number' || 'offset' in fields,
     ts: typeof fields['ts'] === 'number' ? fields['ts'] : timestamp,
     deleted: optional(fields, 'deleted', flagOf) ?? false,
   };
