@@ -98,6 +98,7 @@ const IMPURE_BY_TRADE = [
   'bench',
   'connect',
   'connectors',
+  's3',
   'example',
   'http',
   'registry-client',
