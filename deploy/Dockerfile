@@ -9,9 +9,11 @@ RUN command -v tini-static || { apt-get update && apt-get install -y --no-instal
 # With deploy/dist and lib, if the script below has run before the build. It replaces them if they are out of date.
 COPY . /checkout
 RUN /checkout/deploy/image/install-modules.sh
+# rm: Node can require the ES modules, so only Jest needs the copies in CommonJS.
 # chmod: the checkout may be readable only for its owner.
 RUN cd /checkout && mkdir -p /image/usr/local/bin /image/opt/moldau \
  && cp -a LICENSE package.json lib deploy/image/health.mjs deploy/dist/node_modules /image/opt/moldau \
+ && rm /image/opt/moldau/lib/*.cjs \
  && cp deploy/image/moldau /image/usr/local/bin && cp "$(command -v tini-static)" /image/usr/local/bin/tini \
  && chmod -R a+rX,go-w /image
 

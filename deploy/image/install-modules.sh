@@ -28,5 +28,7 @@ npx --yes "$pnpm" install --prod --frozen-lockfile --package-import-method=copy 
 # Sources, types, maps and the binaries of other systems are most of the bytes.
 find node_modules -type f \( -name '*.map' -o -name '*.ts' -o -name '*.[cm]ts' -o -name '*.cc' -o -name '*.h' \) -delete
 find node_modules -type d -path '*/prebuilds/*' ! -name 'linux-*' -prune -exec rm -r {} +
+# These folders have only bundles for browsers.
+for name in mqtt node-forge protobufjs; do rm -r node_modules/.pnpm/"$name"@*/node_modules/"$name"/dist; done
 # Last, so that an interrupted run starts again.
 mv pnpm-lock.yaml "$installed"

@@ -18,7 +18,7 @@ const ALONE = {
   MOLDAU_METADATA_LOG_DIR: '/var/lib/moldau',
   MOLDAU_LOG_DIRS: '/var/lib/moldau/log',
 };
-/** What the image adds to its base. It is below 20 MB; twice as much means that something has slipped in. */
+/** What the image adds to its base. More means that something has slipped in. */
 const ADDED_BYTES_MAX = 40e6;
 
 /** The image, and the Compose file as users get it. */
