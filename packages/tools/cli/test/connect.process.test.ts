@@ -100,7 +100,9 @@ test('connect: a file is copied through a topic, and again after the offsets are
   await copied('a\nb\n');
   expect(await items(apply)).toEqual([]);
   await settled();
-  expect((await moldau('list --no-headers')).out).toMatch(/^in +source +RUNNING +1 +1 +0 +FileStreamSource\nout +sink/);
+  expect((await moldau('list --no-headers')).out).toMatch(
+    /^in +source +RUNNING +1 +1 +0 +FileStreamSource +0\nout +sink/,
+  );
   expect(await moldau('offsets reset in -y')).toMatchObject({ code: 1, err: expect.stringContaining('not stopped') });
   for (const verb of ['pause', 'stop']) {
     await items(`${verb} in out`);
