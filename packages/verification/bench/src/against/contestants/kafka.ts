@@ -112,8 +112,8 @@ export async function format(
       classPath,
       'kafka.tools.StorageTool',
       'format',
-      '--cluster-id',
-      clusterId,
+      // One argument, because an id may begin with a hyphen.
+      `--cluster-id=${clusterId}`,
       '--config',
       file,
     ],
