@@ -64,7 +64,7 @@ export default defineConfig({
           ...IN_PROCESS,
           name: 'unit',
           include: testFiles(''),
-          exclude: [MODULES, '**/*.{sim,slow,process}.test.ts'],
+          exclude: [MODULES, '**/*.{sim,slow,process,kubernetes}.test.ts'],
           testTimeout: 60_000,
           hookTimeout: 60_000,
         },
@@ -73,6 +73,16 @@ export default defineConfig({
       { test: { ...IN_PROCESS, name: 'slow', include: testFiles('.slow') } },
       { test: { ...REAL_PROCESSES, ...ALONE, name: 'smoke', include: SMOKE } },
       { test: { ...REAL_PROCESSES, ...ALONE, name: 'timed', include: TIMED } },
+      {
+        test: {
+          ...REAL_PROCESSES,
+          ...ALONE,
+          name: 'kubernetes',
+          include: testFiles('.kubernetes'),
+          testTimeout: 1_200_000,
+          hookTimeout: 1_200_000,
+        },
+      },
       {
         test: {
           ...REAL_PROCESSES,

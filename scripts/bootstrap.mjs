@@ -55,6 +55,8 @@ const COMMANDS = {
   test: ['scripts/test.ts', 'quick'],
   'test:e2e': ['scripts/test.ts', 'e2e'],
   'test:nightly': ['scripts/test.ts', 'nightly'],
+  'test:kubernetes': ['scripts/test.ts', 'kubernetes'],
+  kubernetes: ['test-e2e/kubernetes/main.ts'],
   check: ['scripts/check.ts'],
   tidy: ['scripts/tidy.ts'],
   gen: ['scripts/gen-proto.ts'],

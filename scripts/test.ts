@@ -31,7 +31,7 @@ const isWhole = selection.length === 0;
 const isCi = process.env['CI'] === 'true';
 const mayInstall = isCi || given.includes(SYSTEM_PACKAGES_FLAG);
 Object.assign(process.env, { TEST_TIER: name, TEST_SYSTEM_PACKAGES: String(mayInstall) });
-if (tier.projects.includes('process')) process.stdout.write(installNotice(mayInstall));
+if (name !== 'quick') process.stdout.write(installNotice(mayInstall));
 
 const { hasChecks, projects, simulation } = tier;
 const vitestArguments = isWhole ? projects.map((project) => `--project=${project}`) : selection;

@@ -12,13 +12,14 @@ const E2E = ['slow', 'process', 'timed'];
 export const TIERS: Readonly<Record<string, Tier>> = {
   quick: { hasChecks: true, projects: QUICK },
   e2e: { hasChecks: false, projects: E2E, simulation: ['--ci'] },
-  nightly: { hasChecks: true, projects: [...QUICK, ...E2E], simulation: ['--nightly'] },
+  kubernetes: { hasChecks: false, projects: ['kubernetes'] },
+  nightly: { hasChecks: true, projects: [...QUICK, ...E2E, 'kubernetes'], simulation: ['--nightly'] },
 };
 
 /** Flag that allows `apt-get install`. CI=true allows it too. */
 export const SYSTEM_PACKAGES_FLAG = '--install-system-packages';
 
-/** Returns the text that tells the user what the project `process` installs. */
+/** Returns the text that tells the user what the projects `process` and `kubernetes` install. */
 export function installNotice(mayInstallSystemPackages: boolean): string {
   const system = 'docker.io and iproute2 of Debian, if they are missing and this is root';
   return `The tests download what they need into node_modules/.cache and dist/versions, once:
@@ -26,8 +27,9 @@ export function installNotice(mayInstallSystemPackages: boolean): string {
                the dependencies of two old versions of Moldau
   PyPI         Kafka clients, pyarrow, fastavro, kubernetes-validate
   Maven        Apache Kafka
-  conda-forge  PostgreSQL, Helm, Docker Compose, SeaweedFS
-  Debian       kcat, PostgreSQL, PgBouncer, MariaDB, Redis, Mosquitto, Chromium, Prometheus; unpacked, not installed
+  conda-forge  PostgreSQL, Helm, Docker Compose, SeaweedFS, Kubernetes, etcd, CoreDNS
+  Debian       kcat, PostgreSQL, PgBouncer, MariaDB, Redis, Mosquitto, Chromium, Prometheus,
+               containerd, runc, CNI plugins, iptables, Docker; unpacked, not installed
 ${
   mayInstallSystemPackages
     ? `They install on this machine: ${system}.`

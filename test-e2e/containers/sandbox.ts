@@ -39,12 +39,18 @@ export class Sandbox {
     return new Sandbox(holder);
   }
 
-  /** Starts a program inside. Its working directory is the root. */
-  spawn(argv: readonly string[]): ChildProcessWithoutNullStreams {
+  /** The start of a command that runs inside. */
+  get entry(): readonly [string, ...string[]] {
     const { pid } = this.#holder;
     const user = IS_ROOT ? [] : ['--user', '--preserve-credentials'];
     const namespaces = [`--target=${pid}`, ...user, '--net', '--mount', `--pid=/proc/${pid}/ns/pid_for_children`];
-    return spawn('nsenter', [...namespaces, '--', ...argv], { env: { ...process.env, PATH: withSystemPrograms() } });
+    return ['nsenter', ...namespaces, '--'];
+  }
+
+  /** Starts a program inside. Its working directory is the root. */
+  spawn(argv: readonly string[]): ChildProcessWithoutNullStreams {
+    const [program, ...options] = this.entry;
+    return spawn(program, [...options, ...argv], { env: { ...process.env, PATH: withSystemPrograms() } });
   }
 
   /** Runs a program inside to its end, and resolves with its output. @throws StepError if it fails */

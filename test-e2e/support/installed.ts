@@ -31,6 +31,12 @@ async function fill(folder: string, install: (folder: string) => Promise<void>):
   return { folder };
 }
 
+/** Returns the folder. @throws StepError if there is none */
+export function required(installed: Installed): string {
+  if (installed.missing !== undefined) throw new StepError(installed.missing);
+  return installed.folder;
+}
+
 /** A tool that is missing, failed, or took too long. */
 export class StepError extends Error {}
 

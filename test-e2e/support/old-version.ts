@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
@@ -22,10 +22,16 @@ export function folderOf(commit: string): string {
 /** Installs an old version with its own bootstrap, which uses the package manager's cache. */
 export function installOld(commit: string = OLD_COMMIT): Promise<Installed> {
   return cached(path.join(ROOT, folderOf(commit)), async (folder) => {
-    const archive = path.join(folder, 'archive.tar');
-    await step('git', ['-C', ROOT, 'archive', '--output', archive, commit]);
-    await step('tar', ['-x', '-f', archive, '-C', folder]);
-    rmSync(archive);
+    await extractCommit(commit, folder);
     await step(process.execPath, [path.join(folder, 'scripts/bootstrap.mjs'), 'moldau', '--help']);
   });
+}
+
+/** Writes the files of a commit into a folder: those under `paths`, or else all. */
+export async function extractCommit(commit: string, folder: string, paths: readonly string[] = []): Promise<void> {
+  mkdirSync(folder, { recursive: true });
+  const archive = path.join(folder, 'archive.tar');
+  await step('git', ['-C', ROOT, 'archive', '--output', archive, commit, ...paths]);
+  await step('tar', ['-x', '-f', archive, '-C', folder]);
+  rmSync(archive);
 }
