@@ -1,4 +1,5 @@
 export { type Call, unlessRejected } from './call.ts';
+export { planFactor } from './factor-plan.ts';
 export {
   type NamedPartition,
   partitionFindings,

@@ -11,7 +11,7 @@ import { balanceReplicas, moveReplicas } from '@moldau/metadata';
 /** A plan that cannot be made: the request is wrong (`USAGE`), or the cluster lacks brokers for it. */
 export class PlanError extends Error {
   override readonly name = 'PlanError';
-  readonly code: 'USAGE' | 'TOO_FEW_BROKERS' | 'BROKER_NOT_AVAILABLE';
+  readonly code: 'USAGE' | 'TOO_FEW_BROKERS' | 'BROKER_NOT_AVAILABLE' | 'REASSIGNMENT_IN_PROGRESS';
   /** The remedy. Empty if it depends on the tool. */
   readonly hint: string;
 

@@ -1,10 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { readDocuments } from '../src/input/documents.ts';
 import { aclText } from '@moldau/metadata';
 import { ApiService, ConfigEntry } from '@moldau/proto';
 import { afterAll, expect, test } from 'vitest';
-import { CLUSTER, type CurrentState, planChanges } from '../src/commands/cluster/apply-plan.ts';
+import { CLUSTER, type CurrentState, planChanges } from '../src/commands/cluster/apply/cluster-plan.ts';
 import { readDeclaration } from '../src/input/declaration.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 
@@ -22,7 +23,7 @@ test('cluster apply: only own values that differ are set, and other settings sta
     { name: 'changed', value: '2', source: 'cluster' },
     { name: 'other', value: '1', source: 'cluster' },
   ].map((entry) => ConfigEntry.create(entry));
-  const present: CurrentState = { topics: [], acls: [], configs: [{ ...CLUSTER, entries }] };
+  const present: CurrentState = { topics: [], acls: [], quotas: [], configs: [{ ...CLUSTER, entries }] };
   expect(planChanges(declared({ config: { same: '1', inherited: '1', changed: '1' } }), present)).toEqual([
     { kind: 'set-config', target: CLUSTER, config: { inherited: '1', changed: '1' } },
   ]);
@@ -31,7 +32,7 @@ test('cluster apply: only own values that differ are set, and other settings sta
 test('cluster apply: a list of ACLs replaces those of its user, and no others', () => {
   const acls = aclsOf(...['ann', 'bob', 'eve', 'joe'].map((name) => ({ name, acls: [READ] })));
   const users = [{ name: 'ann', acls: [{ ...READ, resource: 'orders*' }] }, { name: 'bob' }, { name: 'eve', acls: [] }];
-  const changes = planChanges(declared({ users }), { topics: [], configs: [], acls });
+  const changes = planChanges(declared({ users }), { topics: [], configs: [], quotas: [], acls });
   expect(changes.map((change) => 'acl' in change && `${change.kind}: ${aclText(change.acl)}`)).toEqual([
     'create-acl: allow User:ann to read on topic prefix "orders" from any host',
     'delete-acl: allow User:ann to read on topic "orders" from any host',
@@ -44,16 +45,63 @@ async function apply(content: unknown, flags: readonly string[] = []) {
   const cluster = new ScriptedCluster();
   cluster.addTopic('orders', 2);
   const requests: string[] = [];
-  cluster.onChange = (method) => {
+  cluster.onChange = (method, request) => {
     if (method === ApiService.describeConfigs.path) return { resources: [] };
     if (method === ApiService.describeAcls.path) return { acls: aclsOf({ name: 'ann', acls: [READ] }) };
-    requests.push(path.basename(method));
+    if (!Object(request).validateOnly) requests.push(path.basename(method));
     return { metadataOffset: 1, outcomes: [], topics: [], results: [] };
   };
   const file = path.join(folder, 'cluster.json');
   writeFileSync(file, JSON.stringify(content));
   return { ...(await cluster.run(['cluster', 'apply', file, ...flags])), requests };
 }
+
+test('cluster apply: a property of a schema that is called config keeps its numbers', async () => {
+  writeFileSync(
+    path.join(folder, 'c.yaml'),
+    'schemas: [{ subject: a, schema: { properties: { config: { maxLength: 5 } } } }]',
+  );
+  const [document] = await readDocuments(folder, 'c.yaml');
+  expect(declared(document).schemas[0]?.schema).toEqual({ properties: { config: { maxLength: 5 } } });
+});
+
+/** Applies a factor to one partition, on brokers 1 to 4 in the zones a, a, b and c. */
+async function applyFactor(state: object, topic: object, flags: readonly string[] = []) {
+  const cluster = new ScriptedCluster();
+  cluster.brokerIds = [1, 2, 3, 4];
+  for (const [index, rack] of [...'aabc'].entries()) cluster.racks.set(index + 1, rack);
+  cluster.configs = [{ name: 'min.insync.zones', value: '1' }];
+  for (const partition of cluster.addTopic('orders', 1)) Object.assign(partition, { leaderId: 1, ...state });
+  cluster.onChange = () => ({ metadataOffset: 1, outcomes: [] });
+  const file = path.join(folder, 'factor.json');
+  writeFileSync(file, JSON.stringify({ topics: [{ name: 'orders', ...topic }] }));
+  const said = await cluster.run(['cluster', 'apply', file, '-y', ...flags]);
+  return { ...said, target: /"brokerIds":\[(.*?)]/.exec(JSON.stringify(cluster.changes))?.[1] };
+}
+
+test.each([
+  ['a rise takes a new zone', { replicas: [3, 1] }, 3, 0, '3,1,4'],
+  ['a fall keeps two zones', { replicas: [1, 2, 3] }, 2, 0, '1,3'],
+  ['a fall keeps the leader', { replicas: [1, 2, 3], leaderId: 3 }, 1, 0, '3'],
+  ['a fall keeps what is in sync', { replicas: [1, 3, 4], isr: [1, 4] }, 2, 0, '1,4'],
+  ['a rise in progress goes on', { replicas: [1, 2, 3], addingReplicas: [3] }, 3, 0, undefined],
+  ['a rise in progress is taken back', { replicas: [1, 2, 3], addingReplicas: [3] }, 2, 0, '1,2'],
+  [
+    'another move is not overruled',
+    { replicas: [1, 3, 2], addingReplicas: [3], removingReplicas: [2] },
+    3,
+    1,
+    undefined,
+  ],
+])('cluster apply: %s', async (_, state, replicationFactor, code, target) => {
+  expect(await applyFactor(state, { replicationFactor })).toMatchObject({ code, target });
+});
+
+test('cluster apply: min.insync.zones rises after the factor', async () => {
+  const topic = { replicationFactor: 3, config: { 'min.insync.zones': '2', 'retention.ms': '9' } };
+  const { out } = await applyFactor({ replicas: [1] }, topic, ['--dry-run']);
+  expect(out).toMatch(/retention.ms=9\nadd-replicas.*\n.*min.insync.zones=2/);
+});
 
 const NEW = { name: 'new' };
 
@@ -70,7 +118,22 @@ test.each([
   [{ topics: [NEW] }, ['--dry-run'], 0, 'nothing was changed'],
   [{ topics: [NEW] }, ['--brokers', '4', '--timeout', '300ms'], 5, 'only 3 of 4 brokers run'],
   [{ topics: [NEW, { name: 'orders', partitions: 1 }] }, [], 2, 'cannot shrink to 1'],
-  [{ topics: [NEW, { name: 'orders', replicationFactor: 2 }] }, [], 2, 'reassign apply orders -r 2'],
+  [{ topics: [NEW, { name: 'orders', replicationFactor: 2 }] }, [], 2, 'this deletes replicas of 1 topic'],
+  [{ topics: [NEW, { name: 'orders', replicationFactor: 4 }] }, [], 1, 'needs 4 brokers'],
+  [
+    { config: { 'min.insync.replicas': '3' }, topics: [{ name: 'orders', replicationFactor: 2 }] },
+    ['-y'],
+    2,
+    'has min.insync.replicas=3',
+  ],
+  [{ quotas: [{ config: {} }] }, [], 2, 'needs a user'],
+  [{ quotas: [{ user: 'ann', config: { rate: 1 } }] }, [], 2, 'there is no quota "rate"'],
+  [{ schemas: [{ subject: 'a' }, { subject: ':.:a' }] }, [], 2, 'schemas has a twice'],
+  [{ schemas: [{ subject: 'a' }] }, [], 2, 'either schema or file'],
+  [{ schemas: [{ subject: 'a', schema: { type: 'integer', maximum: 2 ** 63 } }] }, [], 2, 'too large'],
+  [{ topics: [NEW], schemas: [{ subject: 'a', schema: { type: 'record' } }] }, [], 2, 'INVALID_SCHEMA'],
+  [{ schemas: [{ subject: 'a', schema: '"A"', references: [{ name: 'A', subject: 'a' }] }] }, [], 2, 'cycle: a, a'],
+  [{ topics: [NEW], connectors: [{ name: 'c' }] }, [], 2, 'needs a name and a connector.class'],
   [{ topics: [NEW], users: [{ name: 'ann', passwordEnv: 'ANN' }] }, [], 2, 'the variable ANN'],
   [{ topics: [NEW], users: [{ name: 'ann', acls: [] }] }, [], 2, 'this deletes 1 ACL'],
   [{ topics: [NEW, NEW] }, [], 2, 'topics has new twice'],

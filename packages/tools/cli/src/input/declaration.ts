@@ -1,11 +1,19 @@
 import { INT32_MAX } from '@moldau/base';
-import type { Acl } from '@moldau/client';
+import type { Acl, QuotaAlteration } from '@moldau/client';
 import { aclProblem } from '@moldau/metadata';
+import {
+  COMPATIBILITY_LEVELS,
+  type CompatibilityLevel,
+  qualified,
+  SCHEMA_TYPES,
+  type SchemaType,
+} from '@moldau/registry-client';
 import { list, readShape, record, wholeNumber } from '@moldau/shapes';
 import { z } from 'zod';
 import { usageError } from '../cli-error.ts';
 import { OPERATION_FLAGS, parsePrincipal, parseResource } from './acl-rights.ts';
 import { onlyDocument } from './documents.ts';
+import { DEFAULT_ENTITY, entityText, quotaName, quotaValue } from './quotas.ts';
 import { isResource, topicOfResource } from './strimzi.ts';
 
 /** Values of settings by their names. */
@@ -16,6 +24,11 @@ export interface Declaration {
   readonly config: Config;
   readonly topics: readonly DeclaredTopic[];
   readonly users: readonly DeclaredUser[];
+  /** All quotas of each entity. */
+  readonly quotas: readonly QuotaAlteration[];
+  readonly groups: readonly { readonly name: string; readonly config: Config }[];
+  readonly schemas: readonly DeclaredSchema[];
+  readonly connectors: readonly DeclaredConnector[];
 }
 
 /** A count that is absent is the cluster's default for a new topic, and is not compared for an existing one. */
@@ -32,6 +45,32 @@ interface DeclaredUser {
   readonly passwordEnv: string | undefined;
   /** All ACLs of the user. Absent: they stay as they are. */
   readonly acls: readonly Acl[] | undefined;
+}
+
+export interface DeclaredSchema {
+  readonly subject: string;
+  /** The text, or its JSON. */
+  readonly schema?: unknown;
+  /** Instead of `schema`. The path starts at the folder of the declaration. */
+  readonly file?: string | undefined;
+  readonly type?: SchemaType | undefined;
+  readonly compatibility?: CompatibilityLevel | undefined;
+  readonly references?: readonly DeclaredReference[] | undefined;
+}
+
+export interface DeclaredReference {
+  readonly name: string;
+  readonly subject: string;
+  /** Default: that of the declared schema, or the latest of a subject that is not declared. */
+  readonly version?: number | undefined;
+}
+
+export interface DeclaredConnector {
+  readonly name: string;
+  /** Not checked here, because a message must not quote its values. */
+  readonly config: unknown;
+  /** Absent: a new connector runs, and another keeps its state. */
+  readonly state?: 'RUNNING' | 'PAUSED' | 'STOPPED' | undefined;
 }
 
 /** Each change is a request of its own, so a longer list would take minutes. */
@@ -51,10 +90,40 @@ const USER = z.strictObject({
   acls: list(ACL, ITEMS_MAX).optional(),
   passwordEnv: z.string().optional(),
 });
+const NAME = z.string('a name').min(1);
+const WORD = z.string().transform((text) => text.toUpperCase().replaceAll('-', '_'));
+const ENTITY_PART = z
+  .string()
+  .transform((name) => (name === DEFAULT_ENTITY ? null : name))
+  .optional();
+const QUOTA = z.strictObject({
+  user: ENTITY_PART,
+  clientId: ENTITY_PART,
+  ip: ENTITY_PART,
+  config: record(z.union([z.string(), z.number()], 'a number or a string')),
+});
+const GROUP = z.strictObject({ name: NAME, config: CONFIG });
+const SCHEMA = z.strictObject({
+  subject: NAME.transform((name) => qualified(name)),
+  schema: z.unknown().optional(),
+  file: NAME.optional(),
+  type: WORD.pipe(z.enum(SCHEMA_TYPES)).optional(),
+  compatibility: WORD.pipe(z.enum(COMPATIBILITY_LEVELS)).optional(),
+  references: list(z.strictObject({ name: NAME, subject: NAME, version: COUNT }), ITEMS_MAX).optional(),
+});
+const CONNECTOR = z.strictObject({
+  name: z.string().trim(),
+  config: z.unknown().default({}),
+  state: WORD.pipe(z.enum(['RUNNING', 'PAUSED', 'STOPPED'])).optional(),
+});
 const FILE = z.strictObject({
   config: CONFIG,
   topics: list(TOPIC, ITEMS_MAX).default([]),
   users: list(USER, ITEMS_MAX).default([]),
+  quotas: list(QUOTA, ITEMS_MAX).default([]),
+  groups: list(GROUP, ITEMS_MAX).default([]),
+  schemas: list(SCHEMA, ITEMS_MAX).default([]),
+  connectors: list(CONNECTOR, ITEMS_MAX).default([]),
 });
 
 /** Reads one declaration, or resources of the kind KafkaTopic. @throws CliError that names the wrong field */
@@ -68,13 +137,21 @@ export function readDeclaration(
       ? { topics: documents.map((each, index) => topicOfResource(each, `${file}, document ${index + 1}`, note)) }
       : onlyDocument(documents, file);
   const given = readShape(FILE, document, { where: file, fail: usageError });
-  const declaration = { ...given, users: given.users.map(userOf) };
-  for (const field of ['topics', 'users'] as const) {
-    const names = declaration[field].map(({ name }) => name);
+  const declaration = { ...given, users: given.users.map(userOf), quotas: given.quotas.map(quotaOf) };
+  for (const field of ['topics', 'users', 'quotas', 'groups', 'schemas', 'connectors'] as const) {
+    const names = declaration[field].map((each) =>
+      'name' in each ? each.name : 'subject' in each ? each.subject : entityText(each.entity),
+    );
     const twice = names.find((name, index) => names.indexOf(name) < index);
     if (twice !== undefined) throw usageError(`${file}: ${field} has ${twice} twice`);
   }
   return declaration;
+}
+
+function quotaOf({ config, ...entity }: z.infer<typeof QUOTA>, index: number): QuotaAlteration {
+  if (entityText(entity) === '') throw usageError(`quotas[${index}] needs a user, a clientId or an ip`);
+  const values = Object.entries(config).map(([name, value]) => [quotaName(name), quotaValue(name, String(value))]);
+  return { entity, values: Object.fromEntries(values) };
 }
 
 function userOf({ name, acls, passwordEnv }: z.infer<typeof USER>): DeclaredUser {

@@ -70,9 +70,12 @@ async function yamlDocuments(
       visit(document, {
         Map(_, map, parents) {
           const owner = parents.at(-1);
+          // A schema in a declaration may have a property that is called config.
+          if (isPair(owner) && isScalar(owner.key) && owner.key.value === 'schema') return visit.SKIP;
           const isConfig = isPair(owner) && isScalar(owner.key) && owner.key.value === 'config';
-          if (!hasSettings || !(isConfig || map.has('connector.class'))) return;
+          if (!hasSettings || !(isConfig || map.has('connector.class'))) return undefined;
           for (const { value } of map.items) if (isScalar(value) && value.value !== null) value.value = value.source;
+          return undefined;
         },
       });
       const value: unknown = document.toJS();

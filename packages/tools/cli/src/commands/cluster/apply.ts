@@ -1,32 +1,23 @@
-import { setTimeout as delay } from 'node:timers/promises';
-import { unreachable } from '@moldau/base';
-import type { Admin, ConfigTarget } from '@moldau/client';
-import { aclText } from '@moldau/metadata';
-import { CliError, EXIT } from '../../cli-error.ts';
-import { readSecret } from '../../connection/secret.ts';
 import type { Context } from '../../context.ts';
-import { type Declaration, readDeclaration } from '../../input/declaration.ts';
+import { readDeclaration } from '../../input/declaration.ts';
 import { readDocuments } from '../../input/documents.ts';
+import type { MoveOptions } from '../../moves/move-run.ts';
 import { counted } from '../../output/counted.ts';
 import type { ListingSpec } from '../../output/listing.ts';
-import { type Change, CLUSTER, type CurrentState, planChanges } from './apply-plan.ts';
+import { planChanges } from './apply/cluster-plan.ts';
+import { describeDeclared, untilBrokersRun } from './apply/cluster-state.ts';
+import { checkSteps, clusterSteps } from './apply/cluster-steps.ts';
+import { factorChanges, splitAtMoves } from './apply/factor-changes.ts';
+import { factorSteps, untilMoved } from './apply/factor-steps.ts';
+import { openServices, planService, type ServiceOptions } from './apply/services.ts';
+import type { Step } from './apply/step.ts';
 
-export interface ApplyOptions {
-  /** Topics are created only when this many brokers run, so that their replicas are spread over all of them. */
+export interface ApplyOptions extends MoveOptions, ServiceOptions {
+  /** Replicas are placed only when this many brokers run, so that they are spread over all of them. */
   readonly brokers?: number;
 }
 
-interface Row {
-  readonly change: Change['kind'];
-  readonly subject: string;
-}
-
-interface Step {
-  readonly subject: string;
-  run(): Promise<unknown>;
-}
-
-const CHANGES: ListingSpec<Row> = {
+const CHANGES: ListingSpec<Omit<Step, 'run'>> = {
   kind: 'ChangeList',
   columns: [
     { header: 'CHANGE', value: ({ change }) => change },
@@ -34,95 +25,53 @@ const CHANGES: ListingSpec<Row> = {
   ],
 };
 
-const BROKERS_POLL_MS = 250;
-
-/** Makes the changes that a file needs. It stops at the first failure, and the next run continues there. */
-export async function applyFile(context: Context, file: string, { brokers = 1 }: ApplyOptions): Promise<number> {
+/**
+ * Checks a file, and then makes the changes that it needs. It stops at the first failure, and the next run continues
+ * there. The cluster comes before the services, which may need its users and ACLs to start.
+ */
+export async function applyFile(context: Context, file: string, options: ApplyOptions): Promise<number> {
+  const isDryRun = context.options.dryRun === true;
   const declared = readDeclaration(await readDocuments(context.io.directory, file), file, (text) => context.note(text));
+  const services = await openServices(context, declared, file, options);
   const admin = await context.admin();
-  const changes = planChanges(declared, await describe(context, admin, declared));
-  const steps: (Step & Row)[] = [];
-  for (const change of changes) steps.push({ change: change.kind, ...(await stepOf(context, admin, change)) });
-  if (context.options.dryRun === true) {
-    context.note('nothing was changed: --dry-run');
-    return await context.show({ ...CHANGES, items: steps.map(({ change, subject }) => ({ change, subject })) });
-  }
-  const deletions = steps.filter(({ change }) => change === 'delete-acl');
-  if (deletions.length > 0) {
-    if (context.options.yes !== true) for (const { subject } of deletions) context.note(subject);
-    await context.confirm(`this deletes ${counted(deletions.length, 'ACL')} that ${file} does not have`);
-  }
-  if (changes.some(({ kind }) => kind === 'create-topic' || kind === 'add-partitions'))
-    await untilBrokersRun(context, admin, brokers);
+  const present = await describeDeclared(context, admin, declared);
+  const factors = factorChanges(declared, present);
+  const { before, after } = splitAtMoves(planChanges(declared, present), declared, present);
+  const steps = await clusterSteps(context, admin, before);
+  const placesReplicas =
+    factors.length > 0 || before.some(({ kind }) => kind === 'create-topic' || kind === 'add-partitions');
+  if (placesReplicas && !isDryRun) await untilBrokersRun(context, admin, options.brokers ?? 1);
+  await checkSteps(context, steps);
+  steps.push(...(await factorSteps(context, admin, factors, options)));
+  const servicePlans: (() => Promise<readonly Step[]>)[] = [];
+  for (const service of services) servicePlans.push(await planService(context, service));
+  if (isDryRun) context.note('nothing was changed: --dry-run');
+  else await confirmLosses(context, steps, file);
+
   const listing = context.listing(CHANGES);
-  for (const { change, subject, run } of steps) {
-    await run();
-    await listing.add([{ change, subject }]);
-  }
+  const perform = async (some: readonly Step[]): Promise<void> => {
+    for (const { change, subject, run } of some) {
+      if (!isDryRun) await run();
+      await listing.add([{ change, subject }]);
+    }
+  };
+  await perform(steps);
+  for (const plan of servicePlans) await perform(await plan());
+  if (!isDryRun && (options.wait === true || after.length > 0)) await untilMoved(context, admin, declared);
+  else if (!isDryRun && factors.length > 0)
+    context.note('see the progress of the moves with npx moldau reassign status');
+  await perform(await clusterSteps(context, admin, after));
   return await listing.end();
 }
 
-/** Asks only for what is declared, so that a file without ACLs needs no authorizer and no right to see them. */
-async function describe(
-  { call }: Context,
-  admin: Admin,
-  { config, topics, users }: Declaration,
-): Promise<CurrentState> {
-  const names = new Set(topics.map(({ name }) => name));
-  const found = (await admin.describeTopics([], call)).filter(({ name }) => names.has(name));
-  const targets = found.map(({ name }): ConfigTarget => ({ type: 'topic', name }));
-  if (Object.keys(config).length > 0) targets.push(CLUSTER);
-  return {
-    topics: found,
-    configs: targets.length === 0 ? [] : await admin.describeConfigs(targets, call),
-    acls: users.some(({ acls }) => acls !== undefined) ? await admin.describeAcls({}, call) : [],
-  };
-}
-
-/** Reads a password at once, so that a missing one is found before the first change. @throws CliError */
-async function stepOf({ call, io }: Context, admin: Admin, change: Change): Promise<Step> {
-  switch (change.kind) {
-    case 'set-config': {
-      const { target } = change;
-      const alterations = Object.entries(change.config).map(([setting, value]) => ({ ...target, setting, value }));
-      const values = alterations.map(({ setting, value }) => `${setting}=${value}`).join(' ');
-      const owner = target.type === 'cluster' ? 'cluster' : `topic ${target.name}`;
-      return { subject: `${owner}: ${values}`, run: () => admin.alterConfigs(alterations, call) };
-    }
-    case 'create-topic': {
-      const { config, ...topic } = change.topic;
-      return { subject: topic.name, run: () => admin.createTopics([{ ...topic, configs: config }], call) };
-    }
-    case 'add-partitions': {
-      const { name, partitions } = change;
-      return { subject: `${name}: to ${partitions}`, run: () => admin.createPartitions([{ name, partitions }], call) };
-    }
-    case 'set-password': {
-      const { name, passwordEnv } = change;
-      const password = await readSecret(`password of ${name}`, { env: passwordEnv }, io);
-      return { subject: name, run: () => admin.setPassword({ name, password }, call) };
-    }
-    case 'create-acl':
-      return { subject: aclText(change.acl), run: () => admin.createAcls([change.acl], call) };
-    case 'delete-acl':
-      return { subject: aclText(change.acl), run: () => admin.deleteAcls([change.acl], call) };
-    default:
-      return unreachable(change);
-  }
-}
-
-/** @throws CliError after the time of `--timeout` */
-async function untilBrokersRun({ call, io }: Context, admin: Admin, wanted: number): Promise<void> {
-  const deadlineMs = io.nowMs() + call.timeoutMs;
-  for (;;) {
-    const running = (await admin.describeCluster(call)).brokers.filter(({ fenced }) => !fenced).length;
-    if (running >= wanted) return;
-    if (io.nowMs() >= deadlineMs) {
-      throw new CliError('TIMED_OUT', `only ${running} of ${wanted} brokers run: nothing was changed`, {
-        exitCode: EXIT.unreachable,
-        hint: 'see which are missing with npx moldau broker list',
-      });
-    }
-    await delay(BROKERS_POLL_MS);
-  }
+async function confirmLosses(context: Context, steps: readonly Step[], file: string): Promise<void> {
+  const acls = steps.filter(({ change }) => change === 'delete-acl');
+  const topics = steps.filter(({ change }) => change === 'remove-replicas');
+  const losses = [
+    ...(acls.length > 0 ? [`${counted(acls.length, 'ACL')} that ${file} does not have`] : []),
+    ...(topics.length > 0 ? [`replicas of ${counted(topics.length, 'topic')}`] : []),
+  ];
+  if (losses.length === 0) return;
+  if (context.options.yes !== true) for (const { subject } of [...acls, ...topics]) context.note(subject);
+  await context.confirm(`this deletes ${losses.join(', and ')}`);
 }

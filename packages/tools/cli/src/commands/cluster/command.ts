@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Act } from '../../context.ts';
-import { rateOption } from '../../input/move-options.ts';
+import { rateOption, WAIT_HELP } from '../../input/move-options.ts';
 import { integer } from '../../input/option-values.ts';
 import { addConfig } from '../config/command.ts';
 
@@ -22,9 +22,17 @@ export function addCluster(program: Command, act: Act): void {
   cluster
     .command('apply <file>')
     .description(
-      'create and change the settings, topics, users and ACLs that a file of JSON or YAML declares; can be repeated',
+      'create and change the settings, topics, users, ACLs, quotas, schemas and connectors that a file of JSON or YAML declares; can be repeated',
     )
-    .option('--brokers <count>', 'wait for this number of brokers before creating partitions', integer(1))
+    .option('--brokers <count>', 'wait for this number of brokers before placing replicas', integer(1))
+    .addOption(rateOption())
+    .option('--wait', WAIT_HELP)
+    .option('--registry-url <url>', 'of the schema registry (env MOLDAU_REGISTRY_URL); default http://127.0.0.1:8081')
+    .option('--registry-user <name>', 'login there (env MOLDAU_REGISTRY_USER and MOLDAU_REGISTRY_PASSWORD)')
+    .option('--registry-ca <file>', 'authorities of its certificate (env MOLDAU_REGISTRY_CA)')
+    .option('--connect-url <url>', 'of a Connect worker (env MOLDAU_CONNECT_URL); default http://127.0.0.1:8083')
+    .option('--connect-user <name>', 'login there (env MOLDAU_CONNECT_USER and MOLDAU_CONNECT_PASSWORD)')
+    .option('--connect-ca <file>', 'authorities of its certificate (env MOLDAU_CONNECT_CA)')
     .action((file: string, options, command: Command) =>
       act(command, async (context) => (await import('./apply.ts')).applyFile(context, file, options)),
     );

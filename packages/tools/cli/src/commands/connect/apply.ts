@@ -1,38 +1,19 @@
-import { present, shortened } from '@moldau/base';
+import { present } from '@moldau/base';
 import type { Context } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
 import type { ListingSpec } from '../../output/listing.ts';
-import { type Definition, readDefinitions } from './definitions.ts';
 import {
-  entriesIn,
-  forEachName,
-  listIn,
-  type Rest,
-  type RestOptions,
-  restClient,
-  textIn,
-  valueIn,
-  warningsIn,
-} from './rest-client.ts';
-
-const HIDDEN = '[hidden]';
+  type CheckedDefinition,
+  checkDefinition,
+  type Difference,
+  differencesOf,
+  storeDefinition,
+  storedConfigs,
+} from './changes.ts';
+import { readDefinitions } from './definitions.ts';
+import { forEachName, type Rest, type RestOptions, restClient } from './rest-client.ts';
 
 type Options = RestOptions & { readonly file: readonly string[] };
-
-interface CheckedDefinition extends Definition {
-  /** The settings that the worker knows, and that are no passwords. */
-  readonly visible: ReadonlySet<string>;
-  readonly problems: readonly JsonError[];
-  readonly warnings: readonly string[];
-}
-
-interface Difference {
-  readonly connector: string;
-  readonly change: 'create' | 'add' | 'change' | 'remove';
-  readonly setting: string;
-  readonly old: string | undefined;
-  readonly new: string | undefined;
-}
 
 const DIFFERENCES: ListingSpec<Difference> = {
   kind: 'ConnectorChangeList',
@@ -69,46 +50,17 @@ export async function apply(context: Context, options: Options): Promise<number>
     context.note('nothing was changed');
     return await context.show({ ...DIFFERENCES, items: [], errors });
   }
-  const existing = new Map(entriesIn(await rest('GET', ['connectors'], { query: 'expand=info' })));
+  const existing = await storedConfigs(rest);
   const listing = context.listing(DIFFERENCES);
   for (const connector of checked) {
-    const { name, initialState } = connector;
-    const current = existing.has(name)
-      ? new Map(entriesIn(existing.get(name), 'info', 'config').map(([setting, value]) => [setting, String(value)]))
-      : undefined;
+    const current = existing.get(connector.name);
     const differences = differencesOf(connector, current);
-    const config = Object.fromEntries(connector.config);
-    if (differences.length === 0) context.note(`${name} is unchanged`);
-    else if (context.options.dryRun !== true) {
-      if (current === undefined)
-        await rest('POST', ['connectors'], { body: { name, config, initial_state: initialState } });
-      else await rest('PUT', ['connectors', name, 'config'], { body: config });
-    }
+    if (differences.length === 0) context.note(`${connector.name} is unchanged`);
+    else if (context.options.dryRun !== true) await storeDefinition(rest, connector, { isNew: current === undefined });
     await listing.add(differences);
   }
   if (context.options.dryRun === true) context.note('nothing was changed: --dry-run');
   return await listing.end();
-}
-
-function differencesOf(
-  { name, config, visible }: CheckedDefinition,
-  current: ReadonlyMap<string, string> | undefined,
-): Difference[] {
-  const settings = [...new Set([...config.keys(), ...(current?.keys() ?? [])])];
-  return settings
-    .filter((setting) => setting !== 'name' && config.get(setting) !== current?.get(setting))
-    .map((setting) => {
-      const shown = (value: string | undefined): string | undefined =>
-        value && (visible.has(setting) ? withoutPassword(value) : HIDDEN);
-      const change =
-        current === undefined ? 'create' : !current.has(setting) ? 'add' : config.has(setting) ? 'change' : 'remove';
-      return { connector: name, change, setting, old: shown(current?.get(setting)), new: shown(config.get(setting)) };
-    });
-}
-
-/** A setting that is no password may be a URL with one. */
-function withoutPassword(value: string): string {
-  return value.replace(/(:\/\/[^/:@]*:)[^/]*@/g, `$1${HIDDEN}@`).replace(/(password=)[^&;]*/gi, `$1${HIDDEN}`);
 }
 
 async function check(
@@ -118,43 +70,7 @@ async function check(
   const definitions = new Map((await readDefinitions(context, options.file)).map((each) => [each.name, each]));
   const rest = await restClient(context, options);
   const { items, errors } = await forEachName([...definitions.keys()], (name) =>
-    checkOne(context, rest, present(definitions.get(name), 'a definition')),
+    checkDefinition(context, rest, present(definitions.get(name), 'a definition')),
   );
   return { rest, checked: items, errors: [...errors, ...items.flatMap(({ problems }) => problems)] };
-}
-
-async function checkOne(context: Context, rest: Rest, definition: Definition): Promise<CheckedDefinition> {
-  const { name, config } = definition;
-  const plugin = config.get('connector.class')?.trim() ?? '';
-  const result = await rest('PUT', ['connector-plugins', plugin, 'config', 'validate'], {
-    body: Object.fromEntries(config),
-  });
-  const fields = listIn(result, 'configs');
-  const nameOf = (field: unknown): string => textIn(field, 'definition', 'name');
-  const known = new Set(fields.map(nameOf));
-  // Kafka's workers, and older ones, judge no names.
-  const warnings =
-    valueIn(result, 'warnings') === undefined
-      ? [...config.keys()]
-          .filter((setting) => !known.has(setting))
-          .map((setting) => `the worker does not know the setting ${shortened(setting)}`)
-      : warningsIn(result);
-  for (const warning of warnings) context.note(`${name}: ${warning}`);
-  const problems = fields.flatMap((field) =>
-    listIn(field, 'value', 'errors').map((problem) => ({
-      name,
-      code: 'INVALID_CONFIG',
-      message: `${name}: ${textIn(field, 'value', 'name')}: ${textIn(problem)}`,
-    })),
-  );
-  return {
-    ...definition,
-    problems,
-    warnings,
-    visible: new Set(fields.filter(isVisible).map(nameOf)),
-  };
-}
-
-function isVisible(field: unknown): boolean {
-  return textIn(field, 'definition', 'type') !== 'PASSWORD' && textIn(field, 'value', 'value') !== HIDDEN;
 }

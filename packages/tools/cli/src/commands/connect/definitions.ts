@@ -45,7 +45,8 @@ export async function readDefinitions(context: Context, files: readonly string[]
   return [...definitions.values()];
 }
 
-function definitionOf(item: unknown, where: string): Definition {
+/** Reads one connector. @throws CliError, whose message quotes no value */
+export function definitionOf(item: unknown, where: string): Definition {
   if (!isObject(item)) throw usageError(`${where}: a connector must be an object`);
   const nested = valueIn(item, 'config');
   const config = new Map(

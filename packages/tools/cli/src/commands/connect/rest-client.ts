@@ -19,16 +19,16 @@ const REJECTIONS: Readonly<Record<number, readonly [code: string, hint: string]>
 };
 
 export interface RestOptions {
-  readonly url?: string;
-  readonly user?: string;
-  readonly ca?: string;
+  readonly url?: string | undefined;
+  readonly user?: string | undefined;
+  readonly ca?: string | undefined;
 }
 
 /** Sends one request, and returns the JSON of its response. The parts of the path are escaped. @throws CliError */
 export type Rest = (
   method: string,
   parts: readonly string[],
-  more?: { readonly query?: string; readonly body?: unknown },
+  more?: { readonly query?: string; readonly body?: unknown; readonly timeoutMs?: number },
 ) => Promise<unknown>;
 
 /** Returns the client of a worker's REST API. It follows no redirect, so a password goes only to this address. @throws CliError */
@@ -59,8 +59,8 @@ export async function restClient(context: Context, options: RestOptions): Promis
     newConnection: true,
     responseBytesMax: RESPONSE_BYTES_MAX,
   };
-  return async (method, parts, { query, body } = {}) => {
-    const { timeoutMs, signal } = context.call;
+  return async (method, parts, { query, body, timeoutMs = context.call.timeoutMs } = {}) => {
+    const { signal } = context.call;
     const target =
       [url.pathname.replace(/\/$/, ''), ...parts.map(segment)].join('/') + (query === undefined ? '' : `?${query}`);
     const request = { ...settings, method, path: target, body: JSON.stringify(body), timeoutMs, signal };

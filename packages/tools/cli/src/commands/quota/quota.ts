@@ -1,8 +1,7 @@
-import { QUOTA_NAMES, type QuotaAlteration, type QuotaEntity, type QuotaName } from '@moldau/client';
-import { InvalidArgumentError } from 'commander';
+import type { QuotaAlteration, QuotaEntity } from '@moldau/client';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import { bytesPerSecond } from '../../input/byte-rate.ts';
+import { DEFAULT_ENTITY, quotaName, quotaValue } from '../../input/quotas.ts';
 import { settings } from '../../input/settings.ts';
 import type { ListingSpec } from '../../output/listing.ts';
 
@@ -70,30 +69,6 @@ function rowsOf({ entity, values }: QuotaAlteration): QuotaRow[] {
   return Object.entries(values).map(([quota, value]) => ({ entity, quota, value }));
 }
 
-/** @throws CliError */
-function quotaName(name: string): QuotaName {
-  const found = QUOTA_NAMES.find((each) => each === name);
-  if (found === undefined)
-    throw usageError(`there is no quota ${JSON.stringify(name)}`, `use ${QUOTA_NAMES.join(', ')}`);
-  return found;
-}
-
-/** @throws CliError */
-function quotaValue(name: string, text: string): number {
-  const problem = `${JSON.stringify(text)} is not a value of ${name}`;
-  if (!name.endsWith('_byte_rate')) {
-    if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
-    throw usageError(problem, 'write a number above 0');
-  }
-  try {
-    return bytesPerSecond(text);
-  } catch (error) {
-    if (error instanceof InvalidArgumentError)
-      throw usageError(problem, 'write bytes per second, such as 10MiB or 800000');
-    throw error;
-  }
-}
-
 function partText(name: string | null | undefined): string {
-  return name === null ? '<default>' : (name ?? '');
+  return name === null ? DEFAULT_ENTITY : (name ?? '');
 }

@@ -21,9 +21,9 @@ const HINTS: Readonly<Record<number, string>> = {
 };
 
 export interface RegistryFlags {
-  readonly url?: string;
-  readonly user?: string;
-  readonly ca?: string;
+  readonly url?: string | undefined;
+  readonly user?: string | undefined;
+  readonly ca?: string | undefined;
 }
 
 /** Runs a command with the client of a registry, and explains its failures. @throws CliError */
@@ -33,10 +33,15 @@ export async function withRegistry(
   work: (registry: RegistryClient) => Promise<number>,
 ): Promise<number> {
   try {
-    return await work(new RegistryClient(await optionsOf(context, flags)));
+    return await work(await registryClient(context, flags));
   } catch (error) {
     throw error instanceof RegistryError ? toCliError(error) : error;
   }
+}
+
+/** Reads the login, and sends nothing. @throws CliError, RegistryError */
+export async function registryClient(context: Context, flags: RegistryFlags): Promise<RegistryClient> {
+  return new RegistryClient(await optionsOf(context, flags));
 }
 
 /** Returns undefined if what the call asks for does not exist. */
@@ -76,7 +81,7 @@ async function loginOf({ io }: Context, username: string | undefined): Promise<R
   };
 }
 
-function toCliError({ failure, message, status, errorCode }: RegistryError): CliError {
+export function toCliError({ failure, message, status, errorCode }: RegistryError): CliError {
   if (failure === 'invalid-argument') return usageError(message);
   if (failure === 'aborted') return new CliError('ABORTED', message, { exitCode: EXIT.interrupted });
   if (failure === 'unreachable' || failure === 'timed-out')

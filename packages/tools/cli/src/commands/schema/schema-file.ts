@@ -59,16 +59,27 @@ export async function readSchemaFile(
 ): Promise<SchemaDefinition> {
   const given = SCHEMA_TYPES.find((each) => each === type?.toUpperCase());
   if (given === undefined && type !== undefined) throw usageError('--type must be avro, json or protobuf');
+  const definition = schemaOfText(await readSchemaText(context, file), file, given);
+  const references = await Promise.all(reference.map((each) => referenceOf(context, target, each)));
+  return { ...definition, ...(references.length > 0 && { references }) };
+}
+
+/** A file of YAML is converted to JSON. @throws CliError */
+export async function readSchemaText(context: Context, file: string): Promise<string> {
   const text = await asJsonText(await readText(context, file), file);
   if (text.trim() === '') throw usageError(`${file === '-' ? 'standard input' : file} is empty`);
+  return text;
+}
+
+/** Without a given type, the name of the file or the text decides. @throws CliError */
+export function schemaOfText(text: string, file = '', given?: SchemaType): SchemaDefinition {
   const plain = withoutComments(text);
   const json = jsonOf(plain);
   const definition = savedDefinition(json) ?? {
     schema: text,
     schemaType: given ?? BY_EXTENSION.get(path.extname(file).toLowerCase()) ?? typeOf(plain, json),
   };
-  const references = await Promise.all(reference.map((each) => referenceOf(context, target, each)));
-  return { ...definition, ...(given && { schemaType: given }), ...(references.length > 0 && { references }) };
+  return { ...definition, ...(given && { schemaType: given }) };
 }
 
 async function readText({ io }: Context, file: string): Promise<string> {

@@ -1,15 +1,17 @@
-import { targetOf } from '@moldau/admin-plans';
-import type { Acl, ConfigDescription, ConfigTarget, TopicDescription } from '@moldau/client';
+import type { Acl, ConfigDescription, ConfigTarget, QuotaAlteration, TopicDescription } from '@moldau/client';
 import { aclText } from '@moldau/metadata';
-import { usageError } from '../../cli-error.ts';
-import { parsePrincipal } from '../../input/acl-rights.ts';
-import type { Config, Declaration, DeclaredTopic } from '../../input/declaration.ts';
+import { keptValue } from '@moldau/settings';
+import { usageError } from '../../../cli-error.ts';
+import { parsePrincipal } from '../../../input/acl-rights.ts';
+import type { Config, Declaration, DeclaredTopic } from '../../../input/declaration.ts';
+import { entityText } from '../../../input/quotas.ts';
 
 /** The current state of what a declaration names. */
 export interface CurrentState {
   readonly topics: readonly TopicDescription[];
   readonly configs: readonly ConfigDescription[];
   readonly acls: readonly Acl[];
+  readonly quotas: readonly QuotaAlteration[];
 }
 
 /** One request that brings the cluster closer to the declaration. */
@@ -17,6 +19,7 @@ export type Change =
   | { readonly kind: 'set-config'; readonly target: ConfigTarget; readonly config: Config }
   | { readonly kind: 'create-topic'; readonly topic: DeclaredTopic }
   | { readonly kind: 'add-partitions'; readonly name: string; readonly partitions: number }
+  | { readonly kind: 'set-quota'; readonly quota: QuotaAlteration }
   | { readonly kind: 'set-password'; readonly name: string; readonly passwordEnv: string }
   | { readonly kind: 'create-acl' | 'delete-acl'; readonly acl: Acl };
 
@@ -30,13 +33,15 @@ export const CLUSTER: ConfigTarget = { type: 'cluster', name: '' };
  *
  * @throws CliError if a topic cannot become what is declared
  */
-export function planChanges({ config, topics, users }: Declaration, present: CurrentState): Change[] {
+export function planChanges({ config, topics, users, groups, quotas }: Declaration, present: CurrentState): Change[] {
   const declaredAcls = users.flatMap(({ acls }) => acls ?? []);
   const owners = new Set(users.filter(({ acls }) => acls !== undefined).map(({ name }) => parsePrincipal(name)));
   const ownedAcls = present.acls.filter(({ principal }) => owners.has(principal));
   return [
     ...configChanges(CLUSTER, config, present),
     ...topics.flatMap((topic) => topicChanges(topic, present)),
+    ...groups.flatMap((group) => configChanges({ type: 'group', name: group.name }, group.config, present)),
+    ...quotaChanges(quotas, present),
     ...without(declaredAcls, ownedAcls).map((acl): Change => ({ kind: 'create-acl', acl })),
     ...users.flatMap(({ name, passwordEnv }): Change[] =>
       passwordEnv === undefined ? [] : [{ kind: 'set-password', name, passwordEnv }],
@@ -49,19 +54,11 @@ function topicChanges(topic: DeclaredTopic, present: CurrentState): Change[] {
   const { name, config } = topic;
   const found = present.topics.find((each) => each.name === name)?.partitions;
   if (found === undefined) return [{ kind: 'create-topic', topic }];
-  const { partitions = found.length, replicationFactor } = topic;
+  const { partitions = found.length } = topic;
   if (partitions < found.length) {
     throw usageError(
       `topic ${name} has ${found.length} partitions, and cannot shrink to ${partitions}: nothing was changed`,
       `declare ${found.length} partitions`,
-    );
-  }
-  const factors = found.map((each) => targetOf(each).length);
-  const other = factors.find((factor) => factor !== replicationFactor);
-  if (replicationFactor !== undefined && other !== undefined) {
-    throw usageError(
-      `topic ${name} has the replication factor ${other}, not ${replicationFactor}: nothing was changed`,
-      `move its replicas first: npx moldau reassign apply ${name} -r ${replicationFactor}`,
     );
   }
   const growth: Change[] = partitions > found.length ? [{ kind: 'add-partitions', name, partitions }] : [];
@@ -69,11 +66,31 @@ function topicChanges(topic: DeclaredTopic, present: CurrentState): Change[] {
 }
 
 /** An equal value that is only inherited is set too: it would change with its source. */
-function configChanges(target: ConfigTarget, config: Config, { configs }: CurrentState): Change[] {
-  const entries = configs.find(({ type, name }) => type === target.type && name === target.name)?.entries ?? [];
+function configChanges(target: ConfigTarget, config: Config, present: CurrentState): Change[] {
+  const entries = entriesOf(target, present);
   const own = new Map(entries.filter(({ source }) => source === target.type).map(({ name, value }) => [name, value]));
-  const different = Object.entries(config).filter(([name, value]) => own.get(name) !== value);
+  const different = Object.entries(config).filter(
+    ([name, value]) => own.get(name) !== value && own.get(name) !== keptValue(target.type, name, value),
+  );
   return different.length === 0 ? [] : [{ kind: 'set-config', target, config: Object.fromEntries(different) }];
+}
+
+export function entriesOf(target: ConfigTarget, { configs }: CurrentState): ConfigDescription['entries'] {
+  return configs.find(({ type, name }) => type === target.type && name === target.name)?.entries ?? [];
+}
+
+function quotaChanges(quotas: readonly QuotaAlteration[], present: CurrentState): Change[] {
+  const stored = new Map(present.quotas.map(({ entity, values }) => [entityText(entity), values]));
+  return quotas.flatMap(({ entity, values }): Change[] => {
+    const own = new Map(Object.entries(stored.get(entityText(entity)) ?? {}));
+    const different = [
+      ...Object.entries(values).filter(([name, value]) => own.get(name) !== value),
+      ...[...own.keys()].filter((name) => !(name in values)).map((name) => [name, null]),
+    ];
+    return different.length === 0
+      ? []
+      : [{ kind: 'set-quota', quota: { entity, values: Object.fromEntries(different) } }];
+  });
 }
 
 function without(acls: readonly Acl[], others: readonly Acl[]): Acl[] {

@@ -1,0 +1,127 @@
+import { unreachable } from '@moldau/base';
+import {
+  type Admin,
+  type ConfigAlteration,
+  type ConfigTarget,
+  MoldauError,
+  type NewTopicSpec,
+  PartialFailureError,
+} from '@moldau/client';
+import { aclText } from '@moldau/metadata';
+import { readSecret } from '../../../connection/secret.ts';
+import type { Context } from '../../../context.ts';
+import type { Config, DeclaredTopic } from '../../../input/declaration.ts';
+import { entityText } from '../../../input/quotas.ts';
+import { type Change, CLUSTER } from './cluster-plan.ts';
+import { about, type Step } from './step.ts';
+
+export interface ClusterStep extends Step {
+  /** Asks whether the cluster would accept the change. */
+  check?(): Promise<unknown>;
+}
+
+/** Reads the passwords at once, so that a missing one is found before the first change. @throws CliError */
+export async function clusterSteps(context: Context, admin: Admin, changes: readonly Change[]): Promise<ClusterStep[]> {
+  const [first] = changes;
+  const defaults = first?.kind === 'set-config' && first.target.type === 'cluster' ? first.config : {};
+  const steps: ClusterStep[] = [];
+  for (const change of changes)
+    steps.push({ change: change.kind, ...(await requestOf(context, admin, change, change === first ? {} : defaults)) });
+  return steps;
+}
+
+/** @throws CliError for the first step that the cluster would reject */
+export async function checkSteps(context: Context, steps: readonly ClusterStep[]): Promise<void> {
+  for (const { subject, check } of steps) {
+    await about(subject, async () => {
+      try {
+        await check?.();
+      } catch (error) {
+        const cause = error instanceof PartialFailureError ? error.outcomes.find((each) => each.error)?.error : error;
+        // A dry run needs only the right to look.
+        const isDenied = cause instanceof MoldauError && cause.code.endsWith('_AUTHORIZATION_FAILED');
+        if (!isDenied || context.options.dryRun !== true) throw cause;
+        context.note(`${subject} was not checked: ${cause.message}`);
+      }
+    });
+  }
+}
+
+/** @param defaults settings of the cluster that will have changed before this request, but not before its check */
+async function requestOf(
+  { call, io }: Context,
+  admin: Admin,
+  change: Change,
+  defaults: Config,
+): Promise<Omit<ClusterStep, 'change'>> {
+  const trial = { ...call, validateOnly: true };
+  switch (change.kind) {
+    case 'set-config': {
+      const { target, config } = change;
+      const alterations = alterationsOf(target, config);
+      return {
+        subject: `${target.type === 'cluster' ? 'cluster' : `${target.type} ${target.name}`}: ${valuesText(config)}`,
+        check: () => admin.alterConfigs([...alterationsOf(CLUSTER, defaults), ...alterations], trial),
+        run: () => admin.alterConfigs(alterations, call),
+      };
+    }
+    case 'create-topic':
+      return {
+        subject: change.topic.name,
+        check: () => admin.createTopics([specOf(change.topic, defaults)], trial),
+        run: () => admin.createTopics([specOf(change.topic, {})], call),
+      };
+    case 'add-partitions': {
+      const { name, partitions } = change;
+      return {
+        subject: `${name}: to ${partitions}`,
+        // This request cannot carry the new defaults.
+        ...(Object.keys(minimumsOf(defaults)).length === 0 && {
+          check: () => admin.createPartitions([{ name, partitions }], trial),
+        }),
+        run: () => admin.createPartitions([{ name, partitions }], call),
+      };
+    }
+    case 'set-quota':
+      return {
+        subject: `${entityText(change.quota.entity)}: ${valuesText(change.quota.values)}`,
+        check: () => admin.alterQuotas([change.quota], trial),
+        run: () => admin.alterQuotas([change.quota], call),
+      };
+    case 'set-password': {
+      const { name, passwordEnv } = change;
+      const password = await readSecret(`password of ${name}`, { env: passwordEnv }, io);
+      return { subject: name, run: () => admin.setPassword({ name, password }, call) };
+    }
+    case 'create-acl':
+      return { subject: aclText(change.acl), run: () => admin.createAcls([change.acl], call) };
+    case 'delete-acl':
+      return { subject: aclText(change.acl), run: () => admin.deleteAcls([change.acl], call) };
+    default:
+      return unreachable(change);
+  }
+}
+
+function specOf({ name, partitions, replicationFactor, config }: DeclaredTopic, defaults: Config): NewTopicSpec {
+  const count = (setting: string): number | undefined => (setting in defaults ? Number(defaults[setting]) : undefined);
+  return {
+    name,
+    partitions: partitions ?? count('num.partitions'),
+    replicationFactor: replicationFactor ?? count('default.replication.factor'),
+    configs: { ...minimumsOf(defaults), ...config },
+  };
+}
+
+function minimumsOf(config: Config): Config {
+  return Object.fromEntries(Object.entries(config).filter(([name]) => name.startsWith('min.insync.')));
+}
+
+function alterationsOf(target: ConfigTarget, config: Config): ConfigAlteration[] {
+  return Object.entries(config).map(([setting, value]) => ({ ...target, setting, value }));
+}
+
+function valuesText(values: object): string {
+  return Object.entries(values)
+    .map(([name, value]) => `${name}=${value ?? '(none)'}`)
+    .join(' ');
+}

@@ -1,0 +1,51 @@
+import { alterMoves, planFactor, setMoveRate, targetOf } from '@moldau/admin-plans';
+import type { Admin } from '@moldau/client';
+import { CliError, EXIT } from '../../../cli-error.ts';
+import type { Context } from '../../../context.ts';
+import type { Declaration } from '../../../input/declaration.ts';
+import { awaitMoves } from '../../../moves/await-moves.ts';
+import type { MoveOptions } from '../../../moves/move-run.ts';
+import type { FactorChange } from './factor-changes.ts';
+import { about, type Step } from './step.ts';
+
+/** Returns the steps that start the moves. The controller finishes them, and then removes the rate. @throws PlanError */
+export async function factorSteps(
+  { call }: Context,
+  admin: Admin,
+  changes: readonly FactorChange[],
+  { rate }: MoveOptions,
+): Promise<Step[]> {
+  if (changes.length === 0) return [];
+  const { brokers } = await admin.describeCluster(call);
+  return changes.map(({ topic, factor }, start) => {
+    const counts = [...new Set(planFactor(brokers, topic, { factor, start }).map(({ from }) => from.length))];
+    const move = async (): Promise<void> => {
+      // An earlier step may have added partitions, and leaders may have changed.
+      const current = await admin.describeTopics([topic.name], call);
+      const moves = current.flatMap((each) => planFactor(brokers, each, { factor, start }));
+      if (rate !== undefined && moves.some(({ adding }) => adding.length > 0)) await setMoveRate(admin, rate, call);
+      const requests = moves.map(({ partition, to }) => ({ topic: topic.name, partition, replicas: to }));
+      await alterMoves(admin, requests, call, (_, error) => {
+        throw error;
+      });
+    };
+    return {
+      change: counts.some((count) => count > factor) ? 'remove-replicas' : 'add-replicas',
+      subject: `${topic.name}: from ${counts.join(' or ')} to ${factor}`,
+      run: () => about(`topic ${topic.name}`, move),
+    };
+  });
+}
+
+/** Also waits for the moves of an earlier run. @throws CliError unless each topic then has its declared factor */
+export async function untilMoved(context: Context, admin: Admin, { topics }: Declaration): Promise<void> {
+  const factors = new Map(topics.map(({ name, replicationFactor }) => [name, replicationFactor]));
+  for (const { name, partitions } of await awaitMoves(context, admin, (topic) => factors.get(topic) !== undefined)) {
+    const factor = factors.get(name);
+    if (factor === undefined || partitions.every((each) => targetOf(each).length === factor)) continue;
+    throw new CliError('NOT_AS_PLANNED', `another client cancelled or changed the moves of topic ${name}`, {
+      exitCode: EXIT.someFailed,
+      hint: 'run the command again',
+    });
+  }
+}

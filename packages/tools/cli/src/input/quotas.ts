@@ -1,0 +1,39 @@
+import { QUOTA_NAMES, type QuotaEntity, type QuotaName } from '@moldau/client';
+import { InvalidArgumentError } from 'commander';
+import { usageError } from '../cli-error.ts';
+import { bytesPerSecond } from './byte-rate.ts';
+
+/** Stands for each user, client id or address without a quota of its own. */
+export const DEFAULT_ENTITY = '<default>';
+
+/** @throws CliError */
+export function quotaName(name: string): QuotaName {
+  const found = QUOTA_NAMES.find((each) => each === name);
+  if (found === undefined)
+    throw usageError(`there is no quota ${JSON.stringify(name)}`, `use ${QUOTA_NAMES.join(', ')}`);
+  return found;
+}
+
+/** @throws CliError */
+export function quotaValue(name: string, text: string): number {
+  const problem = `${JSON.stringify(text)} is not a value of ${name}`;
+  if (!name.endsWith('_byte_rate')) {
+    if (/^\d+(\.\d+)?$/.test(text)) return Number(text);
+    throw usageError(problem, 'write a number above 0');
+  }
+  try {
+    return bytesPerSecond(text);
+  } catch (error) {
+    if (error instanceof InvalidArgumentError)
+      throw usageError(problem, 'write bytes per second, such as 10MiB or 800000');
+    throw error;
+  }
+}
+
+/** Returns a text that only this entity has. */
+export function entityText({ user, clientId, ip }: QuotaEntity): string {
+  return Object.entries({ user, clientId, ip })
+    .filter(([, name]) => name !== undefined)
+    .map(([part, name]) => `${part} ${name === null ? DEFAULT_ENTITY : JSON.stringify(name)}`)
+    .join(', ');
+}
