@@ -261,6 +261,37 @@ describe('gateway beside the REST Proxy', () => {
     expect(await written({ ...avro('string'), data: { f: 'a' } })).toMatchObject({ payload: '0261', warnings: [] });
   });
 
+  test('a batch reports each entry by its id, and writes nothing if the ids are wrong', async () => {
+    const { name, read } = await newTopic();
+    const path = `/v3/clusters/-/topics/${name}/records:batch?encoding=confluent`;
+    for (const entries of [[], [{}], [{ id: 'a' }, { id: 'a' }]])
+      expect((await api.send('POST', path, { body: { entries } })).status).toBe(400);
+    const last = JSON.stringify({ id: 'c', value: { ...avro('bytes'), data: { f: 'abcd' } } });
+    const body = `{"entries": [{"id":"a","value":{"type":"JSON","data":1.10}}, {"id":"b","vaule":{}}, ${last}]}`;
+    expect(await api.post(path, body)).toMatchObject({
+      status: 207,
+      json: {
+        successes: [
+          { id: 'a', offset: 0 },
+          { id: 'c', offset: 1 },
+        ],
+        failures: [{ id: 'b', error_code: 400 }],
+      },
+    });
+    expect(valuesOf(await api.get(`${read}?value_format=hex`))).toEqual([
+      '312e3130',
+      expect.stringMatching(/0861626364$/),
+    ]);
+  });
+
+  test.for([
+    ['/partitions/0/offset?offset_type=earliest_and_latest', 200],
+    ['?include_authorized_operations=false', 200],
+    ['?include_authorized_operations=true', 400],
+  ] as const)('a topic answers %s with %i', async ([rest, status]) => {
+    expect((await api.get(`/v3/clusters/-/topics/${(await newTopic()).name}${rest}`)).status).toBe(status);
+  });
+
   test('a FieldMask is a string', async () => {
     const schema =
       'syntax = "proto3"; import "google/protobuf/field_mask.proto"; message M { google.protobuf.FieldMask f = 1; }';
@@ -288,7 +319,6 @@ describe('gateway beside the REST Proxy', () => {
     ['POST /consumers/g/instances/i/positions/end', 'offsets:reset'],
     ['POST /consumers/g/instances/i/assignments', '/records'],
     ['GET /consumers/g/instances/i/assignments', '/assignments'],
-    ['POST /v3/clusters/-/topics/t/records:batch', '/records'],
   ] as const)('%s answers with the route that replaces it', async ([line, part]) => {
     const [method = '', path = ''] = line.split(' ');
     const { error_code, message } = JSON.parse((await api.send(method, path)).text);

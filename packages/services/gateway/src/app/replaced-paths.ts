@@ -9,7 +9,7 @@ const INSTANCE = '/consumers/:group/instances/:instance';
 const POLL = `POST ${CONSUMER}/poll with the topics; the first poll joins the group`;
 const READ = 'GET /topics/{topic}/partitions/{partition}/records';
 
-/** The method and path in Confluent's REST Proxy, and what replaces them. All but the last are of its API v2. */
+/** The method and path in the API v2 of Confluent's REST Proxy, and what replaces them. */
 const REPLACEMENTS = [
   ['POST', '/topics/:topic', 'POST /topics/{topic}/records with the list of records as the body'],
   ['POST', '/topics/:topic/partitions/:partition', 'POST /topics/{topic}/records with partition_id'],
@@ -34,11 +34,6 @@ const REPLACEMENTS = [
   ],
   ['POST', `${INSTANCE}/assignments`, READ],
   ['GET', `${INSTANCE}/assignments`, `GET ${GROUP}/consumers/{consumer_id}/assignments`],
-  [
-    'POST',
-    '/v3/clusters/:cluster/topics/:topic/:batch{records:batch}',
-    `POST ${TOPIC}/records with one object after the other`,
-  ],
 ] as const;
 
 /** Returns the paths of the REST Proxy that the gateway lacks. Each answers with the route that replaces it. */

@@ -1,5 +1,5 @@
 import { z } from '@hono/zod-openapi';
-import { childTexts, InputError, JsonError, RecentlyUsed } from '@moldau/base';
+import { childTexts, InputError, JsonError, memberTexts, RecentlyUsed } from '@moldau/base';
 import type { ProducerRecord } from '@moldau/client';
 import {
   HttpError,
@@ -8,6 +8,7 @@ import {
   mediaType,
   parseJson,
   readBytes,
+  readText,
   stringifyJson,
   textInUtf8,
   textStream,
@@ -15,14 +16,24 @@ import {
 import { clusterIdOf } from '../app/cluster-id.ts';
 import { ErrorShape, jsonContent } from '../app/openapi.ts';
 import { Outcome, Written } from '../app/record-outcome.ts';
-import { type Route, route, type Scope } from '../app/route.ts';
+import { parseRequestPart, type Route, route, type Scope } from '../app/route.ts';
 import type { Slots } from '../app/slots.ts';
 import type { Idempotency } from '../idempotency/idempotency.ts';
 import { type DraftFactory, deliveries, untilInterrupted } from './deliveries.ts';
 import { concatenatedObjects, type RecordText, recordLines, textChunks } from './json-texts.ts';
 import { PlainRecords } from './plain-records.ts';
 import { SchemaEncoder } from './schema-encoder.ts';
-import { DeliveryReport, Encoding, NewRecord, Outcomes, ProduceQuery, TypedRecord } from './shapes.ts';
+import {
+  BatchReport,
+  DeliveryReport,
+  Encoding,
+  EntryId,
+  NewRecord,
+  Outcomes,
+  ProduceQuery,
+  TypedBatch,
+  TypedRecord,
+} from './shapes.ts';
 import { typedRecord } from './typed-records.ts';
 
 /** Records of a request whose response is made whole. */
@@ -38,6 +49,22 @@ const KINDS: ReadonlyMap<string, 'json' | 'lines' | 'bytes'> = new Map([
   ['application/octet-stream', 'bytes'],
   ['text/plain', 'bytes'],
 ]);
+
+const TYPED_INPUT = {
+  params: z.object({ cluster_id: z.string(), topic_name: z.string() }),
+  query: z.object({ encoding: Encoding.optional() }),
+};
+/** What fails a whole batch. Another flaw fails only its entry. */
+const BATCH_IDS = z.strictObject({
+  entries: z
+    .array(z.object({ id: EntryId }))
+    .min(1)
+    .max(RECORDS_MAX)
+    .refine((entries) => new Set(entries.map(({ id }) => id)).size === entries.length, 'each needs an id of its own'),
+});
+
+type TypedRequest = Scope & z.infer<z.ZodObject<typeof TYPED_INPUT>>;
+type TypedDrafts = (text: string) => DraftFactory<DeliveryReport>;
 
 interface Parts {
   readonly idempotency: Idempotency;
@@ -89,8 +116,7 @@ export function produceRoutes(parts: Parts): Route[] {
         summary: "Writes records in the form of Confluent's REST API v3",
         description: 'The body is one or more objects, one after the other. Each gets a report, in the same order.',
         changes: true,
-        params: z.object({ cluster_id: z.string(), topic_name: z.string() }),
-        query: z.object({ encoding: Encoding.optional() }),
+        ...TYPED_INPUT,
         bodies: jsonContent(TypedRecord),
         responses: {
           200: {
@@ -99,13 +125,23 @@ export function produceRoutes(parts: Parts): Route[] {
           },
         },
       },
-      (request) =>
-        produceTyped(
-          request,
-          request.params,
-          { ...parts, v3Encoding: request.query.encoding ?? parts.v3Encoding },
-          warnedTopics,
-        ),
+      async (request) => produceTyped(request, await typedDrafts(request, parts, warnedTopics), parts),
+    ),
+    route(
+      {
+        id: 'produceBatchV3',
+        method: 'post',
+        path: '/v3/clusters/{cluster_id}/topics/{topic_name}/records:batch',
+        tag: 'Records',
+        summary: "Writes a list of records in the form of Confluent's REST API v3",
+        changes: true,
+        ...TYPED_INPUT,
+        bodies: jsonContent(TypedBatch),
+        responses: {
+          207: { description: 'The report or the error of each entry.', content: jsonContent(BatchReport) },
+        },
+      },
+      async (request) => produceBatch(request, await typedDrafts(request, parts, warnedTopics)),
     ),
   ];
 }
@@ -149,46 +185,67 @@ async function produce(scope: Scope, topic: string, query: ProduceQuery, parts: 
   return response;
 }
 
-async function produceTyped(
-  scope: Scope,
-  { cluster_id: wanted, topic_name }: { readonly cluster_id: string; readonly topic_name: string },
-  { uploads, v3Encoding: encoding }: Parts,
+function produceTyped(request: TypedRequest, draftOf: TypedDrafts, { uploads }: Parts): Response {
+  const { c, params, signal } = request;
+  if (c.req.header('content-length') === undefined || Number(c.req.header('content-length')) > 65_536)
+    uploads.take(signal);
+  const drafts = mapAsync(concatenatedObjects(textChunks(streamedBody(request))), draftOf);
+  return textStream(mapAsync(deliveries(request, params.topic_name, drafts), linesOf), { type: 'application/json' });
+}
+
+async function produceBatch(request: TypedRequest, draftOf: TypedDrafts): Promise<Response> {
+  const text = await readText(request.c);
+  const { entries } = parseRequestPart(BATCH_IDS, parseJson(text), 'the body');
+  // The texts keep the digits of each number.
+  const drafts = mapAsync(childTexts(memberTexts(text).get('entries') ?? ''), (entry) => {
+    const members = [...memberTexts(entry)].filter(([name]) => name !== 'id');
+    return draftOf(`{${members.map(([name, value]) => `${JSON.stringify(name)}:${value}`).join()}}`);
+  });
+  const [successes, failures]: [object[], object[]] = [[], []];
+  for await (const outcomes of deliveries(request, request.params.topic_name, drafts))
+    for (const outcome of outcomes) {
+      const entry = { ...entries[successes.length + failures.length], ...outcome };
+      if ('code' in outcome) failures.push(entry);
+      else successes.push({ ...entry, error_code: undefined });
+    }
+  return jsonResponse({ successes, failures }, 207);
+}
+
+/** Checks a request in Confluent's form, and returns what makes its records. @throws HttpError */
+async function typedDrafts(
+  scope: TypedRequest,
+  { v3Encoding }: Parts,
   warnedTopics: RecentlyUsed<string, true>,
-): Promise<Response> {
+): Promise<TypedDrafts> {
   const { c, client, signal } = scope;
+  const { cluster_id: wanted, topic_name } = scope.params;
+  const encoding = scope.query.encoding ?? v3Encoding;
   if (KINDS.get(mediaType(c)) !== 'json' && KINDS.get(mediaType(c)) !== 'lines')
     throw new HttpError(415, 'UNSUPPORTED_MEDIA_TYPE', 'the Content-Type must be application/json');
   if (c.req.header('idempotency-key') !== undefined)
     throw new HttpError(400, 'INVALID_ARGUMENT', 'this path has no Idempotency-Key: use POST /topics/TOPIC/records');
   const cluster_id = await clusterIdOf(client, wanted, signal);
-  if (c.req.header('content-length') === undefined || Number(c.req.header('content-length')) > 65_536)
-    uploads.take(signal);
   const encoder = new SchemaEncoder(scope, topic_name);
-  const drafts = mapAsync(
-    concatenatedObjects(textChunks(streamedBody(scope))),
-    (text): DraftFactory<DeliveryReport> =>
-      async () => {
-        const { record, notes } = await typedRecord(text, { encoder, encoding });
-        // Programs that were written for the REST Proxy do not read the warnings of a report.
-        if (notes.warnings !== undefined && !warnedTopics.get(topic_name)) {
-          warnedTopics.set(topic_name, true);
-          c.env.logger.warn('gateway.ambiguous_encoding', { topic: topic_name, reason: notes.warnings.join('; ') });
-        }
-        return {
-          record,
-          report: ({ partition, offset, timestamp }) => ({
-            error_code: 200,
-            cluster_id,
-            topic_name,
-            partition_id: partition,
-            offset: Number(offset),
-            timestamp: new Date(timestamp).toISOString(),
-            ...notes,
-          }),
-        };
-      },
-  );
-  return textStream(mapAsync(deliveries(scope, topic_name, drafts), linesOf), { type: 'application/json' });
+  return (text) => async () => {
+    const { record, notes } = await typedRecord(text, { encoder, encoding });
+    // Programs that were written for the REST Proxy do not read the warnings of a report.
+    if (notes.warnings !== undefined && !warnedTopics.get(topic_name)) {
+      warnedTopics.set(topic_name, true);
+      c.env.logger.warn('gateway.ambiguous_encoding', { topic: topic_name, reason: notes.warnings.join('; ') });
+    }
+    return {
+      record,
+      report: ({ partition, offset, timestamp }) => ({
+        error_code: 200,
+        cluster_id,
+        topic_name,
+        partition_id: partition,
+        offset: Number(offset),
+        timestamp: new Date(timestamp).toISOString(),
+        ...notes,
+      }),
+    };
+  };
 }
 
 function plainDraft(make: () => Promise<ProducerRecord>): DraftFactory<Outcome> {

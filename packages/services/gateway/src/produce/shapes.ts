@@ -1,5 +1,6 @@
 import { z } from '@hono/zod-openapi';
 import { INT32_MAX } from '@moldau/base';
+import { ErrorShape } from '../app/openapi.ts';
 import { checkUnixMs, partitionParameter, wholeNumber } from '../app/parameters.ts';
 import { Outcome } from '../app/record-outcome.ts';
 
@@ -112,3 +113,16 @@ export const DeliveryReport = z
   })
   .openapi('ProduceResponse');
 export type DeliveryReport = z.infer<typeof DeliveryReport>;
+
+export const EntryId = z.string().min(1).max(80);
+
+export const TypedBatch = z
+  .strictObject({ entries: z.array(z.strictObject({ id: EntryId, ...TypedRecord.shape })) })
+  .openapi('ProduceBatchRequest');
+
+export const BatchReport = z
+  .object({
+    successes: z.array(z.object({ id: EntryId, ...DeliveryReport.shape }).omit({ error_code: true })),
+    failures: z.array(z.object({ id: EntryId, ...ErrorShape.shape })),
+  })
+  .openapi('ProduceBatchResponse');

@@ -1,5 +1,6 @@
 /** Partitions, their replicas and their reassignments, as Confluent's API shows them. */
 
+import { z } from '@hono/zod-openapi';
 import { offsetRanges } from '@moldau/admin-plans';
 import { present } from '@moldau/base';
 import type { OngoingReassignment, PartitionDescription } from '@moldau/client';
@@ -79,6 +80,7 @@ export function partitionRoutes(): Route[] {
         path: `${PARTITION}/offset`,
         id: 'getPartitionOffsets',
         summary: 'Show the start and the end of a partition',
+        query: z.object({ offset_type: z.literal('earliest_and_latest').optional() }),
         response: PartitionOffsets,
       },
       async (request) => {

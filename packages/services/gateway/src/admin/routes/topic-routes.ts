@@ -1,3 +1,4 @@
+import { z } from '@hono/zod-openapi';
 import { offsetRanges } from '@moldau/admin-plans';
 import { present } from '@moldau/base';
 import { MoldauError, type NewTopicSpec } from '@moldau/client';
@@ -54,7 +55,16 @@ export function topicRoutes(): Route[] {
       },
     ),
     adminRoute(
-      { method: 'get', path: TOPIC, id: 'getTopic', summary: 'Describe a topic', response: TopicData },
+      {
+        method: 'get',
+        path: TOPIC,
+        id: 'getTopic',
+        summary: 'Describe a topic',
+        query: z.object({
+          include_authorized_operations: z.literal('false', 'must be false: use GET acls').optional(),
+        }),
+        response: TopicData,
+      },
       async (request) => {
         const topic = await findTopic(request, request.path.topic_name);
         return topicData(request.links, topic.name, topic.partitions.length, replicationFactorOf(topic));
