@@ -4,6 +4,7 @@ export type { AvroRecord, AvroType, AvroUnion } from './avro/types.ts';
 export type { JsonObject, JsonValue } from './data/json-value.ts';
 export type { RawObject, RawValue } from './data/scalars.ts';
 export { MisfitError, SchemaError } from './errors.ts';
+export { droppedTags } from './inline-tags.ts';
 export { JsonSchema } from './json/json-schema.ts';
 export { type JsonNode, KINDS } from './json/node.ts';
 export { incompatibilities, parseSchema } from './parse-schema.ts';

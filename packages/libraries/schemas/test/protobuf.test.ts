@@ -408,7 +408,10 @@ describe("protobuf as in Confluent's registry", () => {
     ['bool', 'true', true],
     ['string', 1, '1'],
   ])("%s reads %j in Protobuf's own JSON", (type, given, a) => {
-    const schema = proto3(`message A { ${type} a = 1; } message B { int32 b = 1; }`);
+    const imports = ['any', 'duration', 'field_mask', 'struct'].map(
+      (name) => `import "google/protobuf/${name}.proto";`,
+    );
+    const schema = proto3(`${imports.join('')} message A { ${type} a = 1; } message B { int32 b = 1; }`);
     expect(schema.decode(schema.encodeStandard({ a: given }))).toEqual({ a });
   });
 });

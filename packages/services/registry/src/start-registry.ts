@@ -7,6 +7,7 @@ import type { ConfigRules } from './core/registry-state.ts';
 import { registryApp, rejectionResponse } from './rest/registry-app.ts';
 import { Rights } from './rest/rights.ts';
 import { reportStored } from './start-report.ts';
+import { type EncoderOptions, readCipher } from './store/metadata-cipher.ts';
 import { topicSpec } from './store/schemas-topic.ts';
 import { TopicReader } from './store/topic-reader.ts';
 import { TopicWriter } from './store/topic-writer.ts';
@@ -19,6 +20,8 @@ export interface RegistryOptions extends ListenOptions, ConfigRules {
   readonly topic?: string | undefined;
   /** Replication factor of the topic, when the first write creates it. Default: that of the cluster. */
   readonly replicationFactor?: number | undefined;
+  /** Opens the keys with which Confluent's registry encrypted sensitive metadata. Default: none is encrypted or decrypted. */
+  readonly encoder?: EncoderOptions | undefined;
   /** The SASL mechanism of the callers' passwords. Default: that of `client`, or SCRAM-SHA-256. */
   readonly mechanism?: PasswordMechanism | undefined;
   /** Time for parsing one schema, or for comparing two. Default 10,000. */
@@ -52,7 +55,8 @@ export async function startRegistry(options: RegistryOptions): Promise<Registry>
     const hasLogins = await callers.needsLogin();
     checkListen({ ...options, listen, hasLogins });
     const spec = topicSpec(topic, options.replicationFactor);
-    const reader = new TopicReader(client, topic, logger, options);
+    const cipher = options.encoder && (await readCipher(client, options.encoder));
+    const reader = new TopicReader(client, topic, logger, options, cipher);
     const writer = new TopicWriter(client, reader, spec);
     await reader.catchUp();
     const { state } = reader;

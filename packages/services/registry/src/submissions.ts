@@ -46,6 +46,7 @@ export class Submissions {
     }
     checkAddable(this.#state, proposal);
     const forms = await this.#forms(proposal, signal);
+    if (proposal.keepsTags && !isImport) await this.#checkTags(proposal, signal);
     const messages = isImport ? [] : await this.#compare(proposal, undefined, signal);
     if (messages.length === 0) return planVersion(this.#state, proposal, forms, Date.now());
     throw new Rejection(
@@ -131,6 +132,19 @@ export class Submissions {
       if (messages.length >= MESSAGES_MAX) break;
     }
     return messages;
+  }
+
+  /** A warning would not do: serializers show none, and would write a field without its tag unencrypted. */
+  async #checkTags(proposal: Proposal, signal: AbortSignal): Promise<void> {
+    const latest = proposal.live.at(-1);
+    if (latest === undefined) return;
+    const dropped = await this.#checker.run(
+      { kind: 'tags', previous: this.#stored(latest), next: this.#proposed(proposal) },
+      signal,
+    );
+    if (dropped.length === 0) return;
+    const advice = 'This registry does not copy tags for propagateSchemaTags. Put them into the new schema.';
+    throw new Rejection('invalidSchema', [...dropped.slice(0, MESSAGES_MAX), advice].join(' '));
   }
 
   async #fieldProblems(proposal: Proposal, previous: Version | undefined, signal: AbortSignal): Promise<string[]> {

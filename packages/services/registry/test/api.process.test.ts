@@ -470,6 +470,39 @@ describe("registry beside Confluent's", () => {
     expect(await api.versions(':.kept:in', { deleted: true })).toEqual([1, 2]);
   });
 
+  test.for<[string, (field: string, tags: string) => string]>([
+    [
+      'AVRO',
+      (field, tags) =>
+        `{"type":"record","name":"R","fields":[{"name":"${field}","type":"int","confluent:tags":${tags}}]}`,
+    ],
+    ['JSON', (field, tags) => `{"properties":{"${field}":{"oneOf":[{"confluent:tags":${tags}}]}}}`],
+    [
+      'PROTOBUF',
+      (field, tags) => `message R { optional int32 ${field} = 1 [(confluent.field_meta) = { tags: ${tags} }]; }`,
+    ],
+  ])('with propagateSchemaTags no field of %s loses a tag', async ([schemaType, text]) => {
+    const subject = `tagged-${schemaType}`;
+    await api.setConfig({ compatibilityLevel: 'NONE' }, { subject });
+    const add = (schema: string, propagateSchemaTags = true) =>
+      register(subject, { schemaType, schema, propagateSchemaTags });
+    await add(text('card', '["PII"]'));
+    expect(await add(text('card', '[]'))).toEqual({
+      error_code: 42201,
+      message: expect.stringContaining('card" would lose the tag "PII"'),
+    });
+    expect(await add(text('card', '["PCI","PII"]'))).toMatchObject({ version: 2 });
+    expect(await add(text('card', '["PCI"]'), false)).toMatchObject({ version: 3 });
+    expect(await add(text('other', '[]'))).toMatchObject({ version: 4 });
+  });
+
+  test('a soft-deleted version is replaced when its schema is registered again', async () => {
+    await register('back', record('Back'));
+    await api.deleteSubject('back');
+    await register('back', record('Back'));
+    expect(await get('/subjects/back/versions?deleted=true')).toEqual([2]);
+  });
+
   test('an import overwrites a version', async () => {
     const subject = ':.over:s';
     await api.setMode('IMPORT', { subject });
@@ -493,7 +526,7 @@ describe("registry beside Confluent's", () => {
       { schema: '"int"', subject: 'x', propagateSchemaTags: false },
       undefined,
     ],
-    ['POST /subjects/idle/versions', { schema: '"int"', propagateSchemaTags: true }, 'propagateSchemaTags'],
+    ['POST /subjects/idle/versions', { schema: '"int"', propagateTags: true }, 'propagateTags'],
     ['GET /subjects/idle/versions/1?findTags=PII', undefined, 'findTags'],
     ['GET /subjects/idle/versions/1?format=ignore_extensions', undefined, 'format'],
     ['GET /subjects?deleted=true&deletedOnly=true&aliases=false', undefined, undefined],

@@ -275,6 +275,32 @@ describe('registry takeover', () => {
     expect(JSON.parse((await compacted('encrypted')).get(key) ?? '')).toMatchObject({ ...stored, deleted: true });
   });
 
+  test('with the secret, sensitive metadata is served and inherited, and stays encrypted in the topic', async () => {
+    // Tink 1.16.1 made these: a keyset after one rotation, and a value under its earlier key.
+    const encryptedKeyset =
+      '6XRU5CgWmhD6+a8/e2w0j9BX3FyE+qxsLoTIkRjxQe3GJLxjkkQyG+ATFudv12J/57xTNFIhEUlaaPrEsvAD62DHdtQZiz/CAWiEFewYsctd9fsaqcVH46gVj57d9X7xS4whgy2e/pFk0Xbjex2cnlQ6fCw+fn9hrJtbHs2w/C9S4XSllkSY1nQsCX4yhxfj9vio9ftgCUKOMBSa0dLbJtKJOrQmnFQsE0jdKqcbY7TJ7a9Nie/3SIe3iDMOCc/Ja+wmTa97DFDBtLFP';
+    const ciphertext = 'AT3HtiGzTzJm80jcnQhgLp4zWJjZ6r5NV70t3grirtCffl3Q5dv19g==';
+    const metadata = (key: string, more = {}) => ({ properties: { key, owner: 'shop', ...more }, sensitive: ['key'] });
+    const stored = (key: string) => ({ schema: '"int"', metadata: metadata(key, { __enc__: 'true' }) });
+    await fill('_schema_encoders', [['default', JSON.stringify({ encryptedKeyset })]]);
+    await fill('opened', [
+      schema('s', 1, { id: 1, ...stored(ciphertext) }),
+      schema('cut', 1, { id: 2, ...stored(ciphertext.slice(0, 12)) }),
+    ]);
+    const { api } = await start('opened', { encoder: { secret: 'sample' } });
+    await api.register('s', { schema: '"long"' });
+    await api.deleteVersion('s', 1);
+    for (const id of [1, 3]) expect((await api.schemaById(id)).metadata).toEqual(metadata('sécret'));
+    expect((await api.schemaById(2)).metadata?.properties).toEqual({ owner: 'shop' });
+    expect([...(await compacted('opened')).values()].join()).not.toContain('sécret');
+    for (const [topic, problem] of [
+      [undefined, 'does not open'],
+      ['opened', 'has no keys'],
+      ['absent', 'absent'],
+    ])
+      await expect(start('opened', { encoder: { secret: 'wrong', topic } })).rejects.toThrow(problem);
+  });
+
   test('the start lists the stored schemas that cannot be read', async () => {
     await fill('listed', [
       theirs,

@@ -13,14 +13,14 @@ const env = { MOLDAU_REGISTRY_URL: '', XDG_CONFIG_HOME: directory };
 let cluster: Cluster;
 const resources = new AsyncDisposableStack();
 
-function start(line: string, { input = '', signal = new AbortController().signal } = {}) {
+function start(line: string, { input = '', variables = {}, signal = new AbortController().signal } = {}) {
   const [stdout, stderr] = [new Collector(), new Collector()];
   const stdin = new PassThrough().end(input);
   const io = {
     stdin,
     stdout,
     stderr,
-    env,
+    env: { ...env, ...variables },
     directory,
     nowMs: () => performance.now(),
     interrupted: () => signal,
@@ -208,4 +208,14 @@ describe('HTTP servers', () => {
   ] as const)('%s is wrong usage', async ([line, message]) => {
     expect(await rejection(`${line} --listen 127.0.0.1:0`)).toEqual({ code: 2, err: expect.stringContaining(message) });
   });
+});
+
+test.for([
+  [{}, '--encoder-topic needs'],
+  [{ MOLDAU_REGISTRY_ENCODER_SECRET: 'x' }, 'absent-keys'],
+] as const)('moldau registry: it does not start without the secret or its keys (%#)', async ([variables, problem]) => {
+  const line = `registry -b ${cluster.bootstrap.join()} --listen 127.0.0.1:0 --encoder-topic absent-keys`;
+  const server = start(line, { variables });
+  expect(await server.code).not.toBe(0);
+  expect(server.stderr.text).toContain(problem);
 });

@@ -31,7 +31,7 @@ const ENV_OF_OTHERS: ReadonlySet<string> = new Set([
   'MOLDAU_BOOTSTRAP_SERVER',
   'MOLDAU_PROFILE',
   'MOLDAU_CONFIG_DIR',
-  ...['URL', 'USER', 'PASSWORD', 'TOKEN', 'CA'].map((name) => `MOLDAU_REGISTRY_${name}`),
+  ...['URL', 'USER', 'PASSWORD', 'TOKEN', 'CA', 'ENCODER_SECRET'].map((name) => `MOLDAU_REGISTRY_${name}`),
 ]);
 
 const BY_NAME: ReadonlyMap<string, SettingDefinition> = new Map(SETTING_DEFINITIONS.map((one) => [one.name, one]));

@@ -2,7 +2,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { parentPort } from 'node:worker_threads';
 import { present, quoted, unreachable } from '@moldau/base';
-import { incompatibilities, parseSchema, type Schema, SchemaError, type SchemaSource } from '@moldau/schemas';
+import {
+  droppedTags,
+  incompatibilities,
+  parseSchema,
+  type Schema,
+  SchemaError,
+  type SchemaSource,
+} from '@moldau/schemas';
 import type { Job, Outcome } from '../checker/messages.ts';
 
 /** A new schema is compared with one version after the other, and in both directions. */
@@ -39,6 +46,8 @@ function run(job: Job): readonly string[] {
       checkFields(schema);
       return job.reserved.filter((name) => schema.hasTopLevelField(name));
     }
+    case 'tags':
+      return droppedTags({ previous: parseCached(job.previous), next: parseCached(job.next) });
     case 'compare':
       return incompatibilities({
         reader: parseCached(job.reader),

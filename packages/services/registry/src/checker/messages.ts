@@ -10,6 +10,8 @@ export type Job =
   | { readonly kind: 'gaps'; readonly source: SchemaSource }
   /** Does the checks of `validateFields`, and gives the reserved names that fields have. */
   | { readonly kind: 'fields'; readonly source: SchemaSource; readonly reserved: readonly string[] }
+  /** Gives the tags that a new version drops. */
+  | { readonly kind: 'tags'; readonly previous: SchemaSource; readonly next: SchemaSource }
   /** Gives the incompatibilities. */
   | {
       readonly kind: 'compare';

@@ -64,7 +64,7 @@ export function withheldMetadata({ encrypted }: Version): string[] {
   if (encrypted === undefined) return [];
   const names = quoted(Object.keys(encrypted).join(', '));
   return [
-    `The properties ${names} are encrypted, so they are neither served nor inherited. Register the metadata with their values again.`,
+    `The properties ${names} are encrypted, so they are neither served nor inherited. Start the registry with MOLDAU_REGISTRY_ENCODER_SECRET, or register their values again.`,
   ];
 }
 

@@ -23,6 +23,8 @@ export interface Submission {
   readonly version: number | undefined;
   /** Whether the schema must become the latest version, even if an earlier one has it. */
   readonly asLatest: boolean;
+  /** Whether the caller expects a new version to have the tags of the previous one. */
+  readonly keepsTags: boolean;
 }
 
 /** A submission with what the state adds to it. */

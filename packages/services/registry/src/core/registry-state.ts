@@ -12,7 +12,7 @@ export interface Version extends SubjectVersion, Content {
   readonly deleted: boolean;
   /** Whether another registry has written its record. */
   readonly isForeign?: boolean;
-  /** The properties that Confluent's registry has encrypted. `metadata` lacks them, and they are only written back. */
+  /** The encrypted properties whose key is missing. `metadata` lacks them, and they are only written back. */
   readonly encrypted?: Fields;
 }
 

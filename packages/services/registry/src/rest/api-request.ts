@@ -16,6 +16,7 @@ const TAG_FIELDS = ['schemaTagsToAdd', 'schemaTagsToRemove'];
 /** The fields of a schema in a request. Tools also send a saved response, which has the last four. */
 const SCHEMA_FIELDS = [
   ...TAG_FIELDS,
+  'propagateSchemaTags',
   'schema',
   'schemaType',
   'references',
@@ -135,6 +136,7 @@ export class ApiRequest {
       id: number('id'),
       version: number('version'),
       asLatest: optional(this.body, 'version', integerOf) === -1,
+      keepsTags: optional(this.body, 'propagateSchemaTags', flagOf) ?? false,
     };
   }
 

@@ -30,6 +30,7 @@ import {
 } from '../core/fields.ts';
 import { guidOf } from '../core/guid.ts';
 import type { Change, Version } from '../core/registry-state.ts';
+import type { MetadataCipher } from './metadata-cipher.ts';
 
 const HIGHEST_ID = '__highest_id';
 const TAKEOVER = '__takeover';
@@ -37,13 +38,16 @@ const TAKEOVER = '__takeover';
 const ENCRYPTED = '__enc__';
 const TENANT = 'default';
 
+/** Undefined for a registry without the secret. */
+type Cipher = MetadataCipher | undefined;
+
 export interface StoredRecord {
   readonly key: string;
   readonly value: string | null;
 }
 
-export function encodeChange(change: Change): StoredRecord {
-  const value = change.value === undefined ? null : JSON.stringify(storedValue(change));
+export function encodeChange(change: Change, cipher: Cipher): StoredRecord {
+  const value = change.value === undefined ? null : JSON.stringify(storedValue(change, cipher));
   return { key: keyOf(change), value };
 }
 
@@ -76,7 +80,7 @@ export function keyOf(change: Change): string {
 }
 
 /** Returns undefined for a kind of record that means nothing here. @throws SyntaxError, Rejection for a malformed one */
-export function decodeChange(record: StoredRecord, timestamp: number): Change | undefined {
+export function decodeChange(record: StoredRecord, timestamp: number, cipher: Cipher): Change | undefined {
   const key = fieldsOf(JSON.parse(record.key), 'the key');
   const fields = record.value ? fieldsOf(JSON.parse(record.value), 'the value') : undefined;
   const subject = qualified(optional(key, 'subject', textOf) ?? '');
@@ -89,7 +93,7 @@ export function decodeChange(record: StoredRecord, timestamp: number): Change | 
         kind: 'version',
         subject,
         version,
-        value: fields && { subject, version, ...versionOf(fields, timestamp) },
+        value: fields && { subject, version, ...versionOf(fields, timestamp, cipher) },
       };
     }
     case 'CONFIG':
@@ -113,14 +117,14 @@ export function decodeChange(record: StoredRecord, timestamp: number): Change | 
   }
 }
 
-function versionOf(fields: Fields, timestamp: number): Omit<Version, 'subject' | 'version'> {
+function versionOf(fields: Fields, timestamp: number, cipher: Cipher): Omit<Version, 'subject' | 'version'> {
   const content = contentOf(fields);
   const md5 = Buffer.from(optional(fields, 'md5', textOf) ?? '', 'base64');
   return {
     id: integerOf(fields['id'], 'id'),
     guid: md5.length === 16 ? guidText(md5) : guidOf(content),
     ...content,
-    ...withoutCiphertext(content),
+    ...withoutCiphertext(content, cipher),
     // Confluent's registry writes `ts` only when it restores a record from its cache, and then with `offset`.
     isForeign: typeof fields['ts'] !== 'number' || 'offset' in fields,
     ts: typeof fields['ts'] === 'number' ? fields['ts'] : timestamp,
@@ -128,19 +132,36 @@ function versionOf(fields: Fields, timestamp: number): Omit<Version, 'subject' |
   };
 }
 
-function withoutCiphertext({ metadata }: Content): Pick<Version, 'metadata' | 'encrypted'> {
-  const { [ENCRYPTED]: mark, ...properties } = metadata?.properties ?? {};
+/** Decrypts the sensitive properties, and sets aside those for which there is no key. */
+function withoutCiphertext({ metadata }: Content, cipher: Cipher): Pick<Version, 'metadata' | 'encrypted'> {
+  const { [ENCRYPTED]: mark, ...stored } = metadata?.properties ?? {};
   if (mark === undefined) return { metadata };
   const sensitive = new Set(metadata?.sensitive);
-  const part = (isSensitive: boolean): Fields =>
-    Object.fromEntries(Object.entries(properties).filter(([name]) => sensitive.has(name) === isSensitive));
-  return { metadata: metadataOf({ ...metadata, properties: part(false) }, 'metadata'), encrypted: part(true) };
+  const [plain, encrypted] = [new Map<string, string>(), new Map<string, string>()];
+  for (const [name, text] of Object.entries(stored)) {
+    const value = sensitive.has(name) ? cipher?.decrypt(text) : text;
+    (value === undefined ? encrypted : plain).set(name, value ?? text);
+  }
+  return {
+    metadata: metadataOf({ ...metadata, properties: Object.fromEntries(plain) }, 'metadata'),
+    ...(encrypted.size > 0 && { encrypted: Object.fromEntries(encrypted) }),
+  };
 }
 
-function storedValue(change: Change): object | undefined {
+function withCiphertext({ metadata, encrypted }: Version, cipher: Cipher): object | undefined {
+  const sensitive = new Set(metadata?.sensitive);
+  const sealed = Object.entries(metadata?.properties ?? {}).flatMap(([name, value]) =>
+    cipher && sensitive.has(name) ? [[name, cipher.encrypt(value)]] : [],
+  );
+  if (sealed.length === 0 && encrypted === undefined) return metadata;
+  const properties = { ...metadata?.properties, ...Object.fromEntries(sealed), ...encrypted, [ENCRYPTED]: 'true' };
+  return { ...metadata, properties };
+}
+
+function storedValue(change: Change, cipher: Cipher): object | undefined {
   switch (change.kind) {
     case 'version':
-      return change.value && storedVersion(change.value);
+      return change.value && storedVersion(change.value, cipher);
     case 'config':
       return { subject: change.scope || undefined, ...change.value };
     case 'mode':
@@ -164,9 +185,8 @@ function storedValue(change: Change): object | undefined {
   }
 }
 
-function storedVersion(value: Version): object {
-  const { subject, version, id, guid, schemaType, references, schema, metadata, encrypted, ruleSet, ts, deleted } =
-    value;
+function storedVersion(value: Version, cipher: Cipher): object {
+  const { subject, version, id, guid, schemaType, references, schema, ruleSet, ts, deleted } = value;
   return {
     subject,
     version,
@@ -175,9 +195,7 @@ function storedVersion(value: Version): object {
     schemaType: schemaType === 'AVRO' ? undefined : schemaType,
     references: references.length === 0 ? undefined : references,
     schema,
-    metadata: encrypted
-      ? { ...metadata, properties: { ...metadata?.properties, ...encrypted, [ENCRYPTED]: 'true' } }
-      : metadata,
+    metadata: withCiphertext(value, cipher),
     ruleSet,
     ts,
     deleted,

@@ -12,6 +12,7 @@ import { type Client, type Isolation, type Message, MoldauError } from '@moldau/
 import { TopicStore } from '@moldau/client/parts';
 import { type Change, type ConfigRules, RegistryState } from '../core/registry-state.ts';
 import { Rejection } from '../core/rejection.ts';
+import type { MetadataCipher } from './metadata-cipher.ts';
 import { decodeChange, keyOf } from './record-format.ts';
 import { checkTopic } from './schemas-topic.ts';
 
@@ -21,6 +22,7 @@ const CALL_MS_MAX = 15_000;
 /** Applies the committed records of the topic to the state, from the moment that the topic exists. */
 export class TopicReader {
   readonly state: RegistryState;
+  readonly cipher: MetadataCipher | undefined;
   /** Called with the offset of each committed record. */
   onRecord: ((offset: bigint) => void) | undefined;
   readonly #client: Client;
@@ -33,7 +35,8 @@ export class TopicReader {
   #next: Promise<void> | undefined;
   #skippedCount = 0;
 
-  constructor(client: Client, topic: string, logger: Logger, rules: ConfigRules) {
+  constructor(client: Client, topic: string, logger: Logger, rules: ConfigRules, cipher: MetadataCipher | undefined) {
+    this.cipher = cipher;
     this.state = new RegistryState(rules);
     this.#client = client;
     this.#topic = topic;
@@ -120,7 +123,7 @@ export class TopicReader {
     const record = { key: key ? utf8Decode(key) : '', value: value && utf8Decode(value) };
     let change: Change | undefined;
     try {
-      change = decodeChange(record, timestamp);
+      change = decodeChange(record, timestamp, this.cipher);
     } catch (error) {
       if (!(error instanceof SyntaxError || error instanceof Rejection)) throw error;
       this.#skippedCount++;

@@ -136,7 +136,7 @@ export class TopicWriter {
 
   /** A removal covers all spellings of the key. Otherwise the thing would return when compaction drops the tombstone. */
   #recordsOf(change: Change): StoredRecord[] {
-    const record = encodeChange(change);
+    const record = encodeChange(change, this.#reader.cipher);
     const others = record.value === null ? [...this.#reader.otherKeys(record.key)] : [];
     return [...others.map((key) => ({ key, value: null })), record];
   }

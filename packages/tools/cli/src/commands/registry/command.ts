@@ -9,6 +9,10 @@ export function addRegistry(program: Command, act: Act): void {
     .option('--schemas-topic <name>', 'where the schemas are stored; default _schemas')
     .option('-r, --replication-factor <count>', 'of that topic; default: that of the cluster', integer(1))
     .option('--default-compatibility <level>', 'the level where no config has one; default BACKWARD')
+    .option(
+      '--encoder-topic <name>',
+      'has the keys that MOLDAU_REGISTRY_ENCODER_SECRET opens; default _schema_encoders',
+    )
     .addOption(
       new Option(
         '--config-inheritance <rule>',

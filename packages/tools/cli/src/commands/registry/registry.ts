@@ -6,8 +6,11 @@ import type { HttpFlags } from '../../http/http-flags.ts';
 import { runHttpServer } from '../../http/http-server.ts';
 import { packageVersion } from '../../package-version.ts';
 
+const SECRET_VARIABLE = 'MOLDAU_REGISTRY_ENCODER_SECRET';
+
 interface Flags extends HttpFlags {
   readonly schemasTopic?: string;
+  readonly encoderTopic?: string;
   readonly replicationFactor?: number;
   readonly defaultCompatibility?: string;
   readonly configInheritance?: 'merged' | 'nearest';
@@ -20,9 +23,13 @@ export function runRegistry(context: Context, flags: Flags): Promise<number> {
   const defaultCompatibility = COMPATIBILITY_LEVELS.find((each) => each === level);
   if (defaultCompatibility !== level)
     throw usageError(`--default-compatibility must be one of ${COMPATIBILITY_LEVELS.join(', ')}`);
-  const settings = { topic, replicationFactor, defaultCompatibility, configInheritance };
+  const secret = context.io.env[SECRET_VARIABLE];
+  if (secret === undefined && flags.encoderTopic !== undefined)
+    throw usageError(`--encoder-topic needs ${SECRET_VARIABLE}`);
+  const encoder = secret === undefined ? undefined : { secret, topic: flags.encoderTopic };
+  const settings = { topic, encoder, replicationFactor, defaultCompatibility, configInheritance };
   return runHttpServer(context, { name: 'registry', flags }, async (options) => {
-    // As for other commands, a cluster that does not response is reported within --timeout.
+    // As for other commands, a cluster that does not respond is reported within --timeout.
     await context.client();
     await context.close();
     return await startRegistry({ ...options, ...settings, version: packageVersion() });
