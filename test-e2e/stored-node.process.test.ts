@@ -112,7 +112,8 @@ test('stored node: a directory of level 13 opens, and its topic checks formats a
   const port = await freePort(2);
   const listen = `127.0.0.1:${port + 1}`;
   const settings = { ...combined(port, directory), 'confluent.schema.registry.url': `http://${listen}` };
-  const bootstrap = [(await nodes.untilReady('formats', nodes.start('formats', settings))).grpc];
+  const node = nodes.start('formats', settings);
+  const bootstrap = [(await nodes.untilReady('formats', node)).grpc];
   await using client = createClient({ bootstrap });
   await using registry = await startRegistry({ client: { bootstrap }, listen });
   const schema = { schemaType: 'JSON', schema: '{"type":"string","format":"date"}' } as const;
@@ -125,4 +126,6 @@ test('stored node: a directory of level 13 opens, and its topic checks formats a
     .admin()
     .alterConfigs([{ type: 'topic', name: 'days', setting: 'schema.validation.formats.enable', value: 'false' }]);
   await expect.poll(() => send('soon')).toMatchObject({ offset: 1n });
+  await client.admin().createTopics([{ name: 'idle', configs: { 'schema.validation.formats.enable': 'true' } }]);
+  await expect.poll(() => node.out + node.err).toContain('formats.enable has no effect');
 });

@@ -1,7 +1,7 @@
 import { accessSync, constants } from 'node:fs';
 import { isLoopback, type RecordValidator } from '@moldau/base';
 import type { RegistryLogin } from '@moldau/registry-client';
-import { ConfigError, type Settings } from '@moldau/settings';
+import { ConfigError, REGISTRY_CONFIGS, type Settings } from '@moldau/settings';
 import type { StoreSource } from './tls/tls-config.ts';
 import type { ValidatorPorts, ValidatorSettings } from './validation/registry-validator.ts';
 
@@ -9,6 +9,7 @@ const REGISTRY_URL = 'confluent.schema.registry.url';
 const USER_INFO = 'confluent.basic.auth.user.info';
 const TOKEN = 'confluent.bearer.auth.token';
 const TRUST_STORE = 'confluent.ssl.truststore.location';
+const TRUST_PASSWORD = 'confluent.ssl.truststore.password';
 
 /**
  * Returns the validator of a broker; undefined without a registry. Its code is loaded with the first record.
@@ -17,6 +18,10 @@ const TRUST_STORE = 'confluent.ssl.truststore.location';
  */
 export function recordValidator(settings: Settings, ports: ValidatorPorts): RecordValidator | undefined {
   const wanted = validatorSettings(settings);
+  for (const { name } of REGISTRY_CONFIGS) {
+    const needs = settings.given(name) === undefined ? undefined : unmetNeed(name, wanted);
+    if (needs !== undefined) ports.logger.warn('setting has no effect without another', { setting: name, needs });
+  }
   if (wanted === undefined) return undefined;
   let loading: Promise<RecordValidator> | undefined;
   let loaded: RecordValidator | undefined;
@@ -40,6 +45,12 @@ export function recordValidator(settings: Settings, ports: ValidatorPorts): Reco
       await (await loading)?.close();
     },
   };
+}
+
+function unmetNeed(name: string, wanted: ValidatorSettings | undefined): string | undefined {
+  if (wanted === undefined) return name === REGISTRY_URL ? undefined : REGISTRY_URL;
+  if (name === TRUST_STORE && !wanted.urls.some((url) => /^https:/i.test(url))) return `https: in ${REGISTRY_URL}`;
+  return name === TRUST_PASSWORD && wanted.trust === undefined ? TRUST_STORE : undefined;
 }
 
 function validatorSettings(settings: Settings): ValidatorSettings | undefined {
@@ -83,6 +94,6 @@ function trustOf(settings: Settings): StoreSource | undefined {
       cause,
     });
   }
-  const storePassword = settings.text('confluent.ssl.truststore.password');
+  const storePassword = settings.text(TRUST_PASSWORD);
   return { label: TRUST_STORE, files: [file], text: '', storePassword, keyPassword: undefined };
 }

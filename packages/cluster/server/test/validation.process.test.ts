@@ -289,3 +289,15 @@ test.each(
 )('registry settings: $message', ({ sets, message }) => {
   expect(() => validatorOf(...sets)).toThrow(message);
 });
+
+test.for([
+  ['', 'schema.validation.timeout.ms=300', [URL_SETTING]],
+  ['http://127.0.0.1', 'schema.validation.timeout.ms=300', []],
+  ['http://127.0.0.1', `confluent.ssl.truststore.location=${import.meta.filename}`, [`https: in ${URL_SETTING}`]],
+  ['https://127.0.0.1', 'confluent.ssl.truststore.password=x', ['confluent.ssl.truststore.location']],
+] as const)('validator settings: one without an effect is logged with what it needs (%#)', ([url, set, needs]) => {
+  const logged: unknown[] = [];
+  const logger = pinoLogger({ level: 'warn', write: (line) => logged.push(JSON.parse(line).needs) });
+  recordValidator(readSettings({ env: {}, sets: [`${URL_SETTING}=${url}`, set] }).settings, { clock, logger });
+  expect(logged).toEqual(needs);
+});

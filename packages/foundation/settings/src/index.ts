@@ -8,11 +8,18 @@ export { BROKER_CONFIGS, RACK_AWARE_SELECTOR, SKIPPED_RECORDS } from './configs/
 export { type ConfigDefinition, type ConfigScope, type ConfigType, isSecret } from './configs/config-definition.ts';
 export { configDefinition, configProblem, integerValue, keptValue, listValue } from './configs/config-value.ts';
 export { GROUP_CONFIGS, GROUP_CONFIGS_OF_LEVEL_10 } from './configs/group-configs.ts';
+export { idleValidationConfigs } from './configs/idle-validation.ts';
 export { MIRROR_CONFIGS, type MirrorState, mirrorStateOf } from './configs/mirror-configs.ts';
 export { NODE_CONFIGS } from './configs/node-configs.ts';
 export { isThrottled, type ThrottledReplicas, throttledReplicas } from './configs/throttled-replicas.ts';
 export { TOPIC_CONFIGS } from './configs/topic-configs.ts';
-export { BATCH_VALIDATION, FORMAT_VALIDATION, SCHEMA_CONFIGS, schemaRulesOf } from './configs/validation-configs.ts';
+export {
+  BATCH_VALIDATION,
+  FORMAT_VALIDATION,
+  REGISTRY_CONFIGS,
+  SCHEMA_CONFIGS,
+  schemaRulesOf,
+} from './configs/validation-configs.ts';
 export { CLUSTER_DEFAULT_NAMES, GREATER_UNITS, SETTING_DEFINITIONS } from './node/definitions.ts';
 export { literalDoubt } from './node/literal-values.ts';
 export { splitPrincipals } from './node/principal-list.ts';

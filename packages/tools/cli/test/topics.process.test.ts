@@ -96,6 +96,15 @@ describe('config', () => {
     expect((await cluster.run(['topic', 'config', 'set', 'orders', 'retention.ms'])).err).toContain('write NAME=VALUE');
   });
 
+  test('of a topic: a validation config without an effect gets a note', async () => {
+    const cluster = await RealCluster.start();
+    const notes = async (line: string) => (await cluster.run(['topic', ...line.split(' ')])).err;
+    for (const line of ['create days -c schema.validation.formats.enable=true', 'config get days'])
+      expect(await notes(line)).toContain('formats.enable has no effect');
+    expect(await notes('config set days confluent.key.schema.validation=true')).toBe('');
+    expect(await notes('config unset days confluent.key.schema.validation --dry-run')).toContain('has no effect');
+  });
+
   test('of the cluster and a broker: get and set; unset for the cluster needs a confirmation', async () => {
     const cluster = await RealCluster.start();
     const partitions = () => configOf(cluster, { type: 'cluster', name: '' }, 'num.partitions');

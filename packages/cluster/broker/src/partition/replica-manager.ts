@@ -23,8 +23,10 @@ import {
   topicById,
   topicByName,
   topicConfig,
+  topicConfigValue,
 } from '@moldau/metadata';
 import type { ReplicaFault } from '@moldau/proto';
+import { idleValidationConfigs } from '@moldau/settings';
 import { TopicCounters } from '../counters.ts';
 import type { DataDirectories } from '../directories/data-directories.ts';
 import { Partition } from './partition.ts';
@@ -407,6 +409,8 @@ export class ReplicaManager {
     const topic = topicByName(image, name);
     if (topic === undefined) return;
     const config = topicConfig(image, name);
+    for (const reason of idleValidationConfigs((each) => topicConfigValue(image, name, each)))
+      this.#logger.warn('topic config has no effect', { topic: name, reason });
     for (const state of topic.partitions) {
       const partition = this.get(topic.topicId, state.partition);
       if (partition === undefined) continue;

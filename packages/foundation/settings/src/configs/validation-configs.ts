@@ -2,7 +2,7 @@ import type { SchemaRules, SubjectStrategy } from '@moldau/base';
 import { type ConfigDefinition, int, ofNode } from './config-definition.ts';
 
 const CLASSES = 'io.confluent.kafka.serializers.subject';
-const STRATEGY_DEFAULT = `${CLASSES}.TopicNameStrategy`;
+export const STRATEGY_DEFAULT: string = `${CLASSES}.TopicNameStrategy`;
 const STRATEGIES: ReadonlyMap<string, SubjectStrategy> = new Map([
   [STRATEGY_DEFAULT, 'topic'],
   [`${CLASSES}.RecordNameStrategy`, 'record'],

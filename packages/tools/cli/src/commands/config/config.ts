@@ -1,4 +1,5 @@
 import type { ConfigTarget } from '@moldau/client';
+import { idleValidationConfigs } from '@moldau/settings';
 import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 
@@ -18,6 +19,7 @@ export async function getConfig(context: Context, target: ConfigTarget, wanted: 
     const { subject, command } = wordsOf(target);
     throw usageError(`${subject} has no setting ${unknown}`, `npx moldau ${command}`);
   }
+  noteIdleConfigs(context, entries);
   return await context.show({
     kind: 'ConfigList',
     items: entries.filter((entry) => wanted.length === 0 || wanted.includes(entry.name)),
@@ -43,6 +45,10 @@ export async function changeConfig(
   const admin = await context.admin();
   const alterations = changes.map(([setting, value]) => ({ ...target, setting, value }));
   await admin.alterConfigs(alterations, { ...context.call, validateOnly });
+  if (target.type === 'topic') {
+    const [described] = await admin.describeConfigs([target], context.call);
+    noteIdleConfigs(context, [...(described?.entries ?? []), ...changes.map(([name, value]) => ({ name, value }))]);
+  }
   if (validateOnly) context.note('nothing was changed: --dry-run');
   return await context.show({
     kind: 'ConfigChangeList',
@@ -52,4 +58,13 @@ export async function changeConfig(
       { header: 'VALUE', value: (change) => change.value ?? '(default)' },
     ],
   });
+}
+
+/** Of two entries with one name, the later counts. */
+function noteIdleConfigs(
+  context: Context,
+  entries: readonly { readonly name: string; readonly value: string | undefined }[],
+): void {
+  for (const line of idleValidationConfigs((name) => entries.findLast((each) => each.name === name)?.value))
+    context.note(line);
 }

@@ -1,0 +1,37 @@
+import { integerValue, listValue } from './config-value.ts';
+import { BATCH_VALIDATION, FORMAT_VALIDATION, STRATEGY_DEFAULT } from './validation-configs.ts';
+
+const BEFORE_MS = 'message.timestamp.before.max.ms';
+
+/**
+ * Returns a sentence for each validation config of a topic that has no effect because of the others.
+ *
+ * @param configOf returns undefined for a default
+ */
+export function idleValidationConfigs(configOf: (name: string) => string | undefined): string[] {
+  const has = (name: string, value: string): boolean => configOf(name)?.trim().toLowerCase() === value.toLowerCase();
+  const parts = ['value', 'key'].map((part) => ({
+    validation: `confluent.${part}.schema.validation`,
+    strategy: `confluent.${part}.subject.name.strategy`,
+  }));
+  const idle = parts
+    .filter(
+      ({ validation, strategy }) => configOf(strategy) && !has(strategy, STRATEGY_DEFAULT) && !has(validation, 'true'),
+    )
+    .map(({ validation, strategy }) => `${strategy} has no effect: set ${validation}=true`);
+  const active = parts.find(({ validation }) => has(validation, 'true'))?.validation;
+  if (has(FORMAT_VALIDATION, 'true') && active === undefined)
+    idle.push(
+      `${FORMAT_VALIDATION} has no effect: set ${parts.map(({ validation }) => `${validation}=true`).join(' or ')}`,
+    );
+  const limitsAge =
+    integerValue(configOf(BEFORE_MS) ?? 'Infinity') < Number.MAX_SAFE_INTEGER &&
+    !has('message.timestamp.type', 'LogAppendTime');
+  const cause =
+    active ||
+    (listValue(configOf('cleanup.policy') ?? '').includes('compact') && 'compaction') ||
+    (limitsAge && BEFORE_MS);
+  if (has(BATCH_VALIDATION, 'false') && cause)
+    idle.push(`${BATCH_VALIDATION}=false has no effect: ${cause} needs the check of each record`);
+  return idle;
+}

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { idleValidationConfigs } from '../src/index.ts';
+
+const FORMATS = { 'schema.validation.formats.enable': 'true' };
+const KEYS = { 'confluent.key.schema.validation': 'TRUE' };
+const UNCHECKED = { 'batch.validation.enable': 'false' };
+const strategy = (part: string, name: string) => ({
+  [`confluent.${part}.subject.name.strategy`]: `io.confluent.kafka.serializers.subject.${name}NameStrategy`,
+});
+
+test.for<[Record<string, string>, string[]]>([
+  [FORMATS, ['formats.enable has no effect']],
+  [{ ...FORMATS, ...KEYS, ...strategy('key', 'Record'), ...strategy('value', 'Topic') }, []],
+  [{ ...KEYS, ...strategy('value', 'Record') }, ['set confluent.value.schema.validation']],
+  [UNCHECKED, []],
+  [{ ...UNCHECKED, ...KEYS }, ['key.schema.validation needs']],
+  [{ ...UNCHECKED, 'cleanup.policy': 'delete,compact' }, ['compaction needs']],
+  [{ ...UNCHECKED, 'message.timestamp.before.max.ms': '5' }, ['max.ms needs']],
+  [{ ...UNCHECKED, 'message.timestamp.before.max.ms': '5', 'message.timestamp.type': 'LogAppendTime' }, []],
+])('idle validation configs: %j gives %j', ([configs, parts]) => {
+  expect(idleValidationConfigs((name) => configs[name])).toEqual(parts.map((part) => expect.stringContaining(part)));
+});
