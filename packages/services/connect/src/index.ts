@@ -7,15 +7,17 @@ export { stringifyJson, writeJson } from './data/json-writer.ts';
 export type { ConnectRecord, Header, Origin, SinkRecord } from './data/record.ts';
 export { type Field, LOGICAL, type PrimitiveType, type Schema, type Struct, type Value } from './data/schema.ts';
 export { textOf } from './data/text.ts';
+export { TIME_UNITS } from './data/time.ts';
 export { type Data, fieldOf, isList, isMap, isStruct, wholeNumber } from './data/value.ts';
 export { allowedPath } from './sdk/allowed-path.ts';
-export { problemOf } from './sdk/built-in.ts';
+export { idleIf, problemOf } from './sdk/built-in.ts';
 export {
   type ConfigField,
   type ConfigOf,
   type ConfigProblems,
   type ConfigSchema,
   type FamilyMember,
+  type Fields,
   type ForeignSettings,
   field,
   type RawConfig,

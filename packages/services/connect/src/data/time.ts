@@ -9,6 +9,24 @@ export type TimeKind = 'date' | 'time' | 'timestamp';
 
 const TIME_KINDS: readonly TimeKind[] = ['date', 'time', 'timestamp'];
 
+export const MS_NS = 1_000_000n;
+const DAY_NS = BigInt(DAY_MS) * MS_NS;
+
+/** Kafka's and Debezium's schemas of times that are numbers, by name. */
+export const TIME_UNITS: ReadonlyMap<string | undefined, { readonly kind: TimeKind; readonly unitNs: bigint }> =
+  new Map([
+    [LOGICAL.date, { kind: 'date', unitNs: DAY_NS }],
+    [LOGICAL.time, { kind: 'time', unitNs: MS_NS }],
+    [LOGICAL.timestamp, { kind: 'timestamp', unitNs: MS_NS }],
+    ['io.debezium.time.Date', { kind: 'date', unitNs: DAY_NS }],
+    ['io.debezium.time.Time', { kind: 'time', unitNs: MS_NS }],
+    ['io.debezium.time.MicroTime', { kind: 'time', unitNs: 1000n }],
+    ['io.debezium.time.NanoTime', { kind: 'time', unitNs: 1n }],
+    ['io.debezium.time.Timestamp', { kind: 'timestamp', unitNs: MS_NS }],
+    ['io.debezium.time.MicroTimestamp', { kind: 'timestamp', unitNs: 1000n }],
+    ['io.debezium.time.NanoTimestamp', { kind: 'timestamp', unitNs: 1n }],
+  ]);
+
 /** Returns which of them a schema is, if any. */
 export function timeKindOf(schema: Schema | undefined): TimeKind | undefined {
   return TIME_KINDS.find((kind) => LOGICAL[kind] === schema?.name);

@@ -1,7 +1,7 @@
 import { DataError } from '../data/data-error.ts';
 import { integerOf } from '../data/numbers.ts';
 import type { Schema, Value } from '../data/schema.ts';
-import { timeFromMs, timeKindOf, timeSchema, timeToMs } from '../data/time.ts';
+import { MS_NS, TIME_UNITS, timeFromMs, timeKindOf, timeSchema, timeToMs } from '../data/time.ts';
 import type { Data } from '../data/value.ts';
 import { problemOf, USES_DEFAULTS } from '../sdk/built-in.ts';
 import { field } from '../sdk/config.ts';
@@ -9,20 +9,7 @@ import type { TransformPlugin } from '../sdk/plugin.ts';
 import { datePattern } from './date-pattern.ts';
 import { changedMembers, factsOf, forBothSides, structMaker } from './members.ts';
 
-const UNIT_NS = { seconds: 1_000_000_000n, milliseconds: 1_000_000n, microseconds: 1000n, nanoseconds: 1n };
-const MS_NS = UNIT_NS.milliseconds;
-/** The schemas of change capture name their unit, which goes before `unix.precision`. */
-const NAMED_UNIT_NS: ReadonlyMap<string | undefined, bigint> = new Map(
-  Object.entries({
-    Date: 86_400n * UNIT_NS.seconds,
-    Time: MS_NS,
-    Timestamp: MS_NS,
-    MicroTime: 1000n,
-    MicroTimestamp: 1000n,
-    NanoTime: 1n,
-    NanoTimestamp: 1n,
-  }).map(([name, ns]) => [`io.debezium.time.${name}`, ns]),
-);
+const UNIT_NS = { seconds: 1_000_000_000n, milliseconds: MS_NS, microseconds: 1000n, nanoseconds: 1n };
 const KINDS = { Date: 'date', Time: 'time', Timestamp: 'timestamp' } as const;
 
 export const timestampConverter: readonly TransformPlugin[] = forBothSides(
@@ -59,7 +46,7 @@ export const timestampConverter: readonly TransformPlugin[] = forBothSides(
         const kind = timeKindOf(schema);
         if (kind !== undefined) return BigInt(timeToMs(value, kind)) * MS_NS;
         if (typeof value !== 'string')
-          return BigInt(integerOf(value, 'int64')) * (NAMED_UNIT_NS.get(schema?.name) ?? unitNs);
+          return BigInt(integerOf(value, 'int64')) * (TIME_UNITS.get(schema?.name)?.unitNs ?? unitNs);
         if (config.format === '') throw new DataError('TimestampConverter needs `format` to read a time from text.');
         return pattern.parseNs(value);
       };

@@ -10,7 +10,7 @@ import {
   wholeNumber,
 } from '@moldau/connect';
 import { schemaOfColumn, valueOfCell } from '../sql/column-type.ts';
-import { parseTime, parseTimestamp } from '../sql/times.ts';
+import { divideDown, parseTime, parseTimestamp } from '../sql/times.ts';
 import type { TableColumn } from './table.ts';
 
 export interface FormatModes {
@@ -91,8 +91,9 @@ function timeFormat(
   const adapts = mode === 'adaptive' || (mode === 'adaptive_time_microseconds' && kind === 'timestamp');
   if (mode !== 'connect' && (hasMicros || !adapts)) return usual;
   const schema = timeSchema(kind === 'time' ? 'int32' : 'int64', name);
-  const floor = (micros: bigint): bigint => (micros < 0n ? micros - 999n : micros) / 1000n;
-  return scaled(mode === 'connect' ? { ...schema, name: LOGICAL[kind] } : schema, floor);
+  return scaled(mode === 'connect' ? { ...schema, name: LOGICAL[kind] } : schema, (micros) =>
+    divideDown(micros, 1000n),
+  );
 }
 
 function isoText(text: string): string {

@@ -1,5 +1,6 @@
 /** The changes that the connector makes to its publication. */
 
+import { RetriableError } from '@moldau/connect';
 import type { Database } from '../sql/database.ts';
 import { POSTGRES } from '../sql/drivers/postgres.ts';
 import { type CatalogTable, sqlName } from './catalog.ts';
@@ -51,5 +52,7 @@ export async function tryToPublish(database: Database, publication: string, tabl
     await queryAlone(database, { sql });
   } catch (error) {
     if (!OVERTAKEN.test(stateOf(error))) throw error;
+    // Such an error leaves its transaction open, because other callers give up the connection.
+    if (error instanceof RetriableError) await database.end('ROLLBACK');
   }
 }

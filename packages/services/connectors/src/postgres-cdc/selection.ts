@@ -21,11 +21,11 @@ const MASKS = [
 ] as const;
 
 type ListName = `${'schema' | 'table' | 'column'}.${'include' | 'exclude'}.list` | 'snapshot.include.collection.list';
-type Fields = Record<ListName, ConfigField<readonly string[]>> &
+type SelectionFields = Record<ListName, ConfigField<readonly string[]>> &
   Record<(typeof MASKS)[number][1], ConfigField<readonly FamilyMember<readonly string[]>[]>> &
   Record<'message.key.columns', ConfigField<string>>;
 
-export const SELECTION_FIELDS: Fields = {
+export const SELECTION_FIELDS: SelectionFields = {
   'schema.include.list': patternsField('Schemas to capture. Default: all.', 'schema.whitelist'),
   'schema.exclude.list': patternsField('Schemas to leave out.', 'schema.blacklist'),
   'table.include.list': patternsField('Tables to capture, as `SCHEMA.TABLE`. Default: all.', 'table.whitelist'),
@@ -57,7 +57,7 @@ export const SELECTION_FIELDS: Fields = {
 };
 
 /** Returns what is wrong with the names of masks. */
-export function checkMasks(config: ConfigOf<Fields>): ConfigProblems {
+export function checkMasks(config: ConfigOf<SelectionFields>): ConfigProblems {
   const problems = MASKS.flatMap(([kind, family]) =>
     config[family].map(({ name, parameters }) => [name, problemOf(() => parseMask(kind, parameters))]),
   );
@@ -65,7 +65,7 @@ export function checkMasks(config: ConfigOf<Fields>): ConfigProblems {
 }
 
 /** Compiles the settings. */
-export function selectionOf(config: ConfigOf<Fields>, hasSnapshot: boolean): Selection {
+export function selectionOf(config: ConfigOf<SelectionFields>, hasSnapshot: boolean): Selection {
   const compiled = (name: ListName): Pattern[] => patternsOf(name, config[name]);
   const listsOf = (level: 'schema' | 'table' | 'column') => ({
     included: compiled(`${level}.include.list`),

@@ -1,5 +1,6 @@
 import { INT32_MAX } from '@moldau/base';
 import { type ConfigOf, type ConfigProblems, defineSource, field, type SourceConnector } from '@moldau/connect';
+import { patternCheck } from '../services/setting-checks.ts';
 import { TLS_FIELDS } from '../services/tls.ts';
 import { checkSslMode, SERVER_FIELDS, type Server, tlsOf } from '../sql/server.ts';
 import { topicName } from '../sql/topic-name.ts';
@@ -16,22 +17,22 @@ const lenient = true;
 const HEARTBEAT_MS = 10_000;
 /** The checks follow a heartbeat that is shorter than its default, down to this. */
 const CHECK_INTERVAL_MS_MIN = 50;
-const checkTopicPart = matches(/^[\w.-]{1,100}$/, 'up to 100 letters, digits, dots, hyphens and underscores');
+const checkTopicPart = patternCheck(/^[\w.-]{1,100}$/, 'up to 100 letters, digits, dots, hyphens and underscores');
 
 const CONFIG = {
   'database.hostname': field.string({
     doc: 'Name or address of the server.',
     group,
-    check: matches(/^[\w.:-]+$/, 'a host'),
+    check: patternCheck(/^[\w.:-]+$/, 'a host'),
   }),
   'database.port': field.int({ doc: 'Port of the server.', default: 5432, min: 1, max: 65_535, group }),
   'database.user': field.string({
     doc: 'A user with the attribute REPLICATION.',
     group,
-    check: matches(/./, 'a name'),
+    check: patternCheck(/./, 'a name'),
   }),
   'database.password': SERVER_FIELDS.password,
-  'database.dbname': field.string({ doc: 'The database to capture.', group, check: matches(/./, 'a name') }),
+  'database.dbname': field.string({ doc: 'The database to capture.', group, check: patternCheck(/./, 'a name') }),
   'database.sslmode': SERVER_FIELDS.sslMode,
   ...TLS_FIELDS,
   'database.query.timeout.ms': {
@@ -54,7 +55,7 @@ const CONFIG = {
     doc: 'The replication slot. Each connector needs its own.',
     default: 'debezium',
     importance: 'high',
-    check: matches(/^[a-z\d_]{1,63}$/, 'up to 63 small letters, digits and underscores'),
+    check: patternCheck(/^[a-z\d_]{1,63}$/, 'up to 63 small letters, digits and underscores'),
   }),
   'slot.failover': field.choice(['auto', 'true', 'false'], {
     doc: 'Whether standbys of PostgreSQL 17 or newer may copy the slot. `auto` allows it for a new slot, and changes no other.',
@@ -227,8 +228,4 @@ function serverOf(config: Config): Server {
     ...tlsOf(config, config['database.sslmode']),
     queryTimeoutMs: config['database.query.timeout.ms'] || INT32_MAX,
   };
-}
-
-function matches(pattern: RegExp, what: string): (text: string) => string | undefined {
-  return (text) => (pattern.test(text) ? undefined : `Write ${what}.`);
 }

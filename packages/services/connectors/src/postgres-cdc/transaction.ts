@@ -1,7 +1,7 @@
 /** The settings that change capture needs. On an ordinary connection, which a pool may share, they end with a transaction. */
 
 import pg from 'pg';
-import type { Database, Rows, Statement } from '../sql/database.ts';
+import { type Database, inTransaction, type Rows, type Statement } from '../sql/database.ts';
 import { SET_TEXT_FORMS } from '../sql/drivers/postgres.ts';
 
 /** Returns SQL that lifts the timeouts of the application, which would end a snapshot. Old servers lack some of them. */
@@ -14,15 +14,11 @@ export function withoutTimeouts(scope: 'transaction' | 'session'): string {
 /** With `row_security` off, a policy that would hide rows is an error. */
 export const SET_LOCAL: string = `SET LOCAL row_security = off; SET LOCAL jit = off; ${SET_TEXT_FORMS}; ${withoutTimeouts('transaction')}`;
 
-/** Runs a statement in a transaction of its own. */
-export async function queryAlone(database: Database, statement: Statement): Promise<Rows> {
-  await database.query({ sql: `BEGIN; ${SET_LOCAL}` });
-  try {
-    return await database.query(statement);
-  } finally {
-    // After an error this rolls back.
-    await database.query({ sql: 'COMMIT' });
-  }
+/** Runs a statement in a transaction of its own, with those settings. */
+export function queryAlone(database: Database, statement: Statement): Promise<Rows> {
+  return inTransaction(database, 'write', () =>
+    database.query({ sql: SET_LOCAL }).then(() => database.query(statement)),
+  );
 }
 
 /** Returns the SQLSTATE of an error that the server sent, or else an empty text. */

@@ -6,12 +6,14 @@ import {
   DataError,
   defineSink,
   field,
+  problemOf,
   type SinkConnector,
   type SinkRecord,
   writeJson,
 } from '@moldau/connect';
 import type { CredentialSource } from '@moldau/s3';
 import { bytesOf, keyConverterFor } from '../services/payload.ts';
+import { idleSettings, patternCheck } from '../services/setting-checks.ts';
 import { checkTimeZone } from '../sql/time-zone.ts';
 import { avro } from './avro.ts';
 import { CONFLUENT_FOREIGN } from './confluent-foreign.ts';
@@ -19,7 +21,7 @@ import { JSON_LINES, lines, type ObjectFormat } from './object-format.ts';
 import { parquet } from './parquet.ts';
 import { byFields, byPartition, byTime, localClock, type Partitioner, timeInField } from './partitioner.ts';
 import { type ObjectRules, S3Task } from './s3-task.ts';
-import { checkStore, openStore, patternCheck, STORE_FIELDS } from './store-settings.ts';
+import { checkStore, openStore, STORE_FIELDS } from './store-settings.ts';
 
 const DAY_MS = 86_400_000;
 const DAILY = "'year'=YYYY/'month'=MM/'day'=dd";
@@ -74,16 +76,13 @@ const CONFIG = {
   'format.bytearray.extension': field.string({
     default: '.bin',
     doc: 'The end of the names.',
-    check: patternCheck(/^(\.\w{1,20}){1,3}$/, 'The value must be like .bin.'),
+    check: patternCheck(/^(\.\w{1,20}){1,3}$/, 'like .bin'),
   }),
   'format.bytearray.separator': field.string({ default: '\n', keepsSpaces: true, doc: 'The text after each value.' }),
   'behavior.on.null.values': field.string({
     default: 'fail',
     doc: 'With `fail` a tombstone is a bad record. `ignore` leaves it out.',
-    check: patternCheck(
-      /^(fail|ignore)$/i,
-      'The value must be fail or ignore. S3Sink with record.form=envelope writes tombstones.',
-    ),
+    check: patternCheck(/^(fail|ignore)$/i, 'fail or ignore. S3Sink with record.form=envelope writes tombstones'),
   }),
   'flush.size': field.int({ min: 1, doc: 'Records of a partition after which they are uploaded.' }),
   'rotate.interval.ms': field.long({
@@ -122,7 +121,7 @@ const CONFIG = {
   'file.delim': field.string({
     default: '+',
     doc: 'Separates topic, partition and offset in a name.',
-    check: patternCheck(/^[+_#=.-]{1,3}$/, 'The value must have one to three of + _ # = . -'),
+    check: patternCheck(/^[+_#=.-]{1,3}$/, 'one to three of . + _ # = -'),
   }),
   's3.object.tagging': field.boolean({
     default: false,
@@ -246,40 +245,26 @@ function checkPartitioner(config: Config): ConfigProblems {
   if (/MMM|E|a/.test(config['path.format'].replace(/'[^']*'/g, '')) && !/^(en|us)/i.test(config.locale))
     return { locale: 'Names in path.format exist only in English. Use numbers, or locale=en.' };
   if (config['path.format'] === '') return { 'path.format': needed };
-  try {
-    partitionerOf(config);
-    return {};
-  } catch (error) {
-    if (error instanceof DataError) return { 'path.format': error.message };
-    throw error;
-  }
+  const problem = problemOf(() => partitionerOf(config));
+  return problem === undefined ? {} : { 'path.format': problem };
 }
 
 function warningsOf(config: Config): ConfigProblems {
   const partitioner = short(config['partitioner.class']);
-  const unusedWith = (other: keyof Config, isUnused: boolean, ...names: (keyof Config)[]): string[][] =>
-    names
-      .filter((name) => isUnused && String(config[name]) !== String(CONFIG[name].default))
-      .map((name) => [name, `It has no effect with this value of ${other}.`]);
+  const format = short(config['format.class']);
+  const idle = idleSettings(CONFIG, config);
   return {
-    ...Object.fromEntries([
-      ...unusedWith('partitioner.class', !isByTime(config), 'rotate.interval.ms', 'timestamp.extractor'),
-      ...unusedWith(
-        'partitioner.class',
-        partitioner !== 'TimeBasedPartitioner',
-        'path.format',
-        'partition.duration.ms',
-      ),
-      ...unusedWith('partitioner.class', partitioner !== 'FieldPartitioner', 'partition.field.name'),
-      ...unusedWith('timestamp.extractor', config['timestamp.extractor'] !== 'RecordField', 'timestamp.field'),
-      ...unusedWith('format.class', /Avro|Parquet/.test(config['format.class']), 's3.compression.type'),
-      ...unusedWith('s3.object.tagging', !config['s3.object.tagging'], 's3.object.tagging.key.value.pairs'),
-      ...unusedWith(
-        'aws.access.key.id',
-        config['aws.access.key.id'] !== '' && sourceOf(config) !== 'default',
-        's3.credentials.provider.class',
-      ),
-    ]),
+    ...idle(!isByTime(config), ['rotate.interval.ms', 'timestamp.extractor'], `with ${partitioner}`),
+    ...idle(partitioner !== 'TimeBasedPartitioner', ['path.format', 'partition.duration.ms'], `with ${partitioner}`),
+    ...idle(partitioner !== 'FieldPartitioner', ['partition.field.name'], `with ${partitioner}`),
+    ...idle(config['timestamp.extractor'] !== 'RecordField', ['timestamp.field'], 'with this timestamp.extractor'),
+    ...idle(/Avro|Parquet/.test(format), ['s3.compression.type'], `with ${format}`),
+    ...idle(!config['s3.object.tagging'], ['s3.object.tagging.key.value.pairs'], 'without s3.object.tagging=true'),
+    ...idle(
+      config['aws.access.key.id'] !== '' && sourceOf(config) !== 'default',
+      ['s3.credentials.provider.class'],
+      'beside aws.access.key.id',
+    ),
     ...(isByTime(config) &&
       config['timestamp.extractor'] === 'Wallclock' && {
         'timestamp.extractor':

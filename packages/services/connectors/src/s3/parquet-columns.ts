@@ -1,7 +1,17 @@
 /** Maps schemas and values to those of Parquet. Each value is checked here, so that one record cannot spoil an object. */
 
 import { unreachable } from '@moldau/base';
-import { DataError, fieldOf, isList, isMap, isStruct, LOGICAL, type Schema, type Value } from '@moldau/connect';
+import {
+  DataError,
+  fieldOf,
+  isList,
+  isMap,
+  isStruct,
+  LOGICAL,
+  type Schema,
+  TIME_UNITS,
+  type Value,
+} from '@moldau/connect';
 import type { SchemaElement } from 'hyparquet-writer';
 import { parseTimestamp } from '../sql/times.ts';
 
@@ -127,8 +137,9 @@ function logicalShape({ name, parameters }: Schema): Shape | undefined {
 }
 
 /** Only a ZonedTimestamp is an instant. The other times are those of a clock without a zone. */
-function debeziumShape({ name = '' }: Schema): Shape | undefined {
-  if (name === 'io.debezium.time.Date') return integer({ type: 'INT32', converted_type: 'DATE' }, 32);
+function debeziumShape({ name }: Schema): Shape | undefined {
+  const { kind, unitNs } = TIME_UNITS.get(name) ?? {};
+  if (kind === 'date') return integer({ type: 'INT32', converted_type: 'DATE' }, 32);
   if (name === 'io.debezium.time.ZonedTimestamp')
     return {
       element: { type: 'INT64', converted_type: 'TIMESTAMP_MICROS' },
@@ -137,12 +148,14 @@ function debeziumShape({ name = '' }: Schema): Shape | undefined {
         return typeof value === 'string' ? parseTimestamp(value) : undefined;
       },
     };
-  const [found, prefix, stamp] = /^io\.debezium\.time\.(Micro|Nano)?Time(stamp)?$/.exec(name) ?? [];
-  if (found === undefined) return undefined;
-  const unit = prefix === undefined ? 'MILLIS' : prefix === 'Micro' ? 'MICROS' : 'NANOS';
-  const bits = prefix === undefined && stamp === undefined ? 32 : 64;
+  if (kind === undefined) return undefined;
+  const unit = unitNs === 1n ? 'NANOS' : unitNs === 1000n ? 'MICROS' : 'MILLIS';
+  const bits = kind === 'time' && unit === 'MILLIS' ? 32 : 64;
   return integer(
-    { type: `INT${bits}`, logical_type: { type: stamp ? 'TIMESTAMP' : 'TIME', isAdjustedToUTC: false, unit } },
+    {
+      type: `INT${bits}`,
+      logical_type: { type: kind === 'time' ? 'TIME' : 'TIMESTAMP', isAdjustedToUTC: false, unit },
+    },
     bits,
   );
 }

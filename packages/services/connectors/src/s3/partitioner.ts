@@ -1,6 +1,6 @@
 /** Chooses the folder of a record below that of its topic, as Confluent's partitioners do. */
 
-import { DataError, datePattern, pathReader, type SinkRecord, type Value } from '@moldau/connect';
+import { DataError, datePattern, pathReader, type SinkRecord, TIME_UNITS, type Value } from '@moldau/connect';
 import { TimeZone } from '../sql/time-zone.ts';
 import { parseTimestamp } from '../sql/times.ts';
 
@@ -8,10 +8,6 @@ import { parseTimestamp } from '../sql/times.ts';
 const FOLDER_BYTES_MAX = 400;
 /** The start of the year 10000. A later time has another unit. */
 const TIME_MS_MAX = 253_402_300_800_000;
-const UNITS_PER_MS = new Map([
-  ['io.debezium.time.MicroTimestamp', 1e3],
-  ['io.debezium.time.NanoTimestamp', 1e6],
-]);
 
 export interface Place {
   readonly folder: string;
@@ -75,7 +71,8 @@ export function timeInField(name: string): TimeRules['timeOf'] {
     if (typeof value === 'object' || typeof value === 'boolean') return undefined;
     if (typeof value === 'string' && !/^\d+$/.test(value))
       return Number(parseTimestamp(value.replace(/([+-]\d\d)(\d\d)$/, '$1:$2')) / 1000n);
-    return Number(value) / (UNITS_PER_MS.get(schema?.name ?? '') ?? 1);
+    const unitNs = Number(TIME_UNITS.get(schema?.name)?.unitNs ?? 1e6);
+    return unitNs > 1e6 ? Number(value) * (unitNs / 1e6) : Number(value) / (1e6 / unitNs);
   };
 }
 

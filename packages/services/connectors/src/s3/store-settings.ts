@@ -1,6 +1,7 @@
 import { type ConfigField, type ConfigOf, type ConfigProblems, field, type TaskContext } from '@moldau/connect';
 import { Bucket, type BucketOptions, type CredentialSource } from '@moldau/s3';
 import { checkUrl } from '../services/connection.ts';
+import { patternCheck } from '../services/setting-checks.ts';
 import { Store } from './store.ts';
 
 const MIB = 1024 * 1024;
@@ -35,13 +36,9 @@ type StoreFields = Record<TextName, ConfigField<string>> &
 
 export type StoreConfig = ConfigOf<StoreFields>;
 
-export function patternCheck(pattern: RegExp, problem: string): (text: string) => string | undefined {
-  return (text) => (pattern.test(text) ? undefined : problem);
-}
-
 /** The check of a credential, which becomes part of a header. */
-const CREDENTIAL = patternCheck(/^[!-~]+$/, 'The value must be ASCII without spaces.');
-const REGION = patternCheck(/^[\w-]+$/, 'The value is no name of a region.');
+const CREDENTIAL = patternCheck(/^[!-~]+$/, 'ASCII without spaces');
+const REGION = patternCheck(/^[\w-]+$/, 'the name of a region');
 const OPTIONAL = { default: '', lenient: true } as const;
 const sts = (name: string): string[] => [`s3.credentials.provider.sts.${name}`];
 
@@ -49,7 +46,7 @@ const sts = (name: string): string[] => [`s3.credentials.provider.sts.${name}`];
 export const STORE_FIELDS: Readonly<StoreFields> = {
   's3.bucket.name': field.string({
     doc: 'The bucket. It must exist.',
-    check: patternCheck(/^(?!.*\.\.)[a-z\d][a-z\d.-]{1,61}[a-z\d]$/i, 'The value is no name of a bucket.'),
+    check: patternCheck(/^(?!.*\.\.)[a-z\d][a-z\d.-]{1,61}[a-z\d]$/i, 'the name of a bucket'),
   }),
   's3.region': field.string({ default: 'us-east-1', doc: 'The region of the bucket.', check: REGION }),
   'store.url': field.string({ default: '', doc: 'URL of another store than AWS.', check: checkUrl('https', 'http') }),
@@ -88,7 +85,7 @@ export const STORE_FIELDS: Readonly<StoreFields> = {
   's3.sse.customer.key': field.password({
     ...OPTIONAL,
     doc: 'Your own key for the encryption (SSE-C).',
-    check: patternCheck(/^[a-z\d+/]{43}=$/i, 'The value must be 32 bytes in base64.'),
+    check: patternCheck(/^[a-z\d+/]{43}=$/i, '32 bytes in base64'),
   }),
   's3.acl.canned': field.choice(ACLS, { ...OPTIONAL, doc: 'The ACL of the objects.' }),
   'enable.conditional.writes': field.boolean({
@@ -101,7 +98,7 @@ export const STORE_FIELDS: Readonly<StoreFields> = {
     doc: 'The beginning of the names of all objects.',
     check: patternCheck(
       /^(?=.{0,400}$)([\w=-][\w=.-]*(\/|$))*$/,
-      'The value must be a relative path of at most 400 letters, digits and the characters _ = . -',
+      'a relative path of at most 400 letters, digits and the characters . _ = -',
     ),
   }),
   'parquet.debezium.times': field.boolean({

@@ -19,37 +19,25 @@ import {
   type Schema,
   type Struct,
   stringifyJson,
+  TIME_UNITS,
 } from '@moldau/connect';
 import type { TableColumn } from '../catalog.ts';
 import { INFINITY, type Kind, SCHEMAS } from '../column-type.ts';
 import type { Cell } from '../database.ts';
 import type { TimeZone } from '../time-zone.ts';
-import { divideDown, formatTime, formatTimestamp, MICROS_PER_DAY, parseTimestamp } from '../times.ts';
+import { divideDown, formatTime, formatTimestamp, parseTimestamp } from '../times.ts';
 
-const DAY = MICROS_PER_DAY * 1000n;
-const MILLI = 1_000_000n;
-const MICRO = 1000n;
-
-/** The names of schemas that the sink knows. A time that is a number has the nanoseconds of its unit. */
-const NAMED = new Map<string | undefined, { readonly kind: Kind; readonly unit?: bigint }>([
+/** The names of schemas that the sink knows. */
+const NAMED = new Map<string | undefined, { readonly kind: Kind; readonly unitNs?: bigint }>([
+  ...TIME_UNITS,
   [LOGICAL.decimal, { kind: 'decimal' }],
   [SCHEMAS.decimal.name, { kind: 'decimal' }],
   ['io.debezium.data.VariableScaleDecimal', { kind: 'decimal' }],
   [SCHEMAS.json.name, { kind: 'json' }],
   [SCHEMAS.uuid.name, { kind: 'uuid' }],
   [SCHEMAS.zoned.name, { kind: 'zoned' }],
-  [LOGICAL.date, { kind: 'date', unit: DAY }],
-  ['io.debezium.time.Date', { kind: 'date', unit: DAY }],
   ['io.debezium.time.IsoDate', { kind: 'date' }],
-  [LOGICAL.time, { kind: 'time', unit: MILLI }],
-  ['io.debezium.time.Time', { kind: 'time', unit: MILLI }],
-  [SCHEMAS.time.name, { kind: 'time', unit: MICRO }],
-  ['io.debezium.time.NanoTime', { kind: 'time', unit: 1n }],
   ['io.debezium.time.IsoTime', { kind: 'time' }],
-  [LOGICAL.timestamp, { kind: 'timestamp', unit: MILLI }],
-  ['io.debezium.time.Timestamp', { kind: 'timestamp', unit: MILLI }],
-  [SCHEMAS.timestamp.name, { kind: 'timestamp', unit: MICRO }],
-  ['io.debezium.time.NanoTimestamp', { kind: 'timestamp', unit: 1n }],
   ['io.debezium.time.IsoTimestamp', { kind: 'timestamp' }],
 ]);
 
@@ -81,7 +69,7 @@ export function kindOfData({ value, schema }: Data): Kind | undefined {
 export function cellOfData(data: Data, target: CellTarget): Cell {
   const { value, schema } = data;
   const { holds } = target;
-  const { kind, unit } = NAMED.get(schema?.name) ?? {};
+  const { kind, unitNs } = NAMED.get(schema?.name) ?? {};
   if (value === null) return null;
   if (isExactNumber(value)) return value.rawJSON;
   if (target.isArray && isList(value)) return arrayText(data, target);
@@ -96,13 +84,13 @@ export function cellOfData(data: Data, target: CellTarget): Cell {
   if (kind === 'decimal' && isStruct(value) && holds !== 'json') return variableDecimal(value);
   if (typeof value === 'object') return stringifyJson(value);
   if (holds === 'interval' && schema?.name === 'io.debezium.time.MicroDuration') return `${value} microseconds`;
-  if (unit === undefined) return typeof value === 'string' ? textCell(value, kind, target) : value;
+  if (unitNs === undefined) return typeof value === 'string' ? textCell(value, kind, target) : value;
 
   if (typeof value !== 'bigint' && !Number.isInteger(value)) throw new DataError(`A ${kind} must be a whole number.`);
   // A sink that did not know the schema has created a column for the number.
   if (holds === 'decimal') return value;
   const count = BigInt(value);
-  const micros = divideDown(count * unit, MICRO);
+  const micros = divideDown(count * unitNs, 1000n);
   if (kind === 'time') return formatTime(micros);
   const infinity = kind === 'date' ? INFINITY.date : INFINITE_TIMESTAMP;
   if (count >= infinity || count <= -infinity) return count > 0n ? 'infinity' : '-infinity';

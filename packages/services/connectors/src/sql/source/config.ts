@@ -1,36 +1,38 @@
 /** The settings of the SQL source. */
 
 import {
-  type ConfigField,
   type ConfigOf,
   type ConfigProblems,
   checkPattern,
+  type Fields,
   type ForeignSettings,
   field,
 } from '@moldau/connect';
 import { ON_GAP } from '../../services/gap.ts';
+import { idleSettings } from '../../services/setting-checks.ts';
 import { DECIMAL_MODE } from '../column-type.ts';
 import { CONNECTION_FIELDS, CONNECTION_FOREIGN, checkConnection, connectionWarnings } from '../connection.ts';
 import { parseUrl } from '../jdbc-url.ts';
 import { topicClash, topicName } from '../topic-name.ts';
 import { GRANULARITIES, NUMERIC_MAPPINGS, type ValueRules } from './record.ts';
 
-type Fields<Name extends string, T> = Readonly<Record<Name, ConfigField<T>>>;
 type SourceFields = typeof CONNECTION_FIELDS &
-  Fields<`table.${'whitelist' | 'blacklist' | 'include.list' | 'exclude.list' | 'types'}`, readonly string[]> &
-  Fields<'timestamp.column.name' | 'timestamp.columns.mapping' | 'incrementing.column.mapping', readonly string[]> &
-  Fields<'query' | 'query.masked' | 'schema.pattern' | 'catalog.pattern' | 'topic.prefix', string> &
-  Fields<'incrementing.column.name' | 'timestamp.initial', string> &
   Fields<
-    `${'table.poll' | 'poll' | 'timestamp.delay'}.interval.ms` | 'idle.transaction.wait.ms' | 'batch.max.rows',
-    number
-  > &
-  Fields<'validate.non.null' | 'numeric.precision.mapping', boolean> &
-  Fields<'mode', 'bulk' | 'incrementing' | 'timestamp' | 'timestamp+incrementing'> &
-  Fields<'on.gap', 'warn' | 'fail'> &
-  Fields<'decimal.handling.mode', ValueRules['decimals']> &
-  Fields<'numeric.mapping', ValueRules['numerics']> &
-  Fields<'timestamp.granularity', ValueRules['granularity']>;
+    Record<`table.${'whitelist' | 'blacklist' | 'include.list' | 'exclude.list' | 'types'}`, readonly string[]> &
+      Record<'timestamp.column.name' | 'timestamp.columns.mapping' | 'incrementing.column.mapping', readonly string[]> &
+      Record<'query' | 'query.masked' | 'schema.pattern' | 'catalog.pattern' | 'topic.prefix', string> &
+      Record<'incrementing.column.name' | 'timestamp.initial', string> &
+      Record<
+        `${'table.poll' | 'poll' | 'timestamp.delay'}.interval.ms` | 'idle.transaction.wait.ms' | 'batch.max.rows',
+        number
+      > &
+      Record<'validate.non.null' | 'numeric.precision.mapping', boolean> &
+      Record<'mode', 'bulk' | 'incrementing' | 'timestamp' | 'timestamp+incrementing'> &
+      Record<'on.gap', 'warn' | 'fail'> &
+      Record<'decimal.handling.mode', ValueRules['decimals']> &
+      Record<'numeric.mapping', ValueRules['numerics']> &
+      Record<'timestamp.granularity', ValueRules['granularity']>
+  >;
 
 export type SourceConfig = ConfigOf<SourceFields>;
 
@@ -227,32 +229,25 @@ const SELECTORS = [
 /** Names the settings that have no effect beside the others. */
 export function sourceWarnings(config: SourceConfig): ConfigProblems {
   const { product } = parseUrl(config['connection.url']);
-  const unused = (isUnused: boolean, why: string, names: readonly (keyof SourceConfig)[]): [string, string][] =>
-    names
-      .filter((name) => isUnused && String(config[name]) !== String(SOURCE_FIELDS[name].default))
-      .map((name) => [name, `It has no effect ${why}.`]);
+  const idle = idleSettings(SOURCE_FIELDS, config);
   const inMode = `in the mode ${config.mode}`;
-  return Object.fromEntries([
-    ...Object.entries(connectionWarnings(config)),
-    ...unused(product !== 'postgresql', 'on this database', [
-      'schema.pattern',
-      'numeric.mapping',
-      'numeric.precision.mapping',
-    ]),
-    ...unused(product !== 'mariadb', 'on this database', ['catalog.pattern']),
-    ...unused(product === 'sqlite', 'on this database', ['timestamp.granularity']),
-    ...unused(queryOf(config) !== '', 'on a query', SELECTORS),
-    ...unused(!config.mode.includes('incrementing'), inMode, [
-      'incrementing.column.name',
-      'incrementing.column.mapping',
-    ]),
-    ...unused(!config.mode.includes('timestamp'), inMode, [
-      'timestamp.column.name',
-      'timestamp.columns.mapping',
-      'timestamp.initial',
-      'timestamp.delay.interval.ms',
-    ]),
-  ]);
+  return {
+    ...connectionWarnings(config),
+    ...idle(
+      product !== 'postgresql',
+      ['schema.pattern', 'numeric.mapping', 'numeric.precision.mapping'],
+      'on this database',
+    ),
+    ...idle(product !== 'mariadb', ['catalog.pattern'], 'on this database'),
+    ...idle(product === 'sqlite', ['timestamp.granularity'], 'on this database'),
+    ...idle(queryOf(config) !== '', SELECTORS, 'on a query'),
+    ...idle(!config.mode.includes('incrementing'), ['incrementing.column.name', 'incrementing.column.mapping'], inMode),
+    ...idle(
+      !config.mode.includes('timestamp'),
+      ['timestamp.column.name', 'timestamp.columns.mapping', 'timestamp.initial', 'timestamp.delay.interval.ms'],
+      inMode,
+    ),
+  };
 }
 
 export function queryOf(config: SourceConfig): string {
