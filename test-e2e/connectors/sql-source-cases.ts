@@ -43,6 +43,70 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
     await expect(task.read(1, AUDIT_MS)).rejects.toThrow(/"burst" has got rows behind the offset/);
   });
 
+  test('SqlSource: a row far behind the offset stops the task', async () => {
+    await sql(
+      'CREATE TABLE far (id INT PRIMARY KEY)',
+      `INSERT INTO far VALUES ${range(1, 20_002).map((id) => `(${id})`)}`,
+    );
+    await using task = from('far', { ...BY_ID, 'batch.max.rows': '30000' });
+    await task.read(20_001, AUDIT_MS);
+    await until('only the newest rows are counted', async () => {
+      await task.readFor(5);
+      return String(task.offsets[0]?.offset?.['audit']).includes('"first"');
+    });
+    await task.stop();
+    await sql('INSERT INTO far VALUES (0)');
+    await expect(task.read(1, 4 * AUDIT_MS)).rejects.toThrow(/"far" has got rows behind the offset/);
+  });
+
+  test.each([BY_ID, BY_TIME, BY_BOTH])('SqlSource: $mode finds a late row that comes with deletes', async (mode) => {
+    const insert = (id: number): string => `INSERT INTO hidden VALUES (${id}, '2020-01-0${id} 00:00:00')`;
+    await sql(
+      'DROP TABLE IF EXISTS hidden',
+      `CREATE TABLE hidden (id INT, at ${timestamp})`,
+      ...[1, 3, 5, 6, 7].map(insert),
+    );
+    await using stopped = from('hidden', mode);
+    await stopped.read(5);
+    await stopped.stop();
+    await sql('DELETE FROM hidden WHERE id = 1', insert(2));
+    await expect(stopped.read(9, AUDIT_MS)).rejects.toThrow(/rows behind the offset/);
+    await using running = from('hidden', mode);
+    await running.read(5);
+    await sql('BEGIN', 'DELETE FROM hidden WHERE id < 6', insert(4), 'COMMIT');
+    await expect(running.read(1, AUDIT_MS)).rejects.toThrow(/rows behind the offset/);
+  });
+
+  test('SqlSource: it warns of a table that is refilled under its old ids, but not of one updated row', async () => {
+    const parts =
+      product === 'postgresql' ? 'PARTITION BY LIST (id); CREATE TABLE refilled1 PARTITION OF refilled DEFAULT' : '';
+    const fill = (n: number, end: number): string =>
+      `INSERT INTO refilled VALUES ${range(1, end).map((id) => `(${id}, ${n})`)}`;
+    await sql(
+      `CREATE TABLE refilled (id INT, n INT) ${parts}`,
+      fill(0, 3),
+      'CREATE VIEW refilled_view AS SELECT * FROM refilled',
+    );
+    const config = { ...BY_ID, 'on.gap': 'warn' };
+    await using table = from('refilled', config);
+    await using view = from('refilled_view', config);
+    await using query = source({ ...config, query: 'SELECT * FROM refilled', 'topic.prefix': 't' });
+    const warningsAfter = async (...statements: string[]): Promise<string[]> => {
+      await sql(...statements);
+      for (const task of [table, view, query]) await task.read(1).then(() => task.stop());
+      return [table, view, query].map(({ status }) => status.warnings.join());
+    };
+    await warningsAfter();
+    expect(await warningsAfter('UPDATE refilled SET n = 1 WHERE id = 2', 'INSERT INTO refilled VALUES (3, 0)')).toEqual(
+      ['', '', ''],
+    );
+    for (const warnings of await warningsAfter(
+      `${product === 'sqlite' ? 'DELETE FROM' : 'TRUNCATE'} refilled`,
+      fill(7, 5),
+    ))
+      expect(warnings).toMatch(/was (replaced or )?refilled/);
+  });
+
   test.each([BY_ID, BY_TIME, BY_BOTH])(
     'SqlSource: $mode finds a row that came behind its offset during a stop',
     async (mode) => {
@@ -204,6 +268,17 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
     await Promise.all(range(0, 5).map(write));
     const all = (await sql('SELECT id FROM crowd ORDER BY id')).map(Number);
     expect(ids(await task.read(all.length))).toEqual(all);
+  });
+
+  test('SqlSource: a wider type of its timestamp makes no row late', async () => {
+    const [narrow, widen] =
+      product === 'mariadb' ? ['DATETIME', 'MODIFY at DATETIME(6)'] : ['date', 'ALTER at TYPE timestamptz'];
+    await sql(`CREATE TABLE widened (id INT, at ${narrow})`, "INSERT INTO widened VALUES (1, '2020-01-10')");
+    await using task = from('widened', BY_BOTH);
+    await task.read(1);
+    await task.stop();
+    await sql(`ALTER TABLE widened ${widen}`, "INSERT INTO widened VALUES (2, '2020-01-11')");
+    expect(ids(await task.read(1))).toEqual([2]);
   });
 
   test('SqlSource: timestamp.granularity', async () => {

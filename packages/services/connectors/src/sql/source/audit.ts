@@ -8,8 +8,9 @@ import { type JsonObject, stringifyJson } from '@moldau/connect';
 import type { ServerState } from '../catalog.ts';
 import type { Cell, Column, Database, Rows, TableName } from '../database.ts';
 import type { Position, Range, RowOrder } from './order.ts';
+import { Sweep, type Tally } from './sweep.ts';
 
-/** The source counts about so many rows behind its position. */
+/** The source counts about so many rows behind its position in each poll. */
 const AUDITED_ROWS = 10_000;
 /** After a longer backlog the count starts anew, because counting might take longer than a query may. */
 const AUDITED_ROWS_MAX = 1_000_000;
@@ -19,14 +20,24 @@ const WITNESS_COLUMNS_MAX = 16;
 const PAUSE_FACTOR = 10;
 const SEAL_LENGTH = 8;
 
+/** A row. It has a digest of each value, by a digest of its column. */
+interface Witness {
+  readonly position: Position;
+  readonly digests: Readonly<Record<string, string>>;
+}
+
 interface Facts {
   /** `count` rows lay between this position and that of the source. Absent: from the first row on. */
   first?: Position | undefined;
   count?: number | undefined;
   /** Changes when the table is created again, but also when it is only rebuilt. */
   storage?: string | undefined;
-  /** The last row, which tells these two apart. It has a digest of each value, by a digest of its column. */
-  witness?: { readonly position: Position; readonly digests: Readonly<Record<string, string>> } | undefined;
+  /** The last row, which tells these two apart. */
+  witness?: Witness | undefined;
+  /** The first and the last row at the last audit. They tell a refill that leaves `storage` as it is. */
+  ends?: readonly Witness[] | undefined;
+  /** All rows behind the position. */
+  tally?: Tally | undefined;
   /** Whether rows without a position were there before any audit. They do not stop a connector that has run with them. */
   hasOldNulls?: boolean | undefined;
 }
@@ -36,6 +47,7 @@ export interface AuditRules {
   readonly label: string;
   readonly table: TableName | undefined;
   readonly pollMs: number;
+  readonly filterBytesMax: number;
   readonly failsOnNull: boolean;
   /** Fails the task, or warns. */
   reportGap(what: string): void;
@@ -47,6 +59,7 @@ export class Audit {
   readonly #order: RowOrder;
   readonly #rules: AuditRules;
   readonly #facts: Facts;
+  readonly #sweep: Sweep;
   #dueMs = 0;
 
   constructor(database: Database, order: RowOrder, rules: AuditRules, offset: JsonObject) {
@@ -58,16 +71,22 @@ export class Audit {
     const text = String(audit).slice(SEAL_LENGTH);
     const isOwn = position !== undefined && audit === this.#sealed(position, text);
     this.#facts = isOwn ? JSON.parse(text) : { hasOldNulls: position !== undefined };
+    this.#sweep = new Sweep(database, order, rules.filterBytesMax, this.#facts.tally);
   }
 
   offsetAt(position: Position): JsonObject {
+    this.#facts.tally = this.#sweep.tally;
     return { ...position, audit: this.#sealed(position, JSON.stringify(this.#facts)) };
   }
 
-  /** Takes note that the position has moved over `count` rows, up to this one. */
-  advance(count: number, columns: readonly Column[], row: readonly Cell[]): void {
-    this.#facts.count = (this.#facts.count ?? 0) + count;
-    if (this.#facts.storage !== undefined) this.#facts.witness = this.#witnessOf(columns, row);
+  /** Takes note that the position has moved over these rows. Each stands for `times` rows with its position. */
+  advance({ columns, rows }: Rows, times: number): void {
+    this.#facts.count = (this.#facts.count ?? 0) + times * rows.length;
+    for (const row of rows) this.#sweep.add(row, times);
+    if (this.#order.time !== undefined) return;
+    const ends = [...rows.slice(0, 1), ...rows.slice(-1)].map((row) => this.#witnessOf(columns, row));
+    this.#facts.witness = ends[1];
+    this.#facts.ends ??= ends;
   }
 
   /** Runs in the transaction of each page, before it. */
@@ -77,12 +96,15 @@ export class Audit {
     const isRebuilt = storage !== this.#facts.storage;
     if (startMs < this.#dueMs && !isRebuilt) return;
     await this.#checkNulls();
-    if (position !== undefined) {
+    if (position === undefined) this.#sweep.beginEmpty();
+    else {
       const isAhead = await this.#checkEnd(position, state);
       // The rows that a replica has yet to get would count as late.
       if (isAhead && state.isReplica) return;
-      if (storage !== undefined) await this.#checkWitness(position, isRebuilt);
+      if (this.#order.time === undefined) await this.#checkWitnesses(position, isRebuilt);
       await this.#checkCount(position);
+      const late = await this.#sweep.step(position);
+      if (late !== undefined) this.#reportLate(position, late);
     }
     this.#facts.storage = storage;
     this.#dueMs = startMs + Math.max(this.#rules.pollMs, PAUSE_FACTOR * (performance.now() - startMs));
@@ -123,23 +145,39 @@ export class Audit {
     return isAhead;
   }
 
-  async #checkWitness(position: Position, isRebuilt: boolean): Promise<void> {
-    const { witness } = this.#facts;
+  async #checkWitnesses(position: Position, isRebuilt: boolean): Promise<void> {
+    const { label, reportGap, warn } = this.#rules;
+    const { witness, ends: [oldest, newest] = [] } = this.#facts;
     const last = await this.#top({ last: position });
-    if (isRebuilt && witness !== undefined && last !== undefined) {
-      const { columns, rows } = await this.#rowsAt(witness.position, AUDITED_ROWS);
-      const isSame = (row: readonly Cell[]): boolean =>
-        Object.entries(this.#witnessOf(columns, row).digests).every(
-          ([name, own]) => (witness.digests[name] ?? own) === own,
-        );
-      if (!rows.some(isSame)) {
-        this.#rules.reportGap(
-          `The ${this.#rules.label} was replaced or refilled: its rows up to the offset ${stringifyJson(position)} differ from those that were read. Reset the offsets to read them.`,
-        );
-      }
+    // They are read before the old ones are compared, so that a refill in between is found.
+    const ends: Witness[] = [];
+    for (const range of last === undefined ? [] : [{ last }, { first: last, last }]) {
+      const { columns, rows } = await this.#database.query(this.#order.rows(range, 1));
+      ends.push(...rows.map((row) => this.#witnessOf(columns, row)));
     }
-    const found = last && (await this.#rowsAt(last, 1));
-    this.#facts.witness = found?.rows[0] && this.#witnessOf(found.columns, found.rows[0]);
+    const differ = `up to the offset ${stringifyJson(position)} differ from those that were read. Reset the offsets to read them.`;
+    if (isRebuilt && witness && last && (await this.#stateOf(witness)) !== 'same') {
+      reportGap(`The ${label} was replaced or refilled: its rows ${differ}`);
+    } else if (
+      oldest &&
+      newest &&
+      (await this.#stateOf(oldest)) === 'changed' &&
+      (await this.#stateOf(newest)) === 'changed'
+    ) {
+      // An UPDATE looks the same, and must not stop a mode that leaves updates out.
+      warn('refill', `The ${label} was refilled or updated: its first and last rows ${differ}`);
+    }
+    this.#facts.witness = ends[1];
+    this.#facts.ends = last && ends;
+  }
+
+  async #stateOf({ position, digests }: Witness): Promise<'same' | 'changed' | 'gone'> {
+    const { columns, rows } = await this.#database.query(
+      this.#order.rows({ first: position, last: position }, AUDITED_ROWS),
+    );
+    const isSame = (row: readonly Cell[]): boolean =>
+      Object.entries(this.#witnessOf(columns, row).digests).every(([name, own]) => (digests[name] ?? own) === own);
+    return rows.some(isSame) ? 'same' : rows.length > 0 ? 'changed' : 'gone';
   }
 
   /** Deletes and updates lower the number of rows behind the position. Only a row that was not read raises it. */
@@ -151,18 +189,20 @@ export class Audit {
     const nextCount = await this.#count({ first: nextFirst, last });
     if (count <= AUDITED_ROWS_MAX) {
       const lateCount = (isMoved ? await this.#count({ first, last }) : nextCount) - count;
-      if (lateCount > 0) {
-        const advice =
-          this.#order.time === undefined
-            ? 'Each row needs a higher id than all before it.'
-            : 'Check db.timezone, and raise timestamp.delay.interval.ms.';
-        this.#rules.reportGap(
-          `The ${this.#rules.label} has got rows behind the offset ${stringifyJson(last)}, at least ${lateCount}. Reset or lower the offset to read them. ${advice}`,
-        );
-      }
+      if (lateCount > 0) this.#reportLate(last, `at least ${lateCount}`);
     }
     this.#facts.first = nextFirst;
     this.#facts.count = nextCount;
+  }
+
+  #reportLate(position: Position, which: string): void {
+    const advice =
+      this.#order.time === undefined
+        ? 'Each row needs a higher id than all before it.'
+        : 'Check db.timezone, and raise timestamp.delay.interval.ms.';
+    this.#rules.reportGap(
+      `The ${this.#rules.label} has got rows behind the offset ${stringifyJson(position)}, ${which}. Reset or lower the offset to read them. ${advice}`,
+    );
   }
 
   async #count(range: Range): Promise<number> {
@@ -174,11 +214,7 @@ export class Audit {
     return row && this.#order.positionOf(row);
   }
 
-  #rowsAt(position: Position, limit: number): Promise<Rows> {
-    return this.#database.query(this.#order.rows({ first: position, last: position }, limit));
-  }
-
-  #witnessOf(columns: readonly Column[], row: readonly Cell[]): NonNullable<Facts['witness']> {
+  #witnessOf(columns: readonly Column[], row: readonly Cell[]): Witness {
     const digests = columns
       .slice(0, WITNESS_COLUMNS_MAX)
       .map((column, at) => [digestOf(JSON.stringify(column), 4), digestOf(stringifyJson(row[at] ?? null), 3)]);

@@ -45,6 +45,11 @@ export class RowOrder {
     return this.#select(`${this.keys}`, range, `ORDER BY ${descending} LIMIT 1 OFFSET ${skipped}`);
   }
 
+  /** Selects the position so many rows after the lowest. */
+  bottom(range: Range, skipped: number): Statement {
+    return this.#select(`${this.keys}`, range, `ORDER BY ${this.keys} LIMIT 1 OFFSET ${skipped}`);
+  }
+
   /** Selects the lowest positions, each with the number of its rows. */
   groups(range: Range, limit: number): Statement {
     return this.#select(`${this.keys}, count(*)`, range, `GROUP BY ${this.keys} ORDER BY ${this.keys} LIMIT ${limit}`);

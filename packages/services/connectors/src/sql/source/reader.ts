@@ -92,7 +92,7 @@ export class Reader {
         );
       }
     }
-    this.#advance(rows.length, columns, rows.at(-1));
+    this.#advance({ columns, rows }, 1);
     return { columns, rows };
   }
 
@@ -106,7 +106,7 @@ export class Reader {
       ({ columns } = page);
       for (const row of page.rows) {
         if (!this.#order.isTie(row, previous)) {
-          this.#advance(tieCount, columns, previous);
+          if (previous !== undefined) this.#advance({ columns, rows: [previous] }, tieCount);
           tieCount = 0;
         }
         previous = row;
@@ -114,10 +114,12 @@ export class Reader {
       }
       yield this.#pageOf(page);
     }
-    this.#advance(tieCount, columns, previous);
+    if (previous !== undefined) this.#advance({ columns, rows: [previous] }, tieCount);
   }
 
-  #advance(count: number, columns: readonly Column[], row: readonly Cell[] | undefined): void {
+  /** Each row stands for `times` rows with its position. */
+  #advance(passed: Rows, times: number): void {
+    const row = passed.rows.at(-1);
     if (row === undefined) return;
     const position = this.#order.positionOf(row);
     if (JSON.stringify(position) === JSON.stringify(this.#position)) {
@@ -126,7 +128,7 @@ export class Reader {
       );
     }
     this.#position = position;
-    this.#audit.advance(count, columns, row);
+    this.#audit.advance(passed, times);
   }
 
   #pageOf({ columns, rows }: Rows): Page {

@@ -23,6 +23,8 @@ import { recordMaker, type ValueRules } from './record.ts';
 
 /** The status names a wait that lasts longer. Shorter ones are part of each round. */
 const NOTE_AFTER_MS = 1000;
+/** The tables of a task share this for their filters of rows. A round of checks takes as much again. */
+const FILTER_BYTES_MAX = 16 * 1024 * 1024;
 
 type Context = SourceContext<SourceConfig>;
 
@@ -81,10 +83,10 @@ async function* poll(context: Context, own: CloseOnStop): AsyncIterable<SourceBa
     );
     const inputs = all
       .filter(({ number }) => number % taskCount === taskId)
-      .map((input) =>
+      .map((input, _, { length }) =>
         getOrCreate(known, input.label, () => ({
           ...input,
-          rules: rulesOf(context, input, zone),
+          rules: rulesOf(context, input, zone, length),
           dueMs: 0,
           freeMs: performance.now(),
         })),
@@ -152,7 +154,7 @@ function isSearching(config: SourceConfig): boolean {
   return queryOf(config) === '' && config['table.whitelist'].length === 0;
 }
 
-function rulesOf(context: Context, { label, table }: Input, zone: TimeZone): Polled['rules'] {
+function rulesOf(context: Context, { label, table }: Input, zone: TimeZone, tableCount: number): Polled['rules'] {
   const { config } = context;
   const { 'timestamp.initial': initial, 'numeric.mapping': numerics } = config;
   return {
@@ -162,6 +164,7 @@ function rulesOf(context: Context, { label, table }: Input, zone: TimeZone): Pol
     idleWaitMs: config['idle.transaction.wait.ms'],
     pollMs: config['poll.interval.ms'],
     rowsMax: config['batch.max.rows'],
+    filterBytesMax: Math.ceil(FILTER_BYTES_MAX / tableCount),
     failsOnNull: config['validate.non.null'],
     decimals: config['decimal.handling.mode'],
     numerics: numerics === 'none' && config['numeric.precision.mapping'] ? 'precision_only' : numerics,
