@@ -68,8 +68,21 @@ export function harmCases(server: () => DatabaseServer, version: number): void {
     await sql(WRITE);
   });
 
-  test('a table that loses its identity is reported until it has one', async () => {
-    await sql(TABLE);
+  test("a table that loses its identity leaves the connector's publication until it has one", async () => {
+    await sql(TABLE, 'CREATE TABLE n (id int PRIMARY KEY)');
+    await using task = await new Capture(server()).streaming();
+    await sql('ALTER TABLE t DROP CONSTRAINT t_pkey');
+    await task.warns(/"t" is not in the publication.*no replica identity/);
+    await task.pause();
+    await sql(WRITE, 'INSERT INTO t VALUES (2); INSERT INTO n VALUES (3)');
+    await task.delivers('n c 3');
+    await sql('ALTER TABLE t ADD PRIMARY KEY (id)');
+    await task.delivers('t r 2');
+    await task.warns(/no deletes for those that are gone/);
+  });
+
+  test("a table of the user's publication that loses its identity is reported until it has one", async () => {
+    await sql(TABLE, 'CREATE PUBLICATION p FOR TABLE t');
     await using task = await new Capture(server()).streaming();
     await sql('ALTER TABLE t DROP CONSTRAINT t_pkey');
     await task.warns(/rejects.*"t" has no replica identity/);
@@ -95,6 +108,14 @@ export function harmCases(server: () => DatabaseServer, version: number): void {
     await expect(sql(TABLE, setup, WRITE)).rejects.toThrow(/cannot update/);
     await using task = new Capture(server(), OWN);
     await task.warns(message);
+  });
+
+  test("a column list that the user has given the connector's publication stays", async () => {
+    await sql(TABLE);
+    await using task = await new Capture(server()).streaming();
+    await sql('ALTER PUBLICATION p SET TABLE t (id); ALTER TABLE t DROP CONSTRAINT t_pkey');
+    await task.warns(/no replica identity/);
+    expect(await sql('SELECT attnames FROM pg_publication_tables')).toEqual([['{id}']]);
   });
 
   test('a publication of a schema is followed', async () => {

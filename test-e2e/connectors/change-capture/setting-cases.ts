@@ -77,6 +77,7 @@ export function settingCases(server: () => DatabaseServer): void {
 
   test.each([
     [{ 'snapshot.mode': 'never' }, ['t u 1', 't c 2']],
+    [{ 'snapshot.mode': 'when_needed' }, ['t r 1', 't u 1', 't c 2']],
     [{ 'snapshot.include.collection.list': 'public.other' }, ['t u 1', 't c 2']],
     [{ 'snapshot.mode': 'always' }, ['t r 1', 't u 1', 't c 2', 't r 1', 't r 2']],
     [{ 'skipped.operations': 'u' }, ['t r 1', 't c 2']],

@@ -189,6 +189,20 @@ export function tableCases(server: () => DatabaseServer): void {
     await task.warns(/public.t of table.include.list matches nothing/);
   });
 
+  test.each([
+    ['t', `${TABLE}; ${ALL}`],
+    ['t1', PARTITIONED],
+  ])('%s is reported if it was unlogged for a moment', async (name, setup) => {
+    await sql(setup);
+    await using task = await new Capture(server(), ONLY_T).streaming();
+    await task.pause();
+    await sql(`ALTER TABLE ${name} SET UNLOGGED; INSERT INTO t VALUES (1); ALTER TABLE ${name} SET LOGGED`);
+    await task.warns(/"t" was rewritten.*snapshot.mode=always/);
+    await task.pause();
+    await using again = new Capture(server(), { ...ONLY_T, 'snapshot.mode': 'always' }, task.offsets);
+    await again.delivers('t r 1');
+  });
+
   test('a new table that is locked does not hold up the others', async () => {
     await sql(TABLE);
     await using task = await new Capture(server()).streaming();

@@ -8,6 +8,9 @@ import { POSTGRES } from '../sql/drivers/postgres.ts';
 import type { Named } from './rules.ts';
 import { queryAlone } from './transaction.ts';
 
+/** The comment of a publication from which the connector may remove tables. */
+export const MANAGED = 'Managed by Moldau';
+
 export interface Catalog {
   /** The major version of the server. */
   readonly version: number;
@@ -20,12 +23,15 @@ interface Publication {
   readonly isViaRoot: boolean;
   readonly hasGenerated: boolean;
   readonly mayAlter: boolean;
+  readonly isManaged: boolean;
   readonly publishes: Readonly<Record<'insert' | 'update' | 'delete' | 'truncate', boolean>>;
 }
 
 export interface CatalogTable extends Named {
   readonly oid: number;
   readonly kind: 'logged' | 'unlogged' | 'foreign';
+  /** The number of its file, if it has been rewritten. */
+  readonly file: number | null;
   readonly isOwned: boolean;
   /** The table that it inherits from or is a partition of, and the transaction that made it so. */
   readonly parent: { readonly oid: number; readonly isPartition: boolean; readonly xid: string } | null;
@@ -60,11 +66,12 @@ const query = (version: number): string => `
   SELECT (
     SELECT json_build_object('oid', oid::int8, 'isViaRoot', pubviaroot, 'hasGenerated', to_jsonb(p) @> '{"pubgencols": "s"}',
       'mayAlter', pg_has_role(pubowner, 'USAGE') AND NOT pg_is_in_recovery(),
+      'isManaged', obj_description(oid, 'pg_publication') IS NOT DISTINCT FROM '${MANAGED}',
       'publishes', json_build_object('insert', pubinsert, 'update', pubupdate, 'delete', pubdelete, 'truncate', pubtruncate))
     FROM p
   ), json_agg(json_build_object(
     'oid', c.oid::int8, 'schema', nspname, 'name', relname, 'isOwned', pg_has_role(relowner, 'USAGE'), 'isFull', relreplident = 'f',
-    'hasPrimaryKey', indisprimary IS TRUE,
+    'hasPrimaryKey', indisprimary IS TRUE, 'file', nullif(nullif(relfilenode, c.oid), 0)::int8,
     'kind', CASE WHEN relkind = 'f' THEN 'foreign' WHEN relpersistence = 'u' THEN 'unlogged' ELSE 'logged' END,
     'parent', (SELECT json_build_object('oid', inhparent::int8, 'isPartition', relispartition, 'xid', xmin::text)
       FROM pg_inherits WHERE inhrelid = c.oid ORDER BY inhseqno LIMIT 1),

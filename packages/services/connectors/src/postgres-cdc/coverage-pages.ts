@@ -21,6 +21,7 @@ const TABLES = z.array(
     shape: z.string(),
     hidden: TEXTS,
     stamps: TEXTS,
+    files: z.record(z.string(), z.number()).default({}),
     unread: z.array(z.number()),
   }),
 );

@@ -26,6 +26,8 @@ export interface CoveredTable extends Named {
   readonly hidden: Readonly<Record<string, string>>;
   /** How each part reaches the stream, by its OID. Empty while none does. */
   readonly stamps: Readonly<Record<string, string>>;
+  /** The file of each part that has been rewritten, by its OID. */
+  readonly files: Readonly<Record<string, number>>;
   /** The parts whose rows are still to be read. */
   readonly unread: readonly number[];
 }
@@ -63,7 +65,7 @@ export function nextCoverage(
     const { table } = route;
     const name = sqlName(table);
     const old = known.get(name);
-    if (isFatal(route, old, rules)) failure ??= route.gap?.text;
+    if (isFatal(route, old, { catalog, rules })) failure ??= route.gap?.text;
     const parts = route.parts.filter(({ published }) => published.length > 0);
     if (parts.length === 0) continue;
     known.delete(name);
@@ -81,6 +83,7 @@ export function nextCoverage(
           .map(({ number, name }) => [number, name]),
       ),
       stamps: Object.fromEntries(parts.map((part) => [part.leaf.oid, stampOf(part)])),
+      files: Object.fromEntries(parts.flatMap(({ leaf }) => (leaf.file === null ? [] : [[leaf.oid, leaf.file]]))),
       unread: isRead ? unseen.map(({ leaf }) => leaf.oid) : [],
     };
     tables.push(now);
@@ -128,8 +131,14 @@ export function checkHidden(last: Coverage | undefined, { routes, rules }: Surve
 }
 
 /** A topic that has had events must not fall silent. A new table must not stop the capture of the others. */
-function isFatal({ table, gap, parts }: Route, old: CoveredTable | undefined, rules: CaptureRules): boolean {
+function isFatal(
+  { table, gap, parts }: Route,
+  old: CoveredTable | undefined,
+  { catalog, rules }: Omit<Survey, 'routes'>,
+): boolean {
   if (gap === undefined || old === undefined) return gap?.kind === 'misnamed';
+  // The connector has taken it out for the application's sake, warns of that, and will put it back.
+  if (gap.kind === 'unpublishable' && old.oid === table.oid && catalog.publication?.isManaged) return false;
   const isDeselected = gap.kind === 'unpublished' && old.oid === table.oid && !rules.hasIncludeList;
   return !isDeselected && parts.every(({ published }) => published.length === 0);
 }
@@ -170,6 +179,13 @@ function newsOf(old: CoveredTable, now: CoveredTable): Findings {
   return {
     ...(old.shape !== now.shape && {
       altered: [`The columns of ${name} have changed. The topic has each row in its old form until the row changes.`],
+    }),
+    // The catalog does not say which command it was. To read the rows after each VACUUM FULL would flood the topic.
+    ...(oids.some((oid) => oid in now.stamps && now.files[oid] !== old.files[oid]) && {
+      rewritten: [
+        `The table ${name} was rewritten. VACUUM FULL, CLUSTER and TRUNCATE do no harm. If it was unlogged for a time, ` +
+          'or ALTER TABLE has changed values, start once with snapshot.mode=always.',
+      ],
     }),
     ...(oids.some((oid) => !(oid in now.stamps)) && {
       detached: [`The table ${name} has lost a partition. Its rows have no delete events.`],

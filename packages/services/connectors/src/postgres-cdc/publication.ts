@@ -3,7 +3,7 @@
 import { RetriableError } from '@moldau/connect';
 import type { Database } from '../sql/database.ts';
 import { POSTGRES } from '../sql/drivers/postgres.ts';
-import { type CatalogTable, sqlName } from './catalog.ts';
+import { type CatalogTable, MANAGED, sqlName } from './catalog.ts';
 import type { Survey } from './coverage.ts';
 import { identityProblem } from './identity.ts';
 import { partsOf } from './routes.ts';
@@ -11,8 +11,8 @@ import { queryAlone, stateOf } from './transaction.ts';
 
 /** The stream waits meanwhile, and so would a migration of the application. */
 const LOCK_WAIT_MS = 100;
-/** SQLSTATE: the table is locked, gone, or published already. The next check sees what is left to do. */
-const OVERTAKEN = /^(55P03|42P01|3F000|42710)$/;
+/** SQLSTATE: the table is locked, gone, or added or removed already. The next check sees what is left to do. */
+const OVERTAKEN = /^(55P03|42P01|3F000|42710|42704)$/;
 
 /** Throws unless a connector without an offset can capture what its settings ask for, without harm. */
 export function checkFirstStart({ catalog, routes, rules }: Survey): void {
@@ -42,12 +42,33 @@ export async function createPublication(database: Database, { routes, rules }: S
   const tables = routes.flatMap(({ table, isToPublish }) => (isToPublish ? `ONLY ${sqlName(table)}` : []));
   const what = mode === 'all_tables' ? 'FOR ALL TABLES' : mode === 'filtered' ? `FOR TABLE ${tables.join(', ')}` : '';
   const sql = `CREATE PUBLICATION ${POSTGRES.quote(name)} ${what} WITH (publish_via_partition_root = ${isViaRoot})`;
-  await queryAlone(database, { sql });
+  const comment = `COMMENT ON PUBLICATION ${POSTGRES.quote(name)} IS '${MANAGED}'`;
+  await queryAlone(database, { sql: mode === 'filtered' ? `${sql}; ${comment}` : sql });
 }
 
-/** Adds a table to the publication, unless another session is in the way. */
-export async function tryToPublish(database: Database, publication: string, table: CatalogTable): Promise<void> {
-  const sql = `SET LOCAL lock_timeout = ${LOCK_WAIT_MS}; ALTER PUBLICATION ${POSTGRES.quote(publication)} ADD TABLE ONLY ${sqlName(table)}`;
+/** Returns the tables that must leave the connector's own publication, so that the application can update them. */
+export function harmedTables({ catalog, routes, rules }: Survey): CatalogTable[] {
+  const { isManaged, mayAlter, publishes } = catalog.publication ?? {};
+  if (rules.publication.mode !== 'filtered' || !isManaged || !mayAlter || !(publishes?.update || publishes?.delete))
+    return [];
+  return routes.flatMap(({ table, parts }) => {
+    // The table would come back without the column list or row filter that somebody has given it.
+    const canReturn = table.isOwned && table.columnList === null && table.rowFilter === null;
+    const isHarmed = parts.some(
+      ({ leaf, published }) => published[0] === table && identityProblem(leaf, table, catalog),
+    );
+    return canReturn && isHarmed ? table : [];
+  });
+}
+
+/** Adds a table to the publication or removes it, unless another session is in the way. */
+export async function tryToAlter(
+  database: Database,
+  publication: string,
+  action: 'ADD' | 'DROP',
+  table: CatalogTable,
+): Promise<void> {
+  const sql = `SET LOCAL lock_timeout = ${LOCK_WAIT_MS}; ALTER PUBLICATION ${POSTGRES.quote(publication)} ${action} TABLE ONLY ${sqlName(table)}`;
   try {
     await queryAlone(database, { sql });
   } catch (error) {

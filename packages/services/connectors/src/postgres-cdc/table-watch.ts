@@ -6,7 +6,7 @@ import { type Pages, pagesOf, storedCoverage } from './coverage-pages.ts';
 import { checkTopics, findingsOf } from './findings.ts';
 import type { Relation } from './pgoutput.ts';
 import { type Cursor, isBegun } from './position.ts';
-import { checkFirstStart, createPublication, tryToPublish } from './publication.ts';
+import { checkFirstStart, createPublication, harmedTables, tryToAlter } from './publication.ts';
 import { routesOf } from './routes.ts';
 import type { CaptureRules, Context } from './rules.ts';
 
@@ -84,8 +84,10 @@ export class TableWatch {
       );
     }
     const added = new Map(survey.routes.flatMap(({ table, isToPublish }) => (isToPublish ? [[table.oid, table]] : [])));
-    for (const table of added.values()) await tryToPublish(this.#database, name, table);
-    if (added.size > 0) {
+    for (const table of added.values()) await tryToAlter(this.#database, name, 'ADD', table);
+    const harmed = harmedTables(survey);
+    for (const table of harmed) await tryToAlter(this.#database, name, 'DROP', table);
+    if (added.size + harmed.length > 0) {
       startMs = performance.now();
       survey = await this.#survey();
     }
