@@ -176,6 +176,15 @@ describe.skipIf(debian.missing !== undefined)('with Mosquitto', () => {
     expect(source.status.warnings).toEqual([expect.stringContaining('skipped 80 packet ids')]);
   });
 
+  test('MqttSource: on.gap=fail stops it at a dropped burst, and a restart goes on', async () => {
+    await using source = await subscribed({ 'mqtt.version': '3.1.1', 'on.gap': 'fail' });
+    publishLines(range(0, 1100));
+    await source.read(1020, 30_000);
+    publishLines(['next']);
+    expect(await failureOf(source.read(1))).toMatch(/^Error: .*skipped 80 packet ids/);
+    await until('the message after the gap comes', async () => texts(await source.readFor(5)).includes('next'));
+  });
+
   test('MqttSource: delivers without waiting for commits if it is told to, and warns of the price', async () => {
     const old = { 'mqtt.version': '3.1.1' };
     const early = { ...old, 'mqtt.acknowledge': 'receipt' };

@@ -94,7 +94,9 @@ describe.skipIf(debian.missing !== undefined)('with Redis', () => {
     add(8, 9);
     await source.read(1);
     expect(values(source.records)).toEqual(objects(...range(1, 9)));
-    expect(source.offsets).toEqual([{ partition: { stream: 's' }, offset: { id: '8-0', count: 8 } }]);
+    expect(source.offsets).toEqual([
+      { partition: { stream: 's' }, offset: { id: '8-0', count: 8, entry: expect.any(String) } },
+    ]);
   });
 
   test.each([
@@ -102,6 +104,7 @@ describe.skipIf(debian.missing !== undefined)('with Redis', () => {
     ['XDEL s 4-0 5-0 7-0', 'has lost 3 entries', [3, 6]],
     ['DEL s\nXADD s 1-0 n 1', 'was replaced', [1]],
     ['DEL s\nXADD s 9-0 n 9', 'was replaced', [9]],
+    ['DEL s\nXADD s 1-0 n 11\nXADD s 2-0 n 12\nXADD s 3-0 n 13', 'was replaced', [11, 12, 13]],
   ])('RedisStreamSource: resumes after %j, and reports the gap', async (command, report, left) => {
     add(1, 3);
     const logger = recordingLogger();
@@ -115,6 +118,18 @@ describe.skipIf(debian.missing !== undefined)('with Redis', () => {
     expect(values(await source.read(left.length))).toEqual(objects(...left));
     expect(logger.lines.filter((line) => line.startsWith('source.gap'))).toEqual([expect.stringContaining(report)]);
     expect(source.status.warnings).toEqual([expect.stringContaining(report)]);
+  });
+
+  test('RedisStreamSource: resumes at an id that an operator has written into its offset', async () => {
+    add(1, 4);
+    await using source = new SourceDriver(redisSource, config());
+    await source.read(3);
+    const offsets = source.offsets.map(({ partition, offset }) => ({
+      partition,
+      offset: { ...offset, id: '2-0', count: 2 },
+    }));
+    await using moved = new SourceDriver(redisSource, config({ 'on.gap': 'fail' }), { offsets });
+    expect(values(await moved.read(1))).toEqual(objects(3));
   });
 
   test('RedisStreamSource: reports a deleted stream once, and says that it waits for it', async () => {

@@ -463,6 +463,29 @@ describe.skipIf((python.missing ?? seaweed.missing) !== undefined)('with Seaweed
     expect(await failureOf(confluent(BY_FIELD).put(later))).toContain('has other records');
   });
 
+  test('S3SinkConnector: another zone or partitioner in one topics.dir skips no record, and is reported', async () => {
+    const daily = { 'partitioner.class': 'DailyPartitioner', 'timestamp.extractor': 'Record' };
+    // In Tokyo the second record belongs to the day of the others.
+    const all = [25, 20, 26].map((hour) => ({ topic: 't', value: hour, timestamp: Date.UTC(2024, 0, 1, hour) }));
+    await using same = confluent(daily);
+    await same.put(all);
+    await same.restart();
+    expect(same.status.warnings).toEqual([]);
+    expect(await failureOf(confluent({ ...daily, timezone: 'Asia/Tokyo' }).put(all))).toMatch(
+      /^Error: .*another partitioner.*topics.dir/,
+    );
+    await using other = confluent();
+    await other.put(all);
+    expect(other.status.warnings).toEqual([expect.stringMatching(/another partitioner.*twice/)]);
+  });
+
+  test('S3Sink: an old object that it may not read does not stop it', async () => {
+    await driver({ 'flush.size': '1' }).put(numbers(0, 1));
+    using store = await otherStore(({ method }) => (method === 'HEAD' ? [403, 'AccessDenied'] : undefined));
+    await driver({ 'flush.size': '1', 'store.url': store.url }).put(numbers(1, 2, 1));
+    expect(await objects()).toEqual([[0], [1]]);
+  });
+
   test("S3SinkConnector: delivers with the worker's key, and asks STS for a role with it", async () => {
     const logins: unknown[] = [];
     using sts = await otherStore(({ headers }) => {
@@ -512,6 +535,17 @@ describe.skipIf((python.missing ?? seaweed.missing) !== undefined)('with Seaweed
     ],
     [{ 's3.ssea.name': 'AES256', 's3.sse.kms.key.id': 'k' }, ['s3.sse.kms.key.id'], []],
     [{ 'partitioner.class': 'DailyPartitioner' }, [], ['timestamp.extractor']],
+    [{ 'avro.codec': 'snappy', 'parquet.codec': 'gzip' }, [], ['avro.codec', 'parquet.codec']],
+    [
+      { 'format.class': 'AvroFormat', 'avro.codec': 'snappy', 'json.decimal.format': 'NUMERIC' },
+      [],
+      ['json.decimal.format'],
+    ],
+    [
+      { 'format.bytearray.extension': '.x', 's3.compression.level': '1' },
+      [],
+      ['format.bytearray.extension', 's3.compression.level'],
+    ],
     [{ 'rotate.interval.ms': '1', 'schema.compatibility': 'FULL' }, [], ['rotate.interval.ms', 'schema.compatibility']],
   ])('S3SinkConnector: bad config is named in %j', async (more, refused, warned) => {
     const { problems, warnings } = await reviewSettings([confluentS3Sink], pasted(more));

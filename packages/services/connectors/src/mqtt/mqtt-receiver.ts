@@ -8,8 +8,8 @@
  * to a new connection. Its packet ids are consecutive, so a jump shows both these messages and the dropped ones.
  */
 
-import type { TaskContext } from '@moldau/connect';
 import type { IPublishPacket, MqttClient } from 'mqtt';
+import { type GapContext, reportGap } from '../services/gap.ts';
 import type { Inbox } from '../services/inbox.ts';
 
 /** Messages that may wait for their commit. With those in the broker's queue they must have different packet ids. */
@@ -34,7 +34,7 @@ export interface ReceiverOptions {
 
 /** Fills the inbox from one connection, and stops reading while too much waits. Returns what to call after a commit. */
 export function receive(
-  context: TaskContext<unknown>,
+  context: GapContext,
   client: MqttClient,
   inbox: Inbox<IPublishPacket>,
   { acknowledgesEarly, canFetchAgain, ids }: ReceiverOptions,
@@ -64,15 +64,24 @@ export function receive(
     readOn = undefined;
     read?.();
   };
+  const reportDropped = (skipped: number): void => {
+    const advice = 'Raise the limit of its queue, which is max_queued_messages in Mosquitto.';
+    try {
+      reportGap(context, `The broker skipped ${skipped} packet ids, and may have dropped messages. ${advice}`);
+    } catch (error) {
+      if (!(error instanceof Error)) throw error;
+      isEnding = true;
+      inbox.fail(error);
+    }
+  };
   client.handleMessage = (packet, done) => {
     if (isEnding) return;
     if (packet.messageId !== undefined) {
       const skipped = (packet.messageId - ids.last - 1 + PACKET_IDS) % PACKET_IDS;
       if (skipped > 0 && ids.run >= CONSECUTIVE_IDS && !(packet.dup && skipped >= PACKET_IDS - MESSAGES_MAX)) {
         isEnding = canFetchAgain && hasReceived;
+        if (!isEnding) reportDropped(skipped);
         if (isEnding) return proceed();
-        const advice = 'Raise the limit of its queue, which is max_queued_messages in Mosquitto.';
-        context.warn('dropped', `The broker skipped ${skipped} packet ids, and may have dropped messages. ${advice}`);
       }
       ids.run = skipped === 0 ? ids.run + 1 : 1;
       ids.last = packet.messageId;

@@ -1,3 +1,4 @@
+import { crc32 } from 'node:zlib';
 import {
   type ConfigOf,
   type ConnectRecord,
@@ -13,7 +14,7 @@ import {
 import { ON_GAP, reportGap } from '../services/gap.ts';
 import { textOf } from '../services/payload.ts';
 import { checkRedis, connectRedis, REDIS_FIELDS, type Redis } from './redis-connection.ts';
-import { advance, isAfter, type Position, positionOf, START, type StreamFacts } from './stream-position.ts';
+import { advance, idBefore, isAfter, type Position, positionOf, START, type StreamFacts } from './stream-position.ts';
 
 /** A read ends after this time without entries, so that a silent connection is noticed. */
 const BLOCK_MS = 5000;
@@ -98,10 +99,11 @@ async function streamsWithNewEntries(redis: Redis, positions: ReadonlyMap<string
 }
 
 /** Reports once that a stream is gone. The next one with its key counts its entries from 0. */
-function afterDeletion(context: Context, stream: string, { id, count }: Position): Read | undefined {
+function afterDeletion(context: Context, stream: string, from: Position): Read | undefined {
+  const { id, count } = from;
   if (id === START.id || count === 0) return undefined;
   reportGap(context, `The stream ${stream} was deleted. Entries that it had after ${id} were not read.`);
-  return { records: [], position: { id, count: 0 } };
+  return { records: [], position: { ...from, count: 0 } };
 }
 
 /** Returns undefined if nothing has changed. */
@@ -112,7 +114,7 @@ async function readStream(
   from: Position,
 ): Promise<Read | 'absent' | undefined> {
   const countMax = context.config['batch.size'];
-  const read = ['XREAD', 'COUNT', `${countMax}`, 'STREAMS', stream, from.id];
+  const read = ['XREAD', 'COUNT', `${countMax + 1}`, 'STREAMS', stream, idBefore(from.id)];
   const commands = [['MULTI'], read, ['XINFO', 'STREAM', stream], ['EXEC']];
   const [, , , [reply, info]] = await redis.send<[unknown, unknown, unknown, [ReadReply, unknown[]]]>(commands);
   if (info instanceof Error && info.message === 'ERR no such key') return 'absent';
@@ -126,14 +128,28 @@ async function readStream(
     // What the stream has may have been read before, but skipping it could lose entries.
     return { records: [], position: START };
   }
-  const entries = reply?.[0]?.[1] ?? [];
+  const found = reply?.[0]?.[1] ?? [];
+  const known = found[0]?.[0].toString() === from.id ? found[0] : undefined;
+  if (known !== undefined && from.entry !== undefined && digestOf(known) !== from.entry) {
+    reportGap(context, `The stream ${stream} was replaced: its entry ${from.id} is not the one that was read.`);
+    return { records: [], position: START };
+  }
+  const entries = known === undefined ? found.slice(0, countMax) : found.slice(1);
   const ids = entries.map(([id]) => id.toString());
   const { position, missingCount } = advance(from, { ids, isAll: ids.length < countMax }, facts);
   if (missingCount > 0) reportGap(context, `The stream ${stream} has lost ${missingCount} entries that were not read.`);
   if (missingCount < 0)
     reportGap(context, `The stream ${stream} was replaced, or lost its end, after the entry ${from.id} was read.`);
   if (position.id === from.id && position.count === from.count) return undefined;
-  return { records: entries.flatMap((entry) => recordsOf(context, stream, entry)), position };
+  const last = entries.at(-1);
+  return {
+    records: entries.flatMap((entry) => recordsOf(context, stream, entry)),
+    position: { ...from, ...position, ...(last && { entry: digestOf(last) }) },
+  };
+}
+
+function digestOf([id, flat]: Entry): string {
+  return `${id} ${flat.reduce((sum, bytes) => crc32(bytes, sum), 0)}`;
 }
 
 function factsOf(info: readonly unknown[]): StreamFacts {

@@ -11,6 +11,8 @@ export interface Position {
   readonly id: string;
   /** Entries that the stream had got up to that one; null if that is unknown. */
   readonly count: number | null;
+  /** Its id and a digest of its fields. Entries never change, so other fields under that id are of another stream. */
+  readonly entry?: string;
 }
 
 /** What `XINFO STREAM` says. */
@@ -25,16 +27,25 @@ export interface StreamFacts {
 export const START: Position = { id: '0-0', count: null };
 
 /** Returns the position that an offset has; undefined if it is none. */
-export function positionOf({ id, count = null }: Readonly<Record<string, unknown>>): Position | undefined {
+export function positionOf({ id, count = null, entry }: Readonly<Record<string, unknown>>): Position | undefined {
   return typeof id === 'string' && ID.test(id) && (count === null || typeof count === 'number')
-    ? { id, count }
+    ? { id, count, ...(typeof entry === 'string' && entry.startsWith(`${id} `) && { entry }) }
     : undefined;
 }
 
 /** Whether an id is greater than another. */
 export function isAfter(id: string, other: string): boolean {
-  const value = (text: string): bigint => text.split('-').reduce((sum, part) => (sum << 64n) + BigInt(part), 0n);
-  return value(id) > value(other);
+  return numberOf(id) > numberOf(other);
+}
+
+/** Returns the id after which XREAD begins with this one. */
+export function idBefore(id: string): string {
+  const before = numberOf(id) - 1n;
+  return before < 0n ? id : `${before >> 64n}-${BigInt.asUintN(64, before)}`;
+}
+
+function numberOf(id: string): bigint {
+  return id.split('-').reduce((sum, part) => (sum << 64n) + BigInt(part), 0n);
 }
 
 /**

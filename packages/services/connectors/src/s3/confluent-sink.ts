@@ -1,5 +1,6 @@
 /** The S3 sink under Confluent's name. It is a definition of its own, because many defaults differ from those of `S3Sink`. */
 
+import { hash } from 'node:crypto';
 import {
   type ConfigOf,
   type ConfigProblems,
@@ -186,6 +187,7 @@ function rulesOf<T>(config: Config, format: ObjectFormat<T>): ObjectRules<T> {
     },
     delimiter: config['file.delim'],
     placeOf: partitionerOf(config),
+    partitioner: partitionerDigest(config),
     ageMsMax: () =>
       scheduleMs > 0 ? scheduleMs - ((localOf(Date.now()) % DAY_MS) % scheduleMs) : Number.POSITIVE_INFINITY,
     rotates({ first, next }) {
@@ -231,8 +233,23 @@ function partitionerOf(config: Config): Partitioner {
     Record: ({ timestamp }: SinkRecord) => timestamp,
     RecordField: timeInField(config['timestamp.field']),
   }[config['timestamp.extractor']];
-  const period = PERIODS.get(name) ?? { pattern: config['path.format'], durationMs: config['partition.duration.ms'] };
-  return byTime({ ...period, zone: config.timezone, timeOf });
+  return byTime({ ...periodOf(config), zone: config.timezone, timeOf });
+}
+
+function periodOf(config: Config): { readonly pattern: string; readonly durationMs: number } {
+  const own = { pattern: config['path.format'], durationMs: config['partition.duration.ms'] };
+  return PERIODS.get(short(config['partitioner.class'])) ?? own;
+}
+
+/** Objects store it, so it must stay the same for the same settings. */
+function partitionerDigest(config: Config): string | undefined {
+  if (short(config['partitioner.class']) === 'DefaultPartitioner') return undefined;
+  const { 'timestamp.extractor': extractor, timezone } = config;
+  const { pattern, durationMs } = periodOf(config);
+  const settings = isByTime(config)
+    ? [pattern, durationMs, timezone, extractor, extractor === 'RecordField' && config['timestamp.field']]
+    : config['partition.field.name'];
+  return hash('sha256', JSON.stringify(settings)).slice(0, 16);
 }
 
 function checkPartitioner(config: Config): ConfigProblems {
@@ -259,6 +276,15 @@ function warningsOf(config: Config): ConfigProblems {
     ...idle(partitioner !== 'FieldPartitioner', ['partition.field.name'], `with ${partitioner}`),
     ...idle(config['timestamp.extractor'] !== 'RecordField', ['timestamp.field'], 'with this timestamp.extractor'),
     ...idle(/Avro|Parquet/.test(format), ['s3.compression.type'], `with ${format}`),
+    ...idle(format !== 'AvroFormat', ['avro.codec', 'connect.meta.data'], `with ${format}`),
+    ...idle(format !== 'ParquetFormat', ['parquet.codec', 'parquet.debezium.times'], `with ${format}`),
+    ...idle(format !== 'JsonFormat', ['json.decimal.format'], `with ${format}`),
+    ...idle(
+      format !== 'ByteArrayFormat',
+      ['format.bytearray.extension', 'format.bytearray.separator'],
+      `with ${format}`,
+    ),
+    ...idle(config['s3.compression.type'] === 'none', ['s3.compression.level'], 'without s3.compression.type=gzip'),
     ...idle(!config['s3.object.tagging'], ['s3.object.tagging.key.value.pairs'], 'without s3.object.tagging=true'),
     ...idle(
       config['aws.access.key.id'] !== '' && sourceOf(config) !== 'default',

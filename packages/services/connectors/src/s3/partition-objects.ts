@@ -20,6 +20,8 @@ const END_OFFSET = 'end-offset';
 const LAST_TIMESTAMP = 'last-timestamp';
 const FIRST_TIMESTAMP = 'first-timestamp';
 const MAX_TIMESTAMP = 'max-timestamp';
+/** Under another partitioner an object does not have all records of its folder that it spans. */
+const PARTITIONER = 'partitioner';
 
 /** The first and the last record of an object. */
 export interface Span {
@@ -44,19 +46,29 @@ export function extendSpan(span: Span | undefined, { origin, timestamp }: SinkRe
   };
 }
 
+/** Whether this sink has written an object, but with other settings for its folder. */
+export function hasOtherPartitioner(
+  metadata: Readonly<Record<string, string>>,
+  partitioner: string | undefined,
+): boolean {
+  return END_OFFSET in metadata && metadata[PARTITIONER] !== partitioner;
+}
+
 /** The objects of one partition in one folder, for as long as it is assigned. */
 export class PartitionObjects {
   readonly #store: Store;
   readonly #prefix: string;
+  readonly #partitioner: string | undefined;
   /** The object that contained the last record. */
   #found: Span | undefined;
   /** No object of an earlier task lies between the last record and this offset. */
   #holeEnd: bigint | undefined;
 
   /** `prefix` is the part of the names before the offset. */
-  constructor(store: Store, prefix: string) {
+  constructor(store: Store, prefix: string, { partitioner }: { readonly partitioner?: string | undefined }) {
     this.#store = store;
     this.#prefix = prefix;
+    this.#partitioner = partitioner;
   }
 
   /**
@@ -89,6 +101,7 @@ export class PartitionObjects {
       [FIRST_TIMESTAMP]: span.firstTimestamp,
       [LAST_TIMESTAMP]: span.lastTimestamp,
       [MAX_TIMESTAMP]: String(span.maxTimestamp),
+      ...(this.#partitioner !== undefined && { [PARTITIONER]: this.#partitioner }),
     };
     await this.#store.create({ name: this.#prefix + digitsOf(span.start) + extension, bytes, type, metadata, tags });
   }
@@ -117,10 +130,14 @@ export class PartitionObjects {
       if (last.start === offset) throw this.#taken(offset);
       return undefined;
     }
+    if (offset >= BigInt(end)) return undefined;
+    if (hasOtherPartitioner(metadata, this.#partitioner)) {
+      throw new Error(
+        `The object ${last.name} is of another partitioner or time zone, and may lack the record at offset ${offset}. Restore those settings, or change topics.dir.`,
+      );
+    }
     const maxTimestamp = Number(metadata[MAX_TIMESTAMP] ?? Number.POSITIVE_INFINITY);
-    return offset < BigInt(end)
-      ? { start: last.start, end: BigInt(end), firstTimestamp: first, lastTimestamp, maxTimestamp }
-      : undefined;
+    return { start: last.start, end: BigInt(end), firstTimestamp: first, lastTimestamp, maxTimestamp };
   }
 
   /**

@@ -3,7 +3,7 @@ import { type PartitionName, partitionKey } from '@moldau/client';
 import type { Origin, SinkContext, SinkRecord, SinkTask } from '@moldau/connect';
 import { orRejected } from '../services/payload.ts';
 import type { ObjectFormat, Row } from './object-format.ts';
-import { extendSpan, PartitionObjects, type Span } from './partition-objects.ts';
+import { extendSpan, hasOtherPartitioner, PartitionObjects, type Span } from './partition-objects.ts';
 import type { Place } from './partitioner.ts';
 import type { Store } from './store.ts';
 import type { StoreConfig } from './store-settings.ts';
@@ -22,6 +22,8 @@ export interface ObjectRules<T> {
   readonly delimiter: string;
   /** Throws `DataError`. */
   placeOf(record: SinkRecord): Place;
+  /** A digest of the settings by which `placeOf` chooses. Absent if it goes by the partition. */
+  readonly partitioner?: string | undefined;
   /** Returns the time in ms for which an object that begins now may wait. It can be infinite. */
   ageMsMax(): number;
   /** Whether the waiting records are uploaded before the next one is added. */
@@ -49,6 +51,7 @@ export class S3Task<T> implements SinkTask {
   /** By partition and folder. */
   readonly #objects = new Map<string, Map<string, PartitionObjects>>();
   readonly #drafts = new Map<string, Draft<T>>();
+  readonly #checkedTopics = new Set<string>();
   #heldBytes = 0;
 
   constructor(context: Context, store: Store, rules: ObjectRules<T>) {
@@ -67,6 +70,7 @@ export class S3Task<T> implements SinkTask {
       const key = partitionKey(record.origin);
       const objects = await this.#objectsIn(place, record.origin);
       const state = await objects.find(record);
+      if (!this.#checkedTopics.has(record.origin.topic)) await this.#checkPartitioner(record.origin.topic);
       if (state !== 'follows' && this.#drafts.get(key)?.parts.has(objects)) await this.#upload(key);
       const draft = this.#drafts.get(key);
       if (draft && rules.rotates?.({ first: draft.first, next: place })) await this.#upload(key);
@@ -99,9 +103,27 @@ export class S3Task<T> implements SinkTask {
     }
     return getOrCreate(folders, folder, () => {
       const { topic, partition } = origin;
-      const path = `${this.#context.config['topics.dir']}/${topic}/${folder}`.split('/').filter((part) => part !== '');
-      return new PartitionObjects(this.#store, [...path, [topic, partition, ''].join(this.#rules.delimiter)].join('/'));
+      const name = [topic, partition, ''].join(this.#rules.delimiter);
+      return new PartitionObjects(this.#store, this.#pathOf(`${topic}/${folder}`) + name, this.#rules);
     });
+  }
+
+  /** Looks at the first object of a topic. No chain leads to the folders of another partitioner. */
+  async #checkPartitioner(topic: string): Promise<void> {
+    this.#checkedTopics.add(topic);
+    try {
+      const { done, value: name } = await this.#store.names({ prefix: this.#pathOf(topic) }).next();
+      if (done || !hasOtherPartitioner(await this.#store.metadata(name), this.#rules.partitioner)) return;
+      const effect = 'Records that are read again can be stored twice. Change topics.dir, or move the old objects.';
+      this.#context.warn('partitioner', `The object ${name} is of another partitioner or time zone. ${effect}`);
+    } catch (error) {
+      // That object may have another owner or key, and no upload depends on it.
+      this.#context.logger.warn('s3_sink.partitioner_not_checked', { topic, reason: String(error) });
+    }
+  }
+
+  #pathOf(folder: string): string {
+    return `/${this.#context.config['topics.dir']}/${folder}/`.replace(/\/+/g, '/').slice(1);
   }
 
   #append(objects: PartitionObjects, record: SinkRecord, { data, bytes, layout }: Row<T>, first: Place): Draft<T> {
