@@ -22,6 +22,7 @@ import { type Product, type SqlFixture, sqlCases } from './sql-cases.ts';
 import { sqlServerCases } from './sql-server-cases.ts';
 import { sqlSinkCases } from './sql-sink-cases.ts';
 import { sqlSourceCases } from './sql-source-cases.ts';
+import { upgradeCases } from './upgrade-cases.ts';
 
 const [postgres, postgres18, pgBouncer, mariadb] = await Promise.all([
   installPostgres(),
@@ -71,6 +72,7 @@ describe('PostgreSQL 18', () => {
   if (IS_NIGHTLY) allSqlCases('postgresql', () => fixtureOf(server()));
   randomCopyCases('postgresql', server, [3, 4]);
   sqlServerCases(server, pgBouncer);
+  if (IS_NIGHTLY) upgradeCases(server);
 });
 
 function allSqlCases(product: Product, fixture: () => SqlFixture): void {

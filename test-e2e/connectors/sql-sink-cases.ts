@@ -145,7 +145,18 @@ export function sqlSinkCases(product: Product, fixture: () => SqlFixture): void 
     expect(written).toEqual(literal);
   });
 
-  if (product !== 'mariadb') return;
+  if (product === 'postgresql') {
+    test('SqlSink: SQLSTATE 25006 of a read-only transaction is tried again', async () => {
+      const readOnly = (value: string): string => `ALTER USER writer SET default_transaction_read_only = ${value}`;
+      await sql('CREATE TABLE demoted (id INT)', "CREATE USER writer SUPERUSER PASSWORD 'w'", readOnly('on'));
+      await using task = sink({ 'connection.user': 'writer', 'connection.password': 'w' });
+      await expect(task.put(numbered('demoted', [1]))).rejects.toThrow(RetriableError);
+      await sql(readOnly('off'));
+      await task.put([]);
+      expect(await text('SELECT id FROM demoted')).toEqual(['1']);
+    });
+    return;
+  }
 
   test('SqlSink: a server that is read-only for a while is tried again', async () => {
     await sql(
