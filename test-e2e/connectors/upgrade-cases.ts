@@ -72,7 +72,9 @@ async function moveAndReturn(server: DatabaseServer): Promise<void> {
         isolation: 'read-committed',
         until: 'end',
       });
-      all.push(await Array.fromAsync(consumer, ({ value }) => numberIn(String(value))));
+      const numbers: number[] = [];
+      for await (const { value } of consumer) numbers.push(numberIn(String(value)));
+      all.push(numbers);
     }
     return all;
   };
