@@ -4,6 +4,7 @@
  */
 
 import { env } from 'node:process';
+import { isDeepStrictEqual } from 'node:util';
 import {
   BUILT_IN_PLUGINS,
   type ConnectRecord,
@@ -168,9 +169,11 @@ async function copy(
     const columns = [...table.columns].map(([name, type]) => (isCreating ? `${name}::${type}` : name));
     const contentOf = async (name: string): Promise<unknown> =>
       (await main.query({ sql: `SELECT id, part, version, at, ${columns} FROM ${name} ORDER BY id, part` })).rows;
-    expect(await contentOf(copyOf(table)), `${mode}: the copy of ${table.definition}`).toEqual(
-      await contentOf(table.name),
-    );
+    const content = await contentOf(table.name);
+    // The stream may bring the newest version of a row of an added table first, and the snapshot then its large values.
+    while (at >= firstCount && performance.now() < endMs && !isDeepStrictEqual(await contentOf(copyOf(table)), content))
+      await move(25);
+    expect(await contentOf(copyOf(table)), `${mode}: the copy of ${table.definition}`).toEqual(content);
   }
   // The snapshot of a table that was added may repeat rows of the stream.
   const once = versions.filter((version) => Number.parseInt(version.slice(1), 10) < firstCount);
