@@ -184,8 +184,22 @@ describe('sources', () => {
   });
 
   test('the variable of the command-line tool is not a setting', () => {
-    expect(() => read(BROKER, { env: { MOLDAU_BOOTSTRAP_SERVER: 'x:1' } })).not.toThrow();
+    expect(() =>
+      read(BROKER, { env: { MOLDAU_BOOTSTRAP_SERVER: 'x:1', MOLDAU_CONNECT_URL: 'http://x' } }),
+    ).not.toThrow();
   });
+
+  test.each(['MOLDAU', 'MOLDAU_BROKER', 'MOLDAU_EXTERNAL_0', 'MOLDAU_SERVICE'])(
+    'the variables of the Kubernetes service %s are no settings',
+    (service) => {
+      const ofPort = ['', '_PROTO', '_PORT', '_ADDR'].map((end) => `PORT_9092_TCP${end}`);
+      const names = ['SERVICE_HOST', 'SERVICE_PORT', 'SERVICE_PORT_KAFKA_TLS', 'PORT', ...ofPort];
+      const env = Object.fromEntries(names.map((name) => [`${service}_${name}`, '1']));
+      expect(read(BROKER, { env: { ...env, MOLDAU_BROKER_HOST: 'm1' } }).settings.given('broker.host')).toBe('m1');
+      expect(() => read(BROKER, { env: { ...env, MOLDAU_NODE_IT: '1' } })).toThrow('Did you mean node.id?');
+      expect(() => read(BROKER, { env: { [`${service}_PORT`]: '9092' } })).toThrow(`(environment ${service}_PORT)`);
+    },
+  );
 });
 
 test('setting definitions: every default is valid', () => {

@@ -32,7 +32,11 @@ const ENV_OF_OTHERS: ReadonlySet<string> = new Set([
   'MOLDAU_PROFILE',
   'MOLDAU_CONFIG_DIR',
   ...['URL', 'USER', 'PASSWORD', 'TOKEN', 'CA', 'ENCODER_SECRET'].map((name) => `MOLDAU_REGISTRY_${name}`),
+  ...['URL', 'USER', 'PASSWORD', 'CA'].map((name) => `MOLDAU_CONNECT_${name}`),
 ]);
+
+/** Kubernetes gives each container these variables for each service of its namespace, such as one that is called `moldau`. */
+const SERVICE_LINK = /^(SERVICE_HOST|SERVICE_PORT(_\w+)?|PORT(_\d+_(TCP|UDP|SCTP)(_PROTO|_PORT|_ADDR)?)?)$/;
 
 const BY_NAME: ReadonlyMap<string, SettingDefinition> = new Map(SETTING_DEFINITIONS.map((one) => [one.name, one]));
 const BY_VARIABLE: ReadonlyMap<string, string> = new Map(
@@ -141,10 +145,19 @@ function environmentEntries({ env }: SettingSources): Entry[] {
   const entries: Entry[] = [];
   for (const [variable, text] of Object.entries(env)) {
     if (!variable.startsWith(ENV_PREFIX) || ENV_OF_OTHERS.has(variable) || text === undefined) continue;
+    if (isServiceLink(variable, env)) continue;
     const name = BY_VARIABLE.get(variable) ?? variable.slice(ENV_PREFIX.length).toLowerCase().replaceAll('_', '.');
     entries.push({ name, text, where: `environment ${variable}` });
   }
   return entries;
+}
+
+/** The host of the service must be there too: a `MOLDAU_PORT` alone is somebody's mistake. */
+function isServiceLink(variable: string, env: SettingSources['env']): boolean {
+  return [...variable.matchAll(/_/g)].some(
+    ({ index }) =>
+      SERVICE_LINK.test(variable.slice(index + 1)) && env[`${variable.slice(0, index)}_SERVICE_HOST`] !== undefined,
+  );
 }
 
 function setEntries({ sets }: SettingSources): Entry[] {
