@@ -87,7 +87,7 @@ function parseResource(
     const { level: before } = logThreshold;
     const level = askedLevel(asked) ?? before;
     if (validateOnly || level === before) return undefined;
-    requests.logger.info('log level changed', { before, level });
+    requests.logger.info('log level changed', { before, after: level });
     access.changed('alterClusterConfigs', `broker-logger ${requests.nodeId}: set level=${level}`, undefined);
     logThreshold.level = level;
     return undefined;

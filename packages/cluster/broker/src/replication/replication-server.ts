@@ -85,12 +85,12 @@ export class ReplicationServer {
   #streamClosed(stream: LeaderStream, reason: RpcCloseReason): void {
     if (!this.#streams.delete(stream) || this.#closed) return;
     const { brokerId, kind } = stream;
-    this.#context.logger.info('stream of a follower ended', { brokerId, kind, reason: reason.code });
+    this.#context.logger.info('stream of a follower ended', { followerId: brokerId, kind, reason: reason.code });
     // The catch-up stream of a dead process may end last, so every end leads to a check.
     if (this.#isLive(brokerId)) return;
     this.#context.peerLost(brokerId);
     this.#probe(brokerId).catch((error: unknown) => {
-      this.#context.logger.error('probing a follower failed', { brokerId, err: error });
+      this.#context.logger.error('probing a follower failed', { followerId: brokerId, err: error });
     });
   }
 

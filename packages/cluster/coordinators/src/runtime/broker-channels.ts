@@ -66,11 +66,11 @@ export class BrokerChannels {
     try {
       const reached = await channel.call(CoordinationService.identify, {}, { timeoutMs: IDENTIFY_EVERY_MS });
       if (reached.brokerId === brokerId || this.#channels.get(brokerId)?.channel !== channel) return;
-      logger.warn('address of a broker leads to another one', { brokerId, reachedId: reached.brokerId });
+      logger.warn('address of a broker leads to another one', { peerId: brokerId, reachedId: reached.brokerId });
       this.drop(brokerId);
     } catch (error) {
       if (!(error instanceof RpcError)) throw error;
-      logger.debug('broker does not identify itself', { brokerId, err: error });
+      logger.debug('broker does not identify itself', { peerId: brokerId, err: error });
     }
   }
 }

@@ -137,7 +137,11 @@ export class PartitionChanges {
   async #callListener(event: keyof RebalanceListener, readers: readonly PartitionReader[]): Promise<void> {
     if (readers.length === 0) return;
     const partitions = readers.map(({ topic, partition }) => ({ topic, partition }));
-    this.#source.ports.logger.debug('consumer.partitions', { group: this.#settings.groupId, event, partitions });
+    this.#source.ports.logger.debug('consumer.partitions', {
+      group: this.#settings.groupId,
+      change: event,
+      partitions,
+    });
     await this.#of.listener[event]?.(partitions);
   }
 
