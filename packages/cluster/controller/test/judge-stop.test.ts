@@ -96,6 +96,13 @@ describe('may stop', () => {
       [2],
       no('partition t/0 would have no leader: broker 2 has reserved a stop'),
     ],
+    [
+      'it is behind, and another has reserved',
+      { replicas: [1, 2, 3], isr: [2, 3] },
+      [2],
+      no(`${UNDER}: broker 2 has reserved a stop`),
+    ],
+    ['it and another are behind', { replicas: [1, 2, 3], isr: [3] }, [], YES],
     ['its zone has another replica', { replicas: [1, 2, 3], minZones: 2 }, [], YES],
     [
       'the rest would be in one zone',
@@ -132,7 +139,19 @@ describe('may stop', () => {
     ['all have caught up', { 11: 'ok', 12: 'ok', 13: 'ok' }, [], YES],
     ['another is behind', { 11: 'ok', 12: 'behind', 13: 'ok' }, [], no(`${LOSE}: controller 12 is not in sync`)],
     ['it is behind', { 11: 'behind', 12: 'ok', 13: 'ok' }, [13], no(`${LOSE}: controller 13 has reserved a stop`)],
-    ['it is down', { 11: 'down', 12: 'ok', 13: 'ok' }, [13], YES],
+    ['it is silent', { 11: 'down', 12: 'ok', 13: 'ok' }, [], YES],
+    [
+      'it is silent, and another has reserved',
+      { 11: 'down', 12: 'ok', 13: 'ok' },
+      [13],
+      no(`${LOSE}: controller 13 has reserved a stop`),
+    ],
+    [
+      'it and another are silent',
+      { 11: 'down', 12: 'ok', 13: 'down' },
+      [],
+      no(`${LOSE}: controller 13 is not in sync`),
+    ],
     ['it is no voter', { 12: 'ok', 13: 'down' }, [], YES],
     ['two of five may be missing', { 11: 'ok', 12: 'ok', 13: 'ok', 14: 'ok', 15: 'down' }, [], YES],
     [

@@ -1,4 +1,4 @@
-import { present } from '@moldau/base';
+import { present, RequestError } from '@moldau/base';
 import { ControllerService, type MayStopResponse } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { CONTROLLER_TIMES } from '../src/index.ts';
@@ -50,6 +50,44 @@ class Cluster {
 
 const LIMITS = { timeoutMs: 5000 };
 const reasonsOf = async (response: Promise<MayStopResponse>): Promise<string> => (await response).reasons.join();
+
+/** Restarts each controller some time after its yes, as Kubernetes does after the deletion of all pods. Nodes stall meanwhile. */
+async function restartAll(seed: number, ids: readonly number[]): Promise<void> {
+  const world = new World(seed, ids);
+  await world.startAll();
+  await world.activeNode();
+  const random = world.random.fork('pods');
+  const pods = [...world.nodes.values()].map((node) => ({ node, phase: 'waiting' }));
+  // A new connection to this node takes about a second, and it still follows the leader.
+  const far = `controller-${ids[seed % ids.length]}`;
+  for (const id of ids) world.network.setQuality(far, `controller-${id}`, { startMs: 100, endMs: 400 });
+  const step = async (pod: (typeof pods)[number]): Promise<void> => {
+    const { node, phase } = pod;
+    if (phase === 'waiting') {
+      pod.phase = 'asking';
+      const answer = await node.controller?.mayStop({ validateOnly: false }).catch((error: unknown) => {
+        if (!(error instanceof RequestError)) throw error;
+      });
+      pod.phase = answer?.allowed ? 'allowed' : 'waiting';
+    } else if (phase === 'allowed' && random.chance(1 / 10)) {
+      node.kill();
+      pod.phase = 'down';
+    } else if (phase === 'down' && random.chance(1 / 20)) {
+      pod.phase = 'back';
+      await node.start();
+    }
+  };
+  while (pods.some(({ phase }) => phase !== 'back')) {
+    for (const pod of pods) {
+      step(pod).catch((error: unknown) => world.stops.push(String(error)));
+      if (pod.node.process.running && random.chance(1 / 40)) pod.node.process.stall(random.between(500, 2500));
+    }
+    await world.run(200);
+    const away = pods.filter(({ phase }) => phase === 'allowed' || phase === 'down');
+    expect(away.length, `seed ${seed}: a majority keeps running`).toBeLessThan(ids.length / 2);
+    expect(world.scheduler.nowMs, `seed ${seed}: all get their turn`).toBeLessThan(stopReservationMs);
+  }
+}
 
 describe('stop reservations', () => {
   test.each([1, 2, 3])('of nodes that ask at once, one broker and one controller get a yes (seed %i)', async (seed) => {
@@ -120,6 +158,21 @@ describe('stop reservations', () => {
     await cluster.world.settle(dead.start());
     await cluster.world.run(1000);
     expect((await cluster.ask(cluster.active.nodeId)).allowed).toBe(true);
+  });
+
+  test('a frozen voter must not stop beside another, and the log has the reason once', async () => {
+    const cluster = await new Cluster(10).start();
+    const frozen = present(cluster.followers[0], 'a follower');
+    await cluster.ask(cluster.active.nodeId);
+    frozen.process.pause();
+    for (const _ of [1, 2]) expect(await reasonsOf(cluster.ask(frozen.nodeId))).toContain('has reserved a stop');
+    const refusals = cluster.world.ring.lines().filter((line) => line.includes('stop refused'));
+    expect(refusals).toEqual([expect.stringContaining('would lose its majority')]);
+  });
+
+  test('slow controllers that all wait to stop keep their majority', async () => {
+    for (let seed = 100; seed < 112; seed++)
+      await restartAll(seed, seed % 3 === 0 ? [11, 12, 13, 14, 15] : [11, 12, 13]);
   });
 
   test('a controller that is no voter is not in sync, and may stop', async () => {

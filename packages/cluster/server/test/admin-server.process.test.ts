@@ -56,12 +56,19 @@ const NO = { allowed: false, reasons: ['broker 2 is behind'], warnings: ['t/0 is
 test('admin server: /may-stop tells the reasons, and waits through a no and an election', async () => {
   const mayStop = vi.fn(QUIET_NODE.mayStop).mockResolvedValueOnce(NO).mockResolvedValueOnce(NO);
   mayStop.mockRejectedValueOnce(new RequestError('NOT_CONTROLLER', 'an election runs'));
-  const server = await start([], 60_000, { mayStop });
+  const log = vi.fn();
+  const server = await start([], 60_000, { mayStop, logger: { info: log, warn: log } });
   const body = '[-] broker 2 is behind\n[!] t/0 is alone\nmust not stop\n';
   expect(await get(server, '/may-stop')).toEqual({ status: 503, body });
   expect(await get(server, '/may-stop?wait=30')).toEqual({ status: 200, body: 'may stop within 60 s\n' });
   expect((await get(server, '/may-stop', 'HEAD')).status).toBe(200);
   expect(mayStop).toHaveBeenLastCalledWith({ validateOnly: true });
+  expect(log.mock.calls).toEqual([
+    ['node must not stop', { reasons: ['broker 2 is behind'] }],
+    ['node waits until it may stop', { reasons: ['broker 2 is behind'] }],
+    ['node waits until it may stop', { reasons: ['an election runs'] }],
+    ['node may stop', { warnings: [], reservedMs: 60_000 }],
+  ]);
   for (const wait of ['-1', '1.5', '3601', '']) expect((await get(server, `/may-stop?wait=${wait}`)).status).toBe(400);
 });
 

@@ -5,6 +5,8 @@
  *
  * Some groups are too small for that even when all is well, such as a partition with one replica. They would block for
  * ever. The node then waits only for all other members, which is the best that the group can reach, and is warned.
+ *
+ * Doubt means no. A silent node may only be slow, so it does not count for others, and is judged as if it ran.
  */
 import type { NodeId } from '@moldau/base';
 import {
@@ -67,15 +69,15 @@ export function judgeStop(question: StopQuestion): StopVerdict {
 }
 
 /** Yields the groups that rely on the node. */
-function* groupsOf({ nodeId, image, voters }: StopQuestion): IterableIterator<Group> {
-  // A running voter counts even while it is behind: a new leader knows of no voter that it has caught up.
-  if (voters.some((voter) => voter.nodeId === nodeId && voter.startedMs !== undefined)) yield quorumGroup(voters);
+function* groupsOf({ nodeId, image, voters, reserved }: StopQuestion): IterableIterator<Group> {
+  if (voters.some((voter) => voter.nodeId === nodeId)) yield quorumGroup(voters);
   if (!image.brokers.has(nodeId)) return;
   for (const topic of image.topics.values()) {
     const minimum = inSyncMinimum(image, topic.name);
     for (const partition of topic.partitions) {
       const name = (): string => `partition ${topic.name}/${partition.partition}`;
-      if (partition.isr.includes(nodeId)) yield { name: name(), ...partitionGroup(partition, minimum) };
+      if (partition.isr.includes(nodeId) || mayStandIn(nodeId, partition, reserved))
+        yield { name: name(), ...partitionGroup(partition, minimum) };
       if (!isReassigning(partition)) continue;
       // The reassignment may end before the node stops, and then the old replicas are gone.
       const moved = afterReassignment(partition);
@@ -83,6 +85,15 @@ function* groupsOf({ nodeId, image, voters }: StopQuestion): IterableIterator<Gr
         yield { name: `${name()} after its reassignment`, ...partitionGroup(moved, minimum) };
     }
   }
+}
+
+/**
+ * Whether the broker may rejoin the ISR before another one is back from its stop. It waits for nothing else: two
+ * brokers that need a restart to catch up would wait for each other.
+ */
+function mayStandIn(nodeId: NodeId, partition: PartitionState, reserved: ReadonlySet<NodeId>): boolean {
+  const members = originReplicas(partition).map(({ brokerId }) => brokerId);
+  return members.includes(nodeId) && members.some((id) => id !== nodeId && reserved.has(id));
 }
 
 function quorumGroup(voters: readonly VoterState[]): Group {

@@ -12,7 +12,7 @@ import { allowsDeploymentFeatures, type ClusterImage } from '@moldau/metadata';
 import type { MayStopRequest, MayStopResponse, MetadataRecord, StopReservationRecord } from '@moldau/proto';
 import type { Decision } from '../managers/decision.ts';
 import type { VoterState } from '../quorum-node.ts';
-import { judgeStop } from './judge-stop.ts';
+import { judgeStop, type StopVerdict } from './judge-stop.ts';
 
 /** Marks a role that the node of a reservation does not have. */
 const NO_RUN = -1;
@@ -37,6 +37,8 @@ export class StopReservations {
   readonly #durationMs: number;
   readonly #cluster: ReservingCluster;
   readonly #held = new Map<NodeId, { readonly reservation: StopReservationRecord; readonly timer: Timer }>();
+  /** The reasons of each node's last no. A waiting node asks twice a second, and only a change is logged. */
+  readonly #refusals = new Map<NodeId, string>();
 
   constructor(ports: Pick<Ports, 'clock' | 'timers' | 'logger'>, durationMs: number, cluster: ReservingCluster) {
     this.#ports = ports;
@@ -60,10 +62,8 @@ export class StopReservations {
     const { reasons, warnings } = judgeStop({ nodeId, image, voters, reserved: new Set(this.#held.keys()) });
     const allowed = reasons.length === 0;
     const reserves = allowed && !validateOnly;
-    if (reserves) {
-      this.#hold(reservationOf(nodeId, image, voters, Math.floor(this.#ports.clock.wallMs())));
-      this.#ports.logger.info('stop reserved', { nodeId, durationMs: this.#durationMs });
-    }
+    if (!validateOnly) this.#log(nodeId, { reasons, warnings }, voters);
+    if (reserves) this.#hold(reservationOf(nodeId, image, voters, Math.floor(this.#ports.clock.wallMs())));
     const isVolatile = reserves && !allowsDeploymentFeatures(image.features);
     const response = {
       allowed,
@@ -76,6 +76,15 @@ export class StopReservations {
 
   end(): void {
     for (const nodeId of this.#held.keys()) this.#release(nodeId);
+  }
+
+  #log(nodeId: NodeId, { reasons, warnings }: StopVerdict, voters: readonly VoterState[]): void {
+    const { logger } = this.#ports;
+    const votersInSync = voters.filter(({ isCaughtUp }) => isCaughtUp).map((voter) => voter.nodeId);
+    const facts = { nodeId, votersInSync, reserved: [...this.#held.keys()] };
+    if (reasons.length === 0) logger.info('stop reserved', { ...facts, warnings, durationMs: this.#durationMs });
+    else if (this.#refusals.get(nodeId) !== reasons.join()) logger.info('stop refused', { ...facts, reasons });
+    this.#refusals.set(nodeId, reasons.join());
   }
 
   #hold(reservation: StopReservationRecord): void {

@@ -25,7 +25,7 @@ export interface AdminSubject {
   inSync(): HealthFact;
   readonly mayStop: AskMayStop;
   versions(): string;
-  readonly logger: Pick<Logger, 'warn'>;
+  readonly logger: Pick<Logger, 'info' | 'warn'>;
   /** Receives a bug. */
   readonly stopProcess: (reason: unknown) => void;
   metrics(): readonly MetricsSource[];
@@ -53,7 +53,7 @@ export async function startAdminServer(address: Address, subject: AdminSubject):
   const strangers = new WeakSet<Socket>();
   /** Connections without a known caller. They may read, but not reserve a stop, which holds up other nodes. */
   const anonymous = new WeakSet<Socket>();
-  const mayStop = new MayStopRoute(subject.mayStop);
+  const mayStop = new MayStopRoute(subject.mayStop, subject.logger);
   const exposition = sharedExposition(() => subject.metrics());
   const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
     const isStranger = strangers.has(request.socket);

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { RequestError } from '@moldau/base';
+import { type Logger, RequestError } from '@moldau/base';
 
 /** Pause between two questions of a waiting request. Each costs the active controller a visit of all partitions. */
 const ASK_AGAIN_MS = 500;
@@ -27,10 +27,12 @@ interface Attempt extends StopAnswer {
 /** Serves `/may-stop[?wait=SECONDS]`. */
 export class MayStopRoute {
   readonly #ask: AskMayStop;
+  readonly #logger: Pick<Logger, 'info' | 'warn'>;
   #requests = 0;
 
-  constructor(ask: AskMayStop) {
+  constructor(ask: AskMayStop, logger: Pick<Logger, 'info' | 'warn'>) {
     this.#ask = ask;
+    this.#logger = logger;
   }
 
   /** @param request.gone aborts when the caller has left, for whom nothing more may be reserved */
@@ -44,18 +46,31 @@ export class MayStopRoute {
       return { status: 400, body: `wait must be a whole number of seconds from 0 to ${WAIT_SECONDS_MAX}\n` };
     if (this.#requests >= REQUESTS_MAX)
       return { status: 429, body: `${REQUESTS_MAX} requests for /may-stop are open already; try again later\n` };
-    const deadlineMs = performance.now() + Number(wait) * 1000;
     this.#requests++;
     try {
-      for (;;) {
-        const attempt = await this.#attempt(validateOnly);
-        const leftMs = deadlineMs - performance.now();
-        if (attempt.isFinal || leftMs <= 0) return responseOf(attempt);
-        await delay(Math.min(ASK_AGAIN_MS, leftMs));
-        if (gone.aborted) return responseOf(attempt);
-      }
+      const answer = await this.#waitForYes(performance.now() + Number(wait) * 1000, validateOnly, gone);
+      const { allowed, reasons, warnings, reservedMs } = answer;
+      if (validateOnly) return responseOf(answer);
+      if (allowed) this.#logger.info('node may stop', { warnings, reservedMs });
+      else this.#logger.warn('node must not stop', { reasons });
+      return responseOf(answer);
     } finally {
       this.#requests--;
+    }
+  }
+
+  /** Returns the last answer. */
+  async #waitForYes(deadlineMs: number, validateOnly: boolean, gone: AbortSignal): Promise<StopAnswer> {
+    let logged = '';
+    for (;;) {
+      const attempt = await this.#attempt(validateOnly);
+      const { reasons, isFinal } = attempt;
+      const leftMs = deadlineMs - performance.now();
+      if (isFinal || leftMs <= 0) return attempt;
+      if (!validateOnly && logged !== reasons.join()) this.#logger.info('node waits until it may stop', { reasons });
+      logged = reasons.join();
+      await delay(Math.min(ASK_AGAIN_MS, leftMs));
+      if (gone.aborted) return attempt;
     }
   }
 

@@ -560,6 +560,14 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
     },
   ],
   // Processes.
+  /** A controller that answers slowly counts as down, and may stop. */
+  'silent-voter-may-stop': [
+    {
+      file: 'cluster/controller/src/stops/judge-stop.ts',
+      find: 'voter.nodeId === nodeId',
+      replace: 'voter.nodeId === nodeId && voter.startedMs !== undefined',
+    },
+  ],
   /** A log line that cannot be written stops the node. */
   'log-failure-ends-node': [
     {

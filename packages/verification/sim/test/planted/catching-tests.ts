@@ -281,6 +281,12 @@ export const CATCHING_TESTS: readonly CatchingTest[] = [
     failure: /to be greater than or equal to 2000/,
   },
   {
+    bug: 'silent-voter-may-stop',
+    file: 'cluster/controller/test/may-stop.sim.test.ts',
+    name: 'slow controllers that all wait to stop',
+    failure: /a majority keeps running/,
+  },
+  {
     bug: 'deposed-leader-keeps-serving',
     file: 'cluster/broker/test/replication.sim.test.ts',
     name: 'cut off from the controller and its followers',
