@@ -1,12 +1,12 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { readDocuments } from '../src/input/documents.ts';
 import { aclText } from '@moldau/metadata';
 import { ApiService, ConfigEntry } from '@moldau/proto';
 import { afterAll, expect, test } from 'vitest';
 import { CLUSTER, type CurrentState, planChanges } from '../src/commands/cluster/apply/cluster-plan.ts';
 import { readDeclaration } from '../src/input/declaration.ts';
+import { readDocuments } from '../src/input/documents.ts';
 import { ScriptedCluster } from './scripted-cluster.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'moldau-apply-'));
