@@ -60,6 +60,17 @@ describe('http server', () => {
     expect(JSON.parse((await ask('GET', '/')).text).message).toMatch(/^group x{1994}\.{3}x{1988} is too long$/);
   });
 
+  test('a probe may name any address as its host, but no other name and no other path', async () => {
+    const { ask } = await serve(
+      echo().get('/health', () => jsonResponse('ok')),
+      { allowedHosts: ['registry'] },
+    );
+    const statuses = (host: string) =>
+      Promise.all(['/health', '/livez', '/names/a'].map(async (path) => (await ask('GET', path, { host })).status));
+    for (const host of ['10.78.1.5:8081', '[fd00::5]:8081']) expect(await statuses(host)).toEqual([200, 200, 403]);
+    expect(await statuses('rebound.example')).toEqual([403, 403, 403]);
+  });
+
   test('only its own pages and those of the named origins may call it', async () => {
     const origin = 'https://shop.example';
     const { ask, server } = await serve(echo(), { corsOrigins: [origin], allowedHosts: ['proxy.example'] });

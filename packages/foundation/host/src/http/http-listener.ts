@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { createServer, type RequestListener, type Server } from 'node:http';
-import { createServer as createTlsServer } from 'node:https';
+import { createServer as createTlsServer, Server as TlsServer } from 'node:https';
 import type { Socket } from 'node:net';
 import { assert, ConnectionCount, type HostAndPort, parseAddress, peerHost } from '@moldau/base';
 import type { Arrival, TlsAcceptor } from '../tls/tls-acceptor.ts';
@@ -83,6 +83,12 @@ export class HttpListener {
     const bound = this.#server.on('error', onError).address();
     assert(typeof bound === 'object' && bound !== null, 'a TCP server has a port');
     return bound.port;
+  }
+
+  /** Replaces the certificate for new connections. @throws Error of OpenSSL, and then keeps the old one */
+  renew({ cert, key, clientCa }: FixedTls): void {
+    assert(this.#server instanceof TlsServer, 'the listener has a certificate of its own');
+    this.#server.setSecureContext({ cert: Buffer.from(cert), key: Buffer.from(key), ca: clientCa });
   }
 
   /**

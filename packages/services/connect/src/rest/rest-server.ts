@@ -66,10 +66,13 @@ export class RestServer {
   }
 
   async #handle(c: Context<HttpEnv>): Promise<Reply> {
-    const { tls, users } = this.#settings;
+    const { tls, users, metricsUser } = this.#settings;
     const { path } = c.req;
     // Probes have no login.
-    if (users !== undefined && path !== '/health') checkLogin(c.req.header('authorization'), users);
+    if (users !== undefined && path !== '/health') {
+      const user = checkLogin(c.req.header('authorization'), users);
+      if (user === metricsUser && path !== '/metrics') throw new RestError(403, 'This user may only read /metrics');
+    }
     if (this.#routes === undefined) {
       if (path === '/health') return { status: 503, body: STARTING };
       throw new RestError(503, STARTING.message);

@@ -1,5 +1,6 @@
 import type { LogLevel } from '@moldau/base';
 import type { NodeClientOptions } from '@moldau/client';
+import type { ServerTls } from '@moldau/http';
 import type { RawConfig } from '../sdk/config.ts';
 
 /** What `${env:NAME}` and `${file:PATH:KEY}` in a configuration may read. */
@@ -20,9 +21,11 @@ export interface WorkerOptions {
   /** `host:port` of the REST API; port 0 selects a free one. Default `127.0.0.1:8083`. */
   readonly listen?: string | undefined;
   /** Certificate with its chain, and key, of the REST API, as PEM. An address other than loopback needs them. */
-  readonly tls?: { readonly cert: string | Uint8Array; readonly key: string | Uint8Array } | undefined;
+  readonly tls?: ServerTls | undefined;
   /** Passwords by user, for HTTP Basic authentication. An address other than loopback needs them. */
   readonly users?: Readonly<Record<string, string>> | undefined;
+  /** One of `users`, who may only read `/metrics`. Default: none. */
+  readonly metricsUser?: string | undefined;
   /** Allows any address without `tls` and `users`. Default false. */
   readonly insecure?: boolean | undefined;
   /** Folders in which connectors may use files. Default: none. */

@@ -11,7 +11,7 @@ const MIB = 1024 * 1024;
 /** V8 collects buffers only after they have grown by 64 MiB. */
 const TASK_MEMORY_BYTES_MIN = 128 * MIB;
 
-type Optional = 'tls' | 'users' | 'replicationFactor';
+type Optional = 'tls' | 'users' | 'metricsUser' | 'replicationFactor';
 
 /** The options with their defaults. */
 export type WorkerSettings = {
@@ -28,6 +28,7 @@ export function workerSettings(options: WorkerOptions): WorkerSettings {
     modules: options.plugins.map(moduleUrl),
     listen: options.listen ?? '127.0.0.1:8083',
     tls: options.tls,
+    metricsUser: options.metricsUser,
     users: options.users,
     directories: options.directories ?? [],
     allowsCloudCredentials: options.allowsCloudCredentials ?? false,
@@ -41,7 +42,7 @@ export function workerSettings(options: WorkerOptions): WorkerSettings {
     logLevel: options.logLevel ?? 'info',
     version: options.version ?? 'unknown',
   };
-  const { groupId, listen, tls, users } = settings;
+  const { groupId, listen, tls, users, metricsUser } = settings;
   if (!('getHeapStatistics' in Worker.prototype)) reject('a worker needs Node.js 22.16 or newer to bound memory');
   const problem = checkTopic(workerTopics(groupId).configs);
   if (groupId === '' || problem !== undefined)
@@ -54,6 +55,8 @@ export function workerSettings(options: WorkerOptions): WorkerSettings {
     (logins.length === 0 || logins.some(([user, password]) => user.includes(':') || !password))
   )
     reject('the REST API needs at least one user, each with a password and without a colon in the name');
+  if (metricsUser !== undefined && !logins.some(([user]) => user === metricsUser))
+    reject(`the metrics user ${metricsUser} is none of the users of the REST API: add it there`);
   if (!isLoopback(address.host) && !(tls && users) && options.insecure !== true) {
     reject(
       `other machines can reach ${listen}, so the REST API needs TLS and users. ` +

@@ -209,20 +209,30 @@ describe('REST API', () => {
       stdio: 'pipe',
     });
     const tls = { cert: readFileSync(path.join(folder, 'cert')), key: readFileSync(path.join(folder, 'key')) };
-    const users = { ann: 'se:same' };
+    const users = { ann: 'se:same', scraper: 'pw' };
     for (const half of [{ tls }, { users }])
       await expect(TestWorker.start(cluster.bootstrap, { listen: '0.0.0.0:0', ...half })).rejects.toThrow(
         'needs TLS and users',
       );
     await expect(TestWorker.start(cluster.bootstrap, { listen: rig.id })).rejects.toThrow('EADDRINUSE');
-    await using locked = await TestWorker.start(cluster.bootstrap, { groupId: 'locked', tls, users });
+    await expect(TestWorker.start(cluster.bootstrap, { users, metricsUser: 'bob' })).rejects.toThrow(
+      'none of the users',
+    );
+    await using locked = await TestWorker.start(cluster.bootstrap, {
+      groupId: 'locked',
+      tls,
+      users,
+      metricsUser: 'scraper',
+    });
     const ask = (route: string, auth?: string) => statusOf(locked.worker.url + route, { ca: tls.cert, auth });
     const responses = [
       ask('/health'),
       ask('/metrics'),
       ask('/connectors', 'ann:wrong'),
       ask('/connectors', 'ann:se:same'),
+      ask('/metrics', 'scraper:pw'),
+      ask('/connectors', 'scraper:pw'),
     ];
-    expect(await Promise.all(responses)).toEqual([200, 401, 401, 200]);
+    expect(await Promise.all(responses)).toEqual([200, 401, 401, 200, 200, 403]);
   });
 });

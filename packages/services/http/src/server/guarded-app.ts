@@ -34,6 +34,8 @@ export function guardedApp<E extends HttpEnv>(options: AppOptions<E>): Hono<Http
     checkEscapes(c.req.path);
     await next();
   });
+  // `/health` may depend on the cluster, and then a restart would not help.
+  app.get('/livez', () => jsonResponse({ status: 'alive' }));
   app.route('/', options.app);
   app.onError((error, c) => reject(reportFailure(error, c.env.logger)));
   app.notFound((c) => {

@@ -2,12 +2,23 @@ import { isLoopback } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { parseListenAddress } from '@moldau/host/http';
 
+/** A certificate with its chain, and its key, as PEM. */
+export interface Certificate {
+  readonly cert: string | Uint8Array;
+  readonly key: string | Uint8Array;
+}
+
+export interface ServerTls extends Certificate {
+  /** The server calls it every 2 s, and shows the result to new connections. Default: the certificate stays. */
+  readonly reread?: (() => Promise<Certificate>) | undefined;
+}
+
 /** Where a server listens, and for whom. The options of the gateway, the registry and the console include these. */
 export interface ListenOptions {
   /** `host:port`; port 0 takes a free one. Default: the server's own port on 127.0.0.1. */
   readonly listen?: string | undefined;
-  /** The certificate with its chain, and its key, as PEM. Default: no TLS. */
-  readonly tls?: { readonly cert: string | Uint8Array; readonly key: string | Uint8Array } | undefined;
+  /** Default: no TLS. */
+  readonly tls?: ServerTls | undefined;
   /** Allows an address other than loopback without TLS or without logins. */
   readonly insecure?: boolean | undefined;
   /** Origins whose pages may call the server, such as `https://shop.example`, or `*` for all. Default: none. */

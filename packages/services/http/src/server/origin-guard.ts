@@ -2,12 +2,15 @@
  * Decides which web pages may use a server. A page can make a browser send requests to loopback: a form or `fetch` with
  * the page's `Origin`, or any request under a name that the page's owner has pointed at 127.0.0.1.
  */
+import { isIP } from 'node:net';
 import { isLoopback, parseAddress } from '@moldau/base';
 import type { MiddlewareHandler } from 'hono';
 import { HttpError } from '../http-error.ts';
 import type { ListenOptions } from './listen-options.ts';
 
 const EXPOSED_HEADERS = 'location, retry-after, idempotent-replayed';
+/** Probes and scrapers dial an address. Unlike a name, the owner of a page cannot point that at this server. */
+const PROBED_PATHS = ['/health', '/livez', '/metrics'];
 
 export function originGuard(options: ListenOptions & { readonly listen: string }): MiddlewareHandler {
   const { corsOrigins = [] } = options;
@@ -16,7 +19,8 @@ export function originGuard(options: ListenOptions & { readonly listen: string }
   const checksHost = allowedHosts.length > 0 || isLoopback(parseAddress(options.listen).host);
   return async (c, next) => {
     const host = c.req.header('host') ?? '';
-    if (checksHost && !isLoopback(nameOf(host)) && !allowedHosts.includes(nameOf(host)))
+    const isProbe = PROBED_PATHS.includes(c.req.path) && isIP(nameOf(host)) !== 0;
+    if (checksHost && !isProbe && !isLoopback(nameOf(host)) && !allowedHosts.includes(nameOf(host)))
       throw new HttpError(403, 'HOST_NOT_ALLOWED', 'the header Host must be localhost, or a name of --allow-host');
     const origin = c.req.header('origin');
     if (origin === undefined || origin.replace(/^https?:\/\//, '') === host) return await next();

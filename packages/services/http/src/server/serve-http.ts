@@ -21,6 +21,7 @@ import type { HttpEnv } from '../env.ts';
 import { HttpError } from '../http-error.ts';
 import { type AppOptions, guardedApp } from './guarded-app.ts';
 import { checkListen } from './listen-options.ts';
+import { followRenewals } from './renewal.ts';
 import { bodyChunks } from './request-body.ts';
 import { writeResponse } from './write-response.ts';
 
@@ -73,6 +74,7 @@ class NodeServer implements HttpServer {
   readonly #listener: HttpListener;
   readonly #exchanges = new Map<AbortController, Promise<void>>();
   readonly #responses = new Map<number, number>();
+  #stopRenewals: (() => void) | undefined;
   #bodiesBytes = 0;
   #closing: Promise<void> | undefined;
 
@@ -103,6 +105,7 @@ class NodeServer implements HttpServer {
       });
     this.address = formatAddress({ host: host === '0.0.0.0' || host === '::' ? hostname() : host, port });
     this.url = `${tls ? 'https' : 'http'}://${this.address}`;
+    this.#stopRenewals = tls && followRenewals(tls, (renewed) => this.#listener.renew(renewed), logger);
   }
 
   *samples(): Iterable<MetricSample> {
@@ -118,6 +121,7 @@ class NodeServer implements HttpServer {
   }
 
   async #close(graceMs: number): Promise<void> {
+    this.#stopRenewals?.();
     const closed = this.#listener.close({ msMax: graceMs, finished: Promise.all(this.#exchanges.values()) });
     for (const interruption of this.#exchanges.keys()) interruption.abort();
     await closed;

@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { Logger } from '@moldau/base';
 import type { NodeClientOptions } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
-import type { ListenOptions, PasswordMechanism } from '@moldau/http';
+import type { ListenOptions, PasswordMechanism, ServerTls } from '@moldau/http';
 import { EXIT, usageError } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import { readSmallFile } from '../input/small-file.ts';
@@ -53,11 +53,12 @@ export async function runHttpServer(
 export async function serverTls(
   context: Context,
   { cert, key = cert }: Pick<HttpFlags, 'cert' | 'key'>,
-): Promise<{ readonly cert: Uint8Array; readonly key: Uint8Array } | undefined> {
+): Promise<ServerTls | undefined> {
   if (key === undefined) return undefined;
   if (cert === undefined) throw usageError('--key needs --cert');
   const read = (file: string): Promise<Uint8Array> => readSmallFile(path.resolve(context.io.directory, file));
-  return { cert: await read(cert), key: await read(key) };
+  const reread = async () => ({ cert: await read(cert), key: await read(key) });
+  return { ...(await reread()), reread };
 }
 
 async function optionsOf(context: Context, name: string, flags: HttpFlags): Promise<HttpServerOptions> {

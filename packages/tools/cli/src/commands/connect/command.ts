@@ -25,6 +25,7 @@ export function addConnect(program: Command, act: Act): void {
     .option('--cert <file>', 'certificate of the REST API with its chain, as PEM')
     .option('--key <file>', 'key of that certificate, unless it is in the same file')
     .option('--users <file>', 'logins of the REST API: a properties file of NAME=PASSWORD')
+    .option('--metrics-user <name>', 'one of these users, who may only read /metrics')
     .option('--insecure', 'listen on any address without --cert and --users')
     .option('-r, --replication-factor <count>', "of the worker's topics; default: that of the cluster", integer(1))
     .option('--task-memory <MiB>', 'limit of each task; default 512', integer(128))

@@ -25,6 +25,7 @@ interface Flags {
   readonly cert?: string;
   readonly key?: string;
   readonly users?: string;
+  readonly metricsUser?: string;
   readonly insecure?: boolean;
   readonly replicationFactor?: number;
   readonly taskMemory?: number;
@@ -83,6 +84,7 @@ async function optionsOf(context: Context, flags: Flags): Promise<WorkerOptions>
       users === undefined
         ? undefined
         : propertiesOf(await readSmallText(resolve(users)), users, (text) => context.note(text)),
+    metricsUser: flags.metricsUser,
     insecure: flags.insecure,
     replicationFactor: flags.replicationFactor,
     taskMemoryBytesMax: flags.taskMemory && flags.taskMemory * 2 ** 20,
