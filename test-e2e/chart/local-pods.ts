@@ -188,7 +188,12 @@ export class LocalPod {
     return this.exec([...(container.command ?? ['moldau']), ...(container.args ?? [])], container);
   }
 
-  #filesOf({ configMap, secret, projected }: Volume): Labels {
+  #filesOf({ configMap, secret, projected, downwardAPI }: Volume): Labels {
+    const annotations = this.#all.resources.pods().find(({ name }) => name === this.name)?.metadata.annotations;
+    if (downwardAPI !== undefined)
+      return Object.fromEntries(
+        downwardAPI.items.map(({ path: file }) => [file, annotations?.[`files.moldau/${file}`] ?? '']),
+      );
     if (configMap !== undefined) return this.#all.resources.one('ConfigMap', configMap.name).data ?? {};
     if (secret !== undefined) return this.#secret(secret.secretName);
     return (projected && this.#all.surroundings.api?.files) ?? {};

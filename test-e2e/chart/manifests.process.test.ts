@@ -184,6 +184,24 @@ test('chart: a setting restarts the pods of its role, and further brokers restar
   ]);
 });
 
+test('chart: a pod that lasts has its files in its template, with their patches', async () => {
+  const patches = [{ kind: 'ConfigMap', name: 'moldau-broker', merge: { data: { 'own.txt': 'mine' } } }];
+  const resources = await render({
+    values: { patches, mirrors: [{ name: 'east' }], settings: { 'log.level': 'warn' } },
+  });
+  expect(fieldsOf([resources.all('StatefulSet'), resources.all('Deployment')], 'configMap')).toEqual([]);
+  expect(resources.one('StatefulSet', 'moldau-broker').spec.template.metadata.annotations).toMatchObject({
+    'files.moldau/node.properties': expect.stringContaining('log.level=warn'),
+    'files.moldau/own.txt': 'mine',
+  });
+});
+
+test('chart: it knows the settings that belong to the whole cluster', async () => {
+  const page = readFileSync(path.join(CHART, '../../docs/reference/settings.md'), 'utf8');
+  const names = [...page.matchAll(/^\| `([^`]+)` \| [^|]*cluster/gm)].map(([, name]) => name);
+  await expect(`${names.sort().join('\n')}\n`).toMatchFileSnapshot(path.join(CHART, 'cluster-settings.txt'));
+});
+
 test('chart: patches merge maps and named items, and remove null', async () => {
   const containers = [
     { name: 'moldau', livenessProbe: null, env: [{ name: 'A', value: '{{ a }}' }] },

@@ -43,6 +43,7 @@ export interface Volume {
   readonly name: string;
   readonly configMap?: { readonly name: string };
   readonly secret?: { readonly secretName: string };
+  readonly downwardAPI?: { readonly items: readonly { readonly path: string }[] };
   readonly projected?: object;
 }
 
@@ -127,7 +128,7 @@ export class Resources {
       Array.from({ length }, (_, ordinal) => {
         const name = `${metadata.name}-${ordinal}`;
         const labels = { ...template.metadata.labels, 'statefulset.kubernetes.io/pod-name': name };
-        return { name, metadata: { labels }, spec: template.spec };
+        return { name, metadata: { ...template.metadata, labels }, spec: template.spec };
       }),
     );
     return [

@@ -33,7 +33,7 @@ async function configOf(resources: Resources, name: string, surroundings?: Surro
   const ports = allListeners(config.listeners).map(({ listen }) => listen.port);
   expect(pod.container.ports?.map(({ containerPort }) => containerPort)).toEqual(ports);
   const stopSeconds =
-    Number(pod.container.lifecycle?.preStop.exec.command[3]) +
+    Number(pod.container.lifecycle?.preStop.exec.command[4]) +
     settings.integer('controlled.shutdown.timeout.ms') / 1000;
   const spec = resources.pods().find((each) => each.name === name)?.spec;
   expect(spec?.terminationGracePeriodSeconds).toBeGreaterThan(stopSeconds);

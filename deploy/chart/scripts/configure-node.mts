@@ -1,7 +1,6 @@
 /**
  * The init container of a node: `configure-node.mts COMMON OWN` copies the settings of the file COMMON to the file OWN,
- * and adds those that differ between the pods. A restarted container so keeps the settings of its pod, even if an
- * upgrade has changed COMMON.
+ * and adds those that differ between the pods.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { get } from 'node:https';

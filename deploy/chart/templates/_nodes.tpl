@@ -18,7 +18,7 @@ metadata:
   name: {{ quote $name }}
 data:
   node.properties: {{ toJson $properties }}
-  {{- range list "configure-node.mts" "may-stop.mts" }}
+  {{- range list "configure-node.mts" "may-stop.mts" "watch-release.mts" }}
   {{ . }}: {{ $.Files.Get (print "scripts/" .) | toJson }}
   {{- end }}
 ---
@@ -47,7 +47,6 @@ spec:
     metadata:
       labels: {{ $labels }}
       annotations:
-        checksum/settings: {{ sha256sum $properties | quote }}
         kubectl.kubernetes.io/default-container: moldau
     spec:
       {{- include "moldau.pod" $ | nindent 6 }}
@@ -114,6 +113,8 @@ spec:
           resources: {{ toJson $own.resources }}
           env:
             - { name: POD_IP, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
+            - name: RELEASE_SERVICES
+              value: "{{ include "moldau.bootstrapHost" $ }},{{ include "moldau.name" $ }}-controller.{{ include "moldau.domain" $ }}"
             # A share of the memory limit. Records are in buffers, which are outside of the heap.
             - { name: NODE_OPTIONS, value: --max-old-space-size-percentage=50 }
             {{- range $own.env }}
@@ -153,6 +154,7 @@ spec:
               exec:
                 command:
                   - node
+                  - --import=/etc/moldau/chart/watch-release.mts
                   - /etc/moldau/chart/may-stop.mts
                   - "19644"
                   - {{ int $.Values.stopWaitSeconds | quote }}

@@ -1,7 +1,7 @@
 {{- /* What all pods and containers have. It meets the restricted level of the Pod Security Standards. */ -}}
 
 {{- define "moldau.pod" -}}
-# A service "moldau" would give each container MOLDAU_PORT, and a node refuses a variable MOLDAU_* that is no setting.
+# A service "moldau" would give each container MOLDAU_PORT, which nodes of earlier versions refuse.
 enableServiceLinks: false
 automountServiceAccountToken: false
 securityContext:

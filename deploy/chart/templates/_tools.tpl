@@ -56,7 +56,9 @@ metadata:
   name: "{{ $name }}-provision"
   annotations:
     helm.sh/hook: post-install,post-upgrade,post-rollback
-    helm.sh/hook-delete-policy: before-hook-creation
+    # An uninstall deletes no hook. So helm prints the log, and keeps only a job that has failed.
+    helm.sh/hook-output-log-policy: hook-succeeded,hook-failed
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
   backoffLimit: 3
   ttlSecondsAfterFinished: 86400
@@ -81,7 +83,8 @@ metadata:
   labels: {{ include "moldau.podLabels" (list . "test") | nindent 4 }}
   annotations:
     helm.sh/hook: test
-    helm.sh/hook-delete-policy: before-hook-creation
+    # An earlier helm would delete the pod before --logs has read it.
+    helm.sh/hook-delete-policy: before-hook-creation{{ if semverCompare ">=4.2.0-0" .Capabilities.HelmVersion.Version }},hook-succeeded{{ end }}
 spec:
   {{- include "moldau.toolPod" (dict "root" . "command" $command "env" (list $uid)) | nindent 2 }}
   restartPolicy: Never

@@ -33,6 +33,8 @@ of the release and the user's patches, and so that a patch which matches nothing
   {{- end }}
 {{- end }}
 
+{{- include "moldau.bindToRevision" $resources }}
+
 {{- range concat $resources .Values.extraResources }}
 ---
 {{ toYaml . }}
