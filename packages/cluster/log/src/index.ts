@@ -2,6 +2,7 @@ export { AgeClock } from './age-clock.ts';
 export type { CleanerLimits } from './directory/cleaner.ts';
 export type { LogDirectoryEvents, LogDirectoryPorts, LogObserver } from './directory/directory-core.ts';
 export { LogDirectory, type LogDirectoryOptions } from './directory/log-directory.ts';
+export type { LogMove, MoveOwner } from './directory/log-move.ts';
 export { checkSetUp, DirectoryRejectedError } from './directory/meta.ts';
 export { sharedBatchesOf } from './directory/shared-contents.ts';
 export { isSharedFileName } from './directory/shared-file.ts';

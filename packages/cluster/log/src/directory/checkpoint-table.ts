@@ -35,6 +35,10 @@ export class CheckpointTable {
     this.#timers = timers;
   }
 
+  get(number: LogNumber): CheckpointedLog | undefined {
+    return this.#pages.get(Math.floor(number / PAGE_LOGS))?.logs.get(number);
+  }
+
   set(log: CheckpointedLog): void {
     this.#pageToChange(log.number).logs.set(log.number, log);
   }

@@ -80,23 +80,42 @@ export class Checkpointer {
    * @param options `isHurried`: a start or a stop waits for it, so logs stay in the shared file if they can
    */
   run(options: { readonly isHurried: boolean } = { isHurried: false }): Promise<void> {
-    return this.withoutCheckpoint(async () => {
-      if (this.#core.isOffline || this.#isStopped) return;
-      await this.#core.checkpointPrepares();
-      const capture = this.#newCapture(options.isHurried);
-      await capture.ahead();
-      // This checkpoint serves the requests that came while it was being prepared.
-      this.#isAsked = false;
-      const captured = capture.finish();
-      const sequence = this.#core.frames.nextSequence;
-      await this.#core.settled();
-      await this.#write(captured, sequence);
-      this.#core.resumeRetention();
-      // A full disk needs the space of the trimmed files.
-      await this.#core.frames.trim(sequence, { reuse: this.#core.isPoolingAllowed && !this.#core.isFull });
-      // Other programs write to the disk too.
-      await this.#core.space.measure();
-    });
+    return this.withoutCheckpoint(() => this.runLocked(options));
+  }
+
+  /** Like {@link run}, within the work of {@link withoutCheckpoint}. */
+  async runLocked(options: { readonly isHurried: boolean } = { isHurried: false }): Promise<void> {
+    if (this.#core.isOffline || this.#isStopped) return;
+    await this.#core.checkpointPrepares();
+    const capture = this.#newCapture(options.isHurried);
+    await capture.ahead();
+    // This checkpoint serves the requests that came while it was being prepared.
+    this.#isAsked = false;
+    const captured = capture.finish();
+    const sequence = this.#core.frames.nextSequence;
+    await this.#core.settled();
+    await this.#write(captured, sequence);
+    this.#core.resumeRetention();
+    // A full disk needs the space of the trimmed files.
+    await this.#core.frames.trim(sequence, { reuse: this.#core.isPoolingAllowed && !this.#core.isFull });
+    // Other programs write to the disk too.
+    await this.#core.space.measure();
+  }
+
+  /** Returns what the last checkpoint says of the log. */
+  entryOf(log: PartitionLog): CheckpointedLog | undefined {
+    return this.#table.get(log.number);
+  }
+
+  /** Lets the next checkpoint name a log that moves here. No checkpoint may be running. */
+  adopt(entry: CheckpointedLog): void {
+    this.#table.set(entry);
+  }
+
+  /** Deletes this directory's copy of a moving log, which is not in the shared file. No checkpoint may be running. */
+  disown(number: LogNumber): void {
+    this.#table.delete(number);
+    if (!this.#core.isOffline) this.#core.put({ kind: 'delete', log: number });
   }
 
   /** Runs a checkpoint without a journal, because the journal was corrupt. The logs hold its intact part. */

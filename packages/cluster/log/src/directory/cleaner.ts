@@ -84,7 +84,7 @@ export class Cleaner {
     return this.#running;
   }
 
-  /** Resolves when no compaction uses the files of this log, which must be closed. */
+  /** Resolves when no compaction uses the files of this log, which must be closed or moving. */
   async leave(log: PartitionLog): Promise<void> {
     if (this.#current?.log !== log) return;
     this.#rate.endPause();

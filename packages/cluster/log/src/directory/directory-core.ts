@@ -30,6 +30,8 @@ export interface LogObserver {
   changed(log: PartitionLog, frame: PartitionFrame): void;
   /** Called when compacted segments have replaced others, before their files are removed. */
   compacted(log: PartitionLog): void;
+  /** Called when the copy in `directory` has all changes so far, before the log switches to it, and when a move has failed. */
+  moves(log: PartitionLog, step: 'copied' | 'switched' | 'failed', directory: string): void;
 }
 
 export interface LogDirectoryEvents {
@@ -72,6 +74,7 @@ export class DirectoryCore implements LogHost {
   readonly tails: TailCache;
   readonly space: FreeSpace;
   readonly census: LogCensus;
+  readonly reads: Set<Promise<unknown>> = new Set();
   readonly #events: LogDirectoryEvents;
   readonly #segmentWrites: SegmentWrites;
   readonly #overdue = new Set<PartitionLog>();
@@ -103,6 +106,7 @@ export class DirectoryCore implements LogHost {
   #isClosed = false;
   #isLetGo = false;
   #flushCount = 0;
+  #releasedCount = 0;
 
   constructor(
     ports: LogDirectoryPorts,
@@ -247,7 +251,7 @@ export class DirectoryCore implements LogHost {
   /** Applies retention to the logs that need it. Many logs take several turns. */
   applyRetention(): void {
     inSlices(this, this.census.takeDueForRetention(this.ageClock.nowMs()), (log) => {
-      if (this.#isClosed || this.isOffline || log.isClosed) return;
+      if (this.#isClosed || this.isOffline || log.isClosed || !log.isIn(this)) return;
       log.applyRetention();
       this.census.schedule(log, log.retentionDueMs);
     }).catch((error: unknown) => this.report(error));
@@ -307,8 +311,17 @@ export class DirectoryCore implements LogHost {
     if (this.#isCheckpointDue()) this.#onCheckpointDue();
   }
 
-  /** Flushes at once. This is rare: retention and requests to delete records move the start. */
-  startMoved(log: PartitionLog): void {
+  /** Forgets a log that moves to another directory. */
+  release(log: PartitionLog): void {
+    this.#overdue.delete(log);
+    this.#unflushed.delete(log);
+    this.#segmentWrites.forget(log);
+    this.census.forget(log);
+    this.tails.forget(log);
+    this.#releasedCount++;
+  }
+
+  flushSoon(log: PartitionLog): void {
     this.#unflushed.add(log);
     this.#askFlush();
   }
@@ -321,8 +334,8 @@ export class DirectoryCore implements LogHost {
     this.tails.released(bytes);
   }
 
-  replayed(log: PartitionLog, bytes: number, isShared: boolean): void {
-    if (isShared) this.tails.added(log, bytes + CHUNK_OVERHEAD_BYTES);
+  replayed(log: PartitionLog, bytes: number, isWritten: boolean): void {
+    if (isWritten) this.tails.added(log, bytes + CHUNK_OVERHEAD_BYTES);
     else this.#holds(log, bytes);
   }
 
@@ -451,7 +464,8 @@ export class DirectoryCore implements LogHost {
       this.#lazyBytes = 0;
       this.#lazyTimer?.cancel();
       this.#lazyTimer = undefined;
-      const logs = [...this.#unflushed];
+      let logs = [...this.#unflushed];
+      const releasedCount = this.#releasedCount;
       this.#unflushed.clear();
       this.#segmentWrites.flushStarts(logs);
       for (const log of logs) {
@@ -460,6 +474,8 @@ export class DirectoryCore implements LogHost {
       }
       await this.frames.flush();
       this.#flushCount++;
+      // This flush says nothing about a log that has moved away meanwhile.
+      if (releasedCount !== this.#releasedCount) logs = logs.filter((log) => log.isIn(this));
       this.#flushed(logs);
       this.#segmentWrites.flushEnded(logs);
     }

@@ -4,6 +4,7 @@ import type { Frame, FrameSequence } from '../journal/frame.ts';
 import { FrameLog } from '../journal/frame-log.ts';
 import type { FrameLogCorruption } from '../journal/frame-recovery.ts';
 import { decodeJournalFrame } from '../journal/partition-frames.ts';
+import { MOVING_NAME } from '../move/file-copy.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
 import { type RedundantFile, readRedundantFile, replaceRedundantFile } from '../redundant-file.ts';
 import { CHECKPOINT_FILE_NAME, type Checkpoint, checkpointKind, decodeCheckpoint } from './checkpoint-file.ts';
@@ -157,6 +158,7 @@ async function settleDirectories(ports: RecoveryPorts & StartPorts, redo: Redo):
   const strays = new Strays(ports.disk, ports.directory);
   const entries = await ports.disk.list(ports.directory);
   for (const { name, kind } of entries) {
+    if (kind === 'directory' && name === MOVING_NAME) await ports.disk.removeDirectory(`${ports.directory}/${name}`);
     if (kind !== 'directory' || parseReplicaDirectoryName(name) === undefined || known.has(name)) continue;
     const path = `${ports.directory}/${name}`;
     // An empty directory belongs to a creation that never became durable.

@@ -43,6 +43,15 @@ export class LogCensus {
       this.#updateTimer ??= this.#timers.after(UPDATE_DELAY_MS, () => this.#update());
   }
 
+  /** Stops counting a log that moves to another directory. */
+  forget(log: PartitionLog): void {
+    const { sizeBytes, producerCount } = this.#counted.get(log) ?? NOTHING;
+    this.#totals.sizeBytes -= sizeBytes;
+    this.#totals.producerCount -= producerCount;
+    for (const logs of [this.#changed, this.#unsaved, this.#compactable, this.#retentionDueMs, this.#counted])
+      logs.delete(log);
+  }
+
   /** Cancels the timer. Call this after the last change. */
   close(): void {
     this.#updateTimer?.cancel();

@@ -30,6 +30,7 @@ import {
   removeCleanMarker,
 } from './directory-recovery.ts';
 import { directorySamples } from './directory-samples.ts';
+import { LogMove, type MoveEnd, type MoveOwner } from './log-move.ts';
 import { checkSetUp, type DirectoryMeta, holdsLogs, JOURNAL_NAME, openMeta, repairMeta } from './meta.ts';
 import { replicaDirectoryName } from './replica-directory.ts';
 import { Scrubber } from './scrubber.ts';
@@ -79,6 +80,8 @@ export class LogDirectory {
   /** Directories of deleted replicas that are being removed. Their names cannot be reused before that. */
   readonly #leaving = new Map<string, Promise<void>>();
   readonly #strays: Strays;
+  /** The last move from or to this directory. */
+  #move: LogMove | undefined;
   #hourEndsMs = Number.NEGATIVE_INFINITY;
   #strayWork: Promise<void> = Promise.resolve();
   #nextLogNumber: number;
@@ -161,6 +164,8 @@ export class LogDirectory {
     const key = topicPartitionKey(topicId, partition);
     const name = { topicId, partition, incarnation };
     const directory = `${this.path}/${replicaDirectoryName(name)}`;
+    const move = this.#move;
+    if (move?.log.name.topicId === topicId && move.log.name.partition === partition) await move.ended;
     await this.#leaving.get(directory);
     this.#checkOpen();
     assert(!this.#logs.has(key), 'a log is created once', { key });
@@ -178,6 +183,27 @@ export class LogDirectory {
     this.#core.journal(log, { kind: 'create', log: number, name });
     await this.#core.durable();
     return log;
+  }
+
+  /** Starts to move a log to a directory that has none of its partition. The last moves of both must have ended. */
+  move(log: PartitionLog, target: LogDirectory, owner: MoveOwner): LogMove {
+    const { topicId, partition } = log.name;
+    assert(log.isIn(this.#core), 'a log moves from its directory', { topicId, partition });
+    assert(target.get(topicId, partition) === undefined, 'a log moves to a free place', { topicId, partition });
+    this.#move = new LogMove(log, { source: this.#moveEnd(), target: target.#moveEnd() }, owner);
+    target.#move = this.#move;
+    return this.#move;
+  }
+
+  #moveEnd(): MoveEnd {
+    return {
+      core: this.#core,
+      checkpoints: this.#checkpoints,
+      cleaner: this.#cleaner,
+      logs: this.#logs,
+      leaving: this.#leaving,
+      takeLogNumber: () => this.#takeLogNumber(),
+    };
   }
 
   /** A number that wrapped could be that of another log, and a recovery would mix their frames. @throws DiskError */
@@ -285,6 +311,10 @@ export class LogDirectory {
    */
   async close(options: { readonly clean: boolean }): Promise<void> {
     if (this.#isClosed) return;
+    if (this.#move !== undefined) {
+      this.#move.cancel(this.#core.ended()?.message ?? `${this.path} is being closed`);
+      await this.#move.ended;
+    }
     try {
       await Promise.all([this.#scrubber.stop(), this.#cleaner.stop()]);
       await Promise.all(this.#leaving.values());
@@ -357,6 +387,7 @@ export class LogDirectory {
     assert(log !== undefined, 'a removed log exists', { key });
     this.#logs.delete(key);
     this.#core.journal(log, { kind, log: log.number });
+    if (this.#move?.log === log) this.#move.cancel('the replica was deleted');
     log.close();
     return log;
   }

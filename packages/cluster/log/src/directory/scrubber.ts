@@ -1,4 +1,4 @@
-import { randomFraction, type Timer } from '@moldau/base';
+import { DiskError, randomFraction, type Timer } from '@moldau/base';
 import type { PartitionLog } from '../partition/partition-log.ts';
 import type { Checkpointer } from './checkpointer.ts';
 import type { DirectoryCore } from './directory-core.ts';
@@ -82,8 +82,14 @@ export class Scrubber {
     // logs.
     const first = Math.floor(randomFraction(this.#core.ports.random) * logs.length);
     for (const log of [...logs.slice(first), ...logs.slice(0, first)]) {
-      await log.verify((bytes) => this.#paced(bytes));
-      await log.repair((work) => this.#withoutCheckpoint(work));
+      // A log may move to another directory at any time. That one then handles its files and their errors.
+      const isHere = (): boolean => log.isIn(this.#core);
+      try {
+        if (isHere()) await log.verify(async (bytes) => (await this.#paced(bytes)) && isHere());
+      } catch (error) {
+        if (isHere() || !(error instanceof DiskError)) throw error;
+      }
+      await log.repair((work) => this.#withoutCheckpoint(() => (isHere() ? work() : Promise.resolve())));
     }
     await this.#withoutCheckpoint(this.#repairDirectory);
     if (this.#isOver) return;

@@ -84,6 +84,10 @@ export class SegmentWrites {
     if (this.#running === undefined && this.#waiting.size > 0) this.#writeNext();
   }
 
+  forget(log: PartitionLog): void {
+    this.#waiting.delete(log);
+  }
+
   /** Resolves when the running background write has ended, also with an error. The next one may have begun by then. */
   async runningEnded(): Promise<void> {
     await this.#running;

@@ -53,6 +53,13 @@ export class TailCache {
     this.#bytes -= bytes;
   }
 
+  /** Stops counting a log that moves to another directory. */
+  forget(log: PartitionLog): void {
+    this.#bytes -= log.memoryBytes;
+    this.#queue = this.#queue.slice(this.#head).filter((each) => each !== log);
+    this.#head = 0;
+  }
+
   shrink(): void {
     let passedCount = 0;
     for (let log = this.#queue[this.#head]; log !== undefined; log = this.#queue[this.#head]) {

@@ -24,6 +24,8 @@ export interface LogHost {
   readonly sharedLogBytesMax: number;
   /** The disk has too little free space. Appends are rejected until it has more. */
   readonly isFull: boolean;
+  /** The running reads of files. The old files of a log that has moved stay until these have ended. */
+  readonly reads: Set<Promise<unknown>>;
   /** Returns why appends are rejected now: {@link ended}, or the disk is full or too slow. */
   rejection(): Rejection | undefined;
   /** Returns why logs can no longer change: the directory is closing, or its disk has failed. */
@@ -36,10 +38,10 @@ export interface LogHost {
   appended(log: PartitionLog, frame: AppendFrame): void;
   /** Reports that a direct or background write has put these chunks of the tail into their segment. */
   written(chunks: readonly Chunk[], savedBytes: number): void;
-  /** Requests a flush of the new log start offset, since a caller may wait for it. */
-  startMoved(log: PartitionLog): void;
-  /** Counts batches from the journal or the shared file, which are already durable, towards the memory of the tails. */
-  replayed(log: PartitionLog, bytes: number, isShared: boolean): void;
+  /** Requests a flush without an append, since a caller may wait for a new start offset or for the end of a move. */
+  flushSoon(log: PartitionLog): void;
+  /** Counts batches of a recovery or a move towards the memory of the tails. `isWritten`: no checkpoint must write them. */
+  replayed(log: PartitionLog, bytes: number, isWritten: boolean): void;
   /** Requests a checkpoint, because the batches of the log have been in the shared file for too long. */
   sharedTooLong(log: PartitionLog): void;
   /** Reports that retention may have work for the log earlier than it knows. */

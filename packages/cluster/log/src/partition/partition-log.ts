@@ -23,8 +23,10 @@ import { type CompactionPlan, compactionPlan } from '../compaction/plan.ts';
 import { type EpochEntry, EpochHistory } from '../epoch-history.ts';
 import type { LogNumber, PartitionFrame, ReplicaName } from '../journal/partition-frames.ts';
 import type { LogConfig } from '../log-config.ts';
+import type { Departure, Freeze } from '../move/departure.ts';
 import { type AbortedTransaction, abortedBy } from '../segment/aborted-transactions.ts';
 import type { Chunk } from '../segment/chunk.ts';
+import type { OpenSegments } from '../segment/open-segments.ts';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import type { SegmentStore, WriteJob } from '../segment/segment-store.ts';
 import { assignBatches, copyIfOversized, endOf, followerFault, leaderRejection } from './append-checks.ts';
@@ -73,11 +75,14 @@ const STATE_INTERVAL_BYTES = 4 * 1024 * 1024;
  * yet.
  */
 export class PartitionLog {
-  readonly number: LogNumber;
   readonly name: ReplicaName;
-  readonly directory: string;
-  readonly #host: LogHost;
-  readonly #segments: SegmentStore;
+  /** These four change when the log moves to another data directory. */
+  number: LogNumber;
+  directory: string;
+  #host: LogHost;
+  #segments: SegmentStore;
+  #departure: Departure | undefined;
+  #isTruncating = false;
   readonly #stateFiles: StateFiles;
   readonly #tail = new Tail();
   readonly #epochs = new EpochHistory();
@@ -362,7 +367,7 @@ export class PartitionLog {
     this.setHighWatermark(offset);
     this.#epochs.advanceStart(offset);
     this.#journal({ kind: 'start', log: this.number, startOffset: offset });
-    this.#host.startMoved(this);
+    this.#host.flushSoon(this);
   }
 
   /**
@@ -390,23 +395,29 @@ export class PartitionLog {
   async truncateTo(offset: Offset): Promise<void> {
     assert(offset >= this.#at.start, 'a log is truncated at or above its start', { offset, start: this.#at.start });
     if (offset >= this.#at.end) return;
-    const bound = this.#tail.boundary(offset) ?? (await this.#orFail(this.#segments.boundary(offset)));
-    this.#checkChangeable();
-    this.#noteDamage(this.#segments.takeDamage());
-    // The log start offset may lie within a batch. When that batch goes, the log is empty and keeps its start.
-    const boundary = Math.max(bound, this.#at.start);
-    // Transactions whose markers are cut are open again. They are unknown until the producer state is rebuilt.
-    const stableMax = boundary < this.#at.highWatermark ? this.#at.start : this.lastStableOffset;
-    this.#cutEnd(boundary);
-    this.#journal({ kind: 'truncate', log: this.number, durableEnd: this.#at.flushed, endOffset: boundary });
-    const durable = this.#host.durable();
-    if (this.#producers.reachesBeyond(boundary)) {
-      this.#stableMax = stableMax;
-      await Promise.all([this.#rebuildUnlessDamaged(), durable]);
-      this.#stableMax = Number.POSITIVE_INFINITY;
-      this.#host.changed(this);
+    while (this.#departure?.freeze !== undefined) await this.#departure.freeze.ended;
+    this.#isTruncating = true;
+    try {
+      const bound = this.#tail.boundary(offset) ?? (await this.#orFail(this.#segments.boundary(offset)));
+      this.#checkChangeable();
+      this.#noteDamage(this.#segments.takeDamage());
+      // The log start offset may lie within a batch. When that batch goes, the log is empty and keeps its start.
+      const boundary = Math.max(bound, this.#at.start);
+      // Transactions whose markers are cut are open again. They are unknown until the producer state is rebuilt.
+      const stableMax = boundary < this.#at.highWatermark ? this.#at.start : this.lastStableOffset;
+      this.#cutEnd(boundary);
+      this.#journal({ kind: 'truncate', log: this.number, durableEnd: this.#at.flushed, endOffset: boundary });
+      const durable = this.#host.durable();
+      if (this.#producers.reachesBeyond(boundary)) {
+        this.#stableMax = stableMax;
+        await Promise.all([this.#rebuildUnlessDamaged(), durable]);
+        this.#stableMax = Number.POSITIVE_INFINITY;
+        this.#host.changed(this);
+      }
+      await durable;
+    } finally {
+      this.#isTruncating = false;
     }
-    await durable;
   }
 
   /**
@@ -450,6 +461,7 @@ export class PartitionLog {
     this.#aborts = new RecentAborts([], offset);
     this.#at.reset(offset);
     this.#journal({ kind: 'reset', log: this.number, offset, epochs, producers: this.#producers.encode() });
+    while (this.#departure?.freeze !== undefined) await this.#departure.freeze.ended;
     await this.#host.durable();
   }
 
@@ -513,6 +525,47 @@ export class PartitionLog {
 
   get isClosed(): boolean {
     return this.#isClosed;
+  }
+
+  isIn(host: LogHost): boolean {
+    return host === this.#host;
+  }
+
+  /** Begins or ends a move to another directory. Returns the segments, which no compaction changes meanwhile. */
+  depart(departure: Departure | undefined): SegmentStore {
+    this.#departure = departure;
+    return this.#segments;
+  }
+
+  /**
+   * Lets the next checkpoint write all batches to the segments, and keeps other writes off them until {@link thaw}.
+   * Returns false during a truncation.
+   */
+  freeze(freeze: Freeze): boolean {
+    if (this.#departure === undefined || this.#isTruncating) return false;
+    this.#departure.freeze = freeze;
+    this.#filesFallBehind();
+    return true;
+  }
+
+  thaw(): void {
+    if (this.#departure?.freeze === undefined) return;
+    this.#departure.freeze = undefined;
+    // The other directory's journal may still write these batches. The tail frees none that a reader has not released.
+    this.#tail.read(this.#at.written, { maxBytes: Number.POSITIVE_INFINITY, end: this.#at.end, minOneBatch: true });
+    this.#host.flushSoon(this);
+  }
+
+  /** Continues in another directory, which has the same files and frames. Running reads end in the old files. */
+  relocate(host: LogHost, to: Pick<LogParts, 'number' | 'directory'> & { readonly openSegments: OpenSegments }): void {
+    this.#host = host;
+    this.number = to.number;
+    this.directory = to.directory;
+    this.#segments = this.#segments.copyAt(to.openSegments, to.directory);
+    this.#stateFiles.relocate(to.directory);
+    const chunks = this.#tail.from(0).map(({ bytes, endOffset }) => [bytes.length, endOffset] as const);
+    for (const [bytes, endOffset] of chunks) host.replayed(this, bytes, endOffset <= this.#at.written);
+    host.changed(this);
   }
 
   /** Whether the log has a directory. It gets one with its first file. */
@@ -590,6 +643,7 @@ export class PartitionLog {
   planCompaction(): CompactionPlan | undefined {
     const { compaction } = this.#config;
     if (compaction === undefined || this.#damagedAt !== undefined || this.#isClosed) return undefined;
+    if (this.#departure !== undefined) return undefined;
     // A closed segment could become the last one and grow.
     if (this.#isWiped || this.#isCutting || this.#cutTo !== undefined) return undefined;
     const { segments } = this.#segments;
@@ -605,7 +659,8 @@ export class PartitionLog {
       segments: this.#segments,
       segmentBytesMax: this.#config.segmentBytesMax,
       producerEnds: this.#producers.lastEnds(this.#stableEnd),
-      isCurrent: () => generation === this.#generation && this.#damagedAt === undefined,
+      isCurrent: () =>
+        generation === this.#generation && this.#damagedAt === undefined && this.#departure === undefined,
       isEpochRight: (header) => {
         const lastOffset = batchEndOffset(header) - 1;
         return lastOffset < this.#at.start || header.leaderEpoch === this.#epochs.epochAt(lastOffset);
@@ -679,6 +734,8 @@ export class PartitionLog {
   /** Adds the pending appends to the journal's next flush. */
   journalAppends(): void {
     for (const frame of this.#pending) this.#host.put(frame);
+    const freeze = this.#departure?.freeze;
+    if (freeze !== undefined) for (const frame of this.#pending) freeze.frames.push(frame);
     this.#pending = [];
     this.#pendingBytes = 0;
   }
@@ -749,7 +806,7 @@ export class PartitionLog {
 
   /** Called when a flush starts that covers all frames so far. */
   flushStarts(): void {
-    this.#at.flushStarts();
+    if (this.#departure?.freeze?.isHeld !== true) this.#at.flushStarts();
   }
 
   /**
@@ -776,6 +833,7 @@ export class PartitionLog {
    */
   capture(): LogCapture | undefined {
     if (!this.hasChangesForFiles) return undefined;
+    this.#departure?.freeze?.frames.splice(0);
     const states: ReplicaState[] = this.#isWiped && this.#resetState !== undefined ? [this.#resetState] : [];
     if (this.#isStateDue) {
       states.push({ offset: this.#at.end, producers: this.#producers.encode() });
@@ -872,6 +930,7 @@ export class PartitionLog {
    * must change its end first, or take the log out of the shared file.
    */
   get #mayExtend(): boolean {
+    if (this.#departure?.freeze !== undefined) return false;
     const isSettled = this.#at.captured === this.#at.written && this.#cutTo === undefined && !this.#isWiped;
     return isSettled && !this.isSharing && this.#damagedAt === undefined && !this.#isClosed;
   }
@@ -890,6 +949,7 @@ export class PartitionLog {
   async #writeFiles(capture: LogCapture): Promise<void> {
     if (capture.isWiped) await this.#segments.wipe();
     await this.#segments.apply(capture.job);
+    if (capture.job.cutTo !== undefined) this.#departure?.cut(capture.job.cutTo);
     this.#noteDamage(this.#segments.takeDamage());
     for (const state of capture.states) await this.#stateFiles.save(state);
     // After a truncation or a reset in the meantime, some of the saved states no longer belong to the history of this
@@ -985,6 +1045,7 @@ export class PartitionLog {
     if (frame.kind === 'epoch') this.#host.changed(this);
     else this.#filesFallBehind();
     this.#host.journal(this, frame);
+    this.#departure?.freeze?.frames.push(frame);
   }
 
   #cutEnd(boundary: Offset): void {
@@ -1153,12 +1214,16 @@ export class PartitionLog {
    * writes. Missing files of a deleted log are no error.
    */
   async #orFail<T>(work: Promise<T>): Promise<T> {
+    const host = this.#host;
+    host.reads.add(work);
     try {
       return await work;
     } catch (error) {
       if (isMissing(error)) this.#checkOpen();
-      if (error instanceof DiskError) this.#host.fail(error);
+      if (error instanceof DiskError) host.fail(error);
       throw error;
+    } finally {
+      host.reads.delete(work);
     }
   }
 }

@@ -20,7 +20,7 @@ export interface ReplicaState {
  */
 export class StateFiles {
   readonly #ports: FilePorts;
-  readonly #directory: string;
+  #directory: string;
   /** Ascending. */
   #offsets: Offset[];
   /** Offsets of state files that cover truncated batches. */
@@ -37,6 +37,11 @@ export class StateFiles {
       const digits = NAME_PATTERN.exec(name)?.[1];
       return digits === undefined ? [] : [Number(digits)];
     });
+  }
+
+  /** Continues with copies of the files in this directory. */
+  relocate(directory: string): void {
+    this.#directory = directory;
   }
 
   /** Offset of the newest state. The state at offset 0 is empty, and needs no file. */

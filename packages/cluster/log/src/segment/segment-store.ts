@@ -78,6 +78,12 @@ export class SegmentStore {
     this.#hasDirectory = held.hasDirectory;
   }
 
+  /** Returns the store of copies of these files. */
+  copyAt(open: OpenSegments, directory: string): SegmentStore {
+    const held = { facts: this.facts(), endOffset: this.#endOffset, hasDirectory: this.#hasDirectory };
+    return new SegmentStore({ disk: this.#disk, checksum: this.#checksum }, open, directory, held);
+  }
+
   get hasDirectory(): boolean {
     return this.#hasDirectory;
   }

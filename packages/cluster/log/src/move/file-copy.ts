@@ -1,0 +1,157 @@
+import { type DiskFile, isMissing, type Offset } from '@moldau/base';
+import { batchEndOffset } from '@moldau/records';
+import { type FilePorts, readIfThere, removeIfThere } from '../checked-file.ts';
+import { type Segment, segmentAt } from '../segment/segment.ts';
+import { scanSegment } from '../segment/segment-scan.ts';
+import type { SegmentStore } from '../segment/segment-store.ts';
+
+/** The directory, within a data directory, of the copy that a move is making. A start removes it. */
+export const MOVING_NAME = 'moving';
+
+interface Progress {
+  bytes: number;
+  /** The count of aborted transactions with which the files beside the closed segment were copied. */
+  abortedCount: number | undefined;
+  /** The source was cut, so the copy may hold other batches. */
+  isStale: boolean;
+}
+
+/** A copy of the files of a log that grows, loses segments and is cut meanwhile. Each pass brings it closer. */
+export class FileCopy {
+  readonly #ports: FilePorts;
+  readonly #store: SegmentStore;
+  readonly #directory: string;
+  readonly #progress = new Map<Segment, Progress>();
+  /** End of the last copied batch. */
+  endOffset: Offset = 0;
+
+  constructor(ports: FilePorts, store: SegmentStore, directory: string) {
+    this.#ports = ports;
+    this.#store = store;
+    this.#directory = directory;
+  }
+
+  get bytes(): number {
+    return this.#store.segments.reduce((sum, segment) => {
+      const progress = this.#progress.get(segment);
+      return progress?.isStale === false ? sum + progress.bytes : sum;
+    }, 0);
+  }
+
+  get leftBytes(): number {
+    return this.#store.sizeBytes - this.bytes;
+  }
+
+  cut(offset: Offset): void {
+    const segment = this.#store.segments.findLast(({ baseOffset }) => baseOffset < offset);
+    const progress = segment && this.#progress.get(segment);
+    if (progress !== undefined) progress.isStale = true;
+  }
+
+  /**
+   * Copies what the segments have gained, durably. Returns why a segment could not be read to its end: it is damaged, or
+   * it was cut meanwhile.
+   *
+   * @param copied is awaited after each piece
+   */
+  async pass(copied: (bytes: number) => Promise<void>): Promise<string | undefined> {
+    const segments = new Set(this.#store.segments);
+    for (const [segment, { isStale }] of this.#progress)
+      if (isStale || !segments.has(segment)) await this.#remove(segment);
+    for (const segment of segments) {
+      const progress = this.#progress.get(segment) ?? { bytes: 0, abortedCount: undefined, isStale: false };
+      this.#progress.set(segment, progress);
+      try {
+        const fault = await this.#copyBatches(segment, progress, copied);
+        if (fault !== undefined) return `${segment.path}: ${fault}`;
+      } catch (error) {
+        if (isMissing(error) && !this.#store.segments.includes(segment)) continue;
+        throw error;
+      }
+      const { abortedCount } = segment;
+      if (segment === this.#store.segments.at(-1) || progress.abortedCount === abortedCount) continue;
+      await this.#copyBeside(segment);
+      progress.abortedCount = abortedCount;
+    }
+    return undefined;
+  }
+
+  /** Copies the files that change with each checkpoint, after the last pass. Durable when resolved. */
+  async finish(source: string): Promise<void> {
+    const { disk } = this.#ports;
+    const last = this.#store.segments.at(-1);
+    if (last !== undefined) await this.#copyBeside(last);
+    for (const { name } of await disk.list(source))
+      if (name.endsWith('.state'))
+        await this.#copyFile({ from: `${source}/${name}`, to: `${this.#directory}/${name}` });
+    await disk.syncDirectory(this.#directory);
+  }
+
+  async #copyBatches(
+    segment: Segment,
+    progress: Progress,
+    copied: (bytes: number) => Promise<void>,
+  ): Promise<string | undefined> {
+    const endBytes = segment.sizeBytes;
+    if (progress.bytes >= endBytes && endBytes > 0) return undefined;
+    return await this.#withFile(segment.path, 'existing', (from) =>
+      this.#withFile(segmentAt(this.#directory, segment).path, 'createOrOpen', async (to) => {
+        while (progress.bytes < endBytes) {
+          const { piece, fault } = await this.#read(from, { startBytes: progress.bytes, endBytes });
+          if (fault !== undefined) return fault;
+          // One sync at the end would stall the flushes of the target.
+          await to.writeDurably(progress.bytes, [piece]);
+          progress.bytes += piece.length;
+          await copied(piece.length);
+        }
+        return undefined;
+      }),
+    );
+  }
+
+  /** Returns the valid batches of one read. */
+  async #read(
+    file: DiskFile,
+    range: { readonly startBytes: number; readonly endBytes: number },
+  ): Promise<{ readonly piece: Uint8Array; readonly fault: string | undefined }> {
+    let piece: Uint8Array = new Uint8Array(0);
+    const once = { ...range, isEnough: () => piece.length > 0 };
+    const { fault } = await scanSegment(file, once, this.#ports.checksum, (batch, header) => {
+      piece = new Uint8Array(batch.buffer, batch.byteOffset - piece.length, piece.length + batch.length);
+      this.endOffset = batchEndOffset(header);
+      return true;
+    });
+    return { piece, fault };
+  }
+
+  /** These files have checksums of their own, and a reader rebuilds what is invalid or missing. */
+  async #copyBeside(segment: Segment): Promise<void> {
+    const copy = segmentAt(this.#directory, segment);
+    await this.#copyFile({ from: segment.indexPath, to: copy.indexPath });
+    if (segment.abortedCount > 0) await this.#copyFile({ from: segment.abortedPath, to: copy.abortedPath });
+  }
+
+  async #copyFile({ from, to }: { readonly from: string; readonly to: string }): Promise<void> {
+    const bytes = await readIfThere(this.#ports.disk, from, 'bulk');
+    await this.#withFile(to, 'createOrOpen', async (file) => {
+      await file.truncate(0);
+      await file.write(0, [bytes]);
+      await file.sync();
+    });
+  }
+
+  async #remove(segment: Segment): Promise<void> {
+    this.#progress.delete(segment);
+    const { path, indexPath, abortedPath } = segmentAt(this.#directory, segment);
+    for (const each of [path, indexPath, abortedPath]) await removeIfThere(this.#ports.disk, each);
+  }
+
+  async #withFile<T>(path: string, mode: 'existing' | 'createOrOpen', use: (file: DiskFile) => Promise<T>): Promise<T> {
+    const file = await this.#ports.disk.open(path, { lane: 'bulk', mode });
+    try {
+      return await use(file);
+    } finally {
+      await file.close();
+    }
+  }
+}
