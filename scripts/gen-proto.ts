@@ -12,7 +12,12 @@ const OUT = join(ROOT, 'packages/foundation/proto/src/gen');
 const SHAPES = join(ROOT, 'packages/verification/sim/src/requests/gen/grpc-shapes.ts');
 
 /** Messages that have an item for each partition of a broker or of the cluster. Only nodes write them. */
-const LISTS_OF_PARTITIONS = ['MetadataBatch', 'MetadataResponse', 'DescribeLogDirsResponse'];
+const LISTS_OF_PARTITIONS = [
+  'MetadataBatch',
+  'MetadataResponse',
+  'DescribeLogDirsResponse',
+  'DescribeReplicaLogDirsResponse',
+];
 
 type Scalar = {
   readonly type: string;

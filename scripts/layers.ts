@@ -218,6 +218,7 @@ const BROKER_ROOMS = [
   'share-delivery',
   'partition',
   'directories',
+  'disk-moves',
   'controller-link',
 ];
 
@@ -242,6 +243,7 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     'controller-link': ['partition'],
     partition: ['directories'],
     directories: [],
+    'disk-moves': ['service', 'authorization', 'partition', 'directories', 'timeline'],
   },
   coordinators: { groups: ['runtime'], transactions: ['runtime'], share: ['runtime'], runtime: [] },
   // The verdict depends only on the history: nothing in report/ accesses a cluster.

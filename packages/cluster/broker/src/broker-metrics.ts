@@ -5,6 +5,7 @@ import type { AuditLog } from './audit/audit-log.ts';
 import type { LoginGate } from './authentication/login-gate.ts';
 import type { BrokerCounters, TopicCounters } from './counters.ts';
 import type { DataDirectories } from './directories/data-directories.ts';
+import type { DiskMoves } from './disk-moves/disk-moves.ts';
 import type { KafkaCounters } from './kafka/kafka-counters.ts';
 import type { MeasuredLag } from './lag/group-lag.ts';
 import { lagSamples, partitionLagSamples } from './lag/lag-metrics.ts';
@@ -20,6 +21,7 @@ import type { ShareDelivery } from './share-delivery/share-delivery.ts';
 export function* brokerSamples(of: {
   readonly replicas: ReplicaManager;
   readonly directories: DataDirectories;
+  readonly moves: DiskMoves;
   readonly counters: BrokerCounters;
   readonly kafka: KafkaCounters;
   readonly groups: GroupCoordinator;
@@ -112,6 +114,7 @@ export function* brokerSamples(of: {
     const labels = { topic: partition.topic, partition: String(partition.partition) };
     yield gauge('kafka_log_log_size', 'Bytes of batches in the log', partition.log.sizeBytes, labels);
   }
+  yield* of.moves.samples();
   for (const directory of of.directories.opened) yield* directory.samples();
   yield* of.kafka.samples(of.nowMs);
   yield* counters.grpcProduceDurations.samples({ protocol: 'grpc', request: 'Produce' });

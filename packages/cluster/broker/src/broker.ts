@@ -21,6 +21,8 @@ import { MetadataObserver } from './controller-link/metadata-observer.ts';
 import { Registration } from './controller-link/registration.ts';
 import { ReplicaReports } from './controller-link/replica-reports.ts';
 import { BrokerCounters } from './counters.ts';
+import { Cordons } from './disk-moves/cordons.ts';
+import { DiskMoves } from './disk-moves/disk-moves.ts';
 import { type BrokerInspection, inspectPartition } from './inspection.ts';
 import { GroupLag } from './lag/group-lag.ts';
 import { Activation } from './lifecycle/activation.ts';
@@ -180,7 +182,11 @@ export class Broker {
       propose: (partition) => proposer.propose(partition),
       changed: (partition) => replicas.changed(partition),
     };
+    const isServing = (): boolean => activation.isActive && !shutdown.hasBegun;
+    const moves: DiskMoves = new DiskMoves(opened.ledger.unfinished, () => parts, isServing);
+    const cordons: Cordons = new Cordons(() => parts);
     const replicas: ReplicaManager = new ReplicaManager(ports, logger, nodeId, partitions, directories, {
+      placesFor: (replica) => cordons.placesFor(replica),
       follows: (partition) => client.follow(partition),
       unfollows: (partition) => client.unfollow(partition),
       leads: (partition) => {
@@ -279,6 +285,8 @@ export class Broker {
       departures,
       partitions,
       replicas,
+      moves,
+      cordons,
       client,
       server,
       quotas,
@@ -290,7 +298,7 @@ export class Broker {
       timeline,
     };
     const activation: Activation = new Activation(parts);
-    const upkeep: DirectoryUpkeep = new DirectoryUpkeep(parts, () => activation.isActive && !shutdown.hasBegun);
+    const upkeep: DirectoryUpkeep = new DirectoryUpkeep(parts, isServing);
     const listeners: Listeners = new Listeners(parts);
     const shutdown: Shutdown = new Shutdown(parts, { activation, upkeep, listeners, recurring });
     this.#parts = parts;

@@ -6,6 +6,7 @@ import type { BrokerConfig } from './config.ts';
 import { ControllerLink } from './controller-link/controller-link.ts';
 import { DataDirectories, type OpenDirectory } from './directories/data-directories.ts';
 import { DirectoryRoster } from './directories/directory-roster.ts';
+import { MoveLedger } from './directories/move-ledger.ts';
 
 /**
  * Starts a broker: opens the data directories, listens, and begins the registration. Resolves when the broker listens.
@@ -46,10 +47,11 @@ export async function start(ports: Ports, config: BrokerConfig, stop?: AbortSign
     }
     let broker: Broker | undefined;
     const roster = await withAdvice(DirectoryRoster.open(keyValues));
+    const ledger = await withAdvice(MoveLedger.open(keyValues));
     const open: OpenDirectory = (path, mustExist) =>
-      openDirectory(ports, config, { path, clusterId, mustExist }, () => broker);
+      openDirectory(ports, config, { path, clusterId, mustExist }, ledger, () => broker);
     directories = await DataDirectories.open(logger, roster, config, open);
-    broker = new Broker(ports, logger, config, { clusterId, image, store, keyValues, directories, link });
+    broker = new Broker(ports, logger, config, { clusterId, image, store, keyValues, directories, ledger, link });
     await broker.open();
     return broker;
   } catch (error) {
@@ -83,6 +85,7 @@ async function openDirectory(
   ports: Ports,
   config: BrokerConfig,
   of: { readonly path: string; readonly clusterId: string; readonly mustExist: boolean },
+  ledger: MoveLedger,
   broker: () => Broker | undefined,
 ): Promise<LogDirectory> {
   const { nodeId, logObserver } = config;
@@ -100,5 +103,11 @@ async function openDirectory(
       onDamaged: (log) => broker()?.storage.logDamaged(log),
     },
   );
+  try {
+    await ledger.putVoidAside(directory);
+  } catch (error) {
+    await directory.close({ clean: false });
+    throw error;
+  }
   return directory;
 }

@@ -60,7 +60,7 @@ test('DescribeProducers: every replica answers, and no other broker', async () =
 });
 
 test.each([1, 2])(
-  'AlterReplicaLogDirs v%i: a replica is confirmed where it lies, and does not move',
+  'AlterReplicaLogDirs v%i: a replica is confirmed where it lies, and moves from level 14 on',
   async (version) => {
     const world = new BrokerWorld('directories of a plan', { logDirectories: ['/data/a', '/data/b'] }, {});
     await world.open(2);
@@ -80,6 +80,10 @@ test.each([1, 2])(
     expect(await place('/data/c', 0)).toBe('LOG_DIR_NOT_FOUND');
     expect(await place(other, 0)).toBe('POLICY_VIOLATION');
     expect(world.ring.lines().join('\n')).toContain('replicas cannot move between directories');
+    world.controller.setMetadataVersion(14);
+    await world.run(100);
+    expect(await place(other, 0)).toBe('none');
+    await world.until(() => world.broker(1).inspect().partitions[0]?.directory.startsWith(other) === true);
   },
 );
 

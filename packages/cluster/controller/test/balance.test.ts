@@ -105,8 +105,14 @@ describe('cordon', () => {
     expect([isCordoned(image, 3), isCordoned(gone, 3)]).toEqual([true, false]);
   });
 
-  test('a single directory is rejected', () => {
-    expect(alter(uneven(), 'cordoned.log.dirs', '/data', 3).message).toContain('Give a list of: *');
+  test('a single directory needs level 14, and leaves the broker open', () => {
+    expect(alter(uneven(), 'cordoned.log.dirs', '/data', 3).message).toContain('needs level 14');
+    const image = apply(uneven(), [
+      { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 14 } } },
+    ]);
+    expect(alter(image, 'cordoned.log.dirs', 'data', 3).message).toContain('absolute paths');
+    const { after, message } = alter(image, 'cordoned.log.dirs', '/data', 3);
+    expect([message, isCordoned(after, 3)]).toEqual(['', false]);
   });
 });
 

@@ -48,21 +48,24 @@ const QUEUES_LEVEL = 12;
 /** Level at which every leader checks the `format` of JSON Schema for a topic that asks for it. */
 const FORMATS_LEVEL = 13;
 
+/** Level at which replicas move between data directories, and single directories are cordoned and drained. */
+const DISKS_LEVEL = 14;
+
 /**
  * Levels that this version reads and writes. Level 1: the records of the first release. Level 2: {@link allowsDirectWrites}. Level 3:
  * {@link confirmsLeadership}. Level 4: {@link namesListeners}. Level 5: {@link allowsCompaction}. Level 6: {@link
  * allowsTransactions}, {@link allowsServerAssignment}, {@link allowsShareGroups}. Level 7: {@link allowsSecurityRecords}.
  * Level 8: {@link allowsDeploymentFeatures}. Level 9: {@link allowsSchemaValidation}. Level 10: {@link allowsTuningConfigs}.
  * Level 11: {@link allowsPooledFiles}, {@link allowsManyPartitions}. Level 12: {@link allowsFoldedDelays}.
- * Level 13: {@link allowsFormatValidation}.
+ * Level 13: {@link allowsFormatValidation}. Level 14: {@link allowsDiskMoves}.
  * A level is added with each new record, field or frame that an older version would not understand.
  */
 export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
-  { name: METADATA_VERSION, minLevel: 1, maxLevel: FORMATS_LEVEL },
+  { name: METADATA_VERSION, minLevel: 1, maxLevel: DISKS_LEVEL },
 ];
 
 /** The level with which a new cluster starts. */
-export const METADATA_VERSION_DEFAULT: number = FORMATS_LEVEL;
+export const METADATA_VERSION_DEFAULT: number = DISKS_LEVEL;
 
 /**
  * Whether the levels in force allow direct writes: every registered broker can then read such a directory after a
@@ -140,6 +143,11 @@ export function allowsFoldedDelays(features: ReadonlyMap<string, number>): boole
 /** Whether the levels in force allow the config with which a topic checks the `format` of JSON Schema. */
 export function allowsFormatValidation(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= FORMATS_LEVEL;
+}
+
+/** Whether the levels in force allow moves between data directories: every broker then knows which copy counts. */
+export function allowsDiskMoves(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= DISKS_LEVEL;
 }
 
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {

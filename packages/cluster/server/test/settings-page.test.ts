@@ -44,7 +44,7 @@ function values(type: ConfigType): string {
 
 function row(definition: ConfigDefinition): string {
   const { name, defaultName, scopes, type, defaultValue, fixed, doc } = definition;
-  const hasNoDefault = scopes.every((scope) => scope === 'topic' || scope === 'group') && scopes.length > 0;
+  const hasNoDefault = !scopes.includes('cluster') && scopes.length > 0;
   const setting = hasNoDefault ? name : defaultName;
   const places: readonly string[] = hasNoDefault
     ? scopes

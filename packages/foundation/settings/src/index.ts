@@ -2,6 +2,7 @@ export {
   AUTO_REPLICA_REBALANCE,
   BALANCE_CONFIGS_OF_LEVEL_8,
   CORDONED_LOG_DIRS,
+  DISK_MOVE_RATE,
   REASSIGNMENT_RATE,
 } from './configs/balance-configs.ts';
 export { BROKER_CONFIGS, RACK_AWARE_SELECTOR, SKIPPED_RECORDS } from './configs/broker-configs.ts';

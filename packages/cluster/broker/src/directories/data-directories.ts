@@ -56,6 +56,11 @@ export class DataDirectories {
   #opened: readonly LogDirectory[] = [];
   readonly #rejections = new Map<string, Rejection>();
   #isClaimed = false;
+  /** The directories that were open at the last {@link claims}, and the drained ones that were missing. */
+  #claimed: { readonly opened: readonly LogDirectory[]; readonly gone: readonly KnownDirectory[] } = {
+    opened: [],
+    gone: [],
+  };
   /**
    * The roster is missing although directories were used before. A path that cannot be opened may then hold any
    * replica.
@@ -129,9 +134,15 @@ export class DataDirectories {
       return { directoryId, verdict: isOffline ? 'damaged' : isReported ? 'clean' : verdict } as const;
     });
     const absent = this.#absent();
+    const gone = this.#notOpen().filter(({ isDrained }) => isDrained);
+    this.#claimed = { opened: this.#opened, gone };
     const offline = [...this.#opened.filter(({ isOffline }) => isOffline), ...absent];
     return {
-      directories: [...opened, ...absent.map(({ directoryId }) => ({ directoryId, verdict: 'damaged' }) as const)],
+      directories: [
+        ...opened,
+        ...absent.map(({ directoryId }) => ({ directoryId, verdict: 'damaged' }) as const),
+        ...gone.map(({ directoryId }) => ({ directoryId, verdict: 'drained' }) as const),
+      ],
       offlineDirectories: offline.map(({ directoryId, path }) => ({ directoryId, path })),
     };
   }
@@ -141,6 +152,22 @@ export class DataDirectories {
     return this.#isClaimed;
   }
 
+  /** Whether the last {@link claims} name all online directories as such. */
+  get areRegistered(): boolean {
+    return this.online.every((directory) => this.#claimed.opened.includes(directory));
+  }
+
+  isDrained({ directoryId }: LogDirectory): boolean {
+    return this.#roster.known.some((known) => known.isDrained && known.directoryId === directoryId);
+  }
+
+  /** A drained directory has no replica, so it may be missing at the next start. Durable when resolved. */
+  setDrained({ directoryId }: LogDirectory, isDrained: boolean): Promise<void> {
+    return this.#roster.save(
+      this.#roster.known.map((known) => (known.directoryId === directoryId ? { ...known, isDrained } : known)),
+    );
+  }
+
   /** Whether a missing replica may be in an offline directory: in the given one, if it is known. */
   mayHide(directoryId: DirectoryId | undefined): boolean {
     if (this.#hasForgotten && this.#rejections.size > 0) return true;
@@ -148,6 +175,7 @@ export class DataDirectories {
     return this.#roster.known.some(
       (known) =>
         !known.isReplaced &&
+        !known.isDrained &&
         !online.has(known.directoryId) &&
         (directoryId === undefined || directoryId === known.directoryId),
     );
@@ -158,8 +186,10 @@ export class DataDirectories {
     return this.#roster.known.some(({ isReplaced }) => isReplaced);
   }
 
-  /** Forgets the replaced directories after the controller knows all losses. Durable when resolved. */
+  /** Forgets the replaced directories after the controller knows all losses, and drained ones that are gone. Durable when resolved. */
   async settled(): Promise<void> {
+    const gone = this.#notOpen().filter((known) => this.#claimed.gone.includes(known));
+    if (gone.length > 0) await this.#roster.save(this.#roster.known.filter((known) => !gone.includes(known)));
     if (!this.hasReplaced || this.mayHide(undefined)) return;
     await this.#roster.save(this.#roster.known.filter(({ isReplaced }) => !isReplaced));
   }
@@ -280,8 +310,12 @@ export class DataDirectories {
     return !this.#hasForgotten && missed.every((each) => each.path !== '' && each.path !== path);
   }
 
-  /** Directories that are known but not open. */
+  /** Directories that are not open, and may hold replicas. */
   #absent(): readonly KnownDirectory[] {
+    return this.#notOpen().filter(({ isDrained }) => !isDrained);
+  }
+
+  #notOpen(): readonly KnownDirectory[] {
     const there = new Set(this.#opened.map(({ directoryId }) => directoryId));
     return this.#roster.known.filter(({ directoryId }) => !there.has(directoryId));
   }
@@ -295,7 +329,7 @@ export class DataDirectories {
       // If moving the copies fails, the directory is added when it comes back again.
       const isBack = known === undefined ? !this.#roster.isNew : known.isReplaced;
       if (isBack && !(await this.#putCopiesAside(directory))) continue;
-      welcome.push({ directoryId, path, isReplaced: false });
+      welcome.push({ directoryId, path, isReplaced: false, isDrained: known?.isDrained === true });
     }
     const ids = new Set(welcome.map(({ directoryId }) => directoryId));
     await this.#roster.save([...welcome, ...this.#roster.known.filter(({ directoryId }) => !ids.has(directoryId))]);

@@ -16,6 +16,8 @@ export interface KnownDirectory {
   readonly path: string;
   /** Whether an operator has given the directory up. */
   readonly isReplaced: boolean;
+  /** Whether it has no replica, and gets none. */
+  readonly isDrained: boolean;
 }
 
 /**
@@ -27,6 +29,7 @@ export class DirectoryRoster {
   readonly isNew: boolean;
   readonly #store: KeyValueStore;
   #known: readonly KnownDirectory[];
+  #saving: Promise<void> = Promise.resolve();
 
   private constructor(store: KeyValueStore, known: readonly KnownDirectory[] | undefined) {
     this.#store = store;
@@ -40,7 +43,7 @@ export class DirectoryRoster {
     const noted = new Map(facts === undefined ? [] : decodeFacts(utf8Decode(facts)));
     const known = utf8Decode(ids)
       .split('\n')
-      .map((directoryId) => noted.get(directoryId) ?? { directoryId, path: '', isReplaced: false });
+      .map((directoryId) => noted.get(directoryId) ?? { directoryId, path: '', isReplaced: false, isDrained: false });
     return new DirectoryRoster(store, known);
   }
 
@@ -48,28 +51,36 @@ export class DirectoryRoster {
     return this.#known;
   }
 
-  /** Durable when resolved. */
+  /** Durable when resolved. Saves keep their order. */
   async save(known: readonly KnownDirectory[]): Promise<void> {
     this.#known = known;
-    const facts = known.flatMap(({ directoryId, path, isReplaced }) => [directoryId, path, isReplaced ? REPLACED : '']);
-    await this.#store.write(
-      [
-        { key: IDS_KEY, value: utf8Encode(known.map(({ directoryId }) => directoryId).join('\n')) },
-        { key: FACTS_KEY, value: utf8Encode(facts.join(SEPARATOR)) },
-      ],
-      { sync: true },
+    const facts = known.flatMap(({ directoryId, path, isReplaced, isDrained }) => [
+      directoryId,
+      path,
+      isReplaced ? REPLACED : isDrained ? DRAINED : '',
+    ]);
+    this.#saving = this.#saving.then(() =>
+      this.#store.write(
+        [
+          { key: IDS_KEY, value: utf8Encode(known.map(({ directoryId }) => directoryId).join('\n')) },
+          { key: FACTS_KEY, value: utf8Encode(facts.join(SEPARATOR)) },
+        ],
+        { sync: true },
+      ),
     );
+    await this.#saving;
   }
 }
 
 const REPLACED = 'replaced';
+const DRAINED = 'drained';
 
 function decodeFacts(text: string): [DirectoryId, KnownDirectory][] {
   const fields = text.split(SEPARATOR);
   const facts: [DirectoryId, KnownDirectory][] = [];
   for (let at = 0; at + 2 < fields.length; at += 3) {
     const [directoryId = '', path = '', state] = fields.slice(at, at + 3);
-    facts.push([directoryId, { directoryId, path, isReplaced: state === REPLACED }]);
+    facts.push([directoryId, { directoryId, path, isReplaced: state === REPLACED, isDrained: state === DRAINED }]);
   }
   return facts;
 }

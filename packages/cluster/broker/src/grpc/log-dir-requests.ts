@@ -5,17 +5,23 @@ import { ApiService, LogDirInfo, type ReplicaSize } from '@moldau/proto';
 import { enforce } from '../authorization/access.ts';
 import type { Authorizer } from '../authorization/authorizer.ts';
 import type { DataDirectories } from '../directories/data-directories.ts';
+import type { MoveParts } from '../disk-moves/move-parts.ts';
+import { requestDiskMoves } from '../disk-moves/request-disk-moves.ts';
 import { withAudit } from '../service/forwarding/forward.ts';
 
 /** Handlers for the data directories. Each broker answers only for its own. */
 export function logDirHandlers(
-  disk: Pick<Disk, 'space'>,
+  { cordons, directories, moves, observer, ports }: MoveParts,
   authorizer: Authorizer,
-  directories: DataDirectories,
-  image: () => ClusterImage,
   /** @throws RequestError when no offline directory has this name */
   replace: (name: string) => Promise<void>,
 ): RpcHandler[] {
+  const infoOf = (directory: LogDirectory): LogDirInfo =>
+    LogDirInfo.create({
+      directoryId: directory.directoryId,
+      path: directory.path,
+      ...(cordons.isCordoned(directory) && { cordoned: true, drained: cordons.isDrained(directory) }),
+    });
   return [
     unaryHandler(ApiService.describeLogDirs, async ({ topics, withSpace }, call) => {
       enforce(authorizer.admit(call).clusterRejection('describeLogDirs'));
@@ -24,10 +30,19 @@ export function logDirHandlers(
       );
       const online =
         withSpace === true
-          ? await Promise.all(directories.online.map((directory) => withSizes(disk, directory)))
-          : directories.online.map(({ directoryId, path }) => LogDirInfo.create({ directoryId, path }));
-      return { logDirs: [...online, ...offline], replicas: sizesOf(image(), directories, topics) };
+          ? await Promise.all(
+              directories.online.map((directory) => withSizes(ports.disk, directory, infoOf(directory))),
+            )
+          : directories.online.map(infoOf);
+      return { logDirs: [...online, ...offline], replicas: sizesOf(observer.image, directories, topics) };
     }),
+    unaryHandler(ApiService.describeReplicaLogDirs, async (_, call) => {
+      enforce(authorizer.admit(call).clusterRejection('describeLogDirs'));
+      return { replicas: moves.describe() };
+    }),
+    unaryHandler(ApiService.alterReplicaLogDirs, async (request, call) => ({
+      outcomes: await requestDiskMoves(authorizer.admit(call), moves, request.moves),
+    })),
     unaryHandler(ApiService.replaceLogDir, async ({ logDir }, call) => {
       const access = authorizer.admit(call);
       enforce(access.clusterRejection('replaceLogDir'));
@@ -41,16 +56,15 @@ export function logDirHandlers(
   ];
 }
 
-async function withSizes(disk: Pick<Disk, 'space'>, directory: LogDirectory): Promise<LogDirInfo> {
-  const { directoryId, path } = directory;
+async function withSizes(disk: Pick<Disk, 'space'>, directory: LogDirectory, info: LogDirInfo): Promise<LogDirInfo> {
   const sizeBytes = [...directory.logs()].reduce((sum, log) => sum + log.sizeBytes, 0);
   try {
-    const { totalBytes, freeBytes } = await disk.space(path);
-    return LogDirInfo.create({ directoryId, path, sizeBytes, totalBytes, usableBytes: freeBytes });
+    const { totalBytes, freeBytes } = await disk.space(directory.path);
+    return { ...info, sizeBytes, totalBytes, usableBytes: freeBytes };
   } catch (error) {
     // Only a failed write or read takes a directory offline. The response shows that the space is unknown.
     if (!(error instanceof DiskError)) throw error;
-    return LogDirInfo.create({ directoryId, path, sizeBytes });
+    return { ...info, sizeBytes };
   }
 }
 

@@ -13,6 +13,8 @@ import { type BrokerState, type ClusterImage, type TopicImage, topicById, topicB
 import type { Access, Denial } from '../authorization/access.ts';
 import type { NamedAction } from '../authorization/permissions.ts';
 import type { DataDirectories } from '../directories/data-directories.ts';
+import type { Cordons } from '../disk-moves/cordons.ts';
+import type { DiskMoves } from '../disk-moves/disk-moves.ts';
 import { leaderInstead, unknownTopicHere } from '../service/leadership.ts';
 import type { RequestContext } from '../service/request-context.ts';
 import type { Services } from '../service/services.ts';
@@ -25,6 +27,8 @@ export interface KafkaContext extends Services {
   readonly disk: Disk;
   readonly logThreshold: LogThreshold;
   readonly directories: DataDirectories;
+  readonly moves: DiskMoves;
+  readonly cordons: Cordons;
   readonly share: ShareDelivery;
 }
 

@@ -41,6 +41,7 @@ export function applyMetadata(
   if (shutdown.hasHandedOver(image)) replicas.close();
   else if (activation.isActive) replicas.apply(image, delta);
   else activation.activate();
+  if (delta.configs.length > 0) upkeep.followRequests();
   timeline.events.applied(delta);
   coordinators.applied(delta);
 }

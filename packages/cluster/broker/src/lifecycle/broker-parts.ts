@@ -10,6 +10,9 @@ import type { Registration } from '../controller-link/registration.ts';
 import type { ReplicaReports } from '../controller-link/replica-reports.ts';
 import type { BrokerCounters } from '../counters.ts';
 import type { DataDirectories } from '../directories/data-directories.ts';
+import type { MoveLedger } from '../directories/move-ledger.ts';
+import type { Cordons } from '../disk-moves/cordons.ts';
+import type { DiskMoves } from '../disk-moves/disk-moves.ts';
 import type { GroupLag } from '../lag/group-lag.ts';
 import type { Lease } from '../partition/lease.ts';
 import type { PartitionContext } from '../partition/partition-context.ts';
@@ -30,6 +33,7 @@ export interface OpenedBroker {
   /** Holds the metadata, the roster of the directories and the timeline. */
   readonly keyValues: KeyValueStore;
   readonly directories: DataDirectories;
+  readonly ledger: MoveLedger;
   readonly link: ControllerLink;
 }
 
@@ -47,6 +51,8 @@ export interface BrokerParts extends OpenedBroker {
   readonly departures: Departures;
   readonly partitions: PartitionContext;
   readonly replicas: ReplicaManager;
+  readonly moves: DiskMoves;
+  readonly cordons: Cordons;
   /** The follower's side of replication. */
   readonly client: ReplicationClient;
   /** The leader's side of replication. */

@@ -41,6 +41,13 @@ export class DirectoryUpkeep {
     if (offline.length > 0 || !isClaimed) this.#reopen().catch(this.#parts.ports.stopProcess);
   }
 
+  /** Continues the moves and drains that operators have asked for. */
+  followRequests(): void {
+    if (!this.#isServing()) return;
+    this.#parts.cordons.update();
+    this.#parts.moves.tick();
+  }
+
   /** Sets the age clocks that are not set yet, if the time of the cluster is known. */
   setAgeClocks(): void {
     for (const directory of this.#parts.directories.online) this.#setAgeClock(directory);

@@ -46,7 +46,7 @@ export class Listeners {
 
   /** @throws ListenError */
   async open(services: Services, upkeep: DirectoryUpkeep): Promise<void> {
-    const { audit, config, directories, logger, ports, share } = this.#parts;
+    const { audit, config, cordons, directories, logger, moves, ports, share } = this.#parts;
     const { listenAddress, listenerName = 'grpc', advertisedAddress, sasl, kafka } = config;
     this.#grpc = await ports.rpc.listen({
       address: listenAddress,
@@ -62,6 +62,8 @@ export class Listeners {
     this.#kafka = await openKafkaListeners(ports, logger, kafka, this.kafkaCounters, {
       ...services,
       directories,
+      moves,
+      cordons,
       share,
     });
   }
@@ -72,7 +74,7 @@ export class Listeners {
   }
 
   #handlers(services: Services, upkeep: DirectoryUpkeep): RpcHandler[] {
-    const { coordinators, counters, directories, ports, replicas, server, share, timeline } = this.#parts;
+    const { coordinators, counters, ports, replicas, server, share, timeline } = this.#parts;
     const { authorizer, requests } = services;
     return [
       server.handler(),
@@ -85,7 +87,7 @@ export class Listeners {
       shareHandler(services, share, ports.random),
       ...shareStartHandlers(services, share),
       ...queueHandlers(services, share, coordinators.shareStates),
-      ...logDirHandlers(ports.disk, authorizer, directories, requests.image, (name) => upkeep.replace(name)),
+      ...logDirHandlers(this.#parts, authorizer, (name) => upkeep.replace(name)),
     ];
   }
 }

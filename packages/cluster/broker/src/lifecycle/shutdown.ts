@@ -72,6 +72,8 @@ export class Shutdown {
     await parts.observer.close();
     parts.link.close();
     await activation.reporting;
+    await parts.moves.close();
+    await parts.cordons.marking;
     await upkeep.reopening;
     await parts.directories.close({ clean });
     await parts.keyValues.close();

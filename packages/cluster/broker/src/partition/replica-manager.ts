@@ -29,6 +29,7 @@ import type { ReplicaFault } from '@moldau/proto';
 import { idleValidationConfigs } from '@moldau/settings';
 import { TopicCounters } from '../counters.ts';
 import type { DataDirectories } from '../directories/data-directories.ts';
+import type { ReplicaId } from '../directories/move-ledger.ts';
 import { Partition } from './partition.ts';
 import type { PartitionContext } from './partition-context.ts';
 
@@ -55,6 +56,8 @@ interface AssignedReplica {
 type Place = 'here' | 'offline' | 'lost';
 
 export interface ReplicaManagerEvents {
+  /** A replica is about to be created. Returns the directories that may take it. */
+  placesFor(replica: ReplicaId): readonly LogDirectory[];
   /** The partition follows a leader in a leader epoch that it may not have followed before. */
   follows(partition: Partition): void;
   /** The partition leads, possibly since an earlier call. Its readers are notified when that ends. */
@@ -107,6 +110,24 @@ export class ReplicaManager {
 
   get(topicId: TopicId, partition: number): Partition | undefined {
     return this.#hosted.get(topicId)?.get(partition)?.partition;
+  }
+
+  /** Returns undefined for a replica that is not assigned to this broker, or not open yet. */
+  directoryOf({ topicId, partition }: ReplicaId): LogDirectory | 'offline' | undefined {
+    const hosted = this.#hosted.get(topicId)?.get(partition);
+    if (hosted?.place === 'offline') return 'offline';
+    return hosted?.partition === undefined ? undefined : hosted.directory;
+  }
+
+  /** Whether a replica is in the directory, or is being created or deleted there. */
+  uses(directory: LogDirectory): boolean {
+    return this.#assigned().some((hosted) => hosted.directory === directory);
+  }
+
+  /** Called when the log of a replica has changed its directory. */
+  moved({ topicId, partition }: ReplicaId, { source, target }: Record<'source' | 'target', LogDirectory>): void {
+    const hosted = this.#hosted.get(topicId)?.get(partition);
+    if (hosted?.directory === source) this.#assign(hosted, target);
   }
 
   byLog(log: PartitionLog): Partition | undefined {
@@ -326,7 +347,7 @@ export class ReplicaManager {
       if (log.name.incarnation !== incarnation) await directory.moveToStray([log.name]);
     }
     const [copy] = copies;
-    const directory = copy?.directory ?? this.#emptiest();
+    const directory = copy?.directory ?? this.#emptiest(this.#events.placesFor({ topicId, partition: number }));
     if (directory === undefined) return undefined;
     this.#assign(hosted, directory);
     if (copy === undefined) return directory.create({ topicId, partition: number, incarnation, config });
@@ -426,11 +447,10 @@ export class ReplicaManager {
   }
 
   /**
-   * Returns the online directory with the fewest replicas. Counts replicas that are still being created, since many are
+   * Returns the directory with the fewest replicas. Counts replicas that are still being created, since many are
    * created in one turn.
    */
-  #emptiest(): LogDirectory | undefined {
-    const [first, ...others] = this.#directories.online;
+  #emptiest([first, ...others]: readonly LogDirectory[]): LogDirectory | undefined {
     let emptiest = first;
     for (const directory of others) {
       if (emptiest !== undefined && this.#replicasIn(directory) < this.#replicasIn(emptiest)) emptiest = directory;

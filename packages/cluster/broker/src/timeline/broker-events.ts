@@ -1,5 +1,6 @@
 import { type Clock, getOrCreate, type NodeId, type PartitionId } from '@moldau/base';
 import { AffectedTopics, type ClusterDelta, type Happening, type Timeline } from '@moldau/metadata';
+import type { ReplicaLogDirMove } from '@moldau/proto';
 import type { IsrChange } from '../partition/partition-leader.ts';
 import type { ReachedLimit } from '../quotas/client-limit.ts';
 import type { WaitingReplicas } from '../replication/replication-quotas.ts';
@@ -67,6 +68,12 @@ export class BrokerEvents {
   diskFailed({ path, reason }: { readonly path: string; readonly reason: string }): void {
     const summary = `the data directory ${path} of broker ${this.#nodeId} is offline`;
     this.#timeline.record({ kind: 'disk-failed', summary, cause: reason, nodeIds: [this.#nodeId] });
+  }
+
+  diskMoveFailed({ topic, partition, path }: ReplicaLogDirMove, cause: string): void {
+    const summary = `the replica on broker ${this.#nodeId} has not moved to ${path}`;
+    const topics = [{ topic, partitions: [partition] }];
+    this.#timeline.extend({ kind: 'disk-move-failed', summary, cause, nodeIds: [this.#nodeId], topics });
   }
 
   replicaDamaged(topic: string, partition: PartitionId, cause: string): void {

@@ -343,6 +343,13 @@ export const GRPC_PROBES: readonly Probe[] = [
     ({ world, groupId }) => world.call(ApiService.describeProblems, { subject: SubjectFilter.create({ groupId }) }),
   ],
   ['DescribeLogDirs', ({ world }) => world.call(ApiService.describeLogDirs, { topics: [] })],
+  ['DescribeReplicaLogDirs', ({ world }) => world.call(ApiService.describeReplicaLogDirs, {})],
+  [
+    'AlterReplicaLogDirs',
+    ({ world, topic }) =>
+      world.call(ApiService.alterReplicaLogDirs, { moves: [{ topic, partition: 0, path: '/none' }] }),
+    { gets: 'LOG_DIR_NOT_FOUND' },
+  ],
   [
     'ReplaceLogDir',
     ({ world }) => world.call(ApiService.replaceLogDir, { logDir: '/other' }),

@@ -8,8 +8,8 @@ import {
   allPartitions,
   type BrokerState,
   type ClusterImage,
+  cordonedPaths,
   hasReplica,
-  isCordoned,
   namesListeners,
   partitionsAfterRemoval,
   partitionsAtRegistration,
@@ -186,7 +186,7 @@ export function unregisterBroker(
     records: [
       { record: { kind: 'unregisterBroker', value: { brokerId, brokerEpoch: broker.brokerEpoch } } },
       // A later broker with the same id is a different one, and should get its share.
-      ...(isCordoned(image, brokerId) ? [uncordonRecord(brokerId)] : []),
+      ...(cordonedPaths(image, brokerId).length > 0 ? [uncordonRecord(brokerId)] : []),
       ...partitionChanges(changes),
     ],
     respond: (metadataOffset) => ({ metadataOffset }),

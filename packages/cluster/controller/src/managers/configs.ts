@@ -6,6 +6,7 @@ import {
   type ClusterImage,
   type ConfigResource,
   configResourceKey,
+  cordonProblem,
   describeConfigs,
   groupConfigProblem,
   METADATA_BATCH_VERSION,
@@ -89,6 +90,7 @@ function plainChanges(image: ClusterImage, { resource, changes, replace }: Alter
       configProblem(resource.type, name, value) ??
       validationConfigProblem(image, { name, value }) ??
       skippedRecordsProblem(image, { name, value }) ??
+      cordonProblem(image, { name, value }) ??
       groupConfigProblem(image, { name, value }) ??
       mirrorConfigProblem(
         image,

@@ -41,6 +41,7 @@ const VERDICTS: Readonly<Record<DirectoryVerdict, string>> = {
   'crashed-intact': 'intact after a crash',
   damaged: 'damaged',
   new: 'new and empty',
+  drained: 'drained and removed',
 };
 
 /** Returns the events by a key that is unique within the batch, and that sorts each cause before its effects. */

@@ -1,5 +1,6 @@
 import type { NodeId } from '@moldau/base';
 import { AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS, integerValue, listValue } from '@moldau/settings';
+import { allowsDiskMoves } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { brokerConfigValue, clusterConfigValue } from './resolve.ts';
 
@@ -25,5 +26,22 @@ export function balanceConfig(image: ClusterImage): BalanceConfig {
 
 /** Whether the broker must get no new replicas. */
 export function isCordoned(image: ClusterImage, brokerId: NodeId): boolean {
-  return listValue(brokerConfigValue(image, brokerId, CORDONED_LOG_DIRS)).length > 0;
+  return cordonedPaths(image, brokerId).includes('*');
+}
+
+/** Returns why `cordoned.log.dirs` cannot have this value. Older versions would take a path for the whole broker. */
+export function cordonProblem(
+  image: ClusterImage,
+  { name, value = '' }: { readonly name: string; readonly value: string | undefined },
+): string | undefined {
+  const paths = name === CORDONED_LOG_DIRS ? listValue(value).filter((path) => path !== '*') : [];
+  if (paths.some((path) => !/^(\/|[A-Za-z]:\\)/.test(path) || path.endsWith('/')))
+    return `${name} takes "*", or absolute paths without a slash at the end.`;
+  if (paths.length === 0 || allowsDiskMoves(image.features)) return undefined;
+  return `A path in ${name} needs level 14 of metadata.version. Raise it first.`;
+}
+
+/** Returns the data directories of the broker that must get no new replicas. `*` stands for all. */
+export function cordonedPaths(image: ClusterImage, brokerId: NodeId): readonly string[] {
+  return listValue(brokerConfigValue(image, brokerId, CORDONED_LOG_DIRS));
 }

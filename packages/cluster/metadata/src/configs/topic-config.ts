@@ -144,6 +144,7 @@ export interface BrokerDynamicConfig {
   readonly cleanerBytesPerSecondMax: number;
   readonly cleanerDedupeBytesMax: number;
   readonly cleanerBackoffMs: number;
+  readonly diskMoveBytesPerSecondMax: number;
 }
 
 /** The last result for each image. A leader asks for it with every report of a follower. */
@@ -173,6 +174,7 @@ function resolveBrokerConfig(image: ClusterImage, brokerId: NodeId): BrokerDynam
     cleanerBytesPerSecondMax: number('log.cleaner.io.max.bytes.per.second'),
     cleanerDedupeBytesMax: number('log.cleaner.dedupe.buffer.size'),
     cleanerBackoffMs: number('log.cleaner.backoff.ms'),
+    diskMoveBytesPerSecondMax: number('replica.alter.log.dirs.io.max.bytes.per.second'),
     replicaSelector: selector === RACK_AWARE_SELECTOR ? 'rack-aware' : 'leader',
   };
 }

@@ -6,6 +6,7 @@
 import { type NodeId, topicPartitionKey } from '@moldau/base';
 import type { PartitionChangeRecord, ReplicaFault } from '@moldau/proto';
 import { topicDurability } from '../configs/topic-config.ts';
+import { allowsDiskMoves } from '../features.ts';
 import type { ClusterImage, TopicImage } from '../image/cluster-image.ts';
 import {
   hasReplica,
@@ -70,13 +71,15 @@ export function partitionsAtRegistration(
 ): PartitionChangeRecord[] {
   const { brokerId, directories } = registration;
   const before = image.brokers.get(brokerId);
+  // The metadata may name the directory from a time when the broker had only one.
+  const mayHaveMoved = allowsDiskMoves(image.features) && (before?.directories.length ?? 0) > 1;
   return changePartitions(image, excluding(isActive, brokerId), (partition, topic) => {
     const replica = partition.replicas.find((candidate) => candidate.brokerId === brokerId);
     if (replica === undefined) return undefined;
     const counted = partition.isr.includes(brokerId) || partition.elr.includes(brokerId);
     const isKnownOnline = partition.isr.includes(brokerId) && before !== undefined;
     const verdict = verdictForReplica(
-      replica,
+      mayHaveMoved && replica.directoryId !== OFFLINE_DIRECTORY ? { ...replica, directoryId: '' } : replica,
       isKnownOnline ? withoutReturned(registration, before) : registration,
       before,
     );

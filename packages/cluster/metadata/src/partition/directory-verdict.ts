@@ -33,7 +33,7 @@ export type DirectoryClaims = Pick<RegisterBrokerRecord, 'directories' | 'offlin
  *
  * When the metadata does not know the replica's directory, the worst verdict among the broker's directories counts,
  * since the replica may lie in any of them. A new directory does not count, because it was empty, unless a directory of
- * the previous run is missing: the new one may then have replaced it.
+ * the previous run is missing: the new one may then have replaced it. A drained directory had no replicas.
  */
 export function verdictForReplica(
   replica: ReplicaState,
@@ -51,11 +51,13 @@ export function verdictForReplica(
   // ones, which waited for its return.
   const isForgotten = before.directories.some(
     ({ directoryId, verdict }) =>
-      (wasOffline || verdict !== 'damaged') && !directories.some((each) => each.directoryId === directoryId),
+      verdict !== 'drained' &&
+      (wasOffline || verdict !== 'damaged') &&
+      !directories.some((each) => each.directoryId === directoryId),
   );
   if (isForgotten) return 'new';
   const online = directories.filter(({ directoryId }) => !isOffline(directoryId)).map(({ verdict }) => verdict);
-  const holding = online.filter((verdict) => verdict !== 'new');
+  const holding = online.filter((verdict) => verdict !== 'new' && verdict !== 'drained');
   if (holding.length === 0) return offlineDirectories.length > 0 ? 'clean' : 'new';
   return present(WORSE[Math.max(...holding.map((verdict) => WORSE.indexOf(verdict)))], 'a verdict');
 }

@@ -31,6 +31,7 @@ export type EventKind =
   | 'broker-stopped'
   | 'broker-unregistered'
   | 'disk-failed'
+  | 'disk-move-failed'
   | 'group-rebalanced'
   | 'client-throttled'
   | 'replication-throttled';

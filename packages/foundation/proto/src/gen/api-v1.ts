@@ -1504,9 +1504,13 @@ export interface LogDirInfo {
   readonly sizeBytes: number | undefined;
   readonly totalBytes: number | undefined;
   readonly usableBytes: number | undefined;
+  /** Present if the directory gets no new replicas: see the config cordoned.log.dirs. */
+  readonly cordoned: boolean | undefined;
+  /** The directory is cordoned and empty, and the broker starts without it. */
+  readonly drained: boolean | undefined;
 }
 export const LogDirInfo: MessageCodec<LogDirInfo> = messageCodec<LogDirInfo>({
-  empty: () => ({ directoryId: '', path: '', problem: '', sizeBytes: undefined, totalBytes: undefined, usableBytes: undefined }),
+  empty: () => ({ directoryId: '', path: '', problem: '', sizeBytes: undefined, totalBytes: undefined, usableBytes: undefined, cordoned: undefined, drained: undefined }),
   write(w, m) {
     if (m.directoryId !== '') w.uint32(10).string(m.directoryId);
     if (m.path !== '') w.uint32(18).string(m.path);
@@ -1514,6 +1518,8 @@ export const LogDirInfo: MessageCodec<LogDirInfo> = messageCodec<LogDirInfo>({
     if (m.sizeBytes !== undefined) int64Write(w.uint32(32), m.sizeBytes);
     if (m.totalBytes !== undefined) int64Write(w.uint32(40), m.totalBytes);
     if (m.usableBytes !== undefined) int64Write(w.uint32(48), m.usableBytes);
+    if (m.cordoned !== undefined) w.uint32(56).bool(m.cordoned);
+    if (m.drained !== undefined) w.uint32(64).bool(m.drained);
   },
   read(r, end) {
     let directoryId: string = '';
@@ -1522,6 +1528,8 @@ export const LogDirInfo: MessageCodec<LogDirInfo> = messageCodec<LogDirInfo>({
     let sizeBytes: number | undefined = undefined;
     let totalBytes: number | undefined = undefined;
     let usableBytes: number | undefined = undefined;
+    let cordoned: boolean | undefined = undefined;
+    let drained: boolean | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1543,11 +1551,239 @@ export const LogDirInfo: MessageCodec<LogDirInfo> = messageCodec<LogDirInfo>({
         case 48:
           usableBytes = int64Read(r);
           break;
+        case 56:
+          cordoned = r.bool();
+          break;
+        case 64:
+          drained = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { directoryId, path, problem, sizeBytes, totalBytes, usableBytes };
+    return { directoryId, path, problem, sizeBytes, totalBytes, usableBytes, cordoned, drained };
+  },
+});
+
+export interface DescribeReplicaLogDirsRequest {
+}
+export const DescribeReplicaLogDirsRequest: MessageCodec<DescribeReplicaLogDirsRequest> = messageCodec<DescribeReplicaLogDirsRequest>({
+  empty: () => ({  }),
+  write() {
+  },
+  read(r, end) {
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return {  };
+  },
+});
+
+export interface DescribeReplicaLogDirsResponse {
+  /** Those in the directories that are online. */
+  readonly replicas: readonly ReplicaLogDir[];
+}
+export const DescribeReplicaLogDirsResponse: MessageCodec<DescribeReplicaLogDirsResponse> = messageCodec<DescribeReplicaLogDirsResponse>({
+  listsPartitions: true,
+  empty: () => ({ replicas: [] }),
+  write(w, m) {
+    for (const item of m.replicas) writeNested(w, 10, ReplicaLogDir, item);
+  },
+  read(r, end) {
+    const replicas: ReplicaLogDir[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          replicas.push(readNested(r, ReplicaLogDir));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { replicas };
+  },
+});
+
+export interface ReplicaLogDir {
+  readonly topic: string;
+  readonly partition: number;
+  readonly path: string;
+  readonly sizeBytes: number;
+  /** Present while a move runs or waits. */
+  readonly future: FutureReplica | undefined;
+  /** Why its last move in this run of the broker has failed; otherwise empty. */
+  readonly moveFailure: string;
+}
+export const ReplicaLogDir: MessageCodec<ReplicaLogDir> = messageCodec<ReplicaLogDir>({
+  empty: () => ({ topic: '', partition: 0, path: '', sizeBytes: 0, future: undefined, moveFailure: '' }),
+  write(w, m) {
+    if (m.topic !== '') w.uint32(10).string(m.topic);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.path !== '') w.uint32(26).string(m.path);
+    if (m.sizeBytes !== 0) int64Write(w.uint32(32), m.sizeBytes);
+    if (m.future !== undefined) writeNested(w, 42, FutureReplica, m.future);
+    if (m.moveFailure !== '') w.uint32(50).string(m.moveFailure);
+  },
+  read(r, end) {
+    let topic: string = '';
+    let partition: number = 0;
+    let path: string = '';
+    let sizeBytes: number = 0;
+    let future: FutureReplica | undefined = undefined;
+    let moveFailure: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topic = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 26:
+          path = r.string();
+          break;
+        case 32:
+          sizeBytes = int64Read(r);
+          break;
+        case 42:
+          future = readNested(r, FutureReplica);
+          break;
+        case 50:
+          moveFailure = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topic, partition, path, sizeBytes, future, moveFailure };
+  },
+});
+
+export interface FutureReplica {
+  readonly path: string;
+  readonly copiedBytes: number;
+  readonly offsetLag: number;
+}
+export const FutureReplica: MessageCodec<FutureReplica> = messageCodec<FutureReplica>({
+  empty: () => ({ path: '', copiedBytes: 0, offsetLag: 0 }),
+  write(w, m) {
+    if (m.path !== '') w.uint32(10).string(m.path);
+    if (m.copiedBytes !== 0) int64Write(w.uint32(16), m.copiedBytes);
+    if (m.offsetLag !== 0) int64Write(w.uint32(24), m.offsetLag);
+  },
+  read(r, end) {
+    let path: string = '';
+    let copiedBytes: number = 0;
+    let offsetLag: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          path = r.string();
+          break;
+        case 16:
+          copiedBytes = int64Read(r);
+          break;
+        case 24:
+          offsetLag = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { path, copiedBytes, offsetLag };
+  },
+});
+
+export interface AlterReplicaLogDirsRequest {
+  readonly moves: readonly ReplicaLogDirMove[];
+}
+export const AlterReplicaLogDirsRequest: MessageCodec<AlterReplicaLogDirsRequest> = messageCodec<AlterReplicaLogDirsRequest>({
+  empty: () => ({ moves: [] }),
+  write(w, m) {
+    for (const item of m.moves) writeNested(w, 10, ReplicaLogDirMove, item);
+  },
+  read(r, end) {
+    const moves: ReplicaLogDirMove[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          moves.push(readNested(r, ReplicaLogDirMove));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { moves };
+  },
+});
+
+export interface ReplicaLogDirMove {
+  readonly topic: string;
+  readonly partition: number;
+  /** The target. The directory that the replica is in cancels its move. */
+  readonly path: string;
+}
+export const ReplicaLogDirMove: MessageCodec<ReplicaLogDirMove> = messageCodec<ReplicaLogDirMove>({
+  empty: () => ({ topic: '', partition: 0, path: '' }),
+  write(w, m) {
+    if (m.topic !== '') w.uint32(10).string(m.topic);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.path !== '') w.uint32(26).string(m.path);
+  },
+  read(r, end) {
+    let topic: string = '';
+    let partition: number = 0;
+    let path: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topic = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 26:
+          path = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topic, partition, path };
+  },
+});
+
+export interface AlterReplicaLogDirsResponse {
+  /** In the order of the moves. */
+  readonly outcomes: readonly Outcome[];
+}
+export const AlterReplicaLogDirsResponse: MessageCodec<AlterReplicaLogDirsResponse> = messageCodec<AlterReplicaLogDirsResponse>({
+  empty: () => ({ outcomes: [] }),
+  write(w, m) {
+    for (const item of m.outcomes) writeNested(w, 10, Outcome, item);
+  },
+  read(r, end) {
+    const outcomes: Outcome[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          outcomes.push(readNested(r, Outcome));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { outcomes };
   },
 });
 
@@ -5934,6 +6170,10 @@ export const ApiService: {
   readonly describeScramCredentials: UnaryMethod<DescribeScramCredentialsRequest, DescribeScramCredentialsResponse>;
   /** Describes the directories of the broker that receives the request. */
   readonly describeLogDirs: UnaryMethod<DescribeLogDirsRequest, DescribeLogDirsResponse>;
+  /** Tells the directory of each replica of the broker that receives the request, and where it moves. */
+  readonly describeReplicaLogDirs: UnaryMethod<DescribeReplicaLogDirsRequest, DescribeReplicaLogDirsResponse>;
+  /** Starts moves between the directories of the broker that receives the request. */
+  readonly alterReplicaLogDirs: UnaryMethod<AlterReplicaLogDirsRequest, AlterReplicaLogDirsResponse>;
   /**
    * An operator confirms to a broker that its offline data directory will not come back. The broker creates the
    * replicas again; records without a copy on another broker are lost.
@@ -6002,6 +6242,8 @@ export const ApiService: {
   describeClientQuotas: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeClientQuotas', request: DescribeClientQuotasRequest, response: DescribeClientQuotasResponse },
   describeScramCredentials: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeScramCredentials', request: DescribeScramCredentialsRequest, response: DescribeScramCredentialsResponse },
   describeLogDirs: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeLogDirs', request: DescribeLogDirsRequest, response: DescribeLogDirsResponse },
+  describeReplicaLogDirs: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeReplicaLogDirs', request: DescribeReplicaLogDirsRequest, response: DescribeReplicaLogDirsResponse },
+  alterReplicaLogDirs: { kind: 'unary', path: '/moldau.api.v1.Api/AlterReplicaLogDirs', request: AlterReplicaLogDirsRequest, response: AlterReplicaLogDirsResponse },
   replaceLogDir: { kind: 'unary', path: '/moldau.api.v1.Api/ReplaceLogDir', request: ReplaceLogDirRequest, response: ReplaceLogDirResponse },
   describeQuorum: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeQuorum', request: DescribeQuorumRequest, response: DescribeQuorumResponse },
   describeAcls: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeAcls', request: AclFilter, response: DescribeAclsResponse },

@@ -6,8 +6,8 @@ import { type EnumCodec, enumCodec } from '../enum-codec.ts';
 const NO_BYTES = new Uint8Array(0);
 
 /** Result of recovery for a data directory. */
-export type DirectoryVerdict = 'unspecified' | 'clean' | 'crashed-intact' | 'damaged' | 'new';
-export const directoryVerdictCodec: EnumCodec<DirectoryVerdict> = enumCodec([[0, 'unspecified'], [1, 'clean'], [2, 'crashed-intact'], [3, 'damaged'], [4, 'new']]);
+export type DirectoryVerdict = 'unspecified' | 'clean' | 'crashed-intact' | 'damaged' | 'new' | 'drained';
+export const directoryVerdictCodec: EnumCodec<DirectoryVerdict> = enumCodec([[0, 'unspecified'], [1, 'clean'], [2, 'crashed-intact'], [3, 'damaged'], [4, 'new'], [5, 'drained']]);
 
 export type ConfigResourceType = 'unspecified' | 'topic' | 'broker' | 'cluster' | 'founding' | 'group';
 export const configResourceTypeCodec: EnumCodec<ConfigResourceType> = enumCodec([[0, 'unspecified'], [1, 'topic'], [2, 'broker'], [3, 'cluster'], [4, 'founding'], [5, 'group']]);

@@ -1,7 +1,9 @@
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
 
-/** Name of the config that keeps new replicas off a broker (KIP-1066). */
+/** Name of the config that keeps new replicas off a broker or a data directory (KIP-1066). */
 export const CORDONED_LOG_DIRS = 'cordoned.log.dirs';
+/** Name of the config that limits the moves between the data directories of a broker. */
+export const DISK_MOVE_RATE = 'replica.alter.log.dirs.io.max.bytes.per.second';
 /** Name of the config that limits the reassignments in progress. */
 export const REASSIGNMENT_RATE = 'reassignment.throttled.rate';
 /** Name of the config with which the controller evens out replicas by itself. */
@@ -68,9 +70,17 @@ export const BALANCE_CONFIGS: readonly ConfigDefinition[] = [
   {
     name: CORDONED_LOG_DIRS,
     defaultName: CORDONED_LOG_DIRS,
-    type: { kind: 'list', values: ['*'] },
+    type: { kind: 'list' },
     defaultValue: '',
     scopes: ['broker'],
-    doc: '"*": the broker gets no new replicas. Those that it has stay. Single directories cannot be cordoned.',
+    doc: 'Paths from log.dirs that get no new replicas while the broker has another directory online. "*": the broker gets no new replicas. Existing replicas stay.',
+  },
+  {
+    name: DISK_MOVE_RATE,
+    defaultName: DISK_MOVE_RATE,
+    type: long(1),
+    defaultValue: INT64_MAX,
+    scopes: ['broker', 'cluster'],
+    doc: 'Bytes per second that a broker copies between its data directories.',
   },
 ];

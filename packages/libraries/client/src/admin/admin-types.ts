@@ -63,6 +63,26 @@ export interface LogDirDescription {
   readonly totalBytes?: number;
   /** Free space of its file system. */
   readonly usableBytes?: number;
+  /** True if it gets no new replicas: see the config `cordoned.log.dirs`. */
+  readonly cordoned?: boolean;
+  /** True if it is cordoned and empty, so that the broker starts without it. Needs gRPC addresses. */
+  readonly drained?: boolean;
+}
+
+/** A replica, and the data directory of its broker that it is to be in. */
+export interface ReplicaLogDirMove {
+  readonly topic: string;
+  readonly partition: number;
+  readonly path: string;
+}
+
+/** A replica, and the data directory that it is in. */
+export interface ReplicaLogDir extends ReplicaSize {
+  readonly path: string;
+  /** The copy in the target of a move that runs or waits. */
+  readonly future: { readonly path: string; readonly copiedBytes: number; readonly offsetLag: number } | undefined;
+  /** Why its last move in this run of the broker has failed; otherwise empty. Needs gRPC addresses. */
+  readonly moveFailure: string;
 }
 
 /** Size of a broker's replica of a partition. */

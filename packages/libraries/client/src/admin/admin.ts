@@ -60,6 +60,8 @@ import type {
   QuorumDescription,
   QuorumMember,
   RecordDeletion,
+  ReplicaLogDir,
+  ReplicaLogDirMove,
   ReplicaSize,
   StopAnswer,
   TopicDescription,
@@ -367,6 +369,35 @@ export class Admin {
     this.#warn('describeLogDirs', options, { names: { ...CALL_OPTIONS.names, withSpace: true } });
     const request = { topics: [], withSpace: options.withSpace };
     return (await this.#askBroker(brokerId, ApiService.describeLogDirs, request, options)).logDirs.map(logDirOf);
+  }
+
+  /** Returns the data directory of each replica of a broker, and where it moves. Leaves out offline directories. */
+  async describeReplicaLogDirs(brokerId: number, options: AdminOptions = {}): Promise<readonly ReplicaLogDir[]> {
+    this.#warn('describeReplicaLogDirs', options, CALL_OPTIONS);
+    return (await this.#askBroker(brokerId, ApiService.describeReplicaLogDirs, {}, options)).replicas;
+  }
+
+  /**
+   * Starts to move replicas between the data directories of a broker. The directory that a replica is in cancels its move.
+   *
+   * @throws MoldauError LOG_DIR_NOT_FOUND; KAFKA_STORAGE_ERROR for an offline directory; INVALID_REPLICA_ASSIGNMENT for a
+   *   cordoned one; REPLICA_NOT_AVAILABLE for a replica that the broker lacks, and will create there if it arrives soon
+   */
+  async alterReplicaLogDirs(
+    brokerId: number,
+    moves: readonly ReplicaLogDirMove[],
+    options: AdminOptions = {},
+  ): Promise<void> {
+    this.#checkChange('alterReplicaLogDirs', options, CALL_OPTIONS);
+    checkPartitions('moves', moves);
+    checkTopicNames(moves.map(({ topic }) => topic));
+    if (moves.some(({ path }) => typeof path !== 'string'))
+      throw new MoldauError('INVALID_ARGUMENT', 'each move needs a path');
+    const { outcomes } = await this.#askBroker(brokerId, ApiService.alterReplicaLogDirs, { moves }, options);
+    throwRejected(
+      moves.map(({ topic, partition }) => ({ name: `${topic}/${partition}`, topic, partition })),
+      outcomes,
+    );
   }
 
   /**

@@ -4,7 +4,7 @@
  * - Of partitions: `leader-elected`, `leader-lost` (no replica could be elected), `isr-shrunk`, `isr-expanded`,
  *   `reassignment-started`, `reassignment-ended`, `replica-damaged`.
  * - Of nodes: `controller-elected`, `broker-registered`, `broker-unfenced`, `broker-fenced`, `broker-stopping`,
- *   `broker-stopped`, `broker-unregistered`, `disk-failed`.
+ *   `broker-stopped`, `broker-unregistered`, `disk-failed`, `disk-move-failed`.
  * - Of groups: `group-rebalanced`, at the start of a rebalance.
  * - Of quotas: `client-throttled`, `replication-throttled`.
  */
@@ -27,6 +27,7 @@ export const CLUSTER_EVENT_KINDS = [
   'broker-stopped',
   'broker-unregistered',
   'disk-failed',
+  'disk-move-failed',
   'group-rebalanced',
   'client-throttled',
   'replication-throttled',

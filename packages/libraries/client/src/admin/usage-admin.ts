@@ -82,12 +82,21 @@ export async function describeTraffic(
   };
 }
 
-export function logDirOf({ sizeBytes, totalBytes, usableBytes, ...directory }: LogDirInfo): LogDirDescription {
+export function logDirOf({
+  sizeBytes,
+  totalBytes,
+  usableBytes,
+  cordoned,
+  drained,
+  ...directory
+}: LogDirInfo): LogDirDescription {
   return {
     ...directory,
     ...(sizeBytes !== undefined && { sizeBytes }),
     ...(totalBytes !== undefined && { totalBytes }),
     ...(usableBytes !== undefined && { usableBytes }),
+    ...(cordoned !== undefined && { cordoned }),
+    ...(drained !== undefined && { drained }),
   };
 }
 

@@ -22,7 +22,7 @@ const KINDS = new Map([
   ['Elections', 'leader-elected,leader-lost,controller-elected'],
   ['ISR changes', 'isr-shrunk,isr-expanded'],
   ['Brokers', 'broker-registered,broker-unfenced,broker-fenced,broker-stopping,broker-stopped,broker-unregistered'],
-  ['Disks', 'disk-failed,replica-damaged'],
+  ['Disks', 'disk-failed,disk-move-failed,replica-damaged'],
   ['Reassignments', 'reassignment-started,reassignment-ended'],
   ['Rebalances', 'group-rebalanced'],
   ['Throttles', 'client-throttled,replication-throttled'],

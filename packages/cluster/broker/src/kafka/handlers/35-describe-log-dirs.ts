@@ -1,7 +1,7 @@
-import { DiskError, errorNumber, NO_ERROR } from '@moldau/base';
+import { DiskError, errorNumber, getOrCreate, NO_ERROR } from '@moldau/base';
 import { describeLogDirs, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
-import type { LogDirectory, PartitionLog } from '@moldau/log';
-import { type ClusterImage, isCordoned, topicById } from '@moldau/metadata';
+import type { LogDirectory } from '@moldau/log';
+import type { ReplicaLogDir } from '@moldau/proto';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 
@@ -17,7 +17,8 @@ export function describeLogDirsHandler(context: KafkaContext): KafkaHandler {
     if (denial !== undefined) return { errorCode: errorNumber(denial.code), results: [] };
     const isAsked = filterOf(topics);
     const { online, offline } = context.directories;
-    const usable = online.map((directory) => describe(context, directory, isAsked));
+    const replicas = context.moves.describe().filter(({ topic, partition }) => isAsked(topic, partition));
+    const usable = online.map((directory) => describe(context, directory, replicas));
     const unusable = offline.map(({ directoryId, path }) => offlineDirectory(path === '' ? directoryId : path));
     return { errorCode: NO_ERROR, results: [...(await Promise.all(usable)), ...unusable] };
   });
@@ -35,15 +36,15 @@ function filterOf(topics: Asked): (topic: string, partition: number) => boolean 
 }
 
 async function describe(
-  { disk, requests }: KafkaContext,
+  { cordons, disk, requests }: KafkaContext,
   directory: LogDirectory,
-  isAsked: (topic: string, partition: number) => boolean,
+  replicas: readonly ReplicaLogDir[],
 ): Promise<Directory> {
   const { path } = directory;
-  const topics = topicsIn(requests.image(), directory, isAsked);
+  const topics = topicsIn(path, replicas);
   try {
     const { totalBytes, freeBytes } = await disk.space(path);
-    const cordoned = isCordoned(requests.image(), requests.nodeId);
+    const cordoned = cordons.isCordoned(directory);
     return { errorCode: NO_ERROR, logDir: path, topics, totalBytes, usableBytes: freeBytes, isCordoned: cordoned };
   } catch (error) {
     if (!(error instanceof DiskError)) throw error;
@@ -56,24 +57,14 @@ function offlineDirectory(logDir: string): Directory {
   return { errorCode: errorNumber('KAFKA_STORAGE_ERROR'), logDir, topics: [] };
 }
 
-/** Leaves out replicas of topics that the metadata does not contain: their names are unknown. */
-function topicsIn(
-  image: ClusterImage,
-  directory: LogDirectory,
-  isAsked: (topic: string, partition: number) => boolean,
-): Topic[] {
+/** A replica that moves is listed in its target too, as a future one. Only that one has a lag. */
+function topicsIn(directory: string, replicas: readonly ReplicaLogDir[]): Topic[] {
   const topics = new Map<string, Partition[]>();
-  for (const log of directory.logs()) {
-    const name = topicById(image, log.name.topicId)?.name;
-    if (name === undefined || !isAsked(name, log.name.partition)) continue;
-    const partitions = topics.get(name);
-    if (partitions === undefined) topics.set(name, [partitionOf(log)]);
-    else partitions.push(partitionOf(log));
+  for (const { topic, partition: partitionIndex, path, sizeBytes, future } of replicas) {
+    const isFutureKey = future?.path === directory;
+    if (path !== directory && !isFutureKey) continue;
+    const [partitionSize, offsetLag] = isFutureKey ? [future.copiedBytes, future.offsetLag] : [sizeBytes, 0];
+    getOrCreate(topics, topic, () => []).push({ partitionIndex, partitionSize, offsetLag, isFutureKey });
   }
   return [...topics].map(([name, partitions]) => ({ name, partitions }));
-}
-
-/** The lag is 0, since a log's high watermark never exceeds its end, and replicas do not move between directories. */
-function partitionOf({ name, sizeBytes }: PartitionLog): Partition {
-  return { partitionIndex: name.partition, partitionSize: sizeBytes, offsetLag: 0, isFutureKey: false };
 }

@@ -1,6 +1,7 @@
-import { errorCodeFromNumber, formatAddress, NO_ERROR, parseAddress, RequestError } from '@moldau/base';
+import { errorCodeFromNumber, formatAddress, getOrCreate, NO_ERROR, parseAddress, RequestError } from '@moldau/base';
 import {
   addRaftVoter,
+  alterReplicaLogDirs,
   describeConfigs,
   describeLogDirs,
   describeQuorum,
@@ -100,16 +101,57 @@ export const CLUSTER_CALLS: readonly KafkaCall[] = [
             sizeBytes: partitionSize,
           })),
       ),
-      logDirs: results.map(({ logDir: path, errorCode, totalBytes, usableBytes, topics: all }) => {
+      logDirs: results.map(({ logDir: path, errorCode, totalBytes, usableBytes, isCordoned, topics: all }) => {
         if (errorCode !== NO_ERROR) return LogDirInfo.create({ path, problem: errorCodeFromNumber(errorCode) });
-        if (withSpace !== true) return LogDirInfo.create({ path });
+        const known = { path, ...(isCordoned && { cordoned: true }) };
+        if (withSpace !== true) return LogDirInfo.create(known);
         const sizeBytes = all
           .flatMap(({ partitions }) => partitions)
           .reduce((sum, each) => sum + each.partitionSize, 0);
         // Before version 4 both are -1.
-        return LogDirInfo.create({ path, sizeBytes, ...(totalBytes >= 0 && { totalBytes, usableBytes }) });
+        return LogDirInfo.create({ ...known, sizeBytes, ...(totalBytes >= 0 && { totalBytes, usableBytes }) });
       }),
     };
+  }),
+
+  kafkaCall(ApiService.describeReplicaLogDirs, async (_, context) => {
+    const { errorCode, results } = await context.ask(describeLogDirs, () => ({ topics: null }));
+    throwRejection(errorCode);
+    const copies = results.flatMap(({ logDir: path, topics }) =>
+      topics.flatMap(({ name: topic, partitions }) =>
+        partitions.map((each) => ({ ...each, topic, path, key: `${topic}/${each.partitionIndex}` })),
+      ),
+    );
+    const futures = new Map(
+      copies
+        .filter(({ isFutureKey }) => isFutureKey)
+        .map(({ key, path, partitionSize, offsetLag }) => [key, { path, copiedBytes: partitionSize, offsetLag }]),
+    );
+    const replicas = copies
+      .filter(({ isFutureKey }) => !isFutureKey)
+      .map(({ key, topic, partitionIndex: partition, path, partitionSize: sizeBytes }) => {
+        return { topic, partition, path, sizeBytes, future: futures.get(key), moveFailure: '' };
+      });
+    return { replicas };
+  }),
+
+  kafkaCall(ApiService.alterReplicaLogDirs, async ({ moves }, context) => {
+    const byPath = new Map<string, Map<string, number[]>>();
+    for (const { topic, partition, path } of moves) {
+      const topics = getOrCreate(byPath, path, () => new Map<string, number[]>());
+      getOrCreate(topics, topic, () => []).push(partition);
+    }
+    const dirs = [...byPath].map(([path, topics]) => ({
+      path,
+      topics: [...topics].map(([name, partitions]) => ({ name, partitions })),
+    }));
+    const { results } = await context.ask(alterReplicaLogDirs, () => ({ dirs }));
+    const outcomes = new Map(
+      results.flatMap(({ topicName, partitions }) =>
+        partitions.map((each) => [`${topicName}/${each.partitionIndex}`, { ...each, errorMessage: null }] as const),
+      ),
+    );
+    return { outcomes: moves.map(({ topic, partition }) => outcomeOf(outcomes.get(`${topic}/${partition}`))) };
   }),
 
   kafkaCall(ApiService.describeQuorum, async (_, context) => {
