@@ -16,6 +16,8 @@ export interface Coverage {
   logResets: number;
   /** Logs whose cleaner has replaced segments. */
   compactions: number;
+  /** Logs that have changed their data directory. */
+  diskMoves: number;
   /** Raft snapshots that a controller installed from the leader. */
   raftSnapshots: number;
   /** Brokers whose metadata continued from a snapshot. */
@@ -89,6 +91,7 @@ const SUMS_MIN: Readonly<Coverage> = {
   truncations: 1,
   logResets: 1,
   compactions: 100,
+  diskMoves: 100,
   raftSnapshots: 4,
   metadataSnapshots: 3,
   isrChanges: 350,
@@ -134,6 +137,7 @@ export function emptyCoverage(): Coverage {
     truncations: 0,
     logResets: 0,
     compactions: 0,
+    diskMoves: 0,
     raftSnapshots: 0,
     metadataSnapshots: 0,
     isrChanges: 0,

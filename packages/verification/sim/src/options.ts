@@ -171,6 +171,8 @@ export interface SimOptions extends KafkaClientOptions, LoopOptions {
   readonly segmentBytes: number;
   /** Number of data directories of each broker (`log.dirs`). */
   readonly logDirectories: number;
+  /** Whether replicas move between them. */
+  readonly movesDisks: boolean;
   /** `replica.slow.time.max.ms`. */
   readonly slowFollowerMs: number;
   /** Counters that start just below their ends. */
@@ -214,7 +216,8 @@ export function drawOptions(seed: number, only?: readonly FaultKind[]): SimOptio
     ends: drawEnds(seed),
     logDirectories: 1 + Math.floor(new SimRandom(seed).fork('directories').between(0, LOG_DIRECTORIES_MAX)),
   };
-  return { ...drawn, ...drawKafkaClients(new SimRandom(seed).fork('doors'), drawn.producers) };
+  const movesDisks = drawn.logDirectories > 1 && !faultEveryMs.has('crash-after-truncation');
+  return { ...drawn, movesDisks, ...drawKafkaClients(new SimRandom(seed).fork('doors'), drawn.producers) };
 }
 
 function drawFaults(seed: number, only: readonly FaultKind[] | undefined): ReadonlyMap<FaultKind, number> {

@@ -17,6 +17,7 @@ import { AdministratorWorkload } from './workloads/administrator.ts';
 import { ageCoordinators, noteCrossedEnds } from './workloads/aged-coordinators.ts';
 import { ConsumerWorkload } from './workloads/consumers.ts';
 import type { WorkloadContext } from './workloads/context.ts';
+import { diskMoverMachine } from './workloads/disk-mover.ts';
 import { FinalReader } from './workloads/final-reader.ts';
 import { GroupWorkload } from './workloads/kafka/group-workload.ts';
 import { TransactionWorkload } from './workloads/kafka/transaction-workload.ts';
@@ -169,6 +170,7 @@ async function runWorld(world: World): Promise<void> {
   for (const machine of clients) machine.start();
   if (options.reassignEveryMs > 0) reassigner.machine.start();
   if (options.uncleanEveryMs > 0) uncleanElectorMachine(context).start();
+  if (options.movesDisks) diskMoverMachine(context).start();
   driver.start();
   await world.runFor(options.faultPhaseMs);
 

@@ -41,6 +41,21 @@ export class ReplicaCopies {
     return copy.log;
   }
 
+  /** Records that a move has made this copy of the served one. It is served once that one is given up. */
+  addCopy(directory: string): void {
+    const log = this.served.copy();
+    this.#take(directory);
+    this.#copies.splice(-1, 0, { directory, log, isGivenUp: false });
+  }
+
+  /** Records that the log continues in another directory. */
+  move({ from, to }: { readonly from: string; readonly to: string }): void {
+    this.#take(to);
+    const copy = this.#take(from);
+    this.#copies.push({ ...copy, directory: to });
+    this.giveUp(from);
+  }
+
   /** Records that the broker has deleted this copy or put it aside. */
   giveUp(directory: string): void {
     const copy = this.#take(directory);

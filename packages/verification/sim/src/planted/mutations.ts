@@ -183,6 +183,20 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: 'setCountedEnd(this.log.endOffset)',
     },
   ],
+  /** A start keeps the copy that an interrupted move has left. */
+  'void-copy-counts': [
+    { file: 'cluster/broker/src/start.ts', find: 'await ledger.putVoidAside(directory);', replace: '' },
+  ],
+  /** The copy in the target of a move stays void after the commit. */
+  'moved-copy-stays-void': [
+    { file: 'cluster/broker/src/disk-moves/disk-moves.ts', find: "isVoid: copy === 'target'", replace: 'isVoid: true' },
+  ],
+  /** The flushes of the source count while a move commits. */
+  'move-without-hold': [{ file: 'cluster/log/src/directory/log-move.ts', find: 'freeze.isHeld = true;', replace: '' }],
+  /** The target of a move does not get the frames since the checkpoint of the source. */
+  'move-drops-frames': [
+    { file: 'cluster/log/src/directory/log-move.ts', find: 'of freeze.frames.splice(0)', replace: 'of []' },
+  ],
   /** A follower reports its log end offset, not its flushed end, in a `flushed` topic. */
   'follower-reports-unflushed-end': [
     {

@@ -29,6 +29,11 @@ const CANDIDATES = 'replication/leader-candidate-completeness';
  */
 export const PLANTED_CASES: readonly PlantedCase[] = [
   {
+    bug: 'moved-copy-stays-void',
+    inverts: 'a start puts a replica aside that has moved to another disk',
+    primary: CANDIDATES,
+  },
+  {
     bug: 'hw-from-committed-isr',
     inverts: 'the high watermark ignores members whose joining is only proposed',
     primary: 'replication/replication-quorum-superset',

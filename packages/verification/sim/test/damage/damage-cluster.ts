@@ -71,7 +71,12 @@ export class DamageCluster {
       const onCrash = (_: unknown, reason: unknown): void => void this.crashes.push(`${host}: ${String(reason)}`);
       return new Machine<Node>(parts, { host, clockRate: 1, disk, onCrash, ...node });
     };
-    const nobody = { opened: () => undefined, changed: () => undefined, compacted: () => undefined };
+    const nobody = {
+      opened: () => undefined,
+      changed: () => undefined,
+      compacted: () => undefined,
+      moves: () => undefined,
+    };
     for (const nodeId of CONTROLLER_IDS) {
       const boot = (ports: Ports): Promise<Controller> => bootController(ports, nodeId, this.options);
       this.controllers.set(nodeId, machine(controllerHost(nodeId), { boot, stop: (node) => node.close() }));

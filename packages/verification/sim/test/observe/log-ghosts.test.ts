@@ -25,7 +25,7 @@ function made({ brokers = [], applied, hasRetention = false }: Made = {}) {
   ghost.partitions.set(KEY, partition);
   const files = new Map<string, Uint8Array>();
   const rottenPaths = new Set<string>();
-  const coverage = { truncations: 0, logResets: 0, compactions: 0 };
+  const coverage = { truncations: 0, logResets: 0, compactions: 0, diskMoves: 0 };
   const node = applied && {
     inspect: () => ({ brokerEpoch: applied.brokerEpoch, image: { ...EMPTY_IMAGE, offset: applied.offset } }),
   };

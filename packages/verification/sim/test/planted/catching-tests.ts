@@ -11,6 +11,24 @@ interface CatchingTest {
 
 export const CATCHING_TESTS: readonly CatchingTest[] = [
   {
+    bug: 'move-drops-frames',
+    file: 'cluster/broker/test/disk-move-faults.slow.test.ts',
+    name: 'at any step, and a start with',
+    failure: /expected .* to (deeply equal \[\]|match object \{ errorCode)/,
+  },
+  {
+    bug: 'void-copy-counts',
+    file: 'cluster/broker/test/disk-move-faults.slow.test.ts',
+    name: 'at any step, and a start with',
+    failure: /expected \[.*\] to deeply equal \[\]/,
+  },
+  {
+    bug: 'move-without-hold',
+    file: 'cluster/log/test/move.test.ts',
+    name: 'no flush counts while the commit is open',
+    failure: /expected 3 to be 2/,
+  },
+  {
     bug: 'commit-old-term',
     file: 'cluster/raft/test/raft-cluster.sim.test.ts',
     name: 'seeds keep all invariants and recover',

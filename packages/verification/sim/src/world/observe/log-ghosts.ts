@@ -19,7 +19,7 @@ import { noteAppended } from './transaction-ghosts.ts';
 /** The parts of {@link World} that this module needs. */
 export interface LogContext {
   readonly ghost: Ghost;
-  readonly coverage: Pick<Coverage, 'truncations' | 'logResets' | 'compactions'>;
+  readonly coverage: Pick<Coverage, 'truncations' | 'logResets' | 'compactions' | 'diskMoves'>;
   readonly watch: { readonly observation: { readonly brokers: readonly BrokerView[] } };
   readonly brokers: ReadonlyMap<NodeId, LogHost>;
 }
@@ -27,7 +27,7 @@ export interface LogContext {
 interface LogHost {
   readonly disk: { contents(path: string): Uint8Array | undefined };
   /** Files with a flipped bit. */
-  readonly rottenPaths: ReadonlySet<string>;
+  readonly rottenPaths: Set<string>;
   readonly node: { inspect(): Pick<BrokerInspection, 'brokerEpoch' | 'image'> } | undefined;
 }
 
@@ -56,6 +56,7 @@ export interface SeenLogObserver {
   opened(directory: SeenDirectory): void;
   changed(log: SeenLog, frame: PartitionFrame): void;
   compacted(log: SeenLog): void;
+  moves(log: SeenLog, step: 'copied' | 'switched' | 'failed', directory: string): void;
 }
 
 export function logGhosts(world: LogContext, brokerId: NodeId): SeenLogObserver {
@@ -85,6 +86,19 @@ export function logGhosts(world: LogContext, brokerId: NodeId): SeenLogObserver 
       noteFaults(world, brokerId, log, frame);
       change(world, key, copiesOf(log), log.directory, frame);
       noteAppended(world.ghost, log, frame);
+    },
+    moves(log, step, directory) {
+      const copies = copiesOf(log);
+      if (step === 'failed') copies.giveUp(directory);
+      else if (step === 'switched') {
+        world.coverage.diskMoves++;
+        copies.move({ from: log.directory, to: directory });
+      } else {
+        copies.addCopy(directory);
+        // A move copies a flipped bit that no checksum covers.
+        const rotten = world.brokers.get(brokerId)?.rottenPaths;
+        for (const path of [...(rotten ?? [])]) rotten?.add(path.replace(log.directory, directory));
+      }
     },
     compacted(log) {
       world.ghost.touched.add(partitionKey(log.name.topicId, log.name.partition));
