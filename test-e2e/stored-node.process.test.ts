@@ -129,3 +129,13 @@ test('stored node: a directory of level 13 opens, and its topic checks formats a
   await client.admin().createTopics([{ name: 'idle', configs: { 'schema.validation.formats.enable': 'true' } }]);
   await expect.poll(() => node.out + node.err).toContain('formats.enable has no effect');
 });
+
+// The sample is such a directory after `produce` and `broker drain-directory`, without the drained data directory.
+test('stored node: a directory of level 14 opens with a replica that has moved, and misses no disk', async () => {
+  const directory = path.join(nodes.root, 'drained');
+  cpSync(path.join(import.meta.dirname, 'samples/level-14'), directory, { recursive: true });
+  const { grpc } = await nodes.untilReady('drained', nodes.start('drained', combined(await freePort(), directory)));
+  await using client = createClient({ bootstrap: [grpc] });
+  expect(await client.admin().describeLogDirs(1)).toMatchObject([{ problem: '' }]);
+  expect(await client.producer().send('orders', { value: null })).toMatchObject({ offset: 1n });
+});

@@ -25,7 +25,9 @@ const PLAN = z.strictObject({
       topic: z.string(),
       partition: ID,
       replicas: list(ID).optional(),
-      log_dirs: list(z.literal('any', '"any", because each broker chooses the directory')).optional(),
+      log_dirs: list(
+        z.literal('any', '"any"; kafka-reassign-partitions moves replicas between directories'),
+      ).optional(),
     }),
   ).default([]),
 });

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { Option } from 'commander';
 import type { Act } from '../../context.ts';
+import { bytesPerSecond } from '../../input/byte-rate.ts';
 import { rateOption, WAIT_HELP } from '../../input/move-options.ts';
 import { collect, integer } from '../../input/option-values.ts';
 import { addConfig } from '../config/command.ts';
@@ -40,6 +41,25 @@ export function addBroker(program: Command, act: Act): void {
     .addOption(rateOption())
     .action((id: number, options, command: Command) =>
       act(command, async (context) => (await import('./empty-broker.ts')).removeBroker(context, id, options)),
+    );
+  broker
+    .command('directories')
+    .argument('<id>', 'broker id', integer(0))
+    .description('list the data directories of a broker, and the moves between them that have failed')
+    .action((id: number, _, command: Command) =>
+      act(command, async (context) => (await import('./drain-directory.ts')).listDirectories(context, id)),
+    );
+  broker
+    .command('drain-directory')
+    .argument('<id>', 'broker id', integer(0))
+    .argument('<directory>', 'path, as shown by broker directories')
+    .description('cordon a data directory and move its replicas to the other ones: shows the plan, asks, then waits')
+    .option('--rate <bytes>', 'bytes per second that the broker copies, such as 50MiB', bytesPerSecond)
+    .addOption(new Option('--cancel', 'end the moves and remove the cordon').conflicts('rate'))
+    .action((id: number, directory: string, options, command: Command) =>
+      act(command, async (context) =>
+        (await import('./drain-directory.ts')).drainDirectory(context, id, directory, options),
+      ),
     );
   broker
     .command('replace-directory')

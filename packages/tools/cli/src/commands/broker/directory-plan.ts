@@ -1,0 +1,61 @@
+import type { LogDirDescription, ReplicaLogDir } from '@moldau/client';
+import { CliError, EXIT } from '../../cli-error.ts';
+import { bytesText } from '../../output/amounts.ts';
+import { keyOf } from '../../partitions/partition-arguments.ts';
+
+/** Free space that a plan leaves on each disk. By default a broker rejects appends below it. */
+const RESERVED_BYTES = 256 * 1024 * 1024;
+
+export interface DirectoryMove {
+  readonly topic: string;
+  readonly partition: number;
+  readonly sizeBytes: number;
+  /** The target. */
+  readonly path: string;
+}
+
+/**
+ * Gives each replica of a directory, the largest first, to the other directory with the most room. Moves in progress
+ * keep their targets.
+ *
+ * @throws CliError if the other directories lack room
+ */
+export function planDirectoryDrain(
+  source: string,
+  directories: readonly LogDirDescription[],
+  replicas: readonly ReplicaLogDir[],
+): DirectoryMove[] {
+  const targets = directories
+    .filter(({ path, problem, cordoned }) => path !== source && problem === '' && cordoned !== true)
+    .map(({ path, usableBytes = 0 }) => ({ path, roomBytes: usableBytes - RESERVED_BYTES }));
+  if (targets.length === 0) throw noRoom('the broker has no other data directory that is online and not cordoned');
+  const moves: DirectoryMove[] = [];
+  const waiting: ReplicaLogDir[] = [];
+  for (const replica of replicas) {
+    const { topic, partition, sizeBytes, path, future } = replica;
+    const target = targets.find((each) => each.path === future?.path);
+    if (target !== undefined) target.roomBytes -= sizeBytes - (future?.copiedBytes ?? 0);
+    if (path !== source) continue;
+    if (target === undefined) waiting.push(replica);
+    else moves.push({ topic, partition, sizeBytes, path: target.path });
+  }
+  for (const { topic, partition, sizeBytes } of waiting.sort((left, right) => right.sizeBytes - left.sizeBytes)) {
+    const target = targets.reduce((most, each) => (each.roomBytes > most.roomBytes ? each : most));
+    if (target.roomBytes < sizeBytes) {
+      const room = `at most ${bytesText(Math.max(target.roomBytes, 0))} would be left in ${target.path}`;
+      throw noRoom(
+        `the other directories lack room: ${keyOf({ topic, partition })} has ${bytesText(sizeBytes)}, and ${room}`,
+      );
+    }
+    target.roomBytes -= sizeBytes;
+    moves.push({ topic, partition, sizeBytes, path: target.path });
+  }
+  return moves;
+}
+
+function noRoom(message: string): CliError {
+  return new CliError('NO_ROOM', message, {
+    exitCode: EXIT.someFailed,
+    hint: 'add a disk to log.dirs, or move replicas to other brokers first',
+  });
+}
