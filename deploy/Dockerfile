@@ -10,10 +10,14 @@ RUN command -v tini-static || { apt-get update && apt-get install -y --no-instal
 COPY . /checkout
 RUN /checkout/deploy/image/install-modules.sh
 # rm: Node can require the ES modules, so only Jest needs the copies in CommonJS.
+# @moldau/connect: plugins below /opt/moldau import it.
 # chmod: the checkout may be readable only for its owner.
 RUN cd /checkout && mkdir -p /image/usr/local/bin /image/opt/moldau \
  && cp -a LICENSE package.json lib deploy/image/health.mjs deploy/dist/node_modules /image/opt/moldau \
  && rm /image/opt/moldau/lib/*.cjs \
+ && sdk=/image/opt/moldau/node_modules/@moldau/connect && mkdir -p $sdk \
+ && echo '{ "type": "module", "exports": "./index.js" }' >$sdk/package.json \
+ && echo "export * from '../../../lib/connect.js';" >$sdk/index.js \
  && cp deploy/image/moldau /image/usr/local/bin && cp "$(command -v tini-static)" /image/usr/local/bin/tini \
  && chmod -R a+rX,go-w /image
 

@@ -86,6 +86,7 @@ tls:
     issuerRef: {}
     duration: 2160h
   # Secrets with tls.crt, tls.key and ca.crt. Default: NAME-nodes-tls, NAME-admin-tls, NAME-metrics-tls.
+  # Likewise console, registry, gateway and connect.
   secrets:
     nodes: ""
     admin: ""
@@ -108,8 +109,37 @@ external:
   parentRefs: []
   # A secret with tls.crt and tls.key for these clients, such as one of a public authority. Default: that of the nodes.
   tlsSecret: ""
-  # Allows external access with "tls.source: none".
+  # Allows external access, also to the services below, with "tls.source: none".
   allowOpen: false
+
+# docs/guide/kubernetes-services.md explains the four services. Each takes these values:
+#   replicas: 2                 # default of the console: 1
+#   args: [--read-only]         # further flags of its command
+#   acls: []                    # further rights of its login, as in provisioning.users
+#   ingress: { host: console.example.com, className: traefik, tlsSecret: public, annotations: {} }
+#   route: { host: console.example.com, parentRefs: [{ name: edge }], caConfigMap: authority }
+#   serviceAnnotations: {}
+#   clients: []                 # peers that its network policy admits, such as the proxy
+#   resources, env, nodeSelector, tolerations, priorityClassName: as for brokers
+console:
+  enabled: false
+# A change of enabled restarts the brokers, which validate records with the registry.
+registry:
+  enabled: false
+gateway:
+  enabled: false
+connect:
+  enabled: false
+  # Names of secrets, for ${file:/etc/moldau/secrets/NAME/KEY} in a connector.
+  secrets: []
+  # Volumes as in a pod, at /opt/moldau/volumes/NAME.
+  volumes: []
+  # Modules on these volumes, as NAME/FILE.
+  plugins: []
+  # Further users of the REST API, each with name and passwordSecret.
+  users: []
+# A secret of yours with the passwords of the services. Default: a job fills NAME-logins with random ones.
+loginSecret: ""
 
 networkPolicy:
   enabled: false
@@ -141,6 +171,16 @@ provisioning:
   #   passwordSecret: { name: ann, key: password }
   #   acls: [{ operation: write, resource: orders }, { operation: read, resource: "group:billing" }]
   users: []
+  # - { user: ann, config: { producer_byte_rate: 10MiB } }
+  quotas: []
+  # - { name: billing, config: { consumer.session.timeout.ms: 50000 } }
+  groups: []
+  # - { subject: orders-value, schema: '"string"', type: avro, compatibility: full, references: [] }
+  schemas: []
+  # - { name: export, state: running, config: { connector.class: SqlSink, topics: orders } }
+  connectors: []
+  # Limits the copying after a replicationFactor has risen, such as 50MiB a second.
+  moveRate: ""
 
 # A pod with `moldau mirror run` for each mirror that copies into this cluster.
 # - name: east

@@ -28,6 +28,16 @@ const RELEASES: Readonly<Record<string, Release>> = {
       networkPolicy: { enabled: true },
     },
   },
+  'the platform behind policies': {
+    example: 'platform',
+    values: {
+      console: { clients: [{ podSelector: { matchLabels: { app: 'proxy' } } }] },
+      gateway: { route: { host: 'http.example.com', parentRefs: [{ name: 'edge' }] } },
+      connect: { secrets: ['no'], volumes: [{ name: 'on', emptyDir: {} }], plugins: ['on/a.mjs'] },
+      networkPolicy: { enabled: true, clients: [{ podSelector: { matchLabels: { app: 'shop' } } }] },
+      monitoring: { podMonitor: true },
+    },
+  },
   'a gateway': { values: { external: { ...GATEWAY, tlsSecret: 'public' }, zones: { minimum: 3 } } },
 };
 
@@ -97,14 +107,15 @@ describe.each(Object.keys(RELEASES))('chart: %s', (name) => {
     const resources = await rendered(name);
     const portsOf = (selector: Readonly<Record<string, string>>) =>
       resources.selected(selector).flatMap(({ spec }) => spec.containers[0].ports ?? []);
-    for (const { metadata, spec } of [...resources.all('StatefulSet'), ...resources.all('Deployment')])
+    const workloads = [...resources.all('StatefulSet'), ...resources.all('Deployment')];
+    for (const { metadata, spec } of workloads)
       expect(resources.selected(spec.selector.matchLabels), metadata.name).toHaveLength(spec.replicas);
     for (const { spec } of resources.all('StatefulSet')) {
       const headless = { clusterIP: 'None', publishNotReadyAddresses: true, selector: spec.selector.matchLabels };
       expect(resources.one('Service', spec.serviceName).spec).toMatchObject(headless);
     }
     for (const { metadata, spec } of resources.all('PodDisruptionBudget'))
-      expect(spec.selector).toEqual(resources.one('StatefulSet', metadata.name).spec.selector);
+      expect(spec.selector).toEqual(workloads.find((each) => each.metadata.name === metadata.name)?.spec.selector);
     for (const { spec } of resources.all('Service'))
       for (const { targetPort } of spec.ports) expect(fieldsOf(portsOf(spec.selector), 'name')).toContain(targetPort);
     for (const { spec } of resources.all('PodMonitor'))
@@ -236,6 +247,48 @@ test('chart: the default tag of the image is the version of the package', () => 
   expect(fieldsOf(read('Chart.yaml'), 'appVersion')).toEqual(fieldsOf(read('../../package.json'), 'version'));
 });
 
+describe('chart services', () => {
+  const name = 'the platform behind policies';
+
+  test('a second rendering is the same, and growing or provisioning restarts no pod', async () => {
+    const first = await rendered(name);
+    expect(await render(RELEASES[name] ?? {})).toEqual(first);
+    const values = {
+      ...RELEASES[name]?.values,
+      brokers: { replicas: 5 },
+      provisioning: { topics: [{ name: 'more' }] },
+    };
+    const grown = await render({ example: 'platform', values });
+    const templates = (resources: Resources) =>
+      fieldsOf([resources.all('Deployment'), resources.all('StatefulSet')], 'template');
+    expect(templates(grown)).toEqual(templates(first));
+  });
+
+  test.each([
+    ['console', 'proxy'],
+    ['registry', 'shop'],
+    ['gateway', 'shop'],
+    ['connect', ''],
+  ])('%s has a certificate of its own that is no login, and admits only its clients', async (service, clients) => {
+    const [resources, own] = [await rendered(name), `moldau-${service}`];
+    expect(fieldsOf(resources.one('Deployment', own), 'secretName')[0]).toBe(`${own}-tls`);
+    expect(resources.one('Certificate', own).spec).toMatchObject({
+      secretName: `${own}-tls`,
+      dnsNames: expect.arrayContaining([`${own}.streams.svc.cluster.local`]),
+      usages: ['digital signature', 'server auth'],
+    });
+    expect(fieldsOf(resources.one('NetworkPolicy', own), 'app').join()).toBe(clients);
+  });
+
+  test("a secret and a registry of the user replace the chart's", async () => {
+    const values = { loginSecret: 'mine', settings: { 'confluent.schema.registry.url': 'https://other' } };
+    const resources = await render({ example: 'platform', values });
+    expect(JSON.stringify(resources.list)).not.toMatch(/moldau-logins|serviceAccountToken|PASSWORD_BROKER/);
+  });
+});
+
+const ON = { enabled: true };
+const EXPOSED = { ...ON, ingress: { host: 'a' } };
 const OPEN = { source: 'none' };
 
 test.concurrent.each<[object, string | RegExp, Release?]>([
@@ -264,6 +317,16 @@ test.concurrent.each<[object, string | RegExp, Release?]>([
   [{ mirrors: [{ name: 'a' }] }, 'must reach its source', { example: 'locked-down' }],
   [{ brokers: { settings: { 'node.id': 1 } } }, 'the chart sets node.id'],
   [{ patches: [{ kind: 'Service', name: 'a', merge: {} }] }, 'patches[0] matches no resource'],
+  [{ console: { plugins: [] } }, /console.plugins/],
+  [{ provisioning: { schemas: [{ subject: 'a', schema: '"int"' }] } }, 'needs registry.enabled'],
+  [{ provisioning: { connectors: [{ name: 'a', config: {} }] } }, 'needs connect.enabled'],
+  [{ registry: ON, brokers: { replicas: 2 } }, 'set default.replication.factor'],
+  [{ tls: OPEN, console: EXPOSED }, 'external.allowOpen'],
+  [{ tls: OPEN, connect: { ...ON, acls: [{ operation: 'read', resource: 'a' }] } }, 'no logins and no ACLs'],
+  [{ networkPolicy: ON, console: EXPOSED }, 'name its pods in console.clients'],
+  [{ connect: { ...ON, plugins: ['a.mjs'] } }, 'one of connect.volumes'],
+  [{ gateway: ON }, 'or set loginSecret', { example: 'locked-down' }],
+  [{ gateway: ON, provisioning: { users: [{ name: 'moldau-gateway' }] } }, 'the chart makes the user'],
   [{}, 'set fullnameOverride', { name: '1st' }],
 ])('chart: %j is rejected', async (values, message, release = {}) => {
   await expect(render({ ...release, values })).rejects.toThrow(message);

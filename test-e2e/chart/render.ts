@@ -8,7 +8,7 @@ import { findHelm, type Program } from './tools.ts';
 
 export const CHART: string = fileURLToPath(new URL('../../deploy/chart', import.meta.url));
 export const HELM: Program = await findHelm();
-export const EXAMPLES = ['small', 'three-zones', 'locked-down'] as const;
+export const EXAMPLES = ['small', 'three-zones', 'locked-down', 'platform'] as const;
 
 export interface Release {
   readonly example?: (typeof EXAMPLES)[number];

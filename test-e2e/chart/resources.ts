@@ -73,7 +73,7 @@ interface PolicyRule {
 interface Specs {
   StatefulSet: Workload & { readonly serviceName: string };
   Deployment: Workload;
-  Job: Pick<Workload, 'template'>;
+  Job: Pick<Workload, 'template'> & { readonly replicas?: never };
   Pod: PodSpec;
   Service: {
     readonly clusterIP?: string;
@@ -133,10 +133,9 @@ export class Resources {
     );
     return [
       ...replicas,
-      ...[...this.all('Deployment'), ...this.all('Job')].map(({ metadata: { name }, spec }) => ({
-        name,
-        ...spec.template,
-      })),
+      ...[...this.all('Deployment'), ...this.all('Job')].flatMap(({ metadata: { name }, spec }) =>
+        Array.from({ length: spec.replicas ?? 1 }, () => ({ name, ...spec.template })),
+      ),
       ...this.all('Pod').map((pod) => ({ name: pod.metadata.name, ...pod })),
     ];
   }

@@ -17,3 +17,21 @@ if [ "$consumed" != "$POD_UID" ]; then
   exit 1
 fi
 echo 'produced and consumed a record'
+
+if [ -n "${MOLDAU_REGISTRY_URL:-}" ]; then
+  moldau schema list >/dev/null
+  echo 'the registry lists its subjects'
+fi
+if [ -n "${MOLDAU_CONNECT_URL:-}" ]; then
+  moldau connect status
+  echo 'all tasks of Connect are in the state of their connector'
+fi
+# All but Connect check this login at the brokers.
+for url in ${METRICS_URLS:-}; do
+  node --input-type=module --eval '
+    const login = Buffer.from(`moldau-metrics:${process.env.PASSWORD_METRICS}`).toString("base64");
+    const { ok, status, url } = await fetch(process.argv[1], { headers: { authorization: `Basic ${login}` } });
+    console.log(`${url} answers ${status}`);
+    process.exit(ok ? 0 : 1);
+  ' "$url"
+done

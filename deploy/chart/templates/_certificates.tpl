@@ -48,7 +48,8 @@ metadata:
 spec:
   ca: { secretName: "{{ $issuer.name }}-tls" }
 {{- end }}
-{{- range $holder := list "nodes" "admin" "metrics" }}
+{{- $services := include "moldau.platform" . | fromJson }}
+{{- range $holder := concat (list "nodes" "admin" "metrics") (keys $services | sortAlpha) }}
 ---
 apiVersion: cert-manager.io/v1
 kind: Certificate
@@ -64,6 +65,10 @@ spec:
   subject: { organizationalUnits: [moldau-nodes] }
   dnsNames: {{ include "moldau.nodeHosts" $ | splitList "," | toJson }}
   usages: [digital signature, server auth, client auth]
+  {{- else if hasKey $services $holder }}
+  commonName: "{{ $name }}-{{ $holder }}"
+  dnsNames: {{ (get $services $holder).hosts | toJson }}
+  usages: [digital signature, server auth]
   {{- else }}
   commonName: {{ $holder }}
   usages: [digital signature, client auth]

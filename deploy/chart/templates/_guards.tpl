@@ -10,6 +10,8 @@
   {{- include "moldau.guardExternal" . }}
   {{- include "moldau.guardProvisioning" . }}
   {{- include "moldau.guardMirrors" . }}
+  {{- include "moldau.guardPlatform" . }}
+  {{- include "moldau.guardLogins" . }}
   {{- range $role := list "controller" "broker" }}
     {{- include "moldau.guardSettings" (list $ $role) }}
     {{- include "moldau.guardUpgrade" (list $ $role) }}
@@ -82,6 +84,52 @@
   {{- range $provisioning.topics }}
     {{- if gt (int .replicationFactor) (int $.Values.brokers.replicas) }}
       {{- fail (printf "the topic %s has more replicas than there are brokers: lower its replicationFactor" .name) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- define "moldau.guardPlatform" }}
+  {{- $all := include "moldau.platform" . | fromJson }}
+  {{- $hasTls := include "moldau.hasTls" . }}
+  {{- range $field, $service := dict "schemas" "registry" "connectors" "connect" }}
+    {{- if and (get $.Values.provisioning $field) (not (hasKey $all $service)) }}
+      {{- fail (printf "provisioning.%s needs %s.enabled" $field $service) }}
+    {{- end }}
+  {{- end }}
+  {{- $factor := pluck "default.replication.factor" .Values.provisioning.config .Values.controllers.settings .Values.settings | first | default 3 }}
+  {{- if and (omit $all "console") (gt (int $factor) (int .Values.brokers.replicas)) }}
+    {{- fail "the topics of the services would have more replicas than there are brokers: set default.replication.factor in provisioning.config" }}
+  {{- end }}
+  {{- range $service, $own := $all }}
+    {{- if and (or .ingress .route) (not $hasTls) (not $.Values.external.allowOpen) }}
+      {{- fail (printf "with tls.source=none, %s would let everybody outside do everything: use TLS, or set external.allowOpen" $service) }}
+    {{- end }}
+    {{- $isAdmitted := or .clients (and $.Values.networkPolicy.clients (has $service (list "registry" "gateway"))) }}
+    {{- if and (or .ingress .route) $.Values.networkPolicy.enabled (not $isAdmitted) }}
+      {{- fail (printf "the network policy would keep the proxy out: name its pods in %s.clients" $service) }}
+    {{- end }}
+    {{- if and (or .acls .users) (not $hasTls) }}
+      {{- fail (printf "acls and users of %s would have no effect, because tls.source=none has no logins and no ACLs" $service) }}
+    {{- end }}
+    {{- $volumes := list }}
+    {{- range .volumes }}{{ $volumes = append $volumes .name }}{{ end }}
+    {{- range .plugins }}
+      {{- if not (has (splitList "/" . | first) $volumes) }}{{ fail (printf "the plugin %s must begin with the name of one of connect.volumes" .) }}{{ end }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+
+{{- define "moldau.guardLogins" }}
+  {{- $all := include "moldau.platform" . | fromJson }}
+  {{- if and $all (include "moldau.hasTls" .) }}
+    {{- if and (include "moldau.isEgressClosed" .) (not .Values.loginSecret) }}
+      {{- fail "the job that makes the services' passwords must reach the API server: allow it in networkPolicy.extraEgress, or set loginSecret" }}
+    {{- end }}
+    {{- $logins := include "moldau.logins" . | fromYaml }}
+    {{- range concat .Values.provisioning.users (dig "connect" "users" list $all) }}
+      {{- if and (hasPrefix "moldau-" .name) (hasKey $logins (trimPrefix "moldau-" .name)) }}
+        {{- fail (printf "the chart makes the user %s: choose another name, or add rights with the acls of its service" .name) }}
+      {{- end }}
     {{- end }}
   {{- end }}
 {{- end }}

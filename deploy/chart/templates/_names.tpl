@@ -33,7 +33,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | 
 
 {{- define "moldau.hasExternal" }}{{ if ne .Values.external.type "none" }}true{{ end }}{{ end }}
 
-{{- /* The secret with a certificate. Takes the root and its holder: nodes, admin or metrics. */ -}}
+{{- /* The secret with a certificate. Takes the root and its holder: nodes, admin, metrics or a service. */ -}}
 {{- define "moldau.tlsSecret" }}
   {{- get (first .).Values.tls.secrets (last .) | default (printf "%s-%s-tls" (include "moldau.name" (first .)) (last .)) }}
 {{- end }}

@@ -117,6 +117,10 @@ spec:
               value: "{{ include "moldau.bootstrapHost" $ }},{{ include "moldau.name" $ }}-controller.{{ include "moldau.domain" $ }}"
             # A share of the memory limit. Records are in buffers, which are outside of the heap.
             - { name: NODE_OPTIONS, value: --max-old-space-size-percentage=50 }
+            {{- if and $isBroker $hasTls (include "moldau.brokersRegistry" $) }}
+            - { name: PASSWORD_BROKER, valueFrom: {{ include "moldau.password" (list $ "broker") }} }
+            - { name: MOLDAU_CONFLUENT_BASIC_AUTH_USER_INFO, value: "moldau-broker:$(PASSWORD_BROKER)" }
+            {{- end }}
             {{- range $own.env }}
             - {{ toJson . }}
             {{- end }}
@@ -184,11 +188,7 @@ spec:
         - { name: external-tls, secret: { secretName: {{ quote . }}, defaultMode: 0440 } }
         {{- end }}
         {{- if $asksApi }}
-        - name: api
-          projected:
-            sources:
-              - serviceAccountToken: { path: token, expirationSeconds: 600 }
-              - configMap: { name: kube-root-ca.crt, items: [{ key: ca.crt, path: ca.crt }] }
+        - {{ include "moldau.apiVolume" $ | fromYaml | toJson }}
         {{- end }}
   volumeClaimTemplates:
     - apiVersion: v1

@@ -35,3 +35,12 @@ securityContext:
 name: tls
 secret: { secretName: {{ include "moldau.tlsSecret" . | quote }}, defaultMode: 0440 }
 {{- end }}
+
+{{- /* A volume "api" with the credentials for the API server. */ -}}
+{{- define "moldau.apiVolume" -}}
+name: api
+projected:
+  sources:
+    - serviceAccountToken: { path: token, expirationSeconds: 600 }
+    - configMap: { name: kube-root-ca.crt, items: [{ key: ca.crt, path: ca.crt }] }
+{{- end }}

@@ -1,7 +1,11 @@
 {{- /* The pods that run the command line as the super user: the admin pod, the provisioning job and the test. */ -}}
 {{- define "moldau.tools" }}
 {{- $name := include "moldau.name" . }}
-{{- $provisioning := .Values.provisioning }}
+{{- $provisioning := include "moldau.provisioning" . | fromJson }}
+{{- $access := list }}
+{{- range list "registry" "connect" }}
+  {{- $access = concat $access (include "moldau.serviceAccess" (dict "root" $ "service" . "login" "admin") | fromYamlArray) }}
+{{- end }}
 {{- $brokers := int .Values.brokers.replicas }}
 ---
 apiVersion: v1
@@ -9,15 +13,7 @@ kind: ConfigMap
 metadata:
   name: "{{ $name }}-tools"
 data:
-  client.properties: |
-    {{- if include "moldau.hasTls" . }}
-    security.protocol=SSL
-    ssl.keystore.location=/etc/moldau/tls/tls.crt
-    ssl.key.location=/etc/moldau/tls/tls.key
-    ssl.truststore.location=/etc/moldau/tls/ca.crt
-    {{- else }}
-    security.protocol=PLAINTEXT
-    {{- end }}
+  client.properties: {{ include "moldau.clientProperties" . | toJson }}
   cluster.json: {{ include "moldau.declaration" $provisioning | toJson }}
   test.sh: {{ .Files.Get "scripts/test.sh" | toJson }}
 {{- if .Values.adminPod }}
@@ -35,20 +31,12 @@ spec:
       labels: {{ include "moldau.podLabels" (list . "admin") | nindent 8 }}
     spec:
       {{- /* It only waits. The image need not have sleep. */}}
-      {{- include "moldau.toolPod" (dict "root" . "command" (list "node" "--eval" "setInterval(() => {}, 1e9)") "mirrors" .Values.mirrors) | nindent 6 }}
+      {{- include "moldau.toolPod" (dict "root" . "command" (list "node" "--eval" "setInterval(() => {}, 1e9)") "env" $access "mirrors" .Values.mirrors) | nindent 6 }}
       terminationGracePeriodSeconds: 1
 {{- end }}
-{{- if or $provisioning.config $provisioning.topics $provisioning.users }}
-{{- $passwords := list }}
-{{- range $index, $user := $provisioning.users }}
-  {{- with .passwordSecret }}
-    {{- $passwords = append $passwords (dict "name" (print "PASSWORD_" $index) "valueFrom" (dict "secretKeyRef" .)) }}
-  {{- end }}
-{{- end }}
-{{- $args := list
-  "--command-config" "/etc/moldau/chart/client.properties" "--timeout" "240s" "--yes"
-  "cluster" "apply" "/etc/moldau/chart/cluster.json" "--brokers" (toString $brokers)
-}}
+{{- if $provisioning }}
+{{- $args := list }}
+{{- with .Values.provisioning.moveRate }}{{ $args = list "--rate" . }}{{ end }}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -62,18 +50,19 @@ metadata:
 spec:
   backoffLimit: 3
   ttlSecondsAfterFinished: 86400
-  # With exit code 2 the values are wrong, and another attempt cannot help.
+  # With exit code 2 the values are wrong, and another attempt cannot help. But a worker of the last revision may have
+  # rejected a connector whose plugin or secret it lacks.
+  {{- if not (and .Release.IsUpgrade $provisioning.connectors) }}
   podFailurePolicy:
     rules:
       - { action: FailJob, onExitCodes: { operator: In, values: [2] } }
+  {{- end }}
   template:
     metadata:
       labels: {{ include "moldau.podLabels" (list . "provision") | nindent 8 }}
     spec:
-      {{- include "moldau.toolPod" (dict "root" . "args" $args "env" $passwords) | nindent 6 }}
-      restartPolicy: Never
+      {{- include "moldau.applyPod" (dict "root" . "declared" $provisioning "args" $args "env" $access) | nindent 6 }}
 {{- end }}
-{{- $uid := dict "name" "POD_UID" "valueFrom" (dict "fieldRef" (dict "fieldPath" "metadata.uid")) }}
 {{- $command := list "sh" "/etc/moldau/chart/test.sh" "/etc/moldau/chart/client.properties" (toString $brokers) (min 3 $brokers | toString) }}
 ---
 apiVersion: v1
@@ -86,7 +75,7 @@ metadata:
     # An earlier helm would delete the pod before --logs has read it.
     helm.sh/hook-delete-policy: before-hook-creation{{ if semverCompare ">=4.2.0-0" .Capabilities.HelmVersion.Version }},hook-succeeded{{ end }}
 spec:
-  {{- include "moldau.toolPod" (dict "root" . "command" $command "env" (list $uid)) | nindent 2 }}
+  {{- include "moldau.toolPod" (dict "root" . "command" $command "env" (include "moldau.testEnv" . | fromYamlArray | concat $access)) | nindent 2 }}
   restartPolicy: Never
   activeDeadlineSeconds: 240
 {{- end }}
@@ -129,17 +118,24 @@ volumes:
   {{- end }}
 {{- end }}
 
-{{- /* The file of `moldau cluster apply`. Takes the values of provisioning. */ -}}
-{{- define "moldau.declaration" }}
-  {{- $topics := list }}
-  {{- range .topics }}
-    {{- $topics = append $topics (set (omit . "config") "config" (include "moldau.texts" .config | fromJson)) }}
-  {{- end }}
-  {{- $users := list }}
-  {{- range $index, $user := .users }}
-    {{- $declared := omit $user "passwordSecret" }}
-    {{- if .passwordSecret }}{{ $_ := set $declared "passwordEnv" (print "PASSWORD_" $index) }}{{ end }}
-    {{- $users = append $users $declared }}
-  {{- end }}
-  {{- dict "config" (include "moldau.texts" .config | fromJson) "topics" $topics "users" $users | toPrettyJson }}
+{{- define "moldau.clientProperties" }}
+{{- if include "moldau.hasTls" . -}}
+security.protocol=SSL
+ssl.keystore.location=/etc/moldau/tls/tls.crt
+ssl.key.location=/etc/moldau/tls/tls.key
+ssl.truststore.location=/etc/moldau/tls/ca.crt
+{{ else -}}
+security.protocol=PLAINTEXT
+{{ end }}
+{{- end }}
+
+{{- define "moldau.testEnv" }}
+- { name: POD_UID, valueFrom: { fieldRef: { fieldPath: metadata.uid } } }
+{{- with include "moldau.platform" . | fromJson }}
+- { name: METRICS_URLS, value: "{{ range . }}{{ .url }}/metrics {{ end }}" }
+{{- if include "moldau.hasTls" $ }}
+- { name: PASSWORD_METRICS, valueFrom: {{ include "moldau.password" (list $ "metrics") }} }
+- { name: NODE_EXTRA_CA_CERTS, value: /etc/moldau/tls/ca.crt }
+{{- end }}
+{{- end }}
 {{- end }}

@@ -4,7 +4,7 @@ of the release and the user's patches, and so that a patch which matches nothing
 */ -}}
 {{- include "moldau.guards" . }}
 {{- $resources := list }}
-{{- range $part := list "nodes" "services" "external" "certificates" "zoneAccess" "networkPolicies" "monitoring" "tools" "mirrors" }}
+{{- range $part := list "nodes" "services" "external" "certificates" "zoneAccess" "networkPolicies" "monitoring" "tools" "mirrors" "setup" "platformPods" "platformAccess" }}
   {{- range $document := include (print "moldau." $part) $ | splitList "\n---\n" }}
     {{- with fromYaml $document }}
       {{- if .Error }}{{ fail (printf "moldau.%s is not valid YAML: %s" $part .Error) }}{{ end }}
