@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { IS_NIGHTLY } from './test-e2e/support/tier.ts';
 
 /** Returns the patterns of the test files with this suffix. With braces, Vitest would search all of node_modules. */
 const testFiles = (suffix: string): string[] =>
@@ -20,6 +21,7 @@ const TIMED = [
   'packages/verification/chaos/test/failover',
   'test-e2e/hostile-bytes',
   'test-e2e/interop/client-quotas',
+  'test-e2e/overload/overload',
 ].map((name) => `${name}.process.test.ts`);
 
 /** One file at a time, after all others: a loaded machine would make their deadlines meaningless. */
@@ -72,7 +74,15 @@ export default defineConfig({
       { test: { ...IN_PROCESS, name: 'sim', include: testFiles('.sim') } },
       { test: { ...IN_PROCESS, name: 'slow', include: testFiles('.slow') } },
       { test: { ...REAL_PROCESSES, ...ALONE, name: 'smoke', include: SMOKE } },
-      { test: { ...REAL_PROCESSES, ...ALONE, name: 'timed', include: TIMED } },
+      {
+        test: {
+          ...REAL_PROCESSES,
+          ...ALONE,
+          name: 'timed',
+          include: TIMED,
+          exclude: IS_NIGHTLY ? [] : ['test-e2e/overload/**'],
+        },
+      },
       {
         test: {
           ...REAL_PROCESSES,

@@ -20,6 +20,11 @@ export const ALLOWED_SKIPS: readonly AllowedSkip[] = [
     reason: 'a build machine may forbid namespaces',
   },
   {
+    file: 'overload.process.test.ts',
+    note: /^CPU limits need/,
+    reason: 'a build machine may forbid cgroups, or have only version 2',
+  },
+  {
     file: 'systemd.process.test.ts',
     note: /^the machine has no systemd-analyze/,
     reason: 'a build machine may run without systemd, and the tests do not install an init system',

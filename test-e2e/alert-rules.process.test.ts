@@ -95,6 +95,10 @@ const CASES: Readonly<Record<string, Case>> = {
   }),
   MoldauDiskFillingUp: { fires: [disk(14)], silent: [disk(16)] },
   MoldauDiskFull: threshold('moldau_log_free_bytes', { good: 1, bad: 0, minutes: 1 }),
+  MoldauNodeOverloaded: {
+    fires: [one('moldau_node_overloaded', lately(1, 5), ',role="broker"')],
+    silent: [one('moldau_node_overloaded', lately(1, 2))],
+  },
   MoldauEventLoopBlocked: threshold('nodejs_eventloop_lag_max_seconds', { good: 0.9, bad: 1.1, minutes: 2 }),
   // The clock of promtool starts at 0.
   MoldauCertificateExpiring: threshold('moldau_tls_certificate_expiry_time_seconds', {

@@ -115,6 +115,14 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.directory }} on {{ $labels.instance }} accepts no more records."
           description: "Its replicas leave the ISR until there is space. Enlarge the disk or delete records."
+      - alert: MoldauNodeOverloaded
+        expr: avg_over_time(moldau_node_overloaded[5m]) > 0.5
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The {{ $labels.role }} on {{ $labels.instance }} gets too little processor time."
+          description: "Requests and failovers take longer. Raise its CPU limit, free its machine of other work, or lower the load."
       - alert: MoldauEventLoopBlocked
         expr: |-
           nodejs_eventloop_lag_max_seconds > 1

@@ -37,6 +37,7 @@ export function* brokerSamples(of: {
   readonly clientQuotas: ClientQuotaManager;
   readonly waitingReplicas: number;
   readonly followerLagMax: number;
+  readonly overloaded: MetricSample;
   readonly metadataLag: number;
   readonly nowMs: number;
 }): Iterable<MetricSample> {
@@ -44,6 +45,7 @@ export function* brokerSamples(of: {
   const led = [...replicas.led()];
   const manager = 'kafka_server_replicamanager';
   const partitions = [...replicas.partitions()];
+  yield of.overloaded;
   yield gauge(`${manager}_partitioncount`, 'Replicas on this broker', partitions.length);
   yield gauge(`${manager}_leadercount`, 'Partitions that this broker leads', led.length);
   yield gauge(

@@ -92,6 +92,7 @@ export class Broker {
     const replica = (topicId: TopicId, partition: PartitionId): Partition | undefined =>
       replicas.get(topicId, partition);
     const newProducerId = (): Promise<ProducerId> => producerIds.take();
+    const patienceMs = (): number => timeline.load.patienceMs;
     const lease = new Lease();
     const counters = new BrokerCounters();
     const diskReads = new DiskReads();
@@ -114,6 +115,7 @@ export class Broker {
       nodeId,
       clusterId,
       image: opened.image,
+      patienceMs,
       applied: (next, delta) => applyMetadata(parts, { activation, upkeep, shutdown }, next, delta),
     });
     const timeline: BrokerTimeline = new BrokerTimeline(ports, logger, {
@@ -123,6 +125,7 @@ export class Broker {
       ownProblems: () => [
         ...coordinators.outages().map((outage) => outageProblem(nodeId, outage)),
         ...share.problems(),
+        ...timeline.load.problems,
       ],
       store: config.keepsTimeline === true ? opened.keyValues : undefined,
     });
@@ -132,7 +135,11 @@ export class Broker {
       brokerId: nodeId,
       facts: () => registrationFacts(parts, listeners),
       // Not ready before all offline replicas are reported: the controller could elect them otherwise.
-      status: () => ({ appliedOffset: image().offset, ready: activation.isActive && reports.isIdle }),
+      status: () => ({
+        appliedOffset: image().offset,
+        ready: activation.isActive && reports.isIdle,
+        patienceMs: patienceMs(),
+      }),
       events: {
         registered: () => activation.registered(),
         voided: () => activation.voided(),
@@ -142,7 +149,7 @@ export class Broker {
     const reports: ReplicaReports = new ReplicaReports(ports, logger, link, nodeId, brokerEpoch, (reported) =>
       activation.faultsReported(reported),
     );
-    const proposer = new IsrProposer({ nodeId, clock, timers, logger, link, turn, brokerEpoch, counters });
+    const proposer = new IsrProposer({ nodeId, clock, timers, logger, link, turn, brokerEpoch, counters, patienceMs });
     const producerIds = new ProducerIds(link, nodeId, brokerEpoch);
     const controllers = { observer, link };
     const coordinators: Coordinators = new Coordinators(ports, logger, config, {
@@ -171,7 +178,10 @@ export class Broker {
       },
       zoneOf: (id) => zonesIn(image())(id),
       lagMsMax: () => brokerDynamicConfig(image(), nodeId).replicaLagTimeMsMax,
-      paces: new FollowerPaces(() => brokerDynamicConfig(image(), nodeId).replicaSlowTimeMsMax),
+      paces: new FollowerPaces(() => {
+        const { replicaSlowTimeMsMax } = brokerDynamicConfig(image(), nodeId);
+        return replicaSlowTimeMsMax === 0 ? 0 : replicaSlowTimeMsMax + patienceMs();
+      }),
       restless: new Set(),
       foundSlow: ({ brokerId, cause }) => {
         logger.warn('follower is slow and leaves the ISR', { followerId: brokerId, cause });
@@ -419,6 +429,7 @@ export class Broker {
       diskReads: requests.diskReads.count,
       waitingReplicas: client.waitingReplicas,
       followerLagMax: client.lagMax,
+      overloaded: this.#parts.timeline.load.sample,
       metadataLag: observer.lag,
       nowMs: ports.clock.nowMs(),
     });

@@ -1,3 +1,4 @@
+import { sleep } from '@moldau/base';
 import { ControllerService } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BrokerWorld } from './support/broker-world.ts';
@@ -17,4 +18,16 @@ test('heartbeats: a broker continues them after its own stall, without a search 
   await world.run(2 * SESSION_TIMEOUT_MS);
   expect(world.controller.image.brokers.get(1)?.fenced).toBe(false);
   expect(world.controller.image.offset).toBe(offset);
+});
+
+test('controller search: a slow answer counts, and the broker does not ask again meanwhile', async () => {
+  const world = new BrokerWorld('slow');
+  let questions = 0;
+  world.controller.intercept(ControllerService.describeQuorum, async (_, handle) => {
+    questions++;
+    await sleep(world.client.timers, 3_000);
+    return await handle();
+  });
+  await world.open(1);
+  expect([world.controller.image.brokers.get(1)?.fenced, questions]).toEqual([false, 1]);
 });

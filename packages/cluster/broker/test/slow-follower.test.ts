@@ -242,3 +242,14 @@ test('follower paces: with the setting at 0 there is no limit and no delay', () 
   paces.left(2, 0);
   expect([paces.limitMs(2), paces.isDelayed(2, 0)]).toEqual([Number.POSITIVE_INFINITY, false]);
 });
+
+test('follower paces: an overloaded leader lets a follower return soon, however often it has left', () => {
+  const paces = new FollowerPaces(() => SLOW_MS);
+  for (let nowMs = 0; nowMs < 400_000; nowMs += 100_000) {
+    paces.left(2, nowMs);
+    paces.reported(2, { lagMs: 1, nowMs });
+  }
+  expect(paces.returnDelayMs(2)).toBe(8_000);
+  paces.excuse();
+  expect(paces.returnDelayMs(2)).toBe(2_000);
+});

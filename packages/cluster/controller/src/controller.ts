@@ -44,6 +44,8 @@ export interface ControllerInspection {
   readonly active: boolean;
   readonly directoryId: DirectoryId;
   readonly quorum: QuorumState;
+  /** How much longer than usual this node waits for others, because it is overloaded. */
+  readonly patienceMs: number;
   /** The Raft state machine; undefined until the node has joined a quorum. */
   readonly machine: QuorumNode['machine'];
 }
@@ -77,6 +79,7 @@ export async function start(ports: Ports, config: ControllerConfig): Promise<Con
       active: controller.writer.leading,
       directoryId: quorum.directoryId,
       quorum: quorum.state,
+      patienceMs: controller.patienceMs,
       machine: quorum.machine,
     }),
     async close() {

@@ -61,7 +61,7 @@ interface Leading {
 }
 
 /** Receiver of metadata changes. All calls are synchronous. */
-export interface MetadataReactions {
+export interface MetadataReactions extends Pick<QuorumListener, 'patienceMs'> {
   onApplied(image: ClusterImage, delta: ClusterDelta, origin: BatchOrigin): void;
   onSnapshot(image: ClusterImage): void;
   onLeading(term: ControllerEpoch, cause: ElectionCause): void;
@@ -120,6 +120,14 @@ export class MetadataWriter implements QuorumListener {
    */
   get stallMsMax(): number {
     return Math.floor(this.#partitionCount / 1000) * STALL_MS_PER_THOUSAND_PARTITIONS;
+  }
+
+  get patienceMs(): number {
+    return this.#reactions.patienceMs;
+  }
+
+  get isOverdue(): boolean {
+    return this.#quorum?.machine?.isOverdue === true;
   }
 
   get inFlightCount(): number {

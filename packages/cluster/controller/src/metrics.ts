@@ -74,5 +74,6 @@ export function* controllerMetrics(controller: QuorumController, quorum: QuorumN
     'Copies of the metadata image made while applying batches.',
     counts.imageCopies,
   );
+  yield controller.timeline.load.sample;
   yield* quorum.metrics.samples();
 }

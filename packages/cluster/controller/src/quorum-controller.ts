@@ -100,6 +100,14 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
     return this.writer.stallMsMax;
   }
 
+  get patienceMs(): number {
+    return this.timeline.load.patienceMs;
+  }
+
+  get isOverdue(): boolean {
+    return this.writer.isOverdue;
+  }
+
   get term(): ControllerEpoch {
     return this.#term;
   }
@@ -268,6 +276,7 @@ export class QuorumController implements MetadataReactions, WatchedCluster {
   #idleAfter(): void {
     this.#idleTimer = this.#ports.timers.after(FEED_IDLE_MS, () => {
       for (const feed of this.#feeds) feed.pump(true);
+      this.timeline.load.tick(FEED_IDLE_MS);
       this.#idleAfter();
     });
   }

@@ -48,7 +48,7 @@ export interface QuorumNode {
   /** Problems of the other nodes: they belong to another cluster, or use another protocol version. */
   readonly complaint: string | undefined;
   /** The Raft state machine, read-only. Undefined until it runs. */
-  readonly machine: Pick<Raft, 'status' | 'entryAt' | 'termAt' | 'followers'> | undefined;
+  readonly machine: Pick<Raft, 'status' | 'entryAt' | 'termAt' | 'followers' | 'isOverdue'> | undefined;
   /** Whether this node has everything that its leader has committed. */
   readonly isCaughtUp: boolean;
   /** Handlers served on the controller's listener. */
@@ -99,6 +99,8 @@ export type LeadershipChange =
 export interface QuorumListener {
   /** How long one decision or snapshot of the present state may block the leader. Followers wait that much longer. */
   readonly stallMsMax: number;
+  /** How much longer than usual this node waits for others, because it is overloaded. */
+  readonly patienceMs: number;
   /**
    * Receives each committed entry once per run, in order, after the snapshot. Entries of other kinds than `data` only
    * advance the offset.

@@ -1,4 +1,4 @@
-import { type Ports, type RpcHandler, streamHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
+import { NO_LEADER, type Ports, type RpcHandler, streamHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import { ControllerService, type DescribeQuorumResponse, type QuorumReplica } from '@moldau/proto';
 import { type Replica, replicaName } from '@moldau/raft';
@@ -110,7 +110,8 @@ function describeQuorum(controller: QuorumController, quorum: QuorumNode): Descr
   };
   return {
     clusterId: quorum.clusterId ?? '',
-    leaderId,
+    // Brokers must be able to find a successor.
+    leaderId: controller.isOverdue ? NO_LEADER : leaderId,
     epoch: term,
     commitOffset: commitIndex,
     voters: voters.map(describe),

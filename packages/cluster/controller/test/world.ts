@@ -303,6 +303,7 @@ export class TestBroker {
         appliedOffset: this.image.offset,
         ready: this.ready,
         wantsShutdown: this.wantsShutdown,
+        patienceMs: 0,
       });
       ports.timers.after(HEARTBEAT_MS, send);
     };

@@ -36,5 +36,6 @@ export { type PlacementBroker, type PlacementRequest, placeReplicas } from './pl
 export { assignmentProblem } from './placement/validate-assignment.ts';
 export { ShardedMap } from './sharded-map.ts';
 export { AffectedTopics, brokersText } from './timeline/affected-topics.ts';
+export { LoadMeter, PATIENCE_MS_MAX } from './timeline/load-meter.ts';
 export * from './timeline/timeline.ts';
 export { isInternalTopic, topicCollisionKey } from './topic-name.ts';

@@ -78,6 +78,8 @@ export class RaftCore {
   resigned = false;
   /** See {@link Raft.setPatience}. */
   patienceMs = 0;
+  /** See {@link Raft.setOverload}. */
+  overloadMs = 0;
   snapshot: SnapshotMeta | undefined;
   incoming: IncomingSnapshot | undefined;
   #hardState: HardState;

@@ -20,6 +20,7 @@ import { acknowledge, onAppend, onLeaderGone, rejectAppend } from './roles/follo
 import { beginHandover, continueHandover, resign, stepDownWhenRemoved } from './roles/handover.ts';
 import {
   advanceCommit,
+  majorityContactMs,
   onAppendAccepted,
   onAppendRejected,
   onHeartbeatTimeout,
@@ -101,10 +102,25 @@ export class Raft {
     this.#core.patienceMs = durationMs;
   }
 
+  /**
+   * Sets how much longer this replica waits for its leader, its votes or its followers, because it is overloaded. The
+   * value also applies to the current wait. It only delays elections and resignations.
+   */
+  setOverload(durationMs: number): void {
+    this.#core.overloadMs = durationMs;
+  }
+
+  /** Whether this replica leads although its majority has been silent for `checkQuorumMs`. Another one may have been elected. */
+  get isOverdue(): boolean {
+    const { role, nowMs, config } = this.#core;
+    return role.kind === 'leader' && nowMs - majorityContactMs(this.#core, role) >= config.limits.checkQuorumMs;
+  }
+
   /** When the next `tick` is due. Earlier ticks have no effect. */
   get nextDeadlineMs(): number {
-    const { role } = this.#core;
-    return role.kind === 'leader' ? role.heartbeatDeadlineMs : role.electionDeadlineMs;
+    const { role, leader, overloadMs } = this.#core;
+    if (role.kind === 'leader') return role.heartbeatDeadlineMs;
+    return role.electionDeadlineMs + (role.kind === 'candidate' || leader !== undefined ? overloadMs : 0);
   }
 
   get status(): RaftStatus {

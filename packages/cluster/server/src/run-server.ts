@@ -4,6 +4,7 @@ import module from 'node:module';
 import { setTimeout as delay } from 'node:timers/promises';
 import {
   DiskError,
+  deferred,
   ListenError,
   type Logger,
   type LogLevel,
@@ -13,7 +14,7 @@ import {
   RequestError,
   RpcError,
 } from '@moldau/base';
-import { EXIT_CODE_STOPPED, NodeByteStreams, pinoLogger, realPorts, zstdMissing } from '@moldau/host';
+import { EXIT_CODE_STOPPED, NodeByteStreams, pinoLogger, realPorts, runningDeadline, zstdMissing } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
 import { ConfigError } from '@moldau/settings';
 import { startAdminServer } from './admin/admin-server.ts';
@@ -245,11 +246,10 @@ async function closeInTime(config: NodeConfig, open: OpenNode, reason: StopReaso
     await open.close();
     return true;
   })();
-  const deadline = new AbortController();
-  const tooLate = delay(config.settings.integer('controlled.shutdown.timeout.ms'), false, { signal: deadline.signal });
-  // Aborting the deadline rejects a promise that has no other handler.
-  tooLate.catch(() => undefined);
-  const clean = await Promise.race([closing, tooLate]);
-  deadline.abort();
-  return clean;
+  const tooLate = deferred<boolean>();
+  // Giving up early would leave an overloaded node with more work: a recovery.
+  const deadline = runningDeadline(config.settings.integer('controlled.shutdown.timeout.ms'), () =>
+    tooLate.resolve(false),
+  );
+  return await Promise.race([closing, tooLate.promise]).finally(() => deadline.cancel());
 }

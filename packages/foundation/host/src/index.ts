@@ -12,6 +12,7 @@ export { NodeRandom } from './node-random.ts';
 export { NodeTimers } from './node-timers.ts';
 export { type LoggerOptions, pinoLogger } from './pino-logger.ts';
 export { EXIT_CODE_STOPPED, realPorts } from './real-ports.ts';
+export { runningDeadline } from './running-deadline.ts';
 export { systemClock } from './system-clock.ts';
 export { type KeyPair, readKeyStore, readTrustStore, STORE_BYTES_MAX } from './tls/key-store.ts';
 export { KeyStoreError } from './tls/key-store-error.ts';

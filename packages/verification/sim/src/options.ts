@@ -19,6 +19,7 @@ export type FaultKind =
   | 'power-loss-of-all'
   | 'pause'
   | 'stall'
+  | 'overload'
   | 'partition'
   | 'one-way-partition'
   | 'slow-link'
@@ -49,6 +50,7 @@ export const FAULT_KINDS: readonly FaultKind[] = [
   'power-loss-of-all',
   'pause',
   'stall',
+  'overload',
   'partition',
   'one-way-partition',
   'slow-link',

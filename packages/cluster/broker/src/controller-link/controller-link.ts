@@ -1,6 +1,8 @@
 import {
   Backoff,
   type ClusterId,
+  type Deferred,
+  deferred,
   type Logger,
   type NodeId,
   type Ports,
@@ -12,13 +14,12 @@ import {
 } from '@moldau/base';
 import { ControllerService, type DescribeQuorumResponse } from '@moldau/proto';
 
-const DESCRIBE_TIMEOUT_MS = 1000;
-/**
- * Time after which all nodes are asked again without waiting for the remaining answers, since a node may be cut off.
- */
-const ASK_AGAIN_MS = 250;
+/** Long, because a second question would only wait behind the first. A silent node does not delay asking the others. */
+const DESCRIBE_TIMEOUT_MS = 10_000;
 const SEARCH_MS_MIN = 20;
 const SEARCH_MS_MAX = 500;
+/** Pause for a node that was slow twice in a row. It needs its processor for the election. */
+const SLOW_NODE_REST_MS = 2_000;
 /** Maximum number of known addresses. Voters may change, but a quorum is small. */
 const ADDRESSES_MAX = 32;
 
@@ -30,17 +31,19 @@ export interface ActiveController {
 
 /** Finds the active controller, and finds the new one after a change. */
 export class ControllerLink {
-  readonly #ports: Pick<Ports, 'rpc' | 'timers' | 'random'>;
+  readonly #ports: Pick<Ports, 'clock' | 'rpc' | 'timers' | 'random' | 'stopProcess'>;
   readonly #logger: Logger;
   readonly #clientId: string;
   readonly #channels = new Map<string, RpcChannel>();
+  /** By address: how long its last question took, and when it may get the next. */
+  readonly #asked = new Map<string, { readonly tookMs: number; readonly dueMs: number }>();
   #addresses: readonly string[];
   #active: ActiveController | undefined;
-  #search: Promise<ActiveController> | undefined;
+  #search: Deferred<ActiveController> | undefined;
   #closed = false;
 
   constructor(
-    ports: Pick<Ports, 'rpc' | 'timers' | 'random'>,
+    ports: Pick<Ports, 'clock' | 'rpc' | 'timers' | 'random' | 'stopProcess'>,
     logger: Logger,
     of: { readonly bootstrap: readonly string[]; readonly clientId: string },
   ) {
@@ -81,10 +84,18 @@ export class ControllerLink {
   /** Asks all known nodes until one of them is the active controller. Rejects only when the link is closed. */
   find(): Promise<ActiveController> {
     if (this.#active !== undefined) return Promise.resolve(this.#active);
-    this.#search ??= this.#find().finally(() => {
-      this.#search = undefined;
-    });
-    return this.#search;
+    if (this.#search !== undefined) return this.#search.promise;
+    const search = deferred<ActiveController>();
+    this.#search = search;
+    this.#askAll(search).catch(search.reject);
+    return search.promise;
+  }
+
+  /** Reports that a controller has answered as the active one. This ends a search. */
+  found(controller: ActiveController): void {
+    this.#active ??= controller;
+    this.#search?.resolve(this.#active);
+    this.#search = undefined;
   }
 
   /** Reports that a controller did not answer or is not active. The next call searches again. */
@@ -132,18 +143,27 @@ export class ControllerLink {
     this.#channels.clear();
   }
 
-  async #find(): Promise<ActiveController> {
+  /** Each node has at most one open question, and its answer counts however late it is. */
+  async #askAll(search: Deferred<ActiveController>): Promise<void> {
     const backoff = new Backoff(this.#ports.random, { msMin: SEARCH_MS_MIN, msMax: SEARCH_MS_MAX });
-    while (!this.#closed) {
-      const responses = this.#addresses.map((address) => this.#ask(address));
-      const found = await Promise.race([firstOf(responses), sleep(this.#ports.timers, ASK_AGAIN_MS)]);
-      if (found !== undefined) {
-        this.#active = found;
-        return found;
-      }
+    while (this.#search === search) {
+      if (this.#closed) throw new RpcError({ code: 'cancelled', message: 'the broker is closing' });
+      for (const address of this.#addresses) this.#askIfDue(address).catch(this.#ports.stopProcess);
       await sleep(this.#ports.timers, backoff.next());
     }
-    throw new RpcError({ code: 'cancelled', message: 'the broker is closing' });
+  }
+
+  async #askIfDue(address: string): Promise<void> {
+    const { clock } = this.#ports;
+    const startMs = clock.nowMs();
+    const last = this.#asked.get(address) ?? { tookMs: 0, dueMs: startMs };
+    if (startMs < last.dueMs) return;
+    this.#asked.set(address, { ...last, dueMs: Number.POSITIVE_INFINITY });
+    const controller = await this.#ask(address);
+    const tookMs = clock.nowMs() - startMs;
+    const isSlow = Math.min(tookMs, last.tookMs) > SEARCH_MS_MAX;
+    this.#asked.set(address, { tookMs, dueMs: clock.nowMs() + (isSlow ? SLOW_NODE_REST_MS : 0) });
+    if (controller !== undefined) this.found(controller);
   }
 
   /**
@@ -188,18 +208,4 @@ export class ControllerLink {
 /** The called node is not the active controller and did nothing. */
 function isElsewhere(error: unknown): boolean {
   return error instanceof RequestError && error.code === 'NOT_CONTROLLER';
-}
-
-/** Resolves with the first defined result, or with undefined when all are undefined. */
-function firstOf<T>(responses: readonly Promise<T | undefined>[]): Promise<T | undefined> {
-  return new Promise((resolve, reject) => {
-    let left = responses.length;
-    if (left === 0) resolve(undefined);
-    for (const response of responses) {
-      response.then((value) => {
-        left--;
-        if (value !== undefined || left === 0) resolve(value);
-      }, reject);
-    }
-  });
 }

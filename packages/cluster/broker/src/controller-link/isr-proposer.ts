@@ -48,6 +48,7 @@ export class IsrProposer implements TurnTask {
   readonly #turn: Turn;
   readonly #brokerEpoch: () => BrokerEpoch | undefined;
   readonly #counters: BrokerCounters;
+  readonly #patienceMs: () => number;
   readonly #waiting = new Set<Partition>();
   #inFlight = false;
   #failures = 0;
@@ -62,6 +63,7 @@ export class IsrProposer implements TurnTask {
     readonly turn: Turn;
     readonly brokerEpoch: () => BrokerEpoch | undefined;
     readonly counters: BrokerCounters;
+    readonly patienceMs: () => number;
   }) {
     this.#nodeId = of.nodeId;
     this.#clock = of.clock;
@@ -71,6 +73,7 @@ export class IsrProposer implements TurnTask {
     this.#turn = of.turn;
     this.#brokerEpoch = of.brokerEpoch;
     this.#counters = of.counters;
+    this.#patienceMs = of.patienceMs;
   }
 
   propose(partition: Partition): void {
@@ -111,7 +114,8 @@ export class IsrProposer implements TurnTask {
       partitions: sent.map(toItem),
     });
     try {
-      const response = await this.#link.call(ControllerService.alterPartition, request, REQUEST_TIMEOUT_MS);
+      const timeoutMs = REQUEST_TIMEOUT_MS + this.#patienceMs();
+      const response = await this.#link.call(ControllerService.alterPartition, request, timeoutMs);
       return sent.filter((each, index) => this.#apply(each, response.partitions[index]) === 'again');
     } catch (error) {
       // The outcome is unknown. The proposals stay open, and their members count until it is known.

@@ -70,6 +70,7 @@ export class MetadataObserver {
   readonly #clusterId: ClusterId;
   readonly #applied: (image: ClusterImage, delta: ClusterDelta) => void;
   readonly #stopProcess: (reason: unknown) => void;
+  readonly #patienceMs: () => number;
   readonly #backoff: Backoff;
   readonly #waits = new Set<OffsetWait>();
   #image: ClusterImage;
@@ -105,6 +106,7 @@ export class MetadataObserver {
       readonly clusterId: ClusterId;
       /** The image in the store. */
       readonly image: ClusterImage;
+      readonly patienceMs: () => number;
       readonly applied: (image: ClusterImage, delta: ClusterDelta) => void;
     },
   ) {
@@ -119,6 +121,7 @@ export class MetadataObserver {
     this.#clusterId = of.clusterId;
     this.#image = of.image;
     this.#applied = of.applied;
+    this.#patienceMs = of.patienceMs;
   }
 
   get image(): ClusterImage {
@@ -249,7 +252,8 @@ export class MetadataObserver {
     this.#timers.after(SILENCE_CHECK_MS, () => {
       this.#timers.afterPoll(() => {
         if (this.#closed) return;
-        if (this.#stream !== undefined && this.#clock.nowMs() - this.#heardMs >= SILENCE_MS_MAX) this.#reopen();
+        if (this.#stream !== undefined && this.#clock.nowMs() - this.#heardMs >= SILENCE_MS_MAX + this.#patienceMs())
+          this.#reopen();
         this.#watch();
       });
     });

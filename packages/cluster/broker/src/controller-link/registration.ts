@@ -46,14 +46,16 @@ const HEARTBEAT_MS_FIRST = 100;
 const HEARTBEATS_PER_SESSION = 8;
 /**
  * Number of heartbeat intervals without a response after which the broker searches for the controller. Most of the
- * session is left then.
+ * session is left then. The heartbeats go on until another controller is found, because this one may only be slow.
  */
 const SILENT_HEARTBEATS_MAX = 3;
 const REGISTER_TIMEOUT_MS = 5000;
 const RETRY_MS_MIN = 20;
 const RETRY_MS_MAX = 500;
-/** Maximum number of unanswered heartbeats. {@link SILENT_HEARTBEATS_MAX} intervals never reach it. */
+/** Number of unanswered heartbeats after which the stream is replaced. */
 const UNANSWERED_MAX = 64;
+
+type BrokerStatus = Pick<HeartbeatRequest, 'appliedOffset' | 'ready' | 'patienceMs'>;
 
 export interface RegistrationFacts {
   readonly record: Omit<RegisterBrokerRecord, 'incarnationId' | 'brokerEpoch'>;
@@ -79,7 +81,7 @@ export class Registration {
   readonly #clusterId: string;
   readonly #brokerId: NodeId;
   readonly #facts: () => RegistrationFacts;
-  readonly #status: () => { readonly appliedOffset: MetadataOffset; readonly ready: boolean };
+  readonly #status: () => BrokerStatus;
   readonly #events: RegistrationEvents;
   #incarnationId: string;
   #brokerEpoch: BrokerEpoch | undefined;
@@ -98,7 +100,7 @@ export class Registration {
       readonly brokerId: NodeId;
       /** Called for each attempt to register. */
       readonly facts: () => RegistrationFacts;
-      readonly status: () => { readonly appliedOffset: MetadataOffset; readonly ready: boolean };
+      readonly status: () => BrokerStatus;
       readonly events: RegistrationEvents;
     },
   ) {
@@ -200,7 +202,12 @@ export class Registration {
           }),
         answered: (response, sentMs) => {
           backoff.reset();
+          this.#link.found(controller);
           this.#answered(response, sentMs);
+        },
+        isReplaced: async () => {
+          this.#link.lost(controller);
+          return (await this.#link.find()).address !== controller.address;
         },
         ended: resolve,
       });
@@ -248,6 +255,8 @@ interface SessionContext {
   readonly open: (events: RpcStreamEvents<HeartbeatResponse>) => RpcStream<HeartbeatRequest>;
   readonly request: (sequence: number) => HeartbeatRequest;
   readonly answered: (response: HeartbeatResponse, sentMs: number) => void;
+  /** Searches for the active controller. Rejects when the broker closes. */
+  readonly isReplaced: () => Promise<boolean>;
   readonly ended: (end: SessionEnd) => void;
 }
 
@@ -261,6 +270,7 @@ class HeartbeatSession {
   #answeredMs: number;
   /** Intervals since the last response. A stall of this process is one interval, however long it takes. */
   #silentIntervals = 0;
+  #isSearching = false;
   #sessionTimeoutMs: number | undefined;
   #timer: Timer | undefined;
   #ended = false;
@@ -286,21 +296,31 @@ class HeartbeatSession {
   #tick(): void {
     this.beat();
     this.#timer = this.#context.timers.after(this.#intervalMs(), () => {
+      // The next heartbeat does not wait for the poll, which takes seconds on an overloaded broker.
+      this.#tick();
       // Read answers that arrived during a stall of this process first.
-      this.#context.timers.afterPoll(() => {
-        if (this.#ended) return;
-        const silentMs = this.#context.clock.nowMs() - this.#answeredMs;
-        const isSilent =
-          ++this.#silentIntervals >= SILENT_HEARTBEATS_MAX &&
-          silentMs > SILENT_HEARTBEATS_MAX * heartbeatMs(this.#sessionTimeoutMs);
-        if (isSilent || this.#sentMs.size > UNANSWERED_MAX) this.end('lost');
-        else this.#tick();
-      });
+      this.#context.timers.afterPoll(() => this.#checkSilence());
     });
   }
 
+  #checkSilence(): void {
+    if (this.#sentMs.size > UNANSWERED_MAX) this.end('lost');
+    if (this.#ended || this.#isSearching || ++this.#silentIntervals < SILENT_HEARTBEATS_MAX) return;
+    const silentMs = this.#context.clock.nowMs() - this.#answeredMs;
+    if (silentMs <= SILENT_HEARTBEATS_MAX * heartbeatMs(this.#sessionTimeoutMs)) return;
+    this.#isSearching = true;
+    this.#context.isReplaced().then(
+      (isReplaced) => {
+        this.#isSearching = false;
+        if (isReplaced) this.end('lost');
+      },
+      () => this.end('lost'),
+    );
+  }
+
   #intervalMs(): number {
-    return this.#sessionTimeoutMs === undefined ? HEARTBEAT_MS_FIRST : heartbeatMs(this.#sessionTimeoutMs);
+    const isFirst = this.#sessionTimeoutMs === undefined && this.#sentMs.size <= HEARTBEATS_PER_SESSION;
+    return isFirst ? HEARTBEAT_MS_FIRST : heartbeatMs(this.#sessionTimeoutMs);
   }
 
   #onMessage(response: HeartbeatResponse): void {

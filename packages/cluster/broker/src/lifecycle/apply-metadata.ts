@@ -4,6 +4,9 @@ import type { BrokerParts } from './broker-parts.ts';
 import type { DirectoryUpkeep } from './directory-upkeep.ts';
 import type { Shutdown } from './shutdown.ts';
 
+/** A stall of this length explains missing heartbeats better than the network does. */
+const EXPLAINING_STALL_MS_MIN = 1_000;
+
 interface Lifecycle {
   readonly activation: Activation;
   readonly upkeep: DirectoryUpkeep;
@@ -19,7 +22,16 @@ export function applyMetadata(
 ): void {
   const { client, clientQuotas, config, coordinators, departures, replicas, timeline } = parts;
   for (const { brokerId, before, after } of delta.brokers) {
-    if (brokerId === config.nodeId) continue;
+    if (brokerId === config.nodeId) {
+      if (
+        before?.brokerEpoch === parts.registration.brokerEpoch &&
+        before?.fenced === false &&
+        after?.fenced === true &&
+        !shutdown.hasBegun
+      )
+        logFencing(parts);
+      continue;
+    }
     if (before?.grpcAddress !== after?.grpcAddress) client.reconnect(brokerId);
     const wasServing = before?.fenced === false && !before.shuttingDown;
     if (wasServing && after?.fenced === true && activation.isActive) departures.fenced(brokerId);
@@ -44,4 +56,13 @@ export function applyMetadata(
   if (delta.configs.length > 0) upkeep.followRequests();
   timeline.events.applied(delta);
   coordinators.applied(delta);
+}
+
+function logFencing({ logger, timeline }: BrokerParts): void {
+  const { stallMs, patienceMs } = timeline.load;
+  const cause =
+    patienceMs > 0 || stallMs >= EXPLAINING_STALL_MS_MIN
+      ? 'this process was overloaded or frozen, so its heartbeats were late'
+      : 'this process ran, but the controller did not get its heartbeats: check the network and the controllers';
+  logger.warn('fenced by the controller', { cause, stallMs });
 }

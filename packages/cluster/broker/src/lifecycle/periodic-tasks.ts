@@ -24,6 +24,8 @@ export function startPeriodicTasks(recurring: Recurring, parts: BrokerParts, upk
 function sweep(parts: BrokerParts, stalledMs: number): void {
   const { audit, coordinators, partitions, ports, share } = parts;
   const nowMs = ports.clock.nowMs();
+  parts.timeline.load.tick(ACK_SWEEP_MS);
+  if (parts.timeline.load.patienceMs > 0) partitions.paces.excuse();
   partitions.paces.tick(nowMs, stalledMs);
   for (const partition of partitions.restless) {
     partition.tick(nowMs, stalledMs);

@@ -94,6 +94,11 @@ export class FollowerPaces {
     return isNew;
   }
 
+  /** Keeps the delays short while this broker is overloaded itself, so that the followers return soon after that. */
+  excuse(): void {
+    for (const pace of this.#paces.values()) pace.departures = Math.min(pace.departures, 2);
+  }
+
   /** Called periodically. @param stalledMs how late this call is */
   tick(nowMs: number, stalledMs: number): void {
     const fading = 0.5 ** ((nowMs - this.#tickedMs) / PEAK_HALF_LIFE_MS);

@@ -1,5 +1,5 @@
 import { type KeyValueStore, type Logger, type NodeId, type Ports, type RpcHandler, unaryHandler } from '@moldau/base';
-import { type ClusterImage, Timeline } from '@moldau/metadata';
+import { type ClusterImage, LoadMeter, Timeline } from '@moldau/metadata';
 import { ApiService, ClusterProblem, TimelineService } from '@moldau/proto';
 import type { Authorizer } from '../authorization/authorizer.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
@@ -25,6 +25,7 @@ interface TimelineParts {
 /** A broker's part in the timeline: it records its own decisions, keeps a copy of all events, and answers clients. */
 export class BrokerTimeline {
   readonly events: BrokerEvents;
+  readonly load: LoadMeter;
   readonly keeper: TimelineKeeper | undefined;
   readonly #parts: TimelineParts;
   readonly #timeline: Timeline;
@@ -36,9 +37,12 @@ export class BrokerTimeline {
     this.#parts = parts;
     this.#timeline = timeline;
     this.events = new BrokerEvents(ports.clock, nodeId, timeline);
-    this.#survey = new TimelineSurvey(ports, nodeId, { timeline, link, image });
+    const load = new LoadMeter({ clock: ports.clock, logger }, { role: 'broker', nodeId, timeline });
+    this.load = load;
+    this.#survey = new TimelineSurvey(ports, nodeId, { timeline, link, image, load });
     this.keeper =
-      store && new TimelineKeeper(ports, logger, { link, timeline, store: new TimelineStore(store, logger, timeline) });
+      store &&
+      new TimelineKeeper(ports, logger, { link, timeline, load, store: new TimelineStore(store, logger, timeline) });
   }
 
   /** @param isCurrent whether the broker has applied current metadata since it started */

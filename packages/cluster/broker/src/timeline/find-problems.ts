@@ -29,6 +29,7 @@ const SEVERITY: readonly string[] = [
   'broker-fenced',
   'disk-offline',
   'dead-letters-waiting',
+  'overloaded',
   'under-replicated',
 ];
 
@@ -36,7 +37,7 @@ export interface ProblemSources {
   readonly image: ClusterImage;
   readonly timeline: Timeline;
   readonly starts: readonly ProblemStart[];
-  /** What brokers have reported about partitions that they lead, because the metadata does not show it. */
+  /** What nodes have reported about themselves and the partitions that they lead, because the metadata does not show it. */
   readonly reported: readonly ClusterProblem[];
 }
 
@@ -56,10 +57,12 @@ type Since = Pick<ClusterProblem, 'sinceMs' | 'isSinceExact' | 'cause'>;
 export function findProblems(sources: ProblemSources, subject: Subject): ClusterProblem[] {
   const showsNodes = subject.includesNodes && subject.access.allows('describeCluster', CLUSTER_RESOURCE);
   const reported = sources.reported.filter(({ topics }) =>
-    topics.every(
-      ({ topic, partitions }) =>
-        subject.includesTopic(topic) && partitions.every((each) => subject.includesPartition(each)),
-    ),
+    topics.length === 0
+      ? showsNodes
+      : topics.every(
+          ({ topic, partitions }) =>
+            subject.includesTopic(topic) && partitions.every((each) => subject.includesPartition(each)),
+        ),
   );
   const all = [...ofPartitions(sources, subject), ...reported, ...(showsNodes ? ofBrokers(sources) : [])];
   return all

@@ -6,7 +6,7 @@
  *   save    writes the copy to disk
  */
 import { type Logger, type Ports, RequestError, type RpcChannel, RpcError } from '@moldau/base';
-import type { Timeline } from '@moldau/metadata';
+import type { LoadMeter, Timeline } from '@moldau/metadata';
 import { type EventCursor, TimelineService } from '@moldau/proto';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 import type { TimelineStore } from './timeline-store.ts';
@@ -25,6 +25,7 @@ const LAST_WRITE_MS_MAX = 300;
 export class TimelineKeeper {
   readonly #ports: Pick<Ports, 'timers' | 'stopProcess'>;
   readonly #logger: Logger;
+  readonly #load: LoadMeter;
   readonly #link: ControllerLink;
   readonly #timeline: Timeline;
   readonly #store: TimelineStore;
@@ -44,10 +45,16 @@ export class TimelineKeeper {
   constructor(
     ports: Pick<Ports, 'timers' | 'stopProcess'>,
     logger: Logger,
-    parts: { readonly link: ControllerLink; readonly timeline: Timeline; readonly store: TimelineStore },
+    parts: {
+      readonly link: ControllerLink;
+      readonly timeline: Timeline;
+      readonly store: TimelineStore;
+      readonly load: LoadMeter;
+    },
   ) {
     this.#ports = ports;
     this.#logger = logger;
+    this.#load = parts.load;
     this.#link = parts.link;
     this.#timeline = parts.timeline;
     this.#store = parts.store;
@@ -61,8 +68,9 @@ export class TimelineKeeper {
     this.#timeline.onChange(() => this.#changed());
     let cursor: EventCursor | undefined;
     const read = async (channel: RpcChannel): Promise<void> => {
-      const request = { after: cursor, ownOnly: false, waitMs: READ_WAIT_MS };
-      const { copies, next } = await channel.call(TimelineService.readEvents, request, { timeoutMs: 2 * READ_WAIT_MS });
+      const waitMs = READ_WAIT_MS + this.#load.patienceMs;
+      const request = { after: cursor, ownOnly: false, waitMs };
+      const { copies, next } = await channel.call(TimelineService.readEvents, request, { timeoutMs: 2 * waitMs });
       if (copies === undefined || next === undefined) return;
       cursor = next;
       this.#timeline.merge(copies, next.run);
@@ -71,7 +79,8 @@ export class TimelineKeeper {
     const readAll = async (): Promise<void> => {
       while (!this.#isClosed) await this.#sleep(await this.#call(read));
     };
-    const write = async (): Promise<number> => await this.#call((channel) => this.#write(channel, WRITE_TIMEOUT_MS));
+    const write = async (): Promise<number> =>
+      await this.#call((channel) => this.#write(channel, WRITE_TIMEOUT_MS + this.#load.patienceMs));
     const save = (): Promise<number> => this.#save().then(() => GATHER_MS);
     for (const loop of [readAll(), this.#afterEachChange(write), this.#afterEachChange(save)])
       loop.catch(this.#ports.stopProcess);

@@ -1,6 +1,6 @@
 import { type NodeId, type Ports, RequestError, type RpcChannel, RpcError } from '@moldau/base';
 import { BrokerChannels } from '@moldau/coordinators';
-import type { ClusterImage, Timeline } from '@moldau/metadata';
+import type { ClusterImage, LoadMeter, Timeline } from '@moldau/metadata';
 import {
   type ClusterProblem,
   type EventCursor,
@@ -12,6 +12,8 @@ import type { ControllerLink } from '../controller-link/controller-link.ts';
 
 /** Time for which a silent node delays a response. */
 const CALL_TIMEOUT_MS = 1_000;
+/** The same on an overloaded broker. The client still waits then. */
+const CALL_TIMEOUT_MS_MAX = 4_000;
 /** Calls to one node in one survey. They cover more than a timeline can hold. */
 const CALLS_MAX = 100;
 
@@ -27,6 +29,7 @@ export interface Silence extends SilentNode {
 export class TimelineSurvey {
   readonly #nodeId: NodeId;
   readonly #timeline: Timeline;
+  readonly #load: LoadMeter;
   readonly #link: ControllerLink;
   readonly #image: () => ClusterImage;
   readonly #channels: BrokerChannels;
@@ -40,10 +43,16 @@ export class TimelineSurvey {
   constructor(
     ports: SurveyPorts,
     nodeId: NodeId,
-    parts: { readonly timeline: Timeline; readonly link: ControllerLink; readonly image: () => ClusterImage },
+    parts: {
+      readonly timeline: Timeline;
+      readonly link: ControllerLink;
+      readonly image: () => ClusterImage;
+      readonly load: LoadMeter;
+    },
   ) {
     this.#nodeId = nodeId;
     this.#timeline = parts.timeline;
+    this.#load = parts.load;
     this.#link = parts.link;
     this.#image = parts.image;
     this.#channels = new BrokerChannels(ports, { purpose: 'timeline', clientId: `broker-${nodeId}` }, (id) => {
@@ -69,7 +78,7 @@ export class TimelineSurvey {
   async problemStarts(): Promise<{ readonly starts: readonly ProblemStart[]; readonly silence: Silence | undefined }> {
     let starts: readonly ProblemStart[] = [];
     const silence = await this.#askController(async (channel) => {
-      ({ starts } = await channel.call(TimelineService.listProblemStarts, {}, { timeoutMs: CALL_TIMEOUT_MS }));
+      ({ starts } = await channel.call(TimelineService.listProblemStarts, {}, { timeoutMs: this.#timeoutMs() }));
     });
     return { starts, silence };
   }
@@ -77,6 +86,10 @@ export class TimelineSurvey {
   close(): void {
     this.#isClosed = true;
     this.#channels.close();
+  }
+
+  #timeoutMs(): number {
+    return Math.min(CALL_TIMEOUT_MS + this.#load.patienceMs, CALL_TIMEOUT_MS_MAX);
   }
 
   async #fetchEvents(): Promise<readonly Silence[]> {
@@ -97,7 +110,7 @@ export class TimelineSurvey {
     for (let calls = 0; calls < CALLS_MAX; calls++) {
       const request = { after: this.#cursors.get(key), ownOnly: key >= 0, waitMs: 0 };
       const { copies, next, hasMore, problems } = await channel.call(TimelineService.readEvents, request, {
-        timeoutMs: CALL_TIMEOUT_MS,
+        timeoutMs: this.#timeoutMs(),
       });
       this.#cursors.set(key, next);
       this.#problems.set(key, problems);

@@ -21,10 +21,11 @@ import {
   sleep,
   type Timer,
 } from '@moldau/base';
-import { type ClusterDelta, type ClusterImage, secondsText } from '@moldau/metadata';
+import { type ClusterDelta, type ClusterImage, PATIENCE_MS_MAX, secondsText } from '@moldau/metadata';
 import type { HeartbeatRequest, HeartbeatResponse } from '@moldau/proto';
 import type { ControllerTimes } from '../config.ts';
 import { BrokerLiveness } from './broker-liveness.ts';
+import { FencingBackoff } from './fencing-backoff.ts';
 
 /** The parts of the controller that the watch needs. */
 export interface WatchedCluster {
@@ -37,6 +38,10 @@ export interface WatchedCluster {
   readonly projected: ClusterImage;
   /** How much longer than its session a broker may be silent, because it has many partitions. */
   readonly stallMsMax: number;
+  /** How much longer than usual this node waits for others, because it is overloaded. */
+  readonly patienceMs: number;
+  /** Whether this node would have resigned without that patience. */
+  readonly isOverdue: boolean;
   /** Rejects with a RequestError when this node no longer leads. */
   confirmLeadership(): Promise<void>;
   fence(brokerId: NodeId, cause: string): void;
@@ -47,7 +52,8 @@ export interface WatchedCluster {
 interface Connection {
   readonly stream: RpcStream<HeartbeatResponse>;
   readonly brokerEpoch: BrokerEpoch;
-  lastSequence: number;
+  readonly lastSequence: number;
+  readonly patienceMs: number;
 }
 
 /** Interval between checks of the sessions, short compared with a session. */
@@ -64,6 +70,7 @@ export class BrokerWatch {
   readonly #times: ControllerTimes;
   readonly #cluster: WatchedCluster;
   readonly #liveness: BrokerLiveness;
+  readonly #backoff = new FencingBackoff();
   readonly #connections = new Map<NodeId, Connection>();
   /** Broker epochs being probed: the next run of a broker may die while the previous one is still being probed. */
   readonly #probing = new Set<string>();
@@ -103,16 +110,15 @@ export class BrokerWatch {
       return;
     }
     const { brokerId, brokerEpoch } = broker;
-    this.#liveness.heard(brokerId, brokerEpoch, this.#ports.clock.nowMs());
-    const connection = this.#connections.get(brokerId);
-    if (connection?.stream === stream && connection.brokerEpoch === brokerEpoch)
-      connection.lastSequence = request.sequence;
-    else this.#connections.set(brokerId, { stream, brokerEpoch, lastSequence: request.sequence });
+    const nowMs = this.#ports.clock.nowMs();
+    this.#liveness.heard(brokerId, brokerEpoch, nowMs);
+    const patienceMs = Math.min(request.patienceMs, PATIENCE_MS_MAX);
+    this.#connections.set(brokerId, { stream, brokerEpoch, lastSequence: request.sequence, patienceMs });
 
     if (request.wantsShutdown) {
       if (!broker.shuttingDown) this.#cluster.beginShutdown(brokerId);
     } else if (broker.fenced && !broker.shuttingDown && request.ready && request.appliedOffset >= brokerEpoch) {
-      this.#cluster.unfence(brokerId);
+      if (this.#backoff.admits(this.#cluster.projected, broker, nowMs)) this.#cluster.unfence(brokerId);
     }
     // If a change of this broker is in flight, the response follows when it is committed, so the broker learns of it at
     // once and not one heartbeat later.
@@ -160,6 +166,8 @@ export class BrokerWatch {
         connection.stream.send(rejection('STALE_BROKER_EPOCH', connection.lastSequence, this.#cluster));
       return;
     }
+    // The lease could outlast the session at the next controller.
+    if (this.#cluster.isOverdue) return;
     connection.stream.send({
       sequence: connection.lastSequence,
       sessionTimeoutMs: this.#times.sessionTimeoutMs,
@@ -177,18 +185,34 @@ export class BrokerWatch {
     this.#timers[0] = this.#ports.timers.after(delayMs, () => {
       const nowMs = this.#ports.clock.nowMs();
       const lateMs = nowMs - dueMs;
-      if (lateMs > TICK_LATE_MS_MAX) this.#liveness.delay(lateMs, nowMs);
+      // The patience covers shorter stalls.
+      if (lateMs > TICK_LATE_MS_MAX + this.#cluster.patienceMs) this.#liveness.delay(lateMs, nowMs);
       this.#tickAfter(TICK_MS);
       // Read everything that has arrived before fencing a broker.
-      const byMs = nowMs - this.#cluster.stallMsMax;
-      if (this.#liveness.expired(byMs).length > 0) this.#ports.timers.afterPoll(() => this.#expire(byMs));
+      const extraMs = this.#cluster.stallMsMax + this.#patienceMs();
+      const byMs = nowMs - extraMs;
+      if (this.#liveness.expired(byMs).length > 0) this.#ports.timers.afterPoll(() => this.#expire({ byMs, extraMs }));
     });
   }
 
-  #expire(byMs: number): void {
+  /** A fencing helps only if other brokers can do the work. So sessions grow when most brokers are overloaded, not one. */
+  #patienceMs(): number {
+    const reported = [...this.#connections.values()]
+      .map(({ patienceMs }) => patienceMs)
+      .sort((left, right) => right - left);
+    return Math.max(this.#cluster.patienceMs, reported[Math.floor(reported.length / 2)] ?? 0);
+  }
+
+  #expire({ byMs, extraMs }: { readonly byMs: number; readonly extraMs: number }): void {
     if (this.#ended) return;
-    const cause = `no heartbeat for ${secondsText(this.#times.sessionTimeoutMs + this.#cluster.stallMsMax)}`;
-    for (const brokerId of this.#liveness.expired(byMs)) this.#fence(brokerId, { reason: 'session expired', cause });
+    const silence = `no heartbeat for ${secondsText(this.#times.sessionTimeoutMs + extraMs)}`;
+    for (const brokerId of this.#liveness.expired(byMs)) {
+      const broker = this.#cluster.projected.brokers.get(brokerId);
+      if (broker?.fenced !== false) continue;
+      const steadyMs = this.#backoff.expired(broker, this.#ports.clock.nowMs());
+      const again = `, again: check its processor and its network. It returns after ${secondsText(steadyMs)} of steady heartbeats, or when a partition needs it`;
+      this.#fence(brokerId, { reason: 'session expired', cause: steadyMs === 0 ? silence : silence + again });
+    }
   }
 
   #fence(brokerId: NodeId, { reason, cause }: { readonly reason: string; readonly cause: string }): void {

@@ -1,4 +1,11 @@
-import type { Clock, Rpc, RpcChannel, RpcCloseReason, RpcStream } from '@moldau/base';
+import {
+  type Clock,
+  exponentialBackoffMs,
+  type Rpc,
+  type RpcChannel,
+  type RpcCloseReason,
+  type RpcStream,
+} from '@moldau/base';
 import { type QuorumMessage, QuorumService } from '@moldau/proto';
 import type { Message } from '@moldau/raft';
 import { toWire } from './message-codec.ts';
@@ -12,12 +19,15 @@ const WAITING_MESSAGES_MAX = 256;
 const REDIAL_MS = 50;
 /**
  * A stream without a confirmation for this time is replaced by a new connection. TCP detects a loss by itself only
- * after many seconds: its retries back off, and a dial into a dead network hangs until its own timeout.
+ * after many seconds: its retries back off, and a dial into a dead network hangs until its own timeout. The time
+ * doubles with each replacement in a row: otherwise a slow peer would never finish a handshake.
  */
-const UNCONFIRMED_MS_MAX = 2000;
+const UNCONFIRMED = { msMin: 2000, msMax: 8000 } as const;
 
 export interface PeerLinkOptions {
   readonly clientId: string;
+  /** Time that this node adds to the limit, because it is overloaded. */
+  readonly patienceMs: () => number;
   /** The stream ended, and this side did not close it. */
   readonly onLost: (reason: RpcCloseReason) => void;
 }
@@ -34,6 +44,7 @@ export class PeerLink {
   #redialAtMs = Number.NEGATIVE_INFINITY;
   #unconfirmedSinceMs: number | undefined;
   #isConfirmed = false;
+  #replacements = 0;
   usedAtMs: number;
   droppedCount = 0;
 
@@ -54,7 +65,8 @@ export class PeerLink {
   send(message: Message): void {
     const nowMs = this.#clock.nowMs();
     this.usedAtMs = nowMs;
-    if (nowMs - (this.#unconfirmedSinceMs ?? nowMs) > UNCONFIRMED_MS_MAX) this.#giveUp();
+    const limitMs = exponentialBackoffMs(UNCONFIRMED, this.#replacements + 1) + this.#options.patienceMs();
+    if (nowMs - (this.#unconfirmedSinceMs ?? nowMs) > limitMs) this.#giveUp();
     const stream = this.#stream ?? this.#dial(nowMs);
     if (stream === undefined) {
       this.droppedCount += 1;
@@ -82,6 +94,7 @@ export class PeerLink {
         if (this.#stream !== stream) return;
         this.#unconfirmedSinceMs = undefined;
         this.#isConfirmed = true;
+        this.#replacements = 0;
       },
       onReady: () => {
         if (this.#stream === stream) this.#sendWaiting(stream);
@@ -104,11 +117,13 @@ export class PeerLink {
 
   #lost(reason: RpcCloseReason): void {
     this.#forgetStream();
+    this.#replacements = 0;
     this.#redialAtMs = this.#clock.nowMs() + REDIAL_MS;
     this.#options.onLost(reason);
   }
 
   #giveUp(): void {
+    this.#replacements++;
     this.close();
     this.#channel = this.#connect();
   }

@@ -24,6 +24,7 @@ export class PeerLinks {
   readonly #ports: LinkPorts;
   readonly #nodeId: NodeId;
   readonly #onGone: (address: string) => void;
+  readonly #patienceMs: () => number;
   readonly #links = new Map<string, PeerLink>();
   /** Addresses that replicas last announced for themselves, by replica name. */
   readonly #announced = new Map<string, string>();
@@ -34,10 +35,14 @@ export class PeerLinks {
   #droppedByClosed = 0;
 
   /** @param options.onGone called when no process listens at this address any longer */
-  constructor(ports: LinkPorts, options: { readonly nodeId: NodeId; readonly onGone: (address: string) => void }) {
+  constructor(
+    ports: LinkPorts,
+    options: { readonly nodeId: NodeId; readonly onGone: (address: string) => void; readonly patienceMs: () => number },
+  ) {
     this.#ports = ports;
     this.#nodeId = options.nodeId;
     this.#onGone = options.onGone;
+    this.#patienceMs = options.patienceMs;
   }
 
   configure(voters: readonly VoterAddress[]): void {
@@ -94,6 +99,7 @@ export class PeerLinks {
     if (this.#links.size >= LINKS_MAX) this.#closeOldest();
     const link = new PeerLink(this.#ports.clock, this.#ports.rpc, address, {
       clientId: `controller-${this.#nodeId}`,
+      patienceMs: this.#patienceMs,
       onLost: (reason) => this.#lost(address, reason),
     });
     this.#links.set(address, link);

@@ -11,6 +11,7 @@ import {
   type RpcHandler,
   randomUuid,
 } from '@moldau/base';
+import { PATIENCE_MS_MAX } from '@moldau/metadata';
 import type { FeatureRange, QuorumMessage } from '@moldau/proto';
 import {
   ANY_DIRECTORY,
@@ -32,7 +33,7 @@ import { Confirmations } from './confirmations.ts';
 import { ElectionTimer } from './election-timer.ts';
 import { describeVoters, type Introduction, type VoterAddress } from './formation.ts';
 import { FormationRunner } from './formation-runner.ts';
-import { fetchIntroduction } from './introduce.ts';
+import { fetchIntroduction, SLOW_ASK_TIMEOUT_MS } from './introduce.ts';
 import { fromWire } from './message-codec.ts';
 import { PeerLinks } from './peer-links.ts';
 import { Predecessor } from './predecessor.ts';
@@ -98,6 +99,8 @@ export class RaftQuorumNode implements QuorumNode {
   readonly #formation: FormationRunner;
   readonly #clusterCheck: ClusterCheck;
   readonly #predecessor: Predecessor;
+  /** Voters that did not answer the last question, although they follow this node. */
+  readonly #slowVoters = new Set<NodeId>();
   #recovered: RecoveredState;
   #raft: Raft | undefined;
   #leading = false;
@@ -133,6 +136,7 @@ export class RaftQuorumNode implements QuorumNode {
     this.#links = new PeerLinks(ports, {
       nodeId: config.nodeId,
       onGone: (address) => this.#onGone(address),
+      patienceMs: () => listener.patienceMs,
     });
     this.#snapshotPacer = new SnapshotPacer(ports.random, {
       entries: config.snapshotEntries,
@@ -237,7 +241,7 @@ export class RaftQuorumNode implements QuorumNode {
    * The Raft state machine, for checkers and descriptions of the quorum. Only this class steps it. Undefined until it
    * runs.
    */
-  get machine(): Pick<Raft, 'status' | 'entryAt' | 'termAt' | 'followers'> | undefined {
+  get machine(): QuorumNode['machine'] {
     return this.#raft;
   }
 
@@ -313,10 +317,13 @@ export class RaftQuorumNode implements QuorumNode {
     const { nodeId, directoryId } = voter;
     if (directoryId === this.directoryId)
       return { features: this.#config.features, startedMs: this.#formation.startedMs };
-    const response = await fetchIntroduction(this.#ports, this.#config, {
-      nodeId,
-      address: this.#links.addressOf(voter),
-    });
+    const timeoutMs = this.#slowVoters.delete(nodeId) ? SLOW_ASK_TIMEOUT_MS : undefined;
+    const address = this.#links.addressOf(voter);
+    const response = await fetchIntroduction(this.#ports, this.#config, { nodeId, address }, timeoutMs);
+    const follows = this.state.followers.some(
+      ({ replica, silentMs }) => replica.nodeId === nodeId && silentMs < this.#limits.checkQuorumMs,
+    );
+    if (response === undefined && follows) this.#slowVoters.add(nodeId);
     return response?.directoryId === directoryId ? response : undefined;
   }
 
@@ -382,12 +389,17 @@ export class RaftQuorumNode implements QuorumNode {
     const raft = this.#raft;
     if (raft === undefined || this.#closed) return [];
     try {
-      raft.setPatience(this.#listener.stallMsMax);
+      const { stallMsMax, patienceMs } = this.#listener;
+      raft.setPatience(stallMsMax);
+      // A leader that stays prevents no election, but one that resigns forces it.
+      raft.setOverload(this.#leading && patienceMs > 0 ? PATIENCE_MS_MAX : patienceMs);
       const outputs = raft.step(input, this.#ports.clock.nowMs());
       // Do this first: no caller may continue as leader while the other outputs of the new term are performed.
       if (this.#leading && raft.status.role !== 'leader') this.#lead(false);
       for (const output of outputs) this.#perform(output);
-      this.#timer.arm(raft.nextDeadlineMs);
+      // The overload may end before the deadline that it has moved.
+      const reviewMs = patienceMs > 0 ? this.#ports.clock.nowMs() + this.#limits.electionTimeoutMsMin : Infinity;
+      this.#timer.arm(Math.min(raft.nextDeadlineMs, reviewMs));
       return outputs;
     } catch (error) {
       this.#ports.stopProcess(error);
@@ -485,7 +497,8 @@ export class RaftQuorumNode implements QuorumNode {
   }
 
   #onDeadline(lagMs: number): void {
-    if (lagMs > 0) this.#step({ kind: 'stalled', durationMs: lagMs });
+    // The patience covers shorter stalls. If they counted too, an overloaded leader would never resign.
+    if (lagMs > this.#listener.patienceMs) this.#step({ kind: 'stalled', durationMs: lagMs });
     this.#step({ kind: 'tick' });
   }
 

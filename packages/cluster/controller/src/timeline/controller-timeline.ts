@@ -1,5 +1,5 @@
 import { type ControllerEpoch, type NodeId, type Ports, type RpcHandler, unaryHandler } from '@moldau/base';
-import { type ClusterDelta, type ClusterImage, Timeline } from '@moldau/metadata';
+import { type ClusterDelta, type ClusterImage, LoadMeter, Timeline } from '@moldau/metadata';
 import { TimelineService } from '@moldau/proto';
 import type { ElectionCause } from '../quorum-node.ts';
 import { type BatchCause, batchEvents } from './batch-events.ts';
@@ -19,6 +19,7 @@ export interface BatchOrigin {
  * them on disk. A new active controller gets the whole timeline from them.
  */
 export class ControllerTimeline {
+  readonly load: LoadMeter;
   readonly #timers: Ports['timers'];
   readonly #nodeId: NodeId;
   readonly #timeline: Timeline;
@@ -26,10 +27,15 @@ export class ControllerTimeline {
   /** Ends a read that waits. */
   readonly #waits = new Set<() => void>();
 
-  constructor({ clock, timers }: Pick<Ports, 'clock' | 'timers'>, nodeId: NodeId, committed: () => ClusterImage) {
+  constructor(
+    { clock, timers, logger }: Pick<Ports, 'clock' | 'timers' | 'logger'>,
+    nodeId: NodeId,
+    committed: () => ClusterImage,
+  ) {
     this.#timers = timers;
     this.#nodeId = nodeId;
     this.#timeline = new Timeline(clock, `c${nodeId}`, () => committed().offset);
+    this.load = new LoadMeter({ clock, logger }, { role: 'controller', nodeId, timeline: this.#timeline });
     this.#timeline.onChange(() => this.endWaits());
   }
 
@@ -61,7 +67,7 @@ export class ControllerTimeline {
     return [
       unaryHandler(TimelineService.readEvents, async ({ after, waitMs }) => {
         requireLeading();
-        const found = timeline.read(after);
+        const found = { ...timeline.read(after), problems: this.load.problems };
         if (waitMs === 0 || after?.run !== timeline.run || found.next?.sequence !== after.sequence) return found;
         await this.#wait(Math.min(waitMs, WAIT_MS_MAX));
         return timeline.read(after);

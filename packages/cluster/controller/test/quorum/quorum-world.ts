@@ -32,6 +32,7 @@ class ListState implements QuorumListener {
   appliedAtLeadership = -1;
   snapshotsLoaded = 0;
   readonly stallMsMax = 0;
+  readonly patienceMs = 0;
   leaderships: number[] = [];
 
   onSnapshot(bytes: Uint8Array): void {

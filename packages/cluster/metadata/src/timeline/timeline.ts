@@ -32,6 +32,7 @@ export type EventKind =
   | 'broker-unregistered'
   | 'disk-failed'
   | 'disk-move-failed'
+  | 'node-overloaded'
   | 'group-rebalanced'
   | 'client-throttled'
   | 'replication-throttled';

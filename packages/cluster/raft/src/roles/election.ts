@@ -75,7 +75,7 @@ function requestVotes(core: RaftCore, kind: { readonly preVote: boolean; readonl
 function hasLiveLeader(core: RaftCore): boolean {
   if (core.role.kind === 'leader') return true;
   if (core.role.kind !== 'follower' || core.role.leader === undefined) return false;
-  return core.nowMs - core.role.leaderContactMs < core.config.limits.electionTimeoutMsMin;
+  return core.nowMs - core.role.leaderContactMs < core.config.limits.electionTimeoutMsMin + core.overloadMs;
 }
 
 /**
@@ -104,7 +104,7 @@ export function onVoteRequest(core: RaftCore, { from, term }: Envelope, request:
     if (core.role.kind === 'prospective') core.becomeFollower(core.term);
     assert(core.role.kind === 'follower' || core.isSelf(from), 'only followers vote for other replicas');
     core.setHardState({ term, votedFor: { nodeId: from.nodeId, directoryId: from.directoryId } });
-    if (core.role.kind === 'follower') core.role.electionDeadlineMs = core.randomElectionDeadlineMs();
+    if (core.role.kind === 'follower') core.role.electionDeadlineMs = core.randomElectionDeadlineMs() + core.overloadMs;
   }
   if (!preVote && term === core.term) onRival(core, from, request);
   // A pre-vote grant carries the requested term. A denial carries this node's term, which the candidate may not know

@@ -170,7 +170,7 @@ export function advanceCommit(core: RaftCore, role: LeaderRole): void {
 }
 
 /** Returns when a majority of the voters, including this node, was last heard. */
-function majorityContactMs(core: RaftCore, role: LeaderRole): number {
+export function majorityContactMs(core: RaftCore, role: LeaderRole): number {
   return reachedByMajority(
     core.voters.current.map((voter) =>
       core.isSelf(voter) ? core.nowMs : (role.progress.get(core.keyOf(voter))?.contactMs ?? Number.NEGATIVE_INFINITY),
@@ -183,7 +183,7 @@ function majorityContactMs(core: RaftCore, role: LeaderRole): number {
 export function onHeartbeatTimeout(core: RaftCore, role: LeaderRole): void {
   const { limits } = core.config;
   role.heartbeatDeadlineMs = core.nowMs + limits.heartbeatMs;
-  const silentMs = core.nowMs - majorityContactMs(core, role);
+  const silentMs = core.nowMs - majorityContactMs(core, role) - core.overloadMs;
   if (silentMs >= limits.checkQuorumMs) {
     core.becomeFollower(core.term);
     return;

@@ -16,11 +16,17 @@ const PLAIN = credentials.createInsecure();
 export class DialCredentials extends ChannelCredentials {
   readonly #host: string;
   readonly #dialer: TlsDialer | undefined;
+  #secured: TLSSocket | undefined;
 
   constructor(host: string, dialer: TlsDialer | undefined) {
     super();
     this.#host = host;
     this.#dialer = dialer;
+  }
+
+  /** Whether the latest connection was accepted, uses TLS and is open. */
+  get hasTlsSocket(): boolean {
+    return this.#secured?.destroyed === false;
   }
 
   _isSecure(): boolean {
@@ -45,6 +51,7 @@ export class DialCredentials extends ChannelCredentials {
         if (isOver) return Promise.reject(new Error('the channel was closed'));
         const secured = this.#dialer?.secure(socket, this.#host, ['h2']);
         dialled = secured ?? socket;
+        this.#secured = secured;
         return secured === undefined ? plain.connect(socket) : handshake(secured);
       },
       destroy() {

@@ -19,6 +19,7 @@ import {
   type RpcStream,
   type RpcStreamEvents,
   type StreamMethod,
+  type Timer,
   type UnaryMethod,
 } from '@moldau/base';
 import type { TlsDialer } from '../tls/tls-dialer.ts';
@@ -27,6 +28,7 @@ import { callCredentials } from './call-credentials.ts';
 import { ClientStream } from './client-stream.ts';
 import { CANCELLED, reasonOf, requestErrorOf } from './close-reason.ts';
 import { DialCredentials } from './dial-credentials.ts';
+import { dialDeadline } from './dial-deadline.ts';
 import { dialTarget } from './dial-resolver.ts';
 import { grpcJsClientCall } from './grpc-js-calls.ts';
 import { CLIENT_ID_HEADER, CLIENT_OPTIONS } from './grpc-options.ts';
@@ -53,6 +55,7 @@ export class GrpcChannel implements RpcChannel {
   readonly address: string;
   readonly #clientId: string;
   readonly #dialer: TlsDialer | undefined;
+  readonly #credentials: DialCredentials;
   readonly #callOptions: CallOptions;
   readonly #dialMsMax: number;
   readonly #isLean: boolean;
@@ -63,13 +66,14 @@ export class GrpcChannel implements RpcChannel {
   /** Destroys the sockets of the client. */
   #sockets = new AbortController();
   /** Runs while the client is connecting. */
-  #dialTimer: ReturnType<typeof setTimeout> | undefined;
+  #dialTimer: Timer | undefined;
   #closed = false;
 
   constructor(address: string, options: ChannelOptions) {
     this.address = address;
     this.#clientId = encodeURIComponent(options.clientId);
     this.#dialer = options.dialer;
+    this.#credentials = new DialCredentials(parseAddress(address).host, options.dialer);
     this.#callOptions = options.authorization ? { credentials: callCredentials(options.authorization) } : {};
     this.#dialMsMax = options.dialMsMax ?? DIAL_MS_MAX;
     this.#isLean = options.isLean === true;
@@ -133,7 +137,7 @@ export class GrpcChannel implements RpcChannel {
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
-    clearTimeout(this.#dialTimer);
+    this.#dialTimer?.cancel();
     for (const cancel of [...this.#open]) cancel();
     closeClient(this.#client, this.#sockets);
   }
@@ -155,10 +159,9 @@ export class GrpcChannel implements RpcChannel {
   }
 
   #newClient(): Client {
-    const credentials = new DialCredentials(parseAddress(this.address).host, this.#dialer);
     setMaxListeners(0, this.#sockets.signal);
     const { target, options } = dialTarget(dialAddress(this.address), this.#sockets.signal);
-    return new Client(target, credentials, { ...CLIENT_OPTIONS, ...options });
+    return new Client(target, this.#credentials, { ...CLIENT_OPTIONS, ...options });
   }
 
   #watchDial(): void {
@@ -169,7 +172,7 @@ export class GrpcChannel implements RpcChannel {
       if (this.#closed || client !== this.#client) return;
       const state = client.getChannel().getConnectivityState(true);
       if (state === connectivityState.READY) {
-        clearTimeout(this.#dialTimer);
+        this.#dialTimer?.cancel();
         this.#dialTimer = undefined;
       } else {
         // No deadline here, because grpc-js would measure it by the wall clock.
@@ -177,8 +180,10 @@ export class GrpcChannel implements RpcChannel {
       }
     };
     setImmediate(watch);
-    // Read everything that arrived during a stall of this process before judging the dial.
-    this.#dialTimer = setTimeout(() => setImmediate(() => this.#dialAnew(client)), this.#dialMsMax);
+    this.#dialTimer = dialDeadline(this.#dialMsMax, {
+      isInHandshake: () => this.#credentials.hasTlsSocket,
+      expire: () => this.#dialAnew(client),
+    });
   }
 
   /** Calls that wait for the old client are cancelled. The next call dials again. */

@@ -9,6 +9,7 @@ import { constants } from 'node:crypto';
 import { type Server, Socket } from 'node:net';
 import { createServer, type SecureContextOptions, type TLSSocket, type Server as TlsServer } from 'node:tls';
 import { ConnectionCount, type ConnectionLimits, userPrincipal } from '@moldau/base';
+import { runningDeadline } from '../running-deadline.ts';
 import { takeConnections } from '../take-connections.ts';
 import { subjectName } from './subject-name.ts';
 import { tlsErrorText } from './tls-dialer.ts';
@@ -104,12 +105,12 @@ export class TlsAcceptor {
       return;
     }
     const key = connectionKey(raw);
-    const timer = setTimeout(() => reject(`the client has not authenticated within ${timeoutMs} ms`), timeoutMs);
+    const timer = runningDeadline(timeoutMs, () => reject(`the client has not authenticated within ${timeoutMs} ms`));
     const release = (): void => {
       if (this.#unauthenticated.get(key)?.raw !== raw) return;
       this.#unauthenticated.delete(key);
       this.#count.leave(peer);
-      clearTimeout(timer);
+      timer.cancel();
     };
     const arrive: Unauthenticated['arrive'] = (outcome) => {
       if (outcome.rejection !== undefined) this.#options.onRefused({ peer, reason: outcome.rejection });

@@ -4272,7 +4272,7 @@ export const DescribeProblemsResponse: MessageCodec<DescribeProblemsResponse> = 
 export interface ClusterProblem {
   /**
    * "no-active-controller", "broker-fenced", "disk-offline", "coordinator-out-of-service", "offline", "below-min-isr",
-   * "dead-letters-waiting" or "under-replicated".
+   * "dead-letters-waiting", "overloaded" or "under-replicated".
    */
   readonly kind: string;
   readonly summary: string;

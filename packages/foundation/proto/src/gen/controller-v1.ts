@@ -129,9 +129,11 @@ export interface HeartbeatRequest {
   readonly ready: boolean;
   /** Requests a controlled shutdown: the controller first moves the broker's leadership elsewhere. */
   readonly wantsShutdown: boolean;
+  /** How much longer than usual the broker waits for others, because it is overloaded; 0 if it is not. */
+  readonly patienceMs: number;
 }
 export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<HeartbeatRequest>({
-  empty: () => ({ brokerId: 0, brokerEpoch: 0, sequence: 0, appliedOffset: 0, ready: false, wantsShutdown: false }),
+  empty: () => ({ brokerId: 0, brokerEpoch: 0, sequence: 0, appliedOffset: 0, ready: false, wantsShutdown: false, patienceMs: 0 }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
     if (m.brokerEpoch !== 0) int64Write(w.uint32(16), m.brokerEpoch);
@@ -139,6 +141,7 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
     if (m.appliedOffset !== 0) int64Write(w.uint32(32), m.appliedOffset);
     if (m.ready !== false) w.uint32(40).bool(m.ready);
     if (m.wantsShutdown !== false) w.uint32(48).bool(m.wantsShutdown);
+    if (m.patienceMs !== 0) w.uint32(56).uint32(m.patienceMs);
   },
   read(r, end) {
     let brokerId: number = 0;
@@ -147,6 +150,7 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
     let appliedOffset: number = 0;
     let ready: boolean = false;
     let wantsShutdown: boolean = false;
+    let patienceMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -168,11 +172,14 @@ export const HeartbeatRequest: MessageCodec<HeartbeatRequest> = messageCodec<Hea
         case 48:
           wantsShutdown = r.bool();
           break;
+        case 56:
+          patienceMs = r.uint32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { brokerId, brokerEpoch, sequence, appliedOffset, ready, wantsShutdown };
+    return { brokerId, brokerEpoch, sequence, appliedOffset, ready, wantsShutdown, patienceMs };
   },
 });
 

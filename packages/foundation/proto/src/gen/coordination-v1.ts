@@ -1225,7 +1225,7 @@ export interface ReadEventsResponse {
   readonly copies: EventCopies | undefined;
   readonly next: EventCursor | undefined;
   readonly hasMore: boolean;
-  /** What is wrong on this broker now and does not show in the metadata. */
+  /** What is wrong on this node now and does not show in the metadata. */
   readonly problems: readonly ClusterProblem[];
 }
 export const ReadEventsResponse: MessageCodec<ReadEventsResponse> = messageCodec<ReadEventsResponse>({

@@ -116,7 +116,7 @@ const TIMES: readonly ConfigDefinition[] = [
     'controlled.shutdown.timeout.ms',
     int(0, 3_600_000),
     '10000',
-    'A clean stop that takes longer is aborted, and the next start runs recovery. A broker waits for at most 60 % of this time until its leadership has moved.',
+    'A clean stop that takes longer is aborted, and the next start runs recovery. Stalls of an overloaded node lengthen the limit up to six times. A broker waits for at most 60 % of this time until its leadership has moved.',
   ),
   ofNode(
     'stop.reservation.timeout.ms',

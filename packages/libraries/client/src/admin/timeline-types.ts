@@ -4,7 +4,7 @@
  * - Of partitions: `leader-elected`, `leader-lost` (no replica could be elected), `isr-shrunk`, `isr-expanded`,
  *   `reassignment-started`, `reassignment-ended`, `replica-damaged`.
  * - Of nodes: `controller-elected`, `broker-registered`, `broker-unfenced`, `broker-fenced`, `broker-stopping`,
- *   `broker-stopped`, `broker-unregistered`, `disk-failed`, `disk-move-failed`.
+ *   `broker-stopped`, `broker-unregistered`, `disk-failed`, `disk-move-failed`, `node-overloaded`.
  * - Of groups: `group-rebalanced`, at the start of a rebalance.
  * - Of quotas: `client-throttled`, `replication-throttled`.
  */
@@ -28,6 +28,7 @@ export const CLUSTER_EVENT_KINDS = [
   'broker-unregistered',
   'disk-failed',
   'disk-move-failed',
+  'node-overloaded',
   'group-rebalanced',
   'client-throttled',
   'replication-throttled',
@@ -111,6 +112,7 @@ export type ClusterProblemKind =
   | 'no-active-controller'
   | 'broker-fenced'
   | 'disk-offline'
+  | 'overloaded'
   | 'coordinator-out-of-service'
   | 'dead-letters-waiting'
   | 'offline'

@@ -23,6 +23,7 @@ const KINDS = new Map([
   ['ISR changes', 'isr-shrunk,isr-expanded'],
   ['Brokers', 'broker-registered,broker-unfenced,broker-fenced,broker-stopping,broker-stopped,broker-unregistered'],
   ['Disks', 'disk-failed,disk-move-failed,replica-damaged'],
+  ['Overload', 'node-overloaded'],
   ['Reassignments', 'reassignment-started,reassignment-ended'],
   ['Rebalances', 'group-rebalanced'],
   ['Throttles', 'client-throttled,replication-throttled'],

@@ -12,7 +12,7 @@ import type { Fault, FaultContext } from './fault.ts';
 import { lateMarkers } from './late-markers.ts';
 import { logFailure } from './log-failure.ts';
 import { lossyLink, metadataLag, oneWayPartition, partition, reset, slowLink } from './network-faults.ts';
-import { cleanRestart, kill, pause, powerLoss, powerLossOfAll, stall } from './process-faults.ts';
+import { cleanRestart, kill, overload, pause, powerLoss, powerLossOfAll, stall } from './process-faults.ts';
 import { voterChange } from './voter-change.ts';
 
 const FAULTS: readonly Fault[] = [
@@ -21,6 +21,7 @@ const FAULTS: readonly Fault[] = [
   powerLossOfAll,
   pause,
   stall,
+  overload,
   partition,
   oneWayPartition,
   slowLink,

@@ -146,6 +146,38 @@ export const stall: Fault = {
 };
 
 const STALL_MS_MAX = 3_000;
+/** Longest time for which a starved process runs between two stalls. */
+const SLICE_MS_MAX = 20;
+
+/** About half of the nodes get too little processor time. */
+export const overload: Fault = {
+  kind: 'overload',
+  strike({ world, random, healLater }) {
+    const machines = running<Machine<unknown>>(world.machines()).filter(() => random.chance(0.5));
+    healLater(starve(world, random, machines, random.between(100, STALL_MS_MAX / 2)));
+    return machines.length > 0;
+  },
+};
+
+/** Lets the machines run only for moments, between stalls of half the maximum or more. Returns the function that ends this. */
+export function starve(
+  { scheduler }: World,
+  random: SimRandom,
+  machines: readonly Machine<unknown>[],
+  stallMsMax: number,
+): () => void {
+  let isOver = false;
+  const throttle = (machine: Machine<unknown>): void => {
+    if (isOver) return;
+    const stallMs = random.between(stallMsMax / 2, stallMsMax);
+    machine.process.stall(stallMs);
+    scheduler.after(stallMs + random.between(1, SLICE_MS_MAX), () => throttle(machine));
+  };
+  for (const machine of machines) throttle(machine);
+  return () => {
+    isOver = true;
+  };
+}
 
 /** Stops a node cleanly and starts it again, as in an upgrade. */
 export const cleanRestart: Fault = {

@@ -6,10 +6,11 @@
  */
 import { connect, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
-import { dialAddress, parseAddress, type RpcCloseReason } from '@moldau/base';
+import { dialAddress, parseAddress, type RpcCloseReason, type Timer } from '@moldau/base';
 import { type TlsDialer, tlsRejection } from '../../tls/tls-dialer.ts';
 import type { ClientCall, ClientCallEvents } from '../call.ts';
 import { CANCELLED, connectFailure, reasonOfTrailers, UNANSWERED } from '../close-reason.ts';
+import { dialDeadline } from '../dial-deadline.ts';
 import { CLIENT_ID_HEADER } from '../grpc-options.ts';
 import { CLIENT_OPENING, END_FRAME, headersFrame, SERVER_OPENING } from './frames.ts';
 import { LeanConnection } from './lean-connection.ts';
@@ -36,7 +37,7 @@ export class LeanClientCall implements ClientCall {
   readonly #dial: LeanDial;
   readonly #events: ClientCallEvents;
   readonly #socket: Socket;
-  readonly #dialTimer: ReturnType<typeof setTimeout>;
+  readonly #dialTimer: Timer;
   /** Set while dialling. */
   #opening: Opening | undefined = new Opening(SERVER_OPENING);
   #connection: LeanConnection | undefined;
@@ -56,8 +57,10 @@ export class LeanClientCall implements ClientCall {
       this.#fail({ code: 'broken', message: 'it closed the connection during the handshake' }),
     );
     socket.write(CLIENT_OPENING);
-    // Read everything that arrived during a stall of this process before judging the dial.
-    this.#dialTimer = setTimeout(() => setImmediate(() => this.#fail(UNANSWERED)), dial.dialMsMax);
+    this.#dialTimer = dialDeadline(dial.dialMsMax, {
+      isInHandshake: () => socket instanceof TLSSocket && !socket.connecting,
+      expire: () => this.#fail(UNANSWERED),
+    });
   }
 
   write(parts: readonly Uint8Array[], written: () => void): void {
@@ -163,6 +166,6 @@ export class LeanClientCall implements ClientCall {
 
   #endDial(): void {
     this.#opening = undefined;
-    clearTimeout(this.#dialTimer);
+    this.#dialTimer.cancel();
   }
 }

@@ -7,7 +7,7 @@ import { laggingReplicas } from './topic-summaries.ts';
 /** As many as the brokers name. */
 const PARTITIONS_NAMED_MAX = 100;
 /** Clients still work with these. */
-const WARNINGS: ReadonlySet<string> = new Set(['under-replicated', 'voter-silent', 'in-too-few-zones']);
+const WARNINGS: ReadonlySet<string> = new Set(['under-replicated', 'overloaded', 'voter-silent', 'in-too-few-zones']);
 
 /**
  * Returns what is wrong, errors first.

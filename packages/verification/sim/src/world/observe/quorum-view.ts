@@ -1,5 +1,6 @@
 import type { NodeId } from '@moldau/base';
 import type { Controller } from '@moldau/controller';
+import { PATIENCE_MS_MAX } from '@moldau/metadata';
 import type { FollowerStatus } from '@moldau/raft';
 import type { QuorumView } from '../../observation.ts';
 
@@ -10,10 +11,11 @@ export interface SeenQuorumView extends QuorumView {
 
 /** Returns the state of a running controller; undefined until it has joined a quorum. */
 export function quorumView(nodeId: NodeId, life: number, controller: Controller): SeenQuorumView | undefined {
-  const { machine, directoryId, image } = controller.inspect();
+  const { machine, directoryId, image, patienceMs } = controller.inspect();
   if (machine === undefined) return undefined;
   const { role, term, commitIndex, persistedIndex, baseIndex, lastIndex, snapshot, voters, votersIndex } =
     machine.status;
+  const excusedMs = patienceMs > 0 ? PATIENCE_MS_MAX : 0;
   return {
     nodeId,
     directoryId,
@@ -28,7 +30,7 @@ export function quorumView(nodeId: NodeId, life: number, controller: Controller)
     snapshotIndex: snapshot?.index ?? 0,
     voters,
     votersIndex,
-    majoritySilentMs: role === 'leader' ? majoritySilentMs(machine.followers(), voters.length) : 0,
+    majoritySilentMs: role === 'leader' ? majoritySilentMs(machine.followers(), voters.length) - excusedMs : 0,
     entryAt: (index) => machine.entryAt(index),
     termAt: (index) => machine.termAt(index),
     image,

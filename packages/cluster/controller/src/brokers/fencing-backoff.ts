@@ -1,0 +1,57 @@
+/**
+ * Keeps a broker fenced whose session expires again and again, until its heartbeats are steady. Each return and each
+ * fencing is work for all nodes. Pure: fed with events and the time.
+ */
+import { exponentialBackoffMs, type NodeId } from '@moldau/base';
+import { type BrokerState, type ClusterImage, hasReplica, inSyncMinimum, partitionProblems } from '@moldau/metadata';
+
+/** Time of steady heartbeats before a return. The maximum bounds the recovery after an overload. */
+const STEADY = { msMin: 2_000, msMax: 6_000 } as const;
+/** Three intervals of heartbeats. */
+const GAP_MS_MAX = 1_500;
+/** An expiry counts as the first again after this time without one. */
+const FORGIVEN_AFTER_MS = 120_000;
+
+type Run = Pick<BrokerState, 'brokerId' | 'brokerEpoch'>;
+
+interface Expiries extends Run {
+  readonly count: number;
+  readonly lastMs: number;
+  readonly steadyMs: number;
+  heardMs: number;
+  returnMs: number;
+}
+
+export class FencingBackoff {
+  readonly #expiries = new Map<NodeId, Expiries>();
+
+  /** Counts an expired session. Returns for how long the heartbeats must be steady; 0 the first time. */
+  expired({ brokerId, brokerEpoch }: Run, nowMs: number): number {
+    const known = this.#expiries.get(brokerId);
+    const count = known?.brokerEpoch === brokerEpoch && nowMs - known.lastMs < FORGIVEN_AFTER_MS ? known.count + 1 : 1;
+    const steadyMs = count === 1 ? 0 : exponentialBackoffMs(STEADY, count - 1);
+    const times = { lastMs: nowMs, heardMs: nowMs, returnMs: nowMs + steadyMs };
+    this.#expiries.set(brokerId, { brokerId, brokerEpoch, count, steadyMs, ...times });
+    return steadyMs;
+  }
+
+  /** Records a heartbeat of a fenced broker, and returns whether it may be unfenced. */
+  admits(image: ClusterImage, { brokerId, brokerEpoch }: Run, nowMs: number): boolean {
+    const known = this.#expiries.get(brokerId);
+    if (known?.brokerEpoch !== brokerEpoch) return true;
+    if (nowMs - known.heardMs > GAP_MS_MAX) known.returnMs = nowMs + known.steadyMs;
+    known.heardMs = nowMs;
+    return nowMs >= known.returnMs || isNeeded(image, brokerId);
+  }
+}
+
+/** Whether a partition of this broker has no leader, or rejects records. */
+function isNeeded(image: ClusterImage, brokerId: NodeId): boolean {
+  return [...image.topics.values()].some(({ name, partitions }) => {
+    const minimum = inSyncMinimum(image, name);
+    return partitions.some(
+      (each) =>
+        hasReplica(each, brokerId) && partitionProblems(each, minimum).some((kind) => kind !== 'under-replicated'),
+    );
+  });
+}
