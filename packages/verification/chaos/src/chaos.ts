@@ -12,6 +12,7 @@ import { FigureCounter } from './report/figures.ts';
 import { reportPage } from './report/page.ts';
 import { judge, type Verdict } from './report/verdict.ts';
 import { runScenario } from './run-scenario.ts';
+import { checkOwnNodes } from './scenarios/read-scenario.ts';
 import type { Scenario } from './scenarios/scenario.ts';
 import { onOwnCluster, type TargetCluster } from './target-cluster.ts';
 
@@ -51,6 +52,7 @@ export async function runChaos(options: ChaosOptions): Promise<ChaosOutcome> {
   const { scenario, bootstrap, security = {}, nodes, directory, signal, note } = options;
   if ((security.tls || security.sasl) && scenario.workloads.some((each) => 'client' in each && each.client === 'kafka'))
     throw new DevUsageError('workloads with the client kafka cannot use TLS or a login: give them the client moldau');
+  if (!bootstrap) checkOwnNodes(scenario);
   mkdirSync(directory, { recursive: true });
   const historyFile = path.join(directory, HISTORY_FILE);
   const progress = new Progress(scenario, note);

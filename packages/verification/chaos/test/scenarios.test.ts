@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
+import { runChaos } from '../src/chaos.ts';
 import { builtInScenarios, findScenario } from '../src/scenarios/find-scenario.ts';
 import { readScenario } from '../src/scenarios/read-scenario.ts';
 
@@ -65,7 +66,6 @@ test.each([
     'a broker such as broker-1, not "controller"',
   ],
   [{ workloads: produce, faults: [{ kind: 'kill', node: 'leader', forMs: 1 }] }, 'has an unknown field "forMs"'],
-  [{ workloads: produce, faults: [{ kind: 'kill', node: 'broker-4' }] }, 'there is no broker-4'],
   [{ workloads: produce, faults: [{ kind: 'reassign' }] }, 'a reassignment needs more brokers than replicas'],
   [
     { workloads: [{ kind: 'produce', client: 'kafka' }], faults: [{ kind: 'cut', node: 'leader', peers: 'all' }] },
@@ -77,6 +77,15 @@ test.each([
 ])('scenarios: %j is rejected with a message that names the place', (scenario, message) => {
   expect(() => read(scenario)).toThrow(message);
 });
+
+test.each(['broker-4', 'broker-0', 'controller-1000'])(
+  'scenarios: only an existing cluster can have %s',
+  async (node) => {
+    const scenario = read({ workloads: produce, faults: [{ kind: 'kill', node }] });
+    const run = runChaos({ scenario, directory: '', signal: AbortSignal.abort(), note: () => undefined });
+    await expect(run).rejects.toThrow(`there is no ${node}`);
+  },
+);
 
 test('scenarios: an unknown name or file is rejected', async () => {
   await expect(find('nope')).rejects.toThrow('there is no scenario "nope"');

@@ -40,14 +40,14 @@ const WORKLOAD: z.ZodType<WorkloadSpec> = z.discriminatedUnion('kind', [
 ]);
 
 const VICTIM = nodeName<Victim>(
-  /^(leader|follower|controller|any|zone|all-brokers|(broker|controller)-\d{1,3})$/,
+  /^(leader|follower|controller|any|zone|all-brokers|(broker|controller)-\d{1,10})$/,
   'leader, follower, controller, any, zone, all-brokers or a name such as broker-1',
 );
 const BROKER = nodeName<BrokerVictim>(
-  /^(leader|follower|broker-\d{1,3})$/,
+  /^(leader|follower|broker-\d{1,10})$/,
   'leader, follower or a broker such as broker-1',
 );
-const BROKER_NAME = nodeName<`broker-${number}`>(/^broker-\d{1,3}$/, 'the name of a broker, such as broker-1');
+const BROKER_NAME = nodeName<`broker-${number}`>(/^broker-\d{1,10}$/, 'the name of a broker, such as broker-1');
 const FOR_MS = DURATION_MS.default(5_000);
 const LINKS = {
   node: VICTIM,
@@ -135,11 +135,21 @@ function checkCluster({ cluster, workloads, faults }: Scenario, where: string): 
         `${where}: a reassignment needs more brokers than replicas, but there are ${brokers} of both`,
       );
     }
+  }
+}
+
+/**
+ * Rejects the name of a node that the scenario's own cluster lacks. An existing cluster has other ids.
+ *
+ * @throws DevUsageError
+ */
+export function checkOwnNodes({ name, cluster: { brokers, controllers }, faults }: Scenario): void {
+  for (const fault of faults) {
     const [, role, id] = ('node' in fault && /^(broker|controller)-(\d+)$/.exec(fault.node)) || [];
     const [first, count] = role === 'broker' ? [1, brokers] : [11, controllers];
     if (id !== undefined && (Number(id) < first || Number(id) >= first + count)) {
       throw new DevUsageError(
-        `${where}: there is no ${role}-${id}: the names go from ${role}-${first} to ${role}-${first + count - 1}`,
+        `${name}: there is no ${role}-${id}: the names go from ${role}-${first} to ${role}-${first + count - 1}`,
       );
     }
   }
