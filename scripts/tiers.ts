@@ -27,9 +27,9 @@ export function installNotice(mayInstallSystemPackages: boolean): string {
                the dependencies of two old versions of Moldau
   PyPI         Kafka clients, pyarrow, fastavro, kubernetes-validate
   Maven        Apache Kafka
-  conda-forge  PostgreSQL, Helm, Docker Compose, SeaweedFS, Kubernetes, etcd, CoreDNS
+  conda-forge  PostgreSQL, Helm, Docker Compose, SeaweedFS, Kubernetes, etcd, CoreDNS, Traefik
   Debian       kcat, PostgreSQL, PgBouncer, MariaDB, Redis, Mosquitto, Chromium, Prometheus,
-               containerd, runc, CNI plugins, iptables, Docker; unpacked, not installed
+               containerd, runc, CNI plugins, iptables, Docker, curl, procps; unpacked, not installed
 ${
   mayInstallSystemPackages
     ? `They install on this machine: ${system}.`

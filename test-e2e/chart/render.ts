@@ -28,7 +28,7 @@ export async function manifests({ example, values = {}, name = 'moldau', kubeVer
 }
 
 /** Reads manifests as Kubernetes does: as YAML 1.1, in which `n` is false. */
-export function parseManifests(text: string): Resources {
+function parseManifests(text: string): Resources {
   return new Resources(parseAllDocuments(text, { version: '1.1' }).map((document) => document.toJS()));
 }
 

@@ -11,7 +11,7 @@ import { readSettings } from '@moldau/settings';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { allListeners } from '../../packages/cluster/server/src/listeners.ts';
 import { freePort } from '../support/lone-nodes.ts';
-import { LocalPods, type Surroundings } from './local-pods.ts';
+import { LocalPod, type Surroundings } from './local-pod.ts';
 import { HELM, render } from './render.ts';
 import type { Resources } from './resources.ts';
 import { tlsSecret } from './secrets.ts';
@@ -20,13 +20,11 @@ beforeEach((context) => context.skip(HELM.missing !== undefined, HELM.missing));
 
 /** Also checks that the pod declares the ports of the listeners, and leaves time for the hook and the clean stop. */
 async function configOf(resources: Resources, name: string, surroundings?: Surroundings): Promise<NodeConfig> {
-  const pods = new LocalPods(resources, surroundings);
-  onTestFinished(() => pods.close());
-  const pod = pods.create(name);
+  const pod = new LocalPod(resources, name, surroundings);
+  onTestFinished(() => pod.close());
   await pod.initialize();
   const file = pod.localized(pod.container.args?.at(-1) ?? '');
-  // On loopback a node would accept open listeners that it rejects in a pod.
-  const text = readFileSync(file, 'utf8').replaceAll(`${pod.ip}:`, '0.0.0.0:');
+  const text = readFileSync(file, 'utf8');
   const { settings, warnings } = readSettings({ file: { path: file, text }, env: pod.variables(), sets: [] });
   expect(warnings).toEqual([]);
   const config = nodeConfig(settings);
@@ -35,8 +33,7 @@ async function configOf(resources: Resources, name: string, surroundings?: Surro
   const stopSeconds =
     Number(pod.container.lifecycle?.preStop.exec.command[4]) +
     settings.integer('controlled.shutdown.timeout.ms') / 1000;
-  const spec = resources.pods().find((each) => each.name === name)?.spec;
-  expect(spec?.terminationGracePeriodSeconds).toBeGreaterThan(stopSeconds);
+  expect(pod.spec.terminationGracePeriodSeconds).toBeGreaterThan(stopSeconds);
   return config;
 }
 

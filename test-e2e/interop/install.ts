@@ -55,7 +55,7 @@ export interface InstalledClients {
 /** Installs the clients that are not in the cache. This takes seconds the first time, and no time later. */
 export async function installClients(): Promise<InstalledClients> {
   const [python, npm, debian, java] = await Promise.all([
-    cached(folderOf('python', PYPI), installPython),
+    installPythonClients(),
     cached(folderOf('npm', NPM), installNpm),
     cached(folderOf('debian', DEBIAN), installDebian),
     installJava(),
@@ -67,6 +67,10 @@ export async function installClients(): Promise<InstalledClients> {
     }
   }
   return { python, npm, debian, java };
+}
+
+export function installPythonClients(): Promise<Installed> {
+  return cached(folderOf('python', PYPI), installPython);
 }
 
 export function folderOf(kind: string, packages: readonly string[]): string {

@@ -4,8 +4,8 @@ import process from 'node:process';
 import { parseArgs } from 'node:util';
 import { runScript, wholeNumber } from '@moldau/harness';
 import { DevError, DevUsageError } from '@moldau/local-cluster';
-import { until } from '../support/until.ts';
 import { Cluster, KEPT, OUTPUT, whyNoCluster } from './cluster/cluster.ts';
+import { eventually } from './cluster/eventually.ts';
 import { LOCKED, Release } from './release.ts';
 
 const USAGE = `usage: npm run kubernetes -- COMMAND
@@ -56,7 +56,7 @@ async function deploy(commit: string | undefined, files: readonly string[]): Pro
 
 async function down(): Promise<void> {
   process.kill(Number(readFileSync(kept().hub.path('owner.pid'), 'utf8')));
-  await until('the cluster is removed', () => !existsSync(KEPT));
+  await eventually('the cluster is removed', () => !existsSync(KEPT));
 }
 
 function kept(): Cluster {

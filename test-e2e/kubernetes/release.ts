@@ -1,14 +1,19 @@
+import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import { initAuthority } from '@moldau/cli/authority';
 import { tlsSecret } from '../chart/secrets.ts';
+import { ROOT } from '../containers/site.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import { eventually, WAIT_SECONDS } from './cluster/eventually.ts';
 import type { Version } from './cluster/images.ts';
+import { readPodLogs } from './cluster/pod-logs.ts';
 
 /** Three controllers and three brokers in three zones, with TLS, logins and ACLs. */
 export const LOCKED: string = path.join(import.meta.dirname, 'values.yaml');
 /** The secret `moldau-passwords`. */
 export const PASSWORDS = { load: 'under load', checkout: 'pass "word" $1', billing: 'another' } as const;
+/** The command line, for programs of the hub. The build of the image has built it. */
+export const MOLDAU: readonly string[] = ['node', path.join(ROOT, 'lib/moldau.js')];
 export const TIMEOUT: string = `--timeout=${WAIT_SECONDS}s`;
 
 /** The path of a file of values, or the values themselves. */
@@ -21,7 +26,7 @@ export interface Pod {
   readonly status: {
     readonly podIP?: string;
     readonly conditions?: readonly { readonly type: string; readonly status: string }[];
-    readonly containerStatuses?: readonly { readonly restartCount: number }[];
+    readonly containerStatuses?: readonly { readonly name: string; readonly restartCount: number }[];
   };
 }
 
@@ -39,6 +44,13 @@ export class Release {
     this.namespace = namespace;
     this.host = `moldau.${namespace}.svc.cluster.local`;
     this.authority = cluster.hub.path('authorities', namespace);
+  }
+
+  /** Prepares a namespace with a new name, so that a kept cluster can run a test again. */
+  static async create(cluster: Cluster): Promise<Release> {
+    const release = new Release(cluster, `test-${randomUUID().slice(0, 6)}`);
+    await release.prepare();
+    return release;
   }
 
   /** Creates the namespace, with the secrets that `tls.source: secrets` and {@link LOCKED} need. */
@@ -84,6 +96,39 @@ export class Release {
     return items.filter(({ metadata }) => /^moldau-(broker|controller)-\d+$/.test(metadata.name));
   }
 
+  async pod(name: string): Promise<Pod> {
+    return JSON.parse(await this.kubectl('get', 'pod', name, '--output=json'));
+  }
+
+  zoneOf({ spec }: Pod): string | undefined {
+    return this.cluster.machines.find(({ name }) => name === spec.nodeName)?.zone;
+  }
+
+  /** Returns a text for each node that changes when the node starts again. */
+  async processes(): Promise<string[]> {
+    return (await this.nodes()).map(({ metadata: { name, uid }, status }) => {
+      return `${name} ${uid} ${status.containerStatuses?.find((one) => one.name === 'moldau')?.restartCount}`;
+    });
+  }
+
+  /** Returns the output of each container of the pods that match a pattern, also of those that were deleted. */
+  logs(pods: string): string[] {
+    return readPodLogs(this.cluster.hub, `${this.namespace}_${pods}`);
+  }
+
+  /** Ends all pods without waiting for their hooks. */
+  async remove(): Promise<void> {
+    // A kubelet does not shorten a hook that has begun, so helm must not delete the pods first.
+    await this.kubectl('delete', 'statefulsets', '--all', '--cascade=orphan');
+    await this.helm('uninstall', 'moldau', '--ignore-not-found', '--no-hooks');
+    await this.kubectl('delete', 'pods', '--all', '--now', TIMEOUT);
+  }
+
+  /** Returns the items that a command of {@link moldau} lists. */
+  async list<Item>(...argv: readonly string[]): Promise<Item[]> {
+    return JSON.parse(await this.moldau(...argv, '--output=json')).items;
+  }
+
   kubectl(...argv: readonly string[]): Promise<string> {
     return this.cluster.hub.run(['kubectl', `--namespace=${this.namespace}`, ...argv]);
   }
@@ -99,7 +144,7 @@ export class Release {
   }
 }
 
-export function isReady({ metadata, status }: Pod): boolean {
+function isReady({ metadata, status }: Pod): boolean {
   const ready = status.conditions?.find(({ type }) => type === 'Ready');
   return metadata.deletionTimestamp === undefined && ready?.status === 'True';
 }

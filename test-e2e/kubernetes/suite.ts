@@ -1,12 +1,13 @@
-import { cpSync, existsSync, globSync, linkSync, mkdirSync, rmSync } from 'node:fs';
+import { cpSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { afterAll, beforeEach } from 'vitest';
 import { Cluster, OUTPUT, whyNoCluster } from './cluster/cluster.ts';
 import type { Hub } from './cluster/hub.ts';
+import { keepPodLogs } from './cluster/pod-logs.ts';
 
 /** Shorter than the life of any pod. */
-const LINK_INTERVAL_MS = 1_000;
+const LINK_INTERVAL_MS = 500;
 
 /**
  * Gives the tests of a file one cluster: the kept one with KUBERNETES_KEPT=true, else a new one. They are skipped where
@@ -32,21 +33,6 @@ export function useCluster(machineCount: number): () => Promise<Cluster> {
     return cluster;
   };
   return () => (opening ??= open());
-}
-
-/** A kubelet deletes the logs of a deleted pod. Hard links keep them in logs/pods/NAMESPACE_POD_UID/CONTAINER. */
-function keepPodLogs(hub: Hub): void {
-  for (const file of globSync(hub.path('machine-*/var/log/pods/*/*/*.log'))) {
-    const link = hub.path('logs', ...file.split(path.sep).slice(-4));
-    if (existsSync(link)) continue;
-    mkdirSync(path.dirname(link), { recursive: true });
-    try {
-      linkSync(file, link);
-    } catch (error) {
-      // The kubelet was faster.
-      if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-    }
-  }
 }
 
 async function saveEvidence(hub: Hub, testName: string): Promise<void> {

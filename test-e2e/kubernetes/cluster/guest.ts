@@ -1,5 +1,5 @@
 /** A guest is a computer within the hub, with its own network, mounts, processes, cgroups and folder. */
-import { existsSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { until } from '../../support/until.ts';
 import { below, createCgroups, removeCgroups } from './cgroups.ts';
@@ -26,18 +26,17 @@ export async function bootGuest(hub: Hub, { name, servers, connect }: Guest): Pr
   const cgroups = below(hub.cgroups, name);
   createCgroups(cgroups);
   const plan: GuestPlan = { name, servers, folder: hub.path(name), hierarchies: cgroups.map((one) => one.hierarchy) };
-  const pid = await hub.serve(name, [
+  await hub.serve(name, [
     ...['sh', '-c', JOIN, 'sh', ...cgroups.map(({ folder }) => folder), '--'],
     ...['nsenter', `--net=/run/netns/${name}`, ...UNSHARE, 'tini-static', '--'],
     ...['node', path.join(import.meta.dirname, 'guest-init.ts'), hub.write(`${name}/plan.json`, plan)],
   ]);
-  hub.write(`${name}/pid`, pid);
   await until(`the servers of ${name} listen`, () => sockets.every((socket) => existsSync(socket)));
 }
 
 /** Kills all processes of a guest at once. Its folder stays. */
 export async function killGuest(hub: Hub, name: string): Promise<void> {
-  await hub.run(['kill', '-KILL', readFileSync(hub.path(name, 'pid'), 'utf8')]);
+  await hub.signal(name, 'SIGKILL');
   await until(`the processes of ${name} have ended`, () => removeCgroups(below(hub.cgroups, name)));
   await hub.run(['ip', 'netns', 'delete', name]);
 }

@@ -52,6 +52,8 @@ export class Hub {
     const words = [...entry, 'env', '-i', ...variables.map((pair) => pair.join('='))];
     const command = words.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' ');
     writeFileSync(hub.path('enter'), `#!/bin/sh\nexec ${command} env --chdir="$PWD" "$@"\n`, { mode: 0o755 });
+    // For unpacked images. A busy disk takes minutes to write and to delete their small files.
+    await hub.run(['mount', '--mkdir', '--types=tmpfs', 'tmpfs', hub.path('memory')]);
     return hub;
   }
 
@@ -88,10 +90,15 @@ export class Hub {
     return code === 0;
   }
 
-  /** Starts a server that writes to logs/NAME.log. Resolves with the pid that it has in the hub. */
-  async serve(name: string, argv: readonly string[]): Promise<string> {
+  /** Starts a server that writes to logs/NAME.log. */
+  async serve(name: string, argv: readonly string[]): Promise<void> {
     const script = 'setsid "$@" >>"$0" 2>&1 & printf %s $!';
-    return await this.run(['sh', '-c', script, this.path('logs', `${name}.log`), ...argv]);
+    this.write(`pids/${name}`, await this.run(['sh', '-c', script, this.path('logs', `${name}.log`), ...argv]));
+  }
+
+  /** Sends a signal to a server. */
+  async signal(name: string, signal: NodeJS.Signals): Promise<void> {
+    await this.run(['kill', `-${signal}`, readFileSync(this.path('pids', name), 'utf8')]);
   }
 }
 

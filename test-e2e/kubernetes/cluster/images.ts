@@ -8,8 +8,8 @@ import { cached, required, step } from '../../support/installed.ts';
 import { extractCommit } from '../../support/old-version.ts';
 import { bootGuest, killGuest } from './guest.ts';
 import { flags, type Hub } from './hub.ts';
-import { CACHE } from './programs.ts';
 
+const CACHE = path.join(ROOT, 'node_modules/.cache/kubernetes');
 /** With this host, a kubelet that lacks an image asks no registry outside. */
 const REPOSITORY = 'localhost/moldau';
 /** It holds the namespaces of each pod. Each archive has it. */
@@ -73,7 +73,13 @@ function prepare(checkout: string): Promise<void> {
 async function build(hub: Hub, checkout: string, { image, archive }: Version): Promise<void> {
   const [name, socket, base] = ['builder', hub.path('builder/docker.sock'), hub.path('builder/base.tar')];
   const host = `unix://${socket}`;
-  const config = hub.write('builder/daemon.json', { bridge: 'none', iptables: false, 'oom-score-adjust': 0 });
+  const data = hub.path('memory', name);
+  const config = hub.write('builder/daemon.json', {
+    'data-root': data,
+    bridge: 'none',
+    iptables: false,
+    'oom-score-adjust': 0,
+  });
   await bootGuest(hub, { name, servers: [{ argv: ['dockerd', ...flags({ host, 'config-file': config })], socket }] });
   try {
     const docker = (...argv: string[]): Promise<string> => hub.run(['docker', `--host=${host}`, ...argv]);
@@ -94,6 +100,6 @@ async function build(hub: Hub, checkout: string, { image, archive }: Version): P
     await docker('save', `--output=${archive}`, PAUSE_IMAGE, tag);
   } finally {
     await killGuest(hub, name);
-    rmSync(hub.path(name), { recursive: true });
+    await hub.run(['rm', '--recursive', '--force', data, base]);
   }
 }

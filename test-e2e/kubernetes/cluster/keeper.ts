@@ -2,6 +2,7 @@
  * The program that owns all that a cluster has on this computer: a sandbox with its folder, and the cgroups. It removes
  * them when its parent disconnects, which the kernel also does for a parent that was killed.
  */
+import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
@@ -20,7 +21,9 @@ export interface Kept {
 /** The weight of six processes. By default all machines together would count as one. */
 const CPU_SHARES = 6 * 1024;
 
-const { promise: released, resolve: release } = Promise.withResolvers<unknown>();
+const owner = new AbortController();
+const released = once(owner.signal, 'abort');
+const release = (): void => owner.abort();
 for (const event of ['disconnect', 'SIGINT', 'SIGTERM', 'SIGHUP']) process.on(event, release);
 
 const sandbox = await Sandbox.open();
@@ -32,7 +35,7 @@ try {
     if (hierarchy.split(',').includes('cpu')) writeFileSync(path.join(folder, 'cpu.shares'), String(CPU_SHARES));
   }
   // The message fails if the parent has already ended.
-  process.send?.({ directory, entry, cgroups } satisfies Kept, (error: Error | null) => error && release(error));
+  process.send?.({ directory, entry, cgroups } satisfies Kept, (error: Error | null) => error && release());
   await released;
 } finally {
   await Promise.all([sandbox.close(), until('the cgroups are empty', () => removeCgroups(cgroups))]);

@@ -62,6 +62,8 @@ function containerdConfig(hub: Hub, machine: Machine): string {
 disabled_plugins = ${JSON.stringify(unused.map((name) => `io.containerd.${name}`))}
 [grpc]
 address = "${socketOf(hub, machine)}"
+[plugins."io.containerd.snapshotter.v1.overlayfs"]
+root_path = "${hub.path('memory', machine.name)}"
 [plugins."io.containerd.grpc.v1.cri"]
 sandbox_image = "${PAUSE_IMAGE}"
 restrict_oom_score_adj = true

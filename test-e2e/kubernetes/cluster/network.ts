@@ -24,14 +24,13 @@ export function planMachines(count: number): Machine[] {
   }));
 }
 
-/** Makes the bridge. The hub reaches services through the kube-proxy of the first machine. */
+/** Makes the bridge. */
 export async function createNetwork(hub: Hub, machines: readonly Machine[]): Promise<void> {
   await ip(hub, [
     'link add hub0 address 02:00:00:00:00:01 type bridge',
     `address add ${HUB_ADDRESS}/24 dev hub0`,
     'link set hub0 up',
     ...machines.map(routeToPods),
-    `route add ${SERVICE_RANGE} via ${machines[0]?.address}`,
   ]);
   await hub.run(['sysctl', '--write', 'net.bridge.bridge-nf-call-iptables=0']);
   await hub.run(['mount', '--bind', hub.write('resolv.conf', `nameserver ${HUB_ADDRESS}\n`), '/etc/resolv.conf']);
@@ -44,6 +43,7 @@ export async function plugIn(hub: Hub, { name, address }: Machine, all: readonly
   await ip(hub, [
     `link add ${name} type veth peer name eth0 address ${hardware} netns ${name}`,
     `link set ${name} master hub0 up`,
+    `route add ${routeToServices(address)}`,
   ]);
   const inside = ['nsenter', `--net=/run/netns/${name}`];
   const routes = [
@@ -54,8 +54,13 @@ export async function plugIn(hub: Hub, { name, address }: Machine, all: readonly
   await hub.run([...inside, 'sysctl', '--write', 'net.ipv4.ip_forward=1', 'net.bridge.bridge-nf-call-iptables=1']);
 }
 
-export async function unplug(hub: Hub, { name }: Machine): Promise<void> {
-  await ip(hub, [`link delete ${name}`]);
+export async function unplug(hub: Hub, { name, address }: Machine): Promise<void> {
+  await ip(hub, [`link delete ${name}`, `route delete ${routeToServices(address)}`]);
+}
+
+/** The hub reaches services through the kube-proxy of the first machine that is plugged in. */
+function routeToServices(address: string): string {
+  return `${SERVICE_RANGE} via ${address} metric ${address.split('.').at(-1)}`;
 }
 
 function routeToPods({ podRange, address }: Machine): string {

@@ -2,14 +2,10 @@ import { mkdirSync, symlinkSync } from 'node:fs';
 import { machine } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { ROOT } from '../../containers/site.ts';
+import { folderOf } from '../../interop/install.ts';
 import { installConda } from '../../support/conda.ts';
 import { unpackDebian } from '../../support/debian.ts';
 import { cached, required } from '../../support/installed.ts';
-
-export const CACHE: string = path.join(ROOT, 'node_modules/.cache/kubernetes');
-const UNPACKED = path.join(CACHE, 'debian');
-export const CNI_PLUGINS: string = path.join(UNPACKED, 'usr/lib/cni');
 
 const CONDA = [
   ...['server', 'node', 'client'].map((part) => `kubernetes-${part}=1.34.3`),
@@ -17,7 +13,19 @@ const CONDA = [
   'etcd=3.4.16',
   'coredns=1.8.4',
 ];
-const DEBIAN = ['containerd', 'runc', 'containernetworking-plugins', 'iptables', 'iproute2', 'docker.io', 'tini'];
+const DEBIAN = [
+  'containerd',
+  'runc',
+  'containernetworking-plugins',
+  'iptables',
+  'iproute2',
+  'docker.io',
+  'tini',
+  'procps',
+  'curl',
+];
+const UNPACKED = folderOf('kubernetes', DEBIAN);
+export const CNI_PLUGINS: string = path.join(UNPACKED, 'usr/lib/cni');
 
 /** Downloads the programs of a cluster, once. Returns the variables with which they run. @throws StepError */
 export async function installPrograms(): Promise<Record<string, string>> {

@@ -7,5 +7,6 @@ export { AckGaps } from './report/ack-gaps.ts';
 export type { Check, Verdict } from './report/verdict.ts';
 export { builtInScenarios, findScenario } from './scenarios/find-scenario.ts';
 export { losesZone, type Scenario } from './scenarios/scenario.ts';
+export type { LoadProducer } from './workloads/load-producer.ts';
 export { readBack } from './workloads/read-back.ts';
 export { type Settled, SteadyLoad } from './workloads/steady-load.ts';

@@ -1,0 +1,267 @@
+/** What docs/guide/kubernetes.md tells an operator to do, on six machines and under load. Each test can run alone. */
+import { X509Certificate } from 'node:crypto';
+import process from 'node:process';
+import { renewCertificates } from '@moldau/cli/authority';
+import { afterAll, afterEach, expect, test, vi } from 'vitest';
+import { LEVEL_9_COMMIT } from '../support/old-version.ts';
+import { absentControllers } from './absences.ts';
+import { chaosTests, SIDECAR } from './chaos-tests.ts';
+import { eventually, WAIT_SECONDS } from './cluster/eventually.ts';
+import { Release, TIMEOUT } from './release.ts';
+import { useCluster } from './suite.ts';
+import { startTrial, TABLE_HEAD, type Trial } from './trial.ts';
+
+const open = useCluster(6);
+const table = [TABLE_HEAD];
+let current: Trial | undefined;
+let isReusable = false;
+
+afterEach(({ task }) => {
+  if (task.result?.state === 'fail') isReusable = false;
+});
+afterAll(async () => {
+  process.stdout.write(`\n${table.join('\n')}\n\n`);
+  await current?.close();
+});
+
+/** Replaces the release by a new one, for this test alone. */
+async function fresh(values: object, commit?: string): Promise<Trial> {
+  isReusable = false;
+  await current?.close();
+  const cluster = await open();
+  current = await startTrial(await Release.create(cluster), await cluster.load(commit), values, table);
+  return current;
+}
+
+/** Returns the release that the tests share until one fails. */
+async function shared(): Promise<Trial> {
+  const trial = (isReusable && current) || (await fresh(SIDECAR));
+  isReusable = true;
+  return trial;
+}
+
+test('install: each zone has a controller and a broker that knows it, and helm test passes', async () => {
+  const { release, underLoad } = await shared();
+  const zones = (await release.nodes()).map((pod) => release.zoneOf(pod));
+  expect([zones.slice(0, 3).sort().join(''), zones.slice(3).sort().join('')]).toEqual(['abc', 'abc']);
+  expect(await release.list('broker', 'list')).toMatchObject(zones.slice(0, 3).map((rack) => ({ rack })));
+  await underLoad('`helm test`', async () => {
+    expect(await release.helm('test', 'moldau', '--logs')).toContain('produced and consumed a record');
+  });
+});
+
+test('one pod: a deleted broker is found again at its new address', async () => {
+  const { release, underLoad } = await shared();
+  const before = await release.pod('moldau-broker-0');
+  await underLoad('deletion of a broker', () => release.kubectl('delete', 'pod', 'moldau-broker-0', TIMEOUT));
+  expect((await release.pod('moldau-broker-0')).status.podIP).not.toBe(before.status.podIP);
+});
+
+test('all pods: deleted at once, they stop in turn, and the quorum is never lost', async () => {
+  const { release, underLoad } = await shared();
+  const [start, names] = [new Date(), (await release.nodes()).map(({ metadata }) => metadata.name)];
+  await underLoad('deletion of all pods', () => release.kubectl('delete', 'pods', ...names, TIMEOUT));
+  expect(absentControllers(release, start).sort()).toEqual([[1000], [1001], [1002]]);
+  expect(await release.kubectl('get', 'events', '--field-selector=reason=FailedPreStopHook')).toBe('');
+});
+
+test('wrong setting: pods that updatePartition holds back do not get it, and a rollback repairs the other', async () => {
+  const { release, underLoad, upgrade } = await shared();
+  const wrong = (updatePartition: number) => ({ brokers: { updatePartition, settings: { 'num.io.treads': 4 } } });
+  const revision = String(JSON.parse(await release.helm('get', 'metadata', 'moldau', '--output=json')).revision);
+  await underLoad('a wrong setting, held back and rolled back', async () => {
+    await upgrade(wrong(1000));
+    await release.kubectl('delete', 'pod', 'moldau-broker-0', TIMEOUT);
+    await release.settle();
+    await upgrade(wrong(2));
+    await eventually('the last broker rejects the setting', () =>
+      release.logs('moldau-broker-2').join().includes('treads'),
+    );
+    await release.helm('rollback', 'moldau', revision, TIMEOUT);
+  });
+  expect(release.logs('moldau-broker-[01]').join()).not.toContain('treads');
+});
+
+test('drain: one machine is emptied, and the budget keeps the broker of a second one', async () => {
+  const { release, load, underLoad } = await shared();
+  const [first = '', second = ''] = (await release.nodes()).map(({ spec }) => spec.nodeName);
+  const drain = (...argv: string[]) =>
+    release.kubectl('drain', '--ignore-daemonsets', '--delete-emptydir-data', ...argv);
+  await underLoad('drain of a machine', async () => {
+    try {
+      await drain(first, TIMEOUT);
+      await load.progress();
+      const broker = '--pod-selector=app.kubernetes.io/component=broker';
+      await expect(drain(second, broker, '--timeout=4s')).rejects.toThrow("violate the pod's disruption budget");
+    } finally {
+      await release.kubectl('uncordon', first, second);
+    }
+  });
+});
+
+test('lost volume: a broker fetches its replicas again', async () => {
+  const { release, underLoad } = await shared();
+  await underLoad("loss of a broker's volume", () => loseVolume(release, 'moldau-broker-1'));
+});
+
+test('lost volume: the active controller votes again after quorum replace', async () => {
+  const { release, underLoad } = await shared();
+  const { nodeId, directoryId } = await activeController(release);
+  await underLoad("loss of the active controller's volume", async () => {
+    await loseVolume(release, `moldau-controller-${nodeId - 1000}`);
+    await untilObserver(release, nodeId);
+    await release.moldau('cluster', 'quorum', 'replace', `--id=${nodeId}`, '--yes');
+  });
+  const after = await voters(release);
+  expect(after).toHaveLength(3);
+  expect(after.map((voter) => voter.directoryId)).not.toContain(directoryId);
+});
+
+test('more brokers: a fourth one gets replicas and is removed again, and no other pod restarts', async () => {
+  const { release, underLoad, upgrade } = await shared();
+  const before = await release.processes();
+  await underLoad('from 3 to 4 brokers, `cluster balance`', async () => {
+    await upgrade({ brokers: { replicas: 4 } });
+    await release.settle();
+    await release.moldau('cluster', 'balance', '--yes');
+  });
+  expect(await release.list('broker', 'drain', '3', '--dry-run')).not.toEqual([]);
+  await underLoad('from 4 to 3 brokers', async () => {
+    await expect(upgrade()).rejects.toThrow('confirmScaleIn');
+    await expect(release.moldau('broker', 'remove', '3', '--timeout=10s', '--yes')).rejects.toThrow('exit code 3');
+    await upgrade({ brokers: { confirmScaleIn: 3 } });
+    await release.moldau('broker', 'remove', '3', '--yes');
+    await release.kubectl('delete', 'pvc', 'data-moldau-broker-3', TIMEOUT);
+  });
+  expect(await release.list('broker', 'list')).toHaveLength(3);
+  expect(await release.processes()).toEqual(before);
+});
+
+test('renewed certificates: each node serves the new one without a restart', async () => {
+  const { release, underLoad } = await shared();
+  const before = await release.processes();
+  await underLoad('renewed certificates', async () => {
+    await renewCertificates({ directory: release.authority, nodes: [release.host] });
+    const renewed = release.certificate(`nodes/${release.host}`);
+    await release.setSecret('moldau-nodes-tls', renewed);
+    const { serialNumber } = new X509Certificate(renewed['tls.crt']);
+    for (const { metadata, status } of await release.nodes()) {
+      for (const port of metadata.name.includes('broker') ? [9092, 19100, 19644] : [19090, 19644]) {
+        const show = `openssl s_client -connect ${status.podIP}:${port} | openssl x509 -noout -serial`;
+        await eventually(`${metadata.name} serves it on port ${port}`, async () =>
+          (await release.cluster.hub.run(['sh', '-c', show])).includes(serialNumber),
+        );
+      }
+    }
+  });
+  expect(await release.processes()).toEqual(before);
+});
+
+chaosTests(shared);
+
+test('lost zone: writes go on without the machines around the active controller, and their nodes return', async () => {
+  const { release, load, underLoad } = await shared();
+  const { cluster } = release;
+  const zone = release.zoneOf(
+    await release.pod(`moldau-controller-${(await activeController(release)).nodeId - 1000}`),
+  );
+  const machines = cluster.machines.filter((machine) => machine.zone === zone);
+  const before = await release.processes();
+  await underLoad('loss of the zone with the active controller', async () => {
+    await cluster.powerOff(machines);
+    await load.progress().finally(() => cluster.powerOn(machines));
+    await eventually('both nodes of the zone have started again', async () => {
+      return (await release.processes()).filter((one) => !before.includes(one)).length === 2;
+    });
+  });
+});
+
+test('more controllers: two become voters and leave again', async () => {
+  const { release, underLoad, upgrade } = await shared();
+  await underLoad('from 3 to 5 controllers', async () => {
+    await upgrade({ controllers: { replicas: 5 } });
+    for (const id of [1003, 1004]) {
+      const { directoryId } = await untilObserver(release, id);
+      const address = `moldau-controller-${id - 1000}.moldau-controller.${release.namespace}.svc.cluster.local:19090`;
+      await release.moldau(
+        'cluster',
+        'quorum',
+        'add',
+        `--id=${id}`,
+        `--directory=${directoryId}`,
+        `--address=${address}`,
+      );
+    }
+  });
+  expect(await voters(release)).toHaveLength(5);
+  await underLoad('from 5 to 3 controllers', async () => {
+    for (const { nodeId, directoryId } of (await voters(release)).filter((voter) => voter.nodeId > 1002)) {
+      await release.moldau('cluster', 'quorum', 'remove', `--id=${nodeId}`, `--directory=${directoryId}`, '--yes');
+    }
+    await upgrade({ controllers: { confirmScaleIn: 3 } });
+  });
+  expect(await voters(release)).toHaveLength(3);
+});
+
+test('uninstall: the nodes end, the volumes stay, and a new install has all records', async () => {
+  const { release, load, upgrade } = await shared();
+  await load.during(() => load.progress());
+  const start = new Date();
+  await release.helm('uninstall', 'moldau');
+  await eventually('the nodes have ended', async () => (await release.nodes()).length === 0);
+  expect(absentControllers(release, start).at(-1)).toHaveLength(3);
+  await upgrade();
+  await release.settle();
+  const whole = { violations: [], failures: [] };
+  expect(await load.during(() => load.progress())).toMatchObject({ ours: whole, librdkafka: whole });
+});
+
+test(`upgrade: from the chart and the image of ${LEVEL_9_COMMIT}, controllers first, and a rollback`, async () => {
+  const { release, underLoad, upgrade } = await fresh({}, LEVEL_9_COMMIT);
+  const old = async (): Promise<string[]> =>
+    (await release.nodes()).flatMap(({ metadata, spec }) =>
+      spec.containers[0]?.image.endsWith(LEVEL_9_COMMIT) ? metadata.name : [],
+    );
+  await underLoad(`upgrade from ${LEVEL_9_COMMIT}`, async () => {
+    // An old broker would not start with a setting that it does not know.
+    await upgrade({ brokers: { updatePartition: 1000, settings: { 'of.a.later.version': 1 } } });
+    await release.kubectl('delete', 'pod', 'moldau-broker-0', TIMEOUT);
+    await release.settle();
+    expect(await old()).toEqual(['moldau-broker-0', 'moldau-broker-1', 'moldau-broker-2']);
+    await upgrade();
+  });
+  expect(await old()).toEqual([]);
+  await underLoad(`rollback to ${LEVEL_9_COMMIT}`, () => release.helm('rollback', 'moldau', '1', TIMEOUT));
+  expect(await old()).toHaveLength(6);
+});
+
+async function loseVolume(release: Release, pod: string): Promise<void> {
+  const claim = `pvc/data-${pod}`;
+  const volume = () => release.kubectl('get', claim, '--ignore-not-found', '--output=jsonpath={.spec.volumeName}');
+  const lost = await volume();
+  await release.kubectl('delete', claim, `pod/${pod}`, TIMEOUT);
+  await eventually(`${pod} has another volume`, async () => !['', lost].includes(await volume()));
+}
+
+interface Member {
+  readonly nodeId: number;
+  readonly directoryId: string;
+  readonly role: 'leader' | 'voter' | 'observer';
+}
+
+async function voters(release: Release): Promise<Member[]> {
+  return (await release.list<Member>('cluster', 'quorum')).filter(({ role }) => role !== 'observer');
+}
+
+function activeController(release: Release): Promise<Member> {
+  return untilMember(release, ({ role }) => role === 'leader');
+}
+
+function untilObserver(release: Release, id: number): Promise<Member> {
+  return untilMember(release, ({ nodeId, role }) => nodeId === id && role === 'observer');
+}
+
+function untilMember(release: Release, matches: (member: Member) => boolean): Promise<Member> {
+  const find = async () => (await release.list<Member>('cluster', 'quorum')).find(matches);
+  return vi.waitUntil(find, { interval: 1_000, timeout: WAIT_SECONDS * 1_000 });
+}
