@@ -262,7 +262,12 @@ export class RaftQuorumNode implements QuorumNode {
   }
 
   async removeVoter(voter: ReplicaKey): Promise<void> {
-    await this.#proposed({ kind: 'removeVoter', voter }).committed;
+    const { index, committed } = this.#proposed({ kind: 'removeVoter', voter });
+    const { term } = this.state;
+    await committed.catch((error: unknown) => {
+      // A leader that removes itself resigns in the step that commits the change, which abandons its proposals.
+      if (this.state.term !== term || this.state.commitIndex < index) throw error;
+    });
   }
 
   voterFeatures(): Promise<readonly VoterFeatures[]> {

@@ -352,6 +352,19 @@ describe('voters', () => {
     });
   });
 
+  test.each([
+    ['success', false, 'removed'],
+    ['an unknown outcome without a majority', true, expect.stringContaining('lost leadership')],
+  ])('a leader that removes itself reports %s', async (_, isAlone, outcome) => {
+    const world = await formed();
+    await world.run(async () => {
+      const { node, nodeId } = await world.leaderReady();
+      const removal = node?.removeVoter({ nodeId, directoryId: world.directoryId(nodeId) });
+      for (const other of world.nodes.values()) if (isAlone && other.nodeId !== nodeId) world.kill(other.nodeId);
+      expect(await removal?.then(() => 'removed', String)).toEqual(outcome);
+    });
+  });
+
   test('voters report their supported features, except when they do not answer or have another directory', async () => {
     const world = await formed();
     await world.run(async () => {
