@@ -19,7 +19,7 @@ export interface Release {
 }
 
 /** Returns the manifests of a release in the namespace `streams`. @throws an error with the message of helm */
-export async function manifests({ example, values = {}, name = 'moldau', kubeVersion = '1.35.0' }: Release) {
+async function manifests({ example, values = {}, name = 'moldau', kubeVersion = '1.35.0' }: Release) {
   const files = [...(example === undefined ? [] : [path.join(CHART, 'examples', `${example}.yaml`)]), '-'];
   const argv = ['template', name, CHART, '--namespace', 'streams', '--kube-version', kubeVersion];
   const running = promisify(execFile)(HELM.path ?? 'helm', [...argv, ...files.flatMap((file) => ['--values', file])]);

@@ -8,13 +8,13 @@ import { readFileSync } from 'node:fs';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
 import { AckGaps, readBack, type Settled, SteadyLoad } from '@moldau/chaos';
-import { type ClientOptions, createClient, string } from '@moldau/client';
+import { type ClientSecurity, createClient, string } from '@moldau/client';
 import { checkHistory, type ReadRecord } from '@moldau/history';
 import { pinoLogger } from '@moldau/host';
 import { until } from '../support/until.ts';
 import { type Librdkafka, librdkafkaProducer } from './librdkafka-producer.ts';
 
-export interface SteadyOptions extends Pick<ClientOptions, 'tls' | 'sasl'> {
+export interface SteadyOptions extends ClientSecurity {
   /** Produces in place of our client, which still creates the topics and reads them back. */
   readonly librdkafka?: Librdkafka;
 }

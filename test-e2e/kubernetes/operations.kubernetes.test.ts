@@ -169,7 +169,11 @@ test('lost zone: writes go on without the machines around the active controller,
   const before = await release.processes();
   await underLoad('loss of the zone with the active controller', async () => {
     await cluster.powerOff(machines);
-    await load.progress().finally(() => cluster.powerOn(machines));
+    try {
+      await load.progress();
+    } finally {
+      await cluster.powerOn(machines);
+    }
     await eventually('both nodes of the zone have started again', async () => {
       return (await release.processes()).filter((one) => !before.includes(one)).length === 2;
     });

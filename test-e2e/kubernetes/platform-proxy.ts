@@ -27,6 +27,6 @@ export async function startProxy({ cluster: { hub }, namespace, authority }: Rel
       http: { serversTransports: { console: transport } },
     }),
   });
-  const pid = await hub.serve('traefik', [path.join(folder, 'bin/traefik'), ...options]);
-  return () => hub.run(['kill', pid]);
+  await hub.serve('traefik', [path.join(folder, 'bin/traefik'), ...options]);
+  return () => hub.signal('traefik', 'SIGTERM');
 }

@@ -23,13 +23,14 @@ export interface Trial {
 }
 
 export async function startTrial(release: Release, version: Version, values: Values, table: string[]): Promise<Trial> {
+  const checkout = await release.cluster.load();
   await release.deploy(version, LOCKED, values);
   await release.settle();
   const load = await Load.open(release);
   return {
     release,
     load,
-    upgrade: async (more = {}) => release.deploy(await release.cluster.load(), LOCKED, values, more),
+    upgrade: (more = {}) => release.deploy(checkout, LOCKED, values, more),
     async underLoad(name, event) {
       const start = new Date();
       const { ours, librdkafka } = await load.during(async () => {
