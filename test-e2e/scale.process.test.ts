@@ -1,5 +1,7 @@
+import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import path from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { CommandProcess } from './support/command.ts';
 import { LoneNodes } from './support/lone-nodes.ts';
@@ -74,4 +76,27 @@ test('scale: a broker joins, gets its share, has its only disk replaced, and is 
   await until('two brokers are left', async () => (await cluster.ask(['broker', 'list'])).items.length === 2);
   const { out } = await cluster.run(['consume', 'prices', '--until-end']);
   expect(out.trimEnd().split('\n').sort()).toEqual(lines.flatMap((line) => Array.from({ length: 6 }, () => line)));
+});
+
+test('scale: a balance parts two busy partitions, although the numbers of replicas are even', async () => {
+  const admin = cluster.client.admin();
+  await admin.createTopics([{ name: 'busy', partitions: 4, replicationFactor: 1 }]);
+  await cluster.untilMetadataApplied();
+  const leaders = async (): Promise<number[]> =>
+    (await admin.describeTopics(['busy'])).flatMap(({ partitions }) => partitions.map(({ leaderId }) => leaderId));
+  const busy = (await leaders()).flatMap((id, partition) => (id === 1 ? [partition] : []));
+  expect(busy).toHaveLength(2);
+  await using producer = cluster.client.producer();
+  const send = () =>
+    Promise.all(busy.map((partition) => producer.send('busy', { partition, value: randomBytes(200_000) })));
+  await send();
+  const balanced = cluster.run(['cluster', 'balance', '--measure', '2s', '-y']);
+  // The pause sets the rate of the traffic.
+  while ((await Promise.race([balanced, delay(100)])) === undefined) await send();
+  expect(await balanced).toMatchObject({
+    code: 0,
+    err: expect.stringMatching(/broker 2: .*\n.* 0 B -> [\d.]+ [KM]iB\/s in/),
+  });
+  await cluster.untilMetadataApplied();
+  expect((await leaders()).filter((_, partition) => busy.includes(partition)).sort()).toEqual([1, 2]);
 });

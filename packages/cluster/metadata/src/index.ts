@@ -31,6 +31,7 @@ export * from './partition/partition-invariants.ts';
 export * from './partition/partition-problems.ts';
 export * from './partition/reassignment.ts';
 export { balanceReplicas } from './placement/balance-replicas.ts';
+export { addLoad, type BrokerSpace, evenLoads, type Load, noLoad, replicaLoad } from './placement/even-loads.ts';
 export { type MoveRequest, moveReplicas } from './placement/move-replicas.ts';
 export { type PlacementBroker, type PlacementRequest, placeReplicas } from './placement/place-replicas.ts';
 export { assignmentProblem } from './placement/validate-assignment.ts';

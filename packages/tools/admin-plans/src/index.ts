@@ -9,6 +9,7 @@ export {
   zoneFindings,
 } from './findings.ts';
 export { type FirstRecord, firstRecords, type RecordPlace } from './first-records.ts';
+export { type ClusterLoads, measureLoads, ratesSince } from './measure-loads.ts';
 export {
   type Cluster,
   isMoving,
@@ -21,6 +22,7 @@ export {
   planDrain,
   planMoves,
   planPlacements,
+  rejectWhileDown,
   runningBrokerIds,
   targetOf,
 } from './move-plans.ts';

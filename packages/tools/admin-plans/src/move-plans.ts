@@ -6,7 +6,11 @@ import {
   partitionKey,
   type TopicDescription,
 } from '@moldau/client';
-import { balanceReplicas, moveReplicas } from '@moldau/metadata';
+import { type BrokerSpace, balanceReplicas, evenLoads, moveReplicas, noLoad } from '@moldau/metadata';
+import type { ClusterLoads } from './measure-loads.ts';
+
+/** Brokers that do not tell their space count as equal. */
+const UNKNOWN_SPACE: BrokerSpace = { capacityBytes: 1, roomBytes: Number.POSITIVE_INFINITY };
 
 /** A plan that cannot be made: the request is wrong (`USAGE`), or the cluster lacks brokers for it. */
 export class PlanError extends Error {
@@ -117,20 +121,62 @@ export function planDrain({ brokers, topics }: Cluster, brokerId: number): Plann
   });
 }
 
-/** Evens out the replicas and preferred leaders of all topics together. @throws PlanError as {@link planMoves} */
-export function planBalance({ brokers, topics }: Cluster): PlannedMove[] {
+/**
+ * Evens out the replicas and preferred leaders of all topics together, and then their bytes and traffic.
+ *
+ * @throws PlanError as {@link planMoves}, and if a broker lacks the space
+ */
+export function planBalance({ brokers, topics }: Cluster, loads: ClusterLoads): PlannedMove[] {
   rejectWhileDown({ brokers, topics });
-  const placed = balanceReplicas({
+  const targets = eligibleBrokerIds(brokers);
+  const counted = balanceReplicas({
     brokers,
-    targets: eligibleBrokerIds(brokers),
+    targets,
     topics: topics.map(({ partitions }) => partitions.map(targetOf)),
     start: 0,
   });
-  return topics.flatMap((topic, index) => changes(topic, topic.partitions, placed[index] ?? [], brokers));
+  const placed = evenLoads({
+    brokers,
+    targets: new Map([...targets].map((id) => [id, loads.spaces.get(id) ?? UNKNOWN_SPACE])),
+    partitions: topics.flatMap(({ name, partitions }, index) =>
+      partitions.map((each, at) => ({
+        replicas: counted[index]?.[at] ?? targetOf(each),
+        holders: each.replicas,
+        load: loads.partitions.get(partitionKey({ topic: name, partition: each.partition })) ?? noLoad(),
+      })),
+    ),
+  });
+  let next = 0;
+  const moves = topics.flatMap((topic) =>
+    changes(
+      topic,
+      topic.partitions,
+      topic.partitions.map(() => placed[next++]),
+      brokers,
+    ),
+  );
+  rejectWithoutRoom(moves, loads);
+  return moves;
+}
+
+function rejectWithoutRoom(moves: readonly PlannedMove[], { partitions, spaces }: ClusterLoads): void {
+  const copied = new Map<number, number>();
+  for (const move of moves)
+    for (const id of move.adding)
+      copied.set(id, (copied.get(id) ?? 0) + (partitions.get(partitionKey(move))?.bytes ?? 0));
+  for (const [id, bytes] of copied) {
+    if (bytes <= (spaces.get(id) ?? UNKNOWN_SPACE).roomBytes) continue;
+    const message = `broker ${id} lacks the disk space for the ${Math.ceil(bytes / 2 ** 20)} MiB of its new replicas`;
+    throw new PlanError(
+      'TOO_FEW_BROKERS',
+      message,
+      `give it more, or leave it out: npx moldau broker config set ${id} 'cordoned.log.dirs=*'`,
+    );
+  }
 }
 
 /** Throws if a broker is down: its moves could not end, and a plan without it would be uneven at its return. */
-function rejectWhileDown({ brokers, topics }: Cluster): void {
+export function rejectWhileDown({ brokers, topics }: Cluster): void {
   const running = runningBrokerIds(brokers);
   // Kafka's protocol lists no fenced brokers, so they show only as replicas.
   const holders = topics.flatMap(({ partitions }) => partitions.flatMap(({ replicas }) => replicas));

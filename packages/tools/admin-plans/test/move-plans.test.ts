@@ -31,12 +31,18 @@ test('move plans: a drain moves only the replicas of its broker, and none to a c
 
 test('move plans: a balance gives each broker its share, and is rejected while a broker with replicas is down', () => {
   const topics = [topic({ replicas: [1] }, { replicas: [1] }, { replicas: [1] })];
+  const partitions = new Map([0, 1, 2].map((at) => [`t/${at}`, { bytes: 1000, bytesIn: 0, bytesOut: 0 }]));
+  const loads = { partitions, spaces: new Map(), gaps: [] };
   expect(
-    planBalance({ brokers: BROKERS, topics })
+    planBalance({ brokers: BROKERS, topics }, loads)
       .flatMap(({ to }) => to)
       .sort(),
   ).toEqual([2, 3]);
-  expect(() => planBalance({ brokers: BROKERS.slice(1), topics })).toThrow('broker 1 is not running');
+  expect(() => planBalance({ brokers: BROKERS.slice(1), topics }, loads)).toThrow('broker 1 is not running');
+  const spaces = new Map([1, 2, 3].map((id) => [id, { capacityBytes: 1e9, roomBytes: id === 3 ? 999 : 1e9 }]));
+  expect(() => planBalance({ brokers: BROKERS, topics }, { ...loads, spaces })).toThrow(
+    'broker 3 lacks the disk space',
+  );
 });
 
 test('move plans: a cancellation returns a moving partition to its original replicas', () => {

@@ -40,7 +40,7 @@ describe('cluster balance', () => {
     const rejected = await cluster.run(['cluster', 'balance', '--rate', '1MiB']);
     expect(rejected.code).toBe(2);
     expect(rejected.err).toContain('broker 1: 4 -> 3 replicas, 4 -> 1 preferred leader\n');
-    expect(rejected.err).toContain('broker 4: 0 -> 3 replicas, 0 -> 1 preferred leader\n');
+    expect(rejected.err).toContain('broker 4: 0 -> 3 replicas, 0 -> 1 preferred leader\n  0 B -> 6.0 KiB stored\n');
     expect(rejected.err).toContain('3 new replicas, 0 records (6.0 KiB) to copy');
     expect((await cluster.run(['cluster', 'balance', '--rate', '1MiB', '--dry-run'])).code).toBe(0);
     expect(calls(cluster)).toEqual([]);
@@ -51,7 +51,10 @@ describe('cluster balance', () => {
       'reassignment.throttled.rate=',
       'ElectLeaders',
     ]);
-    expect(await cluster.run(['cluster', 'balance'])).toMatchObject({ code: 0, err: 'there is nothing to move\n' });
+    expect(await cluster.run(['cluster', 'balance'])).toMatchObject({
+      code: 0,
+      err: 'the plan leaves out disk space: a broker has not told its free space\nthere is nothing to move\n',
+    });
   });
 
   test('prints the bytes left, and after Ctrl-C the moves keep their rate', async () => {

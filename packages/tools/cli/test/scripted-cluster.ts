@@ -127,6 +127,8 @@ export class ScriptedCluster {
         );
         return { logDirs, replicas };
       }
+      case ApiService.describeTraffic.path:
+        return { startedMs: 1, timeMs: 2, replicationBytesIn: 0, replicationBytesOut: 0, topics: [] };
       case ApiService.describeQuorum.path: {
         const voter = (nodeId: number): unknown => ({
           nodeId,

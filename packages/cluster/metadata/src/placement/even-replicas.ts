@@ -57,7 +57,7 @@ function moveApart(partition: Movable, donor: Seat, open: readonly Seat[], share
 }
 
 /** How much `seat`, in the place of `donor`, shares with the other replicas. Infinite if it has one of them. */
-function crowding({ seats }: Movable, donor: Seat, seat: Seat): number {
+export function crowding({ seats }: Pick<Movable, 'seats'>, donor: Seat, seat: Seat): number {
   let shared = 0;
   for (const other of seats) {
     if (other === donor) continue;

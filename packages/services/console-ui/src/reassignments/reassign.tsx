@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { countDone } from '../api/outcomes.ts';
 import { CLUSTER, send } from '../api/request.ts';
 import { SelectField, TextField } from '../parts/fields.tsx';
+import { Gaps } from '../parts/gaps.tsx';
 import { Name } from '../parts/name.tsx';
 import { PreviewDialog } from '../parts/preview-dialog.tsx';
 import { Empty } from '../parts/states.tsx';
@@ -63,7 +64,12 @@ export function Reassign({ onClose, ...given }: ReassignProps) {
       submit="Start"
       inputs={Object.values(form)}
       preview={() => call({ plan: planOf(form), validate_only: true })}
-      show={(result) => <Moves result={result} />}
+      show={(result) => (
+        <>
+          <Gaps gaps={result.gaps} />
+          <Moves result={result} />
+        </>
+      )}
       canApply={({ data }) => data.length > 0}
       apply={apply}
       onClose={onClose}

@@ -3,7 +3,9 @@
 import {
   alterMoves,
   type Cluster,
+  type ClusterLoads,
   copyOf,
+  measureLoads,
   PlanError,
   type PlannedMove,
   partitionFindings,
@@ -11,6 +13,7 @@ import {
   planBalance,
   planDrain,
   planMoves,
+  rejectWhileDown,
   setMoveRate,
   withSizes,
 } from '@moldau/admin-plans';
@@ -35,6 +38,9 @@ import {
   ReassignResult,
 } from '../shapes/placement.ts';
 import { gaps, listOf, PartitionOutcomes } from '../shapes/resource.ts';
+
+/** How long a balance watches the traffic. The caller waits meanwhile. */
+const MEASURE_MS = 3_000;
 
 export function placementRoutes(): Route[] {
   return [
@@ -141,7 +147,11 @@ async function progress({ admin, call, links }: AdminScope) {
 
 async function reassign(scope: AdminScope, body: ReassignRequest): Promise<ReassignResult> {
   const { admin, call } = scope;
-  const { cluster, moves } = await planOf(scope, body.plan).catch((error: unknown) => {
+  const {
+    cluster,
+    moves,
+    unweighed = [],
+  } = await planOf(scope, body.plan).catch((error: unknown) => {
     if (!(error instanceof PlanError)) throw error;
     throw new MoldauError('INVALID_ARGUMENT', `${error.message}: ${error.hint || 'choose other brokers'}`);
   });
@@ -169,6 +179,11 @@ async function reassign(scope: AdminScope, body: ReassignRequest): Promise<Reass
       removing_replicas: [...each.removing],
       size_bytes: each.bytes,
     })),
+    gaps: unweighed.map(({ part, message }) => ({
+      part,
+      code: 'NOT_MEASURED',
+      message: `the plan leaves this out: ${message}`,
+    })),
   };
 }
 
@@ -176,7 +191,7 @@ async function reassign(scope: AdminScope, body: ReassignRequest): Promise<Reass
 async function planOf(
   scope: AdminScope,
   plan: ReassignRequest['plan'],
-): Promise<{ cluster: Cluster; moves: PlannedMove[] }> {
+): Promise<{ cluster: Cluster; moves: PlannedMove[]; unweighed?: ClusterLoads['gaps'] }> {
   const { admin, call } = scope;
   const { brokers } = await admin.describeCluster(call);
   switch (plan.type) {
@@ -198,10 +213,15 @@ async function planOf(
       const wish = { brokers: plan.broker_ids, replicationFactor: plan.replication_factor };
       return { cluster: { brokers, topics }, moves: planMoves({ brokers, topics }, partitions, wish) };
     }
-    case 'DRAIN':
+    case 'DRAIN': {
+      const cluster = { brokers, topics: await admin.describeTopics([], call) };
+      return { cluster, moves: planDrain(cluster, plan.broker_id) };
+    }
     case 'BALANCE': {
       const cluster = { brokers, topics: await admin.describeTopics([], call) };
-      return { cluster, moves: plan.type === 'DRAIN' ? planDrain(cluster, plan.broker_id) : planBalance(cluster) };
+      rejectWhileDown(cluster);
+      const loads = await measureLoads(scope.client, brokers, MEASURE_MS, call);
+      return { cluster, moves: planBalance(cluster, loads), unweighed: loads.gaps };
     }
     default:
       return unreachable(plan);

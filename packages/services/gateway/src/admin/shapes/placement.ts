@@ -1,5 +1,5 @@
 import { z } from '@hono/zod-openapi';
-import { BrokerId, Long, outcome, PartitionId, PartitionRef, validateOnly } from './resource.ts';
+import { BrokerId, gaps, Long, outcome, PartitionId, PartitionRef, validateOnly } from './resource.ts';
 
 const Partitions = z.union([z.literal('all'), z.array(PartitionRef).min(1)]);
 
@@ -63,6 +63,7 @@ export const ReassignResult = z
         ...outcome,
       }),
     ),
+    ...gaps,
   })
   .openapi('ReassignResult');
 export type ReassignResult = z.infer<typeof ReassignResult>;

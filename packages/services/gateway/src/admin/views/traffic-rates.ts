@@ -1,6 +1,7 @@
 /** Brokers count bytes and records. A rate needs two counts, so the gateway keeps the last ones of each login. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BrokerTraffic, Client, ClusterTraffic, TrafficCounts } from '@moldau/client';
+import { ratesSince } from '@moldau/admin-plans';
+import type { BrokerTraffic, Client, ClusterTraffic } from '@moldau/client';
 import type { Traffic } from '../shapes/cluster.ts';
 import type { Gaps } from './gaps.ts';
 
@@ -54,18 +55,12 @@ function ratesBetween(earlier: readonly BrokerTraffic[], later: readonly BrokerT
   const brokers = new Map<number, Traffic>();
   const topics = new Map<string, Traffic>();
   for (const now of later) {
-    const before = earlier.find(({ brokerId, startedMs }) => brokerId === now.brokerId && startedMs === now.startedMs);
-    // A broker that has restarted counts from zero.
-    const seconds = Math.max(now.timeMs - (before?.timeMs ?? now.startedMs), 1) / 1000;
-    const counts = new Map(before?.topics.map((each) => [each.topic, each]));
     let sum = NO_TRAFFIC;
-    for (const each of now.topics) {
-      const rate = (name: keyof TrafficCounts): number =>
-        Math.max(each[name] - (counts.get(each.topic)?.[name] ?? 0), 0) / seconds;
+    for (const each of ratesSince(earlier, now)) {
       const rates = {
-        bytes_in_per_second: rate('bytesIn'),
-        bytes_out_per_second: rate('bytesOut'),
-        records_in_per_second: rate('recordsIn'),
+        bytes_in_per_second: each.bytesIn,
+        bytes_out_per_second: each.bytesOut,
+        records_in_per_second: each.recordsIn,
       };
       topics.set(each.topic, add(topics.get(each.topic) ?? NO_TRAFFIC, rates));
       sum = add(sum, rates);

@@ -1,21 +1,41 @@
-import { type Cluster, isMoving, type PlannedMove, partitionsByKey, planBalance, targetOf } from '@moldau/admin-plans';
+import {
+  type Cluster,
+  type ClusterLoads,
+  isMoving,
+  measureLoads,
+  type PlannedMove,
+  partitionsByKey,
+  planBalance,
+  rejectWhileDown,
+  targetOf,
+} from '@moldau/admin-plans';
+import { getOrCreate } from '@moldau/base';
+import { addLoad, type Load, noLoad, replicaLoad } from '@moldau/metadata';
 import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import { durationMs } from '../../input/duration.ts';
 import { describeAll, type MoveOptions, runMoves, showPlan } from '../../moves/move-run.ts';
+import { bytesText } from '../../output/amounts.ts';
 import { counted } from '../../output/counted.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
 
 /**
- * Evens out the replicas and preferred leaders of the cluster, waits, and elects the preferred leaders. Reassignments
+ * Evens out the replicas, leaders, bytes and traffic of brokers, waits, and elects the preferred leaders. Reassignments
  * in progress count as done and are waited for, so a second run continues an interrupted one.
  */
-export async function balanceCluster(context: Context, { rate }: Pick<MoveOptions, 'rate'>): Promise<number> {
+export async function balanceCluster(
+  context: Context,
+  { rate, measure }: Pick<MoveOptions, 'rate'> & { readonly measure: string },
+): Promise<number> {
   const admin = await context.admin();
   const cluster = await describeAll(context, admin);
-  const moves = planBalance(cluster);
+  rejectWhileDown(cluster);
+  const loads = await measureLoads(await context.client(), cluster.brokers, durationMs(measure), context.call);
+  for (const { part, message } of loads.gaps) context.note(`the plan leaves out ${part}: ${message}`);
+  const moves = planBalance(cluster, loads);
   const cost = await showPlan(context, admin, cluster.topics, moves);
   if (moves.length === 0) context.note('there is nothing to move');
-  else for (const line of loadLines(cluster, moves)) context.note(line);
+  else for (const line of loadLines(cluster, moves, loads)) context.note(line);
   const isAsked = moves.length > 0 || context.options.dryRun === true;
   if (isAsked && !(await context.mayChange(cost))) return EXIT.done;
   const ongoing = new Set([...partitionsByKey(cluster.topics)].flatMap(([key, each]) => (isMoving(each) ? [key] : [])));
@@ -25,32 +45,42 @@ export async function balanceCluster(context: Context, { rate }: Pick<MoveOption
 }
 
 /** What each broker has before and after the moves. */
-function loadLines({ brokers, topics }: Cluster, moves: readonly PlannedMove[]): string[] {
-  const targets = new Map(moves.map((move) => [keyOf(move), move.to]));
-  const partitions = [...partitionsByKey(topics)];
-  const before = loadsOf(partitions.map(([, each]) => targetOf(each)));
-  const after = loadsOf(partitions.map(([key, each]) => targets.get(key) ?? targetOf(each)));
-  return brokers.map(({ brokerId, cordoned }) => {
-    const [from = NO_LOAD, to = NO_LOAD] = [before.get(brokerId), after.get(brokerId)];
-    const change = `${from.replicas} -> ${counted(to.replicas, 'replica')}, ${from.leaders} -> ${counted(to.leaders, 'preferred leader')}`;
-    return `broker ${brokerId}: ${change}${cordoned ? ', cordoned' : ''}`;
+function loadLines({ brokers, topics }: Cluster, moves: readonly PlannedMove[], loads: ClusterLoads): string[] {
+  const now = [...partitionsByKey(topics)].map(([key, each]) => [key, targetOf(each)] as const);
+  const before = totalsOf(new Map(now), loads);
+  const after = totalsOf(new Map([...now, ...moves.map((move) => [keyOf(move), move.to] as const)]), loads);
+  return brokers.flatMap(({ brokerId, cordoned }) => {
+    const [from = noTotal(), to = noTotal()] = [before.get(brokerId), after.get(brokerId)];
+    const counts = `${from.replicas} -> ${counted(to.replicas, 'replica')}, ${from.leaders} -> ${counted(to.leaders, 'preferred leader')}`;
+    const amounts = UNITS.filter(([measure]) => from[measure] + to[measure] > 0).map(
+      ([measure, unit]) => `${bytesText(Math.round(from[measure]))} -> ${bytesText(Math.round(to[measure]))}${unit}`,
+    );
+    const line = `broker ${brokerId}: ${counts}${cordoned ? ', cordoned' : ''}`;
+    return amounts.length === 0 ? [line] : [line, `  ${amounts.join(', ')}`];
   });
 }
 
-interface Load {
-  readonly replicas: number;
-  readonly leaders: number;
+const UNITS = [
+  ['bytes', ' stored'],
+  ['bytesIn', '/s in'],
+  ['bytesOut', '/s out'],
+] as const;
+
+type Total = Load & { replicas: number; leaders: number };
+
+function noTotal(): Total {
+  return { ...noLoad(), replicas: 0, leaders: 0 };
 }
 
-const NO_LOAD: Load = { replicas: 0, leaders: 0 };
-
-function loadsOf(partitions: readonly (readonly number[])[]): ReadonlyMap<number, Load> {
-  const loads = new Map<number, Load>();
-  for (const ids of partitions) {
-    for (const id of ids) {
-      const { replicas, leaders } = loads.get(id) ?? NO_LOAD;
-      loads.set(id, { replicas: replicas + 1, leaders: leaders + (id === ids[0] ? 1 : 0) });
+function totalsOf(placement: ReadonlyMap<string, readonly number[]>, loads: ClusterLoads): ReadonlyMap<number, Total> {
+  const totals = new Map<number, Total>();
+  for (const [key, ids] of placement) {
+    for (const [index, id] of ids.entries()) {
+      const total = getOrCreate(totals, id, noTotal);
+      addLoad(total, replicaLoad(loads.partitions.get(key) ?? noLoad(), index, ids.length));
+      total.replicas++;
+      if (index === 0) total.leaders++;
     }
   }
-  return loads;
+  return totals;
 }

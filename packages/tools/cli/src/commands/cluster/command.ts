@@ -64,9 +64,10 @@ export function addCluster(program: Command, act: Act): void {
     );
   cluster
     .command('balance')
-    .description('even out replicas and leaders over all brokers with few moves: shows the plan, asks, and waits')
+    .description('even out replicas, leaders, bytes and traffic over all brokers: shows the plan, asks, and waits')
     .addOption(rateOption())
-    .action((options: { rate?: number }, command: Command) =>
+    .option('--measure <duration>', 'how long the traffic is measured', '5s')
+    .action((options: { rate?: number; measure: string }, command: Command) =>
       act(command, async (context) => (await import('./balance.ts')).balanceCluster(context, options)),
     );
   addConfig(cluster, act, 'cluster');
