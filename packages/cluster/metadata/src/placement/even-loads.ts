@@ -25,7 +25,7 @@ const MEASURES = ['bytes', 'bytesIn', 'bytesOut'] as const;
 /** Stored bytes, and bytes per second. */
 export type Load = Record<(typeof MEASURES)[number], number>;
 
-export interface LoadedPartition {
+interface LoadedPartition {
   /** The planned brokers, the preferred leader first. */
   readonly replicas: readonly NodeId[];
   /** The brokers that need no copy. */
