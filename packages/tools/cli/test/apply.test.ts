@@ -143,3 +143,8 @@ test.each([
 ])('cluster apply: %j with %j changes nothing, and ends with %i', async (content, flags, code, message) => {
   expect(await apply(content, flags)).toMatchObject({ code, requests: [], err: expect.stringContaining(message) });
 });
+
+test('cluster apply: a validation config without effect is named', async () => {
+  const { err } = await apply({ topics: [{ name: 'orders', config: { 'schema.validation.formats.enable': 'true' } }] });
+  expect(err).toContain('topic orders: schema.validation.formats.enable has no effect');
+});

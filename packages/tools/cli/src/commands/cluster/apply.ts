@@ -1,10 +1,11 @@
+import { idleValidationConfigs } from '@moldau/settings';
 import type { Context } from '../../context.ts';
-import { readDeclaration } from '../../input/declaration.ts';
+import { type Declaration, readDeclaration } from '../../input/declaration.ts';
 import { readDocuments } from '../../input/documents.ts';
 import type { MoveOptions } from '../../moves/move-run.ts';
 import { counted } from '../../output/counted.ts';
 import type { ListingSpec } from '../../output/listing.ts';
-import { planChanges } from './apply/cluster-plan.ts';
+import { type CurrentState, entriesOf, planChanges } from './apply/cluster-plan.ts';
 import { describeDeclared, untilBrokersRun } from './apply/cluster-state.ts';
 import { checkSteps, clusterSteps } from './apply/cluster-steps.ts';
 import { factorChanges, splitAtMoves } from './apply/factor-changes.ts';
@@ -35,6 +36,7 @@ export async function applyFile(context: Context, file: string, options: ApplyOp
   const services = await openServices(context, declared, file, options);
   const admin = await context.admin();
   const present = await describeDeclared(context, admin, declared);
+  noteIdleConfigs(context, declared, present);
   const factors = factorChanges(declared, present);
   const { before, after } = splitAtMoves(planChanges(declared, present), declared, present);
   const steps = await clusterSteps(context, admin, before);
@@ -62,6 +64,14 @@ export async function applyFile(context: Context, file: string, options: ApplyOp
     context.note('see the progress of the moves with npx moldau reassign status');
   await perform(await clusterSteps(context, admin, after));
   return await listing.end();
+}
+
+function noteIdleConfigs(context: Context, { topics }: Declaration, present: CurrentState): void {
+  for (const { name, config } of topics) {
+    const stored = new Map(entriesOf({ type: 'topic', name }, present).map((each) => [each.name, each.value]));
+    for (const line of idleValidationConfigs((each) => config[each] ?? stored.get(each)))
+      context.note(`topic ${name}: ${line}`);
+  }
 }
 
 async function confirmLosses(context: Context, steps: readonly Step[], file: string): Promise<void> {
