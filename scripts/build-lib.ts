@@ -72,7 +72,7 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   {
     name: 'cli',
     modules:
-      /^cli\/(?!src\/(connection\/|input\/(small-file|documents|properties)|commands\/|moves\/|partitions\/|http\/http-server))/,
+      /^cli\/(?!src\/(connection\/|input\/(small-file|documents|properties|declaration|quotas)|commands\/|moves\/|partitions\/|http\/http-server))/,
   },
   // Without the files that load zod or the gateway, which most commands do not need.
   {
