@@ -2,7 +2,8 @@ import { expect, test } from 'vitest';
 import { tablePage } from '../../src/command/planted.ts';
 import { PLANTED_CASES } from '../../src/planted/table.ts';
 
-const [first, second] = PLANTED_CASES;
+const [first] = PLANTED_CASES;
+const second = PLANTED_CASES.find(({ only }) => only !== undefined);
 
 test('planted bugs: a new row replaces the old one and keeps the others', () => {
   if (first === undefined || second === undefined) throw new Error('expected at least two planted bugs');
