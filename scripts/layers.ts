@@ -263,7 +263,14 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     directories: [],
     'disk-moves': ['service', 'authorization', 'partition', 'directories', 'timeline'],
   },
-  coordinators: { groups: ['runtime'], transactions: ['runtime'], share: ['runtime'], tier: ['runtime'], runtime: [] },
+  coordinators: {
+    backup: ['runtime', 'tier'],
+    groups: ['runtime'],
+    transactions: ['runtime'],
+    share: ['runtime'],
+    tier: ['runtime'],
+    runtime: [],
+  },
   // The verdict depends only on the history: nothing in report/ accesses a cluster.
   chaos: {
     scenarios: [],

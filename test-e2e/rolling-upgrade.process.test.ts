@@ -22,7 +22,7 @@ const CLIENT = 'confluent-kafka';
 const TOPIC = 'kept';
 const GROUP = { group: 'readers', topic: TOPIC, sessionMs: 10_000, heartbeatMs: 1000 };
 const SEND_EVERY_MS = 20;
-const LEVEL = 15;
+const LEVEL = 16;
 
 // Nodes of the old version take these variables of the command line for unknown settings.
 for (const name of ['MOLDAU_CONFIG_DIR', 'MOLDAU_PROFILE']) vi.stubEnv(name, undefined);

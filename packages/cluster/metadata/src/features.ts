@@ -54,6 +54,9 @@ const DISKS_LEVEL = 14;
 /** Level at which topics keep their history in an object store. */
 const TIERING_LEVEL = 15;
 
+/** Level at which the bucket has restore points, deleted topics and forks. */
+const BACKUP_LEVEL = 16;
+
 /**
  * Levels that this version reads and writes. Level 1: the records of the first release. Level 2: {@link allowsDirectWrites}. Level 3:
  * {@link confirmsLeadership}. Level 4: {@link namesListeners}. Level 5: {@link allowsCompaction}. Level 6: {@link
@@ -61,14 +64,15 @@ const TIERING_LEVEL = 15;
  * Level 8: {@link allowsDeploymentFeatures}. Level 9: {@link allowsSchemaValidation}. Level 10: {@link allowsTuningConfigs}.
  * Level 11: {@link allowsPooledFiles}, {@link allowsManyPartitions}. Level 12: {@link allowsFoldedDelays}.
  * Level 13: {@link allowsFormatValidation}. Level 14: {@link allowsDiskMoves}. Level 15: {@link allowsTiering}.
+ * Level 16: {@link allowsBackups}.
  * A level is added with each new record, field or frame that an older version would not understand.
  */
 export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
-  { name: METADATA_VERSION, minLevel: 1, maxLevel: TIERING_LEVEL },
+  { name: METADATA_VERSION, minLevel: 1, maxLevel: BACKUP_LEVEL },
 ];
 
 /** The level with which a new cluster starts. */
-export const METADATA_VERSION_DEFAULT: number = TIERING_LEVEL;
+export const METADATA_VERSION_DEFAULT: number = BACKUP_LEVEL;
 
 /**
  * Whether the levels in force allow direct writes: every registered broker can then read such a directory after a
@@ -156,6 +160,11 @@ export function allowsDiskMoves(features: ReadonlyMap<string, number>): boolean 
 /** Whether the levels in force allow tiered topics: no broker then takes the start of its disk for that of the log. */
 export function allowsTiering(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= TIERING_LEVEL;
+}
+
+/** Whether the levels in force allow restore points, undelete and forks: every keeper then spares their objects. */
+export function allowsBackups(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= BACKUP_LEVEL;
 }
 
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {

@@ -2,6 +2,7 @@ export * from './acls/acl.ts';
 export { selectAcls } from './acls/acl-filter.ts';
 export { AclSet } from './acls/acl-set.ts';
 export * from './acls/deciding-acl.ts';
+export * from './configs/backup-config.ts';
 export * from './configs/balance-config.ts';
 export * from './configs/resolve.ts';
 export * from './configs/share-group-config.ts';

@@ -1,8 +1,10 @@
+export * from './backup/points.ts';
 export { BlobCache } from './blobs/blob-cache.ts';
 export { BlobWriter } from './blobs/blob-writer.ts';
 export { Bucket, DamagedBlob, MissingSecret } from './blobs/bucket.ts';
 export { objectKey, type Pointer } from './blobs/object-key.ts';
 export * from './catalog/catalogs.ts';
+export * from './catalog/notes.ts';
 export { TIER_LIMITS_DEFAULT, type TierLimits } from './limits.ts';
 export { DamagedTree, generationMin, sweep } from './sweep/sweep.ts';
 export type { Entry, RemoteConfig } from './tree/entry.ts';

@@ -1,3 +1,4 @@
+export { BACKUP, BACKUP_CONFIGS, UNDELETE_CONFIG } from './configs/backup-configs.ts';
 export {
   AUTO_REPLICA_REBALANCE,
   BALANCE_CONFIGS_OF_LEVEL_8,

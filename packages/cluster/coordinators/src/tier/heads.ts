@@ -69,7 +69,7 @@ export class Heads {
 
   /** Has a catalog saved now. The keeper may have changed, so only `savedAt` tells which heads it has. */
   async save(): Promise<HeadAnswers> {
-    return toAnswers(await this.#call(TierKeeperService.saveHeads, {}, SAVE_TIMEOUT_MS));
+    return toAnswers(await this.call(TierKeeperService.saveHeads, {}, SAVE_TIMEOUT_MS));
   }
 
   /**
@@ -95,7 +95,7 @@ export class Heads {
   async #send(method: 'openHeads' | 'commitHeads', all: readonly HeadItem[]): Promise<HeadAnswers> {
     const from = (at: number): Promise<HeadsResponse> => {
       const request = { metadataOffset: this.#topic.image.offset, items: all.slice(at, at + HEADS_PER_WRITE_MAX) };
-      return this.#call(TierKeeperService[method], request, CALL_TIMEOUT_MS);
+      return this.call(TierKeeperService[method], request, CALL_TIMEOUT_MS);
     };
     let last = await from(0);
     const results = [...last.results];
@@ -109,11 +109,12 @@ export class Heads {
     return toAnswers({ ...last, results });
   }
 
-  async #call<Request>(
-    method: UnaryMethod<Request, HeadsResponse>,
+  /** Calls the broker that is the keeper. */
+  async call<Request, Response>(
+    method: UnaryMethod<Request, Response>,
     request: Request,
     timeoutMs: number,
-  ): Promise<HeadsResponse> {
+  ): Promise<Response> {
     const { brokerId } = await this.#topic.coordinatorOf('');
     const channel = this.#channels.to(brokerId);
     if (channel === undefined) throw new RequestError('COORDINATOR_NOT_AVAILABLE', `broker ${brokerId} was removed`);

@@ -5,7 +5,7 @@
  */
 import { JobQueue, type LeaderEpoch, ObjectStoreError, type Offset, RequestError } from '@moldau/base';
 import { type ClusterImage, configResourceKey } from '@moldau/metadata';
-import { CatalogPart, type CatalogTopic, ConfirmKeeperRequest, type KeeperSummary } from '@moldau/proto';
+import { CatalogPart, type CatalogTopic, ConfirmKeeperRequest, KeeperNote, type KeeperSummary } from '@moldau/proto';
 import {
   type Catalog,
   checkSoleCatalog,
@@ -17,8 +17,9 @@ import {
 } from '@moldau/tier';
 import { Duty } from './duty.ts';
 import { chosenSecretId, type KeeperContext, METADATA_WAIT_MS, storeAccess } from './keeper-context.ts';
-import { type HeadRecord, withNewVersion } from './keeper-records.ts';
+import { type HeadRecord, type KeeperChange, versioned } from './keeper-records.ts';
 import { HEADS_PER_WRITE_MAX, type KeeperState, tieredTopics } from './keeper-state.ts';
+import type { ActiveKeeper } from './keeper-task.ts';
 
 const TIMES_DEFAULT = { saveMs: 60_000, sweepMs: 6 * 3_600_000 };
 /** Attempts at a catalog that the keeper remembers. If the controller stores an older one late, the keeper recovers from it. */
@@ -28,24 +29,25 @@ const TRIED_CATALOGS_MAX = 8;
 interface KeeperLog {
   readonly state: KeeperState;
   readonly leaderEpoch: LeaderEpoch;
-  write(heads: readonly HeadRecord[], change: Partial<KeeperSummary>): Promise<Offset>;
+  write(changes: readonly KeeperChange[], change: Partial<KeeperSummary>): Promise<Offset>;
 }
 
 /** The last catalog of this keeper, and what it was made of. */
 interface Saved {
   readonly heads: ReadonlyMap<string, HeadRecord>;
+  readonly notes: readonly KeeperNote[];
   readonly offset: Offset;
   readonly changes: number;
   readonly secretId: number;
   readonly configs: ClusterImage['configs'];
 }
 
-export class KeeperDuties {
+export class KeeperDuties implements ActiveKeeper {
   readonly starting: Duty;
   readonly saving: Duty;
   readonly sweeping: Duty;
   saved: Saved | undefined;
-  readonly #context: KeeperContext;
+  readonly context: KeeperContext;
   readonly #log: KeeperLog;
   readonly #times: typeof TIMES_DEFAULT;
   /** Saves and recoveries exclude each other. */
@@ -55,7 +57,7 @@ export class KeeperDuties {
   #isConfirmed = false;
 
   constructor(context: KeeperContext, log: KeeperLog) {
-    this.#context = context;
+    this.context = context;
     this.#log = log;
     this.#times = { ...TIMES_DEFAULT, ...context.storage?.tuning };
     const { saveMs, sweepMs } = this.#times;
@@ -71,11 +73,19 @@ export class KeeperDuties {
 
   /** Whether tiering has never begun, or the operator has ended it and has taken the object store away. */
   get isNeedless(): boolean {
-    return this.#image.storeId === '' || (this.#context.storage === undefined && tieredTopics(this.#image).size === 0);
+    return this.#image.storeId === '' || (this.context.storage === undefined && tieredTopics(this.#image).size === 0);
+  }
+
+  get state(): KeeperState {
+    return this.#log.state;
+  }
+
+  get savedNotes(): readonly KeeperNote[] | undefined {
+    return this.saved?.notes;
   }
 
   get #image(): ClusterImage {
-    return this.#context.metadata.image();
+    return this.context.metadata.image();
   }
 
   runDue(): void {
@@ -89,10 +99,10 @@ export class KeeperDuties {
     const isSaved =
       saved?.changes === changes &&
       saved.configs === this.#image.configs &&
-      saved.secretId === chosenSecretId(this.#context);
+      saved.secretId === chosenSecretId(this.context);
     if (!isSaved || this.saving.failure !== undefined) this.saving.run(() => this.save(), this.#times.saveMs);
     // A wrong clock only makes a sweep early.
-    const isOld = Math.abs(this.#context.clock.wallMs() - summary.generationMs) >= this.#times.sweepMs;
+    const isOld = Math.abs(this.context.clock.wallMs() - summary.generationMs) >= this.#times.sweepMs;
     if (saved !== undefined && (isOld || summary.isSweeping)) this.sweeping.run(() => this.#sweep());
   }
 
@@ -107,6 +117,13 @@ export class KeeperDuties {
     await this.#waitingSave;
   }
 
+  async store(changes: readonly KeeperChange[]): Promise<void> {
+    for (const write of inWrites(changes)) {
+      this.checkReady();
+      await this.#write(write);
+    }
+  }
+
   async #start(): Promise<void> {
     await this.#confirm({ storeId: this.#image.storeId });
     this.#isConfirmed = true;
@@ -115,16 +132,20 @@ export class KeeperDuties {
 
   /** Replaces the state by the saved catalog. The versions are new, so no commit on its way succeeds. */
   async #recover({ storeId: store, catalog: name }: ClusterImage): Promise<void> {
-    const { clock, counts, logger, random } = this.#context;
-    const { heads, generation, generationMs } =
+    const { clock, counts, logger, random } = this.context;
+    const { heads, notes, generation, generationMs } =
       name === ''
         ? CatalogPart.create({ generation: 1, generationMs: Math.floor(clock.wallMs()) })
-        : await readCatalog(storeAccess(this.#context, store), name);
+        : await readCatalog(storeAccess(this.context, store), name);
     this.saved = undefined;
     // After a crash from here on, the next keeper begins again.
     await this.#log.write([], { store: '' });
-    await this.#dropHeads(() => true);
-    await this.#writeAll(heads.map((each) => ({ ...each, head: each.head && withNewVersion(each.head, random) })));
+    const dropped = [
+      ...[...this.state.heads.values()].map((each) => ({ ...each, head: undefined })),
+      ...[...this.state.notes.values()].map(({ kind, id }) => ({ kind, id, note: undefined })),
+    ];
+    const added = [...notes.map((note) => ({ kind: note.kind, id: note.id, note })), ...heads];
+    for (const write of [...inWrites(dropped), ...inWrites(added)]) await this.#write(write);
     await this.#log.write([], { store, generation, generationMs, recoveryId: random.uint32(), catalogs: [name] });
     if (name === '') return;
     counts.recoveries++;
@@ -132,20 +153,21 @@ export class KeeperDuties {
   }
 
   async #save(): Promise<{ readonly access: StoreAccess; readonly name: string; readonly catalog: Catalog }> {
-    const { counts, logger, random } = this.#context;
-    this.#checkReady();
+    const { counts, logger, random } = this.context;
+    this.checkReady();
     const { configs } = this.#image;
-    await this.#dropHeads(({ tierId }) => !tieredTopics(this.#image).has(tierId));
-    this.#checkReady();
+    await this.#dropUnusedHeads();
+    this.checkReady();
 
     const { storeId, catalog: previous } = this.#image;
-    const access = storeAccess(this.#context, storeId);
+    const access = storeAccess(this.context, storeId);
     const name = nextCatalogName(previous, random);
-    const secretId = chosenSecretId(this.#context);
+    const secretId = chosenSecretId(this.context);
     const { summary, changes } = this.#log.state;
     const heads = new Map(this.#log.state.heads);
     const items = [...heads.values()].map((each) => ({ ...each, generation: undefined }));
-    const catalog = { ...summary, heads: items, topics: catalogTopics(this.#image) };
+    const notes = [...this.state.notes.values()];
+    const catalog = { ...summary, heads: items, notes, topics: catalogTopics(this.#image) };
     this.#tried = [...this.#tried, name].slice(-TRIED_CATALOGS_MAX);
     const offset = await this.#log.write([], { catalogs: [previous, ...this.#tried] });
     const outdated = await putCatalog(access, catalog, { previous, name, tried: this.#tried, secretId });
@@ -153,7 +175,7 @@ export class KeeperDuties {
       throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'an earlier catalog was saved late; try again');
 
     this.#tried = [];
-    this.saved = { heads, offset, changes, secretId, configs };
+    this.saved = { heads, notes, offset, changes, secretId, configs };
     counts.saves++;
     try {
       await access.bucket.delete(outdated);
@@ -166,7 +188,7 @@ export class KeeperDuties {
   }
 
   async #sweep(): Promise<void> {
-    const { clock, counts } = this.#context;
+    const { clock, counts } = this.context;
     const { generation, isSweeping } = this.#log.state.summary;
     // A sweep that is repeated keeps its generation. Otherwise no upload might be quick enough.
     if (!isSweeping)
@@ -183,15 +205,15 @@ export class KeeperDuties {
     const deleted = (count: number): void => {
       counts.deletedObjects += count;
     };
-    await sweep(this.#context, access, catalog, { check: () => this.#checkReady(), deleted });
-    this.#checkReady();
+    await sweep(this.context, access, catalog, { check: () => this.checkReady(), deleted });
+    this.checkReady();
     await this.#log.write([], { isSweeping: false });
     counts.sweeps++;
   }
 
   /** Returns the saved catalog, once this broker's metadata has it. */
   async #confirm(request: Partial<ConfirmKeeperRequest>): Promise<string> {
-    const { metadata } = this.#context;
+    const { metadata } = this.context;
     const { leaderEpoch } = this.#log;
     const { catalog, metadataOffset } = await metadata.confirmKeeper(
       ConfirmKeeperRequest.create({ ...request, leaderEpoch }),
@@ -200,20 +222,43 @@ export class KeeperDuties {
     throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'the metadata of the keeper is behind; try again');
   }
 
-  #dropHeads(matches: (record: HeadRecord) => boolean): Promise<void> {
-    return this.#writeAll(
-      [...this.#log.state.heads.values()].filter(matches).map((each) => ({ ...each, head: undefined })),
+  /** Drops the heads that neither a topic nor a note has. Either may come between two writes. */
+  async #dropUnusedHeads(): Promise<void> {
+    for (;;) {
+      const [topics, { heads, notes }] = [tieredTopics(this.#image), this.state];
+      const kept = new Set([...notes.values()].flatMap(({ tierIds }) => tierIds));
+      const unused = [...heads.values()].filter(({ tierId }) => !topics.has(tierId) && !kept.has(tierId));
+      if (unused.length === 0) return;
+      await this.store(unused.slice(0, HEADS_PER_WRITE_MAX).map((each) => ({ ...each, head: undefined })));
+    }
+  }
+
+  #write(changes: readonly KeeperChange[]): Promise<Offset> {
+    return this.#log.write(
+      changes.map((each) => versioned(each, this.context.random)),
+      {},
     );
   }
 
-  async #writeAll(records: readonly HeadRecord[]): Promise<void> {
-    for (let at = 0; at < records.length; at += HEADS_PER_WRITE_MAX)
-      await this.#log.write(records.slice(at, at + HEADS_PER_WRITE_MAX), {});
-  }
-
-  #checkReady(): void {
+  checkReady(): void {
     if (!this.isReady) throw new RequestError('NOT_COORDINATOR', 'the keeper or its store has been replaced');
   }
+}
+
+function* inWrites(changes: readonly KeeperChange[]): Iterable<KeeperChange[]> {
+  const write: KeeperChange[] = [];
+  let room = HEADS_PER_WRITE_MAX;
+  for (const change of changes) {
+    // A head takes up to 1 KiB.
+    const size = 'note' in change && change.note ? Math.ceil(KeeperNote.encode(change.note).length / 1024) : 1;
+    if (size > room && write.length > 0) {
+      yield write.splice(0);
+      room = HEADS_PER_WRITE_MAX;
+    }
+    write.push(change);
+    room -= size;
+  }
+  if (write.length > 0) yield write;
 }
 
 function catalogTopics(image: ClusterImage): CatalogTopic[] {

@@ -3,8 +3,16 @@ import { type HeadItem, HeadResult, type HeadsResponse, type KeeperSummary } fro
 import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { chosenSecretId, type KeeperContext, WRITE_TIMEOUT_MS } from './keeper-context.ts';
 import { KeeperDuties } from './keeper-duties.ts';
-import { type HeadRecord, headName, KEEPER_RECORDS, type KeeperRecord, withNewVersion } from './keeper-records.ts';
+import {
+  type HeadRecord,
+  headName,
+  KEEPER_RECORDS,
+  type KeeperChange,
+  type KeeperRecord,
+  withNewVersion,
+} from './keeper-records.ts';
 import { KeeperState } from './keeper-state.ts';
+import type { KeeperTask, KeeperTaskMaker } from './keeper-task.ts';
 
 /**
  * The keeper during one leader epoch of this broker. The state in memory has all appended changes. A response waits until
@@ -13,13 +21,20 @@ import { KeeperState } from './keeper-state.ts';
 export class KeeperShard extends Shard<KeeperRecord> {
   state: KeeperState = new KeeperState();
   readonly duties: KeeperDuties;
+  readonly #tasks: readonly KeeperTask[];
   readonly #context: KeeperContext;
   readonly #unanswered = new Set<(error?: ErrorCode) => void>();
 
-  constructor(context: KeeperContext, of: ShardPartition) {
+  constructor(context: KeeperContext, of: ShardPartition, makers: readonly KeeperTaskMaker[]) {
     super(context, KEEPER_RECORDS, of);
     this.#context = context;
     this.duties = new KeeperDuties(context, this);
+    this.#tasks = makers.map((make) => make(this.duties));
+  }
+
+  /** In the order of their makers. None unless the keeper is ready. */
+  get tasks(): readonly KeeperTask[] {
+    return this.duties.isReady ? this.#tasks : [];
   }
 
   get size(): number {
@@ -51,10 +66,10 @@ export class KeeperShard extends Shard<KeeperRecord> {
   }
 
   /** Changes the state at once. Resolves with the end of the write when it is replicated. @throws RequestError */
-  write(heads: readonly HeadRecord[], change: Partial<KeeperSummary>): Promise<Offset> {
+  write(changes: readonly KeeperChange[], change: Partial<KeeperSummary>): Promise<Offset> {
     const records = [
-      ...heads,
-      { summary: { ...this.state.summary, ...change, digest: this.state.digestAfter(heads) } },
+      ...changes,
+      { summary: { ...this.state.summary, ...change, digest: this.state.digestAfter(changes) } },
     ];
     const end = this.log.endOffset + records.length;
     const { promise, resolve, reject } = deferred<Offset>();
@@ -74,7 +89,9 @@ export class KeeperShard extends Shard<KeeperRecord> {
   sweep(nowMs: number): void {
     this.log.expire(nowMs);
     // Somebody may have created the topic with more partitions.
-    if (this.fault === undefined && this.partition === 0) this.duties.runDue();
+    if (this.fault !== undefined || this.partition !== 0) return;
+    this.duties.runDue();
+    for (const task of this.tasks) task.runDue();
   }
 
   deleteExpired(): void {

@@ -1,7 +1,8 @@
+import { getOrCreate } from '@moldau/base';
 import type { ClusterImage, TopicImage } from '@moldau/metadata';
-import { type HeadError, type HeadItem, KeeperSummary } from '@moldau/proto';
-import { generationMin, type Head, NEW_HEAD } from '@moldau/tier';
-import { type HeadRecord, headName, type KeeperRecord } from './keeper-records.ts';
+import { type HeadError, type HeadItem, type KeeperNote, KeeperSummary } from '@moldau/proto';
+import { generationMin, type Head, NEW_HEAD, type NoteKind, notesOf } from '@moldau/tier';
+import { type HeadRecord, headName, type KeeperChange, type KeeperRecord, noteName } from './keeper-records.ts';
 
 /** Heads in one request, and in one write of the keeper. They take up to 512 KiB. */
 export const HEADS_PER_WRITE_MAX = 500;
@@ -11,9 +12,20 @@ export class KeeperState {
   summary: KeeperSummary = KeeperSummary.create({});
   /** By {@link headName}. */
   readonly heads: Map<string, HeadRecord> = new Map();
-  /** Counts the changes of heads. */
+  /** By {@link noteName}. */
+  readonly notes: Map<string, KeeperNote> = new Map();
+  /** Counts the changes of heads and notes. */
   changes = 0;
   #digest = 0;
+  readonly #decoded = new Map<string, ReadonlyMap<string, unknown>>();
+
+  /** Returns the notes of one kind, by their id. The map is the same until one of them changes. */
+  notesOf<Value>(kind: NoteKind<Value>): ReadonlyMap<string, Value> {
+    return getOrCreate(this.#decoded, kind.name, () => notesOf(kind, this.notes.values())) as ReadonlyMap<
+      string,
+      Value
+    >;
+  }
 
   apply(record: KeeperRecord): void {
     if ('summary' in record) {
@@ -22,17 +34,23 @@ export class KeeperState {
     }
     this.changes++;
     this.#digest = this.digestAfter([record]);
-    if (record.head === undefined) this.heads.delete(headName(record));
+    if ('note' in record) {
+      this.#decoded.delete(record.kind);
+      if (record.note === undefined) this.notes.delete(noteName(record));
+      else this.notes.set(noteName(record), record.note);
+    } else if (record.head === undefined) this.heads.delete(headName(record));
     else this.heads.set(headName(record), record);
   }
 
   /** The records must have different keys. */
-  digestAfter(records: readonly HeadRecord[]): number {
-    const share = (record: HeadRecord | undefined): number => (record?.head?.version ?? 0) >>> 0;
-    return records.reduce(
-      (sum, each) => (sum + share(each) - share(this.heads.get(headName(each)))) >>> 0,
-      this.#digest,
-    );
+  digestAfter(records: readonly KeeperChange[]): number {
+    return records.reduce((sum, each) => {
+      const [next, old] =
+        'note' in each
+          ? [each.note, this.notes.get(noteName(each))]
+          : [each.head, this.heads.get(headName(each))?.head];
+      return (sum + ((next?.version ?? 0) >>> 0) - ((old?.version ?? 0) >>> 0)) >>> 0;
+    }, this.#digest);
   }
 
   /**

@@ -1,4 +1,13 @@
-import { counter, gauge, type MetricSample, RequestError, type RpcHandler, sleep, unaryHandler } from '@moldau/base';
+import {
+  counter,
+  gauge,
+  type MetadataOffset,
+  type MetricSample,
+  RequestError,
+  type RpcHandler,
+  sleep,
+  unaryHandler,
+} from '@moldau/base';
 import { TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
 import { type ClusterProblem, type HeadsRequest, type HeadsResponse, TierKeeperService } from '@moldau/proto';
 import { Bucket } from '@moldau/tier';
@@ -12,6 +21,7 @@ import { keeperProblems } from './keeper-problems.ts';
 import { headName } from './keeper-records.ts';
 import { KeeperShard } from './keeper-shard.ts';
 import { HEADS_PER_WRITE_MAX } from './keeper-state.ts';
+import type { KeeperTask, KeeperTaskMaker } from './keeper-task.ts';
 
 const START_POLL_MS = 20;
 
@@ -33,6 +43,7 @@ export class Keeper {
   /** This broker's client of the keeper, wherever that runs. */
   readonly heads: Heads;
   readonly #context: KeeperContext;
+  readonly #makers: KeeperTaskMaker[] = [];
 
   constructor(given: Omit<KeeperContext, 'counts' | 'bucket'>, channels: BrokerChannels) {
     const counts = { saves: 0, recoveries: 0, sweeps: 0, deletedObjects: 0, failures: 0 };
@@ -44,8 +55,20 @@ export class Keeper {
       clock: context.clock,
       topic,
       expiryCheckMs: Infinity,
-      create: (of) => new KeeperShard(context, of),
+      create: (of) => new KeeperShard(context, of, this.#makers),
     });
+  }
+
+  /**
+   * Gives each keeper on this broker a task. Returns a function that finds the current one for a request. That waits a
+   * moment for the sender's metadata and for a keeper that starts, and throws a RequestError without one.
+   */
+  addTask<Task extends KeeperTask>(make: KeeperTaskMaker<Task>): (metadataOffset: MetadataOffset) => Promise<Task> {
+    const index = this.#makers.push(make) - 1;
+    return async (metadataOffset) => {
+      await this.#awaitStart(metadataOffset);
+      return this.#shard().tasks[index] as Task;
+    };
   }
 
   handlers(): RpcHandler[] {
@@ -67,7 +90,8 @@ export class Keeper {
   problems(): ClusterProblem[] {
     const shard = this.shards.get(0);
     if (shard === undefined || shard.hasEnded || shard.duties.isNeedless) return [];
-    return keeperProblems(this.#context.nodeId, this.#context.metadata.image(), shard);
+    const own = keeperProblems(this.#context.nodeId, this.#context.metadata.image(), shard);
+    return [...own, ...shard.tasks.flatMap((task) => task.problems?.() ?? [])];
   }
 
   *samples(): Iterable<MetricSample> {
@@ -92,17 +116,22 @@ export class Keeper {
       'Failed attempts to start, to save a catalog or to sweep',
       counts.failures,
     );
+    for (const task of this.shards.get(0)?.tasks ?? []) yield* task.samples?.() ?? [];
   }
 
   async #answer(verb: 'open' | 'commit', { metadataOffset, items }: HeadsRequest): Promise<HeadsResponse> {
     if (items.length > HEADS_PER_WRITE_MAX || new Set(items.map(headName)).size < items.length)
       throw new RequestError('INVALID_REQUEST', `a request names at most ${HEADS_PER_WRITE_MAX} heads, each once`);
+    await this.#awaitStart(metadataOffset);
+    return this.#shard().answer(verb, items);
+  }
+
+  async #awaitStart(metadataOffset: MetadataOffset): Promise<void> {
     const { clock, metadata, timers } = this.#context;
     const deadlineMs = clock.nowMs() + METADATA_WAIT_MS;
     await metadata.awaitOffset(metadataOffset, METADATA_WAIT_MS);
     // New leaders call a new keeper in the same moment. A rejection would be reported as an outage.
     while (this.#isStarting && clock.nowMs() < deadlineMs) await sleep(timers, START_POLL_MS);
-    return this.#shard().answer(verb, items);
   }
 
   get #isStarting(): boolean {

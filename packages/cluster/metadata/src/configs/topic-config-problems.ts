@@ -1,5 +1,6 @@
 /** Checks of topic configs that depend on the state of the cluster. `settings` checks the values themselves. */
 import {
+  BACKUP_CONFIGS,
   BATCH_VALIDATION,
   FORMAT_VALIDATION,
   MIRROR_CONFIGS,
@@ -7,8 +8,10 @@ import {
   mirrorStateOf,
   SCHEMA_CONFIGS,
   TIERING_CONFIGS,
+  UNDELETE_CONFIG,
 } from '@moldau/settings';
 import {
+  allowsBackups,
   allowsDeploymentFeatures,
   allowsFormatValidation,
   allowsSchemaValidation,
@@ -44,6 +47,10 @@ export function validationConfigProblem(
   const needs = (level: number): string => `${name} needs level ${level} of metadata.version. Raise it first.`;
   if (name === BATCH_VALIDATION) return allowsTuningConfigs(features) ? undefined : needs(10);
   if (name === FORMAT_VALIDATION) return allowsFormatValidation(features) ? undefined : needs(13);
+  const ofBackups = [...BACKUP_CONFIGS, UNDELETE_CONFIG].some(
+    (each) => each.name === name || each.defaultName === name,
+  );
+  if (ofBackups) return allowsBackups(features) ? undefined : needs(16);
   const ofTiering = TIERING_CONFIGS.find((definition) => definition.name === name || definition.defaultName === name);
   // Older versions accept the defaults.
   if (ofTiering !== undefined && value !== ofTiering.defaultValue && !allowsTiering(features)) return needs(15);

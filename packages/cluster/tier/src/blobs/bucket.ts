@@ -26,7 +26,7 @@ import {
   utf8Encode,
 } from '@moldau/base';
 
-const KINDS = { extent: 1, page: 2, root: 3, catalog: 4 } as const;
+const KINDS = { extent: 1, page: 2, root: 3, catalog: 4, point: 5 } as const;
 export type BlobKind = keyof typeof KINDS;
 
 const VERSION = 1;

@@ -10,8 +10,9 @@ import { getOrCreate, OBJECT_KEYS_MAX, type Random, randomUuid } from '@moldau/b
 import { CatalogPart } from '@moldau/proto';
 import type { Bucket } from '../blobs/bucket.ts';
 import { objectsPrefix } from '../blobs/object-key.ts';
+import { POINT_NOTES } from './notes.ts';
 
-/** Heads in one blob of a catalog, and as many topics. The heads take up to 2 MiB. */
+/** Heads in one blob of a catalog, and as many topics and notes. The heads take up to 2 MiB. */
 const PART_HEADS_MAX = 2000;
 const SEQUENCE_DIGITS = 12;
 const CATALOG_KEY = /\/catalogs\/(\d{12}-[\w-]{22})(-\d+)?$/;
@@ -50,7 +51,10 @@ export function nextCatalogName(previous: string, random: Random): string {
 export async function putCatalog(access: StoreAccess, catalog: Catalog, save: CatalogSave): Promise<string[]> {
   const { previous, name, secretId } = save;
   const before = await listOwned(access, save);
-  const partCount = Math.ceil(Math.max(catalog.heads.length, catalog.topics.length, 1) / PART_HEADS_MAX);
+  const notes = catalog.notes.toSorted(
+    (a, b) => Number(b.kind === POINT_NOTES.name) - Number(a.kind === POINT_NOTES.name),
+  );
+  const partCount = Math.ceil(Math.max(catalog.heads.length, catalog.topics.length, notes.length, 1) / PART_HEADS_MAX);
   const keys = Array.from({ length: partCount }, (_, part) => keyOf(access, name, part));
   for (const [part, key] of keys.entries()) {
     const slice = <T>(all: readonly T[]): T[] => all.slice(part * PART_HEADS_MAX, (part + 1) * PART_HEADS_MAX);
@@ -59,6 +63,7 @@ export async function putCatalog(access: StoreAccess, catalog: Catalog, save: Ca
       partCount,
       heads: slice(catalog.heads),
       topics: slice(catalog.topics),
+      notes: slice(notes),
     });
     const sealed = await access.bucket.seal('catalog', plain, { key, position: 0, secretId });
     // A failed attempt may arrive late. It would bring a saved catalog back after another cluster has deleted it.
@@ -89,7 +94,12 @@ export async function readCatalog(access: StoreAccess, name: string): Promise<Ca
   const first = await readCatalogPart(access, name, 0);
   const parts = [first];
   while (parts.length < first.partCount) parts.push(await readCatalogPart(access, name, parts.length));
-  return { ...first, heads: parts.flatMap(({ heads }) => heads), topics: parts.flatMap(({ topics }) => topics) };
+  return {
+    ...first,
+    heads: parts.flatMap(({ heads }) => heads),
+    topics: parts.flatMap(({ topics }) => topics),
+    notes: parts.flatMap(({ notes }) => notes),
+  };
 }
 
 /** @throws DamagedBlob, MissingSecret, ObjectStoreError */

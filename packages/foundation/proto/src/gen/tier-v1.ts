@@ -4,6 +4,8 @@ import { readMapEntry, type MessageCodec, messageCodec, readNested, writeNested 
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
 
+const NO_BYTES = new Uint8Array(0);
+
 export type HeadError = 'unspecified' | 'unknown-tier' | 'fenced' | 'stale-version' | 'old-generation';
 export const headErrorCodec: EnumCodec<HeadError> = enumCodec([[0, 'unspecified'], [1, 'unknown-tier'], [2, 'fenced'], [3, 'stale-version'], [4, 'old-generation']]);
 
@@ -256,7 +258,7 @@ export interface KeeperSummary {
   readonly recoveryId: number;
   /** The heads descend from each of these catalogs: the saved one, and the last attempts at the next. */
   readonly catalogs: readonly string[];
-  /** Sum of the versions of all heads, modulo 2^32. */
+  /** Sum of the versions of all heads and notes, modulo 2^32. */
   readonly digest: number;
 }
 export const KeeperSummary: MessageCodec<KeeperSummary> = messageCodec<KeeperSummary>({
@@ -310,6 +312,57 @@ export const KeeperSummary: MessageCodec<KeeperSummary> = messageCodec<KeeperSum
   },
 });
 
+/** What the keeper stores besides heads, such as a restore point. From level 16 of metadata.version on. */
+export interface KeeperNote {
+  readonly kind: string;
+  readonly id: string;
+  /** Drawn at each change. */
+  readonly version: number;
+  readonly value: Uint8Array;
+  /** The heads of these tier ids stay, even if no topic has them. */
+  readonly tierIds: readonly string[];
+}
+export const KeeperNote: MessageCodec<KeeperNote> = messageCodec<KeeperNote>({
+  empty: () => ({ kind: '', id: '', version: 0, value: NO_BYTES, tierIds: [] }),
+  write(w, m) {
+    if (m.kind !== '') w.uint32(10).string(m.kind);
+    if (m.id !== '') w.uint32(18).string(m.id);
+    if (m.version !== 0) w.uint32(24).uint32(m.version);
+    if (m.value.length > 0) w.uint32(34).bytes(m.value);
+    for (const item of m.tierIds) w.uint32(42).string(item);
+  },
+  read(r, end) {
+    let kind: string = '';
+    let id: string = '';
+    let version: number = 0;
+    let value: Uint8Array = NO_BYTES;
+    const tierIds: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          kind = r.string();
+          break;
+        case 18:
+          id = r.string();
+          break;
+        case 24:
+          version = r.uint32();
+          break;
+        case 34:
+          value = r.bytes();
+          break;
+        case 42:
+          tierIds.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { kind, id, version, value, tierIds };
+  },
+});
+
 /** One blob of a catalog. The first is the object STORE/catalogs/NAME, further ones are NAME-1 and so on. */
 export interface CatalogPart {
   readonly partCount: number;
@@ -317,15 +370,18 @@ export interface CatalogPart {
   readonly generationMs: number;
   readonly heads: readonly HeadItem[];
   readonly topics: readonly CatalogTopic[];
+  /** Those of restore points are all in the first part. */
+  readonly notes: readonly KeeperNote[];
 }
 export const CatalogPart: MessageCodec<CatalogPart> = messageCodec<CatalogPart>({
-  empty: () => ({ partCount: 0, generation: 0, generationMs: 0, heads: [], topics: [] }),
+  empty: () => ({ partCount: 0, generation: 0, generationMs: 0, heads: [], topics: [], notes: [] }),
   write(w, m) {
     if (m.partCount !== 0) w.uint32(8).uint32(m.partCount);
     if (m.generation !== 0) w.uint32(16).uint32(m.generation);
     if (m.generationMs !== 0) int64Write(w.uint32(24), m.generationMs);
     for (const item of m.heads) writeNested(w, 34, HeadItem, item);
     for (const item of m.topics) writeNested(w, 42, CatalogTopic, item);
+    for (const item of m.notes) writeNested(w, 50, KeeperNote, item);
   },
   read(r, end) {
     let partCount: number = 0;
@@ -333,6 +389,7 @@ export const CatalogPart: MessageCodec<CatalogPart> = messageCodec<CatalogPart>(
     let generationMs: number = 0;
     const heads: HeadItem[] = [];
     const topics: CatalogTopic[] = [];
+    const notes: KeeperNote[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -351,11 +408,14 @@ export const CatalogPart: MessageCodec<CatalogPart> = messageCodec<CatalogPart>(
         case 42:
           topics.push(readNested(r, CatalogTopic));
           break;
+        case 50:
+          notes.push(readNested(r, KeeperNote));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { partCount, generation, generationMs, heads, topics };
+    return { partCount, generation, generationMs, heads, topics, notes };
   },
 });
 
@@ -681,6 +741,8 @@ export interface TierHead {
   /** First offset of the oldest transaction that is open at the end, or else the end. At least the start. */
   readonly stableEnd: number;
   readonly compactedEnd: number;
+  /** A cut whose stable end is lower may lack keys: a cleaner may have removed values for later ones below this offset. */
+  readonly wholeFrom: number;
   /** The log end offset when tiering began. */
   readonly firstCopyEnd: number;
   /** Size of the extents from the start on. Too high between a DeleteRecords and the next round. */
@@ -694,7 +756,7 @@ export interface TierHead {
   readonly producerIdMax: number;
 }
 export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
-  empty: () => ({ version: 0, leaderEpoch: 0, root: undefined, start: 0, end: 0, stableEnd: 0, compactedEnd: 0, firstCopyEnd: 0, bytes: 0, newestMs: 0, packedMs: 0, epochs: [], producerIdMax: 0 }),
+  empty: () => ({ version: 0, leaderEpoch: 0, root: undefined, start: 0, end: 0, stableEnd: 0, compactedEnd: 0, wholeFrom: 0, firstCopyEnd: 0, bytes: 0, newestMs: 0, packedMs: 0, epochs: [], producerIdMax: 0 }),
   write(w, m) {
     if (m.version !== 0) int64Write(w.uint32(8), m.version);
     if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
@@ -703,6 +765,7 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
     if (m.end !== 0) int64Write(w.uint32(40), m.end);
     if (m.stableEnd !== 0) int64Write(w.uint32(48), m.stableEnd);
     if (m.compactedEnd !== 0) int64Write(w.uint32(56), m.compactedEnd);
+    if (m.wholeFrom !== 0) int64Write(w.uint32(128), m.wholeFrom);
     if (m.firstCopyEnd !== 0) int64Write(w.uint32(64), m.firstCopyEnd);
     if (m.bytes !== 0) int64Write(w.uint32(72), m.bytes);
     if (m.newestMs !== 0) int64Write(w.uint32(80), m.newestMs);
@@ -718,6 +781,7 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
     let end: number = 0;
     let stableEnd: number = 0;
     let compactedEnd: number = 0;
+    let wholeFrom: number = 0;
     let firstCopyEnd: number = 0;
     let bytes: number = 0;
     let newestMs: number = 0;
@@ -748,6 +812,9 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
         case 56:
           compactedEnd = int64Read(r);
           break;
+        case 128:
+          wholeFrom = int64Read(r);
+          break;
         case 64:
           firstCopyEnd = int64Read(r);
           break;
@@ -770,7 +837,163 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
           r.skipType(tag & 7);
       }
     }
-    return { version, leaderEpoch, root, start, end, stableEnd, compactedEnd, firstCopyEnd, bytes, newestMs, packedMs, epochs, producerIdMax };
+    return { version, leaderEpoch, root, start, end, stableEnd, compactedEnd, wholeFrom, firstCopyEnd, bytes, newestMs, packedMs, epochs, producerIdMax };
+  },
+});
+
+/** What the keeper and its catalogs have of a restore point. */
+export interface PointNote {
+  /** The time as 20261228T104200Z, a hyphen, and four random digits. */
+  readonly id: string;
+  /** Rises from point to point, whatever the clocks say. */
+  readonly sequence: number;
+  /** The point has all that was acknowledged before this time. */
+  readonly timeMs: number;
+  readonly clusterId: string;
+  /** Each is a PointPart. Points of a cluster that has not changed share them. */
+  readonly parts: readonly TierPointer[];
+  /** Of the included topics. The brokers' own are not counted. */
+  readonly topicCount: number;
+  readonly partitionCount: number;
+  readonly bytes: number;
+  readonly leftOutCount: number;
+  /** The first few. */
+  readonly leftOut: readonly PointOmission[];
+}
+export const PointNote: MessageCodec<PointNote> = messageCodec<PointNote>({
+  empty: () => ({ id: '', sequence: 0, timeMs: 0, clusterId: '', parts: [], topicCount: 0, partitionCount: 0, bytes: 0, leftOutCount: 0, leftOut: [] }),
+  write(w, m) {
+    if (m.id !== '') w.uint32(10).string(m.id);
+    if (m.sequence !== 0) int64Write(w.uint32(16), m.sequence);
+    if (m.timeMs !== 0) int64Write(w.uint32(24), m.timeMs);
+    if (m.clusterId !== '') w.uint32(34).string(m.clusterId);
+    for (const item of m.parts) writeNested(w, 42, TierPointer, item);
+    if (m.topicCount !== 0) w.uint32(48).uint32(m.topicCount);
+    if (m.partitionCount !== 0) w.uint32(56).uint32(m.partitionCount);
+    if (m.bytes !== 0) int64Write(w.uint32(64), m.bytes);
+    if (m.leftOutCount !== 0) w.uint32(72).uint32(m.leftOutCount);
+    for (const item of m.leftOut) writeNested(w, 82, PointOmission, item);
+  },
+  read(r, end) {
+    let id: string = '';
+    let sequence: number = 0;
+    let timeMs: number = 0;
+    let clusterId: string = '';
+    const parts: TierPointer[] = [];
+    let topicCount: number = 0;
+    let partitionCount: number = 0;
+    let bytes: number = 0;
+    let leftOutCount: number = 0;
+    const leftOut: PointOmission[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          id = r.string();
+          break;
+        case 16:
+          sequence = int64Read(r);
+          break;
+        case 24:
+          timeMs = int64Read(r);
+          break;
+        case 34:
+          clusterId = r.string();
+          break;
+        case 42:
+          parts.push(readNested(r, TierPointer));
+          break;
+        case 48:
+          topicCount = r.uint32();
+          break;
+        case 56:
+          partitionCount = r.uint32();
+          break;
+        case 64:
+          bytes = int64Read(r);
+          break;
+        case 72:
+          leftOutCount = r.uint32();
+          break;
+        case 82:
+          leftOut.push(readNested(r, PointOmission));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { id, sequence, timeMs, clusterId, parts, topicCount, partitionCount, bytes, leftOutCount, leftOut };
+  },
+});
+
+/** The content of a point is the concatenation of its parts. */
+export interface PointPart {
+  /** One for each partition of each included topic, under the tier id that the metadata names. */
+  readonly heads: readonly HeadItem[];
+  /** A snapshot of the cluster's metadata. */
+  readonly metadata: Uint8Array;
+  readonly leftOut: readonly PointOmission[];
+}
+export const PointPart: MessageCodec<PointPart> = messageCodec<PointPart>({
+  empty: () => ({ heads: [], metadata: NO_BYTES, leftOut: [] }),
+  write(w, m) {
+    for (const item of m.heads) writeNested(w, 10, HeadItem, item);
+    if (m.metadata.length > 0) w.uint32(18).bytes(m.metadata);
+    for (const item of m.leftOut) writeNested(w, 26, PointOmission, item);
+  },
+  read(r, end) {
+    const heads: HeadItem[] = [];
+    let metadata: Uint8Array = NO_BYTES;
+    const leftOut: PointOmission[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          heads.push(readNested(r, HeadItem));
+          break;
+        case 18:
+          metadata = r.bytes();
+          break;
+        case 26:
+          leftOut.push(readNested(r, PointOmission));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { heads, metadata, leftOut };
+  },
+});
+
+/** A topic whose records a point lacks. `__transaction_state` and `__tier_state` are neither included nor named. */
+export interface PointOmission {
+  readonly topic: string;
+  /** A clause for users, such as "it is not tiered". */
+  readonly reason: string;
+}
+export const PointOmission: MessageCodec<PointOmission> = messageCodec<PointOmission>({
+  empty: () => ({ topic: '', reason: '' }),
+  write(w, m) {
+    if (m.topic !== '') w.uint32(10).string(m.topic);
+    if (m.reason !== '') w.uint32(18).string(m.reason);
+  },
+  read(r, end) {
+    let topic: string = '';
+    let reason: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topic = r.string();
+          break;
+        case 18:
+          reason = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topic, reason };
   },
 });
 

@@ -1,4 +1,5 @@
 import { INT32_MAX } from '@moldau/base';
+import { BACKUP_CONFIGS } from './backup-configs.ts';
 import { BALANCE_CONFIGS } from './balance-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
 
@@ -51,6 +52,7 @@ export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
     doc: 'Bytes per second that a broker fetches for its replicas that are not in sync, for all partitions in which follower.replication.throttled.replicas names it.',
   },
   ...BALANCE_CONFIGS,
+  ...BACKUP_CONFIGS,
   {
     name: 'log.cleaner.io.max.bytes.per.second',
     defaultName: 'log.cleaner.io.max.bytes.per.second',

@@ -1,3 +1,4 @@
+import { UNDELETE_CONFIG } from './backup-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
 import { MIRROR_CONFIGS } from './mirror-configs.ts';
 import { TIERING_CONFIGS } from './tiering-configs.ts';
@@ -310,4 +311,5 @@ export const TOPIC_CONFIGS: readonly ConfigDefinition[] = [
   ...DEAD_LETTERS,
   ...WITHOUT_EFFECT,
   ...TIERING_CONFIGS,
+  UNDELETE_CONFIG,
 ];

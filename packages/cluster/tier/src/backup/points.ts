@@ -1,0 +1,52 @@
+import { concatBytes } from '@moldau/base';
+import { type KeeperNote, type PointNote, PointPart } from '@moldau/proto';
+import type { BlobWriter } from '../blobs/blob-writer.ts';
+import type { Bucket } from '../blobs/bucket.ts';
+import { objectKey, type Pointer } from '../blobs/object-key.ts';
+import { notesOf, POINT_NOTES } from '../catalog/notes.ts';
+
+/** Heads in one blob of a restore point, and as many topics that are left out. */
+const POINT_HEADS_MAX = 5000;
+/** Metadata in one blob of a restore point. */
+const POINT_METADATA_BYTES_MAX = 4 * 1024 * 1024;
+
+/** Returns the restore points among the notes of a catalog, oldest first. */
+export function pointsOf(notes: Iterable<KeeperNote>): PointNote[] {
+  return [...notesOf(POINT_NOTES, notes).values()].sort((left, right) => left.sequence - right.sequence);
+}
+
+/** Resolves with the parts when they are stored. @throws MissingSecret, ObjectStoreError */
+export async function writePoint(out: BlobWriter, { heads, metadata, leftOut }: PointPart): Promise<Pointer[]> {
+  const count = Math.max(
+    Math.max(heads.length, leftOut.length) / POINT_HEADS_MAX,
+    metadata.length / POINT_METADATA_BYTES_MAX,
+  );
+  const parts: Pointer[] = [];
+  for (let part = 0; part < count; part++) {
+    const range = (size: number): [number, number] => [part * size, (part + 1) * size];
+    const plain = PointPart.encode({
+      heads: heads.slice(...range(POINT_HEADS_MAX)),
+      metadata: metadata.subarray(...range(POINT_METADATA_BYTES_MAX)),
+      leftOut: leftOut.slice(...range(POINT_HEADS_MAX)),
+    });
+    parts.push(await out.packed('point', plain));
+  }
+  await out.finish();
+  return parts;
+}
+
+/** Returns the whole content of a point. @throws DamagedBlob, MissingSecret, ObjectStoreError */
+export async function readPoint(bucket: Bucket, point: Pick<PointNote, 'parts'>): Promise<PointPart> {
+  const parts: PointPart[] = [];
+  for (const at of point.parts) {
+    const { position, bytes } = at;
+    const key = objectKey(at);
+    const sealed = await bucket.get(key, { position, bytes });
+    parts.push(PointPart.decode(await bucket.open('point', sealed, { key, position })));
+  }
+  return {
+    heads: parts.flatMap(({ heads }) => heads),
+    metadata: concatBytes(parts.map(({ metadata }) => metadata)),
+    leftOut: parts.flatMap(({ leftOut }) => leftOut),
+  };
+}

@@ -1,0 +1,18 @@
+import type { KeeperNote, MessageCodec } from '@moldau/proto';
+import { PointNote } from '@moldau/proto';
+
+/** A kind of record that the keeper stores besides heads, in its log and in its catalogs. */
+export interface NoteKind<Value> {
+  /** Stored, and without a slash. */
+  readonly name: string;
+  readonly codec: MessageCodec<Value>;
+  /** Returns the tier ids whose heads must stay while the note does. */
+  readonly keeps?: (value: Value) => readonly string[];
+}
+
+export const POINT_NOTES: NoteKind<PointNote> = { name: 'point', codec: PointNote };
+
+/** Returns the notes of one kind, by their id. */
+export function notesOf<Value>({ name, codec }: NoteKind<Value>, notes: Iterable<KeeperNote>): Map<string, Value> {
+  return new Map([...notes].filter(({ kind }) => kind === name).map(({ id, value }) => [id, codec.decode(value)]));
+}

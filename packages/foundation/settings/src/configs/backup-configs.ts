@@ -1,0 +1,38 @@
+import { type ConfigDefinition, long } from './config-definition.ts';
+
+export const BACKUP = 'backup.enable';
+
+const DAY_MS = 86_400_000;
+
+/** When the cluster makes restore points, and how long it keeps them. */
+export const BACKUP_CONFIGS: readonly ConfigDefinition[] = [
+  ofCluster(BACKUP, {
+    type: { kind: 'boolean' },
+    defaultValue: 'false',
+    doc: 'Makes restore points in the object store. Sets remote.storage.enable=true on every topic that does not set it to false. Needs level 16 of metadata.version.',
+  }),
+  ofCluster('backup.interval.ms', {
+    type: long(1000, DAY_MS),
+    defaultValue: '300000',
+    doc: 'Time in ms between two restore points.',
+  }),
+  ofCluster('backup.retention.ms', {
+    type: long(0, 731 * DAY_MS),
+    defaultValue: String(7 * DAY_MS),
+    doc: 'Age in ms after which a restore point is deleted. The newest stays while backup.enable is true.',
+  }),
+];
+
+export const UNDELETE_CONFIG: ConfigDefinition = {
+  name: 'undelete.retention.ms',
+  defaultName: 'log.undelete.retention.ms',
+  type: long(0),
+  defaultValue: String(DAY_MS),
+  scopes: ['topic', 'cluster'],
+  isListedOnlyIfSet: true,
+  doc: 'Time in ms for which a deleted tiered topic can be brought back. 0: it cannot, and its deletion does not wait for the bucket. Needs level 16 of metadata.version.',
+};
+
+function ofCluster(name: string, rest: Pick<ConfigDefinition, 'type' | 'defaultValue' | 'doc'>): ConfigDefinition {
+  return { name, defaultName: name, scopes: ['cluster'], ...rest };
+}
