@@ -1,7 +1,8 @@
-import { randomInteger } from '@moldau/base';
+import { present, randomInteger } from '@moldau/base';
+import { splitBatches } from '@moldau/records';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
-import { continues, retained, startingAt } from '../src/index.ts';
+import { continues, cutKeeps, RemoteLog, retained, startingAt, withCut } from '../src/index.ts';
 import { COMPACTION, inWorld, type Row, type TreeWorld } from './tree-world.ts';
 
 const SEEDS = Array.from({ length: 8 }, (_, seed) => seed);
@@ -106,6 +107,7 @@ async function compare(world: TreeWorld, model: Model, below: (end: number) => n
     const clean = read.filter(({ offset }) => offset < compactedEnd);
     expect(new Set(clean.map(({ key }) => key)).size).toBe(clean.length);
   }
+  await compareCuts(world, model, below);
   const wanted = read[below(read.length + 1)];
   if (wanted === undefined) return;
   // A marker may be found too, so the model gives only a bound.
@@ -115,6 +117,52 @@ async function compare(world: TreeWorld, model: Model, below: (end: number) => n
   expect(record?.offset).toBeLessThanOrEqual(first.offset);
   expect(record?.timestampMs).toBeGreaterThanOrEqual(wanted.timestampMs);
   expect(await world.remote.maxTimestamp()).toBeGreaterThanOrEqual(Math.max(...read.map((row) => row.timestampMs)));
+}
+
+/** Forks the head, and then the fork. */
+async function compareCuts(world: TreeWorld, model: Model, below: (end: number) => number): Promise<void> {
+  const original = world.head;
+  const stored = await world.rows();
+  let keptEnd = original.end;
+  for (let forks = 0; forks < 2; forks++) {
+    const { head, remote } = world;
+    const extents = await Promise.all((await world.extents()).map((each) => remote.batches(each)));
+    const headers = extents
+      .flatMap((extent) => splitBatches(extent).map(({ header }) => header))
+      .filter((each) => each.recordCount > 0 && each.baseOffset + each.lastOffsetDelta >= head.start);
+    const { baseOffset = head.end, maxTimestamp = 0 } = headers[below(headers.length + 1)] ?? {};
+    const [at, end] = present(
+      (
+        [
+          [{}, head.end],
+          [{ end: baseOffset }, baseOffset],
+          [{ timeMs: maxTimestamp }, headers.find((each) => each.maxTimestamp > maxTimestamp)?.baseOffset ?? head.end],
+        ] as const
+      )[below(3)],
+      'a cut',
+    );
+    keptEnd = Math.min(keptEnd, end);
+    const lost = model.transactions.filter(({ marker, isAborted }) => isAborted || marker >= keptEnd);
+    const hidden = new Set(lost.flatMap(({ rows }) => rows.map(({ offset }) => offset)));
+    const kept = stored.filter(({ offset }) => offset < keptEnd);
+    if (forks === 0 && head.start === 0 && head.compactedEnd === 0) {
+      const stableEnd = Math.min(
+        end,
+        ...lost.map(({ marker, rows }) => (marker < end ? end : (rows[0]?.offset ?? end))),
+      );
+      const pending = new RemoteLog(world.cache, withCut(head, at));
+      expect([await cutKeeps(pending, stableEnd), await cutKeeps(pending, stableEnd + 1)]).toEqual([true, false]);
+    }
+    await world.cut(at);
+    world.forget();
+    const entries = await world.extents();
+    expect(entries.map((each) => each.end)).toEqual([...entries.map(({ base }) => base), world.head.end].slice(1));
+    const bytes = entries.reduce((sum, each) => sum + each.bytes, 0);
+    expect(world.head).toMatchObject({ cut: undefined, stableEnd: world.head.end, producerIdMax: -1, bytes });
+    expect(await world.rows()).toEqual(kept);
+    expect(await world.rows({ withAborted: true })).toEqual(kept.filter(({ offset }) => !hidden.has(offset)));
+  }
+  world.head = original;
 }
 
 function table(rows: readonly Row[]): Record<string, string | undefined> {

@@ -26,12 +26,14 @@ import {
   isRepackDue,
   NEW_HEAD,
   objectKey,
+  performCut,
   RemoteCompaction,
   type RemoteConfig,
   RemoteLog,
   TIER_LIMITS_DEFAULT,
   type TierLimits,
   upload,
+  withCut,
 } from '../src/index.ts';
 
 /** A few batches fill an extent, and a few extents a page. */
@@ -165,6 +167,12 @@ export class TreeWorld {
     const compaction = this.#compaction;
     await this.#commit((out) => compaction.step(remote, { out, log, config, nowMs, budget: { bytes } }));
     return true;
+  }
+
+  /** Replaces the head by that of a fork. The log does not follow. */
+  cut(at: Parameters<typeof withCut>[1]): Promise<void> {
+    this.head = { ...withCut(this.head, at), leaderEpoch: Math.max(this.head.leaderEpoch, this.log.epochs.latest) + 1 };
+    return this.#commit((out) => performCut(this.remote, { out, checksum: pureChecksum, wallMs: this.nowMs }));
   }
 
   evict(): void {

@@ -1,18 +1,21 @@
 /** A leader that may lack uploaded records makes its log continue the bucket's copy before it serves anybody. */
-import { concatBytes, type Ports, RequestError, sleep } from '@moldau/base';
+import { concatBytes, type Offset, type Ports, RequestError, sleep } from '@moldau/base';
 import { EpochHistory, forgottenProducers, NO_PRODUCERS } from '@moldau/log';
+import { isInternalTopic } from '@moldau/metadata';
 import { batchPlaceAt, recordBatches } from '@moldau/records';
-import { continues, RemoteLog } from '@moldau/tier';
-import type { LedHead } from './led-head.ts';
-import type { TieringContext } from './tiering-context.ts';
+import { continues, DamagedRange, RemoteLog } from '@moldau/tier';
+import { hasSameRecords, type LedHead } from './led-head.ts';
+import { noteDamage, type TieringContext } from './tiering-context.ts';
 
 /** Size of one append of adopted batches. */
 const APPEND_BYTES = 1024 * 1024;
 const FLUSH_POLL_MS = 10;
+/** A download pauses after this time, so that the partitions which are ready need not wait for it. */
+const DOWNLOAD_TURN_MS = 1000;
 
 /** Has the heads saved if a log is about to give up records for them. */
 export async function prepareAdoptions({ commits, heads }: TieringContext, leds: readonly LedHead[]): Promise<void> {
-  const replaced = leds.filter(needsRecords);
+  const replaced = leds.filter((led) => led.head.cut === undefined && needsRecords(led));
   // A first copy ends here: no disk has the records from which it could begin again.
   const changes = replaced
     .filter(({ head }) => head.end < head.firstCopyEnd)
@@ -23,59 +26,93 @@ export async function prepareAdoptions({ commits, heads }: TieringContext, leds:
   await commits.refresh();
 }
 
-/** Resolves when the flushed log continues the head. It may be repeated after a failure or a crash. */
-export async function adopt({ cache, ports }: TieringContext, led: LedHead): Promise<void> {
+/** Returns true when the flushed log continues the head, and false for a pause. It may be repeated after a failure or a crash. */
+export async function adopt(context: TieringContext, led: LedHead): Promise<boolean> {
   const { partition, head } = led;
   const { log } = partition;
   checkAdopting(led);
+  if (head.cut !== undefined)
+    throw led.failure ?? new RequestError('COORDINATOR_NOT_AVAILABLE', 'the cut of its history is not stored yet');
   if (needsRecords(led)) {
     if (!led.isOpen || led.unsavedAt !== undefined || head.end < head.firstCopyEnd)
       throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'the keeper has not saved the head yet');
     // The records before the damage may reach further than the head.
     while (log.damagedAt !== undefined) {
+      led.download = undefined;
       await partition.dropDamage();
       checkAdopting(led);
     }
-    if (!continues(log, head)) await download(ports, led, new RemoteLog(cache, head));
+    if (!continues(log, head) && !(await download(context, led, new RemoteLog(context.cache, head)))) return false;
     checkAdopting(led);
   }
   log.setHighWatermark(head.end);
-  await flushed(ports, led);
+  await flushed(context.ports, led);
+  return true;
 }
 
 /** The keeper's log has no head. An empty one makes the keeper recover from its catalog. */
-export async function adoptKeeperLog(ports: Ports, led: LedHead): Promise<void> {
+export async function adoptKeeperLog(ports: Ports, led: LedHead): Promise<true> {
   const { partition } = led;
   checkAdopting(led);
   if (partition.log.damagedAt !== undefined)
     await partition.startOver({ offset: 0, epochs: [], producerState: NO_PRODUCERS });
   await flushed(ports, led);
+  return true;
 }
 
+/** An empty log counts too. A cut may have emptied its head, and a keeper that recovers must not bring that cut back. */
 function needsRecords({ head, partition: { log } }: LedHead): boolean {
-  return head.end >= 0 && (log.damagedAt !== undefined || !continues(log, head));
+  return head.end >= 0 && (log.endOffset === 0 || log.damagedAt !== undefined || !continues(log, head));
 }
 
-/** Replaces the log by the batches from the stable end on, so that it knows the open transactions. */
-async function download(ports: Ports, led: LedHead, remote: RemoteLog): Promise<void> {
-  const { partition } = led;
+/**
+ * Replaces the log by the batches from the stable end on, so that it knows the open transactions. A resident partition gets
+ * all batches. Returns false for a pause, after which the next call goes on.
+ */
+async function download(context: TieringContext, led: LedHead, remote: RemoteLog): Promise<boolean> {
+  const { ports } = context;
   const { head } = remote;
+  const { log, topic, config } = led.partition;
+  const pauseMs = ports.clock.nowMs() + DOWNLOAD_TURN_MS;
   const limits = { maxBytes: APPEND_BYTES, end: head.end, minOneBatch: true };
-  let read = await remote.read(head.stableEnd, limits);
-  // After DeleteRecords, the stable end may lie within a batch.
-  const offset = Math.min(head.stableEnd, batchPlaceAt(concatBytes(read.parts))?.baseOffset ?? Infinity);
+  // Coordinators read only the disk. Consumers read around damage in the bucket.
+  const isWhole = isInternalTopic(topic) || (config.isResident && led.damage === undefined);
+  const from = isWhole ? head.start : head.stableEnd;
+  try {
+    if (led.download?.from !== from || !hasSameRecords(led.download.head, head)) await startOver(led, remote, from);
+    while (log.endOffset < head.end) {
+      const read = await remote.read(Math.max(from, log.endOffset), limits);
+      await flushed(ports, led);
+      checkAdopting(led);
+      if (read.bytes === 0) throw new DamagedRange({ base: log.endOffset, end: head.end }, 'they have no batch');
+      // A copy, because the log takes the bytes, and the cache keeps them.
+      log.appendAsFollower(recordBatches(concatBytes(read.parts)));
+      log.setHighWatermark(log.endOffset);
+      led.failure = undefined;
+      // The cache holds an extent until its end is read, and other downloads wait for the room.
+      if (read.nextOffset === read.extentEnd && ports.clock.nowMs() >= pauseMs) break;
+    }
+  } catch (error) {
+    if (error instanceof DamagedRange) noteDamage(context, led, error);
+    throw error;
+  }
+  return log.endOffset >= head.end;
+}
+
+async function startOver(led: LedHead, remote: RemoteLog, from: Offset): Promise<void> {
+  const { head } = remote;
+  led.download = undefined;
+  const { parts } = await remote.read(from, { maxBytes: 1, end: head.end, minOneBatch: true });
+  // After DeleteRecords, the offset may lie within a batch.
+  const offset = Math.min(from, batchPlaceAt(concatBytes(parts))?.baseOffset ?? Infinity);
   const epochs = new EpochHistory();
   epochs.replaceWith(head.epochs);
   epochs.truncateTo(offset);
   epochs.advanceStart(offset);
   checkAdopting(led);
-  await partition.startOver({ offset, epochs: epochs.entries, producerState: forgottenProducers(head.producerIdMax) });
-  for (; read.bytes > 0; read = await remote.read(read.nextOffset, limits)) {
-    await flushed(ports, led);
-    checkAdopting(led);
-    // A copy, because the log takes the bytes, and the cache keeps them.
-    partition.log.appendAsFollower(recordBatches(concatBytes(read.parts)));
-  }
+  const producerState = forgottenProducers(head.producerIdMax);
+  await led.partition.startOver({ offset, epochs: epochs.entries, producerState });
+  led.download = { head, from };
 }
 
 async function flushed({ timers }: Ports, led: LedHead): Promise<void> {

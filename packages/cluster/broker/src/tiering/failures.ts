@@ -1,13 +1,5 @@
-import {
-  DiskError,
-  type Logger,
-  LogThrottle,
-  ObjectStoreError,
-  type Ports,
-  RequestError,
-  RpcError,
-} from '@moldau/base';
-import { DamagedBlob, MissingSecret } from '@moldau/tier';
+import { DiskError, type Logger, LogThrottle, type Ports, RequestError, RpcError } from '@moldau/base';
+import { isStorageError } from '@moldau/tier';
 
 type Activity = 'heads' | 'uploads' | 'reads';
 
@@ -21,8 +13,8 @@ interface Failure {
 
 /** Returns the error if bucket, keeper, controller or disk can cause it. Throws any other, which is a bug. */
 export function expected(error: unknown): Error {
-  for (const kind of [ObjectStoreError, DamagedBlob, MissingSecret, RequestError, RpcError, DiskError])
-    if (error instanceof kind) return error;
+  if (isStorageError(error)) return error;
+  for (const kind of [RequestError, RpcError, DiskError]) if (error instanceof kind) return error;
   throw error;
 }
 

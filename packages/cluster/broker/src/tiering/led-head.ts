@@ -43,6 +43,8 @@ export class LedHead {
   /** When, and at which size, a compaction was last considered. */
   considered: { readonly wallMs: number; readonly bytes: number } | undefined;
   compaction: RemoteCompaction | undefined;
+  /** An adoption has emptied the log for the batches of this head, and may have appended some. */
+  download: { readonly head: Head; readonly from: Offset } | undefined;
   /** The records below this offset have waited for their upload since this monotonic time. */
   waiting: { readonly end: Offset; readonly sinceMs: number };
   /** Why the last upload or adoption has failed. */
@@ -73,6 +75,10 @@ export class LedHead {
   /** Whether a round may change the head. */
   get isReady(): boolean {
     return this.#mayCommit && !this.#beginsAgain;
+  }
+
+  get needsCut(): boolean {
+    return this.isCurrent && this.isOpen && this.isAdopting && this.head.cut !== undefined;
   }
 
   get config(): RemoteConfig {

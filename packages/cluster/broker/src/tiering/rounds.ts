@@ -5,6 +5,7 @@ import {
   isRepackDue,
   type LocalLog,
   MissingSecret,
+  performCut,
   RemoteLog,
   retained,
   startingAt,
@@ -68,6 +69,23 @@ export async function uploadRound(
   }
 }
 
+/** Performs the pending cuts of restored and forked partitions. They share a pack. */
+export async function cutRound(context: TieringContext, leds: readonly LedHead[]): Promise<void> {
+  const { limits, ports, cache, commits } = context;
+  const left = leds.filter((led) => led.needsCut).reverse();
+  while (left.length > 0) {
+    const out = await newWriter(context);
+    const job = { out, checksum: ports.checksum, wallMs: Math.floor(ports.clock.wallMs()) };
+    const goesOn = (): boolean => out.bytes < COMMIT_ROUNDS * limits.roundBytes && !out.hasFailed;
+    const { changes, outage } = await gather(context, left, goesOn, (led) =>
+      performCut(new RemoteLog(cache, led.head), job),
+    );
+    await out.finish();
+    await commits.commit(changes, out.generation);
+    if (outage !== undefined) throw outage;
+  }
+}
+
 /** Returns a writer of the current generation, once a catalog has proved that bucket and secret are the keeper's. */
 export async function newWriter({ ports, bucket, commits, heads, limits }: TieringContext): Promise<BlobWriter> {
   const answers = await commits.refresh();
@@ -104,7 +122,7 @@ async function gather(
   const take = (): LedHead | undefined => (outage === undefined && goesOn() ? left.pop() : undefined);
   const lane = async (): Promise<void> => {
     for (let led = take(); led !== undefined; led = take()) {
-      if (!led.isReady) continue;
+      if (!(led.isAdopting ? led.needsCut : led.isReady)) continue;
       const base = led.head;
       try {
         const next = await work(led);

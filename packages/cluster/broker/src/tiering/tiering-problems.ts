@@ -73,6 +73,14 @@ function findingOf(led: LedHead, { waitedMs, behindMs }: { waitedMs: number; beh
   const { topic, partition, log } = led.partition;
   if (led.isAdopting) {
     if (waitedMs < PATIENCE_MS) return undefined;
+    if (led.download !== undefined && led.failure === undefined) {
+      return {
+        kind: 'storage-adopting',
+        summary: `partitions of ${topic} serve nobody until they have downloaded their records from object storage`,
+        cause: `partition ${partition} has reached offset ${log.endOffset} of ${led.head.end}`,
+        nextStep: 'wait; a compacted topic that gets local.retention.ms serves at once',
+      };
+    }
     return {
       kind: 'storage-adopting',
       summary: `partitions of ${topic} serve nobody until they have compared their logs with object storage`,

@@ -10,7 +10,7 @@ import { expected, Failures } from './failures.ts';
 import { HeadCommits } from './head-commits.ts';
 import { LedHead } from './led-head.ts';
 import { openHead } from './open-head.ts';
-import { retentionRound, uploadRound } from './rounds.ts';
+import { cutRound, retentionRound, uploadRound } from './rounds.ts';
 import type { TieringContext } from './tiering-context.ts';
 import { tieringSamples } from './tiering-metrics.ts';
 import { mismatchOf, tieringProblems } from './tiering-problems.ts';
@@ -169,13 +169,14 @@ export class Tiering {
   }
 
   async #adoptions(context: TieringContext, leds: LedHead[]): Promise<void> {
+    await cutRound(context, leds.sort(byKey)).catch((error: unknown) => this.#failures.note('reads', error));
     // A log that needs nothing from the bucket is adopted even if no catalog can be saved.
     await prepareAdoptions(context, leds).catch((error: unknown) => this.#failures.note('reads', error));
     while (leds.length > 0) await this.#adoptAll(leds.splice(0, ADOPTIONS_MAX), (led) => adopt(context, led));
   }
 
   /** The next tick tries again with those that the metadata still marks. */
-  async #adoptAll(leds: readonly LedHead[], adoptOne: (led: LedHead) => Promise<void>): Promise<void> {
+  async #adoptAll(leds: readonly LedHead[], adoptOne: (led: LedHead) => Promise<boolean>): Promise<void> {
     const fail = (led: LedHead, error: unknown): [] => {
       led.failure = expected(error);
       if (led.isCurrent) this.#failures.log('a partition waits for its adoption', led.partition, led.failure.message);
@@ -183,7 +184,7 @@ export class Tiering {
     };
     const attempts = leds.map((led) =>
       adoptOne(led).then(
-        () => [led],
+        (isDone) => (isDone ? [led] : []),
         (error: unknown) => fail(led, error),
       ),
     );

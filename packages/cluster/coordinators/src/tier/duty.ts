@@ -1,13 +1,9 @@
-import { type BackoffBounds, exponentialBackoffMs, ObjectStoreError, RequestError } from '@moldau/base';
-import { DamagedBlob, ForeignStore, MissingSecret } from '@moldau/tier';
+import { type BackoffBounds, exponentialBackoffMs, RequestError } from '@moldau/base';
+import { isStorageError } from '@moldau/tier';
 import type { KeeperContext } from './keeper-context.ts';
 
 /** Failures in a row from which a duty of the keeper is a problem. */
 const REPORTED_FAILURES_MIN = 3;
-
-export function isStorageError(error: unknown): error is Error {
-  return [ObjectStoreError, DamagedBlob, MissingSecret, ForeignStore].some((kind) => error instanceof kind);
-}
 
 interface Failure {
   readonly error: Error;

@@ -10,11 +10,10 @@ import {
 } from '@moldau/base';
 import { TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
 import { type ClusterProblem, type HeadsRequest, type HeadsResponse, TierKeeperService } from '@moldau/proto';
-import { Bucket } from '@moldau/tier';
+import { Bucket, isStorageError } from '@moldau/tier';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
 import { InternalTopic, type InternalTopicDefinition } from '../runtime/internal-topic.ts';
 import { Shards } from '../runtime/shards.ts';
-import { isStorageError } from './duty.ts';
 import { Heads } from './heads.ts';
 import { type KeeperContext, METADATA_WAIT_MS } from './keeper-context.ts';
 import { keeperProblems } from './keeper-problems.ts';

@@ -25,6 +25,7 @@ import {
   sleep,
   utf8Encode,
 } from '@moldau/base';
+import { StorageError } from '../storage-error.ts';
 
 const KINDS = { extent: 1, page: 2, root: 3, catalog: 4, point: 5 } as const;
 export type BlobKind = keyof typeof KINDS;
@@ -44,12 +45,12 @@ interface BlobPlace {
 }
 
 /** Stored records are missing or invalid. */
-export class DamagedBlob extends Error {
+export class DamagedBlob extends StorageError {
   override readonly name = 'DamagedBlob';
 }
 
 /** Another broker, or this one with more secrets, can read the blob. */
-export class MissingSecret extends Error {
+export class MissingSecret extends StorageError {
   override readonly name = 'MissingSecret';
 
   constructor(secretId: number) {

@@ -10,6 +10,7 @@ import { getOrCreate, OBJECT_KEYS_MAX, type Random, randomUuid } from '@moldau/b
 import { CatalogPart } from '@moldau/proto';
 import type { Bucket } from '../blobs/bucket.ts';
 import { objectsPrefix } from '../blobs/object-key.ts';
+import { StorageError } from '../storage-error.ts';
 import { POINT_NOTES } from './notes.ts';
 
 /** Heads in one blob of a catalog, and as many topics and notes. The heads take up to 2 MiB. */
@@ -35,7 +36,7 @@ interface CatalogSave {
 }
 
 /** The bucket does not show that the store belongs to this cluster. */
-export class ForeignStore extends Error {
+export class ForeignStore extends StorageError {
   override readonly name = 'ForeignStore';
 }
 

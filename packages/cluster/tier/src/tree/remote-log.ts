@@ -1,4 +1,4 @@
-import { assert, ObjectStoreError, type Offset } from '@moldau/base';
+import { assert, type Offset } from '@moldau/base';
 import {
   type AbortedTransaction,
   addTouching,
@@ -10,8 +10,9 @@ import {
 import { TierPage, TierRoot } from '@moldau/proto';
 import { batchEndOffset, parseBatchHeader, splitBatches } from '@moldau/records';
 import type { Blobs } from '../blobs/blob-cache.ts';
-import { type BlobKind, DamagedBlob, MissingSecret } from '../blobs/bucket.ts';
+import { type BlobKind, DamagedBlob } from '../blobs/bucket.ts';
 import type { Pointer } from '../blobs/object-key.ts';
+import { isStorageError } from '../storage-error.ts';
 import { bytesOf, type Entry } from './entry.ts';
 import { indexOf } from './extent-index.ts';
 import type { Head } from './head.ts';
@@ -188,7 +189,7 @@ export class RemoteLog {
 
 /** The reader meets the failure of a prefetch itself, if it lasts. */
 function leaveToReader(error: unknown): void {
-  if (![DamagedBlob, MissingSecret, ObjectStoreError].some((kind) => error instanceof kind)) throw error;
+  if (!isStorageError(error)) throw error;
 }
 
 /** Returns the positions of the batches that end after `from` and fit the limits. */

@@ -754,9 +754,11 @@ export interface TierHead {
   readonly epochs: readonly TierEpoch[];
   /** -1 if no batch had a producer id. */
   readonly producerIdMax: number;
+  /** Present until the first leader of a restored or forked partition has performed it. */
+  readonly cut: TierCut | undefined;
 }
 export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
-  empty: () => ({ version: 0, leaderEpoch: 0, root: undefined, start: 0, end: 0, stableEnd: 0, compactedEnd: 0, wholeFrom: 0, firstCopyEnd: 0, bytes: 0, newestMs: 0, packedMs: 0, epochs: [], producerIdMax: 0 }),
+  empty: () => ({ version: 0, leaderEpoch: 0, root: undefined, start: 0, end: 0, stableEnd: 0, compactedEnd: 0, wholeFrom: 0, firstCopyEnd: 0, bytes: 0, newestMs: 0, packedMs: 0, epochs: [], producerIdMax: 0, cut: undefined }),
   write(w, m) {
     if (m.version !== 0) int64Write(w.uint32(8), m.version);
     if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
@@ -772,6 +774,7 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
     if (m.packedMs !== 0) int64Write(w.uint32(88), m.packedMs);
     for (const item of m.epochs) writeNested(w, 98, TierEpoch, item);
     if (m.producerIdMax !== 0) int64Write(w.uint32(104), m.producerIdMax);
+    if (m.cut !== undefined) writeNested(w, 122, TierCut, m.cut);
   },
   read(r, messageEnd) {
     let version: number = 0;
@@ -788,6 +791,7 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
     let packedMs: number = 0;
     const epochs: TierEpoch[] = [];
     let producerIdMax: number = 0;
+    let cut: TierCut | undefined = undefined;
     while (r.pos < messageEnd) {
       const tag = r.uint32();
       switch (tag) {
@@ -833,11 +837,47 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
         case 104:
           producerIdMax = int64Read(r);
           break;
+        case 122:
+          cut = readNested(r, TierCut);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { version, leaderEpoch, root, start, end, stableEnd, compactedEnd, wholeFrom, firstCopyEnd, bytes, newestMs, packedMs, epochs, producerIdMax };
+    return { version, leaderEpoch, root, start, end, stableEnd, compactedEnd, wholeFrom, firstCopyEnd, bytes, newestMs, packedMs, epochs, producerIdMax, cut };
+  },
+});
+
+/** Where a new partition leaves the history of another. Without a field, that is the end of the head. */
+export interface TierCut {
+  /** The end of a batch. */
+  readonly end: number | undefined;
+  /** The history ends before its first batch with a later timestamp. */
+  readonly timeMs: number | undefined;
+}
+export const TierCut: MessageCodec<TierCut> = messageCodec<TierCut>({
+  empty: () => ({ end: undefined, timeMs: undefined }),
+  write(w, m) {
+    if (m.end !== undefined) int64Write(w.uint32(8), m.end);
+    if (m.timeMs !== undefined) int64Write(w.uint32(16), m.timeMs);
+  },
+  read(r, messageEnd) {
+    let end: number | undefined = undefined;
+    let timeMs: number | undefined = undefined;
+    while (r.pos < messageEnd) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          end = int64Read(r);
+          break;
+        case 16:
+          timeMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { end, timeMs };
   },
 });
 
