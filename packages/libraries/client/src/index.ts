@@ -18,6 +18,7 @@ export {
   type ListOptions,
 } from './admin/admin.ts';
 export type * from './admin/admin-types.ts';
+export type * from './admin/backup-types.ts';
 export type { EnsureTopicOptions } from './admin/ensure-topic.ts';
 export type * from './admin/group-types.ts';
 export type * from './admin/problem-types.ts';

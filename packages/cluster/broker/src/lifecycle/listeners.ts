@@ -1,4 +1,5 @@
 import type { RpcHandler, RpcListener } from '@moldau/base';
+import { backupHandlers } from '../grpc/backup-requests.ts';
 import { CallLogins } from '../grpc/call-logins.ts';
 import { grpcHandlers } from '../grpc/handlers.ts';
 import { logDirHandlers } from '../grpc/log-dir-requests.ts';
@@ -80,6 +81,7 @@ export class Listeners {
       server.handler(),
       ...grpcHandlers(services, ports.timers),
       ...coordinators.handlers(),
+      ...backupHandlers(services, coordinators.heads),
       transactionJoinHandler(coordinators.transactions),
       ...lagHandlers(services, ports.timers),
       ...timeline.handlers(authorizer),

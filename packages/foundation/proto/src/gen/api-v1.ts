@@ -1,6 +1,6 @@
 // Generated from proto/ by `npm run gen`. Not edited by hand.
 import type { StreamMethod, UnaryMethod } from '@moldau/base';
-import { lengthDelimitedEnd, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
+import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
 import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, MayStopRequest, MayStopResponse, Outcome, RemoveVoterRequest, RemoveVoterResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
@@ -6375,6 +6375,877 @@ export const AbortInPartitionResponse: MessageCodec<AbortInPartitionResponse> = 
   },
 });
 
+export interface ListBackupsRequest {
+  readonly metadataOffset: number;
+  /** Also the stores of other clusters under the same prefix. Only this reads the bucket. */
+  readonly allStores: boolean;
+}
+export const ListBackupsRequest: MessageCodec<ListBackupsRequest> = messageCodec<ListBackupsRequest>({
+  empty: () => ({ metadataOffset: 0, allStores: false }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.allStores !== false) w.uint32(16).bool(m.allStores);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let allStores: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 16:
+          allStores = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, allStores };
+  },
+});
+
+export interface ListBackupsResponse {
+  readonly stores: readonly BackupStore[];
+}
+export const ListBackupsResponse: MessageCodec<ListBackupsResponse> = messageCodec<ListBackupsResponse>({
+  empty: () => ({ stores: [] }),
+  write(w, m) {
+    for (const item of m.stores) writeNested(w, 10, BackupStore, item);
+  },
+  read(r, end) {
+    const stores: BackupStore[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          stores.push(readNested(r, BackupStore));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { stores };
+  },
+});
+
+/** What one cluster has in the bucket. */
+export interface BackupStore {
+  readonly storeId: string;
+  readonly isOwn: boolean;
+  readonly isRetired: boolean;
+  /** Why its points cannot be read, as a clause; or empty. */
+  readonly problem: string;
+  /** The oldest first. */
+  readonly points: readonly BackupPoint[];
+}
+export const BackupStore: MessageCodec<BackupStore> = messageCodec<BackupStore>({
+  empty: () => ({ storeId: '', isOwn: false, isRetired: false, problem: '', points: [] }),
+  write(w, m) {
+    if (m.storeId !== '') w.uint32(10).string(m.storeId);
+    if (m.isOwn !== false) w.uint32(16).bool(m.isOwn);
+    if (m.isRetired !== false) w.uint32(24).bool(m.isRetired);
+    if (m.problem !== '') w.uint32(34).string(m.problem);
+    for (const item of m.points) writeNested(w, 42, BackupPoint, item);
+  },
+  read(r, end) {
+    let storeId: string = '';
+    let isOwn: boolean = false;
+    let isRetired: boolean = false;
+    let problem: string = '';
+    const points: BackupPoint[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          storeId = r.string();
+          break;
+        case 16:
+          isOwn = r.bool();
+          break;
+        case 24:
+          isRetired = r.bool();
+          break;
+        case 34:
+          problem = r.string();
+          break;
+        case 42:
+          points.push(readNested(r, BackupPoint));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { storeId, isOwn, isRetired, problem, points };
+  },
+});
+
+export interface BackupPoint {
+  readonly id: string;
+  /** The point has all that was acknowledged before this time. */
+  readonly timeMs: number;
+  readonly clusterId: string;
+  readonly topicCount: number;
+  readonly partitionCount: number;
+  readonly bytes: number;
+  readonly leftOutCount: number;
+  /** The first few. */
+  readonly leftOut: readonly LeftOutTopic[];
+}
+export const BackupPoint: MessageCodec<BackupPoint> = messageCodec<BackupPoint>({
+  empty: () => ({ id: '', timeMs: 0, clusterId: '', topicCount: 0, partitionCount: 0, bytes: 0, leftOutCount: 0, leftOut: [] }),
+  write(w, m) {
+    if (m.id !== '') w.uint32(10).string(m.id);
+    if (m.timeMs !== 0) int64Write(w.uint32(16), m.timeMs);
+    if (m.clusterId !== '') w.uint32(26).string(m.clusterId);
+    if (m.topicCount !== 0) w.uint32(32).uint32(m.topicCount);
+    if (m.partitionCount !== 0) w.uint32(40).uint32(m.partitionCount);
+    if (m.bytes !== 0) int64Write(w.uint32(48), m.bytes);
+    if (m.leftOutCount !== 0) w.uint32(56).uint32(m.leftOutCount);
+    for (const item of m.leftOut) writeNested(w, 66, LeftOutTopic, item);
+  },
+  read(r, end) {
+    let id: string = '';
+    let timeMs: number = 0;
+    let clusterId: string = '';
+    let topicCount: number = 0;
+    let partitionCount: number = 0;
+    let bytes: number = 0;
+    let leftOutCount: number = 0;
+    const leftOut: LeftOutTopic[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          id = r.string();
+          break;
+        case 16:
+          timeMs = int64Read(r);
+          break;
+        case 26:
+          clusterId = r.string();
+          break;
+        case 32:
+          topicCount = r.uint32();
+          break;
+        case 40:
+          partitionCount = r.uint32();
+          break;
+        case 48:
+          bytes = int64Read(r);
+          break;
+        case 56:
+          leftOutCount = r.uint32();
+          break;
+        case 66:
+          leftOut.push(readNested(r, LeftOutTopic));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { id, timeMs, clusterId, topicCount, partitionCount, bytes, leftOutCount, leftOut };
+  },
+});
+
+export interface LeftOutTopic {
+  readonly topic: string;
+  readonly reason: string;
+}
+export const LeftOutTopic: MessageCodec<LeftOutTopic> = messageCodec<LeftOutTopic>({
+  empty: () => ({ topic: '', reason: '' }),
+  write(w, m) {
+    if (m.topic !== '') w.uint32(10).string(m.topic);
+    if (m.reason !== '') w.uint32(18).string(m.reason);
+  },
+  read(r, end) {
+    let topic: string = '';
+    let reason: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topic = r.string();
+          break;
+        case 18:
+          reason = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topic, reason };
+  },
+});
+
+export interface CreateBackupRequest {
+  readonly metadataOffset: number;
+}
+export const CreateBackupRequest: MessageCodec<CreateBackupRequest> = messageCodec<CreateBackupRequest>({
+  empty: () => ({ metadataOffset: 0 }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset };
+  },
+});
+
+export interface CreateBackupResponse {
+  readonly point: BackupPoint | undefined;
+}
+export const CreateBackupResponse: MessageCodec<CreateBackupResponse> = messageCodec<CreateBackupResponse>({
+  empty: () => ({ point: undefined }),
+  write(w, m) {
+    if (m.point !== undefined) writeNested(w, 10, BackupPoint, m.point);
+  },
+  read(r, end) {
+    let point: BackupPoint | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          point = readNested(r, BackupPoint);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { point };
+  },
+});
+
+export interface VerifyBackupRequest {
+  readonly metadataOffset: number;
+  /** Empty: that of this cluster. */
+  readonly storeId: string;
+  /** Empty: the newest. */
+  readonly pointId: string;
+  /** That of the response before; empty at first. */
+  readonly cursor: string;
+}
+export const VerifyBackupRequest: MessageCodec<VerifyBackupRequest> = messageCodec<VerifyBackupRequest>({
+  empty: () => ({ metadataOffset: 0, storeId: '', pointId: '', cursor: '' }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.storeId !== '') w.uint32(18).string(m.storeId);
+    if (m.pointId !== '') w.uint32(26).string(m.pointId);
+    if (m.cursor !== '') w.uint32(34).string(m.cursor);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let storeId: string = '';
+    let pointId: string = '';
+    let cursor: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          storeId = r.string();
+          break;
+        case 26:
+          pointId = r.string();
+          break;
+        case 34:
+          cursor = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, storeId, pointId, cursor };
+  },
+});
+
+export interface VerifyBackupResponse {
+  readonly pointId: string;
+  /** Empty at the end. */
+  readonly cursor: string;
+  /** What this call has read and found. */
+  readonly bytes: number;
+  readonly blobs: number;
+  readonly damages: readonly BackupDamage[];
+}
+export const VerifyBackupResponse: MessageCodec<VerifyBackupResponse> = messageCodec<VerifyBackupResponse>({
+  empty: () => ({ pointId: '', cursor: '', bytes: 0, blobs: 0, damages: [] }),
+  write(w, m) {
+    if (m.pointId !== '') w.uint32(10).string(m.pointId);
+    if (m.cursor !== '') w.uint32(18).string(m.cursor);
+    if (m.bytes !== 0) int64Write(w.uint32(24), m.bytes);
+    if (m.blobs !== 0) w.uint32(32).uint32(m.blobs);
+    for (const item of m.damages) writeNested(w, 42, BackupDamage, item);
+  },
+  read(r, end) {
+    let pointId: string = '';
+    let cursor: string = '';
+    let bytes: number = 0;
+    let blobs: number = 0;
+    const damages: BackupDamage[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          pointId = r.string();
+          break;
+        case 18:
+          cursor = r.string();
+          break;
+        case 24:
+          bytes = int64Read(r);
+          break;
+        case 32:
+          blobs = r.uint32();
+          break;
+        case 42:
+          damages.push(readNested(r, BackupDamage));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { pointId, cursor, bytes, blobs, damages };
+  },
+});
+
+export interface BackupDamage {
+  readonly topic: string;
+  readonly partition: number;
+  readonly base: number;
+  readonly end: number;
+  readonly reason: string;
+}
+export const BackupDamage: MessageCodec<BackupDamage> = messageCodec<BackupDamage>({
+  empty: () => ({ topic: '', partition: 0, base: 0, end: 0, reason: '' }),
+  write(w, m) {
+    if (m.topic !== '') w.uint32(10).string(m.topic);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.base !== 0) int64Write(w.uint32(24), m.base);
+    if (m.end !== 0) int64Write(w.uint32(32), m.end);
+    if (m.reason !== '') w.uint32(42).string(m.reason);
+  },
+  read(r, messageEnd) {
+    let topic: string = '';
+    let partition: number = 0;
+    let base: number = 0;
+    let end: number = 0;
+    let reason: string = '';
+    while (r.pos < messageEnd) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topic = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          base = int64Read(r);
+          break;
+        case 32:
+          end = int64Read(r);
+          break;
+        case 42:
+          reason = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topic, partition, base, end, reason };
+  },
+});
+
+export interface RestoreBackupRequest {
+  readonly metadataOffset: number;
+  readonly storeId: string;
+  /** Empty: the newest. */
+  readonly pointId: string;
+  /** Accepts a point that has left out topics. */
+  readonly partial: boolean;
+}
+export const RestoreBackupRequest: MessageCodec<RestoreBackupRequest> = messageCodec<RestoreBackupRequest>({
+  empty: () => ({ metadataOffset: 0, storeId: '', pointId: '', partial: false }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.storeId !== '') w.uint32(18).string(m.storeId);
+    if (m.pointId !== '') w.uint32(26).string(m.pointId);
+    if (m.partial !== false) w.uint32(32).bool(m.partial);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let storeId: string = '';
+    let pointId: string = '';
+    let partial: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          storeId = r.string();
+          break;
+        case 26:
+          pointId = r.string();
+          break;
+        case 32:
+          partial = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, storeId, pointId, partial };
+  },
+});
+
+export interface DescribeRestoreRequest {
+  readonly metadataOffset: number;
+}
+export const DescribeRestoreRequest: MessageCodec<DescribeRestoreRequest> = messageCodec<DescribeRestoreRequest>({
+  empty: () => ({ metadataOffset: 0 }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset };
+  },
+});
+
+export interface RestoreResponse {
+  readonly metadataOffset: number;
+  /** Absent if this cluster was not restored. */
+  readonly restore: RestoreProgress | undefined;
+}
+export const RestoreResponse: MessageCodec<RestoreResponse> = messageCodec<RestoreResponse>({
+  empty: () => ({ metadataOffset: 0, restore: undefined }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.restore !== undefined) writeNested(w, 18, RestoreProgress, m.restore);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let restore: RestoreProgress | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          restore = readNested(r, RestoreProgress);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, restore };
+  },
+});
+
+export interface RestoreProgress {
+  readonly storeId: string;
+  readonly point: BackupPoint | undefined;
+  /** All topics exist, and all their partitions have been adopted. */
+  readonly isDone: boolean;
+  /** What it does now, such as "creating topics". */
+  readonly step: string;
+  /** Why the step has failed and is repeated; or empty. */
+  readonly problem: string;
+  /** Sentences on what differs from the old cluster. */
+  readonly warnings: readonly string[];
+}
+export const RestoreProgress: MessageCodec<RestoreProgress> = messageCodec<RestoreProgress>({
+  empty: () => ({ storeId: '', point: undefined, isDone: false, step: '', problem: '', warnings: [] }),
+  write(w, m) {
+    if (m.storeId !== '') w.uint32(10).string(m.storeId);
+    if (m.point !== undefined) writeNested(w, 18, BackupPoint, m.point);
+    if (m.isDone !== false) w.uint32(24).bool(m.isDone);
+    if (m.step !== '') w.uint32(34).string(m.step);
+    if (m.problem !== '') w.uint32(42).string(m.problem);
+    for (const item of m.warnings) w.uint32(50).string(item);
+  },
+  read(r, end) {
+    let storeId: string = '';
+    let point: BackupPoint | undefined = undefined;
+    let isDone: boolean = false;
+    let step: string = '';
+    let problem: string = '';
+    const warnings: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          storeId = r.string();
+          break;
+        case 18:
+          point = readNested(r, BackupPoint);
+          break;
+        case 24:
+          isDone = r.bool();
+          break;
+        case 34:
+          step = r.string();
+          break;
+        case 42:
+          problem = r.string();
+          break;
+        case 50:
+          warnings.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { storeId, point, isDone, step, problem, warnings };
+  },
+});
+
+export interface RetireStoreRequest {
+  readonly metadataOffset: number;
+  readonly storeId: string;
+  /** Also if its cluster has saved a catalog recently. */
+  readonly force: boolean;
+}
+export const RetireStoreRequest: MessageCodec<RetireStoreRequest> = messageCodec<RetireStoreRequest>({
+  empty: () => ({ metadataOffset: 0, storeId: '', force: false }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.storeId !== '') w.uint32(18).string(m.storeId);
+    if (m.force !== false) w.uint32(24).bool(m.force);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let storeId: string = '';
+    let force: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          storeId = r.string();
+          break;
+        case 24:
+          force = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, storeId, force };
+  },
+});
+
+export interface RetireStoreResponse {
+}
+export const RetireStoreResponse: MessageCodec<RetireStoreResponse> = messageCodec<RetireStoreResponse>({
+  empty: () => ({  }),
+  write() {
+  },
+  read(r, end) {
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return {  };
+  },
+});
+
+export interface ForkTopicRequest {
+  readonly metadataOffset: number;
+  readonly source: string;
+  readonly name: string;
+  /** Without a time and a point, the fork has all records: those of now, or of another store's newest point. */
+  readonly timeMs: number | undefined;
+  readonly pointId: string;
+  /** Empty: that of this cluster. */
+  readonly storeId: string;
+  /** They replace those of the source. */
+  readonly configs: ReadonlyMap<string, string>;
+  /** Absent: that of the source. */
+  readonly replicationFactor: number | undefined;
+}
+export const ForkTopicRequest: MessageCodec<ForkTopicRequest> = messageCodec<ForkTopicRequest>({
+  empty: () => ({ metadataOffset: 0, source: '', name: '', timeMs: undefined, pointId: '', storeId: '', configs: new Map(), replicationFactor: undefined }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.source !== '') w.uint32(18).string(m.source);
+    if (m.name !== '') w.uint32(26).string(m.name);
+    if (m.timeMs !== undefined) int64Write(w.uint32(32), m.timeMs);
+    if (m.pointId !== '') w.uint32(42).string(m.pointId);
+    if (m.storeId !== '') w.uint32(50).string(m.storeId);
+    for (const [key, value] of m.configs) w.uint32(58).fork().uint32(10).string(key).uint32(18).string(value).ldelim();
+    if (m.replicationFactor !== undefined) w.uint32(64).int32(m.replicationFactor);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let source: string = '';
+    let name: string = '';
+    let timeMs: number | undefined = undefined;
+    let pointId: string = '';
+    let storeId: string = '';
+    const configs: Map<string, string> = new Map();
+    let replicationFactor: number | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          source = r.string();
+          break;
+        case 26:
+          name = r.string();
+          break;
+        case 32:
+          timeMs = int64Read(r);
+          break;
+        case 42:
+          pointId = r.string();
+          break;
+        case 50:
+          storeId = r.string();
+          break;
+        case 58:
+          readMapEntry(r, configs);
+          break;
+        case 64:
+          replicationFactor = r.int32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, source, name, timeMs, pointId, storeId, configs, replicationFactor };
+  },
+});
+
+export interface UndeleteTopicRequest {
+  readonly metadataOffset: number;
+  readonly name: string;
+  /** Chooses among the deleted topics of that name. Empty: the last. */
+  readonly topicId: string;
+  /** Empty: the old name. */
+  readonly newName: string;
+  readonly configs: ReadonlyMap<string, string>;
+}
+export const UndeleteTopicRequest: MessageCodec<UndeleteTopicRequest> = messageCodec<UndeleteTopicRequest>({
+  empty: () => ({ metadataOffset: 0, name: '', topicId: '', newName: '', configs: new Map() }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.name !== '') w.uint32(18).string(m.name);
+    if (m.topicId !== '') w.uint32(26).string(m.topicId);
+    if (m.newName !== '') w.uint32(34).string(m.newName);
+    for (const [key, value] of m.configs) w.uint32(42).fork().uint32(10).string(key).uint32(18).string(value).ldelim();
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let name: string = '';
+    let topicId: string = '';
+    let newName: string = '';
+    const configs: Map<string, string> = new Map();
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          name = r.string();
+          break;
+        case 26:
+          topicId = r.string();
+          break;
+        case 34:
+          newName = r.string();
+          break;
+        case 42:
+          readMapEntry(r, configs);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, name, topicId, newName, configs };
+  },
+});
+
+export interface MadeTopicResponse {
+  readonly metadataOffset: number;
+  readonly topicId: string;
+  readonly partitions: number;
+  readonly warnings: readonly string[];
+}
+export const MadeTopicResponse: MessageCodec<MadeTopicResponse> = messageCodec<MadeTopicResponse>({
+  empty: () => ({ metadataOffset: 0, topicId: '', partitions: 0, warnings: [] }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.partitions !== 0) w.uint32(24).int32(m.partitions);
+    for (const item of m.warnings) w.uint32(34).string(item);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let topicId: string = '';
+    let partitions: number = 0;
+    const warnings: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 24:
+          partitions = r.int32();
+          break;
+        case 34:
+          warnings.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, topicId, partitions, warnings };
+  },
+});
+
+export interface ListDeletedTopicsRequest {
+  readonly metadataOffset: number;
+}
+export const ListDeletedTopicsRequest: MessageCodec<ListDeletedTopicsRequest> = messageCodec<ListDeletedTopicsRequest>({
+  empty: () => ({ metadataOffset: 0 }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset };
+  },
+});
+
+export interface ListDeletedTopicsResponse {
+  readonly topics: readonly DeletedTopicInfo[];
+}
+export const ListDeletedTopicsResponse: MessageCodec<ListDeletedTopicsResponse> = messageCodec<ListDeletedTopicsResponse>({
+  empty: () => ({ topics: [] }),
+  write(w, m) {
+    for (const item of m.topics) writeNested(w, 10, DeletedTopicInfo, item);
+  },
+  read(r, end) {
+    const topics: DeletedTopicInfo[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topics.push(readNested(r, DeletedTopicInfo));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topics };
+  },
+});
+
+export interface DeletedTopicInfo {
+  readonly name: string;
+  readonly topicId: string;
+  readonly deletedMs: number;
+  readonly expiresMs: number;
+  readonly partitions: number;
+  readonly bytes: number;
+}
+export const DeletedTopicInfo: MessageCodec<DeletedTopicInfo> = messageCodec<DeletedTopicInfo>({
+  empty: () => ({ name: '', topicId: '', deletedMs: 0, expiresMs: 0, partitions: 0, bytes: 0 }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.deletedMs !== 0) int64Write(w.uint32(24), m.deletedMs);
+    if (m.expiresMs !== 0) int64Write(w.uint32(32), m.expiresMs);
+    if (m.partitions !== 0) w.uint32(40).int32(m.partitions);
+    if (m.bytes !== 0) int64Write(w.uint32(48), m.bytes);
+  },
+  read(r, end) {
+    let name: string = '';
+    let topicId: string = '';
+    let deletedMs: number = 0;
+    let expiresMs: number = 0;
+    let partitions: number = 0;
+    let bytes: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 24:
+          deletedMs = int64Read(r);
+          break;
+        case 32:
+          expiresMs = int64Read(r);
+          break;
+        case 40:
+          partitions = r.int32();
+          break;
+        case 48:
+          bytes = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, topicId, deletedMs, expiresMs, partitions, bytes };
+  },
+});
+
 export interface MirroredPartition {
   readonly topicId: string;
   readonly partition: number;
@@ -7528,6 +8399,33 @@ export const ApiService: {
   listTransactions: { kind: 'unary', path: '/moldau.api.v1.Api/ListTransactions', request: ListTransactionsRequest, response: ListTransactionsResponse },
   describeProducers: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeProducers', request: DescribeProducersRequest, response: DescribeProducersResponse },
   abortInPartition: { kind: 'unary', path: '/moldau.api.v1.Api/AbortInPartition', request: AbortInPartitionRequest, response: AbortInPartitionResponse },
+};
+
+export const BackupApiService: {
+  readonly listBackups: UnaryMethod<ListBackupsRequest, ListBackupsResponse>;
+  /** Answers when the bucket has a point that began after the request. */
+  readonly createBackup: UnaryMethod<CreateBackupRequest, CreateBackupResponse>;
+  /** Reads the next part of a point. */
+  readonly verifyBackup: UnaryMethod<VerifyBackupRequest, VerifyBackupResponse>;
+  /** Answers when the request is stored. A repetition gets the state of that restore. */
+  readonly restoreBackup: UnaryMethod<RestoreBackupRequest, RestoreResponse>;
+  readonly describeRestore: UnaryMethod<DescribeRestoreRequest, RestoreResponse>;
+  /** Ends the store of a cluster that is gone. Only objects that other clusters use remain. */
+  readonly retireStore: UnaryMethod<RetireStoreRequest, RetireStoreResponse>;
+  /** These two answer when the topic exists. */
+  readonly forkTopic: UnaryMethod<ForkTopicRequest, MadeTopicResponse>;
+  readonly undeleteTopic: UnaryMethod<UndeleteTopicRequest, MadeTopicResponse>;
+  readonly listDeletedTopics: UnaryMethod<ListDeletedTopicsRequest, ListDeletedTopicsResponse>;
+} = {
+  listBackups: { kind: 'unary', path: '/moldau.api.v1.BackupApi/ListBackups', request: ListBackupsRequest, response: ListBackupsResponse },
+  createBackup: { kind: 'unary', path: '/moldau.api.v1.BackupApi/CreateBackup', request: CreateBackupRequest, response: CreateBackupResponse },
+  verifyBackup: { kind: 'unary', path: '/moldau.api.v1.BackupApi/VerifyBackup', request: VerifyBackupRequest, response: VerifyBackupResponse },
+  restoreBackup: { kind: 'unary', path: '/moldau.api.v1.BackupApi/RestoreBackup', request: RestoreBackupRequest, response: RestoreResponse },
+  describeRestore: { kind: 'unary', path: '/moldau.api.v1.BackupApi/DescribeRestore', request: DescribeRestoreRequest, response: RestoreResponse },
+  retireStore: { kind: 'unary', path: '/moldau.api.v1.BackupApi/RetireStore', request: RetireStoreRequest, response: RetireStoreResponse },
+  forkTopic: { kind: 'unary', path: '/moldau.api.v1.BackupApi/ForkTopic', request: ForkTopicRequest, response: MadeTopicResponse },
+  undeleteTopic: { kind: 'unary', path: '/moldau.api.v1.BackupApi/UndeleteTopic', request: UndeleteTopicRequest, response: MadeTopicResponse },
+  listDeletedTopics: { kind: 'unary', path: '/moldau.api.v1.BackupApi/ListDeletedTopics', request: ListDeletedTopicsRequest, response: ListDeletedTopicsResponse },
 };
 
 export const MirrorApiService: {

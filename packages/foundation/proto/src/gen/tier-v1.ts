@@ -3,6 +3,7 @@ import type { UnaryMethod } from '@moldau/base';
 import { readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
+import { CreateBackupRequest, CreateBackupResponse, DescribeRestoreRequest, ForkTopicRequest, ListBackupsRequest, ListBackupsResponse, ListDeletedTopicsRequest, ListDeletedTopicsResponse, MadeTopicResponse, RestoreBackupRequest, RestoreResponse, RetireStoreRequest, RetireStoreResponse, UndeleteTopicRequest, VerifyBackupRequest, VerifyBackupResponse } from './api-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -1036,6 +1037,28 @@ export const PointOmission: MessageCodec<PointOmission> = messageCodec<PointOmis
     return { topic, reason };
   },
 });
+
+export const BackupKeeperService: {
+  readonly listBackups: UnaryMethod<ListBackupsRequest, ListBackupsResponse>;
+  readonly createBackup: UnaryMethod<CreateBackupRequest, CreateBackupResponse>;
+  readonly verifyBackup: UnaryMethod<VerifyBackupRequest, VerifyBackupResponse>;
+  readonly restoreBackup: UnaryMethod<RestoreBackupRequest, RestoreResponse>;
+  readonly describeRestore: UnaryMethod<DescribeRestoreRequest, RestoreResponse>;
+  readonly retireStore: UnaryMethod<RetireStoreRequest, RetireStoreResponse>;
+  readonly forkTopic: UnaryMethod<ForkTopicRequest, MadeTopicResponse>;
+  readonly undeleteTopic: UnaryMethod<UndeleteTopicRequest, MadeTopicResponse>;
+  readonly listDeletedTopics: UnaryMethod<ListDeletedTopicsRequest, ListDeletedTopicsResponse>;
+} = {
+  listBackups: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/ListBackups', request: ListBackupsRequest, response: ListBackupsResponse },
+  createBackup: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/CreateBackup', request: CreateBackupRequest, response: CreateBackupResponse },
+  verifyBackup: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/VerifyBackup', request: VerifyBackupRequest, response: VerifyBackupResponse },
+  restoreBackup: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/RestoreBackup', request: RestoreBackupRequest, response: RestoreResponse },
+  describeRestore: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/DescribeRestore', request: DescribeRestoreRequest, response: RestoreResponse },
+  retireStore: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/RetireStore', request: RetireStoreRequest, response: RetireStoreResponse },
+  forkTopic: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/ForkTopic', request: ForkTopicRequest, response: MadeTopicResponse },
+  undeleteTopic: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/UndeleteTopic', request: UndeleteTopicRequest, response: MadeTopicResponse },
+  listDeletedTopics: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/ListDeletedTopics', request: ListDeletedTopicsRequest, response: ListDeletedTopicsResponse },
+};
 
 export const TierKeeperService: {
   /** Returns the heads with new versions, so that commits on their way fail. Of an item's head, only the leader epoch counts. */

@@ -14,6 +14,7 @@ import {
 } from '@moldau/base';
 import {
   ApiService,
+  BackupApiService,
   type DescribedScramUser,
   type MetadataResponse,
   type Outcome,
@@ -71,6 +72,27 @@ import type {
   TopicDescription,
   VoterIdentity,
 } from './admin-types.ts';
+import {
+  restoreOf,
+  throwFinal,
+  type Unversioned,
+  verifyBackup,
+  wireFork,
+  wireRestore,
+  wireUndelete,
+} from './backup-admin.ts';
+import type {
+  BackupVerification,
+  DeletedTopic,
+  ForkSpec,
+  MadeTopic,
+  PointChoice,
+  RestoreDescription,
+  RestorePoint,
+  RestoreSpec,
+  StoreDescription,
+  UndeleteSpec,
+} from './backup-types.ts';
 import { alterGroupOffsets, deleteGroup, deleteGroupOffsets, findGroup, listGroups } from './group-admin.ts';
 import { type LagOptions, withLags } from './group-lags.ts';
 import type { GroupDescription, GroupDescriptions, GroupListing, GroupOffset } from './group-types.ts';
@@ -146,7 +168,14 @@ const NOT_REPEATABLE: ReadonlySet<string> = new Set(
     ApiService.resetStorage,
     ApiService.addVoter,
     ApiService.removeVoter,
+    BackupApiService.forkTopic,
+    BackupApiService.undeleteTopic,
   ].map(({ path }) => path),
+);
+
+/** These calls wait for uploads. A second attempt would only begin again. */
+const SLOW: ReadonlySet<string> = new Set(
+  [BackupApiService.createBackup, BackupApiService.forkTopic, BackupApiService.undeleteTopic].map(({ path }) => path),
 );
 
 /**
@@ -479,6 +508,88 @@ export class Admin {
     this.#checkChange('resetStorage', options, CALL_OPTIONS);
     if (typeof storeId !== 'string') throw new MoldauError('INVALID_ARGUMENT', 'storeId must be a string');
     return (await this.#change(ApiService.resetStorage, { storeId }, options)).storeId;
+  }
+
+  /**
+   * Returns the restore points of this cluster. With `allStores` it also reads those of the other clusters in its bucket.
+   * Like all calls about backups, forks and deleted topics, it needs gRPC addresses.
+   */
+  async listBackups(
+    options: AdminOptions & { readonly allStores?: boolean | undefined } = {},
+  ): Promise<readonly StoreDescription[]> {
+    this.#warn('listBackups', options, { names: { ...CALL_OPTIONS.names, allStores: true } });
+    return (await this.#askKeeper(BackupApiService.listBackups, { allStores: options.allStores === true }, options))
+      .stores;
+  }
+
+  /** Makes a restore point now, and resolves when the bucket has it. Needs the cluster config `backup.enable`. */
+  async createBackup(options: AdminOptions = {}): Promise<RestorePoint> {
+    this.#checkChange('createBackup', options, CALL_OPTIONS);
+    return present((await this.#askKeeper(BackupApiService.createBackup, {}, options)).point, 'the new point');
+  }
+
+  /** Has the cluster read and check every byte of a point, part by part. `timeoutMs` applies to each part. */
+  async verifyBackup(
+    choice: PointChoice = {},
+    options: AdminOptions & { readonly onProgress?: ((soFar: BackupVerification) => void) | undefined } = {},
+  ): Promise<BackupVerification> {
+    this.#warn('verifyBackup', options, { names: { ...CALL_OPTIONS.names, onProgress: true } });
+    return await verifyBackup(
+      choice,
+      (part) => this.#askKeeper(BackupApiService.verifyBackup, part, options),
+      options.onProgress,
+    );
+  }
+
+  /** Begins to fill this empty cluster from a point. It goes on without the client; {@link describeRestore} follows it. */
+  async restoreBackup(spec: RestoreSpec, options: AdminOptions = {}): Promise<RestoreDescription> {
+    this.#checkChange('restoreBackup', options, CALL_OPTIONS);
+    const { restore } = this.#seen(await this.#askKeeper(BackupApiService.restoreBackup, wireRestore(spec), options));
+    return restoreOf(present(restore, 'the restore that has begun'));
+  }
+
+  /** Returns undefined if this cluster was not restored. */
+  async describeRestore(options: AdminOptions = {}): Promise<RestoreDescription | undefined> {
+    this.#warn('describeRestore', options, CALL_OPTIONS);
+    const { restore } = this.#seen(await this.#askKeeper(BackupApiService.describeRestore, {}, options));
+    return restore && restoreOf(restore);
+  }
+
+  /**
+   * Gives up the points of a cluster that is gone. Sweeps then delete all of its objects that no other cluster uses.
+   * A store that was written recently needs `force`.
+   */
+  async retireStore(
+    storeId: string,
+    options: AdminOptions & { readonly force?: boolean | undefined } = {},
+  ): Promise<void> {
+    this.#checkChange('retireStore', options, { names: { ...CALL_OPTIONS.names, force: true } });
+    checkText('storeId', storeId);
+    await this.#askKeeper(BackupApiService.retireStore, { storeId, force: options.force === true }, options);
+  }
+
+  /** Creates a topic that shares its past with a tiered one. @throws MoldauError TOPIC_ALREADY_EXISTS, UNKNOWN_TOPIC_OR_PARTITION */
+  async forkTopic(spec: ForkSpec, options: AdminOptions = {}): Promise<MadeTopic> {
+    this.#checkChange('forkTopic', options, CALL_OPTIONS);
+    const request = wireFork(spec);
+    return { name: request.name, ...this.#seen(await this.#askKeeper(BackupApiService.forkTopic, request, options)) };
+  }
+
+  /** Brings a deleted tiered topic back, with a new id and without the offsets of groups. @throws MoldauError TOPIC_ALREADY_EXISTS */
+  async undeleteTopic(spec: UndeleteSpec, options: AdminOptions = {}): Promise<MadeTopic> {
+    this.#checkChange('undeleteTopic', options, CALL_OPTIONS);
+    const request = wireUndelete(spec);
+    return {
+      name: request.newName,
+      ...this.#seen(await this.#askKeeper(BackupApiService.undeleteTopic, request, options)),
+    };
+  }
+
+  /** Returns the deleted topics that can come back, the last deleted first. */
+  async listDeletedTopics(options: AdminOptions = {}): Promise<readonly DeletedTopic[]> {
+    this.#warn('listDeletedTopics', options, CALL_OPTIONS);
+    const { topics } = await this.#askKeeper(BackupApiService.listDeletedTopics, {}, options);
+    return [...topics].sort((left, right) => right.deletedMs - left.deletedMs);
   }
 
   /** Returns how much each broker has received and sent. Needs gRPC addresses. @throws MoldauError UNSUPPORTED_VERSION */
@@ -1049,6 +1160,28 @@ export class Admin {
     const response = await this.#ask(method, request, options);
     this.#source.metadata.saw(response.metadataOffset);
     return response;
+  }
+
+  #askKeeper<Request, Response>(
+    method: UnaryMethod<Request, Response>,
+    request: NoInfer<Unversioned<Request>>,
+    options: AdminOptions,
+  ): Promise<Response> {
+    const sent = { ...request, metadataOffset: this.#source.metadata.metadataOffset } as Request;
+    return this.#source.calls.any((channel, limits) => channel.call(method, sent, limits).catch(throwFinal), {
+      ...callOptions(options),
+      isMadeOnce: NOT_REPEATABLE.has(method.path),
+      isSlow: SLOW.has(method.path),
+    });
+  }
+
+  /** Makes later calls see the metadata of a response, and returns its other fields. */
+  #seen<Response extends { readonly metadataOffset: number }>({
+    metadataOffset,
+    ...rest
+  }: Response): Unversioned<Response> {
+    this.#source.metadata.saw(metadataOffset);
+    return rest;
   }
 
   async #askBroker<Request, Response>(

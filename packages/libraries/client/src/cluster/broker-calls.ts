@@ -21,6 +21,8 @@ export interface CallOptions {
    * the one before, up to the client's limit. Default: the client's limit.
    */
   readonly firstAttemptMs?: number;
+  /** Whether the work may outlast the client's limit for an attempt, which then does not apply. Default: false. */
+  readonly isSlow?: boolean;
 }
 
 /**
@@ -127,12 +129,13 @@ export class BrokerCalls {
   ): Promise<T> {
     const { clock, timers, random, logger } = this.#ports;
     const deadlineMs = clock.nowMs() + options.timeoutMs;
+    const attemptMsMax = options.isSlow === true ? Infinity : this.#attemptTimeoutMs;
     const strangers = new Set<string>();
     const unreached = new Set<string>();
     let rejection: MoldauError | undefined;
     for (let attempts = 1; ; attempts++) {
       throwIfAborted(signal);
-      const patienceMs = Math.min(this.#attemptTimeoutMs, (options.firstAttemptMs ?? Infinity) * 4 ** (attempts - 1));
+      const patienceMs = Math.min(attemptMsMax, (options.firstAttemptMs ?? Infinity) * 4 ** (attempts - 1));
       const timeoutMs = Math.min(patienceMs, Math.max(deadlineMs - clock.nowMs(), 1));
       const channel = this.#connections.channel((attempts === 1 && this.#alive) || this.#address(unreached));
       try {

@@ -1,0 +1,117 @@
+/** A state of the whole cluster in the bucket, in which every transaction is whole or absent. */
+export interface RestorePoint {
+  readonly id: string;
+  /** The point has all that was acknowledged before this Unix time. */
+  readonly timeMs: number;
+  readonly clusterId: string;
+  readonly topicCount: number;
+  readonly partitionCount: number;
+  /** Size of its records. Points share them with each other and with the topics. */
+  readonly bytes: number;
+  /** Topics whose records it lacks. */
+  readonly leftOutCount: number;
+  /** The first few of them. */
+  readonly leftOut: readonly { readonly topic: string; readonly reason: string }[];
+}
+
+/** What one cluster has in the bucket. */
+export interface StoreDescription {
+  readonly storeId: string;
+  readonly isOwn: boolean;
+  readonly isRetired: boolean;
+  /** Why its points cannot be read; or empty. */
+  readonly problem: string;
+  /** The oldest first. */
+  readonly points: readonly RestorePoint[];
+}
+
+export interface PointChoice {
+  /** Default: the store of this cluster. */
+  readonly storeId?: string | undefined;
+  /** Default: the newest point. */
+  readonly pointId?: string | undefined;
+}
+
+export interface BackupVerification {
+  readonly pointId: string;
+  /** What has been read. */
+  readonly bytes: number;
+  readonly blobs: number;
+  readonly damageCount: number;
+  /** The first 1,000. */
+  readonly damages: readonly DamagedRange[];
+}
+
+/** Records of a point that cannot be read. */
+export interface DamagedRange {
+  readonly topic: string;
+  readonly partition: number;
+  readonly startOffset: bigint;
+  readonly endOffset: bigint;
+  readonly reason: string;
+}
+
+export interface RestoreSpec extends PointChoice {
+  readonly storeId: string;
+  /** Accepts a point that has left out topics. They come back empty. Default false. */
+  readonly partial?: boolean | undefined;
+}
+
+export interface RestoreDescription {
+  readonly storeId: string;
+  readonly point: RestorePoint;
+  /** Whether all topics are back and serve. */
+  readonly isDone: boolean;
+  /** What the restore does now. */
+  readonly step: string;
+  /** Why that step has failed and is repeated; or empty. */
+  readonly problem: string;
+  /** What differs from the old cluster. */
+  readonly warnings: readonly string[];
+}
+
+/** Without a time and a point, a fork has all records: those of now, or of another store's newest point. */
+export interface ForkSpec {
+  readonly source: string;
+  /** Of the new topic. */
+  readonly name: string;
+  /** Each partition ends before its first batch that is later than this Unix time. */
+  readonly timeMs?: number | undefined;
+  /** Only a fork at a restore point keeps transactions whole. */
+  readonly pointId?: string | undefined;
+  /** Default: the store of this cluster. */
+  readonly storeId?: string | undefined;
+  /** They replace those of the source. */
+  readonly configs?: Readonly<Record<string, string>> | undefined;
+  /** Default: that of the source. */
+  readonly replicationFactor?: number | undefined;
+}
+
+export interface UndeleteSpec {
+  readonly name: string;
+  /** Chooses among the deleted topics of that name. Default: the last. */
+  readonly topicId?: string | undefined;
+  /** Default: the old name. */
+  readonly newName?: string | undefined;
+  /** They replace those that the topic had. */
+  readonly configs?: Readonly<Record<string, string>> | undefined;
+}
+
+/** A topic that was forked or undeleted. */
+export interface MadeTopic {
+  readonly name: string;
+  readonly topicId: string;
+  readonly partitions: number;
+  /** What differs from its source. */
+  readonly warnings: readonly string[];
+}
+
+export interface DeletedTopic {
+  readonly name: string;
+  readonly topicId: string;
+  readonly deletedMs: number;
+  /** It can come back until this Unix time. */
+  readonly expiresMs: number;
+  readonly partitions: number;
+  readonly bytes: number;
+}
