@@ -264,7 +264,7 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     'disk-moves': ['service', 'authorization', 'partition', 'directories', 'timeline'],
   },
   coordinators: {
-    backup: ['runtime', 'tier'],
+    backup: ['runtime', 'tier', 'transactions'],
     groups: ['runtime'],
     transactions: ['runtime'],
     share: ['runtime'],

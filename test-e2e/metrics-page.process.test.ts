@@ -44,6 +44,7 @@ beforeAll(async () => {
     'remote.log.storage.system.enable': 'true',
     'remote.log.storage.url': pathToFileURL(bucket).href,
     'remote.log.storage.secrets': 's'.repeat(32),
+    'backup.enable': 'true',
   };
   const { admin, kafka } = await nodes.untilReady(
     NAME,
@@ -52,8 +53,7 @@ beforeAll(async () => {
   const use = (...argv: string[]): ReturnType<typeof moldau> =>
     moldau(['-b', `kafka://${kafka}`, ...argv], { stdin: 'hello\n' });
   // Metrics of topics, groups, requests and their errors exist only after the first of these.
-  const tiered = ['--config', 'remote.storage.enable=true'];
-  expect(await use('topic', 'create', 'greetings', '--partitions', '1', ...tiered)).toMatchObject({ code: 0 });
+  expect(await use('topic', 'create', 'greetings', '--partitions', '1')).toMatchObject({ code: 0 });
   expect(await use('produce', 'greetings')).toMatchObject({ code: 0 });
   await using client = createClient({ bootstrap: [`kafka://${kafka}`] });
   await client.admin().alterGroupOffsets('readers', [{ topic: 'greetings', partition: 0, offset: 0n }]);
@@ -61,7 +61,7 @@ beforeAll(async () => {
   // A scrape leaves out the lag if the leader needs more than a second to answer.
   await until('a request has failed, and the lag is known', async () => {
     exposition = await (await fetch(`http://${admin}/metrics`)).text();
-    return ['requestmetrics_errors_total', 'consumergroup_lag_seconds{', 'group-stalled'].every((each) =>
+    return ['requestmetrics_errors_total', 'consumergroup_lag_seconds{', 'group-stalled', 'backup_age'].every((each) =>
       exposition.includes(each),
     );
   });

@@ -212,8 +212,15 @@ export class Broker {
     const isServing = (): boolean => activation.isActive && !shutdown.hasBegun;
     const moves: DiskMoves = new DiskMoves(opened.ledger.unfinished, () => parts, isServing);
     const cordons: Cordons = new Cordons(() => parts);
-    const { heads } = coordinators;
-    const tiering = new Tiering(ports, logger, { nodeId, storage: config.objectStorage, heads, controllers });
+    const { heads, transactions } = coordinators;
+    const tiering = new Tiering(ports, logger, {
+      nodeId,
+      storage: config.objectStorage,
+      heads,
+      transactions,
+      image,
+      controllers,
+    });
     const replicas: ReplicaManager = new ReplicaManager(ports, logger, nodeId, partitions, directories, {
       placesFor: (replica) => cordons.placesFor(replica),
       follows: (partition) => client.follow(partition),

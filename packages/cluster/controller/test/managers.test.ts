@@ -417,10 +417,14 @@ test('replica report: a damaged replica leaves the ISR, and a leader loses leade
 describe('leader election', () => {
   const base = withTopic(withTopic(cluster(), 'prices', [[1, 2]]), 'single', [[3]]);
   const elect = (image: ClusterImage, names: readonly (readonly [string, number])[], unclean = false) => {
-    const decision = electLeaders(image, {
-      partitions: names.map(([topic, partition]) => ({ topic, partition })),
-      unclean,
-    });
+    const decision = electLeaders(
+      image,
+      {
+        partitions: names.map(([topic, partition]) => ({ topic, partition })),
+        unclean,
+      },
+      context(),
+    );
     return { outcomes: codes(decision.respond(1).outcomes), after: apply(image, decision.records) };
   };
   const allFenced = [1, 2, 3].reduce((image, id) => apply(image, fenceBroker(image, id)), base);

@@ -1,5 +1,6 @@
 import { present } from '@moldau/base';
 import {
+  backupPass,
   type ClusterImage,
   decodeSnapshot,
   diffImages,
@@ -188,7 +189,7 @@ describe('adoption', () => {
     each.image = apply(each.image, partitionChanges([lost]));
     const { outcomes } = each.take(beginAdoption(each.image, { partitions }));
     expect(outcomes[0]?.message).toContain(isTiered ? 'no leader' : 'not tiered');
-    each.take(electLeaders(each.image, { partitions, unclean: true }));
+    each.take(electLeaders(each.image, { partitions, unclean: true }, context()));
     expect(each.state.isAdopting).toBe(isTiered);
     each.alter(OFF);
     expect(each.state.isAdopting).toBe(false);
@@ -208,5 +209,62 @@ describe('adoption', () => {
     expect(mayGrow()).toBe(false);
     each.take(finishAdoption(each.image, { partitions: [each.state] }));
     expect([each.state.isAdopting, mayGrow()]).toEqual([false, true]);
+  });
+});
+
+describe('the switch of backups', () => {
+  const GROUPS = '__consumer_offsets';
+  const COMPACT = { 'cleanup.policy': 'compact' };
+  const turn = (each: Cluster, isOn: boolean) => each.alter({ 'backup.enable': String(isOn) }, { resourceName: '' });
+  const tiered = ({ image }: Cluster) =>
+    [...image.topics.values()].flatMap(({ name, tierId }) => (tierId === '' ? [] : name)).sort();
+
+  test('it needs level 16, and one store on all brokers', () => {
+    expect(turn(new Cluster(), true)).toContain('needs level 16');
+    expect(turn(new Cluster(16, [STORE, undefined]), true)).toContain('broker 1 has no object store');
+  });
+
+  test.for(['before', 'after'])('it tiers the topics created %s it, and those of users stay tiered', (when) => {
+    const each = new Cluster(16);
+    if (when === 'after') turn(each, true);
+    for (const name of ['t', GROUPS, '__transaction_state', TIER_STATE_TOPIC]) each.create(COMPACT, name);
+    each.create({ 'remote.storage.enable': 'false' }, 'scratch');
+    if (when === 'before') turn(each, true);
+    expect(tiered(each)).toEqual([GROUPS, 't']);
+    expect(each.image.storeId).not.toBe('');
+    const { tierId } = each;
+    expect(each.alter({ 'retention.ms': '5' }, { replace: true })).toBe('');
+    expect(turn(each, false)).toBe('');
+    expect([tiered(each), each.tierId]).toEqual([['t'], tierId]);
+  });
+
+  test('the topic of groups stays on the disks, and its unclean election does not wait for the bucket', () => {
+    const each = new Cluster(16);
+    each.alter({ 'backup.enable': 'true', 'log.local.retention.ms': '1' }, { resourceName: '' });
+    each.create(COMPACT, GROUPS);
+    expect(topicConfig(each.image, GROUPS)).toMatchObject({ isTiered: true, isResident: true, localRetentionMs: -1 });
+    expect(each.alter({ 'local.retention.ms': '5' }, { resourceName: GROUPS })).toContain('must keep all');
+    expect(each.alter({ 'cleanup.policy': 'delete' }, { resourceName: GROUPS })).toContain('must keep all');
+    const { topicId, tierId } = present(topicByName(each.image, GROUPS), 'the topic');
+    each.image = apply(
+      each.image,
+      partitionChanges([PartitionChangeRecord.create({ topicId, leader: -1, isr: { brokerIds: [] } })]),
+    );
+    each.take(electLeaders(each.image, { partitions: [{ topic: GROUPS, partition: 0 }], unclean: true }, context()));
+    expect(topicByName(each.image, GROUPS)?.partitions[0]?.isAdopting).toBe(false);
+    expect(['', tierId]).not.toContain(topicByName(each.image, GROUPS)?.tierId);
+  });
+
+  test('compacted topics of positions and schemas are known by their names, others by a config', () => {
+    const each = new Cluster(16);
+    const topics = {
+      [GROUPS]: COMPACT,
+      'connect-offsets': COMPACT,
+      'carbon-offsets': {},
+      _schemas: COMPACT,
+      types: { 'backup.order': 'schemas' },
+    };
+    for (const [name, configs] of Object.entries(topics)) each.create(configs, name);
+    expect(Object.keys(topics).map((name) => backupPass(each.image, name))).toEqual([0, 1, 2, 3, 3]);
   });
 });

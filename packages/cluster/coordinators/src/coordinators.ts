@@ -1,5 +1,16 @@
-import type { Logger, NodeId, ObjectStorage, Ports, ProducerId, RpcHandler } from '@moldau/base';
+import {
+  type Logger,
+  type MetadataOffset,
+  type NodeId,
+  type ObjectStorage,
+  type Ports,
+  type ProducerId,
+  type RpcHandler,
+  unaryHandler,
+} from '@moldau/base';
 import type { ClusterDelta } from '@moldau/metadata';
+import { BackupKeeperService } from '@moldau/proto';
+import { RestorePoints } from './backup/restore-points.ts';
 import { GroupCoordinator, type GroupCoordinatorOptions } from './groups/group-coordinator.ts';
 import { GROUP_SETTINGS_DEFAULT, type GroupSettings } from './groups/group-settings.ts';
 import type { KeeperMetadata, Replica } from './runtime/broker-access.ts';
@@ -55,6 +66,7 @@ export class Coordinators {
   readonly shareStateClient: ShareStateClient;
   readonly transactionPartitions: TransactionPartitions;
   readonly channels: BrokerChannels;
+  readonly #points: (metadataOffset: MetadataOffset) => Promise<RestorePoints>;
   readonly #nodeId: NodeId;
   readonly #shards: readonly Pick<Shards<AnyShard>, 'leads' | 'outages'>[];
 
@@ -88,13 +100,21 @@ export class Coordinators {
       settings: { ...GROUP_SETTINGS_DEFAULT, ...config.groups },
     });
     this.keeper = new Keeper({ ...ownPorts, nodeId, metadata, storage: config.objectStorage }, channels);
+    this.#points = this.keeper.addTask((keeper) => new RestorePoints(keeper, channels));
     this.heads = this.keeper.heads;
     this.#shards = [this.groups.shards, this.transactions.shards, this.shareStates.shards, this.keeper.shards];
   }
 
   /** Returns the gRPC handlers for the channels and the clients of other brokers. */
   handlers(): RpcHandler[] {
-    return [...this.shareStates.handlers(), ...this.keeper.handlers(), identifyHandler(this.#nodeId)];
+    return [
+      ...this.shareStates.handlers(),
+      ...this.keeper.handlers(),
+      unaryHandler(BackupKeeperService.createBackup, async ({ metadataOffset }) => ({
+        point: await (await this.#points(metadataOffset)).create(),
+      })),
+      identifyHandler(this.#nodeId),
+    ];
   }
 
   /** Called when this broker leads a partition of any topic, possibly in a new epoch. */

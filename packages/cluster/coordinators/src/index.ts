@@ -32,6 +32,7 @@ export { decodeGroupRecord, encodeGroupRecord, type GroupRecord } from './groups
 export { BrokerChannels } from './runtime/broker-channels.ts';
 export type { KeyAndValue, TransactionProducer } from './runtime/coordinator-log.ts';
 export { type CoordinatorOutage, outageProblem } from './runtime/coordinator-outage.ts';
+export { Hold } from './runtime/hold.ts';
 export { partitionForKey } from './runtime/internal-topic.ts';
 export { PatternError } from './runtime/name-pattern.ts';
 export { unsigned } from './runtime/record-fields.ts';

@@ -42,4 +42,4 @@ export { AffectedTopics, brokersText, firstPartitions } from './timeline/affecte
 export { LoadMeter, PATIENCE_MS_MAX } from './timeline/load-meter.ts';
 export * from './timeline/problem-kinds.ts';
 export * from './timeline/timeline.ts';
-export { isInternalTopic, TIER_STATE_TOPIC, topicCollisionKey } from './topic-name.ts';
+export { isGroupsTopic, isInternalTopic, TIER_STATE_TOPIC, topicCollisionKey } from './topic-name.ts';

@@ -6,13 +6,10 @@ export function topicCollisionKey(name: string): string {
 /** The topic that says what the bucket has of each tiered partition. */
 export const TIER_STATE_TOPIC = '__tier_state';
 
+const GROUPS_TOPICS = ['__consumer_offsets', '__share_group_state'];
+
 /** Topics in which brokers store their own state. */
-const INTERNAL_TOPICS: ReadonlySet<string> = new Set([
-  '__consumer_offsets',
-  '__transaction_state',
-  '__share_group_state',
-  TIER_STATE_TOPIC,
-]);
+const INTERNAL_TOPICS: ReadonlySet<string> = new Set([...GROUPS_TOPICS, '__transaction_state', TIER_STATE_TOPIC]);
 
 /**
  * Whether only brokers write to the topic. Its number of partitions determines where they store each key, so it cannot
@@ -20,4 +17,9 @@ const INTERNAL_TOPICS: ReadonlySet<string> = new Set([
  */
 export function isInternalTopic(name: string): boolean {
   return INTERNAL_TOPICS.has(name);
+}
+
+/** Whether the topic has the state of groups or share groups. Of the internal topics, backups have only these. */
+export function isGroupsTopic(name: string): boolean {
+  return GROUPS_TOPICS.includes(name);
 }

@@ -1,4 +1,5 @@
-import type { RpcHandler, RpcListener } from '@moldau/base';
+import { type RpcHandler, type RpcListener, unaryHandler } from '@moldau/base';
+import { PointBrokerService } from '@moldau/proto';
 import { backupHandlers } from '../grpc/backup-requests.ts';
 import { CallLogins } from '../grpc/call-logins.ts';
 import { grpcHandlers } from '../grpc/handlers.ts';
@@ -83,6 +84,7 @@ export class Listeners {
       ...coordinators.handlers(),
       ...backupHandlers(services, coordinators.heads),
       transactionJoinHandler(coordinators.transactions),
+      unaryHandler(PointBrokerService.stepPoint, (request) => this.#parts.tiering.stepPoint(request)),
       ...lagHandlers(services, ports.timers),
       ...timeline.handlers(authorizer),
       ...this.#parts.problems.handlers(authorizer, requests.isCurrent),

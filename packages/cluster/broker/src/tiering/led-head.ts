@@ -29,6 +29,8 @@ export class LedHead {
   readonly partition: Partition;
   readonly key: HeadKey;
   readonly leaderEpoch: LeaderEpoch;
+  /** Whether the partition had never had a record when this leadership began. */
+  readonly beganEmpty: boolean;
   head: Head = NEW_HEAD;
   isOpen = false;
   /** The log does not continue the head. Nothing is committed or evicted then. */
@@ -60,6 +62,7 @@ export class LedHead {
     this.leaderEpoch = partition.state.leaderEpoch;
     this.waiting = { end: partition.highWatermark, sinceMs: nowMs };
     this.#leader = partition.leader;
+    this.beganEmpty = !this.isAdopting && partition.log.endOffset === 0;
   }
 
   get isAdopting(): boolean {

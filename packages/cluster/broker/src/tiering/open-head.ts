@@ -58,7 +58,8 @@ async function confirmingDamage<T>(
   }
 }
 
-async function deleteBelow({ commits }: TieringContext, led: LedHead, offset: Offset): Promise<void> {
+async function deleteBelow({ commits, freeze }: TieringContext, led: LedHead, offset: Offset): Promise<void> {
+  while (freeze.isOn) await freeze.wait();
   if (led.isMismatched)
     throw new RequestError('KAFKA_STORAGE_ERROR', 'the log differs from its copy in object storage; see `moldau why`');
   led.wantedStart = Math.max(led.wantedStart, offset);

@@ -30,7 +30,7 @@ export async function retentionRound(context: TieringContext, leds: readonly Led
     () => true,
     (led) => retain(context, led),
   );
-  await context.commits.commit(changes);
+  if (!context.freeze.isOn) await context.commits.commit(changes);
   if (outage !== undefined) throw outage;
 }
 
@@ -150,5 +150,15 @@ function logOf(led: LedHead): LocalLog {
     throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'the leadership has ended');
   };
   const { startOffset, compactedEnd, epochs, highWatermark, lastStableOffset } = log;
-  return { read, startOffset, compactedEnd, epochs, highWatermark, lastStableOffset };
+  return {
+    read,
+    startOffset,
+    compactedEnd,
+    epochs,
+    highWatermark,
+    lastStableOffset,
+    get endOffset() {
+      return log.endOffset;
+    },
+  };
 }

@@ -1,5 +1,5 @@
 import type { Ports } from '@moldau/base';
-import type { Heads } from '@moldau/coordinators';
+import type { Heads, Hold } from '@moldau/coordinators';
 import type { BlobCache, Bucket, DamagedRange, TierLimits } from '@moldau/tier';
 import type { Failures } from './failures.ts';
 import type { HeadCommits } from './head-commits.ts';
@@ -14,6 +14,8 @@ export interface TieringContext {
   readonly heads: Heads;
   readonly commits: HeadCommits;
   readonly failures: Failures;
+  /** Keeps the log starts in place while a restore point may need the records. */
+  readonly freeze: Hold;
 }
 
 export function noteDamage({ failures }: TieringContext, led: LedHead, damage: DamagedRange): void {

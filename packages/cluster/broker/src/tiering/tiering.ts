@@ -1,6 +1,7 @@
 import type { Logger, MetricSample, NodeId, ObjectStorage, Ports, Timer } from '@moldau/base';
-import type { Heads } from '@moldau/coordinators';
-import { type ClusterProblem, ControllerService } from '@moldau/proto';
+import { type Heads, Hold, type TransactionCoordinator } from '@moldau/coordinators';
+import type { ClusterImage } from '@moldau/metadata';
+import { type ClusterProblem, ControllerService, type PointStepRequest, PointStepResponse } from '@moldau/proto';
 import { BlobCache, Bucket, TIER_LIMITS_DEFAULT, type TierLimits } from '@moldau/tier';
 import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Partition } from '../partition/partition.ts';
@@ -10,6 +11,7 @@ import { expected, Failures } from './failures.ts';
 import { HeadCommits } from './head-commits.ts';
 import { LedHead } from './led-head.ts';
 import { openHead } from './open-head.ts';
+import { PointSteps, pointFailure } from './point-steps.ts';
 import { cutRound, retentionRound, uploadRound } from './rounds.ts';
 import type { TieringContext } from './tiering-context.ts';
 import { tieringSamples } from './tiering-metrics.ts';
@@ -26,6 +28,8 @@ interface TieringOptions {
   readonly nodeId: NodeId;
   readonly storage: ObjectStorage | undefined;
   readonly heads: Heads;
+  readonly transactions: TransactionCoordinator;
+  readonly image: () => ClusterImage;
   readonly controllers: ControllerAccess;
 }
 
@@ -41,6 +45,7 @@ export class Tiering {
   readonly #work: { readonly context: TieringContext; readonly compactions: Compactions } | undefined;
   readonly #leds = new Map<Partition, LedHead>();
   readonly #running = new Set<Task>();
+  #point: PointSteps | undefined;
   #timer: Timer | undefined;
   #roundDueMs = 0;
   #isClosed = false;
@@ -56,7 +61,16 @@ export class Tiering {
     if (storage === undefined) return;
     const bucket = new Bucket(ports, storage);
     const commits = new HeadCommits(heads, { all: () => this.#tiered(), changed: (led) => this.#publish(led) });
-    const context = { ports, limits, bucket, cache: new BlobCache(ports, bucket, limits), heads, commits, failures };
+    const context = {
+      ports,
+      limits,
+      bucket,
+      cache: new BlobCache(ports, bucket, limits),
+      heads,
+      commits,
+      failures,
+      freeze: new Hold(ports),
+    };
     this.#work = { context, compactions: new Compactions(context) };
   }
 
@@ -73,6 +87,19 @@ export class Tiering {
     this.#tickAfter(0);
   }
 
+  /** @throws RequestError */
+  async stepPoint(request: PointStepRequest): Promise<PointStepResponse> {
+    if (this.#work === undefined) throw pointFailure('it has no object store');
+    if (this.#point?.attempt !== request.attempt) {
+      if (request.step !== 'prepare' || this.#isClosed) throw pointFailure('it has given up the attempt');
+      const { transactions, controllers, image } = this.#options;
+      const parts = { ...controllers, image, transactions, all: () => this.#tiered(), wake: () => this.#tickAfter(0) };
+      this.#point?.end();
+      this.#point = new PointSteps(this.#work.context, parts, request.attempt);
+    }
+    return PointStepResponse.create(await this.#point.step(request));
+  }
+
   problems(): ClusterProblem[] {
     const { nodeId, storage } = this.#options;
     const facts = { nodeId, hasStorage: storage !== undefined, roundMs: this.#limits.roundMs };
@@ -86,6 +113,7 @@ export class Tiering {
 
   close(): void {
     this.#isClosed = true;
+    this.#point?.end();
     this.#leds.clear();
     this.#timer?.cancel();
     this.#work?.context.cache.close();
@@ -99,6 +127,7 @@ export class Tiering {
   #publish(led: LedHead): void {
     if (this.#work === undefined || this.#isClosed || led.isAdopting) return;
     const { partition } = led;
+    this.#point?.uploads.changed(led);
     partition.history.setHead(openHead(this.#work.context, led));
     if (led.isMismatched)
       this.#failures.log('a log differs from its copy in object storage', partition, mismatchOf(led));
@@ -145,6 +174,7 @@ export class Tiering {
     const { roundMs, roundBytes, extentBytes } = this.#limits;
     const isDue = clock.nowMs() >= this.#roundDueMs;
     if (!isDue && this.#failures.current.has('uploads')) return;
+    const awaited = this.#point?.uploads.pending ?? [];
     try {
       if (isDue) {
         this.#roundDueMs = clock.nowMs() + roundMs;
@@ -155,6 +185,8 @@ export class Tiering {
         await retentionRound(context, leds);
         await uploadRound(context, leds, false);
         compactions.consider(leds);
+      } else if (awaited.length > 0) {
+        await uploadRound(context, awaited.sort(byKey), false);
       } else {
         const busy = leds.filter((led) => led.failure === undefined && led.waitingBytes >= extentBytes);
         if (busy.reduce((sum, led) => sum + led.waitingBytes, 0) >= roundBytes)

@@ -15,8 +15,7 @@ import {
   type FinishAdoptionRequest,
   PartitionChangeRecord,
 } from '@moldau/proto';
-import { type Decision, decideEach, electable, OK, rejection } from './decision.ts';
-import { unknownPartition } from './replication.ts';
+import { type Decision, decideEach, electable, OK, rejection, unknownPartition } from './decision.ts';
 
 /** The leader stays, in a new epoch. The others may have what it discards, so none of them stays eligible. */
 export function beginAdoption(image: ClusterImage, request: BeginAdoptionRequest): Decision<AdoptionResponse> {

@@ -27,6 +27,7 @@ import {
   type Outcome,
 } from '@moldau/proto';
 import { BALANCE_CONFIGS_OF_LEVEL_8, configDefinition, configProblem, keptValue, listValue } from '@moldau/settings';
+import { backupChanges } from './backup-switch.ts';
 import {
   attempt,
   type Decision,
@@ -50,12 +51,17 @@ export function alterConfigs(
 ): Decision<AlterConfigsResponse> {
   const rejections = new Map<string, Outcome>();
   const taken: ConfigChange[] = [];
-  const tiers: MetadataRecord[] = [];
   let changed = image;
   for (const [key, alteration] of alterations(request)) {
     const { type, name } = alteration.resource;
-    const changes = attempt(() => plainChanges(changed, alteration));
-    const after = changes instanceof RequestError ? changed : withConfigs(changed, changes);
+    let after = changed;
+    const changes = attempt(() => {
+      const asked = plainChanges(changed, alteration);
+      after = withConfigs(changed, asked);
+      const following = backupChanges(after, asked);
+      if (following.length > 0) after = withConfigs(after, following);
+      return [...asked, ...following];
+    });
     const problem =
       changes instanceof RequestError
         ? changes
@@ -70,8 +76,11 @@ export function alterConfigs(
     }
     changed = after;
     taken.push(...changes);
-    if (type === 'topic') tiers.push(...tierChanges(after, name, random));
   }
+  const topics = new Set(
+    taken.flatMap(({ resourceType, resourceName }) => (resourceType === 'topic' ? resourceName : [])),
+  );
+  const tiers = [...topics].flatMap((name) => tierChanges(changed, name, random));
   return {
     records: request.validateOnly
       ? []

@@ -9,7 +9,7 @@ import {
   topicPartitionKey,
 } from '@moldau/base';
 import { type ClusterImage, type IsActive, isActive } from '@moldau/metadata';
-import type { MetadataRecord, Outcome, PartitionChangeRecord } from '@moldau/proto';
+import type { MetadataRecord, Outcome, PartitionChangeRecord, PartitionName } from '@moldau/proto';
 
 /**
  * A manager's decision: records for one batch, and the response when that batch is committed at `offset`. Without
@@ -32,6 +32,13 @@ export const OK: Outcome = { errorCode: NO_ERROR, message: '' };
 
 export function rejection(code: ErrorCode, message: string): Outcome {
   return { errorCode: errorNumber(code), message };
+}
+
+export function unknownPartition({ topic, partition }: PartitionName): Outcome {
+  return rejection(
+    'UNKNOWN_TOPIC_OR_PARTITION',
+    `There is no partition ${partition} of a topic "${topic}". Check the name.`,
+  );
 }
 
 /** Runs the check of one item, which may be rejected on its own. */

@@ -1,9 +1,10 @@
 /** ISR changes, reports of damaged replicas, and requested elections. */
-import { type ErrorCode, errorNumber, NO_ERROR, NO_LEADER, topicPartitionKey } from '@moldau/base';
+import { type ErrorCode, errorNumber, NO_ERROR, NO_LEADER, type TopicId, topicPartitionKey } from '@moldau/base';
 import {
   allPartitions,
   type ClusterImage,
   changePartition,
+  isGroupsTopic,
   isReassigning,
   judgeAlterPartition,
   type PartitionState,
@@ -11,6 +12,7 @@ import {
   partitionsToPreferredLeaders,
   partitionsWithoutReplicas,
   replicationFactor,
+  type TopicImage,
   topicById,
   topicByName,
 } from '@moldau/metadata';
@@ -27,7 +29,16 @@ import type {
   ReportReplicasResponse,
 } from '@moldau/proto';
 import { brokerInEpoch } from './brokers.ts';
-import { type Decision, decideEach, electable, partitionChanges, rejection } from './decision.ts';
+import {
+  type Decision,
+  type DecisionContext,
+  decideEach,
+  electable,
+  partitionChanges,
+  rejection,
+  unknownPartition,
+} from './decision.ts';
+import { newTier } from './tiers.ts';
 
 /** Leaders that move back in one batch: each move interrupts its producers for a few ms. */
 export const BALANCED_PER_BATCH_MAX = 1_000;
@@ -79,7 +90,11 @@ export function reportReplicas(image: ClusterImage, request: ReportReplicasReque
   return { records: partitionChanges(changes), respond: (metadataOffset) => ({ metadataOffset }) };
 }
 
-export function electLeaders(image: ClusterImage, request: ElectLeadersRequest): Decision<ElectLeadersResponse> {
+export function electLeaders(
+  image: ClusterImage,
+  request: ElectLeadersRequest,
+  { random }: DecisionContext,
+): Decision<ElectLeadersResponse> {
   const respond =
     (outcomes: readonly Outcome[]) =>
     (metadataOffset: number): ElectLeadersResponse => ({ metadataOffset, outcomes });
@@ -93,7 +108,21 @@ export function electLeaders(image: ClusterImage, request: ElectLeadersRequest):
       respond: respond([]),
     };
   }
-  return decideEach(request.partitions, (name) => (request.unclean ? electUnclean : electPreferred)(image, name));
+  if (!request.unclean) return decideEach(request.partitions, (name) => electPreferred(image, name));
+  const renewed = new Set<TopicId>();
+  const elections = decideEach(request.partitions, (name) => {
+    const [topic, change] = [topicByName(image, name.topic), electUnclean(image, name)];
+    if (topic === undefined || topic.tierId === '' || 'errorCode' in change) return change;
+    if (!beginsNewHistory(topic)) return { ...change, isAdopting: true };
+    renewed.add(topic.topicId);
+    return change;
+  });
+  return { ...elections, records: [...[...renewed].map((topicId) => newTier(topicId, random)), ...elections.records] };
+}
+
+/** An adoption would make groups wait for keeper and bucket. Only during a restore do their disks lack records. */
+function beginsNewHistory({ name, partitions }: TopicImage): boolean {
+  return isGroupsTopic(name) && !partitions.some(({ isAdopting }) => isAdopting);
 }
 
 function electPreferred(image: ClusterImage, name: PartitionName): PartitionChangeRecord | Outcome {
@@ -124,21 +153,13 @@ function electUnclean(image: ClusterImage, name: PartitionName): PartitionChange
     { election: 'unclean' },
     partitionContext(image, name.topic, electable(image)),
   );
-  const isTiered = topicByName(image, name.topic)?.tierId !== '';
-  if (change !== undefined) return isTiered ? { ...change, isAdopting: true } : change;
+  if (change !== undefined) return change;
   const replicas = partition.replicas.map(({ brokerId }) => brokerId).join(', ');
   return rejection('ELIGIBLE_LEADERS_NOT_AVAILABLE', `None of its brokers (${replicas}) is alive. Start one.`);
 }
 
 function namedPartition(image: ClusterImage, { topic, partition }: PartitionName): PartitionState | undefined {
   return topicByName(image, topic)?.partitions[partition];
-}
-
-export function unknownPartition({ topic, partition }: PartitionName): Outcome {
-  return rejection(
-    'UNKNOWN_TOPIC_OR_PARTITION',
-    `There is no partition ${partition} of a topic "${topic}". Check the name.`,
-  );
 }
 
 /** Moves some partitions back to their preferred leaders, which restores the intended distribution of load. */

@@ -1,7 +1,11 @@
 /** The ids under which the bucket keeps histories, and the name of the saved catalog. */
 import { type Random, RequestError, randomUuid, type TopicId } from '@moldau/base';
 import {
+  allowsBackups,
+  backupConfig,
   type ClusterImage,
+  clusterConfigValue,
+  isGroupsTopic,
   isInternalTopic,
   localRetentionProblem,
   storeMismatch,
@@ -36,8 +40,10 @@ export function tieringProblem(
       `Without ${TIERING}, topic ${topic} loses the records that are only in the bucket. To delete them, also set remote.log.delete.on.disable=true. To keep them and stop the uploads, set only remote.log.copy.disable=true.`,
     );
   }
-  if (isTiered && !wasTiered) {
-    if (isInternalTopic(topic)) return invalid(`${topic} holds internal state of the brokers. It cannot be tiered.`);
+  const ofInternal = isTiered ? internalTieringProblem(image, topic, after) : undefined;
+  if (ofInternal !== undefined) return invalid(ofInternal);
+  // With backups, one broker with a wrong store would otherwise stop the creation of all topics. A problem names it.
+  if (isTiered && !wasTiered && !backupConfig(image).isEnabled) {
     const mismatch = storeMismatch(image);
     if (mismatch !== undefined)
       return invalid(`Topic ${topic} cannot be tiered: ${mismatch}. Restart the brokers with the same object store.`);
@@ -45,6 +51,21 @@ export function tieringProblem(
   const problem = localRetentionProblem(after);
   // A default of the cluster may have caused it since. The lower limit then applies, and other configs can still change.
   return problem === undefined || problem === localRetentionProblem(before) ? undefined : invalid(problem);
+}
+
+/** Returns why an internal topic cannot be tiered with these configs. */
+export function internalTieringProblem(
+  image: ClusterImage,
+  topic: string,
+  inForce: (config: string) => string,
+): string | undefined {
+  if (!isInternalTopic(topic)) return undefined;
+  if (!isGroupsTopic(topic) || !allowsBackups(image.features))
+    return `${topic} holds internal state of the brokers. It cannot be tiered.`;
+  const isInherited = (name: string): boolean => inForce(name) === clusterConfigValue(image, `log.${name}`);
+  if (inForce('cleanup.policy') === 'compact' && ['local.retention.ms', 'local.retention.bytes'].every(isInherited))
+    return undefined;
+  return `The disks must keep all of ${topic}. While it is tiered, it needs cleanup.policy=compact and no local retention.`;
 }
 
 /** Returns the records that make the tier id of a topic agree with its configs. */

@@ -40,6 +40,7 @@ import type {
   ReplicaAssignment,
 } from '@moldau/proto';
 import { configProblem, integerValue, keptValue, TIERING } from '@moldau/settings';
+import { isTieredForBackups } from './backup-switch.ts';
 import { attempt, type Decision, type DecisionContext, OK, rejection } from './decision.ts';
 import { newTier, tieringProblem, withStore } from './tiers.ts';
 import { checkPlacementZones, checkZonesAllowed } from './zones.ts';
@@ -153,6 +154,8 @@ function planTopic(image: ClusterImage, topic: NewTopic, budget: PartitionBudget
     values.find(({ name }) => name === config)?.value ?? topicConfigValue(image, topic.name, config);
   const ofTiering = tieringProblem(image, topic.name, inForce);
   if (ofTiering !== undefined) throw ofTiering;
+  if (!topic.configs.has(TIERING) && isTieredForBackups(image, topic.name, inForce))
+    values.push({ name: TIERING, value: 'true' });
   const own = (config: string): number | undefined => {
     const value = values.find(({ name }) => name === config)?.value;
     return value === undefined ? undefined : integerValue(value);

@@ -32,6 +32,11 @@ export class Duty {
     return count >= REPORTED_FAILURES_MIN && isStorageError(error) ? this.#failure : undefined;
   }
 
+  /** Of any kind; undefined after a success. */
+  get lastError(): Error | undefined {
+    return this.#failure?.error;
+  }
+
   /** Starts the work, unless it runs or waits. @param restMs the wait after a success */
   run(work: () => Promise<unknown>, restMs = 0): void {
     const { clock, stopProcess } = this.#context;

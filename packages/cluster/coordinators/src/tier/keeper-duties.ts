@@ -52,6 +52,7 @@ export class KeeperDuties implements ActiveKeeper {
   readonly #times: typeof TIMES_DEFAULT;
   /** Saves and recoveries exclude each other. */
   readonly #turns = new JobQueue(1);
+  readonly #sweepTurns = new JobQueue(1);
   #waitingSave: Promise<unknown> | undefined;
   #tried: string[] = [];
   #isConfirmed = false;
@@ -124,8 +125,17 @@ export class KeeperDuties implements ActiveKeeper {
     }
   }
 
-  async #start(): Promise<void> {
+  async confirmedImage(): Promise<ClusterImage> {
     await this.#confirm({ storeId: this.#image.storeId });
+    return this.#image;
+  }
+
+  betweenSweeps<T>(work: () => Promise<T>): Promise<T> {
+    return this.#sweepTurns.run(work);
+  }
+
+  async #start(): Promise<void> {
+    await this.confirmedImage();
     this.#isConfirmed = true;
     if (!this.isReady) await this.#recover(this.#image);
   }
@@ -197,11 +207,13 @@ export class KeeperDuties implements ActiveKeeper {
         generationMs: Math.floor(clock.wallMs()),
         isSweeping: true,
       });
-    const { access, catalog } = await this.#turns.run(async () => {
-      const saved = await this.#save();
-      await checkSoleCatalog(saved.access, saved.name);
-      return saved;
-    });
+    const { access, catalog } = await this.#sweepTurns.run(() =>
+      this.#turns.run(async () => {
+        const saved = await this.#save();
+        await checkSoleCatalog(saved.access, saved.name);
+        return saved;
+      }),
+    );
     const deleted = (count: number): void => {
       counts.deletedObjects += count;
     };

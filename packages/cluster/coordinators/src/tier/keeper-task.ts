@@ -1,4 +1,5 @@
 import type { MetricSample } from '@moldau/base';
+import type { ClusterImage } from '@moldau/metadata';
 import type { ClusterProblem, KeeperNote } from '@moldau/proto';
 import type { KeeperContext } from './keeper-context.ts';
 import type { KeeperChange } from './keeper-records.ts';
@@ -20,6 +21,10 @@ export interface ActiveKeeper {
   store(changes: readonly KeeperChange[]): Promise<void>;
   /** Saves the state as it is now or later. @throws RequestError, and errors of the storage */
   save(): Promise<void>;
+  /** Returns metadata with all changes before this call, in which this is still the keeper. @throws RequestError */
+  confirmedImage(): Promise<ClusterImage>;
+  /** No sweep takes its catalog during the work. So it may store any head that was current meanwhile, and new objects. */
+  betweenSweeps<T>(work: () => Promise<T>): Promise<T>;
   /** @throws RequestError once the leadership has ended, and during a recovery */
   checkReady(): void;
 }

@@ -1,5 +1,6 @@
 import type { ProducerId } from '@moldau/base';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
+import type { Hold } from '../runtime/hold.ts';
 import type { MarkerSender } from './marker-sender.ts';
 import type { TransactionCounters } from './transaction-counters.ts';
 import type { TransactionSettings } from './transaction-settings.ts';
@@ -8,6 +9,7 @@ import type { TransactionSettings } from './transaction-settings.ts';
 export interface TransactionContext extends CoordinatorPorts {
   readonly settings: TransactionSettings;
   readonly counters: TransactionCounters;
+  readonly hold: Hold;
   readonly markers: MarkerSender;
   /** Returns an unused producer id. @throws RequestError when there is none now */
   readonly newProducerId: () => Promise<ProducerId>;

@@ -14,6 +14,7 @@ import type { Coverage } from '@moldau/proto';
 import type { MetadataAccess } from '../runtime/broker-access.ts';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
+import { Hold } from '../runtime/hold.ts';
 import { InternalTopic } from '../runtime/internal-topic.ts';
 import { namePattern } from '../runtime/name-pattern.ts';
 import type { ShardPartition } from '../runtime/shard.ts';
@@ -98,6 +99,8 @@ export interface TransactionCoordinatorOptions extends Pick<TransactionContext, 
  */
 export class TransactionCoordinator {
   readonly shards: Shards<TransactionShard>;
+  /** While it is on, no commit is decided. */
+  readonly hold: Hold;
   readonly #logger: Logger;
   readonly #settings: TransactionSettings;
   readonly #topic: InternalTopic;
@@ -107,6 +110,7 @@ export class TransactionCoordinator {
 
   constructor(ports: CoordinatorPorts, { metadata, channels, newProducerId, settings }: TransactionCoordinatorOptions) {
     const topic = new InternalTopic(metadata, transactionsTopic(settings));
+    this.hold = new Hold(ports);
     this.#logger = ports.logger;
     this.#settings = settings;
     this.#topic = topic;
@@ -115,6 +119,7 @@ export class TransactionCoordinator {
       ...ports,
       settings,
       counters: this.#counters,
+      hold: this.hold,
       markers: this.#markers,
       newProducerId,
       hasRoom: () => this.shards.size < settings.idsMax,
@@ -137,7 +142,7 @@ export class TransactionCoordinator {
   }
 
   samples(): Iterable<MetricSample> {
-    return transactionSamples(this.shards, this.#counters, this.#markers);
+    return transactionSamples(this.shards, this.#counters, this.#markers, this.hold);
   }
 
   /** For the checkers of the simulation: the partitions whose transactions this broker coordinates. */

@@ -1,4 +1,5 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
+import type { Hold } from '../runtime/hold.ts';
 import type { MarkerSender } from './marker-sender.ts';
 import type { TransactionCounters } from './transaction-counters.ts';
 import type { TransactionShard } from './transaction-shard.ts';
@@ -8,6 +9,7 @@ export function* transactionSamples(
   shards: Iterable<TransactionShard>,
   { commits, aborts, timeouts, expirations }: TransactionCounters,
   markers: MarkerSender,
+  { waited }: Hold,
 ): Iterable<MetricSample> {
   let [ids, open, loading] = [0, 0, 0];
   for (const shard of shards) {
@@ -24,4 +26,10 @@ export function* transactionSamples(
   yield counter(`${prefix}_aborts_total`, 'Aborted transactions, including those after their timeout', aborts);
   yield counter(`${prefix}_timeouts_total`, 'Transactions that were aborted after their timeout', timeouts);
   yield counter(`${prefix}al_id_expirations_total`, 'Transactional ids that were deleted unused', expirations);
+  yield counter(`${prefix}_holds_total`, 'Commits that have waited for a restore point', waited.count);
+  yield counter(
+    `${prefix}_hold_seconds_total`,
+    'Time for which commits have waited for restore points',
+    waited.ms / 1000,
+  );
 }

@@ -1,4 +1,4 @@
-import { assert, type ErrorCode, isRetriable, present } from '@moldau/base';
+import { assert, type ErrorCode, isRetriable, type ProducerId, present } from '@moldau/base';
 import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { complete, type Decision, type DecisionContext, fence, type Transaction } from './transaction.ts';
 import type { TransactionContext } from './transaction-context.ts';
@@ -40,6 +40,8 @@ export class TransactionShard extends Shard<TransactionRecord> {
   readonly #timeouts = new Map<string, number>();
   /** Transactions that have all their markers, but whose completion the log has rejected. */
   readonly #incomplete = new Set<string>();
+  /** Transactions whose commit waits for a restore point. Neither a later request nor the timeout overtakes it. */
+  readonly #held = new Set<string>();
   /** Requests that wait for replication. */
   readonly #unanswered = new Set<(error: ErrorCode) => void>();
 
@@ -70,20 +72,36 @@ export class TransactionShard extends Shard<TransactionRecord> {
     }
   }
 
+  /** Returns a check of whether the commits that are in the log now have all their markers. */
+  watchCommits(): () => boolean {
+    const committing = new Map<Entry, Transaction>();
+    for (const entry of this.#entries.values())
+      if (entry.appended?.state === 'PrepareCommit') committing.set(entry, entry.appended);
+    return () => [...committing].every(([{ appended }, decided]) => appended !== decided);
+  }
+
   /**
    * Carries out a request. Answers with the state after it when that is replicated.
    *
    * @throws RequestError when there is no producer id now
    */
   async request(transactionalId: string, decide: Decide): Promise<Response> {
+    let newProducerId: ProducerId | undefined;
     let decision = this.#decide(transactionalId, decide);
-    if (decision.kind === 'needs-producer-id') {
-      const newProducerId = await this.#context.newProducerId();
+    for (;;) {
+      const commits = decision.kind === 'changed' && decision.next.state === 'PrepareCommit';
+      if (this.#held.has(transactionalId) || (commits && this.#context.hold.isOn)) {
+        this.#held.add(transactionalId);
+        await this.#context.hold.wait();
+        this.#held.delete(transactionalId);
+      } else if (decision.kind === 'needs-producer-id') {
+        assert(newProducerId === undefined, 'one new producer id is enough');
+        newProducerId = await this.#context.newProducerId();
+      } else break;
       const { fault } = this;
       if (fault !== undefined) return { error: fault };
       decision = this.#decide(transactionalId, decide, newProducerId);
     }
-    assert(decision.kind !== 'needs-producer-id', 'one new producer id is enough');
     if (decision.kind === 'changed') return await this.#change(transactionalId, decision);
     const entry = this.#entries.get(transactionalId);
     // The state on which this response is based may still be lost. Clients try again.
@@ -114,7 +132,8 @@ export class TransactionShard extends Shard<TransactionRecord> {
     if (this.fault !== undefined) return;
     for (const transactionalId of this.#incomplete) this.#complete(transactionalId);
     for (const [transactionalId, dueMs] of this.#timeouts) {
-      if (dueMs <= nowMs) this.#step(transactionalId, () => this.#timedOut(transactionalId));
+      if (dueMs <= nowMs && !this.#held.has(transactionalId))
+        this.#step(transactionalId, () => this.#timedOut(transactionalId));
     }
   }
 

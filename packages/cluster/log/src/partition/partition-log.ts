@@ -98,6 +98,7 @@ export class PartitionLog {
   #bounds: LogBounds | undefined;
   readonly #at: LogOffsets;
   #compactedEnd: Offset;
+  #compactableEnd: Offset | undefined;
   #damagedAt: Offset | undefined;
   /** The records before the damage are valid, as far as they have been read. */
   #isSoundBefore: boolean;
@@ -297,6 +298,11 @@ export class PartitionLog {
     const before = this.#bounds;
     this.#bounds = bounds;
     if (bounds?.evictableEnd !== before?.evictableEnd && !this.#isClosed) this.#host.changed(this);
+  }
+
+  /** Compactions that begin from now on end at or below this offset. Undefined lifts the limit. */
+  limitCompaction(end: Offset | undefined): void {
+    this.#compactableEnd = end;
   }
 
   /** Returns at most the size of the batches from this offset on. Of a segment that begins before it, only those in memory count. */
@@ -709,7 +715,8 @@ export class PartitionLog {
     // A closed segment could become the last one and grow.
     if (this.#isWiped || this.#isCutting || this.#cutTo !== undefined) return undefined;
     const { segments } = this.#segments;
-    const log = { segments, startOffset: this.#at.start, stableEnd: this.#stableEnd, compactedEnd: this.#compactedEnd };
+    const stableEnd = Math.min(this.#stableEnd, this.#compactableEnd ?? Infinity);
+    const log = { segments, startOffset: this.#at.start, stableEnd, compactedEnd: this.#compactedEnd };
     return compactionPlan(log, compaction, this.#host.ageClock.nowMs());
   }
 

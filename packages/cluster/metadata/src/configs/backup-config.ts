@@ -1,7 +1,12 @@
-import { BACKUP, integerValue, UNDELETE_CONFIG } from '@moldau/settings';
+import { BACKUP, BACKUP_ORDER_CONFIG, integerValue, TIERING, UNDELETE_CONFIG } from '@moldau/settings';
 import { allowsBackups } from '../features.ts';
-import type { ClusterImage } from '../image/cluster-image.ts';
+import { type ClusterImage, configResourceKey } from '../image/cluster-image.ts';
+import { isGroupsTopic } from '../topic-name.ts';
 import { clusterConfigValue, topicConfigValue } from './resolve.ts';
+import { topicConfig } from './topic-config.ts';
+
+/** A restore point cuts topics in this order. Records refer only to those of later passes. */
+export const BACKUP_PASSES: readonly string[] = ['groups', 'positions', 'data', 'schemas'];
 
 /** Configs in force for restore points, typed. */
 export interface BackupConfig {
@@ -21,4 +26,18 @@ export function backupConfig(image: ClusterImage): BackupConfig {
 /** Returns the time for which a tiered topic can be brought back after its deletion. */
 export function topicUndeleteMs(image: ClusterImage, topic: string): number {
   return allowsBackups(image.features) ? integerValue(topicConfigValue(image, topic, UNDELETE_CONFIG.name)) : 0;
+}
+
+/** Returns an index of {@link BACKUP_PASSES}. Groups have a pass of their own, so no name can put one ahead of its data. */
+export function backupPass(image: ClusterImage, topic: string): number {
+  if (isGroupsTopic(topic)) return 0;
+  const order = topicConfigValue(image, topic, BACKUP_ORDER_CONFIG.name);
+  if (order !== 'auto') return BACKUP_PASSES.indexOf(order);
+  const named = /offset/i.test(topic) ? 'positions' : /schema/i.test(topic) && 'schemas';
+  return BACKUP_PASSES.indexOf(named && topicConfig(image, topic).isCompacted ? named : 'data');
+}
+
+/** Whether the topic itself has a value for `remote.storage.enable`. */
+export function setsTiering({ configs }: ClusterImage, name: string): boolean {
+  return configs.get(configResourceKey({ type: 'topic', name }))?.values.has(TIERING) === true;
 }

@@ -1,6 +1,7 @@
 /** Checks of topic configs that depend on the state of the cluster. `settings` checks the values themselves. */
 import {
   BACKUP_CONFIGS,
+  BACKUP_ORDER_CONFIG,
   BATCH_VALIDATION,
   FORMAT_VALIDATION,
   MIRROR_CONFIGS,
@@ -47,7 +48,7 @@ export function validationConfigProblem(
   const needs = (level: number): string => `${name} needs level ${level} of metadata.version. Raise it first.`;
   if (name === BATCH_VALIDATION) return allowsTuningConfigs(features) ? undefined : needs(10);
   if (name === FORMAT_VALIDATION) return allowsFormatValidation(features) ? undefined : needs(13);
-  const ofBackups = [...BACKUP_CONFIGS, UNDELETE_CONFIG].some(
+  const ofBackups = [...BACKUP_CONFIGS, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG].some(
     (each) => each.name === name || each.defaultName === name,
   );
   if (ofBackups) return allowsBackups(features) ? undefined : needs(16);

@@ -13,6 +13,7 @@ import {
   throttledReplicas,
 } from '@moldau/settings';
 import { type ClusterImage, type ConfigsImage, configResourceKey } from '../image/cluster-image.ts';
+import { isInternalTopic } from '../topic-name.ts';
 import { brokerConfigValue, clusterConfigValue, isBrokerConfigSet, topicConfigValue } from './resolve.ts';
 
 /** See the config `durability`. */
@@ -93,8 +94,10 @@ function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
   const hasLevels = compressionType === 'gzip' || compressionType === 'lz4' || compressionType === 'zstd';
   const limit = (name: string): number => (cleanup.includes('delete') ? number(name) : -1);
   const isTiered = topicConfigValue(image, topic, TIERING) === 'true';
+  // Coordinators read only the disks, whatever the cluster's defaults say.
+  const localSetting = (name: string): number => (isTiered && isInternalTopic(topic) ? -1 : number(`local.${name}`));
   const localLimit = (name: string): number => {
-    const [local, total] = [number(`local.${name}`), limit(name)];
+    const [local, total] = [localSetting(name), limit(name)];
     return isTiered && local >= 0 && (total < 0 || local < total) ? local : total;
   };
   return {
@@ -107,7 +110,7 @@ function resolveTopicConfig(image: ClusterImage, topic: string): TopicConfig {
     retentionBytes: limit('retention.bytes'),
     isTiered,
     isCopyDisabled: topicConfigValue(image, topic, 'remote.log.copy.disable') === 'true',
-    isResident: cleanup.includes('compact') && number('local.retention.ms') < 0 && number('local.retention.bytes') < 0,
+    isResident: cleanup.includes('compact') && localSetting('retention.ms') < 0 && localSetting('retention.bytes') < 0,
     localRetentionMs: localLimit('retention.ms'),
     localRetentionBytes: localLimit('retention.bytes'),
     segmentBytes: number('segment.bytes'),

@@ -44,6 +44,8 @@ const WARNINGS = [
   'storage-settings-differ',
   'catalog-not-saved',
   'sweep-stopped',
+  'backup-behind',
+  'backup-partial',
   'broker-flapping',
   'voter-silent',
   'overloaded',

@@ -3,7 +3,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type ObjectStorage, type StorageSecret, storageSecret } from '@moldau/base';
 import { nodeCrypto } from '@moldau/host';
 import type { BucketOptions, CredentialSource } from '@moldau/s3';
-import { ConfigError, type Settings, STORAGE_CONFIGS } from '@moldau/settings';
+import { BACKUP, ConfigError, type Settings, STORAGE_CONFIGS } from '@moldau/settings';
 
 const ENABLE = 'remote.log.storage.system.enable';
 const LOCATION = 'remote.log.storage.url';
@@ -30,6 +30,8 @@ export type StorageConfig = Place & Pick<ObjectStorage, 'secrets' | 'tuning'> & 
 
 /** Returns undefined without a bucket. No message quotes a value, which may hold a secret. @throws ConfigError */
 export function storageConfig(settings: Settings): StorageConfig | undefined {
+  if (settings.given(BACKUP) !== undefined && settings.flag(BACKUP) && !settings.flag(ENABLE))
+    throw new ConfigError(`${BACKUP}=true needs ${ENABLE}=true`);
   if (!settings.flag(ENABLE)) return undefined;
   const roundMs = settings.integer('remote.log.manager.task.interval.ms');
   return {

@@ -8,7 +8,7 @@ const READ_BYTES = 1024 * 1024;
 
 export type LocalLog = Pick<
   PartitionLog,
-  'read' | 'startOffset' | 'compactedEnd' | 'epochs' | 'highWatermark' | 'lastStableOffset'
+  'read' | 'startOffset' | 'endOffset' | 'compactedEnd' | 'epochs' | 'highWatermark' | 'lastStableOffset'
 >;
 
 /** Returns a copy of the batches in the range, up to the first with which they reach the size. @throws RequestError */

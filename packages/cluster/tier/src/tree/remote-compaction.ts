@@ -96,7 +96,8 @@ export class RemoteCompaction {
     for await (const piece of this.#pieces(remote, this.#cleanedEnd, step))
       pieces.push(await this.#clean(remote, piece, step));
     this.#cleanedEnd = Math.max(this.#cleanedEnd, remote.head.start);
-    const head = await replaced(remote, pieces, step);
+    const cleaned = await replaced(remote, pieces, step);
+    const head = cleaned === remote.head ? cleaned : { ...cleaned, wholeFrom: Math.max(cleaned.wholeFrom, this.#end) };
     return this.isDone ? { ...head, compactedEnd: Math.max(head.compactedEnd, this.#end) } : head;
   }
 

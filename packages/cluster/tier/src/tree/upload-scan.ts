@@ -12,6 +12,8 @@ const EPOCHS_MAX = 64;
 
 /** Follows the batches after a head's end, and derives their entries and what the next head says about them. */
 export class UploadScan {
+  /** Whether compaction has removed records from the added batches, or between them. */
+  hasGaps = false;
   readonly #start: Offset;
   readonly #nowMs: number;
   /** First offsets, ascending. */
@@ -56,6 +58,7 @@ export class UploadScan {
       const { producerId, baseOffset, maxTimestamp } = header;
       assert(batchEndOffset(header) > this.#end, 'a batch is uploaded once', { baseOffset, end: this.#end });
       this.#epochs.note(header.leaderEpoch, baseOffset, this.#end);
+      this.hasGaps ||= batchEndOffset(header) - this.#end > header.recordCount;
       this.#end = batchEndOffset(header);
       const timeMs = maxTimestamp < 0 ? this.#nowMs : Math.min(maxTimestamp, this.#nowMs);
       piece.oldestMs = Math.min(piece.oldestMs, timeMs);

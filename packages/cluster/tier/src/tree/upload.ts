@@ -61,6 +61,8 @@ export async function upload(remote: RemoteLog, job: UploadJob): Promise<Head> {
     ...scan.facts,
     root: await writeRoot(job.out, blobs, { entries, open: scan.open }),
     bytes: head.bytes + newBytes,
+    // The reach of an unfinished compaction, or of another replica's, is unknown. Heads of level 15 have noted no gaps.
+    wholeFrom: Math.max(head.wholeFrom, scan.hasGaps ? log.endOffset : log.compactedEnd),
     packedMs: job.repacks || head.root === undefined ? wallMs : head.packedMs,
   };
 }

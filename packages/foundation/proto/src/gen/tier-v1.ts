@@ -10,6 +10,9 @@ const NO_BYTES = new Uint8Array(0);
 export type HeadError = 'unspecified' | 'unknown-tier' | 'fenced' | 'stale-version' | 'old-generation';
 export const headErrorCodec: EnumCodec<HeadError> = enumCodec([[0, 'unspecified'], [1, 'unknown-tier'], [2, 'fenced'], [3, 'stale-version'], [4, 'old-generation']]);
 
+export type PointStep = 'unspecified' | 'prepare' | 'hold' | 'mark' | 'release' | 'collect' | 'end';
+export const pointStepCodec: EnumCodec<PointStep> = enumCodec([[0, 'unspecified'], [1, 'prepare'], [2, 'hold'], [3, 'mark'], [4, 'release'], [5, 'collect'], [6, 'end']]);
+
 export interface HeadsRequest {
   /** Of the sender. The keeper waits a moment for its own metadata to reach it. */
   readonly metadataOffset: number;
@@ -882,11 +885,148 @@ export const TierCut: MessageCodec<TierCut> = messageCodec<TierCut>({
   },
 });
 
+export interface PointStepRequest {
+  readonly attempt: string;
+  readonly step: PointStep;
+  readonly metadataOffset: number;
+  readonly index: number;
+  /** The hold breaks when a commit has waited this long. */
+  readonly holdMs: number;
+}
+export const PointStepRequest: MessageCodec<PointStepRequest> = messageCodec<PointStepRequest>({
+  empty: () => ({ attempt: '', step: pointStepCodec.empty, metadataOffset: 0, index: 0, holdMs: 0 }),
+  write(w, m) {
+    if (m.attempt !== '') w.uint32(10).string(m.attempt);
+    if (m.step !== pointStepCodec.empty) w.uint32(16).int32(pointStepCodec.number(m.step));
+    if (m.metadataOffset !== 0) int64Write(w.uint32(24), m.metadataOffset);
+    if (m.index !== 0) w.uint32(32).uint32(m.index);
+    if (m.holdMs !== 0) w.uint32(40).uint32(m.holdMs);
+  },
+  read(r, end) {
+    let attempt: string = '';
+    let step: PointStep = pointStepCodec.empty;
+    let metadataOffset: number = 0;
+    let index: number = 0;
+    let holdMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          attempt = r.string();
+          break;
+        case 16:
+          step = pointStepCodec.name(r.int32());
+          break;
+        case 24:
+          metadataOffset = int64Read(r);
+          break;
+        case 32:
+          index = r.uint32();
+          break;
+        case 40:
+          holdMs = r.uint32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { attempt, step, metadataOffset, index, holdMs };
+  },
+});
+
+export interface PointStepResponse {
+  /** If not empty, the keeper repeats the request. */
+  readonly waitsFor: string;
+  /** After a hold: those of `__transaction_state`, without tier id and head. */
+  readonly partitions: readonly PointPartition[];
+  readonly hasMore: boolean;
+}
+export const PointStepResponse: MessageCodec<PointStepResponse> = messageCodec<PointStepResponse>({
+  empty: () => ({ waitsFor: '', partitions: [], hasMore: false }),
+  write(w, m) {
+    if (m.waitsFor !== '') w.uint32(10).string(m.waitsFor);
+    for (const item of m.partitions) writeNested(w, 18, PointPartition, item);
+    if (m.hasMore !== false) w.uint32(24).bool(m.hasMore);
+  },
+  read(r, end) {
+    let waitsFor: string = '';
+    const partitions: PointPartition[] = [];
+    let hasMore: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          waitsFor = r.string();
+          break;
+        case 18:
+          partitions.push(readNested(r, PointPartition));
+          break;
+        case 24:
+          hasMore = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { waitsFor, partitions, hasMore };
+  },
+});
+
+export interface PointPartition {
+  readonly tierId: string;
+  readonly partition: number;
+  readonly leaderEpoch: number;
+  /** With its cut. */
+  readonly head: TierHead | undefined;
+  /** Why there is no head. */
+  readonly omission: string;
+}
+export const PointPartition: MessageCodec<PointPartition> = messageCodec<PointPartition>({
+  empty: () => ({ tierId: '', partition: 0, leaderEpoch: 0, head: undefined, omission: '' }),
+  write(w, m) {
+    if (m.tierId !== '') w.uint32(10).string(m.tierId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.leaderEpoch !== 0) w.uint32(24).int32(m.leaderEpoch);
+    if (m.head !== undefined) writeNested(w, 34, TierHead, m.head);
+    if (m.omission !== '') w.uint32(42).string(m.omission);
+  },
+  read(r, end) {
+    let tierId: string = '';
+    let partition: number = 0;
+    let leaderEpoch: number = 0;
+    let head: TierHead | undefined = undefined;
+    let omission: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tierId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          leaderEpoch = r.int32();
+          break;
+        case 34:
+          head = readNested(r, TierHead);
+          break;
+        case 42:
+          omission = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tierId, partition, leaderEpoch, head, omission };
+  },
+});
+
 /** What the keeper and its catalogs have of a restore point. */
 export interface PointNote {
-  /** The time as 20261228T104200Z, a hyphen, and four random digits. */
+  /** Twelve random hexadecimal digits. */
   readonly id: string;
-  /** Rises from point to point, whatever the clocks say. */
+  /** The ms for which keepers have run since the first point. Order and age go by it, because a clock may be wrong. */
   readonly sequence: number;
   /** The point has all that was acknowledged before this time. */
   readonly timeMs: number;
@@ -1071,4 +1211,11 @@ export const TierKeeperService: {
   openHeads: { kind: 'unary', path: '/moldau.tier.v1.TierKeeper/OpenHeads', request: HeadsRequest, response: HeadsResponse },
   commitHeads: { kind: 'unary', path: '/moldau.tier.v1.TierKeeper/CommitHeads', request: HeadsRequest, response: HeadsResponse },
   saveHeads: { kind: 'unary', path: '/moldau.tier.v1.TierKeeper/SaveHeads', request: SaveHeadsRequest, response: HeadsResponse },
+};
+
+/** The keeper takes all brokers through the steps of an attempt. An error ends it. */
+export const PointBrokerService: {
+  readonly stepPoint: UnaryMethod<PointStepRequest, PointStepResponse>;
+} = {
+  stepPoint: { kind: 'unary', path: '/moldau.tier.v1.PointBroker/StepPoint', request: PointStepRequest, response: PointStepResponse },
 };

@@ -33,6 +33,16 @@ export const UNDELETE_CONFIG: ConfigDefinition = {
   doc: 'Time in ms for which a deleted tiered topic can be brought back. 0: it cannot, and its deletion does not wait for the bucket. Needs level 16 of metadata.version.',
 };
 
+export const BACKUP_ORDER_CONFIG: ConfigDefinition = {
+  name: 'backup.order',
+  defaultName: 'backup.order',
+  type: { kind: 'choice', values: ['auto', 'positions', 'data', 'schemas'] },
+  defaultValue: 'auto',
+  scopes: ['topic'],
+  isListedOnlyIfSet: true,
+  doc: 'A restore point cuts positions before data, and data before schemas, so it has whatever they refer to. auto: a compacted topic with "offset" in its name has positions, and one with "schema" has schemas.',
+};
+
 function ofCluster(name: string, rest: Pick<ConfigDefinition, 'type' | 'defaultValue' | 'doc'>): ConfigDefinition {
   return { name, defaultName: name, scopes: ['cluster'], ...rest };
 }

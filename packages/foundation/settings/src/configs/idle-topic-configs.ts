@@ -1,4 +1,4 @@
-import { UNDELETE_CONFIG } from './backup-configs.ts';
+import { BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
 import { integerValue, listValue } from './config-value.ts';
 import { TIERING, TIERING_CONFIGS } from './tiering-configs.ts';
 import { BATCH_VALIDATION, FORMAT_VALIDATION, STRATEGY_DEFAULT } from './validation-configs.ts';
@@ -35,7 +35,9 @@ export function idleTopicConfigs(configOf: (name: string) => string | undefined)
     (limitsAge && BEFORE_MS);
   if (has(BATCH_VALIDATION, 'false') && cause)
     idle.push(`${BATCH_VALIDATION}=false has no effect: ${cause} needs the check of each record`);
-  for (const { name, defaultValue = '' } of has(TIERING, 'true') ? [] : [...TIERING_CONFIGS, UNDELETE_CONFIG]) {
+  for (const { name, defaultValue = '' } of has(TIERING, 'true')
+    ? []
+    : [...TIERING_CONFIGS, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG]) {
     // The flag for switching off stays set afterwards.
     if (configOf(name) && !has(name, defaultValue) && name !== 'remote.log.delete.on.disable')
       idle.push(`${name} has no effect: set ${TIERING}=true`);

@@ -1,4 +1,4 @@
-import { UNDELETE_CONFIG } from './backup-configs.ts';
+import { BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
 import { MIRROR_CONFIGS } from './mirror-configs.ts';
 import { TIERING_CONFIGS } from './tiering-configs.ts';
@@ -311,5 +311,6 @@ export const TOPIC_CONFIGS: readonly ConfigDefinition[] = [
   ...DEAD_LETTERS,
   ...WITHOUT_EFFECT,
   ...TIERING_CONFIGS,
+  BACKUP_ORDER_CONFIG,
   UNDELETE_CONFIG,
 ];

@@ -13,6 +13,8 @@ export type ClusterProblemKind =
   | 'catalog-unreadable'
   | 'catalog-not-saved'
   | 'sweep-stopped'
+  | 'backup-behind'
+  | 'backup-partial'
   | 'storage-settings-differ'
   | 'offline'
   | 'below-min-isr'

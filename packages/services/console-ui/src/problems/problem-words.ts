@@ -13,6 +13,8 @@ const LABELS: Readonly<Record<string, string>> = {
   'catalog-unreadable': 'History unknown',
   'catalog-not-saved': 'Catalog not saved',
   'sweep-stopped': 'Bucket not cleaned',
+  'backup-behind': 'Backup overdue',
+  'backup-partial': 'Topic not backed up',
   'storage-settings-differ': 'Storage differs',
   'below-min-isr': 'Writes rejected',
   'under-min-zones': 'Writes rejected',

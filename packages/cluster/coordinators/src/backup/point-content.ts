@@ -1,0 +1,98 @@
+/** Decides from the metadata and the brokers' answers whether there is a restore point, and what it has. */
+import { NO_LEADER, RequestError } from '@moldau/base';
+import {
+  applyBatch,
+  type ClusterImage,
+  isGroupsTopic,
+  isInternalTopic,
+  METADATA_BATCH_VERSION,
+  type PartitionState,
+  partitionOf,
+  setsTiering,
+  type TopicImage,
+  topicConfig,
+} from '@moldau/metadata';
+import type { HeadItem, MetadataRecord, PointOmission, PointPartition } from '@moldau/proto';
+import { headName } from '../tier/keeper-records.ts';
+import { TRANSACTIONS_TOPIC } from '../transactions/transactions-topic.ts';
+
+export interface PointContent {
+  readonly image: ClusterImage;
+  readonly heads: readonly HeadItem[];
+  /** Those that the operator has not chosen come first. */
+  readonly leftOut: readonly PointOmission[];
+}
+
+/** The metadata before the hold, after it, and after the uploads. */
+type Images = Readonly<Record<'before' | 'image' | 'after', ClusterImage>>;
+
+const CHOSEN = { untiered: 'it sets remote.storage.enable=false', stopped: 'it sets remote.log.copy.disable=true' };
+
+export function isChosen({ reason }: PointOmission): boolean {
+  return Object.values(CHOSEN).includes(reason);
+}
+
+export function abandoned(reason: string): RequestError {
+  return new RequestError('COORDINATOR_NOT_AVAILABLE', reason);
+}
+
+/** @throws RequestError if an attempt would hold commits in vain */
+export function checkLeaders(image: ClusterImage): void {
+  for (const topic of image.topics.values()) {
+    if (topic.name !== TRANSACTIONS_TOPIC && omissionByConfig(image, topic) !== undefined) continue;
+    for (const { partition, leader, isAdopting } of topic.partitions) {
+      if (leader === NO_LEADER) throw abandoned(`${topic.name}-${partition} has no leader`);
+      if (isAdopting) throw abandoned(`${topic.name}-${partition} is adopting its history`);
+    }
+  }
+}
+
+/** @throws RequestError */
+export function pointContent(
+  { before, image, after }: Images,
+  answers: Readonly<Record<'coordinators' | 'partitions', readonly PointPartition[]>>,
+): PointContent {
+  const byName = new Map([...answers.coordinators, ...answers.partitions].map((each) => [headName(each), each]));
+  const answerFor = (
+    { tierId }: TopicImage,
+    { topicId, partition, leaderEpoch }: PartitionState,
+  ): PointPartition | [] => {
+    const answer = byName.get(headName({ tierId, partition }));
+    // An earlier leader may not have been asked to hold anything.
+    const firstEpoch = partitionOf(before, topicId, partition)?.leaderEpoch ?? leaderEpoch;
+    return answer?.leaderEpoch === leaderEpoch && firstEpoch === leaderEpoch ? answer : [];
+  };
+  const heads: HeadItem[] = [];
+  const leftOut: PointOmission[] = [];
+  const records: MetadataRecord[] = [];
+  for (const topic of image.topics.values()) {
+    const { name, tierId, topicId, partitions } = topic;
+    const found = partitions.flatMap((state) => answerFor(topic, state));
+    const isWhole = found.length === partitions.length;
+    if (name === TRANSACTIONS_TOPIC && !isWhole) throw abandoned('a coordinator of transactions has changed');
+    if (isInternalTopic(name) && !isGroupsTopic(name)) continue;
+    const reason = omissionByConfig(image, topic) ?? found.find(({ head }) => head === undefined)?.omission;
+    if (reason !== undefined) leftOut.push({ topic: name, reason });
+    else if (isWhole)
+      for (const { partition, head } of found) heads.push({ tierId, partition, head, generation: undefined });
+    else if (after.topics.has(topicId)) throw abandoned(`a leader of ${name} has changed`);
+    else records.push({ record: { kind: 'removeTopic', value: { topicId } } });
+  }
+  leftOut.sort((left, right) => Number(isChosen(left)) - Number(isChosen(right)));
+  const batch = { version: METADATA_BATCH_VERSION, records, timestampMs: 0 };
+  return { image: applyBatch(image, batch, { offset: image.offset + 1, epoch: image.epoch }).image, heads, leftOut };
+}
+
+/** Whether the stored parts of one point can stand for the other. */
+export function isSameContent(left: PointContent, right: PointContent): boolean {
+  const { offset, epoch, catalog } = left.image;
+  const others = Object.values({ ...left.image, ...right.image, offset, epoch, catalog });
+  const print = ({ heads, leftOut }: PointContent): string =>
+    JSON.stringify([heads.map(({ head }) => [head?.version, head?.cut?.end]), leftOut]);
+  return Object.values(left.image).every((part, index) => part === others[index]) && print(left) === print(right);
+}
+
+function omissionByConfig(image: ClusterImage, { name, tierId }: TopicImage): string | undefined {
+  if (tierId === '') return setsTiering(image, name) ? CHOSEN.untiered : 'it is not tiered';
+  return topicConfig(image, name).isCopyDisabled ? CHOSEN.stopped : undefined;
+}

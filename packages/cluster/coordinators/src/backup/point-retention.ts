@@ -1,0 +1,35 @@
+import type { PointNote } from '@moldau/proto';
+
+const HOUR_MS = 3_600_000;
+/** The newest restore points, which all stay. */
+const RECENT_POINTS_MAX = 12;
+/** Up to each age, one point of each period stays. A period is a multiple of the one before. */
+const THINNING = [
+  { ageMs: HOUR_MS, periodMs: HOUR_MS / 12 },
+  { ageMs: 24 * HOUR_MS, periodMs: HOUR_MS },
+  { ageMs: Infinity, periodMs: 24 * HOUR_MS },
+];
+
+/**
+ * Returns the points to delete. Of a period, the first of the most complete ones stays.
+ *
+ * @param points oldest first
+ * @param sequence that which a point would get now
+ */
+export function expiredPoints(
+  points: readonly PointNote[],
+  sequence: number,
+  { isEnabled, retentionMs }: { readonly isEnabled: boolean; readonly retentionMs: number },
+): PointNote[] {
+  const young = points.filter((point) => sequence - point.sequence < retentionMs);
+  const kept = new Set([...young.slice(-RECENT_POINTS_MAX), ...(isEnabled ? points.slice(-1) : [])]);
+  for (const { ageMs, periodMs } of THINNING) {
+    const best = new Map<number, PointNote>();
+    for (const point of young) {
+      const period = Math.floor(point.sequence / periodMs);
+      if (point.leftOutCount < (best.get(period)?.leftOutCount ?? Infinity)) best.set(period, point);
+    }
+    for (const point of best.values()) if (sequence - point.sequence < ageMs) kept.add(point);
+  }
+  return points.filter((point) => !kept.has(point));
+}

@@ -1,0 +1,227 @@
+import { gauge, type MetricSample, RequestError, sleep } from '@moldau/base';
+import {
+  aboutBroker,
+  type BackupConfig,
+  backupConfig,
+  encodeSnapshot,
+  isInternalTopic,
+  problemOf,
+} from '@moldau/metadata';
+import type { ClusterProblem, PointNote } from '@moldau/proto';
+import { BlobWriter, POINT_NOTES, type Pointer, pointsOf, TIER_LIMITS_DEFAULT, writePoint } from '@moldau/tier';
+import type { BrokerChannels } from '../runtime/broker-channels.ts';
+import { Duty } from '../tier/duty.ts';
+import { chosenSecretId, storeAccess } from '../tier/keeper-context.ts';
+import { type KeeperChange, noteChange } from '../tier/keeper-records.ts';
+import { tieredTopics } from '../tier/keeper-state.ts';
+import type { ActiveKeeper, KeeperTask } from '../tier/keeper-task.ts';
+import { PointAttempt } from './point-attempt.ts';
+import { abandoned, isChosen, isSameContent, type PointContent } from './point-content.ts';
+import { expiredPoints } from './point-retention.ts';
+
+/** Time for which a commit waits for a restore point, unless the last hold needed more. */
+const HOLD_MS_MIN = 250;
+/** Time for which a commit waits for a restore point at most. */
+const HOLD_MS_MAX = 2000;
+/** Topics that a catalog names as left out of a restore point. */
+const NAMED_OMISSIONS_MAX = 10;
+/** Leaves time for retention between two points, however long each takes. */
+const REST_MS = 500;
+/** A point is overdue this long after twice the interval. */
+const GRACE_MS = 60_000;
+const ID_BYTES = 6;
+const REQUEST_POLL_MS = 50;
+
+/** Makes the restore points, and deletes the old ones. */
+export class RestorePoints implements KeeperTask {
+  readonly #keeper: ActiveKeeper;
+  readonly #channels: BrokerChannels;
+  readonly #making: Duty;
+  readonly #expiring: Duty;
+  readonly #roundMs: number;
+  /** The sequence at a monotonic time of 0. */
+  #sequenceBase: number | undefined;
+  /** Monotonic time since which this keeper has known that backups are on. */
+  #enabledMs: number | undefined;
+  #holdMs = HOLD_MS_MIN;
+  #attempt: PointAttempt | undefined;
+  #last: { readonly id: string; readonly content: PointContent; readonly secretId: number } | undefined;
+  /** The point that is stored, but in no catalog yet. */
+  #unsaved: PointNote | undefined;
+  /** Attempts are numbered. A request needs one that begins after it. */
+  #begun = 0;
+  #wanted = 0;
+  #made: { readonly attempt: number; readonly point: PointNote } | undefined;
+
+  constructor(keeper: ActiveKeeper, channels: BrokerChannels) {
+    const { context } = keeper;
+    const { roundMs } = { ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning };
+    const retry = { msMin: REST_MS, msMax: Math.max(roundMs / 2, 2 * HOLD_MS_MAX) };
+    this.#keeper = keeper;
+    this.#channels = channels;
+    this.#roundMs = roundMs;
+    this.#making = new Duty(context, 'restore point', retry);
+    this.#expiring = new Duty(context, 'expiry of restore points', retry);
+  }
+
+  runDue(): void {
+    const { context, state } = this.#keeper;
+    const { isEnabled, intervalMs } = this.#config;
+    this.#enabledMs = isEnabled ? (this.#enabledMs ?? context.clock.nowMs()) : undefined;
+    // Otherwise only a new point ends old ones, so a long failure leaves them all.
+    if (!isEnabled && state.notesOf(POINT_NOTES).size > 0)
+      this.#expiring.run(() => this.#keeper.store(this.#expiries(this.#points)), this.#roundMs);
+    // A wrong clock only makes a point early.
+    const isDue = (): boolean =>
+      Math.abs(context.clock.wallMs() - (this.#points.at(-1)?.timeMs ?? -Infinity)) >= intervalMs;
+    if (isEnabled && (this.#unsaved !== undefined || this.#wanted > this.#begun || isDue()))
+      this.#making.run(() => this.#make(), REST_MS);
+  }
+
+  /** Resolves with a saved point that has all that was acknowledged before. @throws RequestError when an attempt fails */
+  async create(): Promise<PointNote> {
+    const [wanted, known] = [this.#begun + 1, this.#making.lastError];
+    this.#wanted = wanted;
+    while (this.#made === undefined || this.#made.attempt < wanted) {
+      this.#keeper.checkReady();
+      if (!this.#config.isEnabled)
+        throw new RequestError('INVALID_REQUEST', 'Backups are off. Set the cluster config backup.enable=true.');
+      const error = this.#making.lastError;
+      if (error !== undefined && error !== known) throw abandoned(`no restore point can be made now: ${error.message}`);
+      await sleep(this.#keeper.context.timers, REQUEST_POLL_MS);
+    }
+    return this.#made.point;
+  }
+
+  problems(): ClusterProblem[] {
+    if (this.#enabledMs === undefined) return [];
+    const { clock, nodeId } = this.#keeper.context;
+    const { newest, ageMs } = this.#saved;
+    const cause =
+      this.#attempt?.obstacle ?? this.#making.lastError?.message ?? 'the catalog of the bucket is not saved';
+    if (ageMs > 2 * this.#config.intervalMs + GRACE_MS && clock.nowMs() - this.#enabledMs > GRACE_MS) {
+      const summary =
+        newest === undefined ? 'the cluster has no restore point' : 'the cluster makes no new restore points';
+      const nextStep = 'mend that cause; restore points then continue by themselves';
+      return [
+        problemOf('backup-behind', { summary, cause, nextStep, sinceMs: newest?.timeMs, ...aboutBroker(nodeId) }),
+      ];
+    }
+    return (newest?.leftOut ?? [])
+      .filter((each) => !isChosen(each))
+      .map(({ topic, reason }) =>
+        problemOf('backup-partial', {
+          summary: `the newest restore point lacks topic ${topic}`,
+          cause: reason,
+          nextStep: `see \`moldau storage status ${topic}\`; a first copy only needs time`,
+          subject: { kind: 'topic', name: topic },
+          topics: [{ topic, partitions: [] }],
+        }),
+      );
+  }
+
+  *samples(): Iterable<MetricSample> {
+    if (this.#enabledMs === undefined) return;
+    const { newest, ageMs, count } = this.#saved;
+    const prefix = 'moldau_broker_backup';
+    yield gauge(
+      `${prefix}_age_seconds`,
+      'Age of the newest restore point, or time without any; on the keeper',
+      ageMs / 1000,
+    );
+    yield gauge(`${prefix}_points`, 'Restore points in the bucket', count);
+    yield gauge(`${prefix}_left_out_topics`, 'Topics that the newest restore point lacks', newest?.leftOutCount ?? 0);
+  }
+
+  get #config(): BackupConfig {
+    return backupConfig(this.#keeper.context.metadata.image());
+  }
+
+  get #points(): PointNote[] {
+    return [...this.#keeper.state.notesOf(POINT_NOTES).values()].sort((left, right) => left.sequence - right.sequence);
+  }
+
+  /** A point counts once a catalog has it. Before its first save, a keeper knows only its log. */
+  get #saved(): { readonly newest: PointNote | undefined; readonly ageMs: number; readonly count: number } {
+    const { context, savedNotes } = this.#keeper;
+    const { clock } = context;
+    const points = savedNotes === undefined ? this.#points : pointsOf(savedNotes);
+    const newest = points.at(-1);
+    const ageMs = newest === undefined ? clock.nowMs() - (this.#enabledMs ?? 0) : clock.wallMs() - newest.timeMs;
+    return { newest, ageMs: Math.max(ageMs, 0), count: points.length };
+  }
+
+  /** Returns the sequence that a point would get now. Without new points, nothing stores the time that keepers have run. */
+  #sequence(newest: PointNote | undefined): number {
+    const { clock } = this.#keeper.context;
+    const { sequence = 0, timeMs = 0 } = newest ?? {};
+    if (!this.#config.isEnabled) return sequence + Math.max(Math.floor(clock.wallMs()) - timeMs, 1);
+    this.#sequenceBase = Math.max(this.#sequenceBase ?? -Infinity, sequence + 1 - Math.floor(clock.nowMs()));
+    return this.#sequenceBase + Math.floor(clock.nowMs());
+  }
+
+  #expiries(points: readonly PointNote[]): KeeperChange[] {
+    return expiredPoints(points, this.#sequence(points.at(-1)), this.#config).map(({ id }) =>
+      noteChange(POINT_NOTES, id, undefined),
+    );
+  }
+
+  async #make(): Promise<void> {
+    const keeper = this.#keeper;
+    // While no catalog can be saved, further points would hold commits in vain.
+    if (keeper.savedNotes === undefined) await keeper.save();
+    this.#unsaved ??= await keeper.betweenSweeps(() => this.#store());
+    await keeper.save();
+    const point = this.#unsaved;
+    this.#unsaved = undefined;
+    if (!keeper.state.notesOf(POINT_NOTES).has(point.id)) throw abandoned('the keeper has recovered');
+    this.#made = { attempt: this.#begun, point };
+    keeper.context.logger.info('a restore point is saved', { point: point.id, heldMs: this.#attempt?.heldMs });
+  }
+
+  async #store(): Promise<PointNote> {
+    this.#begun++;
+    const keeper = this.#keeper;
+    const { recoveryId } = keeper.state.summary;
+    const attempt = new PointAttempt(keeper, this.#channels);
+    this.#attempt = attempt;
+    const { timeMs, ...content } = await attempt.run(this.#holdMs).finally(() => {
+      if (attempt.heldMs !== undefined)
+        this.#holdMs = Math.min(Math.max(Math.ceil(4 * attempt.heldMs), HOLD_MS_MIN), HOLD_MS_MAX);
+    });
+    const secretId = chosenSecretId(keeper.context);
+    const parts = await this.#write(content, secretId);
+    if (keeper.state.summary.recoveryId !== recoveryId) throw abandoned('the keeper has recovered');
+    const points = this.#points;
+    const id = Array.from(keeper.context.random.bytes(ID_BYTES), (byte) => byte.toString(16).padStart(2, '0')).join('');
+    const point = { ...summaryOf(content), id, timeMs, parts, sequence: this.#sequence(points.at(-1)) };
+    this.#last = { id, content, secretId };
+    await keeper.store([noteChange(POINT_NOTES, id, point)]);
+    await keeper.store(this.#expiries(this.#points));
+    return point;
+  }
+
+  async #write(content: PointContent, secretId: number): Promise<readonly Pointer[]> {
+    const { context, state } = this.#keeper;
+    this.#keeper.checkReady();
+    const last = this.#last;
+    const isSame = last?.secretId === secretId && isSameContent(last.content, content);
+    const same = isSame ? state.notesOf(POINT_NOTES).get(last.id) : undefined;
+    if (same !== undefined) return same.parts;
+    const { bucket } = storeAccess(context, state.summary.store);
+    const out = new BlobWriter(context, bucket, { ...state.summary, secretId }, TIER_LIMITS_DEFAULT);
+    return await writePoint(out, { ...content, metadata: encodeSnapshot(content.image) });
+  }
+}
+
+function summaryOf({ image, heads, leftOut }: PointContent): Omit<PointNote, 'id' | 'timeMs' | 'parts' | 'sequence'> {
+  const ofUsers = heads.filter(({ tierId }) => !isInternalTopic(tieredTopics(image).get(tierId)?.name ?? ''));
+  return {
+    clusterId: image.clusterId,
+    topicCount: new Set(ofUsers.map(({ tierId }) => tierId)).size,
+    partitionCount: ofUsers.length,
+    bytes: ofUsers.reduce((sum, { head }) => sum + (head?.bytes ?? 0), 0),
+    leftOutCount: leftOut.length,
+    leftOut: leftOut.slice(0, NAMED_OMISSIONS_MAX),
+  };
+}
