@@ -43,7 +43,7 @@ async function main(options: StorageOptions): Promise<number> {
   stack.defer(() => cluster.killAll());
   await cluster.untilReady();
   await using client = createClient({ bootstrap: cluster.bootstrap, clientId: 'bench' });
-  await new StorageBench(cluster, client.admin(), { ...options, data }, signal).run();
+  await new StorageBench(cluster, client.admin(), { ...options, data, storePid: seaweed.pid }, signal).run();
   return 0;
 }
 

@@ -22,7 +22,7 @@ const IDENTITIES = [
 export async function startSeaweed(
   installed: string,
   { parent = tmpdir(), volumeMegabytes = 8 }: { readonly parent?: string; readonly volumeMegabytes?: number } = {},
-): Promise<{ port: number; stop: () => Promise<void> }> {
+): Promise<{ port: number; pid: number; stop: () => Promise<void> }> {
   const dir = mkdtempSync(path.join(parent, 'moldau-seaweed-'));
   const ports = await findFreePorts(PORTS.length);
   writeFileSync(path.join(dir, 's3.json'), JSON.stringify({ identities: IDENTITIES }));
@@ -61,7 +61,7 @@ export async function startSeaweed(
     const { pid } = server;
     if (performance.now() > endMs) throw new DevError(`SeaweedFS (pid ${pid}) does not answer: see ${dir}/log`);
   }
-  return { port, stop: () => server.kill().then(() => rmSync(dir, { recursive: true })) };
+  return { port, pid: server.pid, stop: () => server.kill().then(() => rmSync(dir, { recursive: true })) };
 }
 
 /** Creates a bucket, and returns the settings of a broker that uses it. */

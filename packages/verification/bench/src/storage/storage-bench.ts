@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
-import { getOrCreate } from '@moldau/base';
+import { getOrCreate, present } from '@moldau/base';
 import type { Admin, PartitionStorage } from '@moldau/client';
 import { DevError, HOST, type LocalCluster } from '@moldau/local-cluster';
 import { KafkaClient } from '../against/clients/kafka-client.ts';
@@ -12,6 +12,7 @@ import {
   RECORD_BYTES,
   type Window,
 } from '../against/clients/load-client.ts';
+import { secondsOf } from '../against/process-usage.ts';
 import { Rivals } from '../against/rivals.ts';
 import { summarize } from '../against/statistics.ts';
 
@@ -21,6 +22,8 @@ export interface StorageOptions {
   readonly runs: number;
   readonly data: string;
 }
+
+type Setup = StorageOptions & { readonly storePid: number };
 
 const KINDS = ['local', 'tiered'] as const;
 type Kind = (typeof KINDS)[number];
@@ -36,12 +39,12 @@ const DOWNLOADED = /^kafka_server_brokertopicmetrics_remotefetchbytes_total\S* (
 export class StorageBench {
   readonly #cluster: LocalCluster;
   readonly #admin: Admin;
-  readonly #options: StorageOptions;
+  readonly #options: Setup;
   readonly #clients: Readonly<Record<Kind, KafkaClient>>;
   /** Measures latency in a process of its own, while the other reads. */
   readonly #bystander: KafkaClient;
 
-  constructor(cluster: LocalCluster, admin: Admin, options: StorageOptions, signal: AbortSignal) {
+  constructor(cluster: LocalCluster, admin: Admin, options: Setup, signal: AbortSignal) {
     this.#cluster = cluster;
     this.#admin = admin;
     this.#options = options;
@@ -85,24 +88,28 @@ export class StorageBench {
   async #read(kind: Kind): Promise<Figures> {
     const before = await this.#downloadedBytes();
     const window = this.#window();
+    const used = this.#processorTime();
     const [p99Ms] = await Promise.all([this.#p99Ms(), this.#clients[kind].read(this.#history(kind), 1, window)]);
     const downloaded = (await this.#downloadedBytes()) - before;
     return {
       'reading history, MB/s': window.megabytesPerSecond,
       '  downloads, MB/s (if less, the caches served)': downloaded / 1000 / (LEAD_IN_MS + window.durationMs),
       '  p99 of a producer meanwhile, ms': p99Ms,
+      ...used(window.megabytesPerSecond, 'read'),
     };
   }
 
   async #produce(kind: Kind): Promise<Figures> {
     const window = this.#window();
     const load = { recordBytes: RECORD_BYTES, partitions: PARTITIONS, batchBytes: BATCH_BYTES };
+    const used = this.#processorTime();
     await this.#clients[kind].produce(load, window);
     const endedMs = performance.now();
     await this.#untilAll((each) => each.uploadedEndOffset === each.endOffset);
     const lag = kind === 'tiered' && { '  until the rest is uploaded, s': (performance.now() - endedMs) / 1000 };
+    const times = used(window.megabytesPerSecond, 'produced');
     await this.#clients[kind].deleteTopics();
-    return { 'producing, MB/s': window.megabytesPerSecond, ...lag };
+    return { 'producing, MB/s': window.megabytesPerSecond, ...lag, ...times };
   }
 
   async #replaceBroker(): Promise<Figures> {
@@ -137,6 +144,20 @@ export class StorageBench {
       onProgress({ bytes, elapsedMs }) {
         this.megabytesPerSecond = bytes / 1000 / elapsedMs;
       },
+    };
+  }
+
+  /** The store takes its processor time from the brokers here, which a real one does not. */
+  #processorTime(): (megabytesPerSecond: number, verb: string) => Figures {
+    const { storePid, seconds } = this.#options;
+    const pids = this.#cluster.plan.map(({ name }) => present(this.#cluster.node(name).pid, 'the pid of a node'));
+    const [nodes, store] = [secondsOf(pids), secondsOf([storePid])];
+    return (megabytesPerSecond, verb) => {
+      const gigabytes = (megabytesPerSecond * (seconds + LEAD_IN_MS / 1000)) / 1000;
+      return {
+        [`  processor s for each GB ${verb}: Moldau`]: (secondsOf(pids) - nodes) / gigabytes,
+        [`  processor s for each GB ${verb}: SeaweedFS`]: (secondsOf([storePid]) - store) / gigabytes,
+      };
     };
   }
 
