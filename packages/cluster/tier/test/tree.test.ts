@@ -66,14 +66,16 @@ describe('damage', () => {
       );
       const { bucket, ports, store } = world;
       const place = { key, position: 0 };
-      expect(String.fromCharCode(...(await bucket.open('extent', blob, place)))).toContain('vvvvvv');
+      expect(String.fromCharCode(...(await bucket.open('extent', blob.slice(), place)))).toContain('vvvvvv');
       expect(String.fromCharCode(...blob)).not.toContain('vvvvvv');
-      await expect(bucket.open('extent', blob, { key: 'other', position: 0 })).rejects.toThrow('is damaged');
-      await expect(bucket.open('extent', blob, { key, position: 1 })).rejects.toThrow('is damaged');
-      await expect(bucket.open('page', blob, place)).rejects.toThrow('is damaged');
+      await expect(bucket.open('extent', blob.slice(), { key: 'other', position: 0 })).rejects.toThrow('is damaged');
+      await expect(bucket.open('extent', blob.slice(), { key, position: 1 })).rejects.toThrow('is damaged');
+      await expect(bucket.open('page', blob.slice(), place)).rejects.toThrow('is damaged');
       const stranger = new Bucket(ports, { store: store.connect(ports.timers), secrets: [] });
       const { id } = storageSecret(ports.crypto, 'secret');
-      await expect(stranger.open('extent', blob, place)).rejects.toThrow(`lacks the storage secret with the id ${id}`);
+      await expect(stranger.open('extent', blob.slice(), place)).rejects.toThrow(
+        `lacks the storage secret with the id ${id}`,
+      );
     }));
 
   test.each([false, true])('a lost pack does not stop uploads, and the disk heals it; evicted: %s', (isEvicted) =>
@@ -299,3 +301,19 @@ describe('compaction', () => {
       expect([await compactsAfter(1000), await compactsAfter(1)]).toEqual([false, true]);
     }));
 });
+
+test('an extent is freed when the cache has dropped it and its last reader has finished', () =>
+  inWorld({ cacheBytes: 2000, readAhead: 0 }, async (world) => {
+    await world.fill(6);
+    const read = (from: number) => world.remote.read(from, ONE_BATCH);
+    const [quick, slow] = await Promise.all([read(0), read(0)]);
+    const kept = await world.remote.batches(present((await world.extents())[1], 'the second'));
+    const before = structuredClone([slow.parts, kept]);
+    quick.release();
+    quick.release();
+    for (let from = 1; from < 6; from++) (await read(from)).release();
+    expect([slow.parts, kept]).toEqual(before);
+    slow.release();
+    expect(slow.parts[0]?.length).toBe(0);
+    expect((await read(0)).parts).toEqual(before[0]);
+  }));

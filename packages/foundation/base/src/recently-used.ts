@@ -2,10 +2,12 @@
 export class RecentlyUsed<K, V> {
   readonly #limits: { readonly entriesMax: number; readonly sizeMax?: number };
   readonly #entries = new Map<K, { readonly value: V; readonly size: number }>();
+  readonly #onEvicted: ((value: V) => void) | undefined;
   #size = 0;
   #newest: K | undefined;
 
-  constructor(limits: { readonly entriesMax: number; readonly sizeMax?: number }) {
+  constructor(limits: { readonly entriesMax: number; readonly sizeMax?: number }, onEvicted?: (value: V) => void) {
+    this.#onEvicted = onEvicted;
     this.#limits = limits;
   }
 
@@ -26,9 +28,10 @@ export class RecentlyUsed<K, V> {
   set(key: K, value: V, size = 0): void {
     this.delete(key);
     const { entriesMax, sizeMax = Infinity } = this.#limits;
-    for (const oldest of this.#entries.keys()) {
+    for (const [oldest, evicted] of this.#entries) {
       if (this.#entries.size < entriesMax && this.#size + size <= sizeMax) break;
       this.delete(oldest);
+      this.#onEvicted?.(evicted.value);
     }
     this.#entries.set(key, { value, size });
     this.#size += size;

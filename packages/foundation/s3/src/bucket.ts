@@ -1,6 +1,7 @@
-import { createHash, subtle } from 'node:crypto';
+import { createHash } from 'node:crypto';
 import type { ObjectCannedACL, S3, ServerSideEncryption } from '@aws-sdk/client-s3';
-import { OBJECT_KEYS_MAX, type ObjectRange } from '@moldau/base';
+import { byteLength, OBJECT_KEYS_MAX, type ObjectRange } from '@moldau/base';
+import { uploadTurns } from '@moldau/host/http';
 import { type CredentialOptions, credentialProvider } from './credentials.ts';
 import { type RequestLimits, requestHandler } from './request-handler.ts';
 import { rejectionOf, S3Error } from './s3-error.ts';
@@ -59,15 +60,14 @@ export class Bucket {
       requestChecksumCalculation: 'WHEN_REQUIRED',
       responseChecksumValidation: 'WHEN_REQUIRED',
     });
-    // The signature covers this hash, and the store checks it. The SDK would compute it on the event loop.
+    // The signature covers this hash, and the store checks it. The SDK would hold up the event loop with it.
     client.middlewareStack.add(
       (next) => async (call) => {
         const { body, headers } = call.request as {
-          body?: Uint8Array<ArrayBuffer> | string;
+          body?: Uint8Array | Uint8Array[] | string;
           headers: Record<string, string>;
         };
-        if (body instanceof Uint8Array)
-          headers['x-amz-content-sha256'] = Buffer.from(await subtle.digest('SHA-256', body)).toString('hex');
+        if (typeof body === 'object') headers['x-amz-content-sha256'] = await sha256([body].flat());
         return await next(call);
       },
       { step: 'build' },
@@ -106,8 +106,10 @@ export class Bucket {
   }
 
   /** Writes an object with the defaults of the bucket, and without MD5, which would hold up the event loop. */
-  async putPlain(name: string, bytes: Uint8Array): Promise<void> {
-    await this.#call(this.#client.putObject({ Bucket: this.#options.name, Key: name, Body: bytes }));
+  async putPlain(name: string, parts: readonly Uint8Array[]): Promise<void> {
+    // The SDK passes a body on to the request handler, which sends parts without joining them.
+    const body = { Body: parts as unknown as Uint8Array, ContentLength: byteLength(parts) };
+    await this.#call(this.#client.putObject({ Bucket: this.#options.name, Key: name, ...body }));
   }
 
   /** Reads what {@link putPlain} wrote. A range beyond the end is empty. */
@@ -180,4 +182,10 @@ export class Bucket {
       );
     });
   }
+}
+
+async function sha256(parts: readonly Uint8Array[]): Promise<string> {
+  const hash = createHash('sha256');
+  for (const part of parts) await uploadTurns.inSlices(part, (slice) => hash.update(slice));
+  return hash.digest('hex');
 }

@@ -12,7 +12,7 @@ interface SdkRequest {
   readonly path: string;
   readonly query?: Readonly<Record<string, string>>;
   readonly headers: Readonly<Record<string, string>>;
-  readonly body?: string | Uint8Array;
+  readonly body?: string | Uint8Array | readonly Uint8Array[];
 }
 
 export type RequestHandler = { handle(request: SdkRequest): Promise<{ response: object }> };
@@ -43,6 +43,7 @@ export function requestHandler({
         timeoutMs,
         ...(signal && { signal }),
         responseBytesMax,
+        isBulk: true,
       });
       if (response.isTruncated) throw new Error(`the response has more than ${responseBytesMax} bytes`);
       return {

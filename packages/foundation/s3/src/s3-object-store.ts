@@ -25,7 +25,7 @@ export async function openS3ObjectStore(options: BucketOptions, prefix: string):
     throw storeError(error, options);
   };
   return {
-    put: (key, parts) => bucket.putPlain(prefix + key, Buffer.concat(parts)).catch(fail),
+    put: (key, parts) => bucket.putPlain(prefix + key, parts).catch(fail),
     get: (key, range) => bucket.get(prefix + key, range).catch(fail),
     async list(part, after) {
       const { names, hasMore } = await bucket

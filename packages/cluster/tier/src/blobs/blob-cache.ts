@@ -1,6 +1,7 @@
 import { concatBytes, getOrCreate, JobQueue, type Ports, RecentlyUsed, type Timer } from '@moldau/base';
 import type { TierLimits } from '../limits.ts';
 import type { BlobKind, Bucket } from './bucket.ts';
+import { type Loan, Loans } from './loans.ts';
 import { objectKey, type Pointer } from './object-key.ts';
 
 /** Most concurrent downloads from the bucket. */
@@ -29,7 +30,8 @@ export class BlobCache {
   readonly #recent: RecentlyUsed<string, Uint8Array>;
   readonly #loading = new Map<string, Promise<Uint8Array>>();
   readonly #downloads = new JobQueue(DOWNLOADS_MAX);
-  readonly #held = new Map<string, { readonly plain: Uint8Array; readonly timer: Timer }>();
+  readonly #held = new Map<string, Loan & { readonly timer: Timer }>();
+  readonly #loans = new Loans();
   /** Holds that wait for room or for their download. */
   readonly #holding = new Map<string, Promise<Uint8Array>>();
   readonly #waiting: { readonly bytes: number; readonly admit: () => void }[] = [];
@@ -41,19 +43,18 @@ export class BlobCache {
     this.#ports = ports;
     this.#bucket = bucket;
     this.#nodes = new RecentlyUsed({ entriesMax: Infinity, sizeMax: limits.cacheBytes * SHARES.nodes });
-    this.#recent = new RecentlyUsed({ entriesMax: Infinity, sizeMax: limits.cacheBytes * SHARES.recent });
+    this.#recent = new RecentlyUsed({ entriesMax: Infinity, sizeMax: limits.cacheBytes * SHARES.recent }, (plain) =>
+      this.#loans.drop(plain),
+    );
   }
 
-  /** Returns the blob if it is in memory. */
-  peek(at: Pointer): Uint8Array | undefined {
-    const name = nameOf(at);
-    return this.#nodes.get(name) ?? this.#held.get(name)?.plain ?? this.#recent.get(name);
+  has(at: Pointer): boolean {
+    return this.#peek(at) !== undefined;
   }
 
   /** @throws DamagedBlob, MissingSecret, ObjectStoreError */
   async get(at: Pointer, kind: BlobKind): Promise<Uint8Array> {
-    const cache = kind === 'extent' ? this.#recent : this.#nodes;
-    return this.peek(at) ?? this.#load(cache, nameOf(at), () => this.#download(at, kind));
+    return (await this.#borrow(at, kind)).plain;
   }
 
   /** Keeps a root or page that is being written. */
@@ -63,15 +64,15 @@ export class BlobCache {
   }
 
   /** Gets an extent for a consumer, which calls {@link release} at its end. */
-  async hold(at: Pointer): Promise<Uint8Array> {
+  async hold(at: Pointer): Promise<Loan> {
     const name = nameOf(at);
     const hold = (): Promise<Uint8Array> => this.#hold(at).finally(() => this.#holding.delete(name));
-    return this.peek(at) ?? getOrCreate(this.#holding, name, hold);
+    return this.#loans.lend(this.#peek(at) ?? (await getOrCreate(this.#holding, name, hold))) ?? this.hold(at);
   }
 
   /** Whether the extent is neither here nor coming, and there is room to hold it ahead of its reader. */
   mayPrefetch(at: Pointer): boolean {
-    if (this.peek(at) !== undefined || this.#holding.has(nameOf(at))) return false;
+    if (this.has(at) || this.#holding.has(nameOf(at))) return false;
     return this.#heldBytes + at.bytes <= this.limits.cacheBytes * SHARES.ahead;
   }
 
@@ -79,6 +80,7 @@ export class BlobCache {
     const held = this.#held.get(nameOf(at));
     if (held === undefined) return;
     held.timer.cancel();
+    held.end();
     this.#held.delete(nameOf(at));
     this.#admit(at.bytes);
   }
@@ -90,16 +92,27 @@ export class BlobCache {
     for (const { timer } of this.#held.values()) timer.cancel();
   }
 
+  #peek(at: Pointer): Uint8Array | undefined {
+    const name = nameOf(at);
+    return this.#nodes.get(name) ?? this.#held.get(name)?.plain ?? this.#recent.get(name);
+  }
+
+  async #borrow(at: Pointer, kind: BlobKind): Promise<Loan> {
+    const cache = kind === 'extent' ? this.#recent : this.#nodes;
+    const plain = this.#peek(at) ?? (await this.#load(cache, nameOf(at), () => this.#download(at, kind)));
+    return this.#loans.lend(plain) ?? this.#borrow(at, kind);
+  }
+
   async #hold(at: Pointer): Promise<Uint8Array> {
     await new Promise<void>((admit) => {
       this.#waiting.push({ bytes: at.bytes, admit });
       this.#admit(0);
     });
     try {
-      const plain = await this.get(at, 'extent');
+      const { plain, end } = await this.#borrow(at, 'extent');
       if (this.#isClosed) return plain;
       const timer = this.#ports.timers.after(this.limits.holdMs, () => this.release(at));
-      this.#held.set(nameOf(at), { plain, timer });
+      this.#held.set(nameOf(at), { plain, end, timer });
       return plain;
     } catch (error) {
       this.#admit(at.bytes);

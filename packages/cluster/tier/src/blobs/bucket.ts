@@ -83,7 +83,7 @@ export class Bucket {
     return [header, await this.#ports.crypto.encrypt(this.#keyOf(header), plain, contextOf(header, place))];
   }
 
-  /** @throws DamagedBlob, MissingSecret */
+  /** Overwrites `sealed`. @throws DamagedBlob, MissingSecret */
   async open(kind: BlobKind, sealed: Uint8Array, place: BlobPlace): Promise<Uint8Array> {
     const header = sealed.subarray(0, HEADER_BYTES);
     if (sealed.length >= BLOB_OVERHEAD_BYTES && header[0] === VERSION && header[1] === KINDS[kind]) {

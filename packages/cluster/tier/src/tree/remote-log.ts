@@ -50,14 +50,17 @@ export class RemoteLog {
     assert(from >= this.head.start, 'a read begins at or above the start', { from, start: this.head.start });
     const end = Math.min(limits.end, this.head.end);
     for await (const entry of this.extents(from, ({ base }) => base < end)) {
-      const wasCached = entry.at !== undefined && this.blobs.peek(entry.at) !== undefined;
-      const extent = await this.#blob(entry, 'held');
+      const wasCached = entry.at !== undefined && this.blobs.has(entry.at);
+      const { plain: extent, end: release } = await fromBucket(entry, (at) => this.blobs.hold(at));
       const { start, stop, nextOffset } = slice(extent, from, limits);
       if (stop === extent.length && entry.at !== undefined) this.blobs.release(entry.at);
-      if (start === extent.length) continue;
+      if (start === extent.length) {
+        release();
+        continue;
+      }
       if (wasCached || stop === extent.length) this.#prefetch(entry.end, end).catch(leaveToReader);
       const parts = stop > start ? [extent.subarray(start, stop)] : [];
-      const result = { parts, bytes: stop - start, nextOffset, extentEnd: entry.end, release: () => undefined };
+      const result = { parts, bytes: stop - start, nextOffset, extentEnd: entry.end, release };
       if (limits.withAborted !== true || stop === start) return result;
       return { ...result, aborted: await this.aborted({ from, to: nextOffset }) };
     }
@@ -167,13 +170,8 @@ export class RemoteLog {
     return this.#blob(extent, 'extent');
   }
 
-  async #blob(entry: Pick<Entry, 'at' | 'base' | 'end'>, kind: BlobKind | 'held'): Promise<Uint8Array> {
-    if (entry.at === undefined) throw new DamagedRange(entry);
-    try {
-      return await (kind === 'held' ? this.blobs.hold(entry.at) : this.blobs.get(entry.at, kind));
-    } catch (error) {
-      throw error instanceof DamagedBlob ? new DamagedRange(entry, error.message) : error;
-    }
+  #blob(entry: Pick<Entry, 'at' | 'base' | 'end'>, kind: BlobKind): Promise<Uint8Array> {
+    return fromBucket(entry, (at) => this.blobs.get(at, kind));
   }
 
   async #prefetch(from: Offset, end: Offset): Promise<void> {
@@ -181,9 +179,18 @@ export class RemoteLog {
     for await (const { at } of this.extents(from, ({ base }) => base < end)) {
       if (seen++ === this.blobs.limits.readAhead || begun === PREFETCHES_PER_READ) return;
       if (at === undefined || !this.blobs.mayPrefetch(at)) continue;
-      this.blobs.hold(at).catch(leaveToReader);
+      this.blobs.hold(at).then((loan) => loan.end(), leaveToReader);
       begun++;
     }
+  }
+}
+
+async function fromBucket<T>(entry: Pick<Entry, 'at' | 'base' | 'end'>, get: (at: Pointer) => Promise<T>): Promise<T> {
+  if (entry.at === undefined) throw new DamagedRange(entry);
+  try {
+    return await get(entry.at);
+  } catch (error) {
+    throw error instanceof DamagedBlob ? new DamagedRange(entry, error.message) : error;
   }
 }
 

@@ -13,11 +13,11 @@ export interface Crypto {
     input: { readonly password: Uint8Array; readonly salt: Uint8Array; readonly iterations: number },
   ): Promise<Uint8Array>;
   /**
-   * AES-256-GCM, off the event loop. Returns the ciphertext and then the tag, which also covers `context`. The nonce is
+   * AES-256-GCM, between other work. Returns the ciphertext and then the tag, which also covers `context`. The nonce is
    * zero, so **a key of 32 bytes must encrypt only once**.
    */
   encrypt(key: Uint8Array, plain: Uint8Array, context: Uint8Array): Promise<Uint8Array>;
-  /** Returns undefined if key, bytes or context are not those of the encryption. */
+  /** Overwrites `sealed`. Returns undefined if key, bytes or context are not those of the encryption. */
   decrypt(key: Uint8Array, sealed: Uint8Array, context: Uint8Array): Promise<Uint8Array | undefined>;
   /** Compares secrets. The time depends only on their lengths. */
   equal(left: Uint8Array, right: Uint8Array): boolean;

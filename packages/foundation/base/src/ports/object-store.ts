@@ -21,7 +21,7 @@ export interface ObjectPage {
  */
 export interface ObjectStore {
   put(key: string, parts: readonly Uint8Array[]): Promise<void>;
-  /** The result is short, or empty, if the object ends before the range does. */
+  /** The caller owns the buffer of the result. That is short, or empty, if the object ends before the range does. */
   get(key: string, range?: ObjectRange): Promise<Uint8Array>;
   /** Returns the first keys above `after` that begin with the prefix, sorted. With `hasMore` there is at least one. */
   list(prefix: string, after?: string): Promise<ObjectPage>;

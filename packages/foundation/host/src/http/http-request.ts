@@ -2,8 +2,10 @@ import http, { type ClientRequest, type IncomingHttpHeaders, type IncomingMessag
 import https, { type RequestOptions } from 'node:https';
 import { connect } from 'node:net';
 import process from 'node:process';
+import { finished } from 'node:stream/promises';
 import { urlToHttpOptions } from 'node:url';
-import { boundedDelayMs, type TlsClientOptions } from '@moldau/base';
+import { boundedDelayMs, release, type TlsClientOptions } from '@moldau/base';
+import { downloadTurns } from '../bulk-turns.ts';
 import { lookup } from '../name-lookup.ts';
 import type { TlsDialer } from '../tls/tls-dialer.ts';
 import { proxyFor, usesProxies } from './proxy-settings.ts';
@@ -29,11 +31,13 @@ interface RequestParts {
   readonly path?: string;
   /** With names in lower case. */
   readonly headers?: Readonly<Record<string, string>>;
-  readonly body?: string | Uint8Array | undefined;
+  readonly body?: string | Uint8Array | readonly Uint8Array[] | undefined;
   /** Reading ends, and the connection is closed, when the body of the response has more bytes. */
   readonly responseBytesMax: number;
   /** Returns a response whose body breaks off or is late as truncated. Default: that is an error. */
   readonly acceptsBrokenBody?: boolean;
+  /** Lets other work go first, and frees each chunk of the response, so nothing else may listen to it. */
+  readonly isBulk?: boolean;
   /** For `https:`. Default: the public authorities, and no client certificate. */
   readonly tls?: Omit<TlsClientOptions, 'checkHostName'> | undefined;
   /** Makes the handshake of `https:` as with a broker, in place of `tls`. The connection is new and direct. */
@@ -94,7 +98,9 @@ async function send(url: URL, parts: RequestParts, signal: AbortSignal): Promise
   const headers = {
     host: url.host,
     ...parts.headers,
-    ...(body !== undefined && { 'content-length': Buffer.byteLength(body) }),
+    ...(body !== undefined && {
+      'content-length': [body].flat().reduce((sum, part) => sum + Buffer.byteLength(part), 0),
+    }),
   };
   const common = { method, path, headers, signal, lookup };
   const isSecure = url.protocol === 'https:';
@@ -139,7 +145,10 @@ async function send(url: URL, parts: RequestParts, signal: AbortSignal): Promise
 
 function responseTo(request: ClientRequest, body: RequestParts['body']): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
-    request.on('response', resolve).on('error', reject).end(body);
+    request.on('response', resolve).on('error', reject);
+    const parts = [body].flat();
+    for (const part of parts.slice(0, -1)) request.write(part);
+    request.end(parts.at(-1));
     // After the status 101 there is neither a response nor an error.
     request.on('close', () => reject(new Error('it ended without a response')));
   });
@@ -150,23 +159,39 @@ async function readResponse(
   parts: RequestParts,
   signal: AbortSignal,
 ): Promise<HttpResponse> {
-  const chunks: Buffer[] = [];
+  const statedBytes = Math.min(Number(response.headers['content-length'] ?? 0), parts.responseBytesMax);
+  let body = Buffer.alloc(0);
   let bytes = 0;
   let isTruncated = false;
-  try {
-    for await (const chunk of response) {
-      chunks.push(chunk);
-      bytes += chunk.length;
-      isTruncated = bytes > parts.responseBytesMax;
-      if (isTruncated) break;
+  // The stream's iterator would join the chunks that wait, which is one more copy.
+  response.on('data', (chunk: Buffer) => {
+    const { length } = chunk;
+    if (bytes + length > body.length) {
+      const smaller = body;
+      body = Buffer.allocUnsafeSlow(Math.max(statedBytes, bytes + length, 2 * bytes));
+      body.set(smaller);
     }
+    body.set(chunk, bytes);
+    bytes += length;
+    isTruncated = bytes > parts.responseBytesMax;
+    if (isTruncated) response.pause().destroy();
+    else if (parts.isBulk) {
+      release(chunk);
+      response.pause();
+      void downloadTurns.take(length).then(() => response.resume());
+    }
+  });
+  try {
+    await finished(response).catch((error: unknown) => {
+      if (!isTruncated) throw error;
+    });
     // A body without a length ends with its connection, so an abort looks like its end.
     signal.throwIfAborted();
   } catch (error) {
     if (!parts.acceptsBrokenBody) throw error;
     isTruncated = true;
   }
-  return { status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(chunks), isTruncated };
+  return { status: response.statusCode ?? 0, headers: response.headers, body: body.subarray(0, bytes), isTruncated };
 }
 
 function nodeTlsOptions(tls: NonNullable<RequestParts['tls']>): RequestOptions {

@@ -1,3 +1,4 @@
+export { uploadTurns } from '../bulk-turns.ts';
 export { type HttpLimits, HttpListener, parseListenAddress } from './http-listener.ts';
 export { type HttpResponse, HttpTimeoutError, httpRequest } from './http-request.ts';
 export { isSameSecret } from './same-secret.ts';

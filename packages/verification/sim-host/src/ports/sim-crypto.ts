@@ -19,7 +19,11 @@ export function simCrypto(timers: { after(delayMs: number, act: () => void): unk
       return later(iterations / ITERATIONS_PER_MS, new Uint8Array(derived));
     },
     encrypt: (key, plain, context) => later(plain.length / CIPHER_BYTES_PER_MS, encryptAtOnce(key, plain, context)),
-    decrypt: (key, sealed, context) => later(sealed.length / CIPHER_BYTES_PER_MS, decryptAtOnce(key, sealed, context)),
+    decrypt: (key, sealed, context) => {
+      const plain = decryptAtOnce(key, sealed, context);
+      sealed.fill(0);
+      return later(sealed.length / CIPHER_BYTES_PER_MS, plain);
+    },
     equal: bytesEqual,
   };
 }

@@ -42,11 +42,11 @@ export function cryptoSuite(
       const { crypto, run } = open();
       const key = crypto.hash('sha-256', KEY);
       const sealed = await run(crypto.encrypt(key, TEXT, KEY));
-      expect(await run(crypto.decrypt(key, sealed, KEY))).toEqual(TEXT);
-      expect(await run(crypto.decrypt(key, sealed, TEXT))).toBeUndefined();
-      expect(await run(crypto.decrypt(new Uint8Array(32), sealed, KEY))).toBeUndefined();
+      expect(await run(crypto.decrypt(key, sealed.slice(), KEY))).toEqual(TEXT);
+      expect(await run(crypto.decrypt(key, sealed.slice(), TEXT))).toBeUndefined();
+      expect(await run(crypto.decrypt(new Uint8Array(32), sealed.slice(), KEY))).toBeUndefined();
       for (const [at, byte] of sealed.entries())
-        for (const damaged of [sealed.with(at, byte ^ 1), sealed.subarray(0, at)])
+        for (const damaged of [sealed.with(at, byte ^ 1), sealed.slice(0, at)])
           expect(await run(crypto.decrypt(key, damaged, KEY))).toBeUndefined();
     });
 
