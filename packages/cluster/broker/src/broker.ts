@@ -172,7 +172,7 @@ export class Broker {
         image,
         createTopics: (request, timeoutMs) =>
           changeMetadata(controllers, ControllerService.createTopics, request, timeoutMs),
-        confirmKeeper: (request) => askController(controllers, ControllerService.confirmKeeper, request),
+        askController: (method, request) => askController(controllers, method, request),
         awaitOffset: (offset, timeoutMs) => observer.awaitOffset(offset, timeoutMs),
       },
       events,

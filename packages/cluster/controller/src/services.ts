@@ -13,6 +13,7 @@ import { updateFeatures } from './managers/features.ts';
 import { allocateProducerIds } from './managers/producer-ids.ts';
 import { alterPartitionReassignments } from './managers/reassignments.ts';
 import { alterPartition, electLeaders, reportReplicas } from './managers/replication.ts';
+import { beginRestore, continueRestore, createFromHeads, openStore } from './managers/restores.ts';
 import { alterScramCredentials } from './managers/scram-credentials.ts';
 import { confirmKeeper, resetStore } from './managers/tiers.ts';
 import { createPartitions, createTopics, deleteTopics } from './managers/topics.ts';
@@ -70,6 +71,10 @@ export function controllerHandlers(
     decided(service.finishAdoption, finishAdoption),
     decided(service.resetStore, resetStore),
     decided(service.confirmKeeper, confirmKeeper),
+    decided(service.openStore, (image, _request, context) => openStore(image, context)),
+    decided(service.createFromHeads, createFromHeads),
+    decided(service.beginRestore, beginRestore, () => requested('a restore')),
+    decided(service.continueRestore, continueRestore),
     decided(service.createAcls, createAcls),
     decided(service.deleteAcls, deleteAcls),
     decided(service.createDelegationToken, (image, request, { random }) =>

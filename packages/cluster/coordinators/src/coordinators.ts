@@ -10,6 +10,7 @@ import {
 } from '@moldau/base';
 import type { ClusterDelta } from '@moldau/metadata';
 import { BackupKeeperService } from '@moldau/proto';
+import { restoreHandlers } from './backup/restore-handlers.ts';
 import { RestorePoints } from './backup/restore-points.ts';
 import { GroupCoordinator, type GroupCoordinatorOptions } from './groups/group-coordinator.ts';
 import { GROUP_SETTINGS_DEFAULT, type GroupSettings } from './groups/group-settings.ts';
@@ -67,6 +68,7 @@ export class Coordinators {
   readonly transactionPartitions: TransactionPartitions;
   readonly channels: BrokerChannels;
   readonly #points: (metadataOffset: MetadataOffset) => Promise<RestorePoints>;
+  readonly #restoreHandlers: readonly RpcHandler[];
   readonly #nodeId: NodeId;
   readonly #shards: readonly Pick<Shards<AnyShard>, 'leads' | 'outages'>[];
 
@@ -101,6 +103,7 @@ export class Coordinators {
     });
     this.keeper = new Keeper({ ...ownPorts, nodeId, metadata, storage: config.objectStorage }, channels);
     this.#points = this.keeper.addTask((keeper) => new RestorePoints(keeper, channels));
+    this.#restoreHandlers = restoreHandlers(this.keeper, broker.hasAuthorizer);
     this.heads = this.keeper.heads;
     this.#shards = [this.groups.shards, this.transactions.shards, this.shareStates.shards, this.keeper.shards];
   }
@@ -110,6 +113,7 @@ export class Coordinators {
     return [
       ...this.shareStates.handlers(),
       ...this.keeper.handlers(),
+      ...this.#restoreHandlers,
       unaryHandler(BackupKeeperService.createBackup, async ({ metadataOffset }) => ({
         point: await (await this.#points(metadataOffset)).create(),
       })),

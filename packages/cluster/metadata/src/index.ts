@@ -23,7 +23,14 @@ export { MetadataError } from './image/metadata-error.ts';
 export { MetadataStore } from './image/metadata-store.ts';
 export * from './image/partition-state.ts';
 export * from './image/scram-credentials.ts';
-export { decodeSnapshot, encodeSnapshot, imageToBatches, SnapshotLoader, storeRecord } from './image/snapshot.ts';
+export {
+  decodeSnapshot,
+  encodeSnapshot,
+  imageToBatches,
+  producerIdsRecord,
+  SnapshotLoader,
+  storeRecord,
+} from './image/snapshot.ts';
 export * from './partition/alter-partition.ts';
 export * from './partition/broker-events.ts';
 export * from './partition/change-partition.ts';
@@ -36,6 +43,7 @@ export { balanceReplicas } from './placement/balance-replicas.ts';
 export { addLoad, type BrokerSpace, evenLoads, type Load, noLoad, replicaLoad } from './placement/even-loads.ts';
 export { type MoveRequest, moveReplicas } from './placement/move-replicas.ts';
 export { type PlacementBroker, type PlacementRequest, placeReplicas } from './placement/place-replicas.ts';
+export { topicSizeProblem } from './placement/topic-size.ts';
 export { assignmentProblem } from './placement/validate-assignment.ts';
 export { ShardedMap } from './sharded-map.ts';
 export { AffectedTopics, brokersText, firstPartitions } from './timeline/affected-topics.ts';

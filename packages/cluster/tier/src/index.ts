@@ -1,4 +1,5 @@
 export * from './backup/points.ts';
+export * from './backup/stores.ts';
 export { BlobCache } from './blobs/blob-cache.ts';
 export { BlobWriter } from './blobs/blob-writer.ts';
 export { Bucket, DamagedBlob, MissingSecret } from './blobs/bucket.ts';
@@ -7,7 +8,9 @@ export * from './catalog/catalogs.ts';
 export * from './catalog/notes.ts';
 export { TIER_LIMITS_DEFAULT, type TierLimits } from './limits.ts';
 export { isStorageError } from './storage-error.ts';
-export { DamagedTree, generationMin, sweep } from './sweep/sweep.ts';
+export { DamagedPoint, DamagedTree } from './sweep/marking.ts';
+export { listPins, putPin, UnreadablePin } from './sweep/pins.ts';
+export { generationMin, sweep } from './sweep/sweep.ts';
 export { cutKeeps, performCut, withCut } from './tree/cut.ts';
 export type { Entry, RemoteConfig } from './tree/entry.ts';
 export { continues, emptyAt, type Head, NEW_HEAD, startingAt } from './tree/head.ts';

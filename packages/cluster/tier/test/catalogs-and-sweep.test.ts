@@ -1,5 +1,5 @@
-import { ObjectStoreError, sleep, storageSecret } from '@moldau/base';
-import { CatalogPart, HeadItem, TierEntry, TierPage, TierRoot } from '@moldau/proto';
+import { ObjectStoreError, pureChecksum, sleep, storageSecret } from '@moldau/base';
+import { CatalogPart, HeadItem, KeeperNote, PointNote, PointPart, TierEntry, TierPage, TierRoot } from '@moldau/proto';
 import { Scheduler, SimObjectStore, SimProcess, SimRandom, SimTimers, simCrypto } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
 import {
@@ -7,13 +7,20 @@ import {
   Bucket,
   checkSoleCatalog,
   ForeignStore,
+  listPins,
+  listStores,
   NEW_HEAD,
   nextCatalogName,
   objectKey,
   type Pointer,
   putCatalog,
+  putLastCatalog,
+  putPin,
+  STORES_MAX,
   sweep,
   TIER_LIMITS_DEFAULT,
+  viewStore,
+  writePoint,
 } from '../src/index.ts';
 import { KeyFilter } from '../src/sweep/key-filter.ts';
 
@@ -21,7 +28,7 @@ function setUp(seed = 1) {
   const random = new SimRandom(seed);
   const scheduler = new Scheduler(random.fork('scheduler'));
   const timers = new SimTimers(new SimProcess(scheduler, { name: 'keeper' }).start(), random.fork('timers'));
-  const ports = { timers, random, crypto: simCrypto(timers) };
+  const ports = { timers, random, crypto: simCrypto(timers), checksum: pureChecksum };
   const store = new SimObjectStore(scheduler, random.fork('bucket'));
   const secret = storageSecret(ports.crypto, 'secret');
   const access = { store: 'own', bucket: new Bucket(ports, { store: store.connect(timers), secrets: [secret] }) };
@@ -32,10 +39,10 @@ function setUp(seed = 1) {
     await settle(out.finish());
     return written;
   };
-  const sweepBy = (roots: readonly Pointer[], start = 0) => {
+  const sweepBy = (roots: readonly Pointer[], start = 0, notes: KeeperNote[] = []) => {
     const heads = roots.map((root) => HeadItem.create({ head: { ...NEW_HEAD, root, start, end: 4 } }));
     const events = { check: () => undefined, deleted: () => undefined };
-    return settle(sweep(ports, access, CatalogPart.create({ generation: 3, heads }), events));
+    return settle(sweep(ports, access, CatalogPart.create({ generation: 3, heads, notes }), events));
   };
   return { ...ports, store, access, secretId: secret.id, settle, write, sweepBy };
 }
@@ -128,13 +135,92 @@ test('sweep: 1,000 partitions take as many requests as 10', async () => {
     await sweepBy(await write(round));
     return store.requests;
   };
-  for (const count of [10, 1000]) expect(await requestsFor(count)).toEqual({ put: 2, list: 2, get: 1, delete: 1 });
+  for (const count of [10, 1000]) expect(await requestsFor(count)).toEqual({ put: 2, list: 4, get: 1, delete: 1 });
 });
 
 test('sweep: the filter has every marked key, and hardly any other', () => {
   const keys = Array.from({ length: 20_000 }, (_, at) => `key-${at}`);
-  const filter = new KeyFilter(keys.length, new SimRandom(1));
+  const filter = KeyFilter.empty(keys.length, new SimRandom(1));
   for (const key of keys) filter.add(key);
   expect(keys.every((key) => filter.mayHave(key))).toBe(true);
   expect(keys.filter((key) => filter.mayHave(`other-${key}`)).length).toBeLessThan(5);
+});
+
+test('sweep: a stored filter keeps its meaning', () => {
+  const filter = new KeyFilter(Uint8Array.from({ length: 16 }, (_, at) => (at < 8 ? at : 0)));
+  filter.add('store/objects/0000000001-key');
+  expect(filter.bytes.subarray(8).join()).toMatchInlineSnapshot(`"32,32,0,2,2,2,34,32"`);
+});
+
+function pointNote(id: string, parts: readonly Pointer[] = []) {
+  return KeeperNote.create({ kind: 'point', id, value: PointNote.encode(PointNote.create({ id, parts })) });
+}
+
+test('sweep: a point keeps what the head has passed, also within a shared page, and a damaged one keeps all', async () => {
+  const { store, sweepBy, write } = setUp();
+  const { root, extents } = await write(writeTree);
+  const heads = [HeadItem.create({ head: { ...NEW_HEAD, root, start: 1, end: 4 } })];
+  const parts = await write((out) => writePoint(out, PointPart.create({ heads })));
+  const before = [...store.objects.keys()];
+  const heal = store.inject({ kind: 'missing', keyPart: parts[0]?.id ?? '' });
+  await expect(sweepBy([root], 3, [pointNote('p', parts)])).rejects.toThrow('in the restore point p');
+  heal();
+  await sweepBy([root], 3, [pointNote('p', parts)]);
+  expect(before.filter((key) => !store.objects.has(key))).toEqual(extents.slice(0, 1).map(objectKey));
+});
+
+test('pins: one that passes to another owner during a list still holds', async () => {
+  for (let seed = 0; seed < 40; seed++) {
+    const world = setUp(seed);
+    const { access, settle, store, sweepBy, timers, write } = world;
+    const kept = objectKey(await write(extent));
+    const pin = (owner: string, generationEnd: number) =>
+      putPin(world, access, { owner, generation: 1, generationEnd });
+    await settle(pin('z', 2));
+    const old = (await settle(listPins(access))).map(({ key }) => key);
+    for (const owner of 'bcdef') await settle(pin(owner, 1));
+    store.pageKeys = 1;
+    const handover = sleep(timers, seed * 10)
+      .then(() => pin('a', 2))
+      .then(() => access.bucket.delete(old));
+    await sweepBy([]);
+    await settle(handover);
+    expect(store.objects.has(kept), `seed ${seed}`).toBe(true);
+  }
+});
+
+test('pins: a damaged one stops the sweep until its owner is retired', async () => {
+  const { access, settle, store, sweepBy, write } = setUp();
+  await write(extent);
+  store.objects.set(`own/pins/other-0000000001-${'x'.repeat(22)}`, new Uint8Array(9));
+  await expect(sweepBy([])).rejects.toThrow('damaged');
+  expect(store.requests.delete).toBe(0);
+  await settle(putLastCatalog({ ...access, store: 'other' }));
+  await sweepBy([]);
+  expect([...store.objects.keys()].filter((key) => key.startsWith('own/'))).toEqual([]);
+});
+
+test('stores: a point counts only if all newest catalogs list it', async () => {
+  const { access, random, secretId, settle } = setUp();
+  const put = async (previous: string, ids: string) => {
+    const name = nextCatalogName(previous, random);
+    const notes = [...ids].map((id) => pointNote(id));
+    await settle(putCatalog(access, CatalogPart.create({ notes }), { previous, name, tried: [], secretId }));
+    return name;
+  };
+  const first = await put('', 'ab');
+  await put(first, 'bcd');
+  await put(first, 'ce');
+  expect((await settle(viewStore(access))).points).toMatchObject([{ id: 'c' }]);
+});
+
+test('stores: the search takes a request for each folder, whatever its size', async () => {
+  const { access, settle, store } = setUp();
+  const ids = ['-', '0', 'z'].map((last) => last.padStart(22, 'a'));
+  for (const id of [...ids, 'other'])
+    for (let at = 0; at < 9; at++) store.objects.set(`${id}/objects/${at}`, new Uint8Array(1));
+  store.pageKeys = 2;
+  expect([await settle(listStores(access.bucket)), store.requests.list]).toEqual([ids, 5]);
+  for (let at = 0; at < STORES_MAX; at++) store.objects.set(`${at}/x`, new Uint8Array(1));
+  expect(await settle(listStores(access.bucket))).toBeUndefined();
 });

@@ -1,17 +1,11 @@
 // A broker authorizes and audits the calls of BackupApi. The keeper does the work, and does not know the client.
-import {
-  type MetadataOffset,
-  RequestError,
-  type RpcContext,
-  type RpcHandler,
-  type UnaryMethod,
-  unaryHandler,
-} from '@moldau/base';
+import { type MetadataOffset, type RpcContext, type RpcHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
 import type { Heads } from '@moldau/coordinators';
-import { allowsBackups, storeMismatch, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
-import { BackupApiService as Api, BackupKeeperService as Keeper } from '@moldau/proto';
+import { allowsBackups, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
+import { BackupApiService as Api, ControllerService, BackupKeeperService as Keeper } from '@moldau/proto';
 import { type Access, enforce } from '../authorization/access.ts';
 import type { Action, ClusterAction } from '../authorization/permissions.ts';
+import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
 import { withAudit } from '../service/forwarding/forward.ts';
 import { checkCurrent } from '../service/leadership.ts';
 import type { Services } from '../service/services.ts';
@@ -79,12 +73,14 @@ export function backupHandlers(services: Services, heads: Heads): RpcHandler[] {
 class BackupCall {
   readonly access: Access;
   readonly #requests: Services['requests'];
+  readonly #controllers: ControllerAccess;
   readonly #heads: Heads;
   readonly #deadlineMs: number;
 
-  constructor({ authorizer, requests }: Services, heads: Heads, context: RpcContext) {
+  constructor({ authorizer, requests, link, observer }: Services, heads: Heads, context: RpcContext) {
     this.access = authorizer.admit(context);
     this.#requests = requests;
+    this.#controllers = { link, observer };
     this.#heads = heads;
     this.#deadlineMs = context.deadlineMs;
   }
@@ -112,16 +108,11 @@ class BackupCall {
     method: UnaryMethod<Request, Response>,
     request: Request,
   ): Promise<Response> {
-    const image = this.#requests.image();
-    const mismatch = this.hasKeeper() ? undefined : storeMismatch(image);
-    if (!allowsBackups(image.features)) {
-      const message = 'backups, forks and undelete need level 16 of metadata.version: finish the upgrade first';
-      throw new RequestError('UNSUPPORTED_VERSION', message);
-    }
-    if (mismatch !== undefined)
-      throw new RequestError('INVALID_REQUEST', `backups, forks and undelete need a bucket, but ${mismatch}`);
+    const metadataOffset = this.hasKeeper()
+      ? this.#requests.image().offset
+      : (await changeMetadata(this.#controllers, ControllerService.openStore, {})).metadataOffset;
     const timeoutMs = Math.min(Math.max(this.#deadlineMs - this.#requests.clock.nowMs(), 1), KEEPER_TIMEOUT_MS_MAX);
-    return await this.#heads.call(method, { ...request, metadataOffset: image.offset }, timeoutMs);
+    return await this.#heads.call(method, { ...request, metadataOffset }, timeoutMs);
   }
 
   change<Request extends Versioned, Response>(

@@ -66,10 +66,15 @@ export class BrokerWorld {
   readonly #kafka: Partial<KafkaLimits> | undefined;
 
   /** @param kafka limits of the Kafka listeners; undefined: the brokers have none */
-  constructor(seed: string | number, config: Partial<BrokerConfig> = {}, kafka?: Partial<KafkaLimits>) {
+  constructor(
+    seed: string | number,
+    config: Partial<BrokerConfig> = {},
+    kafka?: Partial<KafkaLimits>,
+    scheduler?: Scheduler,
+  ) {
     this.#kafka = kafka;
     this.#random = new SimRandom(seed);
-    this.scheduler = new Scheduler(this.#random.fork('scheduler'));
+    this.scheduler = scheduler ?? new Scheduler(this.#random.fork('scheduler'));
     this.network = new SimNetwork(this.scheduler, this.#random.fork('network'));
     this.ring = new LogRing(this.scheduler);
     this.#config = config;

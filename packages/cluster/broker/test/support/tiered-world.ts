@@ -32,9 +32,15 @@ export class TieredWorld extends BrokerWorld {
   readonly bucket: SimObjectStore;
   topicId = '';
 
-  constructor(seed: string, tuning: Partial<StorageTuning> = {}) {
-    super(seed, { log: { tailBytesMax: 1000, checkpointBytes: 2000, checkpointMs: 100 }, retentionCheckMs: 100 }, {});
-    this.bucket = new SimObjectStore(this.scheduler, new SimRandom(seed));
+  /** @param beside another cluster, with the same time and bucket */
+  constructor(seed: string, tuning: Partial<StorageTuning> = {}, beside?: TieredWorld) {
+    super(
+      seed,
+      { log: { tailBytesMax: 1000, checkpointBytes: 2000, checkpointMs: 100 }, retentionCheckMs: 100 },
+      {},
+      beside?.scheduler,
+    );
+    this.bucket = beside?.bucket ?? new SimObjectStore(this.scheduler, new SimRandom(seed));
     this.storageOf = ({ timers, crypto }, id) => ({
       store: this.bucket.connect(timers, `broker-${id}`),
       location: 'sim://bucket',

@@ -18,6 +18,7 @@ import {
 import type {
   ConfirmKeeperRequest,
   ConfirmKeeperResponse,
+  KeeperFence,
   MetadataRecord,
   ResetStoreRequest,
   ResetStoreResponse,
@@ -78,14 +79,14 @@ export function tierChanges(image: ClusterImage, name: string, random: Random): 
   return [{ record: { kind: 'tier', value: { topicId, tierId: '' } } }, ...partitionChanges(ended)];
 }
 
-export function newTier(topicId: TopicId, random: Random): MetadataRecord {
-  return { record: { kind: 'tier', value: { topicId, tierId: randomUuid(random) } } };
+export function newTier(topicId: TopicId, random: Random, given?: string): MetadataRecord {
+  return { record: { kind: 'tier', value: { topicId, tierId: given || randomUuid(random) } } };
 }
 
 /** Adds the store id to the batch that tiers the first topic. */
 export function withStore(image: ClusterImage, records: MetadataRecord[], random: Random): MetadataRecord[] {
   if (image.storeId !== '' || !records.some(({ record }) => record?.kind === 'tier')) return records;
-  return [storeRecord({ storeId: randomUuid(random), catalog: '' }), ...records];
+  return [storeRecord({ ...image, storeId: randomUuid(random) }), ...records];
 }
 
 /** @throws RequestError unless the request names the current store */
@@ -98,20 +99,31 @@ export function resetStore(
   const storeId = randomUuid(random);
   const tiered = [...image.topics.values()].filter(({ tierId }) => tierId !== '');
   return {
-    records: [storeRecord({ storeId, catalog: '' }), ...tiered.map(({ topicId }) => newTier(topicId, random))],
+    records: [
+      storeRecord({ ...image, storeId, catalog: '', isRestoring: false }),
+      ...tiered.map(({ topicId }) => newTier(topicId, random)),
+    ],
     respond: (metadataOffset) => ({ metadataOffset, storeId }),
   };
 }
 
 /** @throws RequestError when the keeper or its store has been replaced */
 export function confirmKeeper(image: ClusterImage, request: ConfirmKeeperRequest): Decision<ConfirmKeeperResponse> {
-  checkStore(image, request.storeId);
-  if (topicByName(image, TIER_STATE_TOPIC)?.partitions[0]?.leaderEpoch !== request.leaderEpoch)
-    throw new RequestError('FENCED_LEADER_EPOCH', `${TIER_STATE_TOPIC} has another leader now.`);
+  checkKeeper(image, request);
   // A late request must not name a catalog that the next save has deleted.
   const isSaved = request.catalog !== '' && request.previous === image.catalog;
   const { catalog } = isSaved ? request : image;
-  return { records: isSaved ? [storeRecord(request)] : [], respond: (metadataOffset) => ({ metadataOffset, catalog }) };
+  return {
+    records: isSaved ? [storeRecord({ ...image, catalog })] : [],
+    respond: (metadataOffset) => ({ metadataOffset, catalog }),
+  };
+}
+
+/** @throws RequestError when the keeper or its store has been replaced */
+export function checkKeeper(image: ClusterImage, { storeId, leaderEpoch }: KeeperFence): void {
+  checkStore(image, storeId);
+  if (topicByName(image, TIER_STATE_TOPIC)?.partitions[0]?.leaderEpoch !== leaderEpoch)
+    throw new RequestError('FENCED_LEADER_EPOCH', `${TIER_STATE_TOPIC} has another leader now.`);
 }
 
 function checkStore({ storeId }: ClusterImage, named: string): void {

@@ -21,6 +21,7 @@ import {
   topicByName,
   topicCollisionKey,
   topicConfigValue,
+  topicSizeProblem,
   validationConfigProblem,
   zoneShortage,
 } from '@moldau/metadata';
@@ -38,6 +39,7 @@ import type {
   NewTopic,
   Outcome,
   ReplicaAssignment,
+  TopicFromHeads,
 } from '@moldau/proto';
 import { configProblem, integerValue, keptValue, TIERING } from '@moldau/settings';
 import { isTieredForBackups } from './backup-switch.ts';
@@ -61,6 +63,7 @@ export function createTopics(
   request: CreateTopicsRequest,
   context: DecisionContext,
 ): Decision<CreateTopicsResponse> {
+  checkNotRestoring(image);
   const records: MetadataRecord[] = [];
   const budget = new PartitionBudget(image, context);
   const names = new TakenNames(image);
@@ -84,6 +87,36 @@ export function createTopics(
     records: request.validateOnly ? [] : withStore(image, records, context.random),
     respond: (metadataOffset) => ({ metadataOffset, topics }),
   };
+}
+
+/** The keeper bounds the request, which may be one topic of any size. @throws RequestError */
+export function planFromHeads(
+  image: ClusterImage,
+  topics: readonly TopicFromHeads[],
+  context: DecisionContext,
+): MetadataRecord[] {
+  const budget = new PartitionBudget(image, context, PARTITIONS_MAX);
+  const names = new TakenNames(image);
+  return topics.flatMap((topic) => {
+    const ofName = newNameProblem(image, topic.name, names);
+    if (ofName !== undefined) throw ofName;
+    names.add(topic.name);
+    const planned = planTopic(image, { ...topic, assignments: [] }, budget, context.random);
+    const ofSize = topicSizeProblem({ ...planned, name: topic.name });
+    if (ofSize !== undefined) throw ofSize;
+    return planned.records;
+  });
+}
+
+/**
+ * A new topic could take the name of a restored one, and groups would start without their offsets. A deleted one would be
+ * restored again.
+ *
+ * @throws RequestError
+ */
+export function checkNotRestoring({ isRestoring }: ClusterImage): void {
+  if (isRestoring)
+    throw new RequestError('POLICY_VIOLATION', 'The cluster is being restored. Create and delete topics after that.');
 }
 
 function newNameProblem(image: ClusterImage, name: string, taken: TakenNames): RequestError | undefined {
@@ -140,9 +173,16 @@ interface PlannedTopic {
 }
 
 /** @throws RequestError */
-function planTopic(image: ClusterImage, topic: NewTopic, budget: PartitionBudget, random: Random): PlannedTopic {
+function planTopic(
+  image: ClusterImage,
+  topic: NewTopic & Partial<TopicFromHeads>,
+  budget: PartitionBudget,
+  random: Random,
+): PlannedTopic {
   const values = [...topic.configs].map(([name, value]) => ({ name, value: keptValue('topic', name, value) }));
-  for (const { name, value } of values) {
+  // Restored configs were in force before, and nobody could correct them now.
+  const isChecked = !image.isRestoring;
+  for (const { name, value } of isChecked ? values : []) {
     const problem =
       configProblem('topic', name, value) ??
       validationConfigProblem(image, { name, value }) ??
@@ -153,7 +193,7 @@ function planTopic(image: ClusterImage, topic: NewTopic, budget: PartitionBudget
   const inForce = (config: string): string =>
     values.find(({ name }) => name === config)?.value ?? topicConfigValue(image, topic.name, config);
   const ofTiering = tieringProblem(image, topic.name, inForce);
-  if (ofTiering !== undefined) throw ofTiering;
+  if (isChecked && ofTiering !== undefined) throw ofTiering;
   if (!topic.configs.has(TIERING) && isTieredForBackups(image, topic.name, inForce))
     values.push({ name: TIERING, value: 'true' });
   const own = (config: string): number | undefined => {
@@ -171,7 +211,7 @@ function planTopic(image: ClusterImage, topic: NewTopic, budget: PartitionBudget
     topic.assignments.length > 0 ? explicitAssignment(image, topic) : automaticAssignment(image, zoned, budget, random);
   checkPlacementZones(image, zoned, placement);
   budget.take(placement.length);
-  const topicId = randomUuid(random);
+  const topicId = topic.topicId ?? randomUuid(random);
   const configs = values.map(
     ({ name, value }): MetadataRecord => ({
       record: { kind: 'config', value: { resourceType: 'topic', resourceName: topic.name, name, value } },
@@ -180,9 +220,11 @@ function planTopic(image: ClusterImage, topic: NewTopic, budget: PartitionBudget
   return {
     records: [
       { record: { kind: 'topic', value: { topicId, name: topic.name } } },
-      ...placement.map((ids, index) => partitionRecord(image, topicId, index, ids, random)),
+      ...placement.map((ids, index) =>
+        partitionRecord(image, { topicId, partition: index, adoptionEpoch: topic.leaderEpochs?.[index] }, ids, random),
+      ),
       ...configs,
-      ...(inForce(TIERING) === 'true' ? [newTier(topicId, random)] : []),
+      ...(inForce(TIERING) === 'true' ? [newTier(topicId, random, topic.tierId)] : []),
     ],
     topicId,
     partitions: placement.length,
@@ -300,16 +342,16 @@ function inOrder(
 
 /**
  * Returns the record of a new partition. It is empty, so every active replica is in sync. The others are not eligible
- * either: they lack what is acknowledged before they catch up.
+ * either: they lack what is acknowledged before they catch up. With an `adoptionEpoch`, the leader alone adopts a head.
  */
 function partitionRecord(
   image: ClusterImage,
-  topicId: string,
-  partition: number,
+  { topicId, partition, adoptionEpoch }: { topicId: string; partition: number; adoptionEpoch?: number | undefined },
   ids: readonly NodeId[],
   random: Random,
 ): MetadataRecord {
-  const isr = ids.filter((id) => isActive(image.brokers.get(id)));
+  const isAdopting = adoptionEpoch !== undefined;
+  const isr = ids.filter((id) => isActive(image.brokers.get(id))).slice(0, isAdopting ? 1 : undefined);
   return {
     record: {
       kind: 'partition',
@@ -324,17 +366,18 @@ function partitionRecord(
         isr,
         elr: [],
         leader: isr[0] ?? NO_LEADER,
-        leaderEpoch: 0,
+        leaderEpoch: adoptionEpoch ?? 0,
         partitionEpoch: 0,
         addingReplicas: [],
         removingReplicas: [],
-        isAdopting: false,
+        isAdopting,
       },
     },
   };
 }
 
 export function deleteTopics(image: ClusterImage, request: DeleteTopicsRequest): Decision<DeleteTopicsResponse> {
+  checkNotRestoring(image);
   const records = new Map<string, MetadataRecord>();
   const decide = (topic: TopicImage | undefined, unknown: Outcome): Outcome => {
     if (topic === undefined) return unknown;
@@ -432,17 +475,21 @@ function planGrowth(
         );
   checkPlacementZones(image, zoned, placement);
   budget.take(partitionCount);
-  return placement.map((ids, index) => partitionRecord(image, topic.topicId, today + index, ids, random));
+  return placement.map((ids, index) =>
+    partitionRecord(image, { topicId: topic.topicId, partition: today + index }, ids, random),
+  );
 }
 
 /** Remaining partitions that this request and the cluster may still create. */
 class PartitionBudget {
   #inRequest = 0;
   #inCluster = 0;
+  readonly #inRequestMax: number;
   readonly #inClusterMax: number;
   readonly #remedy: string;
 
-  constructor(image: ClusterImage, { partitionsMax }: DecisionContext) {
+  constructor(image: ClusterImage, { partitionsMax }: DecisionContext, inRequestMax = PARTITIONS_PER_REQUEST_MAX) {
+    this.#inRequestMax = inRequestMax;
     const isLimitedByLevel = partitionsMax === undefined && !allowsManyPartitions(image.features);
     this.#inClusterMax = isLimitedByLevel ? PARTITIONS_BELOW_LEVEL_MAX : (partitionsMax ?? PARTITIONS_MAX);
     this.#remedy = isLimitedByLevel ? 'Delete topics first, or raise metadata.version to 11.' : 'Delete topics first.';
@@ -451,10 +498,10 @@ class PartitionBudget {
 
   /** @throws RequestError when this many more exceed a limit */
   check(count: number): void {
-    if (this.#inRequest + count > PARTITIONS_PER_REQUEST_MAX) {
+    if (this.#inRequest + count > this.#inRequestMax) {
       throw new RequestError(
         'POLICY_VIOLATION',
-        `One request creates at most ${PARTITIONS_PER_REQUEST_MAX} partitions. Use several requests.`,
+        `One request creates at most ${this.#inRequestMax} partitions. Use several requests.`,
       );
     }
     if (this.#inCluster + count > this.#inClusterMax) {

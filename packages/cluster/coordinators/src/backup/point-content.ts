@@ -38,6 +38,7 @@ export function abandoned(reason: string): RequestError {
 
 /** @throws RequestError if an attempt would hold commits in vain */
 export function checkLeaders(image: ClusterImage): void {
+  checkRestored(image);
   for (const topic of image.topics.values()) {
     if (topic.name !== TRANSACTIONS_TOPIC && omissionByConfig(image, topic) !== undefined) continue;
     for (const { partition, leader, isAdopting } of topic.partitions) {
@@ -52,6 +53,7 @@ export function pointContent(
   { before, image, after }: Images,
   answers: Readonly<Record<'coordinators' | 'partitions', readonly PointPartition[]>>,
 ): PointContent {
+  checkRestored(image);
   const byName = new Map([...answers.coordinators, ...answers.partitions].map((each) => [headName(each), each]));
   const answerFor = (
     { tierId }: TopicImage,
@@ -90,6 +92,10 @@ export function isSameContent(left: PointContent, right: PointContent): boolean 
   const print = ({ heads, leftOut }: PointContent): string =>
     JSON.stringify([heads.map(({ head }) => [head?.version, head?.cut?.end]), leftOut]);
   return Object.values(left.image).every((part, index) => part === others[index]) && print(left) === print(right);
+}
+
+function checkRestored({ isRestoring }: ClusterImage): void {
+  if (isRestoring) throw abandoned('the cluster is being restored');
 }
 
 function omissionByConfig(image: ClusterImage, { name, tierId }: TopicImage): string | undefined {

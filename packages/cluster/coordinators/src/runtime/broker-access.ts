@@ -1,13 +1,8 @@
 // Everything that the coordinators need of their broker: the partitions of their topics, and the metadata.
-import type { LeaderEpoch, MetadataOffset, Offset, PartitionId, TopicId } from '@moldau/base';
+import type { LeaderEpoch, MetadataOffset, Offset, PartitionId, TopicId, UnaryMethod } from '@moldau/base';
 import type { AppendResult, PartitionLog } from '@moldau/log';
 import type { ClusterImage } from '@moldau/metadata';
-import type {
-  ConfirmKeeperRequest,
-  ConfirmKeeperResponse,
-  CreateTopicsRequest,
-  CreateTopicsResponse,
-} from '@moldau/proto';
+import type { CreateTopicsRequest, CreateTopicsResponse } from '@moldau/proto';
 import type { RecordBatches } from '@moldau/records';
 
 /** The broker's replica of a partition. */
@@ -52,7 +47,7 @@ export interface MetadataAccess {
 /** What the keeper of tiered partitions needs besides. */
 export interface KeeperMetadata extends MetadataAccess {
   /** Asks the active controller. @throws RequestError */
-  confirmKeeper(request: ConfirmKeeperRequest): Promise<ConfirmKeeperResponse>;
+  askController<Request, Response>(method: UnaryMethod<Request, Response>, request: Request): Promise<Response>;
   /** Resolves with whether {@link image} has reached the offset in time. */
   awaitOffset(offset: MetadataOffset, timeoutMs: number): Promise<boolean>;
 }

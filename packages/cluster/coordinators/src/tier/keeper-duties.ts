@@ -5,7 +5,14 @@
  */
 import { JobQueue, type LeaderEpoch, ObjectStoreError, type Offset, RequestError } from '@moldau/base';
 import { type ClusterImage, configResourceKey } from '@moldau/metadata';
-import { CatalogPart, type CatalogTopic, ConfirmKeeperRequest, KeeperNote, type KeeperSummary } from '@moldau/proto';
+import {
+  CatalogPart,
+  type CatalogTopic,
+  ConfirmKeeperRequest,
+  ControllerService,
+  KeeperNote,
+  type KeeperSummary,
+} from '@moldau/proto';
 import {
   type Catalog,
   checkSoleCatalog,
@@ -81,6 +88,14 @@ export class KeeperDuties implements ActiveKeeper {
     return this.#log.state;
   }
 
+  get leaderEpoch(): LeaderEpoch {
+    return this.#log.leaderEpoch;
+  }
+
+  get sweepMs(): number {
+    return this.#times.sweepMs;
+  }
+
   get savedNotes(): readonly KeeperNote[] | undefined {
     return this.saved?.notes;
   }
@@ -116,6 +131,11 @@ export class KeeperDuties implements ActiveKeeper {
       return this.#save();
     });
     await this.#waitingSave;
+  }
+
+  async sweepSoon(): Promise<void> {
+    this.checkReady();
+    await this.#log.write([], { generationMs: Math.floor(this.context.clock.wallMs() - this.sweepMs) });
   }
 
   async store(changes: readonly KeeperChange[]): Promise<void> {
@@ -177,7 +197,8 @@ export class KeeperDuties implements ActiveKeeper {
     const heads = new Map(this.#log.state.heads);
     const items = [...heads.values()].map((each) => ({ ...each, generation: undefined }));
     const notes = [...this.state.notes.values()];
-    const catalog = { ...summary, heads: items, notes, topics: catalogTopics(this.#image) };
+    const savedMs = Math.floor(this.context.clock.wallMs());
+    const catalog = { ...summary, savedMs, heads: items, notes, topics: catalogTopics(this.#image) };
     this.#tried = [...this.#tried, name].slice(-TRIED_CATALOGS_MAX);
     const offset = await this.#log.write([], { catalogs: [previous, ...this.#tried] });
     const outdated = await putCatalog(access, catalog, { previous, name, tried: this.#tried, secretId });
@@ -227,7 +248,8 @@ export class KeeperDuties implements ActiveKeeper {
   async #confirm(request: Partial<ConfirmKeeperRequest>): Promise<string> {
     const { metadata } = this.context;
     const { leaderEpoch } = this.#log;
-    const { catalog, metadataOffset } = await metadata.confirmKeeper(
+    const { catalog, metadataOffset } = await metadata.askController(
+      ControllerService.confirmKeeper,
       ConfirmKeeperRequest.create({ ...request, leaderEpoch }),
     );
     if (await metadata.awaitOffset(metadataOffset, METADATA_WAIT_MS)) return catalog;

@@ -8,7 +8,7 @@ import {
   TIER_STATE_TOPIC,
 } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
-import { DamagedBlob, DamagedTree, ForeignStore, MissingSecret } from '@moldau/tier';
+import { DamagedBlob, DamagedPoint, DamagedTree, ForeignStore, MissingSecret, UnreadablePin } from '@moldau/tier';
 import type { Duty } from './duty.ts';
 import type { KeeperShard } from './keeper-shard.ts';
 import { tieredTopics } from './keeper-state.ts';
@@ -64,6 +64,9 @@ function damagedLogProblem(nodeId: NodeId): ClusterProblem {
 function remedyOf(error: Error): string {
   if (error instanceof MissingSecret) return 'give all brokers the same secrets, including the earlier ones';
   if (error instanceof DamagedTree) return 'put the object back, or delete the damaged records of the partition';
+  if (error instanceof DamagedPoint) return 'put the object back, or lower backup.retention.ms until the point expires';
+  if (error instanceof UnreadablePin)
+    return 'its owner replaces it within two sweeps; if that cluster is gone, retire its store';
   if (error instanceof DamagedBlob) return `check the broker's bucket, or put the object back; otherwise ${RESET}`;
   if (error instanceof ForeignStore)
     return `check the broker's bucket, and its right to delete; in a cluster that runs on copied disks, ${RESET}`;

@@ -1,4 +1,4 @@
-import type { MetricSample } from '@moldau/base';
+import type { LeaderEpoch, MetricSample } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import type { ClusterProblem, KeeperNote } from '@moldau/proto';
 import type { KeeperContext } from './keeper-context.ts';
@@ -8,6 +8,9 @@ import type { KeeperState } from './keeper-state.ts';
 /** The keeper during one leader epoch, as its tasks see it. */
 export interface ActiveKeeper {
   readonly context: KeeperContext;
+  readonly leaderEpoch: LeaderEpoch;
+  /** Time between two sweeps. */
+  readonly sweepMs: number;
   /** Has all appended changes, also those that are not replicated yet. */
   readonly state: KeeperState;
   /** Those of this keeper's last catalog; undefined before its first. */
@@ -27,6 +30,8 @@ export interface ActiveKeeper {
   betweenSweeps<T>(work: () => Promise<T>): Promise<T>;
   /** @throws RequestError once the leadership has ended, and during a recovery */
   checkReady(): void;
+  /** Makes the next sweep due. @throws RequestError */
+  sweepSoon(): Promise<void>;
 }
 
 /** Further work of the keeper. Its methods are called only while the keeper is ready. */

@@ -20,7 +20,7 @@ import { keeperProblems } from './keeper-problems.ts';
 import { headName } from './keeper-records.ts';
 import { KeeperShard } from './keeper-shard.ts';
 import { HEADS_PER_WRITE_MAX } from './keeper-state.ts';
-import type { KeeperTask, KeeperTaskMaker } from './keeper-task.ts';
+import type { ActiveKeeper, KeeperTask, KeeperTaskMaker } from './keeper-task.ts';
 
 const START_POLL_MS = 20;
 
@@ -68,6 +68,12 @@ export class Keeper {
       await this.#awaitStart(metadataOffset);
       return this.#shard().tasks[index] as Task;
     };
+  }
+
+  /** For a request that needs no task; waits and throws likewise. */
+  async active(metadataOffset: MetadataOffset): Promise<ActiveKeeper> {
+    await this.#awaitStart(metadataOffset);
+    return this.#shard().duties;
   }
 
   handlers(): RpcHandler[] {

@@ -52,6 +52,10 @@ export interface ClusterImage {
   readonly storeId: string;
   /** Name of the store's last saved catalog; empty before the first. */
   readonly catalog: string;
+  /** Empty unless a restore has begun in this cluster. */
+  readonly restoreId: string;
+  /** Whether that restore has still to create topics. */
+  readonly isRestoring: boolean;
   /** Finalized feature levels. */
   readonly features: ReadonlyMap<string, number>;
   readonly brokers: ReadonlyMap<NodeId, BrokerState>;
@@ -88,6 +92,8 @@ export const EMPTY_IMAGE: ClusterImage = {
   clusterId: '',
   storeId: '',
   catalog: '',
+  restoreId: '',
+  isRestoring: false,
   features: new Map(),
   brokers: new Map(),
   stopReservations: new Map(),

@@ -206,6 +206,8 @@ export class ImageBuilder {
       clusterId: this.#clusterId,
       storeId: this.#store.storeId,
       catalog: this.#store.catalog,
+      restoreId: this.#store.restoreId,
+      isRestoring: this.#store.isRestoring,
       features: this.#features ?? this.#base.features,
       brokers: this.#brokers ?? this.#base.brokers,
       stopReservations: this.#stopReservations ?? this.#base.stopReservations,

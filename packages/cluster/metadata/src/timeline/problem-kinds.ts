@@ -18,6 +18,7 @@ const ERRORS = [
   'offline',
   'coordinator-out-of-service',
   'catalog-unreadable',
+  'restore-stopped',
   'below-min-isr',
   'under-min-zones',
   'broker-fenced',

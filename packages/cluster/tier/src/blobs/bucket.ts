@@ -113,8 +113,8 @@ export class Bucket {
   }
 
   /** Yields the keys with this prefix in order, in at least one page. @throws ObjectStoreError */
-  async *keyPages(prefix: string): AsyncGenerator<readonly string[], undefined> {
-    for (let after: string | undefined; ; ) {
+  async *keyPages(prefix: string, above?: string): AsyncGenerator<readonly string[], undefined> {
+    for (let after = above; ; ) {
       const { keys, hasMore } = await this.#request('list', () => this.#storage.store.list(prefix, after));
       yield keys;
       if (!hasMore) return;

@@ -6,17 +6,21 @@
  * The first to save removes the catalog that both know, so the other cannot save. If both save at once, at least one
  * lists the other's catalog. It gives up if that is new since its own start, and deletes it otherwise.
  */
-import { getOrCreate, OBJECT_KEYS_MAX, type Random, randomUuid } from '@moldau/base';
+import { getOrCreate, OBJECT_KEYS_MAX, type Random, randomUuid, utf8Encode } from '@moldau/base';
 import { CatalogPart } from '@moldau/proto';
 import type { Bucket } from '../blobs/bucket.ts';
 import { objectsPrefix } from '../blobs/object-key.ts';
 import { StorageError } from '../storage-error.ts';
-import { POINT_NOTES } from './notes.ts';
+import { LENDER_NOTES, POINT_NOTES } from './notes.ts';
 
 /** Heads in one blob of a catalog, and as many topics and notes. The heads take up to 2 MiB. */
 const PART_HEADS_MAX = 2000;
 const SEQUENCE_DIGITS = 12;
 const CATALOG_KEY = /\/catalogs\/(\d{12}-[\w-]{22})(-\d+)?$/;
+/** Other clusters read only the first part. */
+const FIRST_NOTES = new Set([POINT_NOTES.name, LENDER_NOTES.name]);
+/** Marks a retired store by its name. No keeper saves beside a later catalog. */
+export const LAST_CATALOG = '999999999999-retired000000000000000';
 
 export type Catalog = Omit<CatalogPart, 'partCount'>;
 
@@ -52,9 +56,7 @@ export function nextCatalogName(previous: string, random: Random): string {
 export async function putCatalog(access: StoreAccess, catalog: Catalog, save: CatalogSave): Promise<string[]> {
   const { previous, name, secretId } = save;
   const before = await listOwned(access, save);
-  const notes = catalog.notes.toSorted(
-    (a, b) => Number(b.kind === POINT_NOTES.name) - Number(a.kind === POINT_NOTES.name),
-  );
+  const notes = catalog.notes.toSorted((a, b) => Number(FIRST_NOTES.has(b.kind)) - Number(FIRST_NOTES.has(a.kind)));
   const partCount = Math.ceil(Math.max(catalog.heads.length, catalog.topics.length, notes.length, 1) / PART_HEADS_MAX);
   const keys = Array.from({ length: partCount }, (_, part) => keyOf(access, name, part));
   for (const [part, key] of keys.entries()) {
@@ -109,9 +111,33 @@ export async function readCatalogPart(access: StoreAccess, name: string, part: n
   return CatalogPart.decode(await access.bucket.open('catalog', await access.bucket.get(key), { key, position: 0 }));
 }
 
+/** Returns the names with the highest sequence. @throws ObjectStoreError */
+export async function newestCatalogs(access: StoreAccess): Promise<string[]> {
+  // The first part is put first. Others may remain of a failed attempt.
+  const names = [...(await list(access))].flatMap(([name, keys]) => (keys[0] === keyOf(access, name, 0) ? name : []));
+  return names.filter((name) => sequenceOf(name) === sequenceOf(names.at(-1) ?? ''));
+}
+
+/** Retires the store for good. @throws ObjectStoreError */
+export function putLastCatalog(access: StoreAccess): Promise<void> {
+  return access.bucket.put(keyOf(access, LAST_CATALOG, 0), [utf8Encode('retired\n')]);
+}
+
+/** @throws ObjectStoreError */
+export async function isRetired(access: StoreAccess): Promise<boolean> {
+  return (await list(access)).has(LAST_CATALOG);
+}
+
+/** The last one stays, in case the store's cluster is started again. @throws ObjectStoreError */
+export async function deleteRetiredCatalogs(access: StoreAccess): Promise<void> {
+  const found = await list(access);
+  if (found.delete(LAST_CATALOG)) await access.bucket.delete([...found.values()].flat().slice(0, OBJECT_KEYS_MAX));
+}
+
 /** Lists the catalogs. @throws ForeignStore unless this cluster may save the next one */
 async function listOwned(access: StoreAccess, { previous, name, tried }: CatalogSave): Promise<Map<string, string[]>> {
   const found = await list(access);
+  if (found.has(LAST_CATALOG)) throw new ForeignStore(`another cluster has retired the store ${access.store}`);
   const isGone = previous !== '' && !found.has(previous);
   // Beside the saved catalog, one with the next sequence is a failed attempt, possibly of an earlier keeper.
   const sequenceMax = isGone ? sequenceOf(previous) - 1 : sequenceOf(name);

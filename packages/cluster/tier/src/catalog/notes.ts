@@ -1,5 +1,5 @@
 import type { KeeperNote, MessageCodec } from '@moldau/proto';
-import { PointNote } from '@moldau/proto';
+import { LenderNote, PointNote, RestoreNote } from '@moldau/proto';
 
 /** A kind of record that the keeper stores besides heads, in its log and in its catalogs. */
 export interface NoteKind<Value> {
@@ -11,6 +11,8 @@ export interface NoteKind<Value> {
 }
 
 export const POINT_NOTES: NoteKind<PointNote> = { name: 'point', codec: PointNote };
+export const LENDER_NOTES: NoteKind<LenderNote> = { name: 'lender', codec: LenderNote };
+export const RESTORE_NOTES: NoteKind<RestoreNote> = { name: 'restore', codec: RestoreNote };
 
 /** Returns the notes of one kind, by their id. */
 export function notesOf<Value>({ name, codec }: NoteKind<Value>, notes: Iterable<KeeperNote>): Map<string, Value> {

@@ -1,18 +1,29 @@
-import type { Random } from '@moldau/base';
+import { ByteReader, type Random } from '@moldau/base';
 
 /** Memory for the marks of a sweep. Up to 16 million objects, 1 in 100,000 unused ones stays until the next sweep. */
 const FILTER_BYTES_MAX = 64 * 1024 * 1024;
 const BYTES_PER_KEY = 4;
 const PROBES = 8;
+const SALTS_BYTES = 8;
 
-/** A Bloom filter. It has its own salt, so the next one mistakes other keys. */
+/** A Bloom filter. It has its own salt, so the next one mistakes other keys. Pins store it, so its hashes must not change. */
 export class KeyFilter {
+  /** Two salts as u32, then the bits. */
+  readonly bytes: Uint8Array;
   readonly #bits: Uint8Array;
   readonly #salts: readonly [number, number];
 
-  constructor(keyCount: number, random: Random) {
-    this.#bits = new Uint8Array(Math.min(1024 + keyCount * BYTES_PER_KEY, FILTER_BYTES_MAX));
-    this.#salts = [random.uint32(), random.uint32()];
+  constructor(bytes: Uint8Array) {
+    const reader = new ByteReader(bytes);
+    this.bytes = bytes;
+    this.#salts = [reader.uint32(), reader.uint32()];
+    this.#bits = bytes.subarray(SALTS_BYTES);
+  }
+
+  static empty(keyCount: number, random: Random): KeyFilter {
+    const bytes = new Uint8Array(SALTS_BYTES + Math.min(1024 + keyCount * BYTES_PER_KEY, FILTER_BYTES_MAX));
+    bytes.set(random.bytes(SALTS_BYTES));
+    return new KeyFilter(bytes);
   }
 
   add(key: string): void {

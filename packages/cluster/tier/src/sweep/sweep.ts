@@ -1,23 +1,16 @@
 /**
- * Deletes the objects that no head reaches. A later head names only the objects of the head before it, and new ones of a
- * recent generation. So what is garbage by a saved catalog stays garbage, however late it is deleted.
+ * Deletes the objects that no head, point or pin reaches. A later head names only objects that those reach, and new ones of
+ * a recent generation. So what is garbage by a saved catalog stays garbage, however late it is deleted.
  */
-import type { Ports } from '@moldau/base';
-import type { HeadItem } from '@moldau/proto';
-import { BlobCache } from '../blobs/blob-cache.ts';
-import { DamagedBlob } from '../blobs/bucket.ts';
+import { OBJECT_KEYS_MAX, type Ports } from '@moldau/base';
 import { generationOf, objectKey, objectsPrefix } from '../blobs/object-key.ts';
-import type { Catalog, StoreAccess } from '../catalog/catalogs.ts';
-import { TIER_LIMITS_DEFAULT } from '../limits.ts';
-import { RemoteLog } from '../tree/remote-log.ts';
+import { type Catalog, deleteRetiredCatalogs, isRetired, type StoreAccess } from '../catalog/catalogs.ts';
+import { LENDER_NOTES, notesOf } from '../catalog/notes.ts';
 import { KeyFilter } from './key-filter.ts';
+import { mark } from './marking.ts';
+import { listPins, putPin, readPins } from './pins.ts';
 
-/** Trees that a sweep reads at a time. */
-const WALKS_MAX = 8;
-/** A sweep reads each blob once. Its cache only holds the blocks that neighbouring roots share. */
-const CACHE_BYTES = 32 * 1024 * 1024;
-
-type SweepPorts = Pick<Ports, 'timers' | 'random'>;
+type SweepPorts = Pick<Ports, 'timers' | 'random' | 'checksum'>;
 
 interface SweepEvents {
   /** Called between requests. May throw, which ends the sweep. */
@@ -25,14 +18,16 @@ interface SweepEvents {
   readonly deleted: (count: number) => void;
 }
 
-/** The root or a page of this partition is damaged, so any object may belong to it. */
-export class DamagedTree extends DamagedBlob {
-  readonly of: HeadItem;
+/** The objects of a store below a generation. */
+interface Objects extends StoreAccess {
+  readonly generationEnd: number;
+}
 
-  constructor(of: HeadItem, cause: DamagedBlob) {
-    super(cause.message, { cause });
-    this.of = of;
-  }
+/** A store in which this one has old pins. A new pin takes their place, with only what is still used. */
+interface Loan {
+  readonly oldPins: readonly string[];
+  readonly used: KeyFilter;
+  isUsed: boolean;
 }
 
 /** Returns the lowest generation that a commit may add. A round that began before the last sweep can still finish. */
@@ -41,58 +36,75 @@ export function generationMin({ generation }: { readonly generation: number }): 
 }
 
 /**
- * Deletes nothing unless all trees could be read.
+ * Sweeps the store, renews its pins in other stores, and sweeps those of them that are retired. Deletes nothing unless all
+ * trees could be read.
  *
  * @param catalog must be saved
- * @throws DamagedTree, MissingSecret, ObjectStoreError
+ * @throws DamagedTree, DamagedPoint, UnreadablePin, MissingSecret, ObjectStoreError
  */
 export async function sweep(
   ports: SweepPorts,
-  access: StoreAccess,
+  { store: owner, bucket }: StoreAccess,
   catalog: Catalog,
   events: SweepEvents,
 ): Promise<void> {
-  async function* oldKeys(): AsyncGenerator<string[]> {
-    for await (const keys of access.bucket.keyPages(objectsPrefix(access.store))) {
-      events.check();
-      yield keys.filter((key) => (generationOf(key) ?? Infinity) < generationMin(catalog));
-    }
+  const generation = generationMin(catalog);
+  const own = { store: owner, bucket, generationEnd: generation };
+  const lenders = notesOf(LENDER_NOTES, catalog.notes);
+  const loans = new Map<string, Loan>();
+  for (const [store, { generationEnd }] of lenders) {
+    const old = (await listPins({ store, bucket })).filter((pin) => pin.owner === owner && pin.generation < generation);
+    if (old.length === 0) continue;
+    const used = KeyFilter.empty(await countOf({ store, bucket, generationEnd }, events), ports.random);
+    loans.set(store, { oldPins: old.slice(0, OBJECT_KEYS_MAX).map(({ key }) => key), used, isUsed: false });
   }
-  let count = 0;
-  for await (const keys of oldKeys()) count += keys.length;
-  if (count === 0) return;
-  const used = new KeyFilter(count, ports.random);
-  await walkAll(ports, access, catalog.heads, (at) => {
-    events.check();
-    if (at.generation < generationMin(catalog)) used.add(objectKey(at));
-  });
-  for await (const keys of oldKeys()) {
-    const unused = keys.filter((key) => !used.mayHave(key));
-    await access.bucket.delete(unused);
+  const count = await countOf(own, events);
+  if (count > 0 || loans.size > 0) {
+    const used = KeyFilter.empty(count, ports.random);
+    await mark(ports, bucket, catalog, (at) => {
+      events.check();
+      if (at.store === owner && at.generation < generation) used.add(objectKey(at));
+      const loan = loans.get(at.store);
+      if (loan === undefined) return;
+      loan.used.add(objectKey(at));
+      loan.isUsed = true;
+    });
+    await deleteUnused(ports, own, used, events);
+  }
+  for (const [store, { oldPins, used, isUsed }] of loans) {
+    if (isUsed) await putPin(ports, { store, bucket }, { owner, generation, filter: used.bytes });
+    await bucket.delete(oldPins);
+  }
+  for (const store of lenders.keys()) {
+    if (!(await isRetired({ store, bucket }))) continue;
+    await deleteUnused(ports, { store, bucket, generationEnd: Infinity }, undefined, events);
+    await deleteRetiredCatalogs({ store, bucket });
+  }
+}
+
+async function deleteUnused(
+  ports: SweepPorts,
+  objects: Objects,
+  used: KeyFilter | undefined,
+  events: SweepEvents,
+): Promise<void> {
+  const isPinned = await readPins(ports, objects);
+  for await (const keys of keysOf(objects, events)) {
+    const unused = keys.filter((key) => !used?.mayHave(key) && !isPinned(key));
+    await objects.bucket.delete(unused);
     events.deleted(unused.length);
   }
 }
 
-/** Reads the roots in the order of their packs, so that one request serves many partitions. */
-async function walkAll(
-  ports: SweepPorts,
-  { bucket }: StoreAccess,
-  heads: readonly HeadItem[],
-  visit: Parameters<RemoteLog['walk']>[0],
-): Promise<void> {
-  const blobs = new BlobCache(ports, bucket, { ...TIER_LIMITS_DEFAULT, cacheBytes: CACHE_BYTES });
-  const waiting = heads
-    .flatMap((item) => (item.head?.root === undefined ? [] : { item, head: item.head, root: item.head.root }))
-    .sort(({ root: a }, { root: b }) => Number(a.id > b.id) - Number(a.id < b.id) || a.position - b.position);
-  const walk = async (): Promise<void> => {
-    for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-      try {
-        await new RemoteLog(blobs, next.head).walk(visit);
-      } catch (error) {
-        waiting.length = 0;
-        throw error instanceof DamagedBlob ? new DamagedTree(next.item, error) : error;
-      }
-    }
-  };
-  await Promise.all(Array.from({ length: WALKS_MAX }, walk));
+async function countOf(objects: Objects, events: SweepEvents): Promise<number> {
+  let count = 0;
+  for await (const keys of keysOf(objects, events)) count += keys.length;
+  return count;
+}
+
+async function* keysOf({ store, bucket, generationEnd }: Objects, events: SweepEvents): AsyncGenerator<string[]> {
+  for await (const keys of bucket.keyPages(objectsPrefix(store))) {
+    events.check();
+    yield keys.filter((key) => (generationOf(key) ?? Infinity) < generationEnd);
+  }
 }

@@ -108,15 +108,15 @@ export class RemoteLog {
     return Math.round(entry.oldestMs + share * (entry.newestMs - entry.oldestMs));
   }
 
-  /** Visits the root, and the pages and extents from the start on. Downloads no extent. */
-  async walk(visit: (at: Pointer) => void): Promise<void> {
+  /** Visits the root, and the pages and extents from the start on. Downloads no extent, and only the pages that it `enters`. */
+  async walk(visit: (at: Pointer) => void, enters?: (page: Pointer, from: Offset) => boolean): Promise<void> {
     const { root, start } = this.head;
     if (root === undefined) return;
     visit(root);
-    await this.firstExtent(start, ({ at, height }) => {
+    await this.firstExtent(start, ({ at, height, base }) => {
       if (at === undefined) return false;
       visit(at);
-      return height > 0;
+      return height > 0 && enters?.(at, Math.max(base, start)) !== false;
     });
   }
 

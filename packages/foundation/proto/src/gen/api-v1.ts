@@ -6439,15 +6439,18 @@ export interface BackupStore {
   readonly problem: string;
   /** The oldest first. */
   readonly points: readonly BackupPoint[];
+  /** The stores that have pinned objects of this one. Only with `all_stores`. */
+  readonly usedBy: readonly string[];
 }
 export const BackupStore: MessageCodec<BackupStore> = messageCodec<BackupStore>({
-  empty: () => ({ storeId: '', isOwn: false, isRetired: false, problem: '', points: [] }),
+  empty: () => ({ storeId: '', isOwn: false, isRetired: false, problem: '', points: [], usedBy: [] }),
   write(w, m) {
     if (m.storeId !== '') w.uint32(10).string(m.storeId);
     if (m.isOwn !== false) w.uint32(16).bool(m.isOwn);
     if (m.isRetired !== false) w.uint32(24).bool(m.isRetired);
     if (m.problem !== '') w.uint32(34).string(m.problem);
     for (const item of m.points) writeNested(w, 42, BackupPoint, item);
+    for (const item of m.usedBy) w.uint32(50).string(item);
   },
   read(r, end) {
     let storeId: string = '';
@@ -6455,6 +6458,7 @@ export const BackupStore: MessageCodec<BackupStore> = messageCodec<BackupStore>(
     let isRetired: boolean = false;
     let problem: string = '';
     const points: BackupPoint[] = [];
+    const usedBy: string[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -6473,11 +6477,14 @@ export const BackupStore: MessageCodec<BackupStore> = messageCodec<BackupStore>(
         case 42:
           points.push(readNested(r, BackupPoint));
           break;
+        case 50:
+          usedBy.push(r.string());
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { storeId, isOwn, isRetired, problem, points };
+    return { storeId, isOwn, isRetired, problem, points, usedBy };
   },
 });
 

@@ -3,7 +3,7 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { Acl, BrokerList, DelegationTokenRecord, FeatureRange, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
+import { Acl, BrokerList, DelegationTokenRecord, FeatureRange, MetadataRecord, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -1797,6 +1797,274 @@ export const ConfirmKeeperResponse: MessageCodec<ConfirmKeeperResponse> = messag
   },
 });
 
+export interface OpenStoreRequest {
+}
+export const OpenStoreRequest: MessageCodec<OpenStoreRequest> = messageCodec<OpenStoreRequest>({
+  empty: () => ({  }),
+  write() {
+  },
+  read(r, end) {
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return {  };
+  },
+});
+
+export interface KeeperChangeResponse {
+  readonly metadataOffset: number;
+}
+export const KeeperChangeResponse: MessageCodec<KeeperChangeResponse> = messageCodec<KeeperChangeResponse>({
+  empty: () => ({ metadataOffset: 0 }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset };
+  },
+});
+
+/** What must still be current when the controller decides. */
+export interface KeeperFence {
+  readonly storeId: string;
+  /** Of `__tier_state`. */
+  readonly leaderEpoch: number;
+  readonly catalog: string;
+}
+export const KeeperFence: MessageCodec<KeeperFence> = messageCodec<KeeperFence>({
+  empty: () => ({ storeId: '', leaderEpoch: 0, catalog: '' }),
+  write(w, m) {
+    if (m.storeId !== '') w.uint32(10).string(m.storeId);
+    if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
+    if (m.catalog !== '') w.uint32(26).string(m.catalog);
+  },
+  read(r, end) {
+    let storeId: string = '';
+    let leaderEpoch: number = 0;
+    let catalog: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          storeId = r.string();
+          break;
+        case 16:
+          leaderEpoch = r.int32();
+          break;
+        case 26:
+          catalog = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { storeId, leaderEpoch, catalog };
+  },
+});
+
+export interface CreateFromHeadsRequest {
+  readonly fence: KeeperFence | undefined;
+  readonly topics: readonly TopicFromHeads[];
+  readonly isOfRestore: boolean;
+}
+export const CreateFromHeadsRequest: MessageCodec<CreateFromHeadsRequest> = messageCodec<CreateFromHeadsRequest>({
+  empty: () => ({ fence: undefined, topics: [], isOfRestore: false }),
+  write(w, m) {
+    if (m.fence !== undefined) writeNested(w, 10, KeeperFence, m.fence);
+    for (const item of m.topics) writeNested(w, 18, TopicFromHeads, item);
+    if (m.isOfRestore !== false) w.uint32(24).bool(m.isOfRestore);
+  },
+  read(r, end) {
+    let fence: KeeperFence | undefined = undefined;
+    const topics: TopicFromHeads[] = [];
+    let isOfRestore: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          fence = readNested(r, KeeperFence);
+          break;
+        case 18:
+          topics.push(readNested(r, TopicFromHeads));
+          break;
+        case 24:
+          isOfRestore = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { fence, topics, isOfRestore };
+  },
+});
+
+export interface TopicFromHeads {
+  readonly name: string;
+  readonly topicId: string;
+  /** Of the heads, which the saved catalog has. Empty for a topic that starts without records. */
+  readonly tierId: string;
+  readonly partitions: number;
+  /** -1 for the cluster's default. */
+  readonly replicationFactor: number;
+  readonly configs: ReadonlyMap<string, string>;
+  /** The first one of each partition with a head. */
+  readonly leaderEpochs: readonly number[];
+}
+export const TopicFromHeads: MessageCodec<TopicFromHeads> = messageCodec<TopicFromHeads>({
+  empty: () => ({ name: '', topicId: '', tierId: '', partitions: 0, replicationFactor: 0, configs: new Map(), leaderEpochs: [] }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.topicId !== '') w.uint32(18).string(m.topicId);
+    if (m.tierId !== '') w.uint32(26).string(m.tierId);
+    if (m.partitions !== 0) w.uint32(32).int32(m.partitions);
+    if (m.replicationFactor !== 0) w.uint32(40).int32(m.replicationFactor);
+    for (const [key, value] of m.configs) w.uint32(50).fork().uint32(10).string(key).uint32(18).string(value).ldelim();
+    if (m.leaderEpochs.length > 0) {
+      w.uint32(58).fork();
+      for (const item of m.leaderEpochs) w.int32(item);
+      w.ldelim();
+    }
+  },
+  read(r, end) {
+    let name: string = '';
+    let topicId: string = '';
+    let tierId: string = '';
+    let partitions: number = 0;
+    let replicationFactor: number = 0;
+    const configs: Map<string, string> = new Map();
+    const leaderEpochs: number[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 18:
+          topicId = r.string();
+          break;
+        case 26:
+          tierId = r.string();
+          break;
+        case 32:
+          partitions = r.int32();
+          break;
+        case 40:
+          replicationFactor = r.int32();
+          break;
+        case 50:
+          readMapEntry(r, configs);
+          break;
+        case 56:
+          leaderEpochs.push(r.int32());
+          break;
+        case 58:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) leaderEpochs.push(r.int32());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, topicId, tierId, partitions, replicationFactor, configs, leaderEpochs };
+  },
+});
+
+export interface BeginRestoreRequest {
+  readonly fence: KeeperFence | undefined;
+  /** Empty: the request is only checked. */
+  readonly restoreId: string;
+  /** Of the cluster. */
+  readonly configs: ReadonlyMap<string, string>;
+  readonly nextProducerId: number;
+}
+export const BeginRestoreRequest: MessageCodec<BeginRestoreRequest> = messageCodec<BeginRestoreRequest>({
+  empty: () => ({ fence: undefined, restoreId: '', configs: new Map(), nextProducerId: 0 }),
+  write(w, m) {
+    if (m.fence !== undefined) writeNested(w, 10, KeeperFence, m.fence);
+    if (m.restoreId !== '') w.uint32(18).string(m.restoreId);
+    for (const [key, value] of m.configs) w.uint32(26).fork().uint32(10).string(key).uint32(18).string(value).ldelim();
+    if (m.nextProducerId !== 0) int64Write(w.uint32(32), m.nextProducerId);
+  },
+  read(r, end) {
+    let fence: KeeperFence | undefined = undefined;
+    let restoreId: string = '';
+    const configs: Map<string, string> = new Map();
+    let nextProducerId: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          fence = readNested(r, KeeperFence);
+          break;
+        case 18:
+          restoreId = r.string();
+          break;
+        case 26:
+          readMapEntry(r, configs);
+          break;
+        case 32:
+          nextProducerId = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { fence, restoreId, configs, nextProducerId };
+  },
+});
+
+export interface ContinueRestoreRequest {
+  /** Its catalog does not matter. */
+  readonly fence: KeeperFence | undefined;
+  /** ACLs, credentials, quotas and configs of groups. */
+  readonly records: readonly MetadataRecord[];
+  readonly isLast: boolean;
+}
+export const ContinueRestoreRequest: MessageCodec<ContinueRestoreRequest> = messageCodec<ContinueRestoreRequest>({
+  empty: () => ({ fence: undefined, records: [], isLast: false }),
+  write(w, m) {
+    if (m.fence !== undefined) writeNested(w, 10, KeeperFence, m.fence);
+    for (const item of m.records) writeNested(w, 18, MetadataRecord, item);
+    if (m.isLast !== false) w.uint32(24).bool(m.isLast);
+  },
+  read(r, end) {
+    let fence: KeeperFence | undefined = undefined;
+    const records: MetadataRecord[] = [];
+    let isLast: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          fence = readNested(r, KeeperFence);
+          break;
+        case 18:
+          records.push(readNested(r, MetadataRecord));
+          break;
+        case 24:
+          isLast = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { fence, records, isLast };
+  },
+});
+
 export interface UpdateFeaturesRequest {
   readonly name: string;
   readonly level: number;
@@ -3551,6 +3819,12 @@ export const ControllerService: {
   readonly resetStore: UnaryMethod<ResetStoreRequest, ResetStoreResponse>;
   /** Confirms that the sender still leads `__tier_state`, and may record its new catalog. */
   readonly confirmKeeper: UnaryMethod<ConfirmKeeperRequest, ConfirmKeeperResponse>;
+  /** Draws a store id, unless the cluster has one. */
+  readonly openStore: UnaryMethod<OpenStoreRequest, KeeperChangeResponse>;
+  /** The keeper sends these three. Each takes effect whole or not at all, and may be repeated. */
+  readonly createFromHeads: UnaryMethod<CreateFromHeadsRequest, KeeperChangeResponse>;
+  readonly beginRestore: UnaryMethod<BeginRestoreRequest, KeeperChangeResponse>;
+  readonly continueRestore: UnaryMethod<ContinueRestoreRequest, KeeperChangeResponse>;
   /** Answered by any quorum node. */
   readonly describeQuorum: UnaryMethod<DescribeQuorumRequest, DescribeQuorumResponse>;
   readonly addVoter: UnaryMethod<AddVoterRequest, AddVoterResponse>;
@@ -3581,6 +3855,10 @@ export const ControllerService: {
   finishAdoption: { kind: 'unary', path: '/moldau.controller.v1.Controller/FinishAdoption', request: FinishAdoptionRequest, response: AdoptionResponse },
   resetStore: { kind: 'unary', path: '/moldau.controller.v1.Controller/ResetStore', request: ResetStoreRequest, response: ResetStoreResponse },
   confirmKeeper: { kind: 'unary', path: '/moldau.controller.v1.Controller/ConfirmKeeper', request: ConfirmKeeperRequest, response: ConfirmKeeperResponse },
+  openStore: { kind: 'unary', path: '/moldau.controller.v1.Controller/OpenStore', request: OpenStoreRequest, response: KeeperChangeResponse },
+  createFromHeads: { kind: 'unary', path: '/moldau.controller.v1.Controller/CreateFromHeads', request: CreateFromHeadsRequest, response: KeeperChangeResponse },
+  beginRestore: { kind: 'unary', path: '/moldau.controller.v1.Controller/BeginRestore', request: BeginRestoreRequest, response: KeeperChangeResponse },
+  continueRestore: { kind: 'unary', path: '/moldau.controller.v1.Controller/ContinueRestore', request: ContinueRestoreRequest, response: KeeperChangeResponse },
   describeQuorum: { kind: 'unary', path: '/moldau.controller.v1.Controller/DescribeQuorum', request: DescribeQuorumRequest, response: DescribeQuorumResponse },
   addVoter: { kind: 'unary', path: '/moldau.controller.v1.Controller/AddVoter', request: AddVoterRequest, response: AddVoterResponse },
   removeVoter: { kind: 'unary', path: '/moldau.controller.v1.Controller/RemoveVoter', request: RemoveVoterRequest, response: RemoveVoterResponse },

@@ -748,16 +748,24 @@ export interface StoreRecord {
   readonly storeId: string;
   /** Name of the last saved catalog; empty before the first. */
   readonly catalog: string;
+  /** Names the keeper's note of the restore; empty unless one has begun. From level 16 of metadata.version on. */
+  readonly restoreId: string;
+  /** The restore has not created all topics yet. */
+  readonly isRestoring: boolean;
 }
 export const StoreRecord: MessageCodec<StoreRecord> = messageCodec<StoreRecord>({
-  empty: () => ({ storeId: '', catalog: '' }),
+  empty: () => ({ storeId: '', catalog: '', restoreId: '', isRestoring: false }),
   write(w, m) {
     if (m.storeId !== '') w.uint32(10).string(m.storeId);
     if (m.catalog !== '') w.uint32(18).string(m.catalog);
+    if (m.restoreId !== '') w.uint32(26).string(m.restoreId);
+    if (m.isRestoring !== false) w.uint32(32).bool(m.isRestoring);
   },
   read(r, end) {
     let storeId: string = '';
     let catalog: string = '';
+    let restoreId: string = '';
+    let isRestoring: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -767,11 +775,17 @@ export const StoreRecord: MessageCodec<StoreRecord> = messageCodec<StoreRecord>(
         case 18:
           catalog = r.string();
           break;
+        case 26:
+          restoreId = r.string();
+          break;
+        case 32:
+          isRestoring = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { storeId, catalog };
+    return { storeId, catalog, restoreId, isRestoring };
   },
 });
 

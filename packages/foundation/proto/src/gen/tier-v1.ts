@@ -374,11 +374,13 @@ export interface CatalogPart {
   readonly generationMs: number;
   readonly heads: readonly HeadItem[];
   readonly topics: readonly CatalogTopic[];
-  /** Those of restore points are all in the first part. */
+  /** Those of restore points and lenders are all in the first part. */
   readonly notes: readonly KeeperNote[];
+  /** Unix time. 0 in the catalogs of versions without backups. */
+  readonly savedMs: number;
 }
 export const CatalogPart: MessageCodec<CatalogPart> = messageCodec<CatalogPart>({
-  empty: () => ({ partCount: 0, generation: 0, generationMs: 0, heads: [], topics: [], notes: [] }),
+  empty: () => ({ partCount: 0, generation: 0, generationMs: 0, heads: [], topics: [], notes: [], savedMs: 0 }),
   write(w, m) {
     if (m.partCount !== 0) w.uint32(8).uint32(m.partCount);
     if (m.generation !== 0) w.uint32(16).uint32(m.generation);
@@ -386,6 +388,7 @@ export const CatalogPart: MessageCodec<CatalogPart> = messageCodec<CatalogPart>(
     for (const item of m.heads) writeNested(w, 34, HeadItem, item);
     for (const item of m.topics) writeNested(w, 42, CatalogTopic, item);
     for (const item of m.notes) writeNested(w, 50, KeeperNote, item);
+    if (m.savedMs !== 0) int64Write(w.uint32(56), m.savedMs);
   },
   read(r, end) {
     let partCount: number = 0;
@@ -394,6 +397,7 @@ export const CatalogPart: MessageCodec<CatalogPart> = messageCodec<CatalogPart>(
     const heads: HeadItem[] = [];
     const topics: CatalogTopic[] = [];
     const notes: KeeperNote[] = [];
+    let savedMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -415,11 +419,14 @@ export const CatalogPart: MessageCodec<CatalogPart> = messageCodec<CatalogPart>(
         case 50:
           notes.push(readNested(r, KeeperNote));
           break;
+        case 56:
+          savedMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { partCount, generation, generationMs, heads, topics, notes };
+    return { partCount, generation, generationMs, heads, topics, notes, savedMs };
   },
 });
 
@@ -1175,6 +1182,135 @@ export const PointOmission: MessageCodec<PointOmission> = messageCodec<PointOmis
       }
     }
     return { topic, reason };
+  },
+});
+
+/** The object STORE/pins/OWNER-GENERATION-RANDOM, after a CRC-32C. It holds objects of STORE for the store OWNER. */
+export interface TierPin {
+  /** It holds the objects of all lower generations, */
+  readonly generationEnd: number;
+  /** and those whose keys are in this Bloom filter. */
+  readonly filter: Uint8Array;
+}
+export const TierPin: MessageCodec<TierPin> = messageCodec<TierPin>({
+  empty: () => ({ generationEnd: 0, filter: NO_BYTES }),
+  write(w, m) {
+    if (m.generationEnd !== 0) w.uint32(8).uint32(m.generationEnd);
+    if (m.filter.length > 0) w.uint32(18).bytes(m.filter);
+  },
+  read(r, end) {
+    let generationEnd: number = 0;
+    let filter: Uint8Array = NO_BYTES;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          generationEnd = r.uint32();
+          break;
+        case 18:
+          filter = r.bytes();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { generationEnd, filter };
+  },
+});
+
+/** Its id is a store in which this one may have pins, or which it has retired. */
+export interface LenderNote {
+  /** All borrowed objects are of lower generations. */
+  readonly generationEnd: number;
+}
+export const LenderNote: MessageCodec<LenderNote> = messageCodec<LenderNote>({
+  empty: () => ({ generationEnd: 0 }),
+  write(w, m) {
+    if (m.generationEnd !== 0) w.uint32(8).uint32(m.generationEnd);
+  },
+  read(r, end) {
+    let generationEnd: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          generationEnd = r.uint32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { generationEnd };
+  },
+});
+
+/** The controller may still create topics for these heads. */
+export interface NewTopicsNote {
+  readonly tierIds: readonly string[];
+}
+export const NewTopicsNote: MessageCodec<NewTopicsNote> = messageCodec<NewTopicsNote>({
+  empty: () => ({ tierIds: [] }),
+  write(w, m) {
+    for (const item of m.tierIds) w.uint32(10).string(item);
+  },
+  read(r, end) {
+    const tierIds: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tierIds.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tierIds };
+  },
+});
+
+/** Its id is the restore id of the metadata. */
+export interface RestoreNote {
+  readonly store: string;
+  /** Without parts once the restore is done. */
+  readonly point: PointNote | undefined;
+  /** Of the point, when the restore began. */
+  readonly ageMs: number;
+  readonly warnings: readonly string[];
+}
+export const RestoreNote: MessageCodec<RestoreNote> = messageCodec<RestoreNote>({
+  empty: () => ({ store: '', point: undefined, ageMs: 0, warnings: [] }),
+  write(w, m) {
+    if (m.store !== '') w.uint32(10).string(m.store);
+    if (m.point !== undefined) writeNested(w, 18, PointNote, m.point);
+    if (m.ageMs !== 0) int64Write(w.uint32(24), m.ageMs);
+    for (const item of m.warnings) w.uint32(34).string(item);
+  },
+  read(r, end) {
+    let store: string = '';
+    let point: PointNote | undefined = undefined;
+    let ageMs: number = 0;
+    const warnings: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          store = r.string();
+          break;
+        case 18:
+          point = readNested(r, PointNote);
+          break;
+        case 24:
+          ageMs = int64Read(r);
+          break;
+        case 34:
+          warnings.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { store, point, ageMs, warnings };
   },
 });
 

@@ -23,6 +23,8 @@ export interface StoreDescription {
   readonly problem: string;
   /** The oldest first. */
   readonly points: readonly RestorePoint[];
+  /** The stores whose clusters use objects of this one. Only with `allStores`. */
+  readonly usedBy: readonly string[];
 }
 
 export interface PointChoice {

@@ -11,6 +11,7 @@ export type ClusterProblemKind =
   | 'overloaded'
   | 'coordinator-out-of-service'
   | 'catalog-unreadable'
+  | 'restore-stopped'
   | 'catalog-not-saved'
   | 'sweep-stopped'
   | 'backup-behind'

@@ -11,6 +11,7 @@ const LABELS: Readonly<Record<string, string>> = {
   'broker-fenced': 'Broker down',
   'coordinator-out-of-service': 'Out of service',
   'catalog-unreadable': 'History unknown',
+  'restore-stopped': 'Restore stopped',
   'catalog-not-saved': 'Catalog not saved',
   'sweep-stopped': 'Bucket not cleaned',
   'backup-behind': 'Backup overdue',

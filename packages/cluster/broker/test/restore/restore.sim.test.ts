@@ -1,0 +1,264 @@
+import { deferred, present, RequestError, type UnaryMethod } from '@moldau/base';
+import { topicByName } from '@moldau/metadata';
+import { Acl, ControllerService, type MetadataRecord } from '@moldau/proto';
+import { describe, expect, test } from 'vitest';
+import { RECORDS, RestoreWorld, SWEEP_MS } from './restore-world.ts';
+
+const CONTENT = { records: RECORDS, offset: 7n };
+const { beginRestore, continueRestore, createFromHeads, finishAdoption } = ControllerService;
+
+function addAcls(world: RestoreWorld, count: number): void {
+  const of = {
+    resourceType: 'topic',
+    patternType: 'literal',
+    principal: 'User:ann',
+    host: '*',
+    operation: 'read',
+    permission: 'allow',
+  } as const;
+  const acl = (_: unknown, at: number): MetadataRecord => ({
+    record: { kind: 'acl', value: Acl.create({ ...of, resourceName: String(at).padEnd(240, 'x') }) },
+  });
+  world.controller.commit(Array.from({ length: count }, acl));
+}
+
+/** Makes the request with this number wait, before or after its effect, until `resume` is called. */
+function stall<Request, Response>(
+  world: RestoreWorld,
+  method: UnaryMethod<Request, Response>,
+  number: number,
+  when = 'before',
+) {
+  const { promise, resolve } = deferred<void>();
+  let count = 0;
+  let isStalled = false;
+  world.controller.intercept(method, async (_request, handle) => {
+    if (++count !== number) return await handle();
+    const response = when === 'after' ? await handle() : undefined;
+    isStalled = true;
+    await promise;
+    return response ?? (await handle());
+  });
+  return { reached: () => world.until(() => isStalled), resume: resolve };
+}
+
+async function pair(seed: string) {
+  const old = await RestoreWorld.original(seed);
+  return { old, fresh: await RestoreWorld.empty(`${seed}-fresh`, { beside: old }) };
+}
+
+describe('restore', () => {
+  test('one broker gets the records and offsets of three, and goes on', async () => {
+    const old = await RestoreWorld.original('three', { brokers: 3 });
+    await old.write(['after=point']);
+    await old.uploaded();
+    old.destroy();
+    const fresh = await RestoreWorld.empty('one', { beside: old });
+    const { warnings, point } = await fresh.restore(old);
+    expect(warnings).toEqual([expect.stringContaining('fewer replicas: __consumer_offsets, t.')]);
+    expect(fresh.topicId).toBe(old.topicId);
+    expect(fresh.image.nextProducerId).toBeGreaterThan(old.image.nextProducerId + 1e9);
+    await fresh.write(['new=record']);
+    expect(await fresh.content()).toEqual({ records: [...RECORDS, 'new=record'], offset: 7n });
+    expect(await fresh.settle(fresh.request(old))).toMatchObject({ isDone: true, point, warnings });
+  });
+
+  test('the keeper is killed before and after each step, and its request arrives late', async () => {
+    const old = await RestoreWorld.original('steps', { brokers: 3 });
+    addAcls(old, 1);
+    await old.point();
+    old.destroy();
+    const steps: [UnaryMethod<never, unknown>, number][] = [
+      [beginRestore, 2],
+      [continueRestore, 1],
+      [createFromHeads, 1],
+      [continueRestore, 2],
+      [finishAdoption, 1],
+    ];
+    for (const [method, number] of steps) {
+      for (const when of ['before', 'after']) {
+        const step = `${when} ${method.path} ${number}`;
+        const fresh = await RestoreWorld.empty(step, { beside: old, brokers: 3 });
+        const { reached, resume } = stall(fresh, method, number, when);
+        const first = Promise.allSettled([fresh.request(old)]);
+        await reached();
+        const { keeperId } = fresh;
+        fresh.kill(keeperId);
+        fresh.controller.fence(keeperId);
+        await fresh.start(keeperId);
+        resume();
+        await fresh.settle(first);
+        await (method === beginRestore && when === 'before' ? fresh.restore(old) : fresh.restored());
+        expect({ ...(await fresh.content()), acls: fresh.image.acls.size }, step).toEqual({ ...CONTENT, acls: 1 });
+        fresh.destroy();
+      }
+    }
+  });
+
+  test('a request that arrives after the keeper has given up begins nothing, and its pin goes', async () => {
+    const { old, fresh } = await pair('late');
+    let late: (() => Promise<unknown>) | undefined;
+    fresh.controller.intercept(beginRestore, ({ restoreId }, handle) => {
+      if (restoreId === '') return handle();
+      late = handle;
+      throw new RequestError('INVALID_REQUEST', 'lost');
+    });
+    await expect(fresh.restore(old)).rejects.toThrow('lost');
+    expect(old.keys('pins')).toHaveLength(1);
+    await fresh.until(() => old.keys('pins').length === 0);
+    await expect(fresh.settle(present(late, 'the request')())).rejects.toThrow('another catalog');
+  });
+
+  test('early clients get neither a topic nor a coordinator, and then find their offsets', async () => {
+    const { old, fresh } = await pair('early');
+    expect(await fresh.settle(fresh.admin.listGroupOffsets('g'))).toEqual([]);
+    const { reached, resume } = stall(fresh, createFromHeads, 1);
+    await fresh.settle(fresh.request(old));
+    await reached();
+    const offsets = fresh.admin.listGroupOffsets('g');
+    await expect(fresh.settle(fresh.admin.createTopics([{ name: 't' }]))).rejects.toThrow('being restored');
+    await fresh.run(1000);
+    resume();
+    expect(await fresh.settle(offsets)).toMatchObject([{ offset: 7n }]);
+  });
+
+  test('large metadata takes several steps, with ACLs first and the topics of groups last', async () => {
+    const { old, fresh } = await pair('large');
+    addAcls(old, 5000);
+    const configs = { 'remote.storage.enable': 'false' };
+    for (const name of ['a', 'b']) old.controller.createTopic(name, Array(2100).fill([9]), configs);
+    await old.point();
+    const steps: unknown[] = [];
+    const settings = fresh.controller.requests(continueRestore);
+    fresh.controller.intercept(createFromHeads, ({ topics }) => {
+      steps.push({ acls: fresh.image.acls.size, last: topics.at(-1)?.name });
+      return { metadataOffset: 0 };
+    });
+    await fresh.settle(fresh.request(old, { partial: true }));
+    await fresh.until(() => !fresh.image.isRestoring);
+    expect(settings.map(({ isLast }) => isLast)).toEqual([false, false, true]);
+    expect(steps).toMatchObject([{ acls: 5000 }, { last: '__consumer_offsets' }]);
+  });
+
+  test('a long stop is reported, and the restore outlasts the point', async () => {
+    const { old, fresh } = await pair('stopped');
+    fresh.controller.intercept(createFromHeads, () => {
+      throw new RequestError('INVALID_REPLICATION_FACTOR', 'brokers are down');
+    });
+    await fresh.settle(fresh.request(old));
+    await old.dropHistory();
+    await fresh.run(5 * SWEEP_MS);
+    expect(await fresh.settle(fresh.admin.describeRestore())).toMatchObject({
+      isDone: false,
+      problem: 'brokers are down',
+    });
+    expect(fresh.broker(1).keeper.problems()).toMatchObject([{ kind: 'restore-stopped' }]);
+    expect(await fresh.settle(fresh.admin.listBackups())).toMatchObject([{ points: [] }]);
+    fresh.controller.intercept(createFromHeads, undefined);
+    await fresh.restored();
+    expect(await fresh.content()).toEqual(CONTENT);
+  });
+
+  test('refusals say why, and leave no pin', async () => {
+    const { old, fresh } = await pair('refusals');
+    await old.settle(
+      old.admin.createTopics([{ name: 'cache', replicationFactor: 1, configs: { 'remote.storage.enable': 'false' } }]),
+    );
+    await old.settle(old.admin.alterGroupOffsets('h', [{ topic: 'cache', partition: 0, offset: 3n }]));
+    await old.point();
+    await expect(old.restore(old)).rejects.toThrow('of this cluster');
+    await expect(fresh.restore(old, { storeId: '../x' })).rejects.toThrow('not the id of a store');
+    await expect(fresh.restore(old, { storeId: 'x'.repeat(22) })).rejects.toThrow('has no restore point');
+    await expect(fresh.restore(old, { pointId: 'p' })).rejects.toThrow('has no restore point "p"');
+    await expect(fresh.restore(old)).rejects.toThrow('left out cache');
+    await fresh.settle(fresh.admin.createTopics([{ name: '_schemas', replicationFactor: 1 }]));
+    await expect(fresh.restore(old, { partial: true })).rejects.toThrow('1 topic: _schemas');
+    expect(old.keys('pins')).toEqual([]);
+
+    await fresh.settle(fresh.admin.deleteTopics(['_schemas']));
+    expect((await fresh.restore(old, { partial: true })).warnings.join()).toContain('start empty: cache');
+    expect(topicByName(fresh.image, 'cache')).toMatchObject({ tierId: '' });
+    expect(await fresh.settle(fresh.admin.listGroupOffsets('h'))).toEqual([]);
+    await expect(fresh.restore(old, { partial: true, pointId: await old.point() })).rejects.toThrow('restored before');
+
+    const { storeId } = old.image;
+    await old.settle(old.admin.resetStorage(storeId));
+    await expect(old.restore(old, { storeId })).rejects.toThrow('of this cluster');
+  });
+
+  test('a point that expires before its pin arrives is refused', async () => {
+    const { old, fresh } = await pair('expiring');
+    const { reached, resume } = stall(fresh, beginRestore, 1);
+    const request = fresh.request(old);
+    await reached();
+    await old.dropHistory();
+    resume();
+    await expect(fresh.settle(request)).rejects.toThrow('has no restore point');
+  });
+});
+
+describe('stores', () => {
+  test('a drill with a further secret and its original do not harm each other', async () => {
+    const old = await RestoreWorld.original('drill');
+    const drill = await RestoreWorld.empty('drill-2', { beside: old, secrets: ['newer', 'secret'] });
+    await drill.restore(old);
+    expect(await old.content()).toEqual(CONTENT);
+    expect(await old.settle(old.admin.listBackups({ allStores: true }))).toMatchObject([
+      { isOwn: true, problem: '', points: [{ topicCount: 1 }], usedBy: [drill.image.storeId] },
+      { isOwn: false, problem: expect.stringContaining('lacks the storage secret'), points: [] },
+    ]);
+    await expect(old.settle(old.admin.retireStore(drill.image.storeId, { force: true }))).rejects.toThrow('secrets');
+    await old.dropHistory();
+    await old.run(5 * SWEEP_MS);
+    expect(await drill.content()).toEqual(CONTENT);
+    expect([old, drill].flatMap((world) => world.broker(1).keeper.problems())).toEqual([]);
+    const count = old.keys('objects').length;
+    await drill.dropHistory();
+    await old.until(() => old.keys('objects').length < count - 4);
+  });
+
+  test('a restored cluster is restored, both predecessors are retired, and their objects go with their last use', async () => {
+    const { old, fresh } = await pair('chain');
+    old.destroy();
+    await fresh.restore(old);
+    await fresh.write(['second=cluster']);
+    await fresh.point();
+    fresh.destroy();
+    const third = await RestoreWorld.empty('chain-3', { beside: old });
+    await third.restore(fresh);
+    await third.run(2 * SWEEP_MS);
+    for (const { image } of [fresh, old, old]) await third.settle(third.admin.retireStore(image.storeId));
+    await third.run(4 * SWEEP_MS);
+    expect(await third.content()).toEqual({ records: [...RECORDS, 'second=cluster'], offset: 7n });
+    await third.dropHistory();
+    await third.set({ 'backup.enable': 'false' });
+    await third.until(() =>
+      [old, fresh].every((world) => world.keys('objects').length + world.keys('pins').length === 0),
+    );
+    expect(old.keys('catalogs')).toHaveLength(1);
+  });
+
+  test('retiring a living cluster needs force, stops its keeper, and frees its pins', async () => {
+    const { old, fresh } = await pair('retire');
+    await fresh.set({ 'backup.enable': 'false' });
+    await fresh.restore(old);
+    const retire = (by: RestoreWorld, storeId: string, force = false) =>
+      by.settle(by.admin.retireStore(storeId, { force }));
+    await expect(retire(old, old.image.storeId, true)).rejects.toThrow('its own store');
+    await expect(retire(old, 'x'.repeat(22))).rejects.toThrow('no catalog');
+    await expect(retire(old, fresh.image.storeId)).rejects.toThrow('was in use');
+    old.destroy();
+    await fresh.run(2 * SWEEP_MS);
+    await expect(retire(fresh, old.image.storeId)).rejects.toThrow('the only restore points');
+    await old.restart(1);
+    await retire(old, fresh.image.storeId, true);
+    await old.until(() => old.keys('pins').length + fresh.keys('objects').length === 0);
+    await fresh.until(() =>
+      fresh
+        .broker(1)
+        .keeper.problems()
+        .some(({ cause }) => cause.includes('has retired')),
+    );
+    expect(await old.content()).toEqual(CONTENT);
+  });
+});

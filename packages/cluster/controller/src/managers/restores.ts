@@ -1,0 +1,139 @@
+/**
+ * What the keeper asks for when it restores a cluster, or makes topics from heads. It repeats each request after an unknown
+ * outcome.
+ *
+ *     never restored ──begin──> restoring ──last step, or a reset of the store──> restored
+ */
+import { counted, errorCodeFromNumber, NO_ERROR, RequestError, randomUuid } from '@moldau/base';
+import {
+  allowsBackups,
+  type ClusterImage,
+  isGroupsTopic,
+  isInternalTopic,
+  producerIdsRecord,
+  storeMismatch,
+  storeRecord,
+} from '@moldau/metadata';
+import {
+  type BeginRestoreRequest,
+  ConfigChange,
+  type ContinueRestoreRequest,
+  type CreateFromHeadsRequest,
+  type KeeperChangeResponse,
+  KeeperFence,
+  type MetadataRecord,
+} from '@moldau/proto';
+import { alterConfigs } from './configs.ts';
+import type { Decision, DecisionContext } from './decision.ts';
+import { checkKeeper } from './tiers.ts';
+import { checkNotRestoring, planFromHeads } from './topics.ts';
+
+/** Topics that the refusal of a restore names. */
+const NAMED_TOPICS_MAX = 10;
+
+type KeeperDecision = Decision<KeeperChangeResponse>;
+
+/** Gives the cluster a store, and so a keeper, before its first tiered topic. @throws RequestError */
+export function openStore(image: ClusterImage, { random }: DecisionContext): KeeperDecision {
+  checkLevel(image);
+  const mismatch = storeMismatch(image);
+  if (mismatch !== undefined)
+    throw new RequestError('INVALID_REQUEST', `backups, forks and undelete need a bucket, but ${mismatch}`);
+  return decided(image.storeId === '' ? [storeRecord({ ...image, storeId: randomUuid(random) })] : []);
+}
+
+/** Creates all topics or none. @throws RequestError */
+export function createFromHeads(
+  image: ClusterImage,
+  { fence, topics, isOfRestore }: CreateFromHeadsRequest,
+  context: DecisionContext,
+): KeeperDecision {
+  const missing = topics.filter(({ topicId }) => !image.topics.has(topicId));
+  if (missing.length === 0) return decided([]);
+  checkFence(image, fence);
+  if (!isOfRestore) checkNotRestoring(image);
+  else if (!image.isRestoring) throw new RequestError('INVALID_REQUEST', 'The restore has ended.');
+  const internal = isOfRestore ? undefined : missing.find(({ name }) => isInternalTopic(name));
+  if (internal !== undefined)
+    throw new RequestError('INVALID_TOPIC_EXCEPTION', `${internal.name} belongs to the brokers. Choose another name.`);
+  return decided(planFromHeads(image, missing, context));
+}
+
+/** @throws RequestError */
+export function beginRestore(
+  image: ClusterImage,
+  request: BeginRestoreRequest,
+  context: DecisionContext,
+): KeeperDecision {
+  const { restoreId } = request;
+  const validateOnly = restoreId === '';
+  if (!validateOnly && image.restoreId === restoreId) return decided([]);
+  if (!validateOnly) checkFence(image, request.fence);
+  checkEmpty(image);
+  const changes = [...request.configs].map(([name, value]) =>
+    ConfigChange.create({ resourceType: 'cluster', name, value }),
+  );
+  const configs = alterConfigs(image, { changes, resources: [], validateOnly }, context);
+  const refused = configs.respond(image.offset).outcomes.find(({ errorCode }) => errorCode !== NO_ERROR);
+  if (refused !== undefined) {
+    const message = `A cluster config of the restore point does not fit; a value that you set here first takes its place. ${refused.message}`;
+    throw new RequestError(errorCodeFromNumber(refused.errorCode), message);
+  }
+  if (validateOnly) return decided([]);
+  // One client that looks for its coordinator creates them. Without topics they have no offsets.
+  const replaced = [...image.topics.values()].filter(({ name }) => isGroupsTopic(name));
+  return decided([
+    ...configs.records,
+    ...replaced.map(({ topicId }): MetadataRecord => ({ record: { kind: 'removeTopic', value: { topicId } } })),
+    producerIdsRecord(Math.max(image.nextProducerId, request.nextProducerId)),
+    storeRecord({ ...image, restoreId, isRestoring: true }),
+  ]);
+}
+
+/** @throws RequestError */
+export function continueRestore(
+  image: ClusterImage,
+  { fence, records, isLast }: ContinueRestoreRequest,
+): KeeperDecision {
+  checkKeeper(image, fence ?? KeeperFence.create({}));
+  if (!image.isRestoring) return decided([]);
+  if (!records.every(isSetting))
+    throw new RequestError('INVALID_REQUEST', 'A restore adds only ACLs, users, quotas and configs of groups.');
+  return decided(isLast ? [...records, storeRecord({ ...image, isRestoring: false })] : records);
+}
+
+function checkEmpty({ restoreId, topics }: ClusterImage): void {
+  // Topic ids would return, and a broker that was away would take the new partitions for the old ones.
+  if (restoreId !== '')
+    throw new RequestError('POLICY_VIOLATION', 'This cluster was restored before. Start a new one on empty disks.');
+  const names = [...topics.values()].map(({ name }) => name).filter((name) => !isInternalTopic(name));
+  if (names.length === 0) return;
+  const named = `${names.sort().slice(0, NAMED_TOPICS_MAX).join(', ')}${names.length > NAMED_TOPICS_MAX ? ', ...' : ''}`;
+  throw new RequestError(
+    'POLICY_VIOLATION',
+    `A restore needs an empty cluster, and this one has ${counted(names.length, 'topic')}: ${named}. If it is new, stop its clients and services, and delete what they have created.`,
+  );
+}
+
+/** The keeper gives up heads after a further save. A late request must then create no topic for them. */
+function checkFence(image: ClusterImage, fence: KeeperFence = KeeperFence.create({})): void {
+  checkLevel(image);
+  checkKeeper(image, fence);
+  if (fence.catalog !== image.catalog)
+    throw new RequestError('COORDINATOR_LOAD_IN_PROGRESS', 'The keeper has saved another catalog since; try again.');
+}
+
+function checkLevel({ features }: ClusterImage): void {
+  if (allowsBackups(features)) return;
+  const message = 'backups, forks and undelete need level 16 of metadata.version: finish the upgrade first';
+  throw new RequestError('UNSUPPORTED_VERSION', message);
+}
+
+function isSetting({ record }: MetadataRecord): boolean {
+  if (record?.kind === 'config') return record.value.resourceType === 'group';
+  return record?.kind === 'acl' || record?.kind === 'scramCredential' || record?.kind === 'clientQuota';
+}
+
+function decided(records: readonly MetadataRecord[]): KeeperDecision {
+  return { records, respond: (metadataOffset) => ({ metadataOffset }) };
+}

@@ -1,0 +1,187 @@
+/**
+ * Fills an empty cluster from a restore point. The restore begins with one change of the metadata, which names its note.
+ * Before that a failure changes nothing. After it, each keeper does what is still missing.
+ */
+import { counted, JobQueue, NO_LEADER, present, RequestError } from '@moldau/base';
+import {
+  aboutBroker,
+  allPartitions,
+  type ClusterImage,
+  problemOf,
+  topicByName,
+  topicSizeProblem,
+} from '@moldau/metadata';
+import {
+  type ClusterProblem,
+  ControllerService,
+  MetadataRecord,
+  type PointNote,
+  type RestoreBackupRequest,
+  type RestoreNote,
+  type RestoreResponse,
+} from '@moldau/proto';
+import { RESTORE_NOTES } from '@moldau/tier';
+import { Duty } from '../tier/duty.ts';
+import { noteChange } from '../tier/keeper-records.ts';
+import type { ActiveKeeper, KeeperTask } from '../tier/keeper-task.ts';
+import { findPoint, holdPoint, type OpenPoint, openPoint } from './point-access.ts';
+import { askAsKeeper, Proposals } from './proposals.ts';
+import { namesText, planRestore, type RestorePlan } from './restore-plan.ts';
+import { TopicMaker } from './topic-maker.ts';
+
+/** Metadata in one step of a restore. A larger topic has a step of its own. */
+const STEP_BYTES_MAX = 1024 * 1024;
+const PARTITION_BYTES = 256;
+
+type Note = RestoreNote & { readonly point: PointNote };
+
+export class Restore implements KeeperTask {
+  readonly #keeper: ActiveKeeper;
+  readonly #hasAuthorizer: boolean;
+  readonly #proposals: Proposals<RestoreNote>;
+  readonly #maker: TopicMaker;
+  readonly #duty: Duty;
+  /** A repeated request waits for the first. */
+  readonly #requests = new JobQueue(1);
+  #step = 'reading the point';
+
+  constructor(keeper: ActiveKeeper, hasAuthorizer: boolean) {
+    this.#keeper = keeper;
+    this.#hasAuthorizer = hasAuthorizer;
+    this.#proposals = new Proposals(keeper, RESTORE_NOTES, (id) => id === this.#image.restoreId);
+    this.#maker = new TopicMaker(keeper, 'restore');
+    this.#duty = new Duty(keeper.context, 'restore', { msMin: 250, msMax: 5000 });
+  }
+
+  /** @throws RequestError, errors of the storage */
+  begin(request: RestoreBackupRequest): Promise<RestoreResponse> {
+    return this.#requests.run(async () => {
+      await this.#keeper.confirmedImage();
+      const note = this.#note;
+      const isRepeated = note?.store === request.storeId && ['', note.point.id].includes(request.pointId);
+      if (!isRepeated) await this.#begin(request);
+      return this.describe();
+    });
+  }
+
+  /** @throws RequestError */
+  describe(): RestoreResponse {
+    this.#keeper.checkReady();
+    const [image, note] = [this.#image, this.#note];
+    if (note === undefined) return { metadataOffset: image.offset, restore: undefined };
+    const adopting = note.point.parts.length > 0 ? [...allPartitions(image)].filter((each) => each.isAdopting) : [];
+    const leaderless = adopting.filter(({ leader }) => leader === NO_LEADER).length;
+    const progress = image.isRestoring
+      ? { isDone: false, step: this.#step, problem: this.#duty.lastError?.message ?? '' }
+      : {
+          isDone: adopting.length === 0,
+          step: adopting.length === 0 ? '' : `opening ${counted(adopting.length, 'partition')}`,
+          problem: leaderless === 0 ? '' : `no broker leads ${leaderless} of them`,
+        };
+    return { metadataOffset: image.offset, restore: { ...note, storeId: note.store, ...progress } };
+  }
+
+  runDue(): void {
+    this.#proposals.runDue();
+    this.#maker.runDue();
+    const [{ isRestoring, restoreId }, note] = [this.#image, this.#note];
+    if (note === undefined || note.point.parts.length === 0) return;
+    if (isRestoring) this.#duty.run(() => this.#continue(note));
+    else if (this.describe().restore?.isDone) {
+      const released = { ...note, point: { ...note.point, parts: [] } };
+      this.#duty.run(() => this.#keeper.store([noteChange(RESTORE_NOTES, restoreId, released)]));
+    }
+  }
+
+  problems(): ClusterProblem[] {
+    const cause = this.#duty.lastError?.message;
+    if (!this.#image.isRestoring || cause === undefined) return [];
+    const summary = `the restore has failed at ${this.#step}, and is repeated; no topic can be created until it ends`;
+    const nextStep = 'remove the cause, or restore into a new cluster';
+    return [problemOf('restore-stopped', { summary, cause, nextStep, ...aboutBroker(this.#keeper.context.nodeId) })];
+  }
+
+  get #image(): ClusterImage {
+    return this.#keeper.context.metadata.image();
+  }
+
+  get #note(): Note | undefined {
+    const note = this.#keeper.state.notesOf(RESTORE_NOTES).get(this.#image.restoreId);
+    return note && { ...note, point: present(note.point, 'the point of a restore') };
+  }
+
+  async #begin({ storeId: store, pointId, partial }: RestoreBackupRequest): Promise<void> {
+    const keeper = this.#keeper;
+    const { context } = keeper;
+    const found = await findPoint(context, { store, point: pointId });
+    const point = await openPoint(context, found.note);
+    if (found.store === this.#image.storeId || hasSameDisks(point.image, this.#image)) {
+      const message =
+        'The point is of this cluster. Restore it into a new one, or fork its topics with moldau topic fork.';
+      throw new RequestError('INVALID_REQUEST', message);
+    }
+    if (point.leftOut.length > 0 && !partial) {
+      const names = namesText(point.leftOut.map(({ topic }) => topic));
+      const message = `The point has left out ${names}. These would start empty, and transactions with them would be split. Accept that with --partial.`;
+      throw new RequestError('INVALID_REQUEST', message);
+    }
+    const ageMs = Math.max(Math.floor(context.clock.wallMs()) - found.note.timeMs, 0);
+    const { configs, nextProducerId, topics, warnings } = this.#plan(point, ageMs);
+    const tooLarge = topics.map(topicSizeProblem).find((problem) => problem !== undefined);
+    if (tooLarge !== undefined) throw tooLarge;
+    const ask = (restoreId: string): Promise<void> =>
+      askAsKeeper(keeper, ControllerService.beginRestore, (fence) => ({ fence, restoreId, configs, nextProducerId }));
+    // A refused restore leaves no pin.
+    await ask('');
+    const checkHeld = await holdPoint(keeper, found);
+    checkHeld();
+    await this.#proposals.propose({ store, point: found.note, ageMs, warnings }, [], ask);
+    context.logger.info('a restore has begun', { store, point: found.note.id, warnings: warnings.join(' ') });
+  }
+
+  async #continue({ point, ageMs }: Note): Promise<void> {
+    const keeper = this.#keeper;
+    const add = (records: readonly MetadataRecord[], isLast: boolean): Promise<void> =>
+      askAsKeeper(keeper, ControllerService.continueRestore, (fence) => ({ fence, records, isLast }));
+    this.#step = 'reading the point';
+    const { settings, topics } = this.#plan(await openPoint(keeper.context, point), ageMs);
+    this.#step = 'adding ACLs, users and quotas';
+    for (const step of inSteps(settings, (record) => MetadataRecord.encode(record).length)) await add(step, false);
+    this.#step = 'creating topics';
+    const missing = topics.filter(({ name }) => topicByName(this.#image, name) === undefined);
+    for (const step of inSteps(missing, topicBytes)) await this.#maker.make(step);
+    await add([], true);
+    keeper.context.logger.info('the restore has created all topics', { topics: topics.length });
+  }
+
+  #plan(point: OpenPoint, ageMs: number): RestorePlan {
+    return planRestore(point, { image: this.#image, hasAuthorizer: this.#hasAuthorizer, ageMs });
+  }
+}
+
+/** After a reset of its store, a cluster's own points are in another store. Its disks may still know their topic ids. */
+function hasSameDisks(old: ClusterImage, image: ClusterImage): boolean {
+  const idsOf = ({ brokers }: ClusterImage): string[] =>
+    [...brokers.values()].flatMap(({ directories }) => directories.map(({ directoryId }) => directoryId));
+  const own = new Set(idsOf(image));
+  return old.clusterId === image.clusterId && idsOf(old).some((id) => own.has(id));
+}
+
+function topicBytes({ name, partitions, configs }: RestorePlan['topics'][number]): number {
+  return [...configs].reduce((sum, entry) => sum + name.length + entry.join().length, partitions * PARTITION_BYTES);
+}
+
+function* inSteps<Item>(items: readonly Item[], bytesOf: (item: Item) => number): Iterable<Item[]> {
+  const step: Item[] = [];
+  let room = STEP_BYTES_MAX;
+  for (const item of items) {
+    const bytes = bytesOf(item);
+    if (bytes > room && step.length > 0) {
+      yield step.splice(0);
+      room = STEP_BYTES_MAX;
+    }
+    step.push(item);
+    room -= bytes;
+  }
+  if (step.length > 0) yield step;
+}

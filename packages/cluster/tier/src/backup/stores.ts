@@ -1,0 +1,80 @@
+/** What the bucket alone tells about the stores under the prefix. */
+import type { CatalogPart, PointNote } from '@moldau/proto';
+import { type Bucket, DamagedBlob } from '../blobs/bucket.ts';
+import { LAST_CATALOG, newestCatalogs, readCatalogPart, type StoreAccess } from '../catalog/catalogs.ts';
+import { LENDER_NOTES, notesOf } from '../catalog/notes.ts';
+import { pointsOf } from './points.ts';
+
+/** Folders under the prefix that a search for stores visits, with one request each. */
+export const STORES_MAX = 200;
+/** A living cluster may replace its catalog between the list and the read. */
+const CATALOG_READS_MAX = 4;
+
+export interface StoreView {
+  readonly isRetired: boolean;
+  /** Unix time of the last catalog; undefined without one. */
+  readonly savedMs: number | undefined;
+  /** Oldest first. Pins that were put before this view protect them. */
+  readonly points: readonly PointNote[];
+  /** The stores in which the points may have objects, each with a generation above those. */
+  readonly reach: ReadonlyMap<string, number>;
+}
+
+export function isStoreId(text: string): boolean {
+  return /^[\w-]{22}$/.test(text);
+}
+
+/** Returns undefined if the prefix has too many folders. @throws ObjectStoreError */
+export async function listStores(bucket: Bucket): Promise<string[] | undefined> {
+  const folders = new Set<string>();
+  for (let after: string | undefined; folders.size <= STORES_MAX; ) {
+    const { value: keys = [] } = await bucket.keyPages('', after).next();
+    const last = keys.at(-1);
+    if (last === undefined) return [...folders].filter(isStoreId);
+    for (const key of keys) folders.add(key.replace(/\/.*/s, ''));
+    // "0" follows "/", so this skips the rest of the folder.
+    after = last.replace(/\/.*/s, '0');
+  }
+  return undefined;
+}
+
+/**
+ * Only the store's own controller knows which catalog is saved. But that one, or one that descends from it, is among those
+ * with the highest sequence. So no sweep has yet begun without a point that all of these list.
+ *
+ * @throws DamagedBlob, MissingSecret, ObjectStoreError
+ */
+export async function viewStore(access: StoreAccess): Promise<StoreView> {
+  for (let attempt = 1; ; attempt++) {
+    const names = await newestCatalogs(access);
+    if (names.includes(LAST_CATALOG)) return { ...viewOf(access.store, []), isRetired: true };
+    try {
+      const catalogs: CatalogPart[] = [];
+      for (const name of names) catalogs.push({ ...(await readCatalogPart(access, name, 0)), heads: [], topics: [] });
+      return viewOf(access.store, catalogs);
+    } catch (error) {
+      if (!(error instanceof DamagedBlob) || attempt === CATALOG_READS_MAX) throw error;
+    }
+  }
+}
+
+function viewOf(store: string, catalogs: readonly CatalogPart[]): StoreView {
+  const [first = [], ...others] = catalogs.map(({ notes }) => pointsOf(notes));
+  const ids = others.map((points) => new Set(points.map(({ id }) => id)));
+  const reach = new Map<string, number>();
+  const raise = (of: string, end: number): unknown => reach.set(of, Math.max(reach.get(of) ?? 0, end));
+  for (const { generation, notes } of catalogs) {
+    // A round may commit objects of the next generation, if a recovery has undone its beginning.
+    raise(store, generation + 2);
+    for (const [lender, { generationEnd }] of notesOf(LENDER_NOTES, notes)) raise(lender, generationEnd);
+  }
+  return {
+    isRetired: false,
+    savedMs:
+      catalogs.length === 0
+        ? undefined
+        : Math.max(...catalogs.map(({ savedMs, generationMs }) => savedMs || generationMs)),
+    points: first.filter(({ id }) => ids.every((each) => each.has(id))),
+    reach,
+  };
+}

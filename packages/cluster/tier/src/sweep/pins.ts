@@ -1,0 +1,100 @@
+/**
+ * A pin holds objects of one store for another, its owner. It names no tree and is not encrypted. So a sweep needs neither
+ * the owner's secrets nor its objects.
+ *
+ *     0  u32  CRC-32C of the rest
+ *     4       TierPin
+ */
+import { ByteReader, ByteWriter, type Ports, randomUuid } from '@moldau/base';
+import { TierPin } from '@moldau/proto';
+import { DamagedBlob } from '../blobs/bucket.ts';
+import { generationOf } from '../blobs/object-key.ts';
+import { isRetired, type StoreAccess } from '../catalog/catalogs.ts';
+import { StorageError } from '../storage-error.ts';
+import { KeyFilter } from './key-filter.ts';
+
+/** Lists of a store's pins after which a sweep gives up, if each has shown a new one. */
+const PIN_LISTS_MAX = 8;
+const PIN_KEY = /\/pins\/([\w-]+)-(\d{10})-[\w-]{22}$/;
+
+interface PinName {
+  readonly owner: string;
+  /** Of the owner. Its sweeps delete a pin when they would delete an unused object of this generation. */
+  readonly generation: number;
+}
+
+type ListedPin = PinName & { readonly key: string };
+
+/** Any object may be pinned. */
+export class UnreadablePin extends StorageError {
+  override readonly name = 'UnreadablePin';
+}
+
+/** @throws ObjectStoreError */
+export function putPin(
+  { checksum, random }: Pick<Ports, 'checksum' | 'random'>,
+  { store, bucket }: StoreAccess,
+  { owner, generation, ...held }: PinName & Partial<TierPin>,
+): Promise<void> {
+  const key = `${store}/pins/${owner}-${String(generation).padStart(10, '0')}-${randomUuid(random)}`;
+  const body = TierPin.encode(TierPin.create(held));
+  return bucket.put(key, [new ByteWriter(4).uint32(checksum.crc32c(body)).finish(), body]);
+}
+
+/** @throws ObjectStoreError */
+export async function listPins({ store, bucket }: StoreAccess): Promise<ListedPin[]> {
+  const pins: ListedPin[] = [];
+  for await (const keys of bucket.keyPages(`${store}/pins/`)) {
+    for (const key of keys) {
+      const [, owner, generation] = PIN_KEY.exec(key) ?? [];
+      if (owner !== undefined) pins.push({ key, owner, generation: Number(generation) });
+    }
+  }
+  return pins;
+}
+
+/**
+ * Returns a test of whether an object is pinned, and deletes the pins of retired stores. A pin ends only after its
+ * successor was put, but one list may miss both. So the lists go on until a later one shows nothing new.
+ *
+ * @throws UnreadablePin, ObjectStoreError
+ */
+export async function readPins(ports: Pick<Ports, 'checksum'>, access: StoreAccess): Promise<(key: string) => boolean> {
+  const read = new Map<string, (key: string) => boolean>();
+  let unread = await listPins(access);
+  for (let lists = 1; lists < PIN_LISTS_MAX; lists++) {
+    for (const { key, owner } of unread) {
+      if (await isRetired({ ...access, store: owner })) await access.bucket.delete([key]);
+      else {
+        const pin = await readPin(ports, access, key);
+        if (pin !== undefined) read.set(key, holds(pin));
+      }
+    }
+    unread = (await listPins(access)).filter(({ key }) => !read.has(key));
+    const tests = [...read.values()];
+    if (unread.length === 0) return (key) => tests.some((test) => test(key));
+  }
+  throw new UnreadablePin(`the pin ${unread[0]?.key} is damaged, or is replaced faster than it can be read`);
+}
+
+/** Returns undefined for a pin that is gone or damaged. The next list tells which. */
+async function readPin(
+  { checksum }: Pick<Ports, 'checksum'>,
+  { bucket }: StoreAccess,
+  key: string,
+): Promise<TierPin | undefined> {
+  try {
+    const bytes = await bucket.get(key);
+    const body = bytes.subarray(4);
+    const isSound = body.length > 0 && new ByteReader(bytes).uint32() === checksum.crc32c(body);
+    return isSound ? TierPin.decode(body) : undefined;
+  } catch (error) {
+    if (error instanceof DamagedBlob) return undefined;
+    throw error;
+  }
+}
+
+function holds({ generationEnd, filter }: TierPin): (key: string) => boolean {
+  const keys = filter.length > 0 ? new KeyFilter(filter) : undefined;
+  return (key) => (generationOf(key) ?? 0) < generationEnd || keys?.mayHave(key) === true;
+}
