@@ -3,6 +3,7 @@
  * one batch a minute. Followers make no requests, so partitions have one replica.
  *
  * Arguments: partitions, bytes a minute in each, minutes, `local.retention.bytes`, and a divisor of the load and of all sizes.
+ * A further argument of 1 switches backups on.
  */
 import { pureChecksum, storageSecret } from '@moldau/base';
 import { AlterConfigsRequest, ApiService, ConfigChange } from '@moldau/proto';
@@ -19,7 +20,9 @@ const BROKERS = [1, 2, 3];
 const PRICES = { put: 5, list: 5, get: 0.4, delete: 0 };
 const KINDS = ['put', 'list', 'get', 'delete'] as const;
 
-const [partitions = 1000, bytes = 100, minutes = 60, localBytes = -2, divisor = 1] = process.argv.slice(2).map(Number);
+const [partitions = 1000, bytes = 100, minutes = 60, localBytes = -2, divisor = 1, backups = 0] = process.argv
+  .slice(2)
+  .map(Number);
 // The cache keeps its size, because the roots in it do not shrink with the load.
 const sizes = Object.entries(TIER_LIMITS_DEFAULT).filter(([name]) => name.endsWith('Bytes') && name !== 'cacheBytes');
 const world = new BrokerWorld('cost');
@@ -31,13 +34,14 @@ world.storageOf = ({ timers, crypto }) => ({
   tuning: Object.fromEntries(sizes.map(([name, size]) => [name, size / divisor])),
 });
 await world.open(0);
-world.controller.setMetadataVersion(15);
+world.controller.setMetadataVersion(16);
 for (const id of BROKERS) await world.startBroker(id);
 await world.run(1000);
 const leaders = Array.from({ length: partitions }, (_, partition) => [1 + (partition % BROKERS.length)]);
 const topicId = world.controller.createTopic('t', leaders, { 'local.retention.bytes': String(localBytes) });
 const changes = [
   ConfigChange.create({ resourceType: 'topic', resourceName: 't', name: 'remote.storage.enable', value: 'true' }),
+  ConfigChange.create({ resourceType: 'cluster', name: 'backup.enable', value: String(backups === 1) }),
 ];
 const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'cost' });
 await world.settle(
