@@ -74,6 +74,11 @@ test.each([
   );
 });
 
+test('storage settings: backups need a bucket', () => {
+  const { settings } = readSettings({ env: {}, sets: ['backup.enable=true'] });
+  expect(() => storageConfig(settings)).toThrow('backup.enable=true needs remote.log.storage.system.enable=true');
+});
+
 const error = (code: string, more = ''): string =>
   `<Error><Code>${code}</Code><Message>hush-id</Message>${more}</Error>`;
 

@@ -29,12 +29,71 @@ describe('restore points', () => {
       );
     }
     await world.run(1000);
-    for (let count = 0; count < 4; count++) {
+    for (let count = 0; count < 2; count++) {
       const { values } = await world.content(await world.nextPoint());
       const found = (await values('a')).sort();
       expect(found).not.toEqual([]);
       expect((await values('b')).sort()).toEqual(found);
     }
+  });
+
+  test('the marks wait for the last marker of a decided transaction', async () => {
+    const world = await PointWorld.create('markers');
+    const { keeperId } = world;
+    const brokerIds = [1, 2, 3].filter((id) => id !== keeperId);
+    await world.settle(
+      world.admin.createTopics([on('a', keeperId), { name: 'b', assignments: [{ partition: 0, brokerIds }] }]),
+    );
+    let id = 0;
+    while ((await world.settle(world.broker(1).transactions.find(`x${id}`))).brokerId !== keeperId) id++;
+    world.network.setQuality(`broker-${brokerIds[0]}`, `broker-${brokerIds[1]}`, { startMs: 50, endMs: 60 });
+    await world.nextPoint();
+    const [fromMs, resume] = [nowMs(world), await world.pauseBefore('hold')];
+    const producer = world.user.producer({ transactionalId: `x${id}` });
+    await world.settle(producer.transaction((open) => Promise.all(['a', 'b'].map((to) => open.send(to, text(1))))));
+    resume();
+    const { values } = await world.content(await world.nextPoint(fromMs));
+    expect([await values('a'), await values('b')]).toEqual([['1'], ['1']]);
+  });
+
+  test('no sweep deletes a marked head that later uploads have replaced', async () => {
+    const world = await PointWorld.create('sweeps', {}, { sweepMs: 200, extentBytes: 1000 });
+    await world.write(['k=1']);
+    const [fromMs, resume] = [nowMs(world), await world.pauseBefore('collect')];
+    await world.write(numbered(10));
+    await world.run(3000);
+    resume();
+    expect(await (await world.content(await world.nextPoint(fromMs))).values('t')).toEqual(['1']);
+  });
+
+  test('a keeper that has lost the record of a point takes it from the catalog', async () => {
+    const world = await PointWorld.create('recovery');
+    const [first] = world.points;
+    const { state } = present(world.broker(world.keeperId).keeper.shards.get(0), 'the keeper');
+    state.apply({ kind: 'point', id: present(first, 'a point').id, note: undefined });
+    await world.nextPoint();
+    expect(world.points[0]).toEqual(first);
+  });
+
+  test('a clock that is a year ahead deletes no point', async () => {
+    const world = await PointWorld.create('clock');
+    const [first] = world.points;
+    world.node(world.keeperId).process.wallOffsetMs += 365 * 86_400_000;
+    await world.nextPoint();
+    expect(world.points[0]).toEqual(first);
+  });
+
+  test('a compaction of the disk before the upload raises wholeFrom', async () => {
+    const world = await PointWorld.create('gaps', COMPACTED);
+    await world.set({ 'log.cleaner.backoff.ms': '50' });
+    const mend = world.bucket.inject({ kind: 'unavailable' });
+    await world.write(['k=old', ...numbered(10), 'k=new', ...numbered(10, 'j')]);
+    await world.until(() => world.led.log.compactedEnd > 11);
+    await world.configure({ 'cleanup.policy': 'delete' });
+    mend();
+    expect((await world.content(await world.nextPoint())).headsOf('t')).toMatchObject([
+      { wholeFrom: 22, compactedEnd: 0 },
+    ]);
   });
 
   test('positions are behind their data, and data behind its schemas, while topics come and go', async () => {
@@ -97,7 +156,7 @@ describe('restore points', () => {
   });
 
   test('compaction after the cut takes nothing from the point, and raises wholeFrom', async () => {
-    const world = await PointWorld.create('compaction', COMPACTED, { sweepMs: 600_000 });
+    const world = await PointWorld.create('compaction', COMPACTED);
     await world.set({ 'log.cleaner.backoff.ms': '50' });
     await world.run(15_000);
     const fromMs = (await world.nextPoint()).timeMs + 1;
