@@ -19,3 +19,4 @@ export { type CompactionStep, compactionEnd, RemoteCompaction } from './tree/rem
 export { DamagedRange, RemoteLog } from './tree/remote-log.ts';
 export { retained } from './tree/retention.ts';
 export { isRepackDue, upload } from './tree/upload.ts';
+export { type VerifyCursor, verifyHeads } from './backup/verify.ts';
