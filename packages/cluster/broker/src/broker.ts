@@ -320,6 +320,7 @@ export class Broker {
       quotas: clientQuotas,
       observer,
       link,
+      heads,
       departures,
       producerIds,
       groups: (caller) => new ClientGroups(coordinators.groups, authorizer.admit(caller)),

@@ -52,6 +52,7 @@ export function controllerHandlers(
     decided(service.allocateProducerIds, allocateProducerIds),
     decided(service.createTopics, createTopics),
     decided(service.deleteTopics, deleteTopics),
+    decided(service.deleteKeptTopics, deleteTopics),
     decided(service.createPartitions, createPartitions),
     decided(service.alterConfigs, alterConfigs, () => requested('a change of configs')),
     decided(service.alterPartitionReassignments, alterPartitionReassignments, () => requested('other replicas')),

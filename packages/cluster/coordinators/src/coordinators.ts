@@ -10,6 +10,7 @@ import {
 } from '@moldau/base';
 import type { ClusterDelta } from '@moldau/metadata';
 import { BackupKeeperService } from '@moldau/proto';
+import { forkHandlers } from './backup/fork-handlers.ts';
 import { restoreHandlers } from './backup/restore-handlers.ts';
 import { RestorePoints } from './backup/restore-points.ts';
 import { GroupCoordinator, type GroupCoordinatorOptions } from './groups/group-coordinator.ts';
@@ -68,7 +69,7 @@ export class Coordinators {
   readonly transactionPartitions: TransactionPartitions;
   readonly channels: BrokerChannels;
   readonly #points: (metadataOffset: MetadataOffset) => Promise<RestorePoints>;
-  readonly #restoreHandlers: readonly RpcHandler[];
+  readonly #backupHandlers: readonly RpcHandler[];
   readonly #nodeId: NodeId;
   readonly #shards: readonly Pick<Shards<AnyShard>, 'leads' | 'outages'>[];
 
@@ -103,7 +104,10 @@ export class Coordinators {
     });
     this.keeper = new Keeper({ ...ownPorts, nodeId, metadata, storage: config.objectStorage }, channels);
     this.#points = this.keeper.addTask((keeper) => new RestorePoints(keeper, channels));
-    this.#restoreHandlers = restoreHandlers(this.keeper, broker.hasAuthorizer);
+    this.#backupHandlers = [
+      ...restoreHandlers(this.keeper, broker.hasAuthorizer),
+      ...forkHandlers(this.keeper, channels),
+    ];
     this.heads = this.keeper.heads;
     this.#shards = [this.groups.shards, this.transactions.shards, this.shareStates.shards, this.keeper.shards];
   }
@@ -113,7 +117,7 @@ export class Coordinators {
     return [
       ...this.shareStates.handlers(),
       ...this.keeper.handlers(),
-      ...this.#restoreHandlers,
+      ...this.#backupHandlers,
       unaryHandler(BackupKeeperService.createBackup, async ({ metadataOffset }) => ({
         point: await (await this.#points(metadataOffset)).create(),
       })),

@@ -4,6 +4,7 @@ export { AclSet } from './acls/acl-set.ts';
 export * from './acls/deciding-acl.ts';
 export * from './configs/backup-config.ts';
 export * from './configs/balance-config.ts';
+export * from './configs/kept-topics.ts';
 export * from './configs/resolve.ts';
 export * from './configs/share-group-config.ts';
 export * from './configs/skipped-records.ts';

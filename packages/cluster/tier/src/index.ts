@@ -1,5 +1,6 @@
 export * from './backup/points.ts';
 export * from './backup/stores.ts';
+export { type VerifyCursor, verifyHeads } from './backup/verify.ts';
 export { BlobCache } from './blobs/blob-cache.ts';
 export { BlobWriter } from './blobs/blob-writer.ts';
 export { Bucket, DamagedBlob, MissingSecret } from './blobs/bucket.ts';
@@ -19,4 +20,3 @@ export { type CompactionStep, compactionEnd, RemoteCompaction } from './tree/rem
 export { DamagedRange, RemoteLog } from './tree/remote-log.ts';
 export { retained } from './tree/retention.ts';
 export { isRepackDue, upload } from './tree/upload.ts';
-export { type VerifyCursor, verifyHeads } from './backup/verify.ts';

@@ -7,7 +7,12 @@ async function verify(world: TreeWorld, heads: readonly Head[]) {
   const all = { calls: 0, bytes: 0, damages: [] as string[] };
   for (let from: VerifyCursor | undefined = { index: 0, offset: 0 }; from !== undefined; all.calls++) {
     world.forget();
-    const { next, bytes, damages }: Awaited<ReturnType<typeof verifyHeads>> = await verifyHeads(world.cache, heads, from, () => false);
+    const { next, bytes, damages }: Awaited<ReturnType<typeof verifyHeads>> = await verifyHeads(
+      world.cache,
+      heads,
+      from,
+      () => false,
+    );
     from = next;
     all.bytes += bytes;
     all.damages.push(...damages.map(({ index, damage }) => `${index}: ${damage.base}-${damage.end}`));

@@ -4,7 +4,7 @@ import type { MetadataObserver } from './metadata-observer.ts';
 
 const RESPONSE_TIMEOUT_MS = 10_000;
 /** A change is answered after this broker has applied it, so that the client sees it here. This limits the wait. */
-const APPLY_WAIT_MS = 1000;
+export const APPLY_WAIT_MS = 1000;
 
 /** Access to the active controller and to the metadata that it commits. */
 export interface ControllerAccess {

@@ -85,6 +85,7 @@ export class Listeners {
       ...backupHandlers(services, coordinators.heads),
       transactionJoinHandler(coordinators.transactions),
       unaryHandler(PointBrokerService.stepPoint, (request) => this.#parts.tiering.stepPoint(request)),
+      ...this.#parts.tiering.handlers(),
       ...lagHandlers(services, ports.timers),
       ...timeline.handlers(authorizer),
       ...this.#parts.problems.handlers(authorizer, requests.isCurrent),

@@ -67,9 +67,17 @@ export type PartitionRole =
 export type ReadFrom = 'leader' | 'any replica';
 
 const IDLE: PartitionRole = { kind: 'idle' };
+/** Every client sends the batch again after this error. The deletion may still fail. */
+const CLOSED: AppendResult = {
+  kind: 'rejected',
+  code: 'NOT_ENOUGH_REPLICAS',
+  message: 'the topic is being deleted; nothing was appended',
+};
 
 export class Partition implements TurnTask {
   queued = false;
+  /** While its topic is being deleted, the partition rejects batches: an undelete would lack them. Monotonic time. */
+  closure: { readonly id: number; readonly endMs: number } | undefined;
   readonly topicId: TopicId;
   readonly partition: PartitionId;
   readonly topic: string;
@@ -235,6 +243,8 @@ export class Partition implements TurnTask {
   update(state: PartitionState, config: TopicConfig): void {
     assert(state.partitionEpoch >= this.#state.partitionEpoch, 'the partition epoch never decreases', { ...state });
     if (config.durability !== this.#config.durability) this.#flushedFrom = this.log.endOffset;
+    // The controller refuses the deletion now.
+    if (state.leaderEpoch !== this.#state.leaderEpoch) this.closure = undefined;
     const replaced = replacedReplicas(this.#state, state);
     this.#state = state;
     this.#config = config;
@@ -308,6 +318,7 @@ export class Partition implements TurnTask {
   /** Appends records of a producer. They are flushed and replicated later. The bytes belong to the log from now on. */
   append(records: RecordBatches, leader: PartitionLeader): AppendResult {
     assert(this.leader === leader, 'only the leader of this epoch appends');
+    if (this.#isClosed) return CLOSED;
     const outcome = this.log.appendAsLeader(records, leader.leaderEpoch);
     // Also after a rejection: with a full disk, another replica should lead.
     this.#context.turn.settle(this);
@@ -317,6 +328,7 @@ export class Partition implements TurnTask {
   /** Like {@link append}, for batches of another cluster, which keep their offsets. */
   appendMirrored(records: RecordBatches, leader: PartitionLeader): AppendResult {
     assert(this.leader === leader, 'only the leader of this epoch appends');
+    if (this.#isClosed) return CLOSED;
     const outcome = this.log.appendMirrored(records, leader.leaderEpoch);
     this.#context.turn.settle(this);
     return outcome;
@@ -555,6 +567,10 @@ export class Partition implements TurnTask {
   #replicaIds(): NodeId[] {
     assert(hasReplica(this.#state, this.#context.nodeId), 'this broker has a replica', { ...this.#state });
     return this.#state.replicas.map((replica) => replica.brokerId);
+  }
+
+  get #isClosed(): boolean {
+    return this.closure !== undefined && this.#context.clock.nowMs() < this.closure.endMs;
   }
 
   get #isEnough(): (isr: readonly NodeId[]) => boolean {

@@ -1,3 +1,4 @@
+import type { Heads } from '@moldau/coordinators';
 import type { AuditLog } from '../audit/audit-log.ts';
 import type { Authentication } from '../authentication/authentication.ts';
 import type { Caller } from '../authorization/access.ts';
@@ -25,6 +26,7 @@ export interface Services {
   readonly quotas: ClientQuotaManager;
   readonly observer: MetadataObserver;
   readonly link: ControllerLink;
+  readonly heads: Heads;
   readonly departures: Departures;
   readonly producerIds: ProducerIds;
   readonly groups: GroupsOf;

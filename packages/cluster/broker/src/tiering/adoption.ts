@@ -74,23 +74,21 @@ async function download(context: TieringContext, led: LedHead, remote: RemoteLog
   const { head } = remote;
   const { log, topic, config } = led.partition;
   const pauseMs = ports.clock.nowMs() + DOWNLOAD_TURN_MS;
-  const limits = { maxBytes: APPEND_BYTES, end: head.end, minOneBatch: true };
   // Coordinators read only the disk. Consumers read around damage in the bucket.
   const isWhole = isInternalTopic(topic) || (config.isResident && led.damage === undefined);
   const from = isWhole ? head.start : head.stableEnd;
   try {
     if (led.download?.from !== from || !hasSameRecords(led.download.head, head)) await startOver(led, remote, from);
     while (log.endOffset < head.end) {
-      const read = await remote.read(Math.max(from, log.endOffset), limits);
+      const { batches, endsExtent } = await copied(remote, Math.max(from, log.endOffset));
       await flushed(ports, led);
       checkAdopting(led);
-      if (read.bytes === 0) throw new DamagedRange({ base: log.endOffset, end: head.end }, 'they have no batch');
-      // A copy, because the log takes the bytes, and the cache keeps them.
-      log.appendAsFollower(recordBatches(concatBytes(read.parts)));
+      if (batches.length === 0) throw new DamagedRange({ base: log.endOffset, end: head.end }, 'they have no batch');
+      log.appendAsFollower(recordBatches(batches));
       log.setHighWatermark(log.endOffset);
       led.failure = undefined;
       // The cache holds an extent until its end is read, and other downloads wait for the room.
-      if (read.nextOffset === read.extentEnd && ports.clock.nowMs() >= pauseMs) break;
+      if (endsExtent && ports.clock.nowMs() >= pauseMs) break;
     }
   } catch (error) {
     if (error instanceof DamagedRange) noteDamage(context, led, error);
@@ -102,9 +100,9 @@ async function download(context: TieringContext, led: LedHead, remote: RemoteLog
 async function startOver(led: LedHead, remote: RemoteLog, from: Offset): Promise<void> {
   const { head } = remote;
   led.download = undefined;
-  const { parts } = await remote.read(from, { maxBytes: 1, end: head.end, minOneBatch: true });
+  const { batches } = await copied(remote, from);
   // After DeleteRecords, the offset may lie within a batch.
-  const offset = Math.min(from, batchPlaceAt(concatBytes(parts))?.baseOffset ?? Infinity);
+  const offset = Math.min(from, batchPlaceAt(batches)?.baseOffset ?? Infinity);
   const epochs = new EpochHistory();
   epochs.replaceWith(head.epochs);
   epochs.truncateTo(offset);
@@ -113,6 +111,14 @@ async function startOver(led: LedHead, remote: RemoteLog, from: Offset): Promise
   const producerState = forgottenProducers(head.producerIdMax);
   await led.partition.startOver({ offset, epochs: epochs.entries, producerState });
   led.download = { head, from };
+}
+
+/** The log takes the bytes, and the cache keeps its own. */
+async function copied(remote: RemoteLog, from: Offset): Promise<{ batches: Uint8Array; endsExtent: boolean }> {
+  const read = await remote.read(from, { maxBytes: APPEND_BYTES, end: remote.head.end, minOneBatch: true });
+  const batches = concatBytes(read.parts);
+  read.release();
+  return { batches, endsExtent: read.nextOffset === read.extentEnd };
 }
 
 async function flushed({ timers }: Ports, led: LedHead): Promise<void> {

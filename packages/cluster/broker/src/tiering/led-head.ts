@@ -45,6 +45,8 @@ export class LedHead {
   /** When, and at which size, a compaction was last considered. */
   considered: { readonly wallMs: number; readonly bytes: number } | undefined;
   compaction: RemoteCompaction | undefined;
+  /** A fork or a deletion waits for the upload. */
+  isHurried = false;
   /** An adoption has emptied the log for the batches of this head, and may have appended some. */
   download: { readonly head: Head; readonly from: Offset } | undefined;
   /** The records below this offset have waited for their upload since this monotonic time. */

@@ -1,4 +1,4 @@
-import type { Logger, MetricSample, NodeId, ObjectStorage, Ports, Timer } from '@moldau/base';
+import type { Logger, MetricSample, NodeId, ObjectStorage, Ports, RpcHandler, Timer } from '@moldau/base';
 import { type Heads, Hold, type TransactionCoordinator } from '@moldau/coordinators';
 import type { ClusterImage } from '@moldau/metadata';
 import { type ClusterProblem, ControllerService, type PointStepRequest, PointStepResponse } from '@moldau/proto';
@@ -16,6 +16,7 @@ import { cutRound, retentionRound, uploadRound } from './rounds.ts';
 import type { TieringContext } from './tiering-context.ts';
 import { tieringSamples } from './tiering-metrics.ts';
 import { mismatchOf, tieringProblems } from './tiering-problems.ts';
+import { uploadHandlers } from './upload-requests.ts';
 
 /** Longest interval at which a broker with tiered partitions looks for work. */
 const TICK_MS_MAX = 500;
@@ -100,6 +101,14 @@ export class Tiering {
     return PointStepResponse.create(await this.#point.step(request));
   }
 
+  handlers(): RpcHandler[] {
+    const hurry = (leds: readonly LedHead[]): void => {
+      for (const led of leds) led.isHurried = true;
+      if (leds.length > 0) this.#tickAfter(0);
+    };
+    return uploadHandlers(this.#ports, { failures: this.#failures, all: () => this.#tiered(), hurry });
+  }
+
   problems(): ClusterProblem[] {
     const { nodeId, storage } = this.#options;
     const facts = { nodeId, hasStorage: storage !== undefined, roundMs: this.#limits.roundMs };
@@ -174,7 +183,8 @@ export class Tiering {
     const { roundMs, roundBytes, extentBytes } = this.#limits;
     const isDue = clock.nowMs() >= this.#roundDueMs;
     if (!isDue && this.#failures.current.has('uploads')) return;
-    const awaited = this.#point?.uploads.pending ?? [];
+    const awaited = [...new Set([...(this.#point?.uploads.pending ?? []), ...leds.filter((led) => led.isHurried)])];
+    for (const led of awaited) led.isHurried = false;
     try {
       if (isDue) {
         this.#roundDueMs = clock.nowMs() + roundMs;

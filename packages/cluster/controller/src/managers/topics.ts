@@ -12,6 +12,7 @@ import {
   isActive,
   isCordoned,
   isInternalTopic,
+  isKeptAfterDeletion,
   mirrorConfigProblem,
   type PlacementRequest,
   placeReplicas,
@@ -22,6 +23,7 @@ import {
   topicCollisionKey,
   topicConfigValue,
   topicSizeProblem,
+  unkeptText,
   validationConfigProblem,
   zoneShortage,
 } from '@moldau/metadata';
@@ -35,6 +37,7 @@ import type {
   DeleteTopicsRequest,
   DeleteTopicsResponse,
   GrowTopic,
+  KeptTopic,
   MetadataRecord,
   NewTopic,
   Outcome,
@@ -376,8 +379,12 @@ function partitionRecord(
   };
 }
 
-export function deleteTopics(image: ClusterImage, request: DeleteTopicsRequest): Decision<DeleteTopicsResponse> {
+export function deleteTopics(
+  image: ClusterImage,
+  request: DeleteTopicsRequest & { readonly kept?: readonly KeptTopic[] },
+): Decision<DeleteTopicsResponse> {
   checkNotRestoring(image);
+  const keptEpochs = new Map(request.kept?.map(({ tierId, leaderEpochs }) => [tierId, leaderEpochs]));
   const records = new Map<string, MetadataRecord>();
   const decide = (topic: TopicImage | undefined, unknown: Outcome): Outcome => {
     if (topic === undefined) return unknown;
@@ -386,6 +393,12 @@ export function deleteTopics(image: ClusterImage, request: DeleteTopicsRequest):
         'INVALID_TOPIC_EXCEPTION',
         `Brokers store their own state in ${topic.name}. It cannot be deleted.`,
       );
+    const epochs = keptEpochs.get(topic.tierId);
+    if (
+      isKeptAfterDeletion(image, topic) &&
+      topic.partitions.some(({ leaderEpoch }, at) => leaderEpoch !== epochs?.[at])
+    )
+      return rejection('KAFKA_STORAGE_ERROR', unkeptText(topic.name, 'no broker has had its last records uploaded'));
     records.set(topic.topicId, { record: { kind: 'removeTopic', value: { topicId: topic.topicId } } });
     return OK;
   };

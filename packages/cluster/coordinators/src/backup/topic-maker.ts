@@ -32,7 +32,7 @@ export class TopicMaker {
   readonly #proposals: Proposals<NewTopicsNote>;
 
   /** A keeper has one maker for each purpose. */
-  constructor(keeper: ActiveKeeper, purpose: 'fork' | 'undelete' | 'restore') {
+  constructor(keeper: ActiveKeeper, purpose: 'fork' | 'restore') {
     this.#keeper = keeper;
     this.#isOfRestore = purpose === 'restore';
     const kind = { name: `${purpose}-topics`, codec: NewTopicsNote, keeps: ({ tierIds }: NewTopicsNote) => tierIds };

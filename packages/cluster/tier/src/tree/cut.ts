@@ -3,7 +3,7 @@
  * cut. Until then the head is an ordinary one for the sweep, and nobody reads its records.
  */
 import { type Checksum, concatBytes, type Offset, type ProducerEpoch } from '@moldau/base';
-import { TierCut, TierRoot, type TierTransaction } from '@moldau/proto';
+import { type TierCut, TierRoot, type TierTransaction } from '@moldau/proto';
 import { assignBatch, batchEndOffset, markerBatch, producerResetBatch, splitBatches } from '@moldau/records';
 import type { BlobWriter } from '../blobs/blob-writer.ts';
 import { bytesOf, type Entry, joined } from './entry.ts';
@@ -28,9 +28,13 @@ interface Edge {
   readonly trimmed: readonly Piece[];
 }
 
-/** Returns the head for a new partition. A cut that is still pending stays: the partition never had later records. */
+/** Returns the head for a new partition. A cut that is still pending counts too: its partition never had later records. */
 export function withCut(head: Head, cut: Partial<TierCut>): Head {
-  return { ...head, cut: head.cut ?? TierCut.create(cut) };
+  const lower = (field: keyof TierCut): number | undefined => {
+    const [pending, own] = [head.cut?.[field], cut[field]];
+    return pending === undefined ? own : Math.min(pending, own ?? pending);
+  };
+  return { ...head, cut: { end: lower('end'), timeMs: lower('timeMs') } };
 }
 
 /**

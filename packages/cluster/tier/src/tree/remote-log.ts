@@ -24,11 +24,13 @@ const PREFETCHES_PER_READ = 2;
 export class DamagedRange extends DamagedBlob {
   readonly base: Offset;
   readonly end: Offset;
+  readonly reason: string;
 
   constructor({ base, end }: Pick<Entry, 'base' | 'end'>, reason = 'the disks lost them before their upload') {
     super(`the offsets ${base} to ${end - 1} cannot be read from object storage: ${reason}`);
     this.base = base;
     this.end = end;
+    this.reason = reason;
   }
 }
 

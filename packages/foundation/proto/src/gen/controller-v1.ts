@@ -1029,6 +1029,80 @@ export const DeleteTopicsRequest: MessageCodec<DeleteTopicsRequest> = messageCod
   },
 });
 
+export interface DeleteKeptTopicsRequest {
+  readonly names: readonly string[];
+  readonly topicIds: readonly string[];
+  readonly kept: readonly KeptTopic[];
+}
+export const DeleteKeptTopicsRequest: MessageCodec<DeleteKeptTopicsRequest> = messageCodec<DeleteKeptTopicsRequest>({
+  empty: () => ({ names: [], topicIds: [], kept: [] }),
+  write(w, m) {
+    for (const item of m.names) w.uint32(10).string(item);
+    for (const item of m.topicIds) w.uint32(18).string(item);
+    for (const item of m.kept) writeNested(w, 26, KeptTopic, item);
+  },
+  read(r, end) {
+    const names: string[] = [];
+    const topicIds: string[] = [];
+    const kept: KeptTopic[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          names.push(r.string());
+          break;
+        case 18:
+          topicIds.push(r.string());
+          break;
+        case 26:
+          kept.push(readNested(r, KeptTopic));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { names, topicIds, kept };
+  },
+});
+
+/** The leaders of these epochs reject batches, and a catalog has all their records. */
+export interface KeptTopic {
+  readonly tierId: string;
+  readonly leaderEpochs: readonly number[];
+}
+export const KeptTopic: MessageCodec<KeptTopic> = messageCodec<KeptTopic>({
+  empty: () => ({ tierId: '', leaderEpochs: [] }),
+  write(w, m) {
+    if (m.tierId !== '') w.uint32(10).string(m.tierId);
+    if (m.leaderEpochs.length > 0) {
+      w.uint32(18).fork();
+      for (const item of m.leaderEpochs) w.int32(item);
+      w.ldelim();
+    }
+  },
+  read(r, end) {
+    let tierId: string = '';
+    const leaderEpochs: number[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tierId = r.string();
+          break;
+        case 16:
+          leaderEpochs.push(r.int32());
+          break;
+        case 18:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) leaderEpochs.push(r.int32());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tierId, leaderEpochs };
+  },
+});
+
 /** Outcomes for the names of the request, then for its ids. */
 export interface DeleteTopicsResponse {
   readonly metadataOffset: number;
@@ -3796,6 +3870,8 @@ export const ControllerService: {
   readonly allocateProducerIds: UnaryMethod<AllocateProducerIdsRequest, AllocateProducerIdsResponse>;
   readonly createTopics: UnaryMethod<CreateTopicsRequest, CreateTopicsResponse>;
   readonly deleteTopics: UnaryMethod<DeleteTopicsRequest, DeleteTopicsResponse>;
+  /** For the keeper. DeleteTopics refuses the topics that can be brought back. */
+  readonly deleteKeptTopics: UnaryMethod<DeleteKeptTopicsRequest, DeleteTopicsResponse>;
   readonly createPartitions: UnaryMethod<CreatePartitionsRequest, CreatePartitionsResponse>;
   readonly alterConfigs: UnaryMethod<AlterConfigsRequest, AlterConfigsResponse>;
   /** Moves replicas to other brokers, or cancels a move (KIP-455). Answered when the move has begun. */
@@ -3838,6 +3914,7 @@ export const ControllerService: {
   allocateProducerIds: { kind: 'unary', path: '/moldau.controller.v1.Controller/AllocateProducerIds', request: AllocateProducerIdsRequest, response: AllocateProducerIdsResponse },
   createTopics: { kind: 'unary', path: '/moldau.controller.v1.Controller/CreateTopics', request: CreateTopicsRequest, response: CreateTopicsResponse },
   deleteTopics: { kind: 'unary', path: '/moldau.controller.v1.Controller/DeleteTopics', request: DeleteTopicsRequest, response: DeleteTopicsResponse },
+  deleteKeptTopics: { kind: 'unary', path: '/moldau.controller.v1.Controller/DeleteKeptTopics', request: DeleteKeptTopicsRequest, response: DeleteTopicsResponse },
   createPartitions: { kind: 'unary', path: '/moldau.controller.v1.Controller/CreatePartitions', request: CreatePartitionsRequest, response: CreatePartitionsResponse },
   alterConfigs: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterConfigs', request: AlterConfigsRequest, response: AlterConfigsResponse },
   alterPartitionReassignments: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterPartitionReassignments', request: AlterPartitionReassignmentsRequest, response: AlterPartitionReassignmentsResponse },

@@ -4,6 +4,7 @@ import { readMapEntry, type MessageCodec, messageCodec, readNested, writeNested 
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
 import { CreateBackupRequest, CreateBackupResponse, DescribeRestoreRequest, ForkTopicRequest, ListBackupsRequest, ListBackupsResponse, ListDeletedTopicsRequest, ListDeletedTopicsResponse, MadeTopicResponse, RestoreBackupRequest, RestoreResponse, RetireStoreRequest, RetireStoreResponse, UndeleteTopicRequest, VerifyBackupRequest, VerifyBackupResponse } from './api-v1.ts';
+import { DeleteTopicsResponse } from './controller-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -12,6 +13,301 @@ export const headErrorCodec: EnumCodec<HeadError> = enumCodec([[0, 'unspecified'
 
 export type PointStep = 'unspecified' | 'prepare' | 'hold' | 'mark' | 'release' | 'collect' | 'end';
 export const pointStepCodec: EnumCodec<PointStep> = enumCodec([[0, 'unspecified'], [1, 'prepare'], [2, 'hold'], [3, 'mark'], [4, 'release'], [5, 'collect'], [6, 'end']]);
+
+export interface KeeperDeleteRequest {
+  readonly metadataOffset: number;
+  readonly names: readonly string[];
+  readonly topicIds: readonly string[];
+}
+export const KeeperDeleteRequest: MessageCodec<KeeperDeleteRequest> = messageCodec<KeeperDeleteRequest>({
+  empty: () => ({ metadataOffset: 0, names: [], topicIds: [] }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    for (const item of m.names) w.uint32(18).string(item);
+    for (const item of m.topicIds) w.uint32(26).string(item);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    const names: string[] = [];
+    const topicIds: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          names.push(r.string());
+          break;
+        case 26:
+          topicIds.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, names, topicIds };
+  },
+});
+
+export interface UploadNowRequest {
+  readonly tierIds: readonly string[];
+  /** Gives the open transactions a moment to end. A producer learns of its commit before the markers are written. */
+  readonly awaitsMarkers: boolean;
+  /** Unless it is 0, the partitions first close: they reject batches for this time. */
+  readonly closureMs: number;
+  readonly closureId: number;
+}
+export const UploadNowRequest: MessageCodec<UploadNowRequest> = messageCodec<UploadNowRequest>({
+  empty: () => ({ tierIds: [], awaitsMarkers: false, closureMs: 0, closureId: 0 }),
+  write(w, m) {
+    for (const item of m.tierIds) w.uint32(10).string(item);
+    if (m.awaitsMarkers !== false) w.uint32(16).bool(m.awaitsMarkers);
+    if (m.closureMs !== 0) w.uint32(24).uint32(m.closureMs);
+    if (m.closureId !== 0) w.uint32(32).uint32(m.closureId);
+  },
+  read(r, end) {
+    const tierIds: string[] = [];
+    let awaitsMarkers: boolean = false;
+    let closureMs: number = 0;
+    let closureId: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tierIds.push(r.string());
+          break;
+        case 16:
+          awaitsMarkers = r.bool();
+          break;
+        case 24:
+          closureMs = r.uint32();
+          break;
+        case 32:
+          closureId = r.uint32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tierIds, awaitsMarkers, closureMs, closureId };
+  },
+});
+
+export interface UploadNowResponse {
+  readonly ends: readonly LeaderEnd[];
+}
+export const UploadNowResponse: MessageCodec<UploadNowResponse> = messageCodec<UploadNowResponse>({
+  empty: () => ({ ends: [] }),
+  write(w, m) {
+    for (const item of m.ends) writeNested(w, 10, LeaderEnd, item);
+  },
+  read(r, end) {
+    const ends: LeaderEnd[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          ends.push(readNested(r, LeaderEnd));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { ends };
+  },
+});
+
+export interface LeaderEnd {
+  readonly tierId: string;
+  readonly partition: number;
+  readonly leaderEpoch: number;
+  /** Absent until the leader knows that its log continues the head. */
+  readonly end: number | undefined;
+  /** Why the bucket may not get the records; a clause for users. */
+  readonly obstacle: string;
+}
+export const LeaderEnd: MessageCodec<LeaderEnd> = messageCodec<LeaderEnd>({
+  empty: () => ({ tierId: '', partition: 0, leaderEpoch: 0, end: undefined, obstacle: '' }),
+  write(w, m) {
+    if (m.tierId !== '') w.uint32(10).string(m.tierId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.leaderEpoch !== 0) w.uint32(24).int32(m.leaderEpoch);
+    if (m.end !== undefined) int64Write(w.uint32(32), m.end);
+    if (m.obstacle !== '') w.uint32(42).string(m.obstacle);
+  },
+  read(r, messageEnd) {
+    let tierId: string = '';
+    let partition: number = 0;
+    let leaderEpoch: number = 0;
+    let end: number | undefined = undefined;
+    let obstacle: string = '';
+    while (r.pos < messageEnd) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tierId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          leaderEpoch = r.int32();
+          break;
+        case 32:
+          end = int64Read(r);
+          break;
+        case 42:
+          obstacle = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tierId, partition, leaderEpoch, end, obstacle };
+  },
+});
+
+export interface ReopenRequest {
+  readonly tierIds: readonly string[];
+  readonly closureId: number;
+}
+export const ReopenRequest: MessageCodec<ReopenRequest> = messageCodec<ReopenRequest>({
+  empty: () => ({ tierIds: [], closureId: 0 }),
+  write(w, m) {
+    for (const item of m.tierIds) w.uint32(10).string(item);
+    if (m.closureId !== 0) w.uint32(16).uint32(m.closureId);
+  },
+  read(r, end) {
+    const tierIds: string[] = [];
+    let closureId: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tierIds.push(r.string());
+          break;
+        case 16:
+          closureId = r.uint32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tierIds, closureId };
+  },
+});
+
+export interface ReopenResponse {
+}
+export const ReopenResponse: MessageCodec<ReopenResponse> = messageCodec<ReopenResponse>({
+  empty: () => ({  }),
+  write() {
+  },
+  read(r, end) {
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return {  };
+  },
+});
+
+/** What a new topic takes over from the one whose history it continues. */
+export interface TopicTemplate {
+  readonly name: string;
+  readonly partitionCount: number;
+  readonly replicationFactor: number;
+  readonly configs: ReadonlyMap<string, string>;
+  /** The values that were in force for the configs which delete records. Another default must not replace them. */
+  readonly cleanup: ReadonlyMap<string, string>;
+}
+export const TopicTemplate: MessageCodec<TopicTemplate> = messageCodec<TopicTemplate>({
+  empty: () => ({ name: '', partitionCount: 0, replicationFactor: 0, configs: new Map(), cleanup: new Map() }),
+  write(w, m) {
+    if (m.name !== '') w.uint32(10).string(m.name);
+    if (m.partitionCount !== 0) w.uint32(16).int32(m.partitionCount);
+    if (m.replicationFactor !== 0) w.uint32(24).int32(m.replicationFactor);
+    for (const [key, value] of m.configs) w.uint32(34).fork().uint32(10).string(key).uint32(18).string(value).ldelim();
+    for (const [key, value] of m.cleanup) w.uint32(42).fork().uint32(10).string(key).uint32(18).string(value).ldelim();
+  },
+  read(r, end) {
+    let name: string = '';
+    let partitionCount: number = 0;
+    let replicationFactor: number = 0;
+    const configs: Map<string, string> = new Map();
+    const cleanup: Map<string, string> = new Map();
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          name = r.string();
+          break;
+        case 16:
+          partitionCount = r.int32();
+          break;
+        case 24:
+          replicationFactor = r.int32();
+          break;
+        case 34:
+          readMapEntry(r, configs);
+          break;
+        case 42:
+          readMapEntry(r, cleanup);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { name, partitionCount, replicationFactor, configs, cleanup };
+  },
+});
+
+/** A note of the keeper, under the topic's id. It is written before the deletion, so the topic may still exist. */
+export interface DeletedNote {
+  readonly tierId: string;
+  readonly template: TopicTemplate | undefined;
+  readonly deletedMs: number;
+  readonly expiresMs: number;
+}
+export const DeletedNote: MessageCodec<DeletedNote> = messageCodec<DeletedNote>({
+  empty: () => ({ tierId: '', template: undefined, deletedMs: 0, expiresMs: 0 }),
+  write(w, m) {
+    if (m.tierId !== '') w.uint32(10).string(m.tierId);
+    if (m.template !== undefined) writeNested(w, 18, TopicTemplate, m.template);
+    if (m.deletedMs !== 0) int64Write(w.uint32(24), m.deletedMs);
+    if (m.expiresMs !== 0) int64Write(w.uint32(32), m.expiresMs);
+  },
+  read(r, end) {
+    let tierId: string = '';
+    let template: TopicTemplate | undefined = undefined;
+    let deletedMs: number = 0;
+    let expiresMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tierId = r.string();
+          break;
+        case 18:
+          template = readNested(r, TopicTemplate);
+          break;
+        case 24:
+          deletedMs = int64Read(r);
+          break;
+        case 32:
+          expiresMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tierId, template, deletedMs, expiresMs };
+  },
+});
 
 export interface HeadsRequest {
   /** Of the sender. The keeper waits a moment for its own metadata to reach it. */
@@ -1334,6 +1630,25 @@ export const BackupKeeperService: {
   forkTopic: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/ForkTopic', request: ForkTopicRequest, response: MadeTopicResponse },
   undeleteTopic: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/UndeleteTopic', request: UndeleteTopicRequest, response: MadeTopicResponse },
   listDeletedTopics: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/ListDeletedTopics', request: ListDeletedTopicsRequest, response: ListDeletedTopicsResponse },
+};
+
+/** Served by the keeper. The broker that calls has authorized the client. */
+export const TierForksService: {
+  /** Has the last records of the topics uploaded, keeps their heads, and asks the controller. */
+  readonly deleteTopics: UnaryMethod<KeeperDeleteRequest, DeleteTopicsResponse>;
+} = {
+  deleteTopics: { kind: 'unary', path: '/moldau.tier.v1.TierForks/DeleteTopics', request: KeeperDeleteRequest, response: DeleteTopicsResponse },
+};
+
+/** Served by every broker. */
+export const TierUploadsService: {
+  /** Returns the log ends of the partitions that the broker leads, and begins a round if the bucket lacks some records. */
+  readonly uploadNow: UnaryMethod<UploadNowRequest, UploadNowResponse>;
+  /** Ends a closure early. */
+  readonly reopen: UnaryMethod<ReopenRequest, ReopenResponse>;
+} = {
+  uploadNow: { kind: 'unary', path: '/moldau.tier.v1.TierUploads/UploadNow', request: UploadNowRequest, response: UploadNowResponse },
+  reopen: { kind: 'unary', path: '/moldau.tier.v1.TierUploads/Reopen', request: ReopenRequest, response: ReopenResponse },
 };
 
 export const TierKeeperService: {

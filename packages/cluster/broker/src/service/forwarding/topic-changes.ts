@@ -11,6 +11,7 @@ import { Screening } from '../../authorization/screening.ts';
 import { topicDeletionRejection } from '../../authorization/topic-deletion.ts';
 import { changeMetadata } from '../../controller-link/controller-requests.ts';
 import { costOfCreation, costOfDeletion, costOfGrowth } from '../mutation-costs.ts';
+import { deleteTopics } from './delete-topics.ts';
 import { type Change, deniedOutcome, type Forwarding, withAudit } from './forward.ts';
 
 export async function forwardCreateTopics(
@@ -61,11 +62,7 @@ export async function forwardDeleteTopics(
   const { metadataOffset, outcomes, topics } =
     all.length === 0
       ? DeleteTopicsResponse.create({})
-      : await withAudit(
-          access,
-          () => changeMetadata(services, ControllerService.deleteTopics, allowed, timeoutMs),
-          changesOf,
-        );
+      : await withAudit(access, () => deleteTopics(services, allowed, timeoutMs), changesOf);
   const firstId = allowed.names.length;
   return {
     metadataOffset,

@@ -1,0 +1,109 @@
+import { errorNumber, sleep } from '@moldau/base';
+import { deleteTopics } from '@moldau/kafka-protocol';
+import { TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
+import { ControllerService } from '@moldau/proto';
+import { describe, expect, test } from 'vitest';
+import { EVICTING, numbered } from '../support/tiered-world.ts';
+import { ForkWorld, RARE_ROUNDS, record, THREE_SWEEPS_MS } from './fork-world.ts';
+
+describe('undelete', () => {
+  test('it has every record that was acknowledged before or during the deletion', async () => {
+    const world = await ForkWorld.tiered('busy', { 'max.message.bytes': '5000' }, RARE_ROUNDS);
+    const [producer, acknowledged] = [world.user.producer(), [] as string[]];
+    const produce = async (): Promise<void> => {
+      for (let turn = 0; ; acknowledged.push(`k=${turn++}`)) await producer.send('t', record(turn));
+    };
+    const ended = produce().catch(String);
+    await world.until(() => acknowledged.length > 10);
+    await world.delete('t');
+    await world.settle(Promise.all([producer.close({ drain: false }), ended]));
+    expect(await world.settle(world.admin.undeleteTopic({ name: 't' }))).toMatchObject({ warnings: [] });
+    expect(await world.pairs('t')).toEqual(acknowledged);
+    await world.turnTo('t');
+    expect([world.led.config.maxMessageBytes, await world.deleted()]).toEqual([5000, []]);
+  });
+
+  test('a topic that a Kafka client deletes outlives keepers and sweeps, but not its time', async () => {
+    const world = await ForkWorld.tiered('kept', { ...EVICTING, 'undelete.retention.ms': '20000' });
+    const { topicId } = world;
+    await world.write(numbered(30));
+    await world.settle(world.admin.createTopics([{ name: 'plain' }]));
+    await world.run(100);
+    const topics = [{ name: 'plain' }, { name: 'none' }, { name: null, topicId }];
+    const { responses } = await world.kafka(2).ask(deleteTopics, 6, { topics, timeoutMs: 0 });
+    expect(responses.map(({ errorCode }) => errorCode)).toEqual([0, errorNumber('UNKNOWN_TOPIC_OR_PARTITION'), 0]);
+    const state = topicByName(world.controller.image, TIER_STATE_TOPIC)?.topicId ?? '';
+    await world.settle(
+      world.admin.createTopics([{ name: 't', partitions: 3, configs: { 'remote.storage.enable': 'true' } }]),
+    );
+    await expect(world.settle(world.admin.undeleteTopic({ name: 't' }))).rejects.toThrow('already exists');
+    world.controller.moveLeader(state, 0, (world.keeperId % 3) + 1);
+    await world.delete('t');
+    await world.run(THREE_SWEEPS_MS);
+
+    const copy = { topicId, newName: 'old', configs: { 'undelete.retention.ms': '0' } };
+    await expect(world.settle(world.admin.undeleteTopic({ ...copy, name: 'other' }))).rejects.toThrow(
+      'No deleted topic',
+    );
+    await world.settle(world.admin.undeleteTopic({ ...copy, name: 't' }));
+    expect(await world.settle(world.admin.undeleteTopic({ name: 't' }))).toMatchObject({ partitions: 3 });
+    expect([await world.pairs('old'), await world.pairs('t')]).toEqual([numbered(30), []]);
+    await world.delete('old');
+    expect(await world.deleted()).toEqual(['t']);
+    await world.until(() => world.objects.length === 0);
+    expect(await world.deleted()).toEqual([]);
+  });
+
+  test.for(['objects', 'catalogs'])(
+    'while %s cannot be put, only a topic that gives it up is deleted',
+    async (keyPart) => {
+      const world = await ForkWorld.tiered(keyPart);
+      world.bucket.inject({ kind: 'unavailable', keyPart });
+      await world.write(['a=1']);
+      await expect(world.delete('t')).rejects.toThrow(/unavailable.*undelete.retention.ms=0/);
+      await world.write(['b=2']);
+      await world.configure({ 'undelete.retention.ms': '0' });
+      await world.delete('t');
+      expect([world.has('t'), await world.deleted()]).toEqual([false, []]);
+    },
+  );
+
+  test('the controller refuses a direct deletion, and one whose leader has been replaced by an open one', async () => {
+    const world = await ForkWorld.tiered('fenced');
+    const direct = await world.call(
+      ControllerService.deleteTopics,
+      { names: ['t'], topicIds: [] },
+      world.controller.address,
+    );
+    expect(direct.outcomes).toMatchObject([{ errorCode: errorNumber('KAFKA_STORAGE_ERROR') }]);
+    world.controller.intercept(ControllerService.deleteKeptTopics, (_, handle) =>
+      sleep(world.client.timers, 2000).then(handle),
+    );
+    const deletion = world.admin.deleteTopics(['t']).catch(String);
+    await world.run(1000);
+    await expect(world.write(['a=1'])).rejects.toThrow('is being deleted');
+    await world.moveLeader(2);
+    await world.write(['b=2']);
+    expect(await world.settle(deletion)).toContain('a leader has changed');
+    await world.moveLeader(1);
+    await world.write(['c=3']);
+    expect([await world.pairs('t'), await world.deleted()]).toEqual([['b=2', 'c=3'], []]);
+  });
+
+  test('partitions open by themselves when the keeper dies during a deletion', async () => {
+    const world = await ForkWorld.tiered('orphan', {}, RARE_ROUNDS);
+    const { keeperId } = world;
+    await world.moveLeader((keeperId % 3) + 1);
+    world.bucket.inject({ kind: 'slow', keyPart: 'catalogs', delayMs: 2000, count: 1 });
+    world.kafka(keeperId).send(deleteTopics, 6, { topics: [{ name: 't' }], timeoutMs: 5000 });
+    await world.run(1000);
+    await world.restart(keeperId);
+    await expect(world.write(['a=1'])).rejects.toThrow('is being deleted');
+    await world.run(30_000);
+    await world.write(['b=2']);
+    expect(await world.deleted()).toEqual([]);
+    await world.delete('t');
+    await world.settle(world.admin.undeleteTopic({ name: 't' }));
+    expect(await world.pairs('t')).toEqual(['b=2']);
+  });
+});

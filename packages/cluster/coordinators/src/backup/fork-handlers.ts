@@ -1,0 +1,42 @@
+import { RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import { BackupKeeperService, TierForksService } from '@moldau/proto';
+import type { BrokerChannels } from '../runtime/broker-channels.ts';
+import type { Keeper } from '../tier/keeper.ts';
+import { Forks } from './forks.ts';
+import { answering } from './point-access.ts';
+import { verifyPoint } from './verify-point.ts';
+
+/** Forks, undeletes and verifications that the keeper serves at once. Each has a cache and downloads. */
+const READING_REQUESTS_MAX = 4;
+
+/** Gives the keeper its task, and returns the handlers for deletions, undeletes, forks and verifications. */
+export function forkHandlers(keeper: Keeper, channels: BrokerChannels): RpcHandler[] {
+  const current = keeper.addTask((active) => new Forks(active, channels));
+  let running = 0;
+  const reading = async <T>(
+    { metadataOffset }: { metadataOffset: number },
+    work: (forks: Forks) => Promise<T>,
+  ): Promise<T> => {
+    const forks = await current(metadataOffset);
+    if (running === READING_REQUESTS_MAX)
+      throw new RequestError(
+        'COORDINATOR_LOAD_IN_PROGRESS',
+        `${running} forks or verifications are running; try again`,
+      );
+    running++;
+    return await answering(() => work(forks)).finally(() => running--);
+  };
+  return [
+    unaryHandler(BackupKeeperService.forkTopic, (request) => reading(request, (forks) => forks.fork(request))),
+    unaryHandler(BackupKeeperService.undeleteTopic, (request) => reading(request, (forks) => forks.undelete(request))),
+    unaryHandler(BackupKeeperService.verifyBackup, (request) =>
+      reading(request, async () => verifyPoint((await keeper.active(request.metadataOffset)).context, request)),
+    ),
+    unaryHandler(BackupKeeperService.listDeletedTopics, async ({ metadataOffset }) => ({
+      topics: (await current(metadataOffset)).deletions.list(),
+    })),
+    unaryHandler(TierForksService.deleteTopics, async (request) =>
+      (await current(request.metadataOffset)).deletions.delete(request),
+    ),
+  ];
+}

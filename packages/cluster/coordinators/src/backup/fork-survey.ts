@@ -1,0 +1,57 @@
+/** What a new topic would get from its heads. It is found out before the topic exists. */
+import { JobQueue, type Offset, type PartitionId } from '@moldau/base';
+import { BlobCache, cutKeeps, type Head, RemoteLog, retained, TIER_LIMITS_DEFAULT } from '@moldau/tier';
+import { type KeeperContext, storeAccess } from '../tier/keeper-context.ts';
+import { RETURN_GRACE_MS, type Retention } from './topic-template.ts';
+
+/** Trees that a fork reads at a time. */
+const SURVEYS_MAX = 16;
+/** Cache of one fork or verification. It holds the blocks that neighbouring roots share. */
+const REQUEST_CACHE_BYTES = 32 * 1024 * 1024;
+
+export interface Finding {
+  readonly partition: PartitionId;
+  /** Compaction may have removed values whose successors the cut removes too. */
+  readonly lacksKeys: boolean;
+  readonly isEmpty: boolean;
+  /** Retention would soon delete records. */
+  readonly expires: boolean;
+}
+
+/** Reads roots and pages, and extents only at a doubtful cut. @throws errors of the storage */
+export async function survey(context: KeeperContext, heads: readonly Head[], retention: Retention): Promise<Finding[]> {
+  const [blobs, queue] = [emptyCache(context), new JobQueue(SURVEYS_MAX)];
+  const job = {
+    config: { ...retention, compaction: undefined },
+    nowMs: context.clock.wallMs() + RETURN_GRACE_MS,
+    laterBytes: 0,
+  };
+  let hasEnded = false;
+  const one = async (head: Head, partition: PartitionId): Promise<Finding[]> => {
+    if (hasEnded) return [];
+    const remote = new RemoteLog(blobs, head);
+    const isEmpty = !(await cutKeeps(remote, head.start + 1));
+    const lacksKeys = !(await cutKeeps(remote, compactionReach(head)));
+    return [
+      { partition, lacksKeys, isEmpty, expires: !isEmpty && (await retained(remote, job)).head.start > head.start },
+    ];
+  };
+  try {
+    return (await Promise.all(heads.map((head, partition) => queue.run(() => one(head, partition))))).flat();
+  } finally {
+    hasEnded = true;
+  }
+}
+
+/** Records below this offset may have replaced others. */
+export function compactionReach({ wholeFrom, compactedEnd }: Head): Offset {
+  return Math.max(wholeFrom, compactedEnd);
+}
+
+/** @throws ObjectStoreError */
+export function emptyCache(context: KeeperContext): BlobCache {
+  return new BlobCache(context, storeAccess(context, '').bucket, {
+    ...TIER_LIMITS_DEFAULT,
+    cacheBytes: REQUEST_CACHE_BYTES,
+  });
+}

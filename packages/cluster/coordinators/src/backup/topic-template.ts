@@ -1,0 +1,63 @@
+/** The configs of a fork or an undeleted topic. */
+import { RequestError } from '@moldau/base';
+import {
+  type ClusterImage,
+  configResourceKey,
+  type TopicConfig,
+  type TopicImage,
+  targetReplicas,
+  topicConfigValue,
+} from '@moldau/metadata';
+import type { TopicTemplate } from '@moldau/proto';
+import { configProblem, integerValue, listValue, TIERING } from '@moldau/settings';
+import { portableConfigs } from './topic-maker.ts';
+
+/** Time for which retention spares what was brought back, at least. */
+export const RETURN_GRACE_MS = 3_600_000;
+const CLEANUP = ['cleanup.policy', 'retention.ms', 'retention.bytes'];
+
+export type Retention = Pick<TopicConfig, 'retentionMs' | 'retentionBytes'>;
+
+export function templateOf(image: ClusterImage, { name, partitions }: TopicImage): TopicTemplate {
+  return {
+    name,
+    partitionCount: partitions.length,
+    replicationFactor: partitions[0] === undefined ? 0 : targetReplicas(partitions[0]).length,
+    configs: portableConfigs(image.configs.get(configResourceKey({ type: 'topic', name }))?.values),
+    cleanup: new Map(CLEANUP.map((config) => [config, topicConfigValue(image, name, config)])),
+  };
+}
+
+/** Returns the configs for a new topic of this cluster, and the retention that follows from them. @throws RequestError */
+export function configsFrom(
+  image: ClusterImage,
+  template: TopicTemplate,
+  given: ReadonlyMap<string, string>,
+): { readonly configs: Map<string, string>; readonly retention: Retention } {
+  const portable = portableConfigs(given);
+  for (const [name, value] of given) {
+    const fits = name === TIERING ? value === 'true' : portable.has(name);
+    const problem =
+      configProblem('topic', name, value) ??
+      (fits ? undefined : `A topic with the history of another cannot begin with this ${name}.`);
+    if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
+  }
+  const byDefault = (name: string): string => topicConfigValue(image, '', name);
+  const differing = [...template.cleanup].filter(([name, value]) => value !== byDefault(name));
+  const configs = new Map([...differing, ...template.configs, ...given]);
+  const inForce = (name: string): string => configs.get(name) ?? byDefault(name);
+  const limit = (name: string): number =>
+    listValue(inForce('cleanup.policy')).includes('delete') ? integerValue(inForce(name)) : -1;
+  return { configs, retention: { retentionMs: limit('retention.ms'), retentionBytes: limit('retention.bytes') } };
+}
+
+/** Returns the `retention.ms` with which the records of a state of this age have the time that they had left then. */
+export function retentionAfterReturn({
+  retentionMs,
+  ageMs,
+}: {
+  readonly retentionMs: number;
+  readonly ageMs: number;
+}): number {
+  return retentionMs + (Math.ceil(Math.max(ageMs, 0) / RETURN_GRACE_MS) + 1) * RETURN_GRACE_MS;
+}
