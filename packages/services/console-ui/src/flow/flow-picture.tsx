@@ -4,14 +4,14 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { knownAtMs } from '../api/last-known.ts';
 import { topicLink } from '../api/topic-paths.ts';
 import { Icon, type IconName } from '../parts/icon.tsx';
-import { labelOf } from '../problems/problem-words.ts';
+import { labelOf, toneOf } from '../problems/problem-words.ts';
 import { link } from '../state/address.ts';
 import { formatCount, formatRate, formatSeconds, formatWord, pluralize } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
 import { type Excerpt, edgeKey, type Fold } from './excerpt.ts';
 import { flowLink } from './flow-link.tsx';
 import { layOut, shapeOf } from './layout.ts';
-import { type Troubles, toneOf, troubleOn } from './troubles.ts';
+import { type Troubles, troubleOn } from './troubles.ts';
 
 export const KINDS: Readonly<Record<FlowNode['kind'], { icon: IconName; page?: (name: string) => string }>> = {
   producer: { icon: 'send', page: (name) => flowLink(`producer:${name}`) },

@@ -1,12 +1,13 @@
 import type { Flow, FlowNode } from '@moldau/console';
 import { useState } from 'preact/hooks';
 import { Icon } from '../parts/icon.tsx';
+import { toneOf } from '../problems/problem-words.ts';
 import { navigate } from '../state/navigation.ts';
 import { formatCount } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
 import { flowLink } from './flow-link.tsx';
 import { KINDS, wordsOf } from './flow-picture.tsx';
-import { type Troubles, toneOf } from './troubles.ts';
+import type { Troubles } from './troubles.ts';
 
 /** Nodes that the page of the flow suggests as its start. */
 const SUGGESTIONS_MAX = 4;

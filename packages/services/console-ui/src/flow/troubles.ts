@@ -35,7 +35,3 @@ export function troubleOn(edge: FlowEdge, troubles: Troubles): Problem | undefin
   const stopsAll = ofReader?.severity === 'ERROR' && ofReader.topics.length === 0;
   return stopsAll ? ofReader : troubles.get(edgeKey(edge));
 }
-
-export function toneOf(problem: Problem | undefined): 'bad' | 'warn' | '' {
-  return problem === undefined ? '' : problem.severity === 'ERROR' ? 'bad' : 'warn';
-}

@@ -33,8 +33,9 @@ export function labelOf({ kind }: Pick<Problem, 'kind'>): string {
   return LABELS[kind] ?? formatWord(kind);
 }
 
-export function toneOf({ severity }: Problem): Tone {
-  return severity === 'ERROR' ? 'bad' : 'warn';
+export function toneOf(problem: Problem | undefined): Tone {
+  if (problem === undefined) return 'plain';
+  return problem.severity === 'ERROR' ? 'bad' : 'warn';
 }
 
 export function pageOf({ kind, name }: ProblemSubject): string {
