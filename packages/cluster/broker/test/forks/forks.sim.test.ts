@@ -1,5 +1,6 @@
-import { deferred, present } from '@moldau/base';
+import { deferred, present, sleep } from '@moldau/base';
 import { topicConfig } from '@moldau/metadata';
+import { ControllerService } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { EVICTING, numbered } from '../support/tiered-world.ts';
 import { ForkWorld, HOUR_MS, RARE_ROUNDS, record, THREE_SWEEPS_MS } from './fork-world.ts';
@@ -29,6 +30,32 @@ describe('forks', () => {
     await world.run(100);
     expect(await world.pairs('f')).toEqual(['a=1', 'k=done', 'k=own']);
     expect(await world.pairs('t')).toEqual(['k=open', 'a=1', 'k=done']);
+  });
+
+  test('one of now waits a moment for the marker of a transaction', async () => {
+    const world = await ForkWorld.tiered('marker', {}, RARE_ROUNDS);
+    const committed = world.user.producer({ transactionalId: 'x' }).transaction(async (open) => {
+      await open.send('t', record('late'));
+      await sleep(world.client.timers, 500);
+    });
+    await world.until(() => world.led.highWatermark === 1);
+    await world.fork();
+    await world.settle(committed);
+    expect(await world.pairs('f')).toEqual(['k=late']);
+  });
+
+  test('even an empty one serves only when a catalog has its cut, which no recovery can then undo', async () => {
+    const world = await ForkWorld.tiered('empty', {}, RARE_ROUNDS);
+    world.controller.intercept(ControllerService.createFromHeads, (_, handle) => {
+      world.bucket.inject({ kind: 'unavailable', operation: 'put', keyPart: 'catalogs' });
+      return handle();
+    });
+    world.topicId = (await world.fork()).topicId;
+    await world.run(3000);
+    expect(world.led.isAdopting).toBe(true);
+    world.bucket.heal();
+    await world.served();
+    expect(world.led.log.endOffset).toBe(0);
   });
 
   test('a fork of a fork copies no history, and outlives both sources; then nothing remains', async () => {

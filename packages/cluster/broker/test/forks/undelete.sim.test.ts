@@ -4,7 +4,7 @@ import { TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
 import { ControllerService } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { EVICTING, numbered } from '../support/tiered-world.ts';
-import { ForkWorld, RARE_ROUNDS, record, THREE_SWEEPS_MS } from './fork-world.ts';
+import { ForkWorld, HOUR_MS, RARE_ROUNDS, record, THREE_SWEEPS_MS } from './fork-world.ts';
 
 describe('undelete', () => {
   test('it has every record that was acknowledged before or during the deletion', async () => {
@@ -23,7 +23,7 @@ describe('undelete', () => {
     expect([world.led.config.maxMessageBytes, await world.deleted()]).toEqual([5000, []]);
   });
 
-  test('a topic that a Kafka client deletes outlives keepers and sweeps, but not its time', async () => {
+  test('a topic that a Kafka client deletes outlives keepers, sweeps and wrong clocks, but not its time', async () => {
     const world = await ForkWorld.tiered('kept', { ...EVICTING, 'undelete.retention.ms': '20000' });
     const { topicId } = world;
     await world.write(numbered(30));
@@ -39,6 +39,7 @@ describe('undelete', () => {
     await expect(world.settle(world.admin.undeleteTopic({ name: 't' }))).rejects.toThrow('already exists');
     world.controller.moveLeader(state, 0, (world.keeperId % 3) + 1);
     await world.delete('t');
+    world.node(world.keeperId).process.wallOffsetMs += 48 * HOUR_MS;
     await world.run(THREE_SWEEPS_MS);
 
     const copy = { topicId, newName: 'old', configs: { 'undelete.retention.ms': '0' } };

@@ -62,12 +62,12 @@ export class Deletions implements KeeperTask {
   runDue(): void {
     const [image, wallMs] = [this.#image, this.#keeper.context.clock.wallMs()];
     const ended: TopicId[] = [];
-    for (const [topicId, { tierId, expiresMs }] of this.#keeper.state.notesOf(DELETED_NOTES)) {
+    for (const [topicId, { tierId, expiresMs, expiresAgeMs }] of this.#keeper.state.notesOf(DELETED_NOTES)) {
       // After a deletion with an unknown outcome, the owner may have decided to erase the topic.
       const living = topicById(image, topicId);
       const isVoid = living !== undefined && (living.tierId !== tierId || !isKeptAfterDeletion(image, living));
-      if ((isVoid || this.#returned.has(topicId) || expiresMs <= wallMs) && !this.#busy.has(tierId))
-        ended.push(topicId);
+      const isOld = expiresMs <= wallMs && expiresAgeMs <= this.#keeper.ageMs;
+      if ((isVoid || this.#returned.has(topicId) || isOld) && !this.#busy.has(tierId)) ended.push(topicId);
     }
     if (ended.length > 0) this.#expiring.run(() => this.#forget(ended));
   }
@@ -199,7 +199,8 @@ export class Deletions implements KeeperTask {
       return `the cluster already keeps ${DELETED_PARTITIONS_MAX} partitions of deleted topics`;
     const notes = topics.map((topic) => {
       const expiresMs = Math.min(deletedMs + topicUndeleteMs(image, topic.name), LAST_DATE_MS);
-      const note = { tierId: topic.tierId, template: templateOf(image, topic), deletedMs, expiresMs };
+      const expiresAgeMs = this.#keeper.ageMs + (expiresMs - deletedMs);
+      const note = { tierId: topic.tierId, template: templateOf(image, topic), deletedMs, expiresMs, expiresAgeMs };
       return noteChange(DELETED_NOTES, topic.topicId, note);
     });
     try {

@@ -18,7 +18,7 @@ import { compactionReach, type Finding, survey } from './fork-survey.ts';
 import { LAST_UPLOAD_MS_MAX, LastUploads } from './last-uploads.ts';
 import { findPoint, holdPoint, openPoint } from './point-access.ts';
 import { TopicMaker } from './topic-maker.ts';
-import { configsFrom, retentionAfterReturn, templateOf } from './topic-template.ts';
+import { checkGivenConfigs, configsFrom, retentionAfterReturn, templateOf } from './topic-template.ts';
 
 interface Source {
   readonly template: TopicTemplate;
@@ -55,14 +55,14 @@ export class Forks implements KeeperTask {
   }
 
   async fork(request: ForkTopicRequest): Promise<MadeTopicResponse> {
-    this.#checkNames(request);
+    this.#check(request);
     const isLiving = request.pointId === '' && ['', this.#image.storeId].includes(request.storeId);
     return await this.#make(await (isLiving ? this.#living(request) : this.#inPoint(request)), request);
   }
 
   async undelete({ name, topicId, newName, configs }: UndeleteTopicRequest): Promise<MadeTopicResponse> {
     const request = ForkTopicRequest.create({ source: name, name: newName || name, configs });
-    this.#checkNames(request);
+    this.#check(request);
     const found = this.deletions.find({ name, topicId });
     const { template, deletedMs: asOfMs } = found;
     const heads = (): Head[] => this.#headsOf(this.deletions.find({ name, topicId: found.topicId }).tierId, template);
@@ -76,7 +76,9 @@ export class Forks implements KeeperTask {
     return made;
   }
 
-  #checkNames({ source, name }: ForkTopicRequest): void {
+  /** Comes before any upload or pin. */
+  #check({ source, name, configs }: ForkTopicRequest): void {
+    checkGivenConfigs(configs);
     const internal = [source, name].find(isInternalTopic);
     if (internal !== undefined)
       throw new RequestError(
@@ -84,7 +86,10 @@ export class Forks implements KeeperTask {
         `Brokers store their own state in ${internal}. Name another topic.`,
       );
     if (topicByName(this.#image, name) !== undefined)
-      throw new RequestError('TOPIC_ALREADY_EXISTS', `Topic '${name}' already exists. Choose another name.`);
+      throw new RequestError(
+        'TOPIC_ALREADY_EXISTS',
+        `Topic '${name}' already exists. An earlier attempt may have made it; otherwise choose another name.`,
+      );
   }
 
   async #living({ source, timeMs }: ForkTopicRequest): Promise<Source> {

@@ -28,12 +28,8 @@ export function templateOf(image: ClusterImage, { name, partitions }: TopicImage
   };
 }
 
-/** Returns the configs for a new topic of this cluster, and the retention that follows from them. @throws RequestError */
-export function configsFrom(
-  image: ClusterImage,
-  template: TopicTemplate,
-  given: ReadonlyMap<string, string>,
-): { readonly configs: Map<string, string>; readonly retention: Retention } {
+/** @throws RequestError */
+export function checkGivenConfigs(given: ReadonlyMap<string, string>): void {
   const portable = portableConfigs(given);
   for (const [name, value] of given) {
     const fits = name === TIERING ? value === 'true' : portable.has(name);
@@ -42,6 +38,14 @@ export function configsFrom(
       (fits ? undefined : `A topic with the history of another cannot begin with this ${name}.`);
     if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
   }
+}
+
+/** Returns the configs for a new topic of this cluster, and the retention that follows from them. */
+export function configsFrom(
+  image: ClusterImage,
+  template: TopicTemplate,
+  given: ReadonlyMap<string, string>,
+): { readonly configs: Map<string, string>; readonly retention: Retention } {
   const byDefault = (name: string): string => topicConfigValue(image, '', name);
   const differing = [...template.cleanup].filter(([name, value]) => value !== byDefault(name));
   const configs = new Map([...differing, ...template.configs, ...given]);

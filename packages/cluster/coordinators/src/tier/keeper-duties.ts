@@ -36,6 +36,7 @@ const TRIED_CATALOGS_MAX = 8;
 interface KeeperLog {
   readonly state: KeeperState;
   readonly leaderEpoch: LeaderEpoch;
+  readonly ageMs: number;
   write(changes: readonly KeeperChange[], change: Partial<KeeperSummary>): Promise<Offset>;
 }
 
@@ -86,6 +87,10 @@ export class KeeperDuties implements ActiveKeeper {
 
   get state(): KeeperState {
     return this.#log.state;
+  }
+
+  get ageMs(): number {
+    return this.#log.ageMs;
   }
 
   get leaderEpoch(): LeaderEpoch {

@@ -63,7 +63,8 @@ function damagedLogProblem(nodeId: NodeId): ClusterProblem {
 
 function remedyOf(error: Error): string {
   if (error instanceof MissingSecret) return 'give all brokers the same secrets, including the earlier ones';
-  if (error instanceof DamagedTree) return 'put the object back, or delete the damaged records of the partition';
+  if (error instanceof DamagedTree)
+    return 'put the object back, or delete the damaged records of the partition; a deleted topic counts until it expires';
   if (error instanceof DamagedPoint) return 'put the object back, or lower backup.retention.ms until the point expires';
   if (error instanceof UnreadablePin)
     return 'its owner replaces it within two sweeps; if that cluster is gone, retire its store';

@@ -8,6 +8,8 @@ import type { KeeperState } from './keeper-state.ts';
 /** The keeper during one leader epoch, as its tasks see it. */
 export interface ActiveKeeper {
   readonly context: KeeperContext;
+  /** The age clock of its log, which no wrong wall clock moves ahead. */
+  readonly ageMs: number;
   readonly leaderEpoch: LeaderEpoch;
   /** Time between two sweeps. */
   readonly sweepMs: number;

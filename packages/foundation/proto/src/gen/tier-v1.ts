@@ -272,20 +272,24 @@ export interface DeletedNote {
   readonly template: TopicTemplate | undefined;
   readonly deletedMs: number;
   readonly expiresMs: number;
+  /** The same on the age clock of the keeper's log. Both times must pass. */
+  readonly expiresAgeMs: number;
 }
 export const DeletedNote: MessageCodec<DeletedNote> = messageCodec<DeletedNote>({
-  empty: () => ({ tierId: '', template: undefined, deletedMs: 0, expiresMs: 0 }),
+  empty: () => ({ tierId: '', template: undefined, deletedMs: 0, expiresMs: 0, expiresAgeMs: 0 }),
   write(w, m) {
     if (m.tierId !== '') w.uint32(10).string(m.tierId);
     if (m.template !== undefined) writeNested(w, 18, TopicTemplate, m.template);
     if (m.deletedMs !== 0) int64Write(w.uint32(24), m.deletedMs);
     if (m.expiresMs !== 0) int64Write(w.uint32(32), m.expiresMs);
+    if (m.expiresAgeMs !== 0) int64Write(w.uint32(40), m.expiresAgeMs);
   },
   read(r, end) {
     let tierId: string = '';
     let template: TopicTemplate | undefined = undefined;
     let deletedMs: number = 0;
     let expiresMs: number = 0;
+    let expiresAgeMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -301,11 +305,14 @@ export const DeletedNote: MessageCodec<DeletedNote> = messageCodec<DeletedNote>(
         case 32:
           expiresMs = int64Read(r);
           break;
+        case 40:
+          expiresAgeMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { tierId, template, deletedMs, expiresMs };
+    return { tierId, template, deletedMs, expiresMs, expiresAgeMs };
   },
 });
 
