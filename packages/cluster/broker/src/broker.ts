@@ -165,7 +165,7 @@ export class Broker {
       activation.faultsReported(reported),
     );
     const proposer = new IsrProposer({ nodeId, clock, timers, logger, link, turn, brokerEpoch, counters, patienceMs });
-    const producerIds = new ProducerIds(link, nodeId, brokerEpoch);
+    const producerIds = new ProducerIds(link, nodeId, brokerEpoch, () => image().restoreId);
     const controllers = { observer, link };
     const coordinators: Coordinators = new Coordinators(ports, logger, config, {
       metadata: {

@@ -10,11 +10,20 @@ export class ProducerIds {
   readonly #link: ControllerLink;
   readonly #nodeId: NodeId;
   readonly #brokerEpoch: () => BrokerEpoch | undefined;
+  readonly #restoreId: () => string;
+  /** A block from before a restore has ids that producers of the old cluster may still use. */
+  #restoreIdOfBlock = '';
   #next: ProducerId = 0;
   #end: ProducerId = 0;
   #allocating: Promise<void> | undefined;
 
-  constructor(link: ControllerLink, nodeId: NodeId, brokerEpoch: () => BrokerEpoch | undefined) {
+  constructor(
+    link: ControllerLink,
+    nodeId: NodeId,
+    brokerEpoch: () => BrokerEpoch | undefined,
+    restoreId: () => string,
+  ) {
+    this.#restoreId = restoreId;
     this.#link = link;
     this.#nodeId = nodeId;
     this.#brokerEpoch = brokerEpoch;
@@ -28,7 +37,7 @@ export class ProducerIds {
 
   /** @throws RequestError REQUEST_TIMED_OUT when the controller grants no ids now */
   async take(): Promise<ProducerId> {
-    while (this.#next >= this.#end) {
+    while (this.#next >= this.#end || this.#restoreIdOfBlock !== this.#restoreId()) {
       this.#allocating ??= this.#allocate().finally(() => {
         this.#allocating = undefined;
       });
@@ -42,8 +51,10 @@ export class ProducerIds {
     if (brokerEpoch === undefined)
       throw new RequestError('REQUEST_TIMED_OUT', 'this broker is not registered yet; try again');
     const request = AllocateProducerIdsRequest.create({ brokerId: this.#nodeId, brokerEpoch });
+    const restoreId = this.#restoreId();
     try {
       const block = await this.#link.call(ControllerService.allocateProducerIds, request, ALLOCATE_TIMEOUT_MS);
+      this.#restoreIdOfBlock = restoreId;
       this.#next = block.firstProducerId;
       this.#end = block.firstProducerId + block.count;
     } catch (error) {

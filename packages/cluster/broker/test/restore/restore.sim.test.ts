@@ -1,6 +1,6 @@
 import { deferred, present, RequestError, type UnaryMethod } from '@moldau/base';
 import { topicByName } from '@moldau/metadata';
-import { Acl, ControllerService, type MetadataRecord } from '@moldau/proto';
+import { Acl, ApiService, ControllerService, InitProducerIdRequest, type MetadataRecord } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { RECORDS, RestoreWorld, SWEEP_MS } from './restore-world.ts';
 
@@ -95,6 +95,27 @@ describe('restore', () => {
     }
   });
 
+  test('another replica takes over from a leader that is lost during its adoption', async () => {
+    const old = await RestoreWorld.original('lost', { brokers: 3 });
+    old.destroy();
+    const fresh = await RestoreWorld.empty('lost-fresh', { beside: old, brokers: 3 });
+    const heal = fresh.bucket.inject({ kind: 'denied', operation: 'put', keyPart: 'objects' });
+    await fresh.settle(fresh.request(old));
+    await fresh.run(33_000);
+    expect((await fresh.settle(fresh.admin.describeRestore()))?.problem).toContain('moldau why');
+    fresh.topicId = old.topicId;
+    const { leaderId } = fresh;
+    fresh.kill(leaderId);
+    fresh.controller.fence(leaderId);
+    heal();
+    const state = () => topicByName(fresh.image, 't')?.partitions[0];
+    await fresh.until(() => state()?.isAdopting === false);
+    expect(state()).toMatchObject({ isr: [fresh.leaderId], elr: [] });
+    await fresh.start(leaderId);
+    await fresh.restored();
+    expect(await fresh.content()).toEqual(CONTENT);
+  });
+
   test('a request that arrives after the keeper has given up begins nothing, and its pin goes', async () => {
     const { old, fresh } = await pair('late');
     let late: (() => Promise<unknown>) | undefined;
@@ -112,6 +133,8 @@ describe('restore', () => {
   test('early clients get neither a topic nor a coordinator, and then find their offsets', async () => {
     const { old, fresh } = await pair('early');
     expect(await fresh.settle(fresh.admin.listGroupOffsets('g'))).toEqual([]);
+    const newId = () => fresh.call(ApiService.initProducerId, InitProducerIdRequest.create({}), 'broker-1:19100');
+    await newId();
     const { reached, resume } = stall(fresh, createFromHeads, 1);
     await fresh.settle(fresh.request(old));
     await reached();
@@ -120,6 +143,7 @@ describe('restore', () => {
     await fresh.run(1000);
     resume();
     expect(await fresh.settle(offsets)).toMatchObject([{ offset: 7n }]);
+    expect((await newId()).producerId).toBeGreaterThan(1e9);
   });
 
   test('large metadata takes several steps, with ACLs first and the topics of groups last', async () => {

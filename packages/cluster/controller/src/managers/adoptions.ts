@@ -45,6 +45,8 @@ export function finishAdoption(image: ClusterImage, request: FinishAdoptionReque
   });
 }
 
-export function adoptionEnd({ topicId, partition }: PartitionState): PartitionChangeRecord {
-  return PartitionChangeRecord.create({ topicId, partition, isAdopting: false });
+/** Only the leader has the adopted records, so no other replica stays eligible. */
+export function adoptionEnd({ topicId, partition, leader }: PartitionState): PartitionChangeRecord {
+  const elr = leader === NO_LEADER ? undefined : { brokerIds: [] };
+  return PartitionChangeRecord.create({ topicId, partition, elr, isAdopting: false });
 }

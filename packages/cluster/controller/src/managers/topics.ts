@@ -13,6 +13,7 @@ import {
   isCordoned,
   isInternalTopic,
   isKeptAfterDeletion,
+  meetsMinimum,
   mirrorConfigProblem,
   type PlacementRequest,
   placeReplicas,
@@ -168,6 +169,11 @@ class TakenNames {
   }
 }
 
+interface Adoption {
+  readonly leaderEpoch: number;
+  readonly minimum: InSyncMinimum;
+}
+
 interface PlannedTopic {
   readonly records: readonly MetadataRecord[];
   readonly topicId: string;
@@ -214,6 +220,7 @@ function planTopic(
     topic.assignments.length > 0 ? explicitAssignment(image, topic) : automaticAssignment(image, zoned, budget, random);
   checkPlacementZones(image, zoned, placement);
   budget.take(placement.length);
+  const adoptions = topic.leaderEpochs?.map((leaderEpoch) => ({ leaderEpoch, minimum: zoned }));
   const topicId = topic.topicId ?? randomUuid(random);
   const configs = values.map(
     ({ name, value }): MetadataRecord => ({
@@ -224,7 +231,7 @@ function planTopic(
     records: [
       { record: { kind: 'topic', value: { topicId, name: topic.name } } },
       ...placement.map((ids, index) =>
-        partitionRecord(image, { topicId, partition: index, adoptionEpoch: topic.leaderEpochs?.[index] }, ids, random),
+        partitionRecord(image, { topicId, partition: index, adoption: adoptions?.[index] }, ids, random),
       ),
       ...configs,
       ...(inForce(TIERING) === 'true' ? [newTier(topicId, random, topic.tierId)] : []),
@@ -345,31 +352,35 @@ function inOrder(
 
 /**
  * Returns the record of a new partition. It is empty, so every active replica is in sync. The others are not eligible
- * either: they lack what is acknowledged before they catch up. With an `adoptionEpoch`, the leader alone adopts a head.
+ * either: they lack what is acknowledged before they catch up.
+ *
+ * With an `adoption`, only the leader is in sync. The others can adopt the head in its place, until it has finished.
  */
 function partitionRecord(
   image: ClusterImage,
-  { topicId, partition, adoptionEpoch }: { topicId: string; partition: number; adoptionEpoch?: number | undefined },
+  { topicId, partition, adoption }: { topicId: string; partition: number; adoption?: Adoption | undefined },
   ids: readonly NodeId[],
   random: Random,
 ): MetadataRecord {
-  const isAdopting = adoptionEpoch !== undefined;
+  const isAdopting = adoption !== undefined;
   const isr = ids.filter((id) => isActive(image.brokers.get(id))).slice(0, isAdopting ? 1 : undefined);
+  const replicas = ids.map((brokerId) => ({
+    brokerId,
+    directoryId: directoryForReplica(image.brokers.get(brokerId)?.directories ?? []),
+    incarnationId: randomUuid(random),
+  }));
+  const hasElr = isAdopting && !meetsMinimum(isr, { replicas, addingReplicas: [] }, adoption.minimum);
   return {
     record: {
       kind: 'partition',
       value: {
         topicId,
         partition,
-        replicas: ids.map((brokerId) => ({
-          brokerId,
-          directoryId: directoryForReplica(image.brokers.get(brokerId)?.directories ?? []),
-          incarnationId: randomUuid(random),
-        })),
+        replicas,
         isr,
-        elr: [],
+        elr: hasElr ? ids.filter((id) => !isr.includes(id)) : [],
         leader: isr[0] ?? NO_LEADER,
-        leaderEpoch: adoptionEpoch ?? 0,
+        leaderEpoch: adoption?.leaderEpoch ?? 0,
         partitionEpoch: 0,
         addingReplicas: [],
         removingReplicas: [],

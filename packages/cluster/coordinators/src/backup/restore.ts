@@ -2,7 +2,7 @@
  * Fills an empty cluster from a restore point. The restore begins with one change of the metadata, which names its note.
  * Before that a failure changes nothing. After it, each keeper does what is still missing.
  */
-import { counted, JobQueue, NO_LEADER, present, RequestError } from '@moldau/base';
+import { counted, JobQueue, present, RequestError } from '@moldau/base';
 import {
   aboutBroker,
   allPartitions,
@@ -18,6 +18,7 @@ import {
   type PointNote,
   type RestoreBackupRequest,
   type RestoreNote,
+  type RestoreProgress,
   type RestoreResponse,
 } from '@moldau/proto';
 import { RESTORE_NOTES } from '@moldau/tier';
@@ -32,6 +33,9 @@ import { TopicMaker } from './topic-maker.ts';
 /** Metadata in one step of a restore. A larger topic has a step of its own. */
 const STEP_BYTES_MAX = 1024 * 1024;
 const PARTITION_BYTES = 256;
+const WATCH_MS = 1000;
+/** Only the leaders know why an adoption fails. After this time without progress, the operator is sent to their problems. */
+const SLOW_MS = 30_000;
 
 type Note = RestoreNote & { readonly point: PointNote };
 
@@ -44,6 +48,7 @@ export class Restore implements KeeperTask {
   /** A repeated request waits for the first. */
   readonly #requests = new JobQueue(1);
   #step = 'reading the point';
+  #adopting = { count: 0, sinceMs: 0 };
 
   constructor(keeper: ActiveKeeper, hasAuthorizer: boolean) {
     this.#keeper = keeper;
@@ -69,28 +74,18 @@ export class Restore implements KeeperTask {
     this.#keeper.checkReady();
     const [image, note] = [this.#image, this.#note];
     if (note === undefined) return { metadataOffset: image.offset, restore: undefined };
-    const adopting = note.point.parts.length > 0 ? [...allPartitions(image)].filter((each) => each.isAdopting) : [];
-    const leaderless = adopting.filter(({ leader }) => leader === NO_LEADER).length;
     const progress = image.isRestoring
       ? { isDone: false, step: this.#step, problem: this.#duty.lastError?.message ?? '' }
-      : {
-          isDone: adopting.length === 0,
-          step: adopting.length === 0 ? '' : `opening ${counted(adopting.length, 'partition')}`,
-          problem: leaderless === 0 ? '' : `no broker leads ${leaderless} of them`,
-        };
+      : this.#adoptions(note);
     return { metadataOffset: image.offset, restore: { ...note, storeId: note.store, ...progress } };
   }
 
   runDue(): void {
     this.#proposals.runDue();
     this.#maker.runDue();
-    const [{ isRestoring, restoreId }, note] = [this.#image, this.#note];
+    const note = this.#note;
     if (note === undefined || note.point.parts.length === 0) return;
-    if (isRestoring) this.#duty.run(() => this.#continue(note));
-    else if (this.describe().restore?.isDone) {
-      const released = { ...note, point: { ...note.point, parts: [] } };
-      this.#duty.run(() => this.#keeper.store([noteChange(RESTORE_NOTES, restoreId, released)]));
-    }
+    this.#duty.run(() => (this.#image.isRestoring ? this.#continue(note) : this.#release(note)), WATCH_MS);
   }
 
   problems(): ClusterProblem[] {
@@ -152,6 +147,25 @@ export class Restore implements KeeperTask {
     for (const step of inSteps(missing, topicBytes)) await this.#maker.make(step);
     await add([], true);
     keeper.context.logger.info('the restore has created all topics', { topics: topics.length });
+  }
+
+  /** From now on the sweep ignores the point, and no later adoption counts as a part of the restore. */
+  async #release(note: Note): Promise<void> {
+    const released = { ...note, point: { ...note.point, parts: [] } };
+    if (this.#adoptions(note).isDone)
+      await this.#keeper.store([noteChange(RESTORE_NOTES, this.#image.restoreId, released)]);
+  }
+
+  #adoptions({ point }: Note): Pick<RestoreProgress, 'isDone' | 'step' | 'problem'> {
+    const count = point.parts.length > 0 ? [...allPartitions(this.#image)].filter((each) => each.isAdopting).length : 0;
+    if (count === 0) return { isDone: true, step: '', problem: '' };
+    const nowMs = this.#keeper.context.clock.nowMs();
+    if (count !== this.#adopting.count) this.#adopting = { count, sinceMs: nowMs };
+    const isSlow = nowMs - this.#adopting.sinceMs > SLOW_MS;
+    const problem = isSlow
+      ? 'none has opened for a while; unless they are large and compacted, moldau why names the cause'
+      : '';
+    return { isDone: false, step: `opening ${counted(count, 'partition')}`, problem };
   }
 
   #plan(point: OpenPoint, ageMs: number): RestorePlan {

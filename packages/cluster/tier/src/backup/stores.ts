@@ -5,8 +5,8 @@ import { LAST_CATALOG, newestCatalogs, readCatalogPart, type StoreAccess } from 
 import { LENDER_NOTES, notesOf } from '../catalog/notes.ts';
 import { pointsOf } from './points.ts';
 
-/** Folders under the prefix that a search for stores visits, with one request each. */
-export const STORES_MAX = 200;
+/** Folders under the prefix that a search for stores visits, with at most one request each. */
+export const STORES_MAX = 1000;
 /** A living cluster may replace its catalog between the list and the read. */
 const CATALOG_READS_MAX = 4;
 
