@@ -297,12 +297,13 @@ test('metadata: snapshot and store keep each change of the catalog and of a tier
   const saved = new MetadataStore(store);
   let image = example();
   await saved.replace(image);
-  const facts = ({ storeId, catalog, topics }: ClusterImage) => `${storeId} ${catalog} ${topics.get('T1')?.tierId}`;
+  const facts = ({ storeId, catalog, topics, restoreId, isRestoring }: ClusterImage) =>
+    `${storeId} ${catalog} ${topics.get('T1')?.tierId}${isRestoring ? restoreId : ''}`;
   for (const [change, expected] of [
-    [{ kind: 'store', value: { storeId: 's', catalog: '' } }, 's  '],
+    [{ kind: 'store', value: { storeId: 's', catalog: '', restoreId: '', isRestoring: false } }, 's  '],
     [{ kind: 'tier', value: { topicId: 'T1', tierId: 'a' } }, 's  a'],
-    [{ kind: 'store', value: { storeId: 's', catalog: 'c' } }, 's c a'],
-    [{ kind: 'tier', value: { topicId: 'T1', tierId: '' } }, 's c '],
+    [{ kind: 'store', value: { storeId: 's', catalog: 'c', restoreId: 'r', isRestoring: true } }, 's c ar'],
+    [{ kind: 'tier', value: { topicId: 'T1', tierId: '' } }, 's c r'],
   ] as const) {
     const next = step(image, { record: change });
     image = next.image;
