@@ -125,7 +125,7 @@ describe('plan of a restore', () => {
 
   test.for([
     [100, '1000'],
-    [5000, '6000'],
+    [5000, '7201000'],
   ] as const)('at an age of %i ms, a retention of 1000 ms becomes %s', ([ageMs, kept]) => {
     expect(plan(configs('topic', 't', { 'retention.ms': '1000' }), [], { ageMs }).topic).toEqual({
       'retention.ms': kept,

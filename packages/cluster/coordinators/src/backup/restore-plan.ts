@@ -27,6 +27,7 @@ import type { MetadataRecord } from '@moldau/proto';
 import { integerValue, listValue, SKIPPED_RECORDS, TOPIC_CONFIGS } from '@moldau/settings';
 import type { OpenPoint } from './point-access.ts';
 import { portableConfigs, type TopicOfHeads } from './topic-maker.ts';
+import { retentionAfterReturn } from './topic-template.ts';
 
 /** The old cluster has given out further producer ids after the point, and their producers may still run. */
 const PRODUCER_ID_GAP = 2 ** 32;
@@ -210,8 +211,8 @@ function topicsOf({ image: old, heads, leftOut }: OpenPoint, target: Target, war
     const retentionMs = integerValue(topicConfigValue(old, name, 'retention.ms'));
     const deletes = listValue(topicConfigValue(old, name, 'cleanup.policy')).includes('delete') && retentionMs >= 0;
     if (deletes && ageMs > retentionMs * EXPIRED_SHARE && topic.heads.some(({ bytes }) => bytes > 0)) {
-      configs.set('retention.ms', String(retentionMs + ageMs));
-      warn(`Records would expire at once, so retention.ms is ${ageMs} higher, the age of the point, for`, name);
+      configs.set('retention.ms', String(retentionAfterReturn({ retentionMs, ageMs })));
+      warn('Records would expire at once, so these topics have a higher retention.ms', name);
     }
     return { ...topic, topicId };
   };
