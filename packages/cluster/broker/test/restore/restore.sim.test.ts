@@ -1,4 +1,5 @@
 import { deferred, present, RequestError, type UnaryMethod } from '@moldau/base';
+import { partitionForKey } from '@moldau/coordinators';
 import { topicByName } from '@moldau/metadata';
 import { Acl, ApiService, ControllerService, InitProducerIdRequest, type MetadataRecord } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
@@ -68,7 +69,7 @@ describe('restore', () => {
     addAcls(old, 1);
     await old.point();
     old.destroy();
-    const steps: [UnaryMethod<never, unknown>, number][] = [
+    const steps: [UnaryMethod<unknown, unknown>, number][] = [
       [beginRestore, 2],
       [continueRestore, 1],
       [createFromHeads, 1],
@@ -112,6 +113,35 @@ describe('restore', () => {
     await fresh.until(() => state()?.isAdopting === false);
     expect(state()).toMatchObject({ isr: [fresh.leaderId], elr: [] });
     await fresh.start(leaderId);
+    await fresh.restored();
+    expect(await fresh.content()).toEqual(CONTENT);
+  });
+
+  test('it is not done while a leader is alone, and an unclean election then loses nothing', async () => {
+    const old = await RestoreWorld.original('alone', { brokers: 3 });
+    old.destroy();
+    const fresh = await RestoreWorld.empty('alone-fresh', { beside: old, brokers: 3 });
+    fresh.controller.intercept(ControllerService.alterPartition, () => {
+      throw new RequestError('REQUEST_TIMED_OUT', 'overloaded');
+    });
+    await fresh.settle(fresh.request(old));
+    await fresh.run(2000);
+    expect(topicByName(fresh.image, 't')?.partitions).toMatchObject([{ isAdopting: false }]);
+    expect(await fresh.settle(fresh.admin.describeRestore())).toMatchObject({ step: 'opening 3 partitions' });
+    const partitions = [
+      { topic: 't', partition: 0 },
+      ...[0, 1].map((partition) => ({ topic: '__consumer_offsets', partition })),
+    ];
+    const lost = present(
+      topicByName(fresh.image, '__consumer_offsets')?.partitions[partitionForKey('g', 2)],
+      'the state',
+    ).leader;
+    fresh.kill(lost);
+    fresh.controller.fence(lost);
+    fresh.node(lost).disk.wipe();
+    fresh.controller.intercept(ControllerService.alterPartition, undefined);
+    await fresh.start(lost);
+    await fresh.call(ControllerService.electLeaders, { partitions, unclean: true }, fresh.controller.address);
     await fresh.restored();
     expect(await fresh.content()).toEqual(CONTENT);
   });

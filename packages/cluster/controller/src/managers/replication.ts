@@ -113,16 +113,16 @@ export function electLeaders(
   const elections = decideEach(request.partitions, (name) => {
     const [topic, change] = [topicByName(image, name.topic), electUnclean(image, name)];
     if (topic === undefined || topic.tierId === '' || 'errorCode' in change) return change;
-    if (!beginsNewHistory(topic)) return { ...change, isAdopting: true };
+    if (!beginsNewHistory(image, topic)) return { ...change, isAdopting: true };
     renewed.add(topic.topicId);
     return change;
   });
   return { ...elections, records: [...[...renewed].map((topicId) => newTier(topicId, random)), ...elections.records] };
 }
 
-/** An adoption would make groups wait for keeper and bucket. Only during a restore do their disks lack records. */
-function beginsNewHistory({ name, partitions }: TopicImage): boolean {
-  return isGroupsTopic(name) && !partitions.some(({ isAdopting }) => isAdopting);
+/** An adoption would make groups wait for keeper and bucket. After a restore, though, a follower may have nothing yet. */
+function beginsNewHistory({ restoreId }: ClusterImage, { name, partitions }: TopicImage): boolean {
+  return isGroupsTopic(name) && restoreId === '' && !partitions.some(({ isAdopting }) => isAdopting);
 }
 
 function electPreferred(image: ClusterImage, name: PartitionName): PartitionChangeRecord | Outcome {

@@ -5,8 +5,9 @@
 import { counted, JobQueue, present, RequestError } from '@moldau/base';
 import {
   aboutBroker,
-  allPartitions,
   type ClusterImage,
+  inSyncMinimum,
+  meetsMinimum,
   problemOf,
   topicByName,
   topicSizeProblem,
@@ -157,7 +158,7 @@ export class Restore implements KeeperTask {
   }
 
   #adoptions({ point }: Note): Pick<RestoreProgress, 'isDone' | 'step' | 'problem'> {
-    const count = point.parts.length > 0 ? [...allPartitions(this.#image)].filter((each) => each.isAdopting).length : 0;
+    const count = point.parts.length > 0 ? unopenedCount(this.#image) : 0;
     if (count === 0) return { isDone: true, step: '', problem: '' };
     const nowMs = this.#keeper.context.clock.nowMs();
     if (count !== this.#adopting.count) this.#adopting = { count, sinceMs: nowMs };
@@ -171,6 +172,16 @@ export class Restore implements KeeperTask {
   #plan(point: OpenPoint, ageMs: number): RestorePlan {
     return planRestore(point, { image: this.#image, hasAuthorizer: this.#hasAuthorizer, ageMs });
   }
+}
+
+/** A partition accepts records once its leader has adopted the head, and enough followers have joined. */
+function unopenedCount(image: ClusterImage): number {
+  let count = 0;
+  for (const { name, partitions } of image.topics.values()) {
+    const minimum = inSyncMinimum(image, name);
+    for (const each of partitions) if (each.isAdopting || !meetsMinimum(each.isr, each, minimum)) count++;
+  }
+  return count;
 }
 
 /** After a reset of its store, a cluster's own points are in another store. Its disks may still know their topic ids. */

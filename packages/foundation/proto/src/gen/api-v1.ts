@@ -6879,7 +6879,7 @@ export const RestoreResponse: MessageCodec<RestoreResponse> = messageCodec<Resto
 export interface RestoreProgress {
   readonly storeId: string;
   readonly point: BackupPoint | undefined;
-  /** All topics exist, and all their partitions have been adopted. */
+  /** All topics exist, and all their partitions accept records. */
   readonly isDone: boolean;
   /** What it does now, such as "creating topics". */
   readonly step: string;
