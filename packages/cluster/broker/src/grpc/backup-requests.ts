@@ -1,5 +1,12 @@
 // A broker authorizes and audits the calls of BackupApi. The keeper does the work, and does not know the client.
-import { type MetadataOffset, type RpcContext, type RpcHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
+import {
+  type MetadataOffset,
+  RequestError,
+  type RpcContext,
+  type RpcHandler,
+  type UnaryMethod,
+  unaryHandler,
+} from '@moldau/base';
 import type { Heads } from '@moldau/coordinators';
 import { allowsBackups, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
 import { BackupApiService as Api, ControllerService, BackupKeeperService as Keeper } from '@moldau/proto';
@@ -33,11 +40,14 @@ export function backupHandlers(services: Services, heads: Heads): RpcHandler[] {
       call.needs('describeBackups');
       return request.allStores || call.hasKeeper() ? await call.ask(Keeper.listBackups, request) : { stores: [] };
     }),
-    handler(Api.createBackup, (call, request) =>
-      call.change(call.needs('createBackup'), 'restore point', Keeper.createBackup, request),
-    ),
+    handler(Api.createBackup, (call, request) => {
+      call.needs('createBackup');
+      call.needsStore('A restore point needs a topic, and the cluster config backup.enable=true.');
+      return call.change('createBackup', 'restore point', Keeper.createBackup, request);
+    }),
     handler(Api.verifyBackup, (call, request) => {
       call.needs('verifyBackup');
+      if (request.storeId === '') call.needsStore('So it has no restore point.');
       return call.ask(Keeper.verifyBackup, request);
     }),
     handler(Api.restoreBackup, (call, request) =>
@@ -53,6 +63,7 @@ export function backupHandlers(services: Services, heads: Heads): RpcHandler[] {
     handler(Api.forkTopic, (call, request) => {
       const { source, name, storeId } = request;
       call.needsToCopy({ source, name });
+      if (storeId === '') call.needsStore('The source of a fork needs remote.storage.enable=true.');
       // This cluster's ACLs say nothing about the topics of another.
       if (storeId !== '' && storeId !== services.requests.image().storeId) call.needs('restoreBackup');
       return call.change('forkTopic', `topic ${name} from ${source}`, Keeper.forkTopic, request);
@@ -60,6 +71,7 @@ export function backupHandlers(services: Services, heads: Heads): RpcHandler[] {
     handler(Api.undeleteTopic, (call, request) => {
       const name = request.newName || request.name;
       call.needsToCopy({ source: request.name, name });
+      call.needsStore('Only those are kept after their deletion.');
       return call.change('undeleteTopic', `topic ${name} from ${request.name}`, Keeper.undeleteTopic, request);
     }),
     handler(Api.listDeletedTopics, async (call, request) => {
@@ -102,6 +114,13 @@ class BackupCall {
     checkCurrent(this.#requests.isCurrent);
     const image = this.#requests.image();
     return allowsBackups(image.features) && image.storeId !== '' && topicByName(image, TIER_STATE_TOPIC) !== undefined;
+  }
+
+  /** Nor must a call that is sure to fail. */
+  needsStore(consequence: string): void {
+    checkCurrent(this.#requests.isCurrent);
+    if (this.#requests.image().storeId === '')
+      throw new RequestError('INVALID_REQUEST', `This cluster has no tiered topics. ${consequence}`);
   }
 
   async ask<Request extends Versioned, Response>(

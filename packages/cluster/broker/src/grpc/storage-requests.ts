@@ -1,4 +1,5 @@
 import { type RpcHandler, unaryHandler } from '@moldau/base';
+import { topicUndeleteMs } from '@moldau/metadata';
 import { ApiService, type StoredPartition } from '@moldau/proto';
 import { enforce } from '../authorization/access.ts';
 import type { Partition } from '../partition/partition.ts';
@@ -21,6 +22,7 @@ export function storageHandler({ authorizer, requests }: Services): RpcHandler {
       metadataOffset: image.offset,
       topics: tiered.map(({ name, partitions }) => ({
         name,
+        undeleteMs: topicUndeleteMs(image, name),
         leaderEpochs: partitions.map((each) => each.leaderEpoch),
       })),
       partitions: tiered.flatMap(({ name: topic, topicId, partitions }) =>

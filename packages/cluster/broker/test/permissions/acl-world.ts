@@ -8,6 +8,7 @@ import {
   pureChecksum,
   type RpcChannel,
   type StreamMethod,
+  storageSecret,
   type UnaryMethod,
 } from '@moldau/base';
 import { Client } from '@moldau/client';
@@ -31,6 +32,7 @@ import {
   SimDisk,
   SimLogger,
   SimNetwork,
+  SimObjectStore,
   SimProcess,
   SimRandom,
   SimTimers,
@@ -70,6 +72,7 @@ export class AclWorld {
   readonly #random = new SimRandom('acls');
   readonly scheduler = new Scheduler(this.#random.fork('scheduler'));
   readonly #network = new SimNetwork(this.scheduler, this.#random.fork('network'));
+  readonly #bucket = new SimObjectStore(this.scheduler, new SimRandom('bucket'));
   readonly #ring = new LogRing(this.scheduler);
   readonly #machines = new Map<string, { readonly process: SimProcess; readonly disk: SimDisk }>();
   readonly #failures: unknown[] = [];
@@ -114,9 +117,17 @@ export class AclWorld {
     more: Partial<BrokerConfig> = {},
   ): Promise<void> {
     const small = { topicPartitions: 1, topicReplicationFactor: 3 };
+    const ports = this.boot(`broker-${nodeId}`);
+    const store = this.#bucket.connect(ports.timers, `broker-${nodeId}`);
     const broker = await this.settle(
-      startBroker(this.boot(`broker-${nodeId}`), {
+      startBroker(ports, {
         nodeId,
+        objectStorage: {
+          store,
+          location: 'sim://bucket',
+          secrets: [storageSecret(ports.crypto, 'secret')],
+          tuning: {},
+        },
         logDirectories: ['/data/log'],
         metadataDirectory: '/data/meta',
         listenAddress: `broker-${nodeId}:19100`,

@@ -2,6 +2,7 @@ import { errorNumber } from '@moldau/base';
 import { METADATA_VERSION_DEFAULT } from '@moldau/metadata';
 import {
   ApiService,
+  BackupApiService,
   ConfigChange,
   FetchSubscribe,
   MirrorApiService,
@@ -405,6 +406,28 @@ export const GRPC_PROBES: readonly Probe[] = [
     ({ world }) => world.call(ApiService.resetStorage, { storeId: 'other' }),
     { gets: 'INVALID_REQUEST' },
   ],
+  ['ListBackups', ({ world }) => world.call(BackupApiService.listBackups, {})],
+  ['DescribeRestore', ({ world }) => world.call(BackupApiService.describeRestore, {})],
+  ['CreateBackup', ({ world }) => world.call(BackupApiService.createBackup, {}), { gets: 'INVALID_REQUEST' }],
+  ['VerifyBackup', ({ world }) => world.call(BackupApiService.verifyBackup, {}), { gets: 'RESOURCE_NOT_FOUND' }],
+  ['RestoreBackup', ({ world }) => world.call(BackupApiService.restoreBackup, {}), { gets: 'RESOURCE_NOT_FOUND' }],
+  ['RetireStore', ({ world }) => world.call(BackupApiService.retireStore, {}), { gets: 'INVALID_REQUEST' }],
+  [
+    'ForkTopic',
+    ({ world, topic }) => world.call(BackupApiService.forkTopic, { source: topic, name: topic }),
+    { isNew: true, gets: 'UNKNOWN_TOPIC_OR_PARTITION' },
+  ],
+  [
+    'ForkTopic, of another cluster',
+    ({ world, topic }) => world.call(BackupApiService.forkTopic, { source: topic, name: topic, storeId: DIRECTORY_ID }),
+    { isNew: true, gets: 'RESOURCE_NOT_FOUND' },
+  ],
+  [
+    'UndeleteTopic',
+    ({ world, topic }) => world.call(BackupApiService.undeleteTopic, { name: topic }),
+    { after: deleteTiered },
+  ],
+  ['ListDeletedTopics', ({ world }) => world.call(BackupApiService.listDeletedTopics, {}), { after: deleteTiered }],
   ['ElectLeaders', ({ world }) => world.call(ApiService.electLeaders, {})],
   [
     'UpdateFeatures',
@@ -439,4 +462,11 @@ function sampled(act: (scene: Scene) => Promise<unknown>): (scene: Scene) => Pro
     await act(scene);
     await scene.world.run(3_000);
   };
+}
+
+async function deleteTiered({ world, topic }: Scene): Promise<unknown> {
+  const config = { resourceType: 'topic', resourceName: topic, name: 'remote.storage.enable', value: 'true' } as const;
+  await world.call(ApiService.alterConfigs, { changes: [ConfigChange.create(config)] });
+  await world.run(1000);
+  return await world.call(ApiService.deleteTopics, { names: [topic] });
 }

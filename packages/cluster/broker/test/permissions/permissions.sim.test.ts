@@ -20,6 +20,8 @@ beforeAll(async () => {
   world = await AclWorld.open();
   await world.setAcls(EVERYTHING);
   for (const keyType of [0, 1]) await world.ask(kafka.findCoordinator, 3, { keyType, key: 'first' });
+  // It gives the cluster a store.
+  await world.settle(world.client('gRPC').admin().listBackups({ allStores: true }));
   await world.run(1000);
 });
 
@@ -34,6 +36,18 @@ test('permissions: every gRPC method for clients has a row', () => {
   const services = Object.entries(proto).filter(([name]) => name.endsWith('Service'));
   const methods = [...JSON.stringify(services).matchAll(/"\/moldau\.api\.[\w.]+\/(\w+)"/g)].map(([, name]) => name);
   expect(new Set(GRPC_PROBES.map(([row]) => row.split(',')[0]))).toEqual(new Set(methods));
+});
+
+test('permissions: a fork and an undelete read the old name, and create the new one', async () => {
+  await world.setAcls([allow('all', 'topic', 'mine')]);
+  const { forkTopic, undeleteTopic } = proto.BackupApiService;
+  for (const [source, name, lack] of [
+    ['theirs', 'mine', 'read'],
+    ['mine', 'theirs', 'create'],
+  ] as const) {
+    await expect(world.call(forkTopic, { source, name })).rejects.toThrow(`${lack} on topic theirs`);
+    await expect(world.call(undeleteTopic, { name: source, newName: name })).rejects.toThrow(`${lack} on topic theirs`);
+  }
 });
 
 describe.each([

@@ -5599,9 +5599,11 @@ export interface StoredTopic {
   readonly name: string;
   /** The current one of each partition. */
   readonly leaderEpochs: readonly number[];
+  /** How long the topic is kept after its deletion. */
+  readonly undeleteMs: number;
 }
 export const StoredTopic: MessageCodec<StoredTopic> = messageCodec<StoredTopic>({
-  empty: () => ({ name: '', leaderEpochs: [] }),
+  empty: () => ({ name: '', leaderEpochs: [], undeleteMs: 0 }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.leaderEpochs.length > 0) {
@@ -5609,10 +5611,12 @@ export const StoredTopic: MessageCodec<StoredTopic> = messageCodec<StoredTopic>(
       for (const item of m.leaderEpochs) w.int32(item);
       w.ldelim();
     }
+    if (m.undeleteMs !== 0) int64Write(w.uint32(24), m.undeleteMs);
   },
   read(r, end) {
     let name: string = '';
     const leaderEpochs: number[] = [];
+    let undeleteMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -5625,11 +5629,14 @@ export const StoredTopic: MessageCodec<StoredTopic> = messageCodec<StoredTopic>(
         case 18:
           for (const until = lengthDelimitedEnd(r); r.pos < until; ) leaderEpochs.push(r.int32());
           break;
+        case 24:
+          undeleteMs = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, leaderEpochs };
+    return { name, leaderEpochs, undeleteMs };
   },
 });
 

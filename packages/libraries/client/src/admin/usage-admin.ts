@@ -116,12 +116,12 @@ export async function describeStorage(
   if (newest === undefined) throw failures[0]?.error ?? new MoldauError('BROKER_NOT_AVAILABLE', 'all brokers are down');
   const all = responses.flatMap(({ storeId, partitions }) => (storeId === newest.storeId ? partitions : []));
   const known = new Map(all.map((each) => [`${partitionKey(each)}@${each.leaderEpoch}`, storageOf(each)]));
-  const described = newest.topics.map(({ name, leaderEpochs }) => {
+  const described = newest.topics.map(({ name, leaderEpochs, undeleteMs }) => {
     const found = leaderEpochs.map((epoch, partition) =>
       known.get(`${partitionKey({ topic: name, partition })}@${epoch}`),
     );
     const unknownPartitions = found.flatMap((each, partition) => (each === undefined ? partition : []));
-    return { name, partitions: found.filter((each) => each !== undefined), unknownPartitions };
+    return { name, partitions: found.filter((each) => each !== undefined), unknownPartitions, undeleteMs };
   });
   const { location, storeId } = newest;
   return { location, storeId, topics: described.sort((left, right) => (left.name < right.name ? -1 : 1)) };

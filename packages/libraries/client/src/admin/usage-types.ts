@@ -77,6 +77,8 @@ export interface TopicStorage {
   readonly partitions: readonly PartitionStorage[];
   /** Missing in `partitions`: their leader did not answer, or does not know yet what the bucket has. */
   readonly unknownPartitions: readonly number[];
+  /** Time for which it can come back after a deletion. */
+  readonly undeleteMs: number;
 }
 
 export interface StorageDescription {
