@@ -1,5 +1,6 @@
 import { Command, Option } from 'commander';
 import { addAcl } from './commands/acl/command.ts';
+import { addBackup } from './commands/backup/command.ts';
 import { addBroker } from './commands/broker/command.ts';
 import { addChaos } from './commands/chaos/command.ts';
 import { addCluster } from './commands/cluster/command.ts';
@@ -86,6 +87,7 @@ export function buildProgram(io: CliIo, act: Act): Command {
   addLeader(program, act);
   addReassign(program, act);
   addStorage(program, act);
+  addBackup(program, act);
   addMirror(program, act);
   addConnect(program, act);
   addRegistry(program, act);

@@ -1,5 +1,5 @@
-import { expect, test } from 'vitest';
-import { parseTime } from '../src/input/time.ts';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { parseTime, parseTimeOfDay } from '../src/input/time.ts';
 
 const NOW_MS = Date.UTC(2026, 4, 12, 12);
 
@@ -33,4 +33,22 @@ test.each([
   ['20270101', '20270101 looks like the date 2027-01-01'],
 ])('time: %s is not taken for ms', (text, message) => {
   expect(() => parseTime(text, NOW_MS)).toThrow(message);
+});
+
+test.each([
+  ['10:42', '2026-05-12T12:00Z', '2026-05-12T08:42:00.000Z'],
+  ['9:05:30', '2026-05-12T12:00Z', '2026-05-12T07:05:30.000Z'],
+  ['14:01', '2026-05-01T12:00Z', '2026-04-30T12:01:00.000Z'],
+  ['00:10', '2026-05-12T22:30Z', '2026-05-12T22:10:00.000Z'],
+  // Summer time has begun that night.
+  ['10:42', '2026-03-29T12:00Z', '2026-03-29T08:42:00.000Z'],
+  ['23:00', '2026-03-29T12:00Z', '2026-03-28T22:00:00.000Z'],
+  ['10:42Z', '2026-05-12T12:00Z', '2026-05-12T10:42:00.000Z'],
+  ['10:42-05:00', '2026-05-12T12:00Z', '2026-05-11T15:42:00.000Z'],
+  ['24:00', '2026-05-12T12:00Z', undefined],
+  ['1042', '2026-05-12T12:00Z', undefined],
+])('time of day: %s in Prague, at %s', (text, now, expected) => {
+  vi.stubEnv('TZ', 'Europe/Prague');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(parseTimeOfDay(text, Date.parse(now))).toBe(expected && Date.parse(expected));
 });

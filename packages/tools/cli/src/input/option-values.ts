@@ -24,3 +24,9 @@ export function signedInteger(text: string): bigint {
 export function integers(text: string): readonly number[] {
   return text.split(',').map((each) => integer(0)(each.trim()));
 }
+
+/** An unset variable of a script must not choose the default. */
+export function nonEmpty(text: string): string {
+  if (text === '') throw new InvalidArgumentError('It must not be empty.');
+  return text;
+}

@@ -2,6 +2,8 @@ import { parseIsoTime, unixMsProblem } from '@moldau/base';
 import { usageError } from '../cli-error.ts';
 import { durationMs } from './duration.ts';
 
+const DAY_MS = 86_400_000;
+
 /** Help text. */
 export const TIME_HELP = 'ISO 8601 such as 2026-05-12 or 2026-05-12T14:30+02:00, UTC if it has no zone; or Unix ms';
 
@@ -18,4 +20,19 @@ export function parseTime(text: string, nowMs: number): number {
   if (problem !== undefined) throw usageError(problem, `write ${TIME_HELP}`);
   if (timestamp !== undefined && Number.isSafeInteger(timestamp) && timestamp >= 0) return timestamp;
   throw usageError(`${JSON.stringify(text)} is not a time`, `write ${TIME_HELP}`);
+}
+
+/**
+ * Returns the last moment at which clocks showed a time such as `10:42`: that of this machine, or those of a zone as in
+ * `10:42Z`. Returns undefined for other text. The caller must tell the user the result.
+ */
+export function parseTimeOfDay(text: string, nowMs: number): number | undefined {
+  const time = parseIsoTime(`1970-01-01T${text.replace(/^\d:/, '0$&')}`);
+  if (time === undefined) return undefined;
+  if (time.hasZone) return nowMs - ((nowMs - time.unixMs) % DAY_MS);
+  const now = new Date(nowMs);
+  // A local day may have 23 or 25 hours.
+  const on = (day: number): number => new Date(now.getFullYear(), now.getMonth(), day, 0, 0, 0, time.unixMs).getTime();
+  const todayMs = on(now.getDate());
+  return todayMs <= nowMs ? todayMs : on(now.getDate() - 1);
 }

@@ -1,12 +1,14 @@
 import type { Command } from 'commander';
 import type { Act } from '../../context.ts';
-import { collect, integer, integers } from '../../input/option-values.ts';
+import { collect, integer, integers, nonEmpty } from '../../input/option-values.ts';
 import { OFFSET_HELP } from '../../input/start-offset.ts';
+import { TIME_HELP } from '../../input/time.ts';
 import { addConfig } from '../config/command.ts';
 
 /** Adds `moldau topic`. */
 export function addTopic(program: Command, act: Act): void {
   const load = () => import('./topic.ts');
+  const loadFork = () => import('./fork.ts');
   const topic = program.command('topic').alias('topics').description('topics and their settings');
   topic
     .command('create <names...>')
@@ -20,7 +22,12 @@ export function addTopic(program: Command, act: Act): void {
   topic
     .command('list')
     .description('list all topics')
-    .action((_, command: Command) => act(command, async (context) => (await load()).listTopics(context)));
+    .option('--deleted', 'instead, the deleted topics that can come back')
+    .action(({ deleted }: { deleted?: true }, command: Command) =>
+      act(command, async (context) =>
+        deleted ? (await loadFork()).listDeletedTopics(context) : (await load()).listTopics(context),
+      ),
+    );
   topic
     .command('describe <names...>')
     .description('show the leader, replicas and offsets of each partition')
@@ -48,6 +55,25 @@ export function addTopic(program: Command, act: Act): void {
     .description('delete topics and all their records')
     .action((names: string[], _, command: Command) =>
       act(command, async (context) => (await load()).deleteTopics(context, names)),
+    );
+  topic
+    .command('undelete <name> [new-name]')
+    .description('bring a deleted tiered topic back, within its undelete.retention.ms')
+    .option('--id <id>', 'from topic list --deleted; default: the last topic of that name', nonEmpty)
+    .option('-c, --config <name=value>', 'replaces a setting of the topic; repeatable', collect)
+    .action((name: string, newName: string | undefined, options, command: Command) =>
+      act(command, async (context) => (await loadFork()).undeleteTopic(context, { ...options, name, newName })),
+    );
+  topic
+    .command('fork <source> [name]')
+    .description('create a writable topic that shares its past with a tiered one; default name: SOURCE-fork')
+    .option('--at <time>', `records up to: 10:42 by this machine's clock; -15m; ${TIME_HELP}. Default: all`)
+    .option('--point <id>', 'records of this restore point, which keeps transactions whole', nonEmpty)
+    .option('--store <id>', 'take the source from another cluster of backup list --all', nonEmpty)
+    .option('-r, --replication-factor <count>', "default: the source's", integer(1))
+    .option('-c, --config <name=value>', 'replaces a setting of the source; repeatable', collect)
+    .action((source: string, name: string | undefined, options, command: Command) =>
+      act(command, async (context) => (await loadFork()).forkTopic(context, { ...options, source, name })),
     );
   addConfig(topic, act, 'topic');
 }

@@ -1,0 +1,46 @@
+import type { Command } from 'commander';
+import type { Act } from '../../context.ts';
+import { nonEmpty } from '../../input/option-values.ts';
+
+/** Adds `moldau backup`. */
+export function addBackup(program: Command, act: Act): void {
+  const points = () => import('./points.ts');
+  const backup = program.command('backup').alias('backups').description('restore points of the cluster in its bucket');
+  backup
+    .command('list')
+    .description('list the restore points')
+    .option('--all', 'also those of the other clusters in the bucket')
+    .action((options, command: Command) =>
+      act(command, async (context) => (await points()).listPoints(context, options)),
+    );
+  backup
+    .command('create')
+    .description('make a restore point now, such as before a deployment')
+    .action((_options, command: Command) => act(command, async (context) => (await points()).createPoint(context)));
+  backup
+    .command('verify')
+    .description('read and check every byte of a restore point')
+    .argument('[point]', 'default: the newest', nonEmpty)
+    .option('--store <id>', 'of another cluster', nonEmpty)
+    .action((pointId: string | undefined, { store }: { store?: string }, command: Command) =>
+      act(command, async (context) => (await points()).verifyPoint(context, { pointId, storeId: store })),
+    );
+  backup
+    .command('restore')
+    .description("fill this empty cluster from another's restore point, and wait until it serves")
+    .argument('[point]', 'default: the newest', nonEmpty)
+    .option('--store <id>', 'needed if several clusters have points, and none is named', nonEmpty)
+    .option('--partial', 'accept a point that has left out topics; they come back empty')
+    .action((pointId: string | undefined, { store, partial }: { store?: string; partial?: true }, command: Command) =>
+      act(command, async (context) =>
+        (await import('./restore.ts')).restore(context, { pointId, storeId: store, partial }),
+      ),
+    );
+  backup
+    .command('retire <store>')
+    .description('give up the points of a cluster that is gone, and free its space; it asks first')
+    .option('--force', 'also if that cluster has written recently')
+    .action((storeId: string, options, command: Command) =>
+      act(command, async (context) => (await import('./retire.ts')).retire(context, storeId, options)),
+    );
+}

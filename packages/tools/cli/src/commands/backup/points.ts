@@ -1,0 +1,83 @@
+import { bytesText, counted, durationText } from '@moldau/base';
+import type { BackupVerification, PointChoice, RestorePoint, StoreDescription } from '@moldau/client';
+import type { Context } from '../../context.ts';
+import type { Column } from '../../output/table.ts';
+import { timeText } from '../../output/time-text.ts';
+
+export const POINT_COLUMNS: readonly Column<RestorePoint>[] = [
+  { header: 'POINT', value: (point) => point.id },
+  { header: 'TIME', value: (point) => timeText(point.timeMs) },
+  { header: 'AGE', value: (point) => durationText(Math.max(0, Date.now() - point.timeMs)), right: true },
+  { header: 'TOPICS', value: (point) => point.topicCount, right: true },
+  { header: 'LEFT-OUT', value: (point) => point.leftOutCount, right: true },
+  { header: 'SIZE', value: (point) => bytesText(point.bytes), right: true },
+];
+
+export async function listPoints(context: Context, { all = false }: { readonly all?: boolean }): Promise<number> {
+  const stores = await (await context.admin()).listBackups({ ...context.call, allStores: all });
+  const items = stores.flatMap(({ storeId, isOwn, points }) => points.map((point) => ({ storeId, isOwn, ...point })));
+  const newest = items.at(-1);
+  if (all) for (const store of stores) context.note(storeText(store));
+  else if (newest !== undefined) noteLeftOut(context, newest);
+  else {
+    context.note('this cluster has no restore point; --all shows those of other clusters');
+    context.note('if backups are off, start them: npx moldau cluster config set backup.enable=true');
+  }
+  return await context.show<(typeof items)[number]>({
+    kind: 'RestorePointList',
+    items,
+    columns: all ? [{ header: 'STORE', value: (row) => row.storeId }, ...POINT_COLUMNS] : POINT_COLUMNS,
+    errors: stores
+      .filter(({ problem }) => problem !== '')
+      .map((store) => ({ code: 'FAILED', message: unreadableText(store) })),
+  });
+}
+
+export async function createPoint(context: Context): Promise<number> {
+  const admin = await context.admin();
+  const items = context.options.dryRun === true ? [] : [await admin.createBackup(context.call)];
+  if (items[0] === undefined) context.note('nothing was created: --dry-run');
+  else noteLeftOut(context, items[0]);
+  return await context.show({ kind: 'RestorePointList', items, columns: POINT_COLUMNS });
+}
+
+export async function verifyPoint(context: Context, choice: PointChoice): Promise<number> {
+  const admin = await context.admin();
+  const progress = context.progress('byte', { isDrawn: true });
+  const onProgress = ({ bytes }: BackupVerification): void =>
+    progress({ count: bytes, share: undefined, text: `${bytesText(bytes)} read` });
+  const { damages, ...result } = await admin.verifyBackup(choice, { ...context.call, onProgress });
+  return await context.show({
+    kind: 'VerificationList',
+    items: [result],
+    columns: [
+      { header: 'POINT', value: (row) => row.pointId },
+      { header: 'READ', value: (row) => bytesText(row.bytes), right: true },
+      {
+        header: 'RESULT',
+        value: (row) => (row.damageCount === 0 ? 'intact' : counted(row.damageCount, 'damaged range')),
+      },
+    ],
+    errors: damages.map(({ topic, partition, startOffset, endOffset, reason }) => ({
+      code: 'CORRUPT_MESSAGE',
+      name: `${topic}/${partition}`,
+      message: `offsets ${startOffset} to ${endOffset - 1n} cannot be read: ${reason}`,
+    })),
+  });
+}
+
+export function noteLeftOut(context: Context, { id, leftOut, leftOutCount }: RestorePoint): void {
+  for (const { topic, reason } of leftOut) context.note(`point ${id} lacks the records of ${topic}: ${reason}`);
+  if (leftOutCount > leftOut.length) context.note(`it lacks ${counted(leftOutCount - leftOut.length, 'more topic')}`);
+}
+
+export function unreadableText({ storeId, problem }: StoreDescription): string {
+  return `store ${storeId} cannot be read: ${problem}`;
+}
+
+function storeText({ storeId, isOwn, isRetired, problem, points, usedBy }: StoreDescription): string {
+  const clusterId = points.at(-1)?.clusterId;
+  const owner = isOwn ? 'this cluster' : clusterId === undefined ? 'another cluster' : `cluster ${clusterId}`;
+  const content = isRetired ? 'retired' : problem === '' ? counted(points.length, 'point') : 'unreadable';
+  return `store ${storeId} of ${owner}: ${content}${usedBy.length === 0 ? '' : `; its objects are used by ${usedBy.join(', ')}`}`;
+}

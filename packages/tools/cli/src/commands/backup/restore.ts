@@ -1,0 +1,91 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { bytesText, counted } from '@moldau/base';
+import type { PointChoice, RestoreDescription, RestorePoint, StoreDescription } from '@moldau/client';
+import { CliError, EXIT, usageError } from '../../cli-error.ts';
+import type { Context } from '../../context.ts';
+import { instantText } from '../../output/time-text.ts';
+import { noteLeftOut, POINT_COLUMNS, unreadableText } from './points.ts';
+
+const POLL_MS = 200;
+const LISTING = { kind: 'RestoreList', columns: POINT_COLUMNS };
+
+interface Chosen {
+  readonly storeId: string;
+  readonly point: RestorePoint;
+}
+
+/** Begins a restore, or finds the one that has begun, and waits for its end. */
+export async function restore(
+  context: Context,
+  { partial, ...choice }: PointChoice & { readonly partial: boolean | undefined },
+): Promise<number> {
+  const admin = await context.admin();
+  const begun = await admin.describeRestore(context.call);
+  if (begun !== undefined) {
+    const { storeId = begun.storeId, pointId = begun.point.id } = choice;
+    const fact = `this cluster ${begun.isDone ? 'was' : 'is being'} restored from point ${begun.point.id}`;
+    if (storeId !== begun.storeId || pointId !== begun.point.id)
+      throw usageError(fact, 'restore into a new cluster, or take single topics with npx moldau topic fork');
+    context.note(`${fact} already; nothing was changed`);
+    return await follow(context, begun);
+  }
+  const { storeId, point } = choosePoint(await admin.listBackups({ ...context.call, allStores: true }), choice);
+  context.note(`point ${point.id} has cluster ${point.clusterId} as of ${instantText(point.timeMs, Date.now())}`);
+  noteLeftOut(context, point);
+  if (point.leftOutCount > 0 && partial !== true)
+    throw usageError(
+      `${counted(point.leftOutCount, 'topic')} would come back empty, which may split transactions`,
+      'accept that with --partial, or choose another point',
+    );
+  const what = `this restores ${counted(point.topicCount, 'topic')} (${bytesText(point.bytes)}), with the users and ACLs of that time`;
+  if (!(await context.mayChange(what))) return await context.show({ ...LISTING, items: [{ storeId, ...point }] });
+  return await follow(context, await admin.restoreBackup({ storeId, pointId: point.id, partial }, context.call));
+}
+
+/** Never guesses among clusters. A store that cannot be read may be the one that the user means. @throws CliError */
+function choosePoint(stores: readonly StoreDescription[], { storeId, pointId }: PointChoice): Chosen {
+  const named = stores.filter((store) => (storeId === undefined ? !store.isOwn : store.storeId === storeId));
+  const unreadable = named.filter(({ problem }) => problem !== '');
+  const [first, ...others] = named.flatMap((store) => {
+    const point = store.points.findLast(({ id }) => id === (pointId ?? id));
+    return point === undefined ? [] : [{ storeId: store.storeId, point }];
+  });
+  if (first === undefined) {
+    const place =
+      storeId === undefined ? 'no other cluster in the bucket has' : `the bucket has no store ${storeId} with`;
+    const lack = `${place} ${pointId === undefined ? 'a restore point' : `the point ${pointId}`}`;
+    throw new CliError('RESOURCE_NOT_FOUND', [lack, ...unreadable.map(unreadableText)].join('\n'), {
+      exitCode: EXIT.someFailed,
+      hint: "see npx moldau backup list --all. A restore needs a new cluster, with the old one's remote.log.storage.url and secrets",
+    });
+  }
+  if (others.length === 0 && (pointId !== undefined || unreadable.length === 0)) return first;
+  const ids = [first, ...others, ...unreadable].map((each) => each.storeId);
+  throw usageError(
+    `the bucket has the stores of several clusters: ${ids.join(', ')}`,
+    'name a point or a --store of npx moldau backup list --all',
+  );
+}
+
+async function follow(context: Context, first: RestoreDescription): Promise<number> {
+  const admin = await context.admin();
+  if (!first.isDone) context.note('the restore goes on if this command ends; run it again to wait');
+  let state = first;
+  for (let told = ''; !state.isDone; ) {
+    const text = state.problem === '' ? state.step : `${state.step} has failed, and is repeated: ${state.problem}`;
+    if (text !== told) context.note(text);
+    told = text;
+    await delay(POLL_MS);
+    const next = await admin.describeRestore(context.call);
+    if (next === undefined)
+      throw new CliError('FAILED', 'the cluster has given up the restore', {
+        exitCode: EXIT.someFailed,
+        hint: 'run the command again',
+      });
+    state = next;
+  }
+  const { storeId, point, warnings } = state;
+  for (const warning of warnings) context.note(`warning: ${warning}`);
+  context.note(`the cluster serves. It reads its history from store ${storeId}: do not delete that folder`);
+  return await context.show({ ...LISTING, items: [{ storeId, ...point, warnings }] });
+}

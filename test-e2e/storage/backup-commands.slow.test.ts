@@ -1,0 +1,118 @@
+/** `moldau backup`, `topic fork` and `topic undelete`, with embedded clusters that share a directory as their bucket. */
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { string } from '@moldau/client';
+import { type Cluster, startCluster } from '@moldau/testing';
+import { expect, onTestFinished, test } from 'vitest';
+import { envelopeOf, moldau } from '../support/command.ts';
+
+const run = (cluster: Cluster, line: string, stdin = '') =>
+  moldau(['-b', cluster.bootstrap.join(), ...line.split(' ')], { stdin });
+const read = async (cluster: Cluster, topic: string) => (await run(cluster, `consume ${topic} --until-end`)).out;
+
+/** Returns the items of a command that must succeed. */
+async function done(cluster: Cluster, line: string) {
+  const { items, errors } = envelopeOf(await run(cluster, `${line} -o json`));
+  expect(errors, line).toEqual([]);
+  return items;
+}
+
+async function expectRefused(cluster: Cluster, line: string, words: string): Promise<void> {
+  const { code, err } = await run(cluster, line);
+  expect(err, line).toContain(words);
+  expect([1, 2], line).toContain(code);
+}
+
+test('backup: looking at a cluster without backups changes nothing, and changes are refused with the reason', async () => {
+  await using cluster = await startCluster({ topics: ['plain'] });
+  expect((await run(cluster, 'backup list')).err).toContain('backup.enable=true');
+  expect(await done(cluster, 'topic list --deleted')).toEqual([]);
+  await expectRefused(cluster, 'backup create', 'backup.enable');
+  await expectRefused(cluster, 'backup verify', 'no restore point');
+  await expectRefused(cluster, 'backup restore ', 'must not be empty');
+  await expectRefused(cluster, 'topic fork plain', 'tiered');
+  await expectRefused(cluster, 'topic fork plain --at 2999-01-01', 'in the future');
+  await expectRefused(cluster, 'topic undelete nope', 'tiered');
+  const misspelt = { source: 'plain', name: 'copy', at: 5 };
+  await expect(cluster.client().admin().forkTopic(misspelt)).rejects.toThrow('timeMs');
+  expect(await done(cluster, 'topic list')).toMatchObject([{ name: 'plain' }]);
+  await expectRefused(cluster, 'backup restore -y', 'no other cluster in the bucket has a restore point');
+});
+
+test('topic: a fork ends at its time and is writable, and a deleted topic comes back', async () => {
+  await using cluster = await startCluster();
+  await done(cluster, 'topic create orders -p 1 -c remote.storage.enable=true');
+  const producer = cluster.client().producer({ value: string() });
+  await producer.send('orders', { value: 'old', timestamp: Date.now() - 3_600_000 });
+  await producer.send('orders', { value: 'new' });
+  const minute = new Date(Date.now() - 600_000).toISOString().slice(0, 16);
+  expect((await run(cluster, `topic fork orders --at ${minute.slice(11)}Z`)).err).toContain(`is ${minute}:00.000Z (`);
+  await run(cluster, 'produce orders-fork', 'mine\n');
+  expect(await read(cluster, 'orders-fork')).toBe('old\nmine\n');
+  await expectRefused(cluster, 'topic fork orders', 'TOPIC_ALREADY_EXISTS');
+  await expectRefused(cluster, 'topic fork nope', 'UNKNOWN_TOPIC_OR_PARTITION');
+
+  await producer.send('orders', { value: 'last' });
+  await done(cluster, 'topic delete orders -y');
+  expect(await done(cluster, 'topic list --deleted')).toMatchObject([{ name: 'orders', partitions: 1 }]);
+  expect(await done(cluster, 'topic undelete orders --dry-run')).toEqual([]);
+  expect(await done(cluster, 'topic undelete orders')).toMatchObject([{ name: 'orders' }]);
+  expect(await read(cluster, 'orders')).toBe('old\nnew\nlast\n');
+});
+
+test('backup: another cluster restores a point, forks a later one, finds damage, and retires the store', async () => {
+  const root = mkdtempSync(path.join(tmpdir(), 'moldau-backup-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  mkdirSync(`${root}/bucket`);
+  const start = (name: string, secret = 's'): Promise<Cluster> => {
+    const disk = path.join(root, name);
+    mkdirSync(disk);
+    symlinkSync(`${root}/bucket`, `${disk}/bucket`);
+    writeFileSync(`${disk}/bucket.secret`, secret.repeat(32));
+    return startCluster({ disk });
+  };
+  await using old = await start('old');
+  await done(old, 'topic create orders -p 1');
+  await done(old, 'topic create cache -p 1 -c remote.storage.enable=false');
+  await run(old, 'produce orders', 'a\n');
+  await done(old, 'cluster config set backup.enable=true -y');
+  const [first] = await done(old, 'backup create');
+  expect(first).toMatchObject({ topicCount: 1, leftOut: [{ topic: 'cache' }] });
+  await run(old, 'produce orders', 'b\n');
+  await done(old, 'topic create large -p 1');
+  await run(old, 'produce large', `${'x'.repeat(100_000)}\n`.repeat(50));
+  await done(old, 'backup create');
+  const store = (await done(old, 'backup list'))[0]?.['storeId'];
+  await old.close();
+  {
+    await using stranger = await start('stranger', 'x');
+    await expectRefused(stranger, 'backup restore -y', `store ${store} cannot be read`);
+  }
+
+  await using cluster = await start('new');
+  const restore = `backup restore ${first?.['id']}`;
+  await expectRefused(cluster, 'backup restore -y', 'several clusters');
+  await expectRefused(cluster, `${restore} -y`, 'lacks the records of cache');
+  await expectRefused(cluster, `${restore} --partial`, 'needs a confirmation');
+  await done(cluster, `${restore} --partial --dry-run`);
+  await done(cluster, 'topic create early');
+  await expectRefused(cluster, `${restore} --partial -y`, 'early');
+  await done(cluster, 'topic delete early -y');
+  await done(cluster, `${restore} --partial -y`);
+  expect(await read(cluster, 'orders')).toBe('a\n');
+  expect((await run(cluster, 'backup restore')).err).toContain('already; nothing was changed');
+  await expectRefused(cluster, 'backup restore other', 'was restored from');
+  await done(cluster, `topic fork orders later --store ${store}`);
+
+  expect((await run(cluster, `backup verify --store ${store}`)).out).toContain('intact');
+  const objects = `${root}/bucket/${store}/objects`;
+  for (const name of readdirSync(objects)) if (statSync(`${objects}/${name}`).size > 3e6) rmSync(`${objects}/${name}`);
+  await expectRefused(cluster, `backup verify --store ${store}`, 'large/0: offsets 0 to');
+
+  await expectRefused(cluster, `backup retire ${store} --force`, 'needs a confirmation');
+  await expectRefused(cluster, `backup retire ${store} -y`, 'force');
+  await done(cluster, `backup retire ${store} --force -y`);
+  expect((await run(cluster, 'backup list --all')).err).toContain(`store ${store} of another cluster: retired`);
+  expect(await read(cluster, 'later')).toBe('a\nb\n');
+});
