@@ -1,7 +1,7 @@
 import { string } from '@moldau/client';
 import { describe, expect, test } from 'vitest';
 import { until } from '../support/until.ts';
-import { browserOfFile } from './browser.ts';
+import { accessibilityFaults, browserOfFile, overflowOnPhone } from './browser.ts';
 import { confirm, fill, openDialog, press, shown, siteOfFile, visit } from './site.ts';
 
 const [open, site] = await Promise.all([browserOfFile(), siteOfFile()]);
@@ -241,4 +241,36 @@ describe('console changes', () => {
       async () => (await admin.describeTopics(['moved']))[0]?.partitions[0]?.replicas.join() === '1',
     );
   });
+});
+
+// The last test, because it tiers all topics.
+test('console changes: backups are switched on, and a topic is forked and undeleted, but not out of its masks', async (context) => {
+  await site.cluster.createTopic('cards', { partitions: 1 });
+  await site.cluster.createTopic('cache', { configs: { 'remote.storage.enable': 'false' } });
+  await send('cards', 3);
+  const page = await open(context, `${await site.serve({ masks: [{ topic: 'cards.*', part: 'value' }] })}/#/backups`);
+  await shown(page, 'No restore points');
+  await confirm(await openDialog(page, 'Switch on'), 'Switch on');
+  await confirm(await openDialog(page, 'Make a point'), 'Make a point');
+  await shown(page, '1 topic would be empty');
+
+  const expectMasked = async (button: string, submit: string, name: string): Promise<void> => {
+    const dialog = await openDialog(page, button, { Name: 'bare' });
+    await press(dialog, submit);
+    await dialog.getByRole('alert').getByText('would show what is masked').waitFor();
+    await fill(dialog, { Name: name });
+    await confirm(dialog, submit);
+    await page.getByRole('heading', { name }).waitFor();
+    await page.getByRole('link', { name: 'Offset 2 of partition 0' }).waitFor();
+  };
+  await visit(page, '/topics/cards/partitions');
+  await expectMasked('Fork topic', 'Fork', 'cards-fork');
+  const deletion = await openDialog(page, 'Delete topic', { 'Type cards-fork to confirm': 'cards-fork' });
+  await shown(page, 'the page Backups can bring back');
+  await confirm(deletion, 'Delete');
+  await visit(page, '/backups');
+  await shown(page, 'cards-fork');
+  expect(await accessibilityFaults(page)).toEqual([]);
+  expect(await overflowOnPhone(page)).toBe(0);
+  await expectMasked('Undelete cards-fork', 'Undelete', 'cards-back');
 });

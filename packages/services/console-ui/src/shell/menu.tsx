@@ -18,6 +18,7 @@ const MENU: Readonly<Record<string, readonly Entry[]>> = {
     ['Flow', 'flow', 'flow'],
     ['Timeline', 'clock', 'events'],
     ['Reassignments', 'move', 'reassignments'],
+    ['Backups', 'archive', 'backups'],
   ],
   Data: [
     ['Topics', 'topics', 'topics'],

@@ -9,6 +9,7 @@ export const ROUTES: Readonly<Record<string, () => Promise<ComponentType<PagePro
   flow: async () => (await import('../flow/flow-page.tsx')).FlowPage,
   events: async () => (await import('../timeline/timeline-page.tsx')).TimelinePage,
   reassignments: async () => (await import('../reassignments/reassignments-page.tsx')).ReassignmentsPage,
+  backups: async () => (await import('../backups/backups-page.tsx')).BackupsPage,
   topics: async () => (await import('../topics/topics-page.tsx')).TopicsPage,
   'topics/*/messages': async () => (await import('../messages/messages-page.tsx')).MessagesPage,
   'topics/*/produce': async () => (await import('../messages/produce-page.tsx')).ProducePage,

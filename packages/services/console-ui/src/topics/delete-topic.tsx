@@ -4,11 +4,12 @@ import { topicPath } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { FormDialog } from '../parts/dialog.tsx';
 import { navigate } from '../state/navigation.ts';
-import { pluralize } from '../text/format.ts';
+import { formatDuration, pluralize } from '../text/format.ts';
 
 /** The dialog that deletes a topic. It also works when the size of the topic is not known. */
 export function DeleteTopic({ topic, onClose }: { readonly topic: string; readonly onClose: () => void }) {
-  const count = useGet<TopicDetail>(`${topicPath(topic)}/summary`, 0).data?.records_count ?? null;
+  const { data } = useGet<TopicDetail>(`${topicPath(topic)}/summary`, 0);
+  const count = data?.records_count ?? null;
   const remove = async (): Promise<string> => {
     await send('DELETE', topicPath(topic));
     navigate('#/topics');
@@ -25,8 +26,15 @@ export function DeleteTopic({ topic, onClose }: { readonly topic: string; readon
     >
       <p>
         The topic is deleted with {count === null ? 'all its records' : `up to ${pluralize(count, 'record')}`}, its
-        configs, and the offsets that groups have committed in it. This cannot be undone.
+        configs, and the offsets that groups have committed in it.{' '}
+        {undoText(data === undefined ? null : data.undelete_ms)}
       </p>
     </FormDialog>
   );
+}
+
+function undoText(undeleteMs: number | null = 0): string {
+  if (undeleteMs === null) return 'There may be no way back.';
+  if (undeleteMs === 0) return 'This cannot be undone.';
+  return `For ${formatDuration(undeleteMs)}, the page Backups can bring back its records and configs.`;
 }

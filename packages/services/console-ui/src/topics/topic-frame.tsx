@@ -1,4 +1,6 @@
 import type { ComponentChildren } from 'preact';
+import { ForkTopic } from '../backups/fork-topic.tsx';
+import { MadeTopicWarnings } from '../backups/made-topic.tsx';
 import { FlowLink } from '../flow/flow-link.tsx';
 import { ChangeButton } from '../parts/dialog.tsx';
 import { Page } from '../parts/page.tsx';
@@ -32,6 +34,7 @@ export function TopicFrame({ topic, tab, children }: TopicFrameProps) {
       actions={
         <>
           <FlowLink kind="topic" name={topic} />
+          <ChangeButton dialog={(close) => <ForkTopic topic={topic} onClose={close} />}>Fork topic</ChangeButton>
           <ChangeButton danger dialog={(close) => <DeleteTopic topic={topic} onClose={close} />}>
             Delete topic
           </ChangeButton>
@@ -39,6 +42,7 @@ export function TopicFrame({ topic, tab, children }: TopicFrameProps) {
       }
     >
       <ProblemsOf kind="topic" name={topic} />
+      <MadeTopicWarnings topic={topic} />
       <Tabs label="Topic" tabs={tabs} current={tab} />
       {children}
     </Page>

@@ -1,5 +1,6 @@
 import type { Route } from '../app/route.ts';
 import { aclRoutes } from './routes/acl-routes.ts';
+import { backupRoutes } from './routes/backup-routes.ts';
 import { clusterRoutes } from './routes/cluster-routes.ts';
 import { configRoutes } from './routes/config-routes.ts';
 import { groupRoutes } from './routes/group-routes.ts';
@@ -29,5 +30,6 @@ export function adminRoutes(): Route[] {
     aclRoutes,
     userRoutes,
     transactionRoutes,
+    backupRoutes,
   ].flatMap((routes) => routes());
 }

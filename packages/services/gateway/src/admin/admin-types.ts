@@ -1,5 +1,6 @@
 /** The types of the admin routes, for programs that call them. */
 export type * from './shapes/access.ts';
+export type * from './shapes/backup.ts';
 export type * from './shapes/cluster.ts';
 export type * from './shapes/config.ts';
 export type * from './shapes/group.ts';

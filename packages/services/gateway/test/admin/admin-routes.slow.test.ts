@@ -375,10 +375,43 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
     await soon('/overview').toMatchObject({ problems: [] });
   });
 
+  test('backups: a topic is forked at a point, and comes back after its deletion', async () => {
+    if (protocol === 'kafka') return expect((await api.ask('GET', '/backups')).status).toBe(501);
+    const { timeOf } = await filledTopic('kept');
+    expect(await api.get('/backups')).toMatchObject({ data: [], schedule: { is_enabled: false }, restore: null });
+    expect((await api.ask('POST', '/backups')).status).toBe(400);
+    await api.ok('PUT', '/broker-configs/backup.enable', { value: 'true' });
+    const point = await api.ok('POST', '/backups');
+    expect((await api.get('/backups')).data).toContainEqual(point);
+    const fork = '/topics/kept/fork';
+    expect((await api.ask('POST', fork, { topic_name: 'a', time_ms: 1798200000 })).json.message).toContain('seconds');
+    await api.ok('POST', fork, { topic_name: 'at-point', point_id: point.id });
+    const tooEarly = await api.ask('POST', fork, { topic_name: 'a', time_ms: timeOf(0) - 1 });
+    expect(tooEarly.json.message).toContain('no records from before that time');
+    await soon('/topics/at-point/summary').toMatchObject({ undelete_ms: 24 * HOUR_MS });
+    await api.ok('DELETE', '/topics/at-point');
+    const { topic_id } = (await api.get('/deleted-topics')).data[0];
+    await api.ok('POST', '/deleted-topics/at-point/undelete', { topic_id, topic_name: 'back' });
+    await soon('/topics/back/summary').toMatchObject({ records_count: expect.toSatisfy((count) => count >= 10) });
+    await api.ok('DELETE', '/broker-configs/backup.enable');
+  });
+
   test('these tests have used every route', () => {
     // The console's tests have an orphaned transaction.
     expect(api.unserved().filter((id) => id !== 'abortOrphanedTransaction')).toEqual(
-      protocol === 'grpc' ? [] : ['listEvents', 'listSeries', 'resendDeadLetters', 'checkAccess'],
+      protocol === 'grpc'
+        ? []
+        : [
+            'listEvents',
+            'listSeries',
+            'resendDeadLetters',
+            'checkAccess',
+            'listBackups',
+            'createBackup',
+            'forkTopic',
+            'listDeletedTopics',
+            'undeleteTopic',
+          ],
     );
   });
 });

@@ -80,6 +80,7 @@ export const TopicSummary = z
     ...recordCounts,
     size_bytes: Long.nullable().openapi({ description: 'Of one replica of each partition.' }),
     bucket_bytes: Long.nullable().optional().openapi({ description: 'Of a tiered topic. Not in the list.' }),
+    undelete_ms: Long.nullable().optional().openapi({ description: 'Likewise: how long it is kept after a deletion.' }),
     cleanup_policy: z.string().nullable(),
     retention_ms: z.number().nullable(),
     traffic: Traffic.nullable(),

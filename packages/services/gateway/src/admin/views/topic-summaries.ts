@@ -42,7 +42,7 @@ export async function summariseTopics(scope: AdminScope, name: string | undefine
   );
   if (silent?.length) gaps.add('offsets and sizes', silentLeaders(silent), USAGE_FIELDS);
   const isTiered = name !== undefined && policies.get(name)?.isTiered === true;
-  const bucket = isTiered && { bucket_bytes: await bucketBytes(scope, name, gaps) };
+  const bucket = isTiered && (await bucketFacts(scope, name, gaps));
   const isPlumbing = plumbingTest(policies);
   const summarise = (topic: TopicDescription): { summary: TopicSummary; partitions: PartitionSummary[] } => {
     const usage = usageOf.get(topic.name);
@@ -67,13 +67,19 @@ export async function summariseTopics(scope: AdminScope, name: string | undefine
   return topics.toSorted((left, right) => (left.name < right.name ? -1 : 1)).map(summarise);
 }
 
-async function bucketBytes({ admin }: AdminScope, topic: string, gaps: Gaps): Promise<number | null> {
+async function bucketFacts(
+  { admin }: AdminScope,
+  topic: string,
+  gaps: Gaps,
+): Promise<Record<'bucket_bytes' | 'undelete_ms', number | null>> {
   const [part, lacks] = ['size in the bucket', ['bucket_bytes']];
   const stored = (await gaps.optional(part, admin.describeStorage([topic], gaps.call), lacks))?.topics[0];
-  if (stored === undefined) return null;
-  if (stored.unknownPartitions.length === 0) return sumOf(stored.partitions.map((each) => each.bucketBytes));
+  const facts = { bucket_bytes: null, undelete_ms: stored?.undeleteMs ?? null };
+  if (stored === undefined) return facts;
+  if (stored.unknownPartitions.length === 0)
+    return { ...facts, bucket_bytes: sumOf(stored.partitions.map((each) => each.bucketBytes)) };
   gaps.add(part, silentLeaders(stored.unknownPartitions.map((partition) => ({ topic, partition }))), lacks);
-  return null;
+  return facts;
 }
 
 export function partitionCounts(partitions: readonly PartitionDescription[]) {

@@ -1,0 +1,158 @@
+import type { BackupList, RestorePointData } from '@moldau/gateway';
+import { CLUSTER, send } from '../api/request.ts';
+import { useGet } from '../api/use-load.ts';
+import { Badge } from '../parts/badge.tsx';
+import { ConfirmButton } from '../parts/confirm-button.tsx';
+import { Gaps } from '../parts/gaps.tsx';
+import { Name } from '../parts/name.tsx';
+import { Page } from '../parts/page.tsx';
+import { Empty, Loaded, Note } from '../parts/states.tsx';
+import { Stat, Stats } from '../parts/stats.tsx';
+import { Table } from '../parts/table.tsx';
+import { Ago } from '../parts/time.tsx';
+import { link } from '../state/address.ts';
+import { formatBytes, formatCount, formatDuration, formatTime, NONE, pluralize } from '../text/format.ts';
+import { sentence, visible } from '../text/visible.ts';
+import { DeletedTopics } from './deleted-topics.tsx';
+
+/** What can be brought back: the whole cluster from a restore point, and deleted topics. */
+export function BackupsPage() {
+  const load = useGet<BackupList>(`${CLUSTER}/backups`);
+  const isOff = load.data?.schedule?.is_enabled === false;
+  return (
+    <Page title="Backups" actions={load.data && (isOff ? <SwitchOn /> : <CreatePoint />)}>
+      <p class="muted">
+        A restore point has the whole cluster at one moment. <code>moldau backup restore</code> fills a new cluster from
+        it. To go back with one topic, fork it on its page.
+      </p>
+      <Loaded load={load}>
+        {(list) => (
+          <>
+            {list.restore && <Restore restore={list.restore} />}
+            <Summary list={list} />
+            {list.data[0] && list.data[0].left_out_count > 0 && <LeftOut point={list.data[0]} />}
+            <Gaps gaps={list.gaps} />
+          </>
+        )}
+      </Loaded>
+      <DeletedTopics />
+      {load.data && <Points list={load.data} />}
+    </Page>
+  );
+}
+
+function Summary({ list: { schedule, data, now_ms } }: { readonly list: BackupList }) {
+  const [newest, oldest] = [data[0], data.at(-1)];
+  return (
+    <Stats>
+      <Stat
+        label="Backups"
+        tone={schedule?.is_enabled === false ? 'warn' : undefined}
+        detail={schedule?.is_enabled ? `a point every ${formatDuration(schedule.interval_ms)}` : undefined}
+      >
+        {schedule === null ? NONE : schedule.is_enabled ? 'On' : 'Off'}
+      </Stat>
+      <Stat label="Newest point" detail={newest && 'a restore loses what came later'}>
+        {newest ? <Ago timeMs={newest.time_ms} nowMs={now_ms} /> : NONE}
+      </Stat>
+      <Stat
+        label="Oldest point"
+        detail={oldest && schedule ? `kept for ${formatDuration(schedule.retention_ms)}` : undefined}
+      >
+        {oldest ? <Ago timeMs={oldest.time_ms} nowMs={now_ms} /> : NONE}
+      </Stat>
+      <Stat label="Size" detail={newest && 'points share their records'}>
+        {formatBytes(newest?.size_bytes)}
+      </Stat>
+    </Stats>
+  );
+}
+
+function Points({ list: { data, gaps } }: { readonly list: BackupList }) {
+  const isUnknown = gaps.some(({ lacks }) => lacks?.includes('data'));
+  return (
+    <Table
+      title="Restore points"
+      rows={data}
+      rowKey={(point) => point.id}
+      empty={
+        isUnknown ? (
+          <Empty title="Not known right now" />
+        ) : (
+          <Empty title="No restore points">If all disks are lost, this cluster cannot be restored.</Empty>
+        )
+      }
+      columns={[
+        { title: 'Point', value: (point) => point.id, cell: (point) => <Name>{point.id}</Name> },
+        { title: 'Time', value: (point) => formatTime(point.time_ms) },
+        {
+          title: 'Content',
+          cell: ({ left_out_count: count }) =>
+            count === 0 ? 'All topics' : <Badge tone="warn">{formatCount(count)} left out</Badge>,
+        },
+        { title: 'Topics', kind: 'number', value: (point) => point.topics_count },
+        { title: 'Partitions', kind: 'number', value: (point) => point.partitions_count },
+        {
+          title: 'Size',
+          kind: 'number',
+          value: (point) => point.size_bytes,
+          cell: (point) => formatBytes(point.size_bytes),
+        },
+      ]}
+    />
+  );
+}
+
+function LeftOut({ point: { left_out, left_out_count } }: { readonly point: RestorePointData }) {
+  return (
+    <Note tone="warn">
+      <strong>After a restore of the newest point, {pluralize(left_out_count, 'topic')} would be empty.</strong>
+      {left_out.map(({ topic_name, reason }) => (
+        <p key={topic_name}>
+          <Name href={link`/topics/${topic_name}/configs`}>{topic_name}</Name>: {visible(reason)}.
+        </p>
+      ))}
+    </Note>
+  );
+}
+
+function Restore({ restore }: { readonly restore: NonNullable<BackupList['restore']> }) {
+  const { is_done, point, step, problem, warnings } = restore;
+  return (
+    <Note tone={problem === null ? 'info' : 'bad'}>
+      <strong>
+        This cluster {is_done ? 'was' : 'is being'} restored from a point of {formatTime(point.time_ms)}.
+      </strong>
+      {(is_done ? warnings : [step, problem]).map((text) => text && <p key={text}>{sentence(text)}</p>)}
+    </Note>
+  );
+}
+
+function SwitchOn() {
+  const switchOn = async (): Promise<string> => {
+    await send('POST', `${CLUSTER}/broker-configs:alter`, { data: [{ name: 'backup.enable', value: 'true' }] });
+    return 'Switched backups on.';
+  };
+  return (
+    <ConfirmButton look="primary" text="Switch on" question="Switch backups on?" onConfirm={switchOn}>
+      The brokers copy all records to their bucket, except those of topics with <code>remote.storage.enable=false</code>
+      . From then on they make restore points.
+    </ConfirmButton>
+  );
+}
+
+function CreatePoint() {
+  const create = async (): Promise<string> =>
+    `Made the restore point ${(await send<RestorePointData>('POST', `${CLUSTER}/backups`)).id}.`;
+  return (
+    <ConfirmButton
+      look="primary"
+      icon="plus"
+      text="Make a point"
+      question="Make a restore point now?"
+      onConfirm={create}
+    >
+      The brokers upload what the bucket still lacks. Producers and consumers go on.
+    </ConfirmButton>
+  );
+}

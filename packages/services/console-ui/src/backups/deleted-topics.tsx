@@ -1,0 +1,76 @@
+import type { DeletedTopicData, MadeTopicData, ResourceList, UndeleteTopicRequest } from '@moldau/gateway';
+import { useState } from 'preact/hooks';
+import { CLUSTER, send } from '../api/request.ts';
+import { useGet } from '../api/use-load.ts';
+import { ChangeButton, FormDialog } from '../parts/dialog.tsx';
+import { TextField } from '../parts/fields.tsx';
+import { Name } from '../parts/name.tsx';
+import { Empty, Loaded } from '../parts/states.tsx';
+import { Table } from '../parts/table.tsx';
+import { formatBytes, formatTime } from '../text/format.ts';
+import { showMadeTopic } from './made-topic.tsx';
+
+/** The deleted topics that can come back. */
+export function DeletedTopics() {
+  const load = useGet<ResourceList<DeletedTopicData>>(`${CLUSTER}/deleted-topics`);
+  return (
+    <Loaded load={load}>
+      {({ data }) => (
+        <Table
+          title="Deleted topics"
+          rows={data}
+          rowKey={(topic) => topic.topic_id}
+          empty={<Empty title="None to bring back">Only tiered topics are kept after their deletion.</Empty>}
+          columns={[
+            { title: 'Name', value: (topic) => topic.topic_name, cell: (topic) => <Name>{topic.topic_name}</Name> },
+            { title: 'Deleted', value: (topic) => formatTime(topic.deleted_ms) },
+            { title: 'Kept until', value: (topic) => formatTime(topic.expires_ms) },
+            { title: 'Partitions', kind: 'number', value: (topic) => topic.partitions_count },
+            {
+              title: 'Size',
+              kind: 'number',
+              value: (topic) => topic.size_bytes,
+              cell: (topic) => formatBytes(topic.size_bytes),
+            },
+            {
+              title: 'Actions',
+              kind: 'actions',
+              cell: (topic) => (
+                <ChangeButton
+                  look="quiet"
+                  label={`Undelete ${topic.topic_name}`}
+                  dialog={(close) => <Undelete topic={topic} onClose={close} />}
+                >
+                  Undelete
+                </ChangeButton>
+              ),
+            },
+          ]}
+        />
+      )}
+    </Loaded>
+  );
+}
+
+function Undelete({ topic, onClose }: { readonly topic: DeletedTopicData; readonly onClose: () => void }) {
+  const [name, setName] = useState(topic.topic_name);
+  const undelete = async (): Promise<string> => {
+    const request: UndeleteTopicRequest = { topic_id: topic.topic_id, topic_name: name };
+    const path = `${CLUSTER}/deleted-topics/${encodeURIComponent(topic.topic_name)}/undelete`;
+    showMadeTopic(await send<MadeTopicData>('POST', path, request));
+    return `Brought back the topic ${name}.`;
+  };
+  return (
+    <FormDialog
+      title={`Bring back the topic ${topic.topic_name}?`}
+      submit="Undelete"
+      onSubmit={undelete}
+      onClose={onClose}
+    >
+      <p>
+        Its records and configs come back. The offsets of groups do not, so a running consumer may read it all again.
+      </p>
+      <TextField label="Name" required value={name} onChange={setName} />
+    </FormDialog>
+  );
+}

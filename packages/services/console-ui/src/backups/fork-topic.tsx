@@ -1,0 +1,54 @@
+import type { BackupList, ForkTopicRequest, MadeTopicData } from '@moldau/gateway';
+import { useState } from 'preact/hooks';
+import { CLUSTER, send } from '../api/request.ts';
+import { topicPath } from '../api/topic-paths.ts';
+import { useGet } from '../api/use-load.ts';
+import { FormDialog } from '../parts/dialog.tsx';
+import { SelectField, TextField } from '../parts/fields.tsx';
+import { messageOf } from '../parts/states.tsx';
+import { timeOf } from '../text/form-values.ts';
+import { formatTime } from '../text/format.ts';
+import { showMadeTopic } from './made-topic.tsx';
+
+/** The dialog that forks a topic. */
+export function ForkTopic({ topic, onClose }: { readonly topic: string; readonly onClose: () => void }) {
+  const { data: backups, error } = useGet<BackupList>(`${CLUSTER}/backups`, 0);
+  const [name, setName] = useState(`${topic}-fork`);
+  /** `now`, `time`, or the id of a point. */
+  const [end, setEnd] = useState('now');
+  const [time, setTime] = useState('');
+  const fork = async (): Promise<string> => {
+    const at = end === 'time' ? { time_ms: timeOf('Time', time) } : end !== 'now' && { point_id: end };
+    const request: ForkTopicRequest = { topic_name: name, ...at };
+    showMadeTopic(await send<MadeTopicData>('POST', `${topicPath(topic)}/fork`, request));
+    return `Forked ${topic} as ${name}.`;
+  };
+  const points = backups?.data.map(({ id, time_ms }) => [id, `The restore point of ${formatTime(time_ms)}`] as const);
+  return (
+    <FormDialog title={`Fork the topic ${topic}`} submit="Fork" onSubmit={fork} onClose={onClose}>
+      <p>A fork is a new, writable topic that shares its past with this one in the bucket. The topic must be tiered.</p>
+      <TextField label="Name" required value={name} onChange={setName} />
+      <SelectField
+        label="Records until"
+        hint={
+          error === undefined
+            ? 'Only a restore point keeps transactions whole across partitions.'
+            : `The restore points are not known. ${messageOf(error)}`
+        }
+        options={[['now', 'Now'], ['time', 'A time'], ...(points ?? [])]}
+        value={end}
+        onChange={setEnd}
+      />
+      {end === 'time' && (
+        <TextField
+          label="Time"
+          type="datetime-local"
+          hint={`In the zone ${Intl.DateTimeFormat().resolvedOptions().timeZone}.`}
+          required
+          value={time}
+          onChange={setTime}
+        />
+      )}
+    </FormDialog>
+  );
+}
