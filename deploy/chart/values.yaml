@@ -68,6 +68,7 @@ brokers:
 #   caSecret: store-ca            # has ca.crt, if that store has a private authority
 #   credentialsSecret: bucket-key # has AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Default: the role of the service account NAME-broker
 #   serviceAccountAnnotations: { eks.amazonaws.com/role-arn: "arn:aws:iam::123456789012:role/history" }
+#   awaitRestore: true            # starts no services and provisions nothing, for docs/guide/backup.md. It restarts no broker
 objectStorage: {}
 
 # Whether a machine must not have two brokers, or two controllers. With false, the scheduler only prefers that.

@@ -348,6 +348,7 @@ test.concurrent.each<[object, string | RegExp, Release?]>([
   [{ provisioning: { topics: [{ name: 'a', replicationFactor: 4 }] } }, 'more replicas than there are brokers'],
   [{ mirrors: [{ name: 'a' }, { name: 'a' }] }, 'mirrors has a twice'],
   [{ mirrors: [{ name: 'a' }] }, 'must reach its source', { example: 'locked-down' }],
+  [{ objectStorage: { url: 's3://history', secret: 'a', awaitRestore: true }, adminPod: false }, 'needs adminPod'],
   [{ objectStorage: { url: 's3://history' } }, 'needs url and secret'],
   [{ objectStorage: { url: 's3://history', secret: 'a' } }, 'must reach the bucket', { example: 'locked-down' }],
   [

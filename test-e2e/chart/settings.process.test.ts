@@ -152,3 +152,17 @@ test('chart settings: only brokers get the bucket, with its secrets, authority a
     /NODE_EXTRA_CA_CERTS.*"secretName":"c"/,
   );
 });
+
+test('chart settings: while a restore is awaited nothing creates a topic, and its end restarts no node', async () => {
+  const release = (awaitRestore: boolean) =>
+    render({
+      example: 'platform',
+      values: { mirrors: [{ name: 'a' }], objectStorage: { url: 's3://history', secret: 'a', awaitRestore } },
+    });
+  const [waiting, after] = await Promise.all([release(true), release(false)]);
+  const kinds = new Set(waiting.pods().map(({ name }) => name.split('-')[1]));
+  expect(kinds).toEqual(new Set(['controller', 'broker', 'admin', 'setup', 'test']));
+  const declared = waiting.all('Job')[0]?.spec.template.metadata.annotations?.['files.moldau/cluster.json'];
+  expect(JSON.parse(declared ?? '')).toMatchObject({ topics: [] });
+  expect(waiting.all('StatefulSet')).toEqual(after.all('StatefulSet'));
+});

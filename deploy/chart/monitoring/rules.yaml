@@ -254,6 +254,22 @@ groups:
         annotations:
           summary: "Unused objects stay in the bucket of {{ $labels.job }}."
           description: "`moldau why` tells why, and what to do."
+      - alert: MoldauBackupBehind
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="backup-behind"}[3m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The newest restore point of {{ $labels.job }} is too old."
+          description: "`moldau why` tells why, and what to do."
+      - alert: MoldauBackupPartial
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="backup-partial"}[3m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The newest restore point of {{ $labels.job }} lacks topics."
+          description: "`moldau why` tells why, and what to do."
       - alert: MoldauProblemsUnchecked
         expr: min by (namespace, job) (moldau_problems_unchecked) > 0
         for: 15m

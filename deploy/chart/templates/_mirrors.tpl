@@ -15,7 +15,7 @@ kind: Deployment
 metadata:
   name: "{{ include "moldau.name" $ }}-{{ $component }}"
 spec:
-  replicas: 1
+  replicas: {{ if include "moldau.awaitsRestore" $ }}0{{ else }}1{{ end }}
   selector:
     matchLabels: {{ include "moldau.podLabels" (list $ $component) | nindent 6 }}
   template:

@@ -19,10 +19,14 @@ remote.log.storage.s3.{{ $name }}: {{ quote $value }}
 {{- end }}
 {{- end }}
 
+{{- /* Not empty while the cluster must stay without topics, so that it can be restored. */ -}}
+{{- define "moldau.awaitsRestore" }}{{ if (.Values.objectStorage).awaitRestore }}true{{ end }}{{ end }}
+
 {{- define "moldau.guardStorage" }}
   {{- with .Values.objectStorage }}
     {{- if not (and .url .secret) }}{{ fail "objectStorage needs url and secret" }}{{ end }}
     {{- if include "moldau.isEgressClosed" $ }}{{ fail "brokers must reach the bucket: allow it in networkPolicy.extraEgress" }}{{ end }}
+    {{- if and .awaitRestore (not $.Values.adminPod) }}{{ fail "objectStorage.awaitRestore needs adminPod, in which you run the restore" }}{{ end }}
     {{- $oidcCa := (include "moldau.oidc" $ | fromJson).caSecret }}
     {{- if and .caSecret $oidcCa (ne .caSecret (toString $oidcCa)) }}
       {{- fail "a broker reads one file of authorities: give objectStorage.caSecret and console.oidc.caSecret the same secret, with both in its ca.crt" }}

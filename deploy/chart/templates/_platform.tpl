@@ -18,6 +18,7 @@ defaults are here, because `helm upgrade --reuse-values` does not read those of 
         "ingress" dict "route" dict "acls" list "args" list "env" list "clients" list
       ) }}
       {{- range $field, $value := $given }}{{ $_ := set $own $field $value }}{{ end }}
+      {{- if include "moldau.awaitsRestore" $ }}{{ $_ := set $own "replicas" 0 }}{{ end }}
       {{- $_ := set $all $service $own }}
     {{- end }}
   {{- end }}

@@ -9,7 +9,7 @@ services are ready. It also makes the passwords, because a template would choose
 {{- $makesPasswords := and (include "moldau.hasTls" .) (not .Values.loginSecret) }}
 {{- $secret := include "moldau.loginSecret" . }}
 {{- $topics := list }}
-{{- if $all.connect }}
+{{- if and $all.connect (not (include "moldau.awaitsRestore" .)) }}
   {{- /* A worker would make the same topics, but on the first brokers that run, whatever their zones. */}}
   {{- $config := dict "cleanup.policy" "compact" "segment.bytes" 16777216 "segment.ms" 86400000 "min.compaction.lag.ms" 600000 }}
   {{- range list "configs" "offsets" "status" }}

@@ -34,7 +34,7 @@ spec:
       {{- include "moldau.toolPod" (dict "root" . "command" (list "node" "--eval" "setInterval(() => {}, 1e9)") "env" $access "mirrors" .Values.mirrors) | nindent 6 }}
       terminationGracePeriodSeconds: 1
 {{- end }}
-{{- if $provisioning }}
+{{- if and $provisioning (not (include "moldau.awaitsRestore" .)) }}
 {{- $args := list }}
 {{- with .Values.provisioning.moveRate }}{{ $args = list "--rate" . }}{{ end }}
 ---
