@@ -1054,6 +1054,9 @@ importers:
       '@moldau/base':
         specifier: workspace:*
         version: link:../../foundation/base
+      '@moldau/chaos':
+        specifier: workspace:*
+        version: link:../chaos
       '@moldau/cli':
         specifier: workspace:*
         version: link:../../tools/cli

@@ -119,6 +119,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   bench: {
     workspace: [
       'base',
+      'chaos',
       'client',
       'local-cluster',
       'host',

@@ -15,6 +15,7 @@ import { combined, freePort, LoneNodes } from '../support/lone-nodes.ts';
 import { startRelay } from '../support/relay.ts';
 import { TestCluster, valuesOf } from '../support/test-cluster.ts';
 import { until } from '../support/until.ts';
+import { loseAndRestore } from './lost-cluster.ts';
 
 const [seaweed, kcat] = await Promise.all([installConda(SEAWEED.name, SEAWEED.packages), installKcat()]);
 const ENDPOINT = 'remote.log.storage.s3.endpoint';
@@ -141,6 +142,9 @@ describe.skipIf((seaweed.missing ?? kcat.missing) !== undefined)('tiered storage
     settings.set(KEY_SECRET, 'expired');
     await restart(first);
   });
+
+  test('a cluster that has lost all its disks comes back with whole transfers, its services and its users', () =>
+    loseAndRestore(bucket, kcatIn(required(kcat))));
 });
 
 async function read(bootstrap: readonly string[], isolation: string, from = 'beginning'): Promise<string[]> {

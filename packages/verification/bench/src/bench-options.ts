@@ -20,6 +20,7 @@ export const BENCH_USAGE = `Usage: npm run bench -- [options]
        npm run bench -- growth [LOAD...]
        npm run bench -- search [options]
        npm run bench -- storage [options]
+       npm run bench -- backup [options]
        npm run bench -- streams [LOAD...] [options]
        npm run bench -- --against kafka,nats [options]
 

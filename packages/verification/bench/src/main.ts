@@ -21,6 +21,7 @@ const TMPFS_TYPE = 0x01021994;
 
 // These benchmarks have their own options.
 if (process.argv[2] === 'connections') await import('./connections/main.ts');
+else if (process.argv[2] === 'backup') await import('./backup/main.ts');
 else if (process.argv[2] === 'clients') await import('./clients/main.ts');
 else if (process.argv[2] === 'compaction') await import('./compaction/main.ts');
 else if (process.argv[2] === 'restore') await import('./restore/main.ts');

@@ -1,11 +1,9 @@
 /** npm run bench -- storage: compares tiered topics with others, on SeaweedFS and with Kafka's client. */
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { createClient } from '@moldau/client';
-import { ensureConda, runScript, wholeNumber } from '@moldau/harness';
+import { runScript, wholeNumber } from '@moldau/harness';
 import { DevUsageError, LocalCluster } from '@moldau/local-cluster';
-import { SEAWEED, seaweedBucket, startSeaweed } from './seaweed.ts';
+import { benchBucket } from './bench-bucket.ts';
 import { StorageBench, type StorageOptions } from './storage-bench.ts';
 
 const USAGE = `Usage: npm run bench -- storage [options]
@@ -24,26 +22,14 @@ await runScript({ usage: USAGE, read: (argv) => storageOptions(argv.slice(1)), r
 
 async function main(options: StorageOptions): Promise<number> {
   const { signal } = new AbortController();
-  const installed = await ensureConda({ ...SEAWEED, signal });
-  mkdirSync(options.data, { recursive: true });
   await using stack = new AsyncDisposableStack();
-  const data = mkdtempSync(path.resolve(options.data, '.moldau-bench-'));
-  stack.defer(() => rmSync(data, { recursive: true }));
-  const seaweed = await startSeaweed(installed, { parent: data, volumeMegabytes: 1000 });
-  stack.defer(seaweed.stop);
-  const settings = new Map(
-    Object.entries({
-      ...(await seaweedBucket(seaweed.port, 'history')),
-      // Shorter than the defaults, so that uploads and eviction fall into each measurement.
-      'remote.log.manager.task.interval.ms': '2000',
-      'log.retention.check.interval.ms': '1000',
-    }),
-  );
+  const { data, storePid, settings: given } = await benchBucket(stack, options.data);
+  const settings = new Map(Object.entries(given));
   const cluster = await LocalCluster.start({ data, brokers: 3, controllers: 1, port: 0, restart: false, settings });
   stack.defer(() => cluster.killAll());
   await cluster.untilReady();
   await using client = createClient({ bootstrap: cluster.bootstrap, clientId: 'bench' });
-  await new StorageBench(cluster, client.admin(), { ...options, data, storePid: seaweed.pid }, signal).run();
+  await new StorageBench(cluster, client.admin(), { ...options, data, storePid }, signal).run();
   return 0;
 }
 
