@@ -12,7 +12,7 @@ export { isStorageError } from './storage-error.ts';
 export { DamagedPoint, DamagedTree } from './sweep/marking.ts';
 export { listPins, putPin, UnreadablePin } from './sweep/pins.ts';
 export { generationMin, sweep } from './sweep/sweep.ts';
-export { cutKeeps, performCut, withCut } from './tree/cut.ts';
+export { cutDropsEarlier, cutKeeps, performCut, withCut } from './tree/cut.ts';
 export type { Entry, RemoteConfig } from './tree/entry.ts';
 export { continues, emptyAt, type Head, NEW_HEAD, startingAt } from './tree/head.ts';
 export type { LocalLog } from './tree/local-batches.ts';

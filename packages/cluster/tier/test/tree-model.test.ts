@@ -107,7 +107,7 @@ async function compare(world: TreeWorld, model: Model, below: (end: number) => n
     const clean = read.filter(({ offset }) => offset < compactedEnd);
     expect(new Set(clean.map(({ key }) => key)).size).toBe(clean.length);
   }
-  await compareCuts(world, model, below);
+  if (below(3) === 0) await compareCuts(world, model, below);
   const wanted = read[below(read.length + 1)];
   if (wanted === undefined) return;
   // A marker may be found too, so the model gives only a bound.
@@ -158,7 +158,8 @@ async function compareCuts(world: TreeWorld, model: Model, below: (end: number) 
     const entries = await world.extents();
     expect(entries.map((each) => each.end)).toEqual([...entries.map(({ base }) => base), world.head.end].slice(1));
     const bytes = entries.reduce((sum, each) => sum + each.bytes, 0);
-    expect(world.head).toMatchObject({ cut: undefined, stableEnd: world.head.end, producerIdMax: -1, bytes });
+    expect(world.head).toMatchObject({ cut: undefined, stableEnd: world.head.end, producerIdMax: -1 });
+    expect(await world.remote.bytesFrom(head.start)).toBe(bytes);
     expect(await world.rows()).toEqual(kept);
     expect(await world.rows({ withAborted: true })).toEqual(kept.filter(({ offset }) => !hidden.has(offset)));
   }

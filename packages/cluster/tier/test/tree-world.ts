@@ -170,9 +170,9 @@ export class TreeWorld {
   }
 
   /** Replaces the head by that of a fork. The log does not follow. */
-  cut(at: Parameters<typeof withCut>[1]): Promise<void> {
+  cut(at: Parameters<typeof withCut>[1], onLoss?: (lost: DamagedRange) => void): Promise<void> {
     this.head = { ...withCut(this.head, at), leaderEpoch: Math.max(this.head.leaderEpoch, this.log.epochs.latest) + 1 };
-    return this.#commit((out) => performCut(this.remote, { out, checksum: pureChecksum, wallMs: this.nowMs }));
+    return this.#commit((out) => performCut(this.remote, { out, checksum: pureChecksum, wallMs: this.nowMs, onLoss }));
   }
 
   evict(): void {

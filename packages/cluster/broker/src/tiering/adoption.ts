@@ -13,6 +13,26 @@ const FLUSH_POLL_MS = 10;
 /** A download pauses after this time, so that the partitions which are ready need not wait for it. */
 const DOWNLOAD_TURN_MS = 1000;
 
+/** Shares of `roundBytes`, 4 MiB and 256 KiB: the most that a small partition has, and what its requests count for. */
+const SMALL_SHARES = { max: 1 / 16, min: 1 / 256 };
+
+/**
+ * Small resident topics, such as schemas, should not need the bucket later. They get `roundBytes` of downloads, the smallest
+ * first. All others serve at once, with their history in the bucket.
+ */
+export function chooseWholeDownloads({ limits: { roundBytes } }: TieringContext, leds: readonly LedHead[]): void {
+  const resident = leds.filter((led) => led.partition.config.isResident && !isInternalTopic(led.partition.topic));
+  const costOf = ({ head }: LedHead): number => Math.max(head.bytes, roundBytes * SMALL_SHARES.min);
+  const totals = new Map<string, number>();
+  const totalOf = ({ key }: LedHead): number => totals.get(key.tierId) ?? 0;
+  for (const led of resident) totals.set(led.key.tierId, totalOf(led) + costOf(led));
+  let leftBytes = roundBytes;
+  for (const led of resident.sort((left, right) => totalOf(left) - totalOf(right))) {
+    if (led.head.cut === undefined) led.isSmall ??= costOf(led) <= Math.min(leftBytes, roundBytes * SMALL_SHARES.max);
+    if (led.isSmall) leftBytes -= costOf(led);
+  }
+}
+
 /** Has the heads saved if a log is about to give up records for them. */
 export async function prepareAdoptions({ commits, heads }: TieringContext, leds: readonly LedHead[]): Promise<void> {
   const replaced = leds.filter((led) => led.head.cut === undefined && needsRecords(led));
@@ -66,16 +86,16 @@ function needsRecords({ head, partition: { log } }: LedHead): boolean {
 }
 
 /**
- * Replaces the log by the batches from the stable end on, so that it knows the open transactions. A resident partition gets
- * all batches. Returns false for a pause, after which the next call goes on.
+ * Replaces the log by the batches from the stable end on, so that it knows the open transactions. Coordinators' and small
+ * resident partitions get all batches. Returns false for a pause, after which the next call goes on.
  */
 async function download(context: TieringContext, led: LedHead, remote: RemoteLog): Promise<boolean> {
   const { ports } = context;
   const { head } = remote;
-  const { log, topic, config } = led.partition;
+  const { log, topic } = led.partition;
   const pauseMs = ports.clock.nowMs() + DOWNLOAD_TURN_MS;
   // Coordinators read only the disk. Consumers read around damage in the bucket.
-  const isWhole = isInternalTopic(topic) || (config.isResident && led.damage === undefined);
+  const isWhole = isInternalTopic(topic) || (led.isSmall === true && led.damage === undefined);
   const from = isWhole ? head.start : head.stableEnd;
   try {
     if (led.download?.from !== from || !hasSameRecords(led.download.head, head)) await startOver(led, remote, from);

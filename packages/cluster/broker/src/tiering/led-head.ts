@@ -47,6 +47,8 @@ export class LedHead {
   compaction: RemoteCompaction | undefined;
   /** A fork or a deletion waits for the upload. */
   isHurried = false;
+  /** Whether an adoption downloads all batches of this resident partition; undefined until that is decided. */
+  isSmall: boolean | undefined;
   /** An adoption has emptied the log for the batches of this head, and may have appended some. */
   download: { readonly head: Head; readonly from: Offset } | undefined;
   /** The records below this offset have waited for their upload since this monotonic time. */

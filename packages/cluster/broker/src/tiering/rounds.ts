@@ -1,6 +1,8 @@
 import { ObjectStoreError, RequestError } from '@moldau/base';
+import { isInternalTopic } from '@moldau/metadata';
 import {
   BlobWriter,
+  DamagedRange,
   type Head,
   isRepackDue,
   type LocalLog,
@@ -20,6 +22,8 @@ import { noteDamage, type TieringContext } from './tiering-context.ts';
 const LANES = 4;
 /** A round commits after this multiple of `roundBytes`, so that a failure undoes little. */
 const COMMIT_ROUNDS = 4;
+/** Time for which damage stops the cut of a restored or forked partition. */
+const CUT_DAMAGE_WAIT_MS = 60_000;
 
 /** Commits the higher starts that retention demands. Puts nothing, so it also works while puts fail. */
 export async function retentionRound(context: TieringContext, leds: readonly LedHead[]): Promise<void> {
@@ -77,13 +81,25 @@ export async function cutRound(context: TieringContext, leds: readonly LedHead[]
     const out = await newWriter(context);
     const job = { out, checksum: ports.checksum, wallMs: Math.floor(ports.clock.wallMs()) };
     const goesOn = (): boolean => out.bytes < COMMIT_ROUNDS * limits.roundBytes && !out.hasFailed;
-    const { changes, outage } = await gather(context, left, goesOn, (led) =>
-      performCut(new RemoteLog(cache, led.head), job),
-    );
+    const { changes, outage } = await gather(context, left, goesOn, (led) => {
+      const onLoss = givesUpDamage(led, ports.clock.nowMs())
+        ? (lost: DamagedRange) => noteDamage(context, led, lost)
+        : undefined;
+      return performCut(new RemoteLog(cache, led.head), { ...job, onLoss });
+    });
     await out.finish();
     await commits.commit(changes, out.generation);
     if (outage !== undefined) throw outage;
   }
+}
+
+/** Consumers get an error for lost records. A coordinator would go on without them, so there the operator decides. */
+function givesUpDamage({ failure, waiting, partition }: LedHead, nowMs: number): boolean {
+  return (
+    failure instanceof DamagedRange &&
+    nowMs - waiting.sinceMs >= CUT_DAMAGE_WAIT_MS &&
+    !isInternalTopic(partition.topic)
+  );
 }
 
 /** Returns a writer of the current generation, once a catalog has proved that bucket and secret are the keeper's. */

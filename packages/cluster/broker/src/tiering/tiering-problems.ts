@@ -1,5 +1,5 @@
 import { type Clock, getOrCreate, type NodeId, ObjectStoreError } from '@moldau/base';
-import { aboutBroker, type ProblemKind, problemOf } from '@moldau/metadata';
+import { aboutBroker, isInternalTopic, type ProblemKind, problemOf } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import { DamagedRange, MissingSecret } from '@moldau/tier';
 import type { Failures } from './failures.ts';
@@ -78,14 +78,14 @@ function findingOf(led: LedHead, { waitedMs, behindMs }: { waitedMs: number; beh
         kind: 'storage-adopting',
         summary: `partitions of ${topic} serve nobody until they have downloaded their records from object storage`,
         cause: `partition ${partition} has reached offset ${log.endOffset} of ${led.head.end}`,
-        nextStep: 'wait; a compacted topic that gets local.retention.ms serves at once',
+        nextStep: 'wait',
       };
     }
     return {
       kind: 'storage-adopting',
       summary: `partitions of ${topic} serve nobody until they have compared their logs with object storage`,
       cause: led.failure?.message ?? 'the keeper or the bucket has not answered',
-      nextStep: 'mend object storage; or switch tiering off, which gives up the records in the bucket',
+      nextStep: adoptionRemedy(led),
     };
   }
   if (led.isMismatched) {
@@ -114,4 +114,12 @@ function findingOf(led: LedHead, { waitedMs, behindMs }: { waitedMs: number; beh
     nextStep:
       'wait if tiering was just switched on; otherwise check the log of the broker and its network to the bucket',
   };
+}
+
+function adoptionRemedy({ failure, head, partition: { topic } }: LedHead): string {
+  if (failure instanceof DamagedRange && isInternalTopic(topic))
+    return `put the object back; or, once its other partitions serve, set remote.log.delete.on.disable=true and switch remote.storage.enable of ${topic} off and on. Only the groups of the damaged partitions lose offsets`;
+  if (failure instanceof DamagedRange && head.cut !== undefined)
+    return 'put the object back; after a minute the partition serves without the damaged records';
+  return 'mend object storage; or switch tiering off, which gives up the records in the bucket';
 }

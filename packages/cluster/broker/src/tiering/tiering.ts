@@ -5,7 +5,7 @@ import { type ClusterProblem, ControllerService, type PointStepRequest, PointSte
 import { BlobCache, Bucket, TIER_LIMITS_DEFAULT, type TierLimits } from '@moldau/tier';
 import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Partition } from '../partition/partition.ts';
-import { adopt, adoptKeeperLog, prepareAdoptions } from './adoption.ts';
+import { adopt, adoptKeeperLog, chooseWholeDownloads, prepareAdoptions } from './adoption.ts';
 import { Compactions } from './compactions.ts';
 import { expected, Failures } from './failures.ts';
 import { HeadCommits } from './head-commits.ts';
@@ -84,7 +84,9 @@ export class Tiering {
     }
     this.#leds.delete(partition);
     if (!partition.isAdopting && (partition.leader === undefined || partition.tierId === '')) return;
-    this.#leds.set(partition, new LedHead(partition, this.#ports.clock.nowMs()));
+    const led = new LedHead(partition, this.#ports.clock.nowMs());
+    if (known?.isAdopting && known.key.tierId === partition.tierId) led.damage = known.damage;
+    this.#leds.set(partition, led);
     this.#tickAfter(0);
   }
 
@@ -212,6 +214,7 @@ export class Tiering {
 
   async #adoptions(context: TieringContext, leds: LedHead[]): Promise<void> {
     await cutRound(context, leds.sort(byKey)).catch((error: unknown) => this.#failures.note('reads', error));
+    chooseWholeDownloads(context, leds);
     // A log that needs nothing from the bucket is adopted even if no catalog can be saved.
     await prepareAdoptions(context, leds).catch((error: unknown) => this.#failures.note('reads', error));
     while (leds.length > 0) await this.#adoptAll(leds.splice(0, ADOPTIONS_MAX), (led) => adopt(context, led));

@@ -47,7 +47,7 @@ export class ForkWorld extends PointWorld {
   async turnTo(topic: string): Promise<void> {
     this.topicId = present(topicByName(this.controller.image, topic), topic).topicId;
     await this.served();
-    await this.until(() => this.led.isr.length === 3);
+    await this.until(() => this.led.isr.length === this.led.state.replicas.length);
   }
 
   fork(spec: Partial<ForkSpec> = {}): Promise<MadeTopic> {

@@ -112,7 +112,7 @@ describe('forks', () => {
     expect(await world.pairs('g')).toEqual(['a=1', 'b=1', ...numbered(12)]);
   });
 
-  test('a resident one reaches all disks through failures and a crash, and holds up no other adoption', async () => {
+  test('a small resident one reaches all disks through failures and a crash, and holds up no other adoption', async () => {
     const world = await ForkWorld.tiered('resident', COMPACTED, { readAhead: 0, cacheBytes: 16_000 });
     await world.write(numbered(150));
     await world.run(3000);
@@ -146,6 +146,65 @@ describe('forks', () => {
     await world.turnTo('f');
     await world.write(['a=1']);
     expect([(await world.read()).at(-1), await world.read(13)]).toEqual(['damage', ['a=1']]);
+  });
+
+  test('a large resident one serves from the bucket, where its tombstones take effect for all replicas', async () => {
+    const world = await ForkWorld.tiered(
+      'large',
+      { ...COMPACTED, 'delete.retention.ms': '100' },
+      { roundBytes: 32_000, mergeMs: 500 },
+    );
+    await world.set({ 'log.cleaner.backoff.ms': '200' });
+    await world.write(['a=1', 'b=1', ...numbered(20)]);
+    await world.fork({ replicationFactor: 2 });
+    await world.turnTo('f');
+    expect(world.led.log.startOffset).toBe(23);
+    await world.write(['a', 'b=2']);
+    for (let turn = 0; (await world.pairs('f')).includes('a='); turn++) {
+      expect(turn).toBeLessThan(20);
+      await world.write(numbered(25, 'x'));
+      await world.run(2000);
+    }
+    const added = present(
+      [1, 2, 3].find((id) => !world.led.isr.includes(id)),
+      'a third broker',
+    );
+    world.controller.reassign('f', 0, [...world.led.isr, added]);
+    await world.until(() => world.led.isr.length === 3);
+    await world.moveLeader(added);
+    expect((await world.pairs('f')).filter((pair) => !pair.startsWith('x'))).toEqual([...numbered(20), 'b=2']);
+  });
+
+  test('many small resident partitions share a limit of downloads', async () => {
+    const world = await ForkWorld.tiered('many', {}, { roundBytes: 16_000 });
+    const configs = { ...COMPACTED, 'remote.storage.enable': 'true' };
+    await world.settle(world.admin.createTopics([{ name: 'many', partitions: 60, replicationFactor: 1, configs }]));
+    const producer = world.user.producer({ compression: 'none' });
+    await world.settle(
+      Promise.all(
+        Array.from({ length: 60 }, (_, partition) => producer.send('many', { ...record('v'.repeat(830)), partition })),
+      ),
+    );
+    const { topicId } = await world.fork({ source: 'many' });
+    expect(await world.pairs('f')).toHaveLength(60);
+    const starts = Array.from(
+      { length: 60 },
+      (_, partition) => world.broker(1).replica(topicId, partition)?.log.startOffset ?? [],
+    ).flat();
+    // Each has a record and the reset. The limit is for those that adopt together, so their number varies.
+    expect(new Set(starts)).toEqual(new Set([0, 2]));
+  });
+
+  test.for([1, 20])('one by time warns if a wrong timestamp hides %i earlier records', async (count) => {
+    const world = await ForkWorld.tiered('disorder', {}, RARE_ROUNDS);
+    const { nowMs } = world;
+    await world.write(['a=1'], nowMs - 3 * HOUR_MS);
+    await world.write(['wrong=1'], nowMs);
+    await world.write(numbered(count), nowMs - 2 * HOUR_MS);
+    expect((await world.fork({ timeMs: nowMs - HOUR_MS })).warnings).toEqual([
+      expect.stringContaining('a later timestamp'),
+    ]);
+    expect((await world.fork({ timeMs: nowMs - 2 * HOUR_MS, name: 'g' })).warnings).toEqual([]);
   });
 
   test('one that cannot be made is refused, and leaves no topic and no head', async () => {

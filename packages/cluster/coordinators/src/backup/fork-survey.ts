@@ -1,11 +1,21 @@
 /** What a new topic would get from its heads. It is found out before the topic exists. */
 import { JobQueue, type Offset, type PartitionId } from '@moldau/base';
-import { BlobCache, cutKeeps, type Head, RemoteLog, retained, TIER_LIMITS_DEFAULT } from '@moldau/tier';
+import {
+  BlobCache,
+  cutDropsEarlier,
+  cutKeeps,
+  type Head,
+  RemoteLog,
+  retained,
+  TIER_LIMITS_DEFAULT,
+} from '@moldau/tier';
 import { type KeeperContext, storeAccess } from '../tier/keeper-context.ts';
 import { RETURN_GRACE_MS, type Retention } from './topic-template.ts';
 
 /** Trees that a fork reads at a time. */
 const SURVEYS_MAX = 16;
+/** Partitions of a fork by time up to which the keeper checks the timestamps in each extent at the cut. */
+const THOROUGH_PARTITIONS_MAX = 64;
 /** Cache of one fork or verification. It holds the blocks that neighbouring roots share. */
 const REQUEST_CACHE_BYTES = 32 * 1024 * 1024;
 
@@ -14,6 +24,8 @@ export interface Finding {
   /** Compaction may have removed values whose successors the cut removes too. */
   readonly lacksKeys: boolean;
   readonly isEmpty: boolean;
+  /** A batch with a later timestamp hides earlier ones. */
+  readonly dropsEarlier: boolean;
   /** Retention would soon delete records. */
   readonly expires: boolean;
 }
@@ -32,8 +44,15 @@ export async function survey(context: KeeperContext, heads: readonly Head[], ret
     const remote = new RemoteLog(blobs, head);
     const isEmpty = !(await cutKeeps(remote, head.start + 1));
     const lacksKeys = !(await cutKeeps(remote, compactionReach(head)));
+    const dropsEarlier = await cutDropsEarlier(remote, { isThorough: heads.length <= THOROUGH_PARTITIONS_MAX });
     return [
-      { partition, lacksKeys, isEmpty, expires: !isEmpty && (await retained(remote, job)).head.start > head.start },
+      {
+        partition,
+        lacksKeys,
+        dropsEarlier,
+        isEmpty,
+        expires: !isEmpty && (await retained(remote, job)).head.start > head.start,
+      },
     ];
   };
   try {

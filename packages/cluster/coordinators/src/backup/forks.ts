@@ -219,12 +219,22 @@ export class Forks implements KeeperTask {
         'INVALID_REQUEST',
         `Compaction may have removed values that partition ${compacted.partition} of ${source} had at that time. ${remedy}`,
       );
+    const inSome = (matches: (finding: Finding) => boolean, fact: string): string[] => {
+      const { length } = findings.filter(matches);
+      return length === 0 ? [] : [`In ${length} of ${heads.length} partitions, ${fact}.`];
+    };
+    const disorder = inSome(
+      ({ dropsEarlier }) => dropsEarlier,
+      'the fork lacks records from before that time, because they follow one with a later timestamp',
+    );
     if (findings.every(({ isEmpty }) => isEmpty))
-      throw new RequestError('INVALID_REQUEST', `Topic ${source} has no records from before that time. ${remedy}`);
-    const lost = findings.filter(({ isEmpty, partition }) => isEmpty && heads[partition]?.start !== 0).length;
-    return lost === 0
-      ? []
-      : [`In ${lost} of ${heads.length} partitions, all records from before that time are already deleted.`];
+      throw new RequestError(
+        'INVALID_REQUEST',
+        `${disorder[0] ?? `Topic ${source} has no records from before that time.`} ${remedy}`,
+      );
+    const isLost = ({ isEmpty, dropsEarlier, partition }: Finding): boolean =>
+      isEmpty && !dropsEarlier && heads[partition]?.start !== 0;
+    return [...disorder, ...inSome(isLost, 'all records from before that time are already deleted')];
   }
 }
 

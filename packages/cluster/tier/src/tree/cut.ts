@@ -3,27 +3,32 @@
  * cut. Until then the head is an ordinary one for the sweep, and nobody reads its records.
  */
 import { type Checksum, concatBytes, type Offset, type ProducerEpoch } from '@moldau/base';
-import { type TierCut, TierRoot, type TierTransaction } from '@moldau/proto';
-import { assignBatch, batchEndOffset, markerBatch, producerResetBatch, splitBatches } from '@moldau/records';
+import { type TierCut, TierEntry, TierRoot, type TierTransaction } from '@moldau/proto';
+import { assignBatch, batchEndOffset, isControl, markerBatch, producerResetBatch, splitBatches } from '@moldau/records';
 import type { BlobWriter } from '../blobs/blob-writer.ts';
 import { bytesOf, type Entry, joined } from './entry.ts';
 import { emptyAt, type Head } from './head.ts';
-import type { RemoteLog } from './remote-log.ts';
+import { DamagedRange, type RemoteLog } from './remote-log.ts';
 import { type Piece, writeExtent, writeRoot } from './tree-writing.ts';
 import { UploadScan } from './upload-scan.ts';
 
 /** The tree does not know the epochs of producers. None is above this one. */
 const FENCING_EPOCH: ProducerEpoch = 0x7fff;
+/** Producers' clocks and retries disorder timestamps by up to this much. */
+const USUAL_DISORDER_MS = 60_000;
 
 interface CutJob {
   readonly out: BlobWriter;
   readonly checksum: Checksum;
   readonly wallMs: number;
+  /** If present, damage does not stop the cut. It gets the records from there to the cut, which become a lost entry. */
+  readonly onLoss?: ((lost: DamagedRange) => void) | undefined;
 }
 
 interface Edge {
   readonly end: Offset;
   readonly open: readonly TierTransaction[];
+  readonly entries: Entry[];
   /** What remains of the extent that the cut divides. */
   readonly trimmed: readonly Piece[];
 }
@@ -41,8 +46,15 @@ export function withCut(head: Head, cut: Partial<TierCut>): Head {
  * Returns the head to commit. It has the records before the cut, an abort marker for each transaction that is open there,
  * and a producer reset: the producer ids may be those of another cluster.
  */
-export async function performCut(remote: RemoteLog, { out, checksum, wallMs }: CutJob): Promise<Head> {
-  const { end, open, trimmed } = await edgeOf(remote);
+export async function performCut(remote: RemoteLog, { out, checksum, wallMs, onLoss }: CutJob): Promise<Head> {
+  const { end, open, entries, trimmed } = await edgeOf(remote).catch(async (error: unknown) => {
+    if (!(error instanceof DamagedRange) || onLoss === undefined) throw error;
+    const edge = await lostEdge(remote, error, wallMs);
+    onLoss(
+      new DamagedRange({ base: error.base, end: edge.end }, `a restore or fork has given them up, as ${error.reason}`),
+    );
+    return edge;
+  });
   const { start, compactedEnd, firstCopyEnd, wholeFrom, epochs, leaderEpoch } = remote.head;
   const head = {
     ...remote.head,
@@ -55,7 +67,6 @@ export async function performCut(remote: RemoteLog, { out, checksum, wallMs }: C
     producerIdMax: -1,
   };
   if (end === start) return emptyAt(head, start);
-  const entries = (await remote.entriesSplitAt([start, end])).filter((entry) => entry.end <= end);
   // Markers of the present time would delay retention, and a search by time would find them.
   const { newestMs, maxTimestamp } = joined([...entries, ...trimmed]);
   const markers = open.map(({ producerId, firstOffset }, index) => {
@@ -81,6 +92,25 @@ export async function cutKeeps(remote: RemoteLog, offset: Offset): Promise<boole
   return offset <= (open[0]?.firstOffset ?? end);
 }
 
+/**
+ * Whether a cut by time removes batches from well before that time, because one with a later timestamp precedes them.
+ *
+ * @param isThorough downloads the extent at the cut even if no timestamp in it is ahead of its upload
+ */
+export async function cutDropsEarlier(
+  remote: RemoteLog,
+  { isThorough }: { readonly isThorough: boolean },
+): Promise<boolean> {
+  const { end = Infinity, timeMs } = remote.head.cut ?? {};
+  const extent = timeMs === undefined ? undefined : await dividedExtent(remote);
+  if (timeMs === undefined || extent === undefined) return false;
+  const isEarlier = (eachMs: number): boolean => eachMs >= 0 && eachMs < timeMs - USUAL_DISORDER_MS;
+  if (await remote.firstExtent(extent.end, ({ base, oldestMs }) => base < end && isEarlier(oldestMs))) return true;
+  if (!isEarlier(extent.oldestMs) || !(isThorough || extent.maxTimestamp > extent.newestMs)) return false;
+  const dropped = batchesWithin(await remote.batches(extent), { from: await cutEnd(remote), end });
+  return splitBatches(dropped).some(({ header }) => !isControl(header) && isEarlier(header.maxTimestamp));
+}
+
 /** Returns the first extent of which the cut removes something. */
 function dividedExtent(remote: RemoteLog): Promise<Entry | undefined> {
   const { end = Infinity, timeMs = Infinity } = remote.head.cut ?? {};
@@ -90,8 +120,9 @@ function dividedExtent(remote: RemoteLog): Promise<Entry | undefined> {
 async function edgeOf(remote: RemoteLog): Promise<Edge> {
   const { head } = remote;
   const end = Math.max(head.start, await cutEnd(remote));
+  const entries = (await remote.entriesSplitAt([end])).filter((entry) => entry.end <= end);
   const divided = await remote.firstExtent(end);
-  if (divided === undefined) return { end, open: (await remote.root()).open, trimmed: [] };
+  if (divided === undefined) return { end, open: (await remote.root()).open, entries, trimmed: [] };
   const from = Math.max(divided.openFrom, head.start);
   const scan = new UploadScan({ ...head, end: from, epochs: [] }, TierRoot.create({}), divided.newestMs);
   const trimmed: Piece[] = [];
@@ -100,7 +131,24 @@ async function edgeOf(remote: RemoteLog): Promise<Edge> {
     const { base, openFrom, uploadedMs } = entry;
     if (entry.end > end) trimmed.push({ ...piece, base, end, openFrom, uploadedMs });
   }
-  return { end, open: scan.open, trimmed };
+  return { end, open: scan.open, entries, trimmed };
+}
+
+async function lostEdge(remote: RemoteLog, damage: DamagedRange, wallMs: number): Promise<Edge> {
+  const { start, cut } = remote.head;
+  const found = await cutEnd(remote).catch((error: unknown) => {
+    if (!(error instanceof DamagedRange)) throw error;
+    return Math.min(error.end, cut?.end ?? Infinity);
+  });
+  const [base, end] = [Math.max(start, damage.base), Math.max(start, found)];
+  const all = base === start ? [] : await remote.entriesSplitAt([base]);
+  const { openFrom = base } = all.find((entry) => entry.end > base) ?? {};
+  // The markers of open transactions are lost too. Their records must not be read as committed.
+  const abortedFrom = openFrom < base ? openFrom : undefined;
+  const times = { maxTimestamp: -1, oldestMs: wallMs, newestMs: wallMs, uploadedMs: wallMs };
+  // An entry needs an offset, also when the damage begins at the cut.
+  const lost = TierEntry.create({ base, end: Math.max(end, base + 1), openFrom, abortedFrom, ...times });
+  return { end: lost.end, open: [], entries: [...all.filter((entry) => entry.end <= base), lost], trimmed: [] };
 }
 
 async function cutEnd(remote: RemoteLog): Promise<Offset> {

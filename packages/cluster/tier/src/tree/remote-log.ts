@@ -26,7 +26,10 @@ export class DamagedRange extends DamagedBlob {
   readonly end: Offset;
   readonly reason: string;
 
-  constructor({ base, end }: Pick<Entry, 'base' | 'end'>, reason = 'the disks lost them before their upload') {
+  constructor(
+    { base, end }: Pick<Entry, 'base' | 'end'>,
+    reason = 'the disks lost them before their upload, or a restore or fork has found them damaged',
+  ) {
     super(`the offsets ${base} to ${end - 1} cannot be read from object storage: ${reason}`);
     this.base = base;
     this.end = end;

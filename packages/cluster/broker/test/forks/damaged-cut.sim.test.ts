@@ -1,0 +1,40 @@
+import { present } from '@moldau/base';
+import { OFFSETS_TOPIC } from '@moldau/coordinators';
+import { topicByName } from '@moldau/metadata';
+import { objectKey } from '@moldau/tier';
+import { expect, test } from 'vitest';
+import { RestoreWorld } from '../restore/restore-world.ts';
+
+test('damaged roots: a restored topic serves after a minute, and the other groups survive the remedy for one', async () => {
+  const old = await RestoreWorld.original('damaged');
+  await old.settle(old.admin.alterGroupOffsets('h', [{ topic: 't', partition: 0, offset: 9n }]));
+  await old.point();
+  for (const name of ['t', OFFSETS_TOPIC]) {
+    const { heads } = present(old.broker(1).keeper.shards.get(0), 'the keeper').state;
+    const root = present(heads.get(`head/${topicByName(old.image, name)?.tierId}/0`)?.head?.root, 'a root');
+    old.bucket.objects.get(objectKey(root))?.fill(0, root.position, root.position + root.bytes);
+  }
+  old.destroy();
+  const fresh = await RestoreWorld.empty('fresh', { beside: old });
+  await fresh.settle(fresh.request(old));
+  await fresh.run(65_000);
+  fresh.topicId = old.topicId;
+  expect(await fresh.problems()).toEqual(
+    expect.arrayContaining([
+      expect.objectContaining({ kind: 'storage-damaged', cause: expect.stringContaining('offsets 0 to 29') }),
+      expect.objectContaining({ kind: 'storage-adopting', nextStep: expect.stringContaining('off and on') }),
+    ]),
+  );
+  await fresh.write(['new=1']);
+  expect([await fresh.read(), await fresh.read(31)]).toEqual([['damage'], ['new=1']]);
+
+  for (const [setting, value] of [
+    ['remote.log.delete.on.disable', 'true'],
+    ['remote.storage.enable', 'false'],
+    ['remote.storage.enable', 'true'],
+  ] as const)
+    await fresh.settle(fresh.admin.alterConfigs([{ type: 'topic', name: OFFSETS_TOPIC, setting, value }]));
+  await fresh.restored();
+  const offsets = await fresh.settle(Promise.all(['g', 'h'].map((group) => fresh.admin.listGroupOffsets(group))));
+  expect(offsets).toMatchObject([[{ offset: 7n }], []]);
+});
