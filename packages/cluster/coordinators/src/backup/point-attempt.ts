@@ -29,11 +29,14 @@ export class PointAttempt {
 
   /** @throws RequestError */
   async run(holdMs: number): Promise<PointContent & { readonly timeMs: number }> {
-    const before = await this.#keeper.confirmedImage();
-    checkLeaders(before);
-    this.#brokers = [...before.brokers.values()].flatMap(({ brokerId, fenced }) => (fenced ? [] : brokerId));
+    const first = await this.#keeper.confirmedImage();
+    checkLeaders(first);
+    this.#brokers = [...first.brokers.values()].flatMap(({ brokerId, fenced }) => (fenced ? [] : brokerId));
     try {
-      await this.#all({ step: 'prepare', metadataOffset: before.offset });
+      await this.#all({ step: 'prepare', metadataOffset: first.offset });
+      // Leaders may change during a long preparation.
+      const before = this.#keeper.context.metadata.image();
+      checkLeaders(before);
       const timeMs = Math.floor(this.#keeper.context.clock.wallMs());
       const coordinators = await this.#mark(holdMs);
       // A leader that this metadata still names was not deposed when it answered.

@@ -12,7 +12,7 @@ import { BlobWriter, POINT_NOTES, type Pointer, pointsOf, TIER_LIMITS_DEFAULT, w
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
 import { Duty } from '../tier/duty.ts';
 import { chosenSecretId, storeAccess } from '../tier/keeper-context.ts';
-import { type KeeperChange, noteChange } from '../tier/keeper-records.ts';
+import { noteChange } from '../tier/keeper-records.ts';
 import { tieredTopics } from '../tier/keeper-state.ts';
 import type { ActiveKeeper, KeeperTask } from '../tier/keeper-task.ts';
 import { PointAttempt } from './point-attempt.ts';
@@ -41,8 +41,8 @@ export class RestorePoints implements KeeperTask {
   readonly #roundMs: number;
   /** The sequence at a monotonic time of 0. */
   #sequenceBase: number | undefined;
-  /** Monotonic time since which this keeper has known that backups are on. */
-  #enabledMs: number | undefined;
+  /** Monotonic time since which this keeper is expected to make points. */
+  #expectedMs: number | undefined;
   #holdMs = HOLD_MS_MIN;
   #attempt: PointAttempt | undefined;
   #last: { readonly id: string; readonly content: PointContent; readonly secretId: number } | undefined;
@@ -65,16 +65,21 @@ export class RestorePoints implements KeeperTask {
   }
 
   runDue(): void {
-    const { context, state } = this.#keeper;
+    const { context } = this.#keeper;
     const { isEnabled, intervalMs } = this.#config;
-    this.#enabledMs = isEnabled ? (this.#enabledMs ?? context.clock.nowMs()) : undefined;
+    const newest = this.#points.at(-1);
+    const { isRestoring, topics } = context.metadata.image();
+    // A cluster that waits for its restore must not offer an empty point beside the real ones.
+    const isExpected =
+      isEnabled &&
+      !isRestoring &&
+      (newest !== undefined || [...topics.values()].some(({ name }) => !isInternalTopic(name)));
+    this.#expectedMs = isExpected ? (this.#expectedMs ?? context.clock.nowMs()) : undefined;
     // Otherwise only a new point ends old ones, so a long failure leaves them all.
-    if (!isEnabled && state.notesOf(POINT_NOTES).size > 0)
-      this.#expiring.run(() => this.#keeper.store(this.#expiries(this.#points)), this.#roundMs);
+    if (!isEnabled && newest !== undefined) this.#expiring.run(() => this.#expire(), this.#roundMs);
     // A wrong clock only makes a point early.
-    const isDue = (): boolean =>
-      Math.abs(context.clock.wallMs() - (this.#points.at(-1)?.timeMs ?? -Infinity)) >= intervalMs;
-    if (isEnabled && (this.#unsaved !== undefined || this.#wanted > this.#begun || isDue()))
+    const isDue = isExpected && Math.abs(context.clock.wallMs() - (newest?.timeMs ?? -Infinity)) >= intervalMs;
+    if (isEnabled && (isDue || this.#unsaved !== undefined || this.#wanted > this.#begun))
       this.#making.run(() => this.#make(), REST_MS);
   }
 
@@ -94,12 +99,12 @@ export class RestorePoints implements KeeperTask {
   }
 
   problems(): ClusterProblem[] {
-    if (this.#enabledMs === undefined) return [];
+    if (this.#expectedMs === undefined) return [];
     const { clock, nodeId } = this.#keeper.context;
     const { newest, ageMs } = this.#saved;
     const cause =
       this.#attempt?.obstacle ?? this.#making.lastError?.message ?? 'the catalog of the bucket is not saved';
-    if (ageMs > 2 * this.#config.intervalMs + GRACE_MS && clock.nowMs() - this.#enabledMs > GRACE_MS) {
+    if (ageMs > 2 * this.#config.intervalMs + GRACE_MS && clock.nowMs() - this.#expectedMs > GRACE_MS) {
       const summary =
         newest === undefined ? 'the cluster has no restore point' : 'the cluster makes no new restore points';
       const nextStep = 'mend that cause; restore points then continue by themselves';
@@ -121,7 +126,7 @@ export class RestorePoints implements KeeperTask {
   }
 
   *samples(): Iterable<MetricSample> {
-    if (this.#enabledMs === undefined) return;
+    if (this.#expectedMs === undefined) return;
     const { newest, ageMs, count } = this.#saved;
     const prefix = 'moldau_broker_backup';
     yield gauge(
@@ -147,7 +152,7 @@ export class RestorePoints implements KeeperTask {
     const { clock } = context;
     const points = savedNotes === undefined ? this.#points : pointsOf(savedNotes);
     const newest = points.at(-1);
-    const ageMs = newest === undefined ? clock.nowMs() - (this.#enabledMs ?? 0) : clock.wallMs() - newest.timeMs;
+    const ageMs = newest === undefined ? clock.nowMs() - (this.#expectedMs ?? 0) : clock.wallMs() - newest.timeMs;
     return { newest, ageMs: Math.max(ageMs, 0), count: points.length };
   }
 
@@ -160,10 +165,10 @@ export class RestorePoints implements KeeperTask {
     return this.#sequenceBase + Math.floor(clock.nowMs());
   }
 
-  #expiries(points: readonly PointNote[]): KeeperChange[] {
-    return expiredPoints(points, this.#sequence(points.at(-1)), this.#config).map(({ id }) =>
-      noteChange(POINT_NOTES, id, undefined),
-    );
+  #expire(): Promise<void> {
+    const points = this.#points;
+    const expired = expiredPoints(points, this.#sequence(points.at(-1)), this.#config);
+    return this.#keeper.store(expired.map(({ id }) => noteChange(POINT_NOTES, id, undefined)));
   }
 
   async #make(): Promise<void> {
@@ -192,12 +197,11 @@ export class RestorePoints implements KeeperTask {
     const secretId = chosenSecretId(keeper.context);
     const parts = await this.#write(content, secretId);
     if (keeper.state.summary.recoveryId !== recoveryId) throw abandoned('the keeper has recovered');
-    const points = this.#points;
     const id = Array.from(keeper.context.random.bytes(ID_BYTES), (byte) => byte.toString(16).padStart(2, '0')).join('');
-    const point = { ...summaryOf(content), id, timeMs, parts, sequence: this.#sequence(points.at(-1)) };
+    const point = { ...summaryOf(content), id, timeMs, parts, sequence: this.#sequence(this.#points.at(-1)) };
     this.#last = { id, content, secretId };
     await keeper.store([noteChange(POINT_NOTES, id, point)]);
-    await keeper.store(this.#expiries(this.#points));
+    await this.#expire();
     return point;
   }
 
