@@ -121,7 +121,7 @@ export class PointSteps {
     this.#check();
     for (const led of this.#parts.all()) {
       this.#passOf(led);
-      if (!led.isAdopting) this.uploads.mark(led);
+      this.uploads.mark(led);
     }
     this.#watchCommits();
     this.#parts.wake();
@@ -136,7 +136,7 @@ export class PointSteps {
 
   #mark(pass: number): void {
     for (const led of this.#parts.all()) {
-      if (led.isAdopting || this.#passOf(led) !== pass || this.uploads.has(led)) continue;
+      if (this.#passOf(led) !== pass || this.uploads.has(led)) continue;
       checkEstablished(led);
       this.uploads.mark(led);
     }
@@ -219,7 +219,7 @@ export function pointFailure(reason: string): RequestError {
 
 /** Consumers may have read beyond the high watermark of a new leader. */
 function checkEstablished(led: LedHead): void {
-  if (led.partition.leader?.reachedEpochStart !== true)
+  if (led.partition.leader?.reachedEpochStart === false)
     throw pointFailure(`it does not know the high watermark of ${nameOf(led)} yet`);
 }
 

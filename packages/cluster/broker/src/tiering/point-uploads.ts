@@ -34,6 +34,7 @@ export class PointUploads {
     if (led.partition.config.isCopyDisabled) this.#settle(led, 'its uploads are stopped');
     else if (led.isMismatched) this.#settle(led, 'its log differs from the copy in the bucket');
     else if (led.isReady && led.head.end >= end) this.#settle(led, withCut(led.head, { end }));
+    else if (adoptsHead(led)) this.#settle(led, withCut(led.head, { end: led.head.end }));
   }
 
   /** Gives up the partitions that could keep all others from a restore point for a long time. */
@@ -41,6 +42,7 @@ export class PointUploads {
     for (const led of this.pending) {
       if (led.failure instanceof DamagedBlob || led.partition.log.damagedAt !== undefined)
         this.#settle(led, 'damage stops its uploads');
+      else if (led.isAdopting) this.#settle(led, 'it is adopting its history');
       else if (led.isReady && led.head.end < led.head.firstCopyEnd) this.#settle(led, 'its first copy is not finished');
     }
   }
@@ -64,4 +66,9 @@ export class PointUploads {
     this.#cuts.delete(led);
     led.partition.log.limitCompaction(undefined);
   }
+}
+
+/** Whether the partition serves nobody until it has exactly the records of its head, as a new fork does. */
+function adoptsHead({ isAdopting, isOpen, head, partition }: LedHead): boolean {
+  return isAdopting && isOpen && (head.cut !== undefined || partition.log.endOffset < head.end);
 }

@@ -136,9 +136,9 @@ export class Tiering {
   }
 
   #publish(led: LedHead): void {
+    this.#point?.uploads.changed(led);
     if (this.#work === undefined || this.#isClosed || led.isAdopting) return;
     const { partition } = led;
-    this.#point?.uploads.changed(led);
     partition.history.setHead(openHead(this.#work.context, led));
     if (led.isMismatched)
       this.#failures.log('a log differs from its copy in object storage', partition, mismatchOf(led));
@@ -185,7 +185,12 @@ export class Tiering {
     const { roundMs, roundBytes, extentBytes } = this.#limits;
     const isDue = clock.nowMs() >= this.#roundDueMs;
     if (!isDue && this.#failures.current.has('uploads')) return;
-    const awaited = [...new Set([...(this.#point?.uploads.pending ?? []), ...leds.filter((led) => led.isHurried)])];
+    const awaited = [
+      ...new Set([
+        ...(this.#point?.uploads.pending.filter((led) => led.isReady) ?? []),
+        ...leds.filter((led) => led.isHurried),
+      ]),
+    ];
     for (const led of awaited) led.isHurried = false;
     try {
       if (isDue) {

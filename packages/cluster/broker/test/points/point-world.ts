@@ -3,7 +3,7 @@ import { Client } from '@moldau/client';
 import { decodeGroupRecord, OFFSETS_TOPIC } from '@moldau/coordinators';
 import { decodeSnapshot, topicByName } from '@moldau/metadata';
 import type { PointNote, PointStep } from '@moldau/proto';
-import { isTransactional, markerIn, readBatchRecords, splitBatches } from '@moldau/records';
+import { isControl, isTransactional, markerIn, readBatchRecords, splitBatches } from '@moldau/records';
 import { BlobCache, Bucket, type Head, pointsOf, RemoteLog, readPoint, TIER_LIMITS_DEFAULT } from '@moldau/tier';
 import { onTestFinished, vi } from 'vitest';
 import { Tiering } from '../../src/tiering/tiering.ts';
@@ -117,7 +117,7 @@ async function committed(remote: RemoteLog): Promise<Records> {
     for (const { header, position } of splitBatches(bytes)) {
       if (header.baseOffset < start || header.baseOffset >= present(cut?.end, 'a cut')) continue;
       const [marker, own] = [markerIn(bytes, header, position), open.get(header.producerId) ?? []];
-      if (marker === undefined)
+      if (!isControl(header))
         (isTransactional(header) ? own : found).push(...readBatchRecords(bytes, header, position));
       if (marker?.outcome === 'commit') found.push(...own);
       open.set(header.producerId, marker === undefined ? own : []);

@@ -204,6 +204,19 @@ describe('restore points', () => {
     await expect(world.settle(world.admin.createBackup())).rejects.toThrow('backup.enable');
   });
 
+  test('a fork that cannot finish its adoption is in the point', async () => {
+    const world = await PointWorld.create('fork');
+    await world.settle(world.admin.createTopics([{ name: 'wide', partitions: 3 }]));
+    const producer = world.user.producer();
+    for (const partition of [0, 1, 2]) await world.settle(producer.send('wide', { ...text(partition), partition }));
+    const { id: pointId } = await world.nextPoint();
+    world.bucket.inject({ kind: 'unavailable', operation: 'put', client: `broker-${(world.keeperId % 3) + 1}` });
+    await world.settle(world.admin.forkTopic({ source: 'wide', name: 'copy', pointId }));
+    const { image, values } = await world.content(await world.nextPoint());
+    expect(topicByName(image, 'copy')?.partitions.map(({ isAdopting }) => isAdopting)).toContain(true);
+    expect(await values('copy')).toEqual(['0', '1', '2']);
+  });
+
   test('a change of the leader after its mark ends the attempt', async () => {
     const world = await PointWorld.create('deposed');
     const [fromMs, resume] = [nowMs(world), await world.pauseBefore('release')];

@@ -41,10 +41,8 @@ export function checkLeaders(image: ClusterImage): void {
   checkRestored(image);
   for (const topic of image.topics.values()) {
     if (topic.name !== TRANSACTIONS_TOPIC && omissionByConfig(image, topic) !== undefined) continue;
-    for (const { partition, leader, isAdopting } of topic.partitions) {
-      if (leader === NO_LEADER) throw abandoned(`${topic.name}-${partition} has no leader`);
-      if (isAdopting) throw abandoned(`${topic.name}-${partition} is adopting its history`);
-    }
+    const offline = topic.partitions.find(({ leader }) => leader === NO_LEADER);
+    if (offline !== undefined) throw abandoned(`${topic.name}-${offline.partition} has no leader`);
   }
 }
 
