@@ -143,17 +143,7 @@ test('stored node: a directory of level 14 opens with a replica that has moved, 
 
 // The sample is such a directory with its bucket, after a plain, an aborted and a committed record have left the disk.
 test('stored node: a directory of level 15 reads its bucket, also without its logs, and a copy of it saves nothing', async () => {
-  const bucket = path.join(nodes.root, 'tiered/bucket');
-  const start = async (name: string) => {
-    const node = nodes.start(name, {
-      ...combined(await freePort(), path.join(nodes.root, name)),
-      'remote.log.storage.system.enable': 'true',
-      'remote.log.storage.url': pathToFileURL(bucket).href,
-      'remote.log.storage.secrets': 'the-public-secret-of-the-stored-sample',
-    });
-    return { node, ...(await nodes.untilReady(name, node)) };
-  };
-  const read = async (grpc: string) => (await moldau(['-b', grpc, 'consume', 'orders', '--until-end'])).out;
+  const start = (name: string) => startWithBucket(name, 'tiered');
   for (const name of ['tiered', 'copied'])
     cpSync(path.join(import.meta.dirname, 'samples/level-15'), path.join(nodes.root, name), { recursive: true });
 
@@ -170,3 +160,34 @@ test('stored node: a directory of level 15 reads its bucket, also without its lo
   expect(await read(grpc)).toBe('plain\ncommitted\n');
   await expect.poll(() => node.out + node.err).toContain('is of a cluster with a copy');
 });
+
+// The sample is such a directory with its bucket. Its point has a group, an open transaction, and a topic that was then deleted.
+test('stored node: a directory of level 16 undeletes its topic, and a new node restores its point', async () => {
+  cpSync(path.join(import.meta.dirname, 'samples/level-16'), path.join(nodes.root, 'saved'), { recursive: true });
+  const [saved, fresh] = [await startWithBucket('saved', 'saved'), await startWithBucket('fresh', 'saved')];
+  await using old = createClient({ bootstrap: [saved.grpc] });
+  const [store] = await old.admin().listBackups();
+  await old.admin().undeleteTopic({ name: 'orders' });
+  expect(await read(saved.grpc)).toBe('plain\ncommitted\n');
+
+  await using client = createClient({ bootstrap: [fresh.grpc] });
+  await client.admin().restoreBackup({ storeId: store?.storeId ?? '', pointId: '5ffc5c702c65' });
+  await until('the restore is done', async () => (await client.admin().describeRestore())?.isDone === true);
+  expect(await read(fresh.grpc)).toBe('plain\n');
+  expect(await client.admin().listGroupOffsets('readers')).toMatchObject([{ topic: 'orders', offset: 1n }]);
+});
+
+/** Starts a node with the bucket that lies in the directory of `owner`. */
+async function startWithBucket(name: string, owner: string) {
+  const node = nodes.start(name, {
+    ...combined(await freePort(), path.join(nodes.root, name)),
+    'remote.log.storage.system.enable': 'true',
+    'remote.log.storage.url': pathToFileURL(path.join(nodes.root, owner, 'bucket')).href,
+    'remote.log.storage.secrets': 'the-public-secret-of-the-stored-sample',
+  });
+  return { node, ...(await nodes.untilReady(name, node)) };
+}
+
+async function read(grpc: string): Promise<string> {
+  return (await moldau(['-b', grpc, 'consume', 'orders', '--until-end'])).out;
+}
