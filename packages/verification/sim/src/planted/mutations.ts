@@ -104,9 +104,9 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'unclean-election-keeps-members': [
     {
       file: 'cluster/controller/src/managers/replication.ts',
-      find: ': change; const replicas',
+      find: 'return change; const replicas',
       replace:
-        ': { ...change, isr: change.isr && { brokerIds: [...change.isr.brokerIds, ...partition.elr] } }; const replicas',
+        'return { ...change, isr: change.isr && { brokerIds: [...change.isr.brokerIds, ...partition.elr] } }; const replicas',
     },
   ],
   // Controllers and brokers.
@@ -384,7 +384,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'expired-transaction-not-aborted': [
     {
       file: 'cluster/coordinators/src/transactions/transaction-shard.ts',
-      find: 'if (dueMs <= nowMs)',
+      find: 'if (dueMs <= nowMs && !this.#held.has(transactionalId))',
       replace: 'if (false)',
     },
   ],
