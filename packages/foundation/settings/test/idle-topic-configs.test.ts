@@ -14,6 +14,7 @@ test.for<[Record<string, string>, string[]]>([
   [{ ...KEYS, ...strategy('value', 'Record') }, ['set confluent.value.schema.validation']],
   [{ 'local.retention.ms': '5', 'local.retention.bytes': '-2' }, ['local.retention.ms has no effect']],
   [{ 'local.retention.ms': '5', 'remote.storage.enable': 'true' }, []],
+  [{ 'undelete.retention.ms': '5' }, ['unless the cluster has backup.enable']],
   [UNCHECKED, []],
   [{ ...UNCHECKED, ...KEYS }, ['key.schema.validation needs']],
   [{ ...UNCHECKED, 'cleanup.policy': 'delete,compact' }, ['compaction needs']],
@@ -21,4 +22,9 @@ test.for<[Record<string, string>, string[]]>([
   [{ ...UNCHECKED, 'message.timestamp.before.max.ms': '5', 'message.timestamp.type': 'LogAppendTime' }, []],
 ])('idle topic configs: %j gives %j', ([configs, parts]) => {
   expect(idleTopicConfigs((name) => configs[name])).toEqual(parts.map((part) => expect.stringContaining(part)));
+});
+
+test('idle topic configs: a default of the cluster for tiered topics is no mistake', () => {
+  const configOf = (name: string) => (name === 'undelete.retention.ms' ? '5' : undefined);
+  expect(idleTopicConfigs(configOf, () => false)).toEqual([]);
 });

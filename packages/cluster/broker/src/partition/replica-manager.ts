@@ -17,6 +17,7 @@ import {
   type ClusterImage,
   isInternalTopic,
   isReplicaOffline,
+  isTopicConfigSet,
   type PartitionState,
   partitionOf,
   type TopicConfig,
@@ -440,7 +441,8 @@ export class ReplicaManager {
     const topic = topicByName(image, name);
     if (topic === undefined) return;
     const config = topicConfig(image, name);
-    for (const reason of idleTopicConfigs((each) => topicConfigValue(image, name, each)))
+    const isOwn = (each: string): boolean => isTopicConfigSet(image, name, each);
+    for (const reason of idleTopicConfigs((each) => topicConfigValue(image, name, each), isOwn))
       this.#logger.warn('topic config has no effect', { topic: name, reason });
     for (const state of topic.partitions) {
       const partition = this.get(topic.topicId, state.partition);

@@ -4,7 +4,7 @@ import {
   backupConfig,
   type ClusterImage,
   isGroupsTopic,
-  setsTiering,
+  isTopicConfigSet,
   storeMismatch,
   topicConfigValue,
 } from '@moldau/metadata';
@@ -30,7 +30,7 @@ export function backupChanges(after: ClusterImage, changes: readonly ConfigChang
     ConfigChange.create({ resourceType: 'topic', resourceName, name: TIERING, value });
   const tier = (names: readonly string[]): ConfigChange[] =>
     names
-      .filter((name) => !setsTiering(after, name))
+      .filter((name) => !isTopicConfigSet(after, name, TIERING))
       .filter((name) => isTieredForBackups(after, name, (config) => topicConfigValue(after, name, config)))
       .map((name) => set(name, 'true'));
   // A tool that replaces all configs of a topic does not know this one.

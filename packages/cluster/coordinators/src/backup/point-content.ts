@@ -5,14 +5,15 @@ import {
   type ClusterImage,
   isGroupsTopic,
   isInternalTopic,
+  isTopicConfigSet,
   METADATA_BATCH_VERSION,
   type PartitionState,
   partitionOf,
-  setsTiering,
   type TopicImage,
   topicConfig,
 } from '@moldau/metadata';
 import type { HeadItem, MetadataRecord, PointOmission, PointPartition } from '@moldau/proto';
+import { TIERING } from '@moldau/settings';
 import { headName } from '../tier/keeper-records.ts';
 import { TRANSACTIONS_TOPIC } from '../transactions/transactions-topic.ts';
 
@@ -97,6 +98,6 @@ function checkRestored({ isRestoring }: ClusterImage): void {
 }
 
 function omissionByConfig(image: ClusterImage, { name, tierId }: TopicImage): string | undefined {
-  if (tierId === '') return setsTiering(image, name) ? CHOSEN.untiered : 'it is not tiered';
+  if (tierId === '') return isTopicConfigSet(image, name, TIERING) ? CHOSEN.untiered : 'it is not tiered';
   return topicConfig(image, name).isCopyDisabled ? CHOSEN.stopped : undefined;
 }

@@ -1,6 +1,6 @@
-import { BACKUP, BACKUP_ORDER_CONFIG, integerValue, TIERING, UNDELETE_CONFIG } from '@moldau/settings';
+import { BACKUP, BACKUP_ORDER_CONFIG, integerValue, UNDELETE_CONFIG } from '@moldau/settings';
 import { allowsBackups } from '../features.ts';
-import { type ClusterImage, configResourceKey } from '../image/cluster-image.ts';
+import type { ClusterImage } from '../image/cluster-image.ts';
 import { isGroupsTopic } from '../topic-name.ts';
 import { clusterConfigValue, topicConfigValue } from './resolve.ts';
 import { topicConfig } from './topic-config.ts';
@@ -35,9 +35,4 @@ export function backupPass(image: ClusterImage, topic: string): number {
   if (order !== 'auto') return BACKUP_PASSES.indexOf(order);
   const named = /offset/i.test(topic) ? 'positions' : /schema/i.test(topic) && 'schemas';
   return BACKUP_PASSES.indexOf(named && topicConfig(image, topic).isCompacted ? named : 'data');
-}
-
-/** Whether the topic itself has a value for `remote.storage.enable`. */
-export function setsTiering({ configs }: ClusterImage, name: string): boolean {
-  return configs.get(configResourceKey({ type: 'topic', name }))?.values.has(TIERING) === true;
 }

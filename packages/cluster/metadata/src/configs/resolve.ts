@@ -141,3 +141,8 @@ export function isBrokerConfigSet(image: ClusterImage, brokerId: NodeId, name: s
   const synonyms = synonymsOf(image, { type: 'broker', name: String(brokerId) }, definition);
   return synonyms.some(({ source }) => source !== 'default');
 }
+
+/** Whether the topic itself has a value for the config. */
+export function isTopicConfigSet({ configs }: ClusterImage, topic: string, name: string): boolean {
+  return configs.get(configResourceKey({ type: 'topic', name: topic }))?.values.has(name) === true;
+}

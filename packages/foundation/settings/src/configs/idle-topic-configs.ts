@@ -1,4 +1,4 @@
-import { BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
+import { BACKUP, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
 import { integerValue, listValue } from './config-value.ts';
 import { TIERING, TIERING_CONFIGS } from './tiering-configs.ts';
 import { BATCH_VALIDATION, FORMAT_VALIDATION, STRATEGY_DEFAULT } from './validation-configs.ts';
@@ -9,8 +9,12 @@ const BEFORE_MS = 'message.timestamp.before.max.ms';
  * Returns a sentence for each config of a topic that has no effect because of the others.
  *
  * @param configOf returns undefined for a default
+ * @param isOwn false for a value of the cluster, which is meant for its tiered topics
  */
-export function idleTopicConfigs(configOf: (name: string) => string | undefined): string[] {
+export function idleTopicConfigs(
+  configOf: (name: string) => string | undefined,
+  isOwn: (name: string) => boolean = () => true,
+): string[] {
   const has = (name: string, value: string): boolean => configOf(name)?.trim().toLowerCase() === value.toLowerCase();
   const parts = ['value', 'key'].map((part) => ({
     validation: `confluent.${part}.schema.validation`,
@@ -35,12 +39,13 @@ export function idleTopicConfigs(configOf: (name: string) => string | undefined)
     (limitsAge && BEFORE_MS);
   if (has(BATCH_VALIDATION, 'false') && cause)
     idle.push(`${BATCH_VALIDATION}=false has no effect: ${cause} needs the check of each record`);
-  for (const { name, defaultValue = '' } of has(TIERING, 'true')
-    ? []
-    : [...TIERING_CONFIGS, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG]) {
+  if (has(TIERING, 'true')) return idle;
+  // Who creates a topic does not know whether the cluster will tier it.
+  const exception = configOf(TIERING) === undefined ? `, unless the cluster has ${BACKUP}=true` : '';
+  for (const { name, defaultValue = '' } of [...TIERING_CONFIGS, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG]) {
     // The flag for switching off stays set afterwards.
-    if (configOf(name) && !has(name, defaultValue) && name !== 'remote.log.delete.on.disable')
-      idle.push(`${name} has no effect: set ${TIERING}=true`);
+    if (configOf(name) && isOwn(name) && !has(name, defaultValue) && name !== 'remote.log.delete.on.disable')
+      idle.push(`${name} has no effect: set ${TIERING}=true${exception}`);
   }
   return idle;
 }

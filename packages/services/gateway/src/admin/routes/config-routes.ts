@@ -157,7 +157,9 @@ function configData(links: Links, { type, name: owner, entries }: ConfigDescript
       ? { ...links.resource('TopicConfig', 'topics', owner, 'configs', name), topic_name: owner }
       : { ...links.resource('BrokerConfig', 'brokers', owner, 'configs', name), broker_id: Number(owner) };
   };
-  const idle = type === 'topic' ? idleTopicConfigs((name) => entries.find((entry) => entry.name === name)?.value) : [];
+  const named = (name: string) => entries.find((entry) => entry.name === name);
+  const isOwn = (name: string): boolean => named(name)?.source === 'topic';
+  const idle = type === 'topic' ? idleTopicConfigs((name) => named(name)?.value, isOwn) : [];
   return entries.map((entry) => {
     const warning = idle.find((line) => line.split(/[ =]/, 1)[0] === entry.name);
     const is_sensitive = entry.type === 'password';

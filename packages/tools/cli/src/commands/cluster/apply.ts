@@ -69,7 +69,10 @@ export async function applyFile(context: Context, file: string, options: ApplyOp
 function noteIdleConfigs(context: Context, { topics }: Declaration, present: CurrentState): void {
   for (const { name, config } of topics) {
     const stored = new Map(entriesOf({ type: 'topic', name }, present).map((each) => [each.name, each.value]));
-    for (const line of idleTopicConfigs((each) => config[each] ?? stored.get(each)))
+    for (const line of idleTopicConfigs(
+      (each) => config[each] ?? stored.get(each),
+      (each) => each in config,
+    ))
       context.note(`topic ${name}: ${line}`);
   }
 }

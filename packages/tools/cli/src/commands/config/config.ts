@@ -66,8 +66,9 @@ export async function changeConfig(
 /** Of two entries with one name, the later counts. */
 function noteIdleConfigs(
   context: Context,
-  entries: readonly { readonly name: string; readonly value: string | undefined }[],
+  entries: readonly { readonly name: string; readonly value: string | undefined; readonly source?: string }[],
 ): void {
-  for (const line of idleTopicConfigs((name) => entries.findLast((each) => each.name === name)?.value))
-    context.note(line);
+  const named = (name: string) => entries.findLast((each) => each.name === name);
+  const isOwn = (name: string): boolean => (named(name)?.source ?? 'topic') === 'topic';
+  for (const line of idleTopicConfigs((name) => named(name)?.value, isOwn)) context.note(line);
 }
