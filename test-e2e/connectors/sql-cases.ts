@@ -145,6 +145,19 @@ export function sqlCases(product: Product, fixture: () => SqlFixture): void {
     expect(await text('SELECT * FROM moldau_connect_offsets')).toEqual(['test|once|0|12']);
   });
 
+  test('SqlSink: skips no new record at an old offset after a restore of the cluster', async () => {
+    await sql('CREATE TABLE restored (id INT)');
+    const config = { 'exactly.once': 'true', 'offsets.table': 'restored_offsets' };
+    await using before = sink(config);
+    await before.put(numbered('restored', [0, 1]));
+    await using after = sink(config);
+    after.restoreId = 'r';
+    await after.put(numbered('restored', [2, 3, 4]));
+    expect(after.status.warnings.join()).toContain('restored from a backup');
+    await after.restart();
+    expect(await text('SELECT id FROM restored ORDER BY id')).toEqual(range(0, 5).map(String));
+  });
+
   test('SqlSink: bad input', async () => {
     await sql('CREATE TABLE strict_rows (id INT PRIMARY KEY, n VARCHAR(3) NOT NULL CHECK (length(n) <= 3))');
     const good = (id: number): ConnectRecord => ({ topic: 'strict_rows', value: { id, n: 'ok' } });

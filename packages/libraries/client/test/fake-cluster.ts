@@ -351,6 +351,7 @@ export class FakeCluster {
       metadataOffset: this.metadataOffset,
       clusterId: 'cluster',
       controllerId: 11,
+      restoreId: '',
       brokers: ids.map((brokerId) => ({
         brokerId,
         grpcAddress: addressOf(brokerId),

@@ -184,7 +184,7 @@ export class ScriptedCluster {
       const minInsyncZones = this.minInsyncZones.get(name) ?? 0;
       return { errorCode: 0, message: '', name, topicId: `id-${name}`, partitions: infos, minInsyncZones };
     });
-    return { metadataOffset: 1, clusterId: 'cluster-id', controllerId: 11, brokers, topics };
+    return { metadataOffset: 1, clusterId: 'cluster-id', controllerId: 11, restoreId: '', brokers, topics };
   }
 
   #offset({ topicId, partition, timestamp }: ListOffsetsRequest['items'][number]): unknown {

@@ -38,6 +38,7 @@ export function metadataHandlers(services: Services): RpcHandler[] {
       return MetadataResponse.create({
         metadataOffset: image.offset,
         clusterId: image.clusterId,
+        restoreId: image.restoreId,
         controllerId: link.active?.nodeId ?? -1,
         brokers: brokerInfos(image),
         topics: brokersOnly ? [] : topicInfos(image, authorizer.admit(call), topics),

@@ -1,5 +1,6 @@
 import { present, storageSecret } from '@moldau/base';
 import { type Admin, Client, type RestoreDescription, type RestoreSpec } from '@moldau/client';
+import type { GroupSettings } from '@moldau/coordinators';
 import { type ClusterImage, isActive, topicByName } from '@moldau/metadata';
 import { EVICTING, numbered, TieredWorld } from '../support/tiered-world.ts';
 
@@ -56,8 +57,8 @@ export class RestoreWorld extends TieredWorld {
     return this.controller.image;
   }
 
-  async start(id: number): Promise<void> {
-    await this.startBroker(id, { groups: { topicPartitions: 2 } });
+  async start(id: number, groups: Partial<GroupSettings> = {}): Promise<void> {
+    await this.startBroker(id, { groups: { topicPartitions: 2, ...groups } });
     await this.until(() => isActive(this.image.brokers.get(id)));
   }
 

@@ -146,6 +146,33 @@ describe('restore', () => {
     expect(await fresh.content()).toEqual(CONTENT);
   });
 
+  test('a consumer of lost records learns of the truncation, though the log has grown past it', async () => {
+    const { old, fresh } = await pair('ahead');
+    await old.moveLeader(1);
+    await old.write(['lost=1', 'lost=2']);
+    await fresh.restore(old);
+    await fresh.write(RECORDS);
+    const consumer = fresh.consumer(1);
+    consumer.subscribe(old.topicId, { offset: old.led.log.endOffset, lastFetchedEpoch: old.led.leaderEpoch });
+    await fresh.until(() => consumer.pushes.length > 0);
+    expect(consumer.pushes[0]?.diverging).toMatchObject({ endOffset: RECORDS.length });
+    expect(await old.settle(old.admin.describeCluster())).not.toHaveProperty('restoreId');
+    expect((await fresh.settle(fresh.admin.describeCluster())).restoreId).toHaveLength(22);
+  });
+
+  test('the time since the point does not count for the expiry of offsets', async () => {
+    const old = await RestoreWorld.original('aged');
+    old.destroy();
+    await old.run(60_000);
+    const fresh = await RestoreWorld.empty('aged-fresh', { beside: old, brokers: 0 });
+    await fresh.start(1, { offsetsRetentionMs: 20_000, offsetsRetentionCheckMs: 500 });
+    await fresh.restore(old);
+    await fresh.run(5000);
+    expect(await fresh.settle(fresh.admin.listGroupOffsets('g'))).toMatchObject([{ offset: 7n }]);
+    await fresh.run(20_000);
+    expect(await fresh.settle(fresh.admin.listGroupOffsets('g'))).toEqual([]);
+  });
+
   test('a request that arrives after the keeper has given up begins nothing, and its pin goes', async () => {
     const { old, fresh } = await pair('late');
     let late: (() => Promise<unknown>) | undefined;
@@ -215,6 +242,8 @@ describe('restore', () => {
 
   test('refusals say why, and leave no pin', async () => {
     const { old, fresh } = await pair('refusals');
+    await old.set({ 'backup.retention.ms': '3600000' });
+    const complete = await old.point();
     await old.settle(
       old.admin.createTopics([{ name: 'cache', replicationFactor: 1, configs: { 'remote.storage.enable': 'false' } }]),
     );
@@ -224,7 +253,7 @@ describe('restore', () => {
     await expect(fresh.restore(old, { storeId: '../x' })).rejects.toThrow('not the id of a store');
     await expect(fresh.restore(old, { storeId: 'x'.repeat(22) })).rejects.toThrow('has no restore point');
     await expect(fresh.restore(old, { pointId: 'p' })).rejects.toThrow('has no restore point "p"');
-    await expect(fresh.restore(old)).rejects.toThrow('left out cache');
+    await expect(fresh.restore(old)).rejects.toThrow(new RegExp(`left out cache.*complete point, ${complete}`));
     await fresh.settle(fresh.admin.createTopics([{ name: '_schemas', replicationFactor: 1 }]));
     await expect(fresh.restore(old, { partial: true })).rejects.toThrow('1 topic: _schemas');
     expect(old.keys('pins')).toEqual([]);

@@ -22,7 +22,7 @@ import type { ActiveKeeper } from '../tier/keeper-task.ts';
 /** Stores that a cluster has borrowed from or retired. Their notes fit into the first part of a catalog. */
 const LENDERS_MAX = 1000;
 
-export interface FoundPoint extends Pick<StoreView, 'reach'> {
+export interface FoundPoint extends Pick<StoreView, 'reach' | 'points'> {
   readonly store: string;
   readonly note: PointNote;
 }
@@ -43,7 +43,7 @@ export async function findPoint(
   if (store === '') throw new RequestError('RESOURCE_NOT_FOUND', 'This cluster has no restore points. Name a store.');
   const { points, reach, isRetired } = await viewNamedStore(context, store);
   const note = points.findLast(({ id }) => wanted.point === '' || id === wanted.point);
-  if (note !== undefined) return { store, note, reach };
+  if (note !== undefined) return { store, note, reach, points };
   const lacks = isRetired ? 'is retired' : `has no restore point${wanted.point && ` ${quoted(wanted.point)}`}`;
   throw new RequestError('RESOURCE_NOT_FOUND', `The store ${store} ${lacks}. See moldau backup list.`);
 }

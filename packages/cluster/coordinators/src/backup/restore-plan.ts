@@ -31,6 +31,8 @@ import { retentionAfterReturn } from './topic-template.ts';
 
 /** The old cluster has given out further producer ids after the point, and their producers may still run. */
 const PRODUCER_ID_GAP = 2 ** 32;
+/** Nor must a leader epoch return. A consumer that has read lost records then learns that the log has diverged. */
+const LEADER_EPOCH_GAP = 2 ** 20;
 /** Names in one warning of a restore. */
 const NAMES_MAX = 5;
 /** The share of a topic's retention that may have passed since the point. */
@@ -205,7 +207,11 @@ function topicsOf({ image: old, heads, leftOut }: OpenPoint, target: Target, war
       warn(`This cluster has ${counted(brokers, 'broker')}, so these topics have fewer replicas`, name);
     const replicationFactor = Math.min(replicas, brokers);
     const configs = configsOf(name, Math.min(zones, replicationFactor));
-    const topic = { name, configs, replicationFactor, partitions: partitions.length, heads: heads.get(tierId) ?? [] };
+    const own = (heads.get(tierId) ?? []).map((head) => ({
+      ...head,
+      leaderEpoch: head.leaderEpoch + LEADER_EPOCH_GAP,
+    }));
+    const topic = { name, configs, replicationFactor, partitions: partitions.length, heads: own };
     // Under a new id, the old offsets of groups do not apply.
     if (topic.heads.length === 0) return topic;
     const retentionMs = integerValue(topicConfigValue(old, name, 'retention.ms'));

@@ -118,7 +118,9 @@ export class Restore implements KeeperTask {
     }
     if (point.leftOut.length > 0 && !partial) {
       const names = namesText(point.leftOut.map(({ topic }) => topic));
-      const message = `The point has left out ${names}. These would start empty, and transactions with them would be split. Accept that with --partial.`;
+      const whole = found.points.findLast(({ leftOutCount }) => leftOutCount === 0);
+      const other = whole === undefined ? '' : `, or restore the newest complete point, ${whole.id}`;
+      const message = `The point has left out ${names}. These would start empty, and transactions with them would be split. Accept that with --partial${other}.`;
       throw new RequestError('INVALID_REQUEST', message);
     }
     const ageMs = Math.max(Math.floor(context.clock.wallMs()) - found.note.timeMs, 0);

@@ -64,8 +64,9 @@ function damagedLogProblem(nodeId: NodeId): ClusterProblem {
 function remedyOf(error: Error): string {
   if (error instanceof MissingSecret) return 'give all brokers the same secrets, including the earlier ones';
   if (error instanceof DamagedTree)
-    return 'put the object back, or delete the damaged records of the partition; a deleted topic counts until it expires';
-  if (error instanceof DamagedPoint) return 'put the object back, or lower backup.retention.ms until the point expires';
+    return 'put the object back, or delete the damaged records of the partition; restore points and deleted topics count until they expire';
+  if (error instanceof DamagedPoint)
+    return 'put the object back, or lower backup.retention.ms so that the next point ends this one';
   if (error instanceof UnreadablePin)
     return 'its owner replaces it within two sweeps; if that cluster is gone, retire its store';
   if (error instanceof DamagedBlob) return `check the broker's bucket, or put the object back; otherwise ${RESET}`;

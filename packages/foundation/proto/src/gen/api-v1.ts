@@ -1100,16 +1100,19 @@ export interface MetadataResponse {
   readonly controllerId: number;
   readonly brokers: readonly BrokerInfo[];
   readonly topics: readonly TopicInfo[];
+  /** Empty unless the cluster was restored from a backup. */
+  readonly restoreId: string;
 }
 export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<MetadataResponse>({
   listsPartitions: true,
-  empty: () => ({ metadataOffset: 0, clusterId: '', controllerId: 0, brokers: [], topics: [] }),
+  empty: () => ({ metadataOffset: 0, clusterId: '', controllerId: 0, brokers: [], topics: [], restoreId: '' }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
     if (m.clusterId !== '') w.uint32(18).string(m.clusterId);
     if (m.controllerId !== 0) w.uint32(24).int32(m.controllerId);
     for (const item of m.brokers) writeNested(w, 34, BrokerInfo, item);
     for (const item of m.topics) writeNested(w, 42, TopicInfo, item);
+    if (m.restoreId !== '') w.uint32(50).string(m.restoreId);
   },
   read(r, end) {
     let metadataOffset: number = 0;
@@ -1117,6 +1120,7 @@ export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<Met
     let controllerId: number = 0;
     const brokers: BrokerInfo[] = [];
     const topics: TopicInfo[] = [];
+    let restoreId: string = '';
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1135,11 +1139,14 @@ export const MetadataResponse: MessageCodec<MetadataResponse> = messageCodec<Met
         case 42:
           topics.push(readNested(r, TopicInfo));
           break;
+        case 50:
+          restoreId = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { metadataOffset, clusterId, controllerId, brokers, topics };
+    return { metadataOffset, clusterId, controllerId, brokers, topics, restoreId };
   },
 });
 

@@ -138,6 +138,11 @@ export interface ClusterDescription {
   readonly clusterId: string;
   /** The active controller; -1 if it is unknown. */
   readonly controllerId: number;
+  /**
+   * Present in a cluster that was restored from a backup, and another one for each restore. An offset that was stored
+   * elsewhere before may now be that of another record. Kafka's protocol does not tell it.
+   */
+  readonly restoreId?: string;
   readonly brokers: readonly BrokerDescription[];
 }
 

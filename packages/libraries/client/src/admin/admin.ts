@@ -304,8 +304,16 @@ export class Admin {
 
   async describeCluster(options: AdminOptions = {}): Promise<ClusterDescription> {
     this.#warn('describeCluster', options, CALL_OPTIONS);
-    const { clusterId, controllerId, brokers } = await this.#metadata({ topics: [], brokersOnly: true }, options);
-    return { clusterId, controllerId, brokers: [...brokers].sort((left, right) => left.brokerId - right.brokerId) };
+    const { clusterId, controllerId, brokers, restoreId } = await this.#metadata(
+      { topics: [], brokersOnly: true },
+      options,
+    );
+    return {
+      clusterId,
+      controllerId,
+      ...(restoreId !== '' && { restoreId }),
+      brokers: [...brokers].sort((left, right) => left.brokerId - right.brokerId),
+    };
   }
 
   /**

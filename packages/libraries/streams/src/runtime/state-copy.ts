@@ -7,6 +7,8 @@ import { type Cursor, lagOf, readLogs } from './read-logs.ts';
 import type { TaskStatus } from './status.ts';
 
 const PROGRESS_INTERVAL_MS = 1_000;
+/** Begins the name of the entry with which a checkpoint names the restore of its cluster. No log has a space in its name. */
+const RESTORE_MARK = 'restore ';
 
 /** A partition that local state is a copy of. */
 export interface CopiedLog extends PartitionName {
@@ -52,7 +54,8 @@ export class StateCopy {
     const { id, state, logs, isChangelog } = this.#parts;
     const admin = settings.client.admin();
     this.#cursors = undefined;
-    const [topics, starts, ends] = await Promise.all([
+    const [{ restoreId }, topics, starts, ends] = await Promise.all([
+      admin.describeCluster({ signal }),
       admin.describeTopics([...new Set(logs.map(({ topic }) => topic))], { signal }),
       admin.listOffsets(
         logs.map((log) => ({ ...log, at: 'earliest' })),
@@ -71,11 +74,18 @@ export class StateCopy {
       offset: starts[index]?.offset ?? 0n,
       end: ends[index]?.offset ?? 0n,
     }));
-    const reason = whole.map((log) => this.#mismatchOf(log)).find((each) => each !== undefined);
+    // A restored log has its old id, and may have grown past the checkpoint again with other records.
+    const mark = restoreId && RESTORE_MARK + restoreId;
+    const names = [...state.checkpoint.keys()];
+    const isOfOtherLogs = names.length > 0 && names.find((name) => name.startsWith(RESTORE_MARK)) !== mark;
+    const reason = isOfOtherLogs
+      ? 'the cluster was restored from a backup'
+      : whole.map((log) => this.#mismatchOf(log)).find((each) => each !== undefined);
     if (reason !== undefined) {
       logger.warn('streams.state_discarded', { task: id, reason });
       await state.wipe();
     }
+    if (mark !== undefined) await state.commit(new Map([[mark, 0n]]));
     this.#cursors = whole.map((log) => ({ ...log, offset: state.checkpoint.get(log.name) ?? log.offset }));
   }
 

@@ -1,5 +1,5 @@
 import { deferred, utf8Encode } from '@moldau/base';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { streams, string, topic } from '../../src/index.ts';
 import { openStateDirectory } from '../../src/node/level-databases.ts';
 import { startApplication } from '../../src/runtime/application.ts';
@@ -61,6 +61,19 @@ describe('local state', () => {
     await directory.close();
     await count({ stateDirectory }, 'a', 3);
     expect(discarded()).toEqual([expect.stringContaining('is ahead of')]);
+  });
+
+  test('is discarded once for each restore of the cluster, though its checkpoint fits', async () => {
+    const { count, stateDirectory, admin, discarded } = await counted();
+    const cluster = await admin.describeCluster();
+    using described = vi.spyOn(Object.getPrototypeOf(admin), 'describeCluster');
+    const restored: boolean[] = [];
+    for (const [at, restoreId] of ['first', 'first', 'second'].entries()) {
+      described.mockResolvedValue({ ...cluster, restoreId });
+      restored.push((await count({ stateDirectory }, 'a', 3 + at)) !== 0);
+    }
+    expect(restored).toEqual([true, false, true]);
+    expect(discarded()).toEqual(Array(2).fill('the cluster was restored from a backup'));
   });
 
   test('that is found damaged while its task runs is restored, and no record is skipped', async () => {

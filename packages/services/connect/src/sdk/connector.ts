@@ -97,8 +97,11 @@ export interface SinkTask {
    * the records are durable. Without this method, or without a result, all records that `put` has taken are.
    */
   flush?(ends: readonly Origin[]): Promise<readonly Origin[] | undefined>;
-  /** Returns offsets to continue at, if the task stores them itself. */
-  assigned?(partitions: readonly PartitionName[]): Promise<readonly Origin[] | undefined>;
+  /**
+   * Returns offsets to continue at, if the task stores them itself. `restoreId` is given if the cluster was restored from a
+   * backup. Offsets from before that restore would skip new records.
+   */
+  assigned?(partitions: readonly PartitionName[], restoreId?: string): Promise<readonly Origin[] | undefined>;
   /** Called after the last `flush` of these partitions. The task discards what it still holds of them. */
   revoked?(partitions: readonly PartitionName[]): Promise<void>;
   close?(): Promise<void>;

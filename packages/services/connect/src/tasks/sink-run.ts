@@ -179,7 +179,8 @@ export class SinkRun {
   async #assign(task: SinkTask, partitions: readonly PartitionName[]): Promise<void> {
     for (const partition of partitions) this.#owned.add(partitionKey(partition));
     this.#noteIdleness();
-    const starts = (await this.#waitFor('take its partitions', task.assigned?.(partitions))) ?? [];
+    const cluster = task.assigned && (await this.#attempt.client.admin().describeCluster());
+    const starts = (await this.#waitFor('take its partitions', task.assigned?.(partitions, cluster?.restoreId))) ?? [];
     const assigned = this.#assigned();
     const added = new Set(partitions.map(partitionKey).filter((key) => assigned.has(key)));
     for (const start of starts)

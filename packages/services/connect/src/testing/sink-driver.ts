@@ -22,6 +22,8 @@ export class SinkDriver<S extends ConfigSchema = ConfigSchema> implements AsyncD
   readonly rejected: { readonly record: SinkRecord; readonly error: Error }[] = [];
   /** The note, the warnings and the gauges that the task has now. */
   readonly status: Notices;
+  /** Given to `assigned`. Set it to test a cluster that was restored from a backup. */
+  restoreId: string | undefined;
   readonly #connector: SinkConnector<S>;
   readonly #context: Omit<SinkContext<ConfigOf<S>>, 'signal'>;
   readonly #log: SinkRecord[] = [];
@@ -111,7 +113,8 @@ export class SinkDriver<S extends ConfigSchema = ConfigSchema> implements AsyncD
     const added = [...this.#partitions.values()].filter(({ position }) => position === undefined);
     if (added.length === 0) return;
     for (const partition of added) partition.position = partition.committed;
-    for (const own of (await task.assigned?.(added.map(nameOf))) ?? []) this.#partition(own).position = own.offset;
+    for (const own of (await task.assigned?.(added.map(nameOf), this.restoreId)) ?? [])
+      this.#partition(own).position = own.offset;
   }
 
   #unassign(): void {

@@ -160,7 +160,7 @@ export class PartitionObjects {
   }
 
   #taken(start: bigint): Error {
-    const why = 'has other records than the topic, which may have been created again';
+    const why = 'has other records than the topic, which may have been created again or restored';
     return new Error(`The object ${this.#prefix}${digitsOf(start)} ${why}. Move the objects, or change topics.dir.`);
   }
 }

@@ -51,6 +51,7 @@ function infoOf({ clusterId, controllerId, brokers, topics }: KafkaMetadata): Me
     metadataOffset: 0,
     clusterId: clusterId ?? '',
     controllerId,
+    restoreId: '',
     brokers: brokers.map(({ nodeId, rack, ...endpoint }) => {
       const address = formatAddress(endpoint);
       const names = { grpcAddress: address, kafkaAddress: address, rack: rack ?? '', host: '' };

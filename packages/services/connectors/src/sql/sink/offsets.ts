@@ -32,6 +32,11 @@ export class SinkOffsets {
 
   /** Returns the offset of the next record of each of these partitions that has one stored. */
   async read(partitions: readonly PartitionName[]): Promise<Origin[]> {
+    const wanted = new Set(partitions.map(partitionKey));
+    return (await this.#stored()).filter((stored) => wanted.has(partitionKey(stored)));
+  }
+
+  async #stored(): Promise<Origin[]> {
     const { dialect } = this.#database;
     const select = `SELECT topic, partition_id, next_offset FROM ${quoteTable(dialect, this.#table)}`;
     const { rows } = await this.#database.query(
@@ -40,10 +45,11 @@ export class SinkOffsets {
         (bind) => `${select} WHERE connector = ${bind(this.#connector)} AND next_offset IS NOT NULL`,
       ),
     );
-    const wanted = new Set(partitions.map(partitionKey));
-    return rows
-      .map(([topic, id, offset]) => ({ topic: String(topic), partition: Number(id), offset: BigInt(String(offset)) }))
-      .filter((stored) => wanted.has(partitionKey(stored)));
+    return rows.map(([topic, id, offset]) => ({
+      topic: String(topic),
+      partition: Number(id),
+      offset: BigInt(String(offset)),
+    }));
   }
 
   /**
@@ -63,6 +69,24 @@ export class SinkOffsets {
       );
     }
     await this.#upsert(lasts.map((last) => this.#fields({ ...last, offset: last.offset + 1n })));
+  }
+
+  /**
+   * Forgets the offsets from before a restore of the cluster, in a transaction. A row with the restore in place of a topic
+   * makes that happen once. Returns whether it has forgotten any.
+   */
+  async forgetBefore(restoreId: string): Promise<boolean> {
+    const { dialect } = this.#database;
+    const mark = { topic: `restore ${restoreId}`, partition: 0, offset: 0n };
+    await this.#upsert([this.#fields(mark).slice(0, KEY_COUNT)]);
+    const stored = await this.#stored();
+    if (stored.some(({ topic }) => topic === mark.topic)) return false;
+    const update = `UPDATE ${quoteTable(dialect, this.#table)} SET next_offset = NULL`;
+    await this.#database.query(
+      withParameters(dialect, (bind) => `${update} WHERE connector = ${bind(this.#connector)}`),
+    );
+    await this.#upsert([this.#fields(mark)]);
+    return stored.length > 0;
   }
 
   async #upsert(rows: readonly RowField[][]): Promise<void> {

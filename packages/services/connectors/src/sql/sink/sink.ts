@@ -175,10 +175,19 @@ class SqlSinkTask implements SinkTask {
     this.#offsets = config['exactly.once'] ? new SinkOffsets(database, offsetsTable, connector) : undefined;
   }
 
-  async assigned(partitions: readonly PartitionName[]): Promise<readonly Origin[] | undefined> {
+  async assigned(partitions: readonly PartitionName[], restoreId?: string): Promise<readonly Origin[] | undefined> {
     const offsets = this.#offsets;
-    await offsets?.create();
-    return offsets && inTransaction(this.#database, 'read', () => offsets.read(partitions));
+    if (offsets === undefined) return undefined;
+    await offsets.create();
+    if (
+      restoreId !== undefined &&
+      (await inTransaction(this.#database, 'write', () => offsets.forgetBefore(restoreId)))
+    )
+      this.#context.warn(
+        'restore',
+        'The cluster was restored from a backup, so the sink continues at the offsets of its group. It may write the last records twice.',
+      );
+    return inTransaction(this.#database, 'read', () => offsets.read(partitions));
   }
 
   /** Writes each batch in one transaction. */
