@@ -29,13 +29,15 @@ export async function restore(
     context.note(`${fact} already; nothing was changed`);
     return await follow(context, begun);
   }
-  const { storeId, point } = choosePoint(await admin.listBackups({ ...context.call, allStores: true }), choice);
+  const stores = await admin.listBackups({ ...context.call, allStores: true });
+  const { storeId, point } = choosePoint(stores, choice);
+  const whole = stores.find((each) => each.storeId === storeId)?.points.findLast((each) => each.leftOutCount === 0);
   context.note(`point ${point.id} has cluster ${point.clusterId} as of ${instantText(point.timeMs, Date.now())}`);
   noteLeftOut(context, point);
   if (point.leftOutCount > 0 && partial !== true)
     throw usageError(
       `${counted(point.leftOutCount, 'topic')} would come back empty, which may split transactions`,
-      'accept that with --partial, or choose another point',
+      `accept that with --partial${whole === undefined ? '' : `, or restore the newest complete point, ${whole.id} of ${instantText(whole.timeMs, Date.now())}`}`,
     );
   const what = `this restores ${counted(point.topicCount, 'topic')} (${bytesText(point.bytes)}), with the users and ACLs of that time`;
   if (!(await context.mayChange(what))) return await context.show({ ...LISTING, items: [{ storeId, ...point }] });
@@ -72,7 +74,7 @@ async function follow(context: Context, first: RestoreDescription): Promise<numb
   if (!first.isDone) context.note('the restore goes on if this command ends; run it again to wait');
   let state = first;
   for (let told = ''; !state.isDone; ) {
-    const text = state.problem === '' ? state.step : `${state.step} has failed, and is repeated: ${state.problem}`;
+    const text = state.problem === '' ? state.step : `${state.step} is delayed: ${state.problem}`;
     if (text !== told) context.note(text);
     told = text;
     await delay(POLL_MS);
@@ -87,5 +89,8 @@ async function follow(context: Context, first: RestoreDescription): Promise<numb
   const { storeId, point, warnings } = state;
   for (const warning of warnings) context.note(`warning: ${warning}`);
   context.note(`the cluster serves. It reads its history from store ${storeId}: do not delete that folder`);
+  context.note(
+    'new records get the offsets of the lost ones: restart all clients, and set back offsets that other programs store',
+  );
   return await context.show({ ...LISTING, items: [{ storeId, ...point, warnings }] });
 }
