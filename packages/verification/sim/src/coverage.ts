@@ -199,8 +199,10 @@ export function sumsBelow<Name extends string>(
 ): string[] {
   const times = Math.floor(seedCount / SEEDS_JUDGED);
   return namesOf(total)
-    .filter((name) => total[name] < sumsMin[name] * times)
-    .map((name) => `${name} ${total[name]} in ${seedCount} seeds, at least ${sumsMin[name] * times} expected`);
+    .filter((name) => total[name] < Math.floor(sumsMin[name] * times))
+    .map(
+      (name) => `${name} ${total[name]} in ${seedCount} seeds, at least ${Math.floor(sumsMin[name] * times)} expected`,
+    );
 }
 
 export function addCoverage<Name extends string>(total: Counts<Name>, seed: Counts<Name>): void {

@@ -29,8 +29,7 @@ const SEEDS_PER_REPORT = 100;
 const REQUESTS_SHARE = 0.2;
 /** One of this many nightly seeds is tiered. It shares no factor with the twelve seeds that take turns at the loops. */
 const SEEDS_PER_TIERED = 5;
-/** Chosen for what they meet. */
-const CI_TIERED_SEEDS = [4, 5, 9];
+const CI_TIERED_SEEDS = 12;
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -45,7 +44,8 @@ function* seedsOf({ seedStart, seedEnd, minutes, only, planted, kind, isTiered }
   const isTimed = kind === 'nightly';
   for (let seed = seedStart; seed < seedEnd && !(isTimed && performance.now() >= endMs); seed++)
     yield { seed, only, planted, isTiered: isTiered || (isTimed && seed % SEEDS_PER_TIERED === 0) };
-  if (kind === 'ci' && !isTiered) for (const seed of CI_TIERED_SEEDS) yield { seed, only, planted, isTiered: true };
+  if (kind === 'ci' && !isTiered)
+    for (let seed = 1; seed <= CI_TIERED_SEEDS; seed++) yield { seed, only, planted, isTiered: true };
 }
 
 async function runOne(job: Job, trace: boolean): Promise<boolean> {

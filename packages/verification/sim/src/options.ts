@@ -2,7 +2,9 @@ import type { NodeId, StorageTuning } from '@moldau/base';
 import { SimRandom } from '@moldau/sim-host';
 import { drawEnds, type End } from './ends.ts';
 import { drawJump } from './faults/clock-jump.ts';
-import { drawTuning } from './tiering.ts';
+import { pick } from './pick.ts';
+import { smaller } from './small-seeds.ts';
+import { type BackupPlan, drawBackups, drawTuning } from './tiering.ts';
 import { drawLoop, type LoopOptions } from './workloads/loops/loop-plan.ts';
 
 /**
@@ -93,6 +95,23 @@ export const FAULT_KINDS: readonly FaultKind[] = [
 
 export const TIERED_FAULT_KINDS: readonly FaultKind[] = [...FAULT_KINDS, ...BUCKET_FAULT_KINDS];
 
+/** Faults of the nodes during a restore. */
+const RESTORE_FAULT_KINDS: readonly FaultKind[] = [
+  'kill',
+  'power-loss',
+  'power-loss-of-all',
+  'clean-restart',
+  'pause',
+  'partition',
+  'reset',
+  'metadata-lag',
+  'io-error',
+];
+/** Share of restores with one of them, and share of those with a fault of the bucket. */
+const RESTORE_FAULT_SHARE = 0.35;
+/** One of this many tiered seeds has the size of other seeds. It shares no factor with the other turns that seeds take. */
+const SEEDS_PER_LARGE = 59;
+
 /** Share of seeds that inject faults of a given kind. */
 const FAULT_SHARE = 0.4;
 /** The share in half of the tiered seeds. An eviction needs leader, keeper, bucket and controller to work in turn. */
@@ -100,7 +119,7 @@ const CALM_FAULT_SHARE = 0.15;
 /** Share of seeds that inject `crash-after-truncation`, and no other kind. */
 const TRUNCATION_SHARE = 0.05;
 /** The share of tiered seeds, where its election makes a replica adopt records that it never had. */
-const ADOPTION_SHARE = 0.2;
+const ADOPTION_SHARE = 0.06;
 /** Shares of seeds with server-side assignment, and with a share group. */
 const ASSIGNED_SHARE = 0.6;
 const SHARED_SHARE = 0.6;
@@ -159,6 +178,9 @@ export interface SimOptions extends KafkaClientOptions, LoopOptions {
   /** Duration of a fault, for example of a partition or of a killed node's downtime: uniform in this range. */
   readonly faultMsMin: number;
   readonly faultMsMax: number;
+  /** Clients divide their long waits by this, and poll less often. 1 unless the seed is small. */
+  readonly pace: number;
+  readonly controllers: 1 | 3;
   readonly networkDelayMsMax: number;
   /** Relative error of the fastest and the slowest clock. */
   readonly clockDrift: number;
@@ -202,6 +224,7 @@ export interface SimOptions extends KafkaClientOptions, LoopOptions {
   readonly ends: readonly End[];
   /** Sizes and intervals of the object store. Only tiered seeds have one. */
   readonly tiering?: StorageTuning;
+  readonly backups?: BackupPlan;
   /** The brokers with their racks, instead of the usual ones. No seed draws it. */
   readonly racks?: ReadonlyMap<NodeId, string>;
   /** Brokers save the timeline and exchange it, as in production. No seed draws it. */
@@ -219,6 +242,8 @@ export function drawOptions(seed: number, only?: readonly FaultKind[], isTiered 
     faultPhaseMs: Math.round(random.between(8_000, 20_000)),
     healMsMax: 120_000,
     faultEveryMs,
+    pace: 1,
+    controllers: 3 as const,
     faultMsMin: 50,
     faultMsMax: Math.round(random.between(500, 8_000)),
     networkDelayMsMax: random.chance(0.2) ? random.between(5, 40) : random.between(0.2, 3),
@@ -241,11 +266,29 @@ export function drawOptions(seed: number, only?: readonly FaultKind[], isTiered 
     tombstoneMs: drawCompaction(seed),
     slowFollowerMs: faultEveryMs.size > 0 ? drawSlowFollowers(seed) : 0,
     ends: drawEnds(seed),
-    ...(isTiered && { tiering: drawTuning(seed) }),
+    ...(isTiered && { tiering: drawTuning(seed), backups: drawBackups(seed) }),
     logDirectories: 1 + Math.floor(new SimRandom(seed).fork('directories').between(0, LOG_DIRECTORIES_MAX)),
   };
   const movesDisks = drawn.logDirectories > 1 && !faultEveryMs.has('crash-after-truncation');
-  return { ...drawn, movesDisks, ...drawKafkaClients(new SimRandom(seed).fork('doors'), drawn.producers) };
+  const options = { ...drawn, movesDisks, ...drawKafkaClients(new SimRandom(seed).fork('doors'), drawn.producers) };
+  return isTiered && seed % SEEDS_PER_LARGE !== 0 ? smaller(options) : options;
+}
+
+/** Returns the options of the cluster that a tiered seed restores. Its faults are dense, because a restore is short. */
+export function restoredOptions(first: SimOptions): SimOptions {
+  const random = new SimRandom(first.seed).fork('restore');
+  const kinds = [RESTORE_FAULT_KINDS, BUCKET_FAULT_KINDS].flatMap(
+    (all) => (random.chance(RESTORE_FAULT_SHARE) && pick(random, all)) || [],
+  );
+  return {
+    ...first,
+    faultEveryMs: new Map(kinds.map((kind) => [kind, random.between(300, 1_000)])),
+    faultPhaseMs: 2_000,
+    faultMsMax: 500,
+    reassignEveryMs: 0,
+    uncleanEveryMs: 0,
+    ends: [],
+  };
 }
 
 function drawFaults(
@@ -337,11 +380,11 @@ function drawCompaction(seed: number): number {
 }
 
 export function describeOptions(options: SimOptions): string {
-  const { faultEveryMs, racks, ends, tiering, ...rest } = options;
+  const { faultEveryMs, racks, ends, tiering, backups, ...rest } = options;
   const faults = [...faultEveryMs].map(([kind, everyMs]) => `${kind}/${everyMs}ms`).join(' ') || 'none';
   const text = (value: number | boolean | string): string =>
     String(typeof value === 'number' ? Math.round(value * 1000) / 1000 : value);
-  const others = Object.entries({ ...rest, ...tiering }).map(([name, value]) => `${name}=${text(value)}`);
+  const others = Object.entries({ ...rest, ...tiering, ...backups }).map(([name, value]) => `${name}=${text(value)}`);
   if (racks !== undefined) others.push(`racks=${[...racks].map(([id, rack]) => `${id}:${rack}`).join()}`);
   return `${others.join(' ')} ends: ${ends.join(', ') || 'none'}; faults: ${faults}`;
 }

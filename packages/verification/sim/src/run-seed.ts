@@ -3,10 +3,12 @@
  *
  *   boot -> faults and load -> heal -> whole again within the time allowed -> everything read back -> clean stop, replicas equal
  *
- * All invariants are checked after every event.
+ * A tiered seed goes on to a restore. All invariants are checked after every event.
  */
+
 import { topicPartitionKey } from '@moldau/base';
 import { checkCompaction, checkHistory } from '@moldau/history';
+import { BackupRun } from './backup-run.ts';
 import { InvariantViolation } from './checkers/checker.ts';
 import { type Coverage, emptyCoverage, isEnough } from './coverage.ts';
 import type { End } from './ends.ts';
@@ -31,6 +33,7 @@ import { uncleanElectorMachine } from './workloads/unclean-elections.ts';
 import { directoriesInUse, replicaDifferences } from './world/byte-identity.ts';
 import { groupDifferences, groupsInMemory } from './world/group-replay.ts';
 import { shareDifferences, sharesInMemory } from './world/group-share-replay.ts';
+import { GuaranteeViolation, runUntilContent } from './world/guarantee.ts';
 import { livenessProblems } from './world/liveness.ts';
 import { awaitSweep, awaitUploads, unusedObjects } from './world/tier-liveness.ts';
 import { COMPACTED_TOPIC, Topics } from './world/topics.ts';
@@ -91,17 +94,6 @@ export interface SeedResult {
   readonly events: readonly string[];
 }
 
-/** A violated guarantee of the whole cluster that cannot be attributed to a single step. */
-class GuaranteeViolation extends Error {
-  override readonly name = 'GuaranteeViolation';
-  readonly check: string;
-
-  constructor(check: string, message: string) {
-    super(`${check}: ${message}`);
-    this.check = check;
-  }
-}
-
 export async function runSeed(options: SimOptions, surroundings: SeedHooks = {}): Promise<SeedResult> {
   const world = new World(options, surroundings.hasPlantedBug);
   surroundings.onWorld?.(world);
@@ -119,13 +111,18 @@ export async function runSeed(options: SimOptions, surroundings: SeedHooks = {})
     coverage: world.coverage,
     ...(options.tiering && { tierCoverage: world.ghost.tierCoverage }),
     struck: [...world.met],
-    isThin: !isEnough(world.coverage, options),
+    isThin: !(options.tiering ? isEnoughForTiering(world) : isEnough(world.coverage, options)),
     traceHash: world.scheduler.traceHash,
     eventCount: world.scheduler.eventCount,
     virtualMs: Math.round(world.nowMs),
-    events: world.ring.lines(),
+    events: world.lines(),
     partitions: countPartitions(world),
   };
+}
+
+/** Faults of the bucket cause no election, and a small seed has few records. */
+function isEnoughForTiering({ firstFaultMs, ghost }: World): boolean {
+  return firstFaultMs < Infinity && ghost.tierCoverage.inheritedReads > 0;
 }
 
 function countPartitions({ ghost }: World): PartitionCounts {
@@ -148,7 +145,8 @@ async function runWorld(world: World): Promise<void> {
   const transactions = new TransactionWorkload(context);
   const loops = new LoopWorkload(context);
   const clients = [
-    consumer.machine,
+    // In a small seed, the archivist and the groups read enough.
+    ...(options.pace === 1 ? [consumer.machine] : []),
     ...producers.map(({ machine }) => machine),
     ...groups.machines,
     ...transactions.machines,
@@ -169,6 +167,8 @@ async function runWorld(world: World): Promise<void> {
     );
 
   await ageCoordinators(world);
+  const backups = options.backups && new BackupRun(context, options.backups);
+  await backups?.prepare();
 
   // Every new cluster elects leaders and fills its ISRs, so the boot does not count as coverage.
   Object.assign(world.coverage, emptyCoverage());
@@ -178,6 +178,7 @@ async function runWorld(world: World): Promise<void> {
   if (options.uncleanEveryMs > 0) uncleanElectorMachine(context).start();
   if (options.movesDisks) diskMoverMachine(context).start();
   if (options.tiering !== undefined) archivistMachine(context).start();
+  backups?.start();
   driver.start();
   await world.runFor(options.faultPhaseMs);
 
@@ -186,6 +187,7 @@ async function runWorld(world: World): Promise<void> {
   if (world.clockStartMs > 0 && world.nowMs > ROUND_UPTIME_AFTER_MS) world.met.add('years of uptime');
   context.loading = false;
   for (const machine of clients) if (machine !== consumer.machine && !machine.running) machine.start();
+  if (options.backups?.heals === false) return await backups?.restore();
   await runUntilContent(world, options.healMsMax, function* () {
     if (producers.some(({ isWriting }) => isWriting)) yield 'records are neither acknowledged nor rejected';
     yield* livenessProblems(world);
@@ -208,6 +210,7 @@ async function runWorld(world: World): Promise<void> {
   groups.end();
   noteCrossedEnds(world);
   await readBack(world, context, options.kafkaFinalReader);
+  await backups?.settle();
   await awaitSweep(world, garbage);
   if (options.tiering !== undefined) await readBack(world, context, !options.kafkaFinalReader);
   // A member that is still there would be expelled while the brokers stop, and only one broker would write that to its
@@ -218,16 +221,7 @@ async function runWorld(world: World): Promise<void> {
     yield* livenessProblems(world);
   });
   await stopAndCompare(world);
-}
-
-/** Runs until there is no complaint. After each event, only the first one is computed. @throws GuaranteeViolation */
-async function runUntilContent(world: World, timeoutMs: number, complain: () => Iterable<string>): Promise<void> {
-  const isContent = (): boolean => {
-    const [first] = complain();
-    return first === undefined;
-  };
-  if (!(await world.runUntil(isContent, timeoutMs)))
-    throw new GuaranteeViolation('liveness', [...complain()].join('; '));
+  await backups?.restore();
 }
 
 async function readBack(world: World, { history, topics }: WorkloadContext, isKafka: boolean): Promise<void> {
@@ -288,5 +282,5 @@ function describeFailure(world: World, error: unknown): SeedFailure {
         ? error.check
         : `error ${known.name}`;
   const cause = known.cause instanceof Error ? `\n  caused by ${known.cause.stack ?? ''}` : '';
-  return { check, message: known.message, stack: `${known.stack ?? ''}${cause}`, lastEvents: world.ring.lines() };
+  return { check, message: known.message, stack: `${known.stack ?? ''}${cause}`, lastEvents: world.lines() };
 }

@@ -15,31 +15,59 @@ const LOCAL_RETENTIONS: readonly Readonly<Record<string, string>>[] = [
   {},
 ];
 
-/** Minimum sums for each `SEEDS_JUDGED` tiered seeds: about a quarter of the usual sums, and less for rare events. */
+/** Of this many seeds in a row, one has each of the endings that wait for sweeps. */
+const SEEDS_PER_ENDING = 17;
+const ENDINGS = [undefined, 'drill', 'retirement'] as const;
+
+/** Minimum sums for each `SEEDS_JUDGED` tiered seeds: about a quarter of the usual sums. A fraction counts only in long runs. */
 export const TIER_SUMS_MIN = {
   /** Committed heads with a higher end. */
-  uploads: 900,
-  sealedExtents: 600,
-  pages: 400,
+  uploads: 200,
+  sealedExtents: 80,
+  pages: 30,
   /** Uploads after which one extent covers the end of an earlier one. */
-  merges: 90,
+  merges: 10,
   /** Committed heads that lack records of the head before, above their start. */
-  bucketCompactions: 80,
+  bucketCompactions: 20,
   /** Committed heads with a higher start. */
-  raisedStarts: 40,
+  raisedStarts: 3,
   /** Heads that began for a log with records. */
-  firstCopies: 30,
-  savedCatalogs: 200,
+  firstCopies: 7,
+  savedCatalogs: 90,
   /** Times at which a disk was the first to give up uploaded records. */
-  evictions: 300,
+  evictions: 20,
   /** Records that a consumer got after their eviction. */
-  remoteReads: 7_000,
-  adoptions: 1,
+  remoteReads: 30,
+  adoptions: 0.1,
   /** Adoptions that replaced the log. */
-  adoptedHistories: 1,
-  switchesOff: 30,
-  sweeps: 80,
-  sweptObjects: 1_000,
+  adoptedHistories: 0.1,
+  switchesOff: 5,
+  sweeps: 30,
+  sweptObjects: 60,
+  points: 20,
+  /** Points that began between the first fault and the healing. */
+  pointsUnderFaults: 4,
+  partialPoints: 2,
+  /** Transactions that a point has left open, once for each partition. */
+  cutTransactions: 6,
+  forksByTime: 0.9,
+  forksAtPoints: 0.4,
+  foreignForks: 0.7,
+  undeletes: 0.3,
+  /** Seeds whose first cluster was healed and read back. */
+  healings: 1,
+  restores: 24,
+  restoredPointsUnderFaults: 2,
+  /** Restores during which a fault struck the new cluster. */
+  restoresUnderFaults: 2,
+  restoredAborts: 3,
+  restoredOffsets: 10,
+  pointsAfterRestores: 2,
+  drills: 0.4,
+  retirements: 0.3,
+  /** Records of restored, forked and undeleted partitions that were compared with their source, and that a client read. */
+  inheritedRecords: 400,
+  inheritedReads: 200,
 };
 
 export type TierCoverage = typeof TIER_SUMS_MIN;
@@ -73,13 +101,45 @@ export function drawTuning(seed: number): StorageTuning {
   };
 }
 
+export interface BackupPlan {
+  readonly retentionMs: number;
+  /** Number of attempts to fork or undelete a topic. */
+  readonly forks: number;
+  /** Longest delay of a request that makes a point. */
+  readonly stepDelayMsMax: number;
+  /** Whether a client deletes records while points are cut. */
+  readonly purges: boolean;
+  /** See `backup-run.ts`. */
+  readonly ending: 'disaster' | 'retirement' | 'drill';
+  /** Time of the disaster, in lengths of the phase with faults. */
+  readonly disasterAt: number;
+  /** Whether the first cluster heals and is read back before the restore. Otherwise it ends with the disaster. */
+  readonly heals: boolean;
+  /** Whether the second cluster also forks a topic of the first. */
+  readonly forksForeign: boolean;
+}
+
+export function drawBackups(seed: number): BackupPlan {
+  const random = new SimRandom(seed).fork('backups');
+  return {
+    retentionMs: random.chance(0.5) ? 0 : Math.round(random.between(1_000, 6_000)),
+    forks: Math.floor(random.between(0, 3)),
+    ending: ENDINGS[seed % SEEDS_PER_ENDING] ?? 'disaster',
+    disasterAt: random.between(0.8, 1.1),
+    stepDelayMsMax: random.chance(0.8) ? random.between(5, 40) : 0,
+    purges: random.chance(0.3),
+    heals: true,
+    forksForeign: random.chance(0.2),
+  };
+}
+
 /** Returns the further configs of a new topic; none unless the seed is tiered. */
-export function tierConfigs({ seed, tiering }: SimOptions, topic: string): Readonly<Record<string, string>> {
+export function tierConfigs({ seed, tiering, pace }: SimOptions, topic: string): Readonly<Record<string, string>> {
   if (tiering === undefined) return {};
   const random = new SimRandom(seed).fork(`tiering of ${topic}`);
   return {
     // The past of the aged topic is written once, without the retries of a mirror.
-    'remote.storage.enable': String(!random.chance(LATE_SHARE) && topic !== AGED_TOPIC),
+    'remote.storage.enable': String(!random.chance(LATE_SHARE / pace) && topic !== AGED_TOPIC),
     'remote.log.delete.on.disable': 'true',
     'segment.bytes': '4096',
     ...(random.chance(0.5) && { 'segment.ms': '1000' }),

@@ -1,3 +1,8 @@
+import { heirMatchesOrigin } from './backup/heir-matches-origin.ts';
+import { noGroupIsAhead } from './backup/no-group-is-ahead.ts';
+import { pointMatchesHistory } from './backup/point-matches-history.ts';
+import { restoreMatchesPoint } from './backup/restore-matches-point.ts';
+import { transactionsAreWhole } from './backup/transactions-are-whole.ts';
 import type { Invariant } from './checker.ts';
 import { commitsAreFenced } from './groups/commits-are-fenced.ts';
 import { committedOffsetsLast } from './groups/committed-offsets-last.ts';
@@ -86,12 +91,17 @@ export const QUORUM_INVARIANTS: readonly Invariant[] = [
 export const TIER_INVARIANTS: readonly Invariant[] = [
   keysAreWrittenOnce,
   referencedObjectsExist,
+  heirMatchesOrigin,
   headMatchesHistory,
   startIsJustified,
   evictedIsUploaded,
   lastValuesSurvive,
   uploadsCatchUp,
   noGarbageRemains,
+  pointMatchesHistory,
+  transactionsAreWhole,
+  noGroupIsAhead,
+  restoreMatchesPoint,
 ];
 
 /**

@@ -35,9 +35,11 @@ export async function catchPlanted(
   return isCaught;
 }
 
-/** Searches seeds for every planted bug, or for the given one, in turn. Writes each row as soon as it is known. */
+/** Searches seeds for every planted bug, for those of tiered seeds, or for the given one, in turn. Writes each row as soon as it is known. */
 export async function writeTable(entry: string, command: Command, say: (line: string) => void): Promise<boolean> {
-  const cases = PLANTED_CASES.filter(({ bug }) => (command.planted ?? bug) === bug);
+  const cases = PLANTED_CASES.filter(
+    ({ bug, isTiered }) => (command.planted ?? bug) === bug && (isTiered || !command.isTiered),
+  );
   let caughtCount = 0;
   for (const planted of cases) {
     const verdict = await search(entry, planted, command, say);

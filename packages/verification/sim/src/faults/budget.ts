@@ -69,6 +69,7 @@ export class FaultBudget {
 
   /** Returns whether this controller may lose its disk or its vote now, and if so counts it as harmed. */
   takeController(nodeId: NodeId, isRot: boolean): boolean {
+    if (this.#world.controllers.size === 1) return false;
     if (this.#rottenController !== undefined && this.#rottenController !== nodeId) return false;
     if (this.#world.nowMs < this.#world.votersSettledMs) return false;
     if (this.#harmedController !== undefined && !this.#isVoting(this.#harmedController)) return false;

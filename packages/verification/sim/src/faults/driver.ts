@@ -108,7 +108,10 @@ export class FaultDriver {
     this.#world.scheduler.after(delayMs, () => {
       if (this.#ended) return;
       this.#world.ring.add('world', 'info', `fault ${fault.kind}`, {});
-      if (fault.strike(context)) this.#world.met.add(fault.kind);
+      if (fault.strike(context)) {
+        this.#world.met.add(fault.kind);
+        this.#world.firstFaultMs = Math.min(this.#world.firstFaultMs, this.#world.nowMs);
+      }
       this.#strikeLater(fault, context, everyMs);
     });
   }

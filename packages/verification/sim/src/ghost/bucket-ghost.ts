@@ -22,6 +22,8 @@ export class BucketGhost {
   deletions = 0;
   /** Key of the catalog that the controllers name. */
   catalog: string | undefined;
+  /** Its heads that wait for their cut, or that a note keeps. */
+  kept: readonly BucketCopy[] = [];
   /** What the healed cluster has not done in its time. */
   readonly overdue: Record<'uploads' | 'garbage', string[]> = { uploads: [], garbage: [] };
 }

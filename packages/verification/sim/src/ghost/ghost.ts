@@ -9,6 +9,7 @@ import type {
   TopicId,
 } from '@moldau/base';
 import { emptyTierCoverage, type TierCoverage } from '../tiering.ts';
+import { BackupGhost } from './backup-ghost.ts';
 import { BucketGhost } from './bucket-ghost.ts';
 import { type GroupEvent, GroupHistory } from './group-history.ts';
 import type { LoopEvent } from './loop-history.ts';
@@ -27,6 +28,8 @@ export class Ghost {
   readonly votes: Map<string, string> = new Map();
   /** Maps `topicId:partition` to what is known of the partition. */
   readonly partitions: Map<string, PartitionGhost> = new Map();
+  /** The same, also while a partition is adopting, and after the request to delete it. */
+  readonly everKnown: Map<string, PartitionGhost> = new Map();
   /**
    * Data directories whose last use did not end with a clean stop. A directory leaves the set when a broker that has
    * reported this stops cleanly.
@@ -68,6 +71,7 @@ export class Ghost {
   readonly transactions: TransactionHistory = new TransactionHistory();
   readonly loops: LoopEvent[] = [];
   readonly bucket: BucketGhost = new BucketGhost();
+  readonly backup: BackupGhost = new BackupGhost();
   readonly tierCoverage: TierCoverage = emptyTierCoverage();
   /** Maps broker and epoch of a registration to the latest possible end of its lease, in true time. */
   readonly #leaseEnds = new Map<NodeId, Map<BrokerEpoch, number>>();

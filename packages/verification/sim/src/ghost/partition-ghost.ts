@@ -1,6 +1,6 @@
 import type { LeaderEpoch, NodeId, Offset, ProducerId } from '@moldau/base';
 import type { BucketCopy } from './bucket-ghost.ts';
-import type { GhostRecord, ReplicaLog } from './replica-log.ts';
+import type { GhostRecord, PlacedRecord, ReplicaLog } from './replica-log.ts';
 
 /** One record that a client was told is safe, or was shown. */
 export interface Witnessed {
@@ -23,6 +23,11 @@ interface KeyedRecord {
   readonly removableMs: number;
 }
 
+/** A record with the true time of its replication. */
+interface PastRecord extends PlacedRecord {
+  readonly atMs: number;
+}
+
 export type WitnessKind = 'acknowledged' | 'consumed' | 'committed';
 
 /** The true state of one partition, tracked outside the nodes. */
@@ -33,6 +38,12 @@ export class PartitionGhost {
   readonly consumed: Map<Offset, string> = new Map();
   /** Records below the high watermark of some leader, by offset. They may be acknowledged and shown at any time. */
   readonly committed: Map<Offset, string> = new Map();
+  /** The same records in full. Retention and compaction remove none. */
+  readonly past: Map<Offset, PastRecord> = new Map();
+  /** End of the head with which a restored, forked or undeleted partition began. */
+  inheritedEnd: Offset = 0;
+  /** True time until which it adopted that head. A point from before may have the head without its cut. */
+  bornMs = 0;
   /** Every record below was acknowledged or shown, or may have been: no correct leader lacks it. */
   trueHighWatermark: Offset = 0;
   /** The highest high watermark of any leader so far. */
@@ -82,7 +93,8 @@ export class PartitionGhost {
   readonly #lostPlaces = new Set<string>();
   #exempt: string | undefined;
   #movedStart: Offset = 0;
-  #askedStart: Offset = 0;
+  #givenUpEnd: Offset = 0;
+  readonly #deletions: { readonly beforeOffset: Offset; readonly askedMs: number }[] = [];
 
   constructor(options: {
     readonly flushed: boolean;
@@ -117,7 +129,7 @@ export class PartitionGhost {
    * replicated.
    */
   get legalStart(): Offset {
-    return Math.min(this.#movedStart, this.committedEnd);
+    return Math.min(Math.max(this.#movedStart, this.#givenUpEnd), this.committedEnd);
   }
 
   /** Disks may evict the records below this offset. */
@@ -132,12 +144,38 @@ export class PartitionGhost {
 
   /** Records that tiering was switched off, which deletes what the disks may have evicted. */
   giveUpBelow(offset: Offset): void {
-    this.#movedStart = Math.max(this.#movedStart, offset);
+    this.#givenUpEnd = Math.max(this.#givenUpEnd, offset);
   }
 
   /** Records a request to delete everything below `beforeOffset`. From now on any log may start there. */
-  deletionAsked(beforeOffset: Offset): void {
-    this.#askedStart = Math.max(this.#askedStart, beforeOffset);
+  deletionAsked(beforeOffset: Offset, askedMs = 0): void {
+    this.#deletions.push({ beforeOffset, askedMs });
+  }
+
+  /** Returns when the request was sent that alone explains this start; otherwise 0. */
+  deletionAskedMs(start: Offset): number {
+    if (this.hasRetention || start <= this.#givenUpEnd) return 0;
+    return this.#deletions.find(({ beforeOffset }) => beforeOffset >= start)?.askedMs ?? 0;
+  }
+
+  /** Takes the records of another partition as its past. */
+  inherit({ head, log }: BucketCopy): void {
+    for (let offset = head.start; offset < head.end; offset++) {
+      const record = log.at(offset);
+      if (record === undefined) this.#keyed.set(offset, { key: '', removableMs: 0 });
+      else this.replicated(offset, record, 0);
+    }
+    [this.firstOffset, this.committedEnd, this.inheritedEnd] = [head.start, head.end, head.end];
+    this.giveUpBelow(head.start);
+  }
+
+  pastWithin({ start, end = Infinity }: { readonly start: Offset; readonly end?: Offset }): PastRecord[] {
+    return [...this.past.values()].filter(({ offset }) => offset >= start && offset < end);
+  }
+
+  /** Returns the end of the records that were replicated before this true time. */
+  endAt(timeMs: number): Offset {
+    return ([...this.past.values()].findLast(({ atMs }) => atMs < timeMs)?.offset ?? -1) + 1;
   }
 
   /**
@@ -145,7 +183,7 @@ export class PartitionGhost {
    * a loss.
    */
   retained(startOffset: Offset): void {
-    const isAllowed = this.hasRetention || startOffset <= this.#askedStart;
+    const isAllowed = this.hasRetention || this.#deletions.some(({ beforeOffset }) => beforeOffset >= startOffset);
     if (isAllowed && startOffset > this.#movedStart) this.#movedStart = startOffset;
   }
 
@@ -169,7 +207,7 @@ export class PartitionGhost {
         continue;
       }
       if (value !== undefined) this.#loses({ offset, value });
-      for (const kind of ['acknowledged', 'consumed', 'committed'] as const) this[kind].delete(offset);
+      for (const kind of ['acknowledged', 'consumed', 'committed', 'past'] as const) this[kind].delete(offset);
     }
     this.committedEnd = Math.min(this.committedEnd, this.trueHighWatermark);
     this.outdated.clear();
@@ -224,6 +262,7 @@ export class PartitionGhost {
   replicated(offset: Offset, record: GhostRecord, nowMs: number): void {
     const { value, transaction } = record;
     this.witness('committed', { offset, value });
+    this.past.set(offset, { ...record, offset, atMs: nowMs });
     if (this.compaction === undefined) return;
     if (transaction === undefined) this.#keep(offset, record, nowMs);
     else if (transaction.outcome === undefined) {

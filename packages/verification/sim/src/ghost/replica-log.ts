@@ -7,7 +7,6 @@ import {
   decodeMarker,
   isControl,
   isTransactional,
-  type RecordData,
   readBatchRecords,
   readRecords,
   splitBatches,
@@ -23,6 +22,12 @@ export interface GhostRecord {
   readonly key: string | undefined;
   /** The transaction of a record or a marker. Only a marker has the outcome. */
   readonly transaction?: { readonly producerId: ProducerId; readonly outcome: 'commit' | 'abort' | undefined };
+  /** The highest timestamp of its batch. */
+  readonly batchMs?: number;
+}
+
+export interface PlacedRecord extends GhostRecord {
+  readonly offset: Offset;
 }
 
 const decoder = new TextDecoder();
@@ -39,12 +44,14 @@ function recordsOf(bytes: Uint8Array, header: BatchHeader, position: number): re
   return readRecords(gunzipAtOnce(bytes.subarray(position + BATCH_HEADER_BYTES, position + header.sizeBytes)), header);
 }
 
-function remembered(header: BatchHeader, record: RecordData): GhostRecord {
+function remembered(header: BatchHeader, record: BatchRecord): PlacedRecord {
   const { leaderEpoch, producerId } = header;
   const { key, value } = record;
   const outcome = isControl(header) ? decodeMarker(record).outcome : undefined;
   return {
+    offset: record.offset,
     epoch: leaderEpoch,
+    batchMs: header.maxTimestamp,
     value: value === null ? '' : decoder.decode(value),
     key: key === null ? undefined : keyText(key),
     ...(isTransactional(header) && { transaction: { producerId, outcome } }),
@@ -53,7 +60,7 @@ function remembered(header: BatchHeader, record: RecordData): GhostRecord {
 
 /** Content of one replica's log, derived from its appends, truncations and recoveries. */
 export class ReplicaLog {
-  readonly #records = new Map<Offset, GhostRecord>();
+  readonly #records = new Map<Offset, PlacedRecord>();
   #startOffset: Offset = 0;
   #endOffset: Offset = 0;
   /** Counts truncations, resets and recoveries. After one, earlier comparisons no longer hold. */
@@ -76,8 +83,8 @@ export class ReplicaLog {
     return this.#records.get(offset);
   }
 
-  *records(): Iterable<GhostRecord & { readonly offset: Offset }> {
-    for (const [offset, record] of this.#records) yield { offset, ...record };
+  records(): Iterable<PlacedRecord> {
+    return this.#records.values();
   }
 
   /** Appends whole batches as the log stores them. Returns their records in order. */

@@ -664,12 +664,12 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'sweep-ignores-failed-read': [
     {
-      file: 'cluster/tier/src/sweep/sweep.ts',
+      file: 'cluster/tier/src/sweep/marking.ts',
       find: 'throw error instanceof DamagedBlob ? new DamagedTree(next.item, error) : error;',
       replace: '',
     },
   ],
-  'sweep-deletes-nothing': [{ file: 'cluster/tier/src/sweep/sweep.ts', find: '!used.mayHave(key)', replace: 'false' }],
+  'sweep-deletes-nothing': [{ file: 'cluster/tier/src/sweep/sweep.ts', find: '!used?.mayHave(key)', replace: 'false' }],
   'local-start-as-log-start': [
     { file: 'cluster/broker/src/partition/history.ts', find: 'startOffset === 0 || !this.isTiered', replace: 'true' },
   ],
@@ -690,8 +690,67 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'failed-get-reads-as-gap': [
     {
       file: 'cluster/tier/src/tree/remote-log.ts',
-      find: "await this.#blob(entry, 'held')",
-      replace: "await this.#blob(entry, 'held').catch(() => new Uint8Array())",
+      find: '=> this.blobs.hold(at)',
+      replace: '=> this.blobs.hold(at).catch(() => ({ plain: new Uint8Array(), end() {} }))',
+    },
+  ],
+
+  // Backups.
+  'point-without-hold': [
+    {
+      file: 'cluster/coordinators/src/transactions/transaction-shard.ts',
+      find: 'commits && this.#context.hold.isOn',
+      replace: 'false',
+    },
+  ],
+  'point-before-markers': [
+    { file: 'cluster/broker/src/tiering/point-steps.ts', find: 'return isFinished()', replace: 'return true' },
+  ],
+  'data-before-positions': [
+    {
+      file: 'cluster/coordinators/src/backup/point-attempt.ts',
+      find: 'BACKUP_PASSES.keys()',
+      replace: '[...BACKUP_PASSES.keys()].reverse()',
+    },
+  ],
+  'point-without-freeze': [
+    { file: 'cluster/broker/src/tiering/open-head.ts', find: 'while (freeze.isOn)', replace: 'while (false)' },
+  ],
+  'point-takes-short-head': [
+    { file: 'cluster/broker/src/tiering/point-uploads.ts', find: 'led.head.end >= end', replace: 'true' },
+  ],
+  'sweep-ignores-points': [
+    {
+      file: 'cluster/tier/src/sweep/marking.ts',
+      find: 'await walker.walk((await readPoint(bucket, point)).heads);',
+      replace: '',
+    },
+  ],
+  'sweep-ignores-pins': [{ file: 'cluster/tier/src/sweep/sweep.ts', find: '!isPinned(key)', replace: 'true' }],
+  'renewed-pin-is-empty': [
+    { file: 'cluster/tier/src/sweep/sweep.ts', find: 'loan.used.add(objectKey(at));', replace: '' },
+  ],
+  'cut-commits-open-transactions': [
+    { file: 'cluster/tier/src/tree/cut.ts', find: "outcome: 'abort'", replace: "outcome: 'commit'" },
+  ],
+  'cut-without-aborts': [
+    {
+      file: 'cluster/tier/src/tree/cut.ts',
+      find: 'await edgeOf(remote).catch(async',
+      replace: 'await edgeOf(remote).then((edge) => ({ ...edge, open: [] }), async',
+    },
+  ],
+  'fork-passes-its-time': [
+    { file: 'cluster/tier/src/tree/cut.ts', find: 'header.maxTimestamp > timeMs', replace: 'false' },
+  ],
+  'deletion-without-closure': [
+    { file: 'cluster/broker/src/partition/partition.ts', find: 'this.closure !== undefined &&', replace: 'false &&' },
+  ],
+  'groups-are-not-downloaded': [
+    {
+      file: 'cluster/broker/src/tiering/adoption.ts',
+      find: 'isWhole ? head.start : head.stableEnd',
+      replace: 'head.stableEnd',
     },
   ],
 };

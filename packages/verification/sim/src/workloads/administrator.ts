@@ -48,7 +48,7 @@ const CREATE_CODES: readonly ClientErrorCode[] = ['TOPIC_ALREADY_EXISTS', 'INVAL
  * available; the partition has no leader, or not the announced one, for longer than the client waits; or a topic with
  * weaker guarantees has lost the records that were to be deleted.
  */
-const ACT_CODES: readonly ClientErrorCode[] = [
+export const ACT_CODES: readonly ClientErrorCode[] = [
   'UNKNOWN_TOPIC_OR_PARTITION',
   'INVALID_REPLICATION_FACTOR',
   'LEADER_NOT_AVAILABLE',
@@ -118,6 +118,7 @@ export class AdministratorWorkload {
     }
     // Created at the start, because a segment takes time to fill.
     if (this.#random.chance(RETENTION_SHARE)) await this.#try(() => this.#createTemporary(admin, this.#retention()));
+    else if (world.options.backups !== undefined) await this.#try(() => this.#createTemporary(admin, {}));
     for (;;) {
       await sleep(ports, this.#random.between(0, 2 * this.#context.world.options.adminEveryMs));
       if (this.#context.loading) await this.#try(() => this.#act(admin));
@@ -172,7 +173,7 @@ export class AdministratorWorkload {
     const random = this.#context.world.random.fork('workload questions');
     const topic = { name: 'only-asked-for', partitions: 1, replicationFactor: REPLICATION_FACTOR };
     for (;;) {
-      await sleep(ports, random.between(0, ASK_MS_MAX));
+      await sleep(ports, random.between(0, ASK_MS_MAX * this.#context.world.options.pace));
       if (!this.#context.loading || !this.ready) continue;
       await this.#try(
         async () => void (await admin.createTopics([topic], { timeoutMs: TIMEOUT_MS, validateOnly: true })),
@@ -237,7 +238,13 @@ export class AdministratorWorkload {
     if (name === undefined) return;
     this.#context.topics.remove(name);
     this.#context.world.ghost.markDeletionRequested(name);
-    await admin.deleteTopics([name], { timeoutMs: TIMEOUT_MS });
+    const { world } = this.#context;
+    try {
+      await admin.deleteTopics([name], { timeoutMs: TIMEOUT_MS });
+    } catch (error) {
+      // A tiered topic stays unless its last records reach the bucket.
+      expectMoldauError(world, error, world.bucket ? [...ACT_CODES, 'KAFKA_STORAGE_ERROR'] : ACT_CODES);
+    }
   }
 
   /** Deletes the oldest records of one partition. */
@@ -255,7 +262,7 @@ export class AdministratorWorkload {
     if (first === undefined || last === undefined) return;
     const before = Math.floor(this.#random.between(Number(first.offset), Number(last.offset) + 1));
     const key = topicPartitionKey(world.ghost.topicIds.get(name) ?? '', partition);
-    world.ghost.partition(key)?.deletionAsked(before);
+    world.ghost.everKnown.get(key)?.deletionAsked(before, world.nowMs);
     const leaderEpoch = this.#leaderEpoch(key);
     const [start] = await admin.deleteRecords([{ ...place, before: BigInt(before) }], { timeoutMs: TIMEOUT_MS });
     if (start === undefined || start < BigInt(before))

@@ -46,6 +46,7 @@ export async function runClientTransactions(client: Client, run: Run): Promise<v
         );
         await Promise.all(sent);
         await sleep(ports, plan.idleMs);
+        if (world.bucket) await world.bucket.steps.aimCommit(ports.timers);
         if (!plan.isCommitted) throw new Abort();
       });
       world.coverage.transactionsCommitted++;
@@ -58,7 +59,7 @@ export async function runClientTransactions(client: Client, run: Run): Promise<v
         producer = open();
       }
     }
-    await sleep(ports, drawPause(random));
+    await sleep(ports, drawPause(random) / world.options.pace);
   }
 }
 

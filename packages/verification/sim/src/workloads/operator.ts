@@ -1,9 +1,11 @@
 import type { NodeId, Ports } from '@moldau/base';
 import type { Admin, Client, ClientErrorCode } from '@moldau/client';
+import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
 import type { Machine } from '../world/machine.ts';
 import { controllerAddress } from '../world/names.ts';
 import type { World } from '../world/world.ts';
 import { clientMachine, expectMoldauError, sleep } from './client-machine.ts';
+import { electUncleanly } from './unclean-elections.ts';
 
 /** Expected when the client repeats a change whose response was lost. */
 const CODES: readonly ClientErrorCode[] = ['VOTER_NOT_FOUND', 'DUPLICATE_VOTER'];
@@ -29,6 +31,7 @@ async function operate(world: World, admin: Admin, ports: Ports): Promise<void> 
   for (;;) {
     await sleep(ports, LOOK_MS);
     await repairBrokers(world, admin, restarted);
+    if (world.bucket) await reviveHeirs(world, admin);
     const [repair] = voterRepairs(world);
     if (repair === undefined) continue;
     const { kind, nodeId, directoryId } = repair;
@@ -41,6 +44,15 @@ async function operate(world: World, admin: Admin, ports: Ports): Promise<void> 
       expectMoldauError(world, error, CODES);
     }
     world.votersSettledMs = world.nowMs + SETTLING_MS;
+  }
+}
+
+/** A partition that is made from a head has one eligible replica until a follower joins. The bucket has all its records. */
+async function reviveHeirs(world: World, admin: Admin): Promise<void> {
+  const image = newestImage(world.watch.observation);
+  for (const { key, topicId, partition, state } of image === undefined ? [] : partitionsOf(image)) {
+    if (state.isr.length + state.elr.length > 0 || !world.ghost.everKnown.get(key)?.bornMs) continue;
+    await electUncleanly(world, admin, { key, topic: image?.topics.get(topicId)?.name ?? '', partition });
   }
 }
 

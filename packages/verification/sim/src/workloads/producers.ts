@@ -117,13 +117,14 @@ export class ProducerWorkload {
   #openSession(client: Client, name: string): Session {
     const isPromising = this.#isFirst || !this.#random.chance(UNPROMISING_SHARE);
     if (!isPromising) this.#context.history.addUnpromising(name);
+    const { pace } = this.#context.world.options;
     const producer = client.producer({
       key: string(),
       value: string(),
       acks: isPromising ? 'all' : 1,
       lingerMs: this.#random.chance(0.5) ? 0 : this.#random.between(0, 10),
-      deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
-      requestTimeoutMs: REQUEST_TIMEOUT_MS,
+      deliveryTimeoutMs: DELIVERY_TIMEOUT_MS / pace,
+      requestTimeoutMs: REQUEST_TIMEOUT_MS / pace,
     });
     const sender: RecordSender = { send: (topic, record) => producer.send(topic, record), isRetired: false };
     return { name, sender, isPromising, sequences: new Map() };
@@ -133,10 +134,10 @@ export class ProducerWorkload {
     this.#pending.clear();
     let count = 0;
     let session = open(`${this.#name}.${life}.${count}`);
-    const { recordsPerSecond } = this.#context.world.options;
+    const { recordsPerSecond, pace } = this.#context.world.options;
     const next = (): void => {
       const isPause = this.#random.chance(PAUSE_SHARE);
-      const delayMs = this.#random.between(0, isPause ? PAUSE_MS_MAX : 2_000 / recordsPerSecond);
+      const delayMs = this.#random.between(0, isPause ? PAUSE_MS_MAX / pace : 2_000 / recordsPerSecond);
       ports.timers.after(delayMs, () => {
         if (session.sender.isRetired) session = open(`${this.#name}.${life}.${++count}`);
         if (this.#context.loading && this.#pending.size < PENDING_MAX) this.#send(session);

@@ -4,6 +4,7 @@ import type { Admin, Client, ClientErrorCode } from '@moldau/client';
 import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
 import type { Machine } from '../world/machine.ts';
 import { RISKED_TOPIC } from '../world/topics.ts';
+import type { World } from '../world/world.ts';
 import { clientMachine, expectMoldauError, sleep } from './client-machine.ts';
 import type { WorkloadContext } from './context.ts';
 
@@ -30,13 +31,20 @@ async function run(context: WorkloadContext, admin: Admin, ports: Ports): Promis
     const found =
       image && partitionsOf(image).find((each) => each.topicId === topicId && each.state.leader === NO_LEADER);
     if (found === undefined) continue;
-    const { key, partition } = found;
-    // Stays set, because an unanswered request may still take effect.
-    world.ghost.uncleanAsked.add(key);
-    try {
-      await admin.electLeaders([{ topic: RISKED_TOPIC, partition }], { unclean: true, timeoutMs: TIMEOUT_MS });
-    } catch (error) {
-      expectMoldauError(world, error, CODES);
-    }
+    await electUncleanly(world, admin, { ...found, topic: RISKED_TOPIC });
+  }
+}
+
+export async function electUncleanly(
+  world: World,
+  admin: Admin,
+  { key, topic, partition }: { readonly key: string; readonly topic: string; readonly partition: number },
+): Promise<void> {
+  // Stays set, because an unanswered request may still take effect.
+  world.ghost.uncleanAsked.add(key);
+  try {
+    await admin.electLeaders([{ topic, partition }], { unclean: true, timeoutMs: TIMEOUT_MS });
+  } catch (error) {
+    expectMoldauError(world, error, CODES);
   }
 }

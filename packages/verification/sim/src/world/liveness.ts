@@ -2,7 +2,6 @@ import { NO_LEADER, type Offset } from '@moldau/base';
 import { isReassigning } from '@moldau/metadata';
 import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
 import type { Observation } from '../observation.ts';
-import { CONTROLLER_IDS } from './names.ts';
 import type { World } from './world.ts';
 
 const lagging = new WeakMap<Observation, ReadonlySet<string>>();
@@ -30,7 +29,7 @@ export function livenessProblems(world: World): string[] {
   const image = newestImage(observation);
   const leader = quorum.find(({ role }) => role === 'leader');
   if (image === undefined || leader === undefined) return ['the quorum has no leader'];
-  for (const nodeId of CONTROLLER_IDS) {
+  for (const nodeId of world.controllers.keys()) {
     const own = quorum.find((view) => view.nodeId === nodeId);
     if (own === undefined) found.push(`controller ${nodeId} has not joined`);
     else if (own.image.offset < leader.commitIndex) found.push(`controller ${nodeId} is at ${own.image.offset}`);
@@ -49,6 +48,7 @@ export function livenessProblems(world: World): string[] {
     const name = (): string => `${image.topics.get(topicId)?.name}/${state.partition}`;
     if (world.ghost.unsettled.get(key)?.exempt === undefined && world.ghost.unsettled.has(key))
       found.push(`${name()} has not started its epoch after an unclean election`);
+    if (world.ghost.backup.unborn.has(key)) found.push(`${name()} has not adopted its head, leader ${state.leader}`);
     if (world.ghost.promised(key) === undefined) continue;
     if (state.leader === NO_LEADER) found.push(`${name()} has no leader, isr ${state.isr} elr ${state.elr}`);
     else if (isReassigning(state))

@@ -36,6 +36,8 @@ export interface MachineParts {
   readonly tap: Tap;
   /** What monotonic clocks show at virtual time 0. Default 0. */
   readonly clockStartMs?: number;
+  /** Each machine adds itself. */
+  readonly all?: Set<Machine<unknown>>;
 }
 
 export interface MachineOptions<Node> {
@@ -84,6 +86,7 @@ export class Machine<Node> {
     });
     this.#parts = parts;
     this.#options = options;
+    parts.all?.add(this);
   }
 
   get running(): boolean {

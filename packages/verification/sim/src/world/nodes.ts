@@ -27,12 +27,16 @@ export const FREE_BYTES_MIN: number = 1024 * 1024;
 /** Session timeout of groups with server-side assignment and of share groups. */
 export const ASSIGNED_SESSION_MS: number = 3_000;
 
+export function controllerIds({ controllers }: SimOptions): readonly NodeId[] {
+  return CONTROLLER_IDS.slice(0, controllers);
+}
+
 export function bootController(ports: Ports, nodeId: NodeId, options: SimOptions): Promise<Controller> {
   return startController(ports, {
     nodeId,
     directory: CONTROLLER_DIRECTORY,
     listenAddress: controllerAddress(nodeId),
-    initialVoters: CONTROLLER_IDS.map((voter) => ({ nodeId: voter, address: controllerAddress(voter) })),
+    initialVoters: controllerIds(options).map((voter) => ({ nodeId: voter, address: controllerAddress(voter) })),
     initialConfigs: new Map([
       ['replica.lag.time.max.ms', '2000'],
       ['replica.slow.time.max.ms', String(options.slowFollowerMs)],
@@ -72,13 +76,15 @@ export function bootBroker(
     ...(options.quickGroups && { groups: quickGroups(options) }),
     // As many coordinators as for groups.
     transactions: { topicPartitions: options.groups },
-    controllers: CONTROLLER_IDS.map(controllerAddress),
+    controllers: controllerIds(options).map(controllerAddress),
     host: `host-${nodeId}`,
     rack: options.racks?.get(nodeId) ?? '',
     ...(options.quickGroups && { share: quickShareGroups(options) }),
     keepsTimeline: options.keepsTimeline ?? false,
     seriesStepMs: options.seriesStepMs,
     objectStorage,
+    // Only a cluster with an authorizer takes ACLs.
+    authorizer: options.backups && { superUsers: new Set(['User:ANONYMOUS']), allowsIfNoAclFound: true },
     retentionCheckMs: options.tiering?.roundMs ?? 2_000,
     controlledShutdownMs: 3_000,
     log: {

@@ -19,6 +19,8 @@ export interface Tap {
   readonly heard?: (path: string, message: unknown, stream: TappedStream) => void;
   /** Called when a request arrives at this address. May return a function that gets the response when it leaves. */
   readonly asked?: (path: string, request: unknown, address: string) => ((response: unknown) => void) | undefined;
+  /** Returns for how many ms a request is held up on its way. */
+  readonly delays?: (path: string) => number;
   /** Returns after how many ms the request arrives once more. Its second response is lost. */
   readonly repeats?: (path: string, request: unknown) => number | undefined;
 }
@@ -38,6 +40,7 @@ export function joinTaps(taps: readonly Tap[]): Tap {
         for (const listener of listeners) listener?.(response);
       };
     },
+    delays: (path) => taps.reduce((sum, tap) => sum + (tap.delays?.(path) ?? 0), 0),
     repeats: (path, request) => {
       for (const tap of taps) {
         const delayMs = tap.repeats?.(path, request);
@@ -67,6 +70,8 @@ function tapHandler(handler: RpcHandler, address: string, tap: Tap, timers: Pick
   return {
     method,
     handle: async (request, context) => {
+      const heldMs = tap.delays?.(method.path) ?? 0;
+      if (heldMs > 0) await new Promise<void>((resolve) => timers.after(heldMs, resolve));
       const answered = tap.asked?.(method.path, request, address);
       const delayMs = tap.repeats?.(method.path, request);
       const repeat = async (): Promise<void> => {

@@ -21,7 +21,8 @@ export function unusedObjects({ ghost, watch }: World): string[] {
   // If the request to delete a topic has failed, the topic has heads but no ghost.
   if ([...ghost.condemned].some((name) => newestImage(watch.observation)?.topicIds.has(name))) return [];
   const all = [...ghost.partitions.values(), ...ghost.unsettled.values()];
-  const used = new Set([ghost.bucket.catalog, ...all.flatMap(({ uploaded }) => [...(uploaded?.objects ?? [])])]);
+  const holders = [...all.flatMap(({ uploaded }) => uploaded ?? []), ...ghost.bucket.kept, ...ghost.backup.saved];
+  const used = new Set([ghost.bucket.catalog, ...holders.flatMap(({ objects }) => [...objects])]);
   return [...ghost.bucket.keys].filter((key) => !used.has(key) && !key.startsWith('probes/'));
 }
 

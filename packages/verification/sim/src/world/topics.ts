@@ -42,3 +42,6 @@ export const SHARE_GROUP = 'shared';
 
 /** The group of the programs that run a loop of the client. */
 export const LOOP_GROUP = 'loop';
+
+/** A group without members. Its offsets are not those of records. */
+export const LONE_GROUP = 'alone';

@@ -1,6 +1,6 @@
-import { topicPartitionKey } from '@moldau/base';
 import { topicByName } from '@moldau/metadata';
 import { newestImage } from '../checkers/partition-state.ts';
+import { partitionKey } from '../ghost/partition-key.ts';
 import type { TransactionStep } from '../ghost/transaction-history.ts';
 import { LEDGER_TOPIC, TRANSACTIONS_TOPIC } from './observe/transaction-ghosts.ts';
 import type { World } from './world.ts';
@@ -68,6 +68,6 @@ function keysOf(world: World, ...topics: readonly string[]): string[] {
   const image = newestImage(world.watch.observation);
   return topics.flatMap((name) => {
     const topic = image && topicByName(image, name);
-    return (topic?.partitions ?? []).map(({ partition }) => topicPartitionKey(topic?.topicId ?? '', partition));
+    return (topic?.partitions ?? []).map(({ partition }) => partitionKey(topic?.topicId ?? '', partition));
   });
 }

@@ -16,8 +16,8 @@ import { pick } from '../pick.ts';
 import { LateMarkers } from './late-markers.ts';
 import { Machine, type MachineParts } from './machine.ts';
 import { MetadataFeeds } from './metadata-feeds.ts';
-import { BROKER_IDS, brokerHost, CONTROLLER_IDS, controllerHost, SPARE_BROKER_IDS } from './names.ts';
-import { bootBroker, bootController } from './nodes.ts';
+import { BROKER_IDS, brokerHost, controllerHost, SPARE_BROKER_IDS } from './names.ts';
+import { bootBroker, bootController, controllerIds } from './nodes.ts';
 import { deposedControllersTap } from './observe/deposed-controllers.ts';
 import { leaseTap } from './observe/leases.ts';
 import { logGhosts } from './observe/log-ghosts.ts';
@@ -64,6 +64,13 @@ interface OpenDirectory {
   readonly hadDraft: boolean;
 }
 
+/** Where a second cluster comes from. It has the clock of the first, and a network of its own. */
+export interface Succession {
+  readonly first: World;
+  /** What its bucket begins with. Undefined: it shares the bucket of the first cluster, which lives on. */
+  readonly remains: ReadonlyMap<string, Uint8Array> | undefined;
+}
+
 export class World {
   readonly options: SimOptions;
   /** Whether the process has a planted bug. The world then tolerates failures, so that a checker can name the bug. */
@@ -89,6 +96,7 @@ export class World {
   readonly dismissed: Set<NodeId> = new Set();
   /** Until this time a change of the voters may still be in progress. */
   votersSettledMs = 0;
+  firstFaultMs: number = Infinity;
   /** Called after each end of a process that was not a clean stop. */
   readonly crashListeners: ((host: string) => void)[] = [];
   /** Maps each broker's host to the last life that registered. */
@@ -96,23 +104,31 @@ export class World {
   /** Run after each event until they return true. */
   #lookouts: (() => boolean)[] = [];
   #failure: { readonly error: unknown } | undefined;
+  /** Nodes and clients. */
+  readonly #all = new Set<Machine<unknown>>();
+  /** The clusters of the seed. */
+  readonly #worlds: World[];
+  #isDestroyed = false;
 
-  constructor(options: SimOptions, hasPlantedBug = false) {
+  constructor(options: SimOptions, hasPlantedBug = false, succession?: Succession) {
+    const first = succession?.first;
+    this.#worlds = first === undefined ? [] : first.#worlds;
+    this.#worlds.push(this);
     this.options = options;
     this.hasPlantedBug = hasPlantedBug;
-    this.random = new SimRandom(options.seed).fork('world');
+    this.random = new SimRandom(options.seed).fork(first ? 'second world' : 'world');
     const uptimeMs = options.ends.includes('years of uptime')
       ? pick(this.random.fork('uptime'), ROUND_UPTIMES_MS)
       : undefined;
     this.clockStartMs = uptimeMs === undefined ? 0 : uptimeMs - ROUND_UPTIME_AFTER_MS;
-    this.scheduler = new Scheduler(this.random.fork('scheduler'));
+    this.scheduler = first?.scheduler ?? new Scheduler(this.random.fork('scheduler'));
     this.network = new SimNetwork(this.scheduler, this.random.fork('network'));
     this.network.setDefaultQuality({ startMs: 0.05, endMs: options.networkDelayMsMax });
     this.network.onHandlerError = (life, error) => this.#onHandlerError(life, error);
     this.network.onHungDial = () => {
       this.coverage.hungDials++;
     };
-    this.bucket = options.tiering && new WorldBucket(this, options.tiering);
+    this.bucket = options.tiering && new WorldBucket(this, options.tiering, succession);
     this.ring = new LogRing(this.scheduler);
     this.ring.onEvent('metadata continues from a snapshot', () => {
       this.coverage.metadataSnapshots++;
@@ -126,7 +142,7 @@ export class World {
     this.ring.onEvent('a transaction is aborted after its timeout', () => {
       this.coverage.transactionsExpired++;
     });
-    for (const nodeId of CONTROLLER_IDS) {
+    for (const nodeId of controllerIds(options)) {
       const machine = this.#machine<Controller>(controllerHost(nodeId), {
         boot: (ports) => bootController(ports, nodeId, options),
         stop: (controller) => controller.close(),
@@ -158,8 +174,9 @@ export class World {
       feeds.tap,
       lateMarkers.tap,
       this.bucket?.tap ?? {},
+      this.bucket?.steps.tap ?? {},
     ];
-    return { scheduler, network, ring, random, clockStartMs, tap: joinTaps(taps) };
+    return { scheduler, network, ring, random, clockStartMs, tap: joinTaps(taps), all: this.#all };
   }
 
   /** Controllers and brokers. */
@@ -175,7 +192,29 @@ export class World {
 
   /** Runs after each event. @throws the error given to {@link fail}, or InvariantViolation */
   check(): void {
+    for (const world of this.#worlds) world.#check();
+  }
+
+  /** Ends all other nodes and clients for good, and starts these. */
+  keepOnly(survivors: readonly Machine<unknown>[]): void {
+    this.#isDestroyed = survivors.length === 0;
+    for (const machine of this.#all) {
+      machine.held = !survivors.includes(machine);
+      if (machine.held) machine.kill();
+      else if (!machine.running) machine.start();
+    }
+  }
+
+  /** Returns the last log events of all clusters. Those of the second have a plus sign. */
+  lines(): string[] {
+    return this.#worlds
+      .flatMap(({ ring }, index) => ring.lines().map((line) => (index === 0 ? line : line.replace(/\d /, '$&+'))))
+      .sort((left, right) => Number.parseFloat(left) - Number.parseFloat(right));
+  }
+
+  #check(): void {
     if (this.#failure !== undefined) throw this.#failure.error;
+    if (this.#isDestroyed) return;
     this.watch.look();
     if (this.#lookouts.length > 0) this.#lookouts = this.#lookouts.filter((isDone) => !isDone());
   }
@@ -222,7 +261,7 @@ export class World {
         const observer: LogObserver = {
           ...ghosts,
           changed: (log, frame) => {
-            this.bucket?.ghosts.logChanged(log, frame);
+            this.bucket?.ghosts.logChanged(log, frame, ports.clock.wallMs() - this.nowMs);
             ghosts.changed(log, frame);
           },
           opened: (directory) => {

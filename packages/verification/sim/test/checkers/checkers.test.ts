@@ -3,6 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { InvariantViolation } from '../../src/checkers/checker.ts';
 import { INVARIANTS } from '../../src/checkers/index.ts';
+import { BACKUP_STORIES } from './backup-stories.ts';
 import { GROUP_STORIES } from './group-stories.ts';
 import { LOOP_STORIES } from './loop-stories.ts';
 import { METADATA_STORIES } from './metadata-stories.ts';
@@ -22,6 +23,7 @@ const STORIES: Readonly<Record<string, readonly Story[]>> = {
   ...TRANSACTION_STORIES,
   ...LOOP_STORIES,
   ...TIER_STORIES,
+  ...BACKUP_STORIES,
 };
 
 const CHECKERS = path.join(import.meta.dirname, '../../src/checkers');

@@ -64,7 +64,7 @@ test('log ghost: follows appends, truncations and resets', () => {
   const { ghost, coverage, change, log } = made();
   change(append(0, 'a'));
   change(append(1, 'b'));
-  expect(log.at(1)).toEqual({ epoch: 1, value: 'b' });
+  expect(log.at(1)).toEqual({ offset: 1, epoch: 1, batchMs: 0, value: 'b' });
   change(frame({ kind: 'truncate', endOffset: 1, durableEnd: 0 }));
   expect([log.endOffset, log.at(1), coverage.truncations]).toEqual([1, undefined, 1]);
   change(frame({ kind: 'reset', offset: 7, epochs: [] }));

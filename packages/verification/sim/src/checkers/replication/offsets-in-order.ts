@@ -34,7 +34,7 @@ export const offsetsInOrder: Invariant = {
           log.endOffset === endOffset,
           () => `${place()}: the log ends at ${endOffset}, but records up to ${log.endOffset} were appended`,
         );
-        const { compaction, firstOffset = 0 } = ghost.partition(replica.key) ?? {};
+        const { compaction, firstOffset = 0 } = ghost.partition(replica.key) ?? ghost.everKnown.get(replica.key) ?? {};
         const mayHaveGaps = compaction !== undefined || log.startOffset < firstOffset;
         check(
           log.recordCount === log.endOffset - log.startOffset || mayHaveGaps,

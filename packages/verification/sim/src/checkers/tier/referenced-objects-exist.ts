@@ -1,29 +1,38 @@
-import type { BucketCopy } from '../../ghost/bucket-ghost.ts';
+import type { BucketCopy, BucketGhost } from '../../ghost/bucket-ghost.ts';
 import { type Invariant, violationReporter } from '../checker.ts';
+
+type Holder = Pick<BucketCopy, 'objects'>;
 
 export const referencedObjectsExist: Invariant = {
   name: 'tier/referenced-objects-exist',
-  sentence: 'The saved catalog exists, and so does every object that a committed or saved head reaches.',
+  sentence:
+    'The saved catalog exists, and so does every object that a committed or saved head or a saved restore point reaches, also in the store of another cluster.',
   create() {
     const check = violationReporter(referencedObjectsExist.name);
-    /** Number of deletions at which each copy was whole. */
-    const looked = new WeakMap<BucketCopy, number>();
-    return ({ ghost: { bucket, partitions, unsettled } }) => {
+    let looked: { readonly bucket: BucketGhost; readonly deletions: number; readonly whole: Set<Holder> } | undefined;
+    return (observation) => {
+      const { bucket, backup, partitions, unsettled } = observation.ghost;
       const { catalog, keys, deletions } = bucket;
       if (catalog === undefined) return;
       check(keys.has(catalog), () => `the saved catalog ${catalog} is missing`);
-      const look = (key: string, copy: BucketCopy | undefined): void => {
-        if (copy === undefined || looked.get(copy) === deletions) return;
-        looked.set(copy, deletions);
-        for (const object of copy.objects)
-          check(keys.has(object), () => `a head of ${key} reaches ${object}, which is missing`);
+      if (looked?.bucket !== bucket || looked.deletions !== deletions) looked = { bucket, deletions, whole: new Set() };
+      const { whole } = looked;
+      const isFull = whole.size === 0 || observation.changed === undefined;
+      const look = (name: string, holder: Holder | undefined): void => {
+        if (holder === undefined || whole.has(holder)) return;
+        whole.add(holder);
+        for (const object of holder.objects)
+          check(keys.has(object), () => `${name} reaches ${object}, which is missing`);
       };
-      for (const all of [partitions, unsettled]) {
-        for (const [key, { uploaded, saved }] of all) {
-          look(key, uploaded);
-          look(key, saved);
+      for (const all of [partitions, unsettled, backup.unborn]) {
+        for (const key of isFull ? all.keys() : (observation.changed ?? [])) {
+          look(key, all.get(key)?.uploaded);
+          look(key, all.get(key)?.saved);
         }
       }
+      if (!isFull) return;
+      for (const point of backup.saved) look(point.id, point);
+      for (const copy of bucket.kept) look('a kept head', copy);
     };
   },
 };

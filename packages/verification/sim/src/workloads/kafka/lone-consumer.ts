@@ -1,5 +1,5 @@
 import type { Machine } from '../../world/machine.ts';
-import { FLUSHED_TOPIC } from '../../world/topics.ts';
+import { FLUSHED_TOPIC, LONE_GROUP } from '../../world/topics.ts';
 import type { World } from '../../world/world.ts';
 import { sleep } from '../client-machine.ts';
 import { CoordinatorClient } from './coordinator-client.ts';
@@ -7,7 +7,6 @@ import { LinkLost } from './kafka-link.ts';
 import { kafkaMachine } from './kafka-machine.ts';
 import { MemberCommits } from './member-commits.ts';
 
-const GROUP = 'alone';
 const NOBODY = { memberId: '', instanceId: null, generation: -1 };
 const PAUSE_MS = 500;
 /** One commit per this many fetches. Between two commits, only expiration could remove the offset. */
@@ -18,8 +17,8 @@ export function loneConsumer(world: World, isOver: () => boolean): Machine<undef
   return kafkaMachine(world, 'alone', async (open, ports, life) => {
     const cluster = open();
     const coordination = open();
-    const coordinator = new CoordinatorClient(coordination, cluster, GROUP);
-    const commits = new MemberCommits(world, coordinator, GROUP, `alone.${life}`);
+    const coordinator = new CoordinatorClient(coordination, cluster, LONE_GROUP);
+    const commits = new MemberCommits(world, coordinator, LONE_GROUP, `alone.${life}`);
     const at = { topic: FLUSHED_TOPIC, partition: 0 };
     for (let look = 0; !isOver(); look++) {
       try {

@@ -90,7 +90,7 @@ export class TransactionWorkload {
         if (outcome === 'done')
           outcome = await this.#transact(client, ports, drawTransaction(random, `${host}.${life}.${count}`));
         if (outcome === 'abort' && !isOld) outcome = await this.#end(client, false);
-        await sleep(ports, drawPause(random));
+        await sleep(ports, drawPause(random) / this.#world.options.pace);
       }
       cluster.close();
     });
@@ -133,6 +133,7 @@ export class TransactionWorkload {
     const failed = written.find((outcome) => outcome === 'lost') ?? written.find((outcome) => outcome === 'abort');
     if (failed !== undefined) return failed;
     await sleep(ports, idleMs);
+    if (this.#world.bucket) await this.#world.bucket.steps.aimCommit(ports.timers);
     return await this.#end(client, isCommitted);
   }
 
@@ -183,7 +184,7 @@ export class TransactionWorkload {
     const random = this.#world.random.fork(`workload auditor ${ports.clock.nowMs()}`);
     while (!this.#isReadBack) {
       const isLast = this.#isSettled;
-      const untilMs = isLast ? Number.POSITIVE_INFINITY : ports.clock.nowMs() + READING_MS;
+      const untilMs = isLast ? Number.POSITIVE_INFINITY : ports.clock.nowMs() + READING_MS / this.#world.options.pace;
       await cluster.refresh([LEDGER_TOPIC]);
       const passes = Array.from({ length: cluster.partitionCount(LEDGER_TOPIC) }, (_, partition) =>
         [true, false].map((isCommittedOnly) => {
@@ -209,7 +210,7 @@ export class TransactionWorkload {
         : cluster.ports.clock.nowMs() < untilMs
     ) {
       const isServed = (await reader.poll()) !== undefined;
-      await sleep(cluster.ports, REST_MS);
+      await sleep(cluster.ports, isLast ? REST_MS : REST_MS * this.#world.options.pace);
       if (!isServed) await cluster.refresh([LEDGER_TOPIC]);
     }
   }

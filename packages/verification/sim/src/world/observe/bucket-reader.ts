@@ -16,6 +16,8 @@ export class BucketReader {
   readonly written: Map<string, Uint8Array> = new Map();
   readonly #keyOf: (salt: Uint8Array) => Uint8Array;
   readonly #blobs = new Map<string, Uint8Array | undefined>();
+  /** Most extents of a head are those of the head before. */
+  readonly #extents = new Map<Uint8Array, ReplicaLog>();
 
   constructor(keyOf: (salt: Uint8Array) => Uint8Array) {
     this.#keyOf = keyOf;
@@ -26,6 +28,10 @@ export class BucketReader {
     return CatalogPart.decode(this.#blob(key, { position: 0, bytes: Infinity }) ?? new Uint8Array());
   }
 
+  blob(at: TierPointer | undefined): Uint8Array | undefined {
+    return at && this.#blob(objectKey(at), at);
+  }
+
   copy(tierId: string, head: TierHead): BucketCopy {
     const [log, objects] = [new ReplicaLog(), new Set<string>()];
     const extents: TierEntry[] = [];
@@ -33,7 +39,7 @@ export class BucketReader {
     const read = (at: TierPointer | undefined): Uint8Array => {
       const key = at && objectKey(at);
       if (key !== undefined) objects.add(key);
-      const plain = at && this.#blob(objectKey(at), at);
+      const plain = this.blob(at);
       if (plain === undefined) faults.push(key === undefined ? 'records are marked as lost' : `${key} is unreadable`);
       return plain ?? new Uint8Array();
     };
@@ -48,7 +54,12 @@ export class BucketReader {
         if (entry.base !== base) faults.push(`an extent begins at ${entry.base} instead of ${base}`);
         else if (bytes.length !== entry.bytes || !describes(path, bytes))
           faults.push(`the entries do not describe the batches of [${entry.base}, ${entry.end})`);
-        else log.append(bytes);
+        else
+          log.recall(
+            getOrCreate(this.#extents, bytes, () => logOf(bytes)),
+            0,
+            entry.end,
+          );
         extents.push(entry);
       }
     };
@@ -68,6 +79,12 @@ export class BucketReader {
       return decryptAtOnce(this.#keyOf(header.subarray(SALT_AT)), sealed.subarray(HEADER_BYTES), context);
     });
   }
+}
+
+function logOf(batches: Uint8Array): ReplicaLog {
+  const log = new ReplicaLog();
+  log.append(batches);
+  return log;
 }
 
 /** Whether searches by offset, by time and for aborts pass all these entries on their way to each batch. */

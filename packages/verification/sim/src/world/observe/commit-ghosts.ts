@@ -9,7 +9,10 @@ export function noteCommitted(observation: Observation): void {
   const { ghost, nowMs } = observation;
   for (const { brokerId, role, key, highWatermark, leaderEpoch } of changedReplicas(observation)) {
     if (role !== 'leader') continue;
-    const partition = ghost.partition(key);
+    const partition =
+      ghost.unsettled.has(key) || ghost.backup.unborn.has(key)
+        ? undefined
+        : (ghost.partition(key) ?? ghost.everKnown.get(key));
     if (partition === undefined || highWatermark <= partition.committedEnd) continue;
     if (leaderEpoch < partition.uncleanEpoch) continue;
     const log = ghost.log(brokerId, key);

@@ -216,7 +216,8 @@ function change(world: LogContext, key: string, copies: ReplicaCopies, directory
 
 /** A broker that knows of tiering deletes nothing by moving a start. Only the start of a head does. */
 function noteStart({ ghost, brokers }: LogContext, brokerId: NodeId, { name }: SeenLog, startOffset: Offset): void {
-  const partition = ghost.partition(partitionKey(name.topicId, name.partition));
+  const key = partitionKey(name.topicId, name.partition);
+  const partition = ghost.partition(key) ?? ghost.everKnown.get(key);
   if (partition === undefined) return;
   const isTiered =
     partition.tierId && brokers.get(brokerId)?.node?.inspect().image.topics.get(name.topicId)?.tierId !== '';

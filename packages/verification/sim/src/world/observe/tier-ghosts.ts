@@ -1,7 +1,7 @@
 import { bytesEqual, type Offset, type PartitionId, type TopicId, utf8Decode } from '@moldau/base';
 import type { PartitionFrame } from '@moldau/log';
 import { type ClusterImage, partitionOf, TIER_STATE_TOPIC } from '@moldau/metadata';
-import { TierHead } from '@moldau/proto';
+import { KeeperNote, PointNote, TierHead } from '@moldau/proto';
 import { type BatchRecord, readBatchRecords, splitBatches } from '@moldau/records';
 import { changedReplicas } from '../../checkers/changes.ts';
 import { ImageTracker } from '../../checkers/image-tracker.ts';
@@ -11,8 +11,10 @@ import type { Ghost } from '../../ghost/ghost.ts';
 import type { PartitionGhost } from '../../ghost/partition-ghost.ts';
 import { partitionKey } from '../../ghost/partition-key.ts';
 import type { Observation } from '../../observation.ts';
+import { noteHeirs, notePoint } from './backup-ghosts.ts';
 import type { BucketReader } from './bucket-reader.ts';
 import type { SeenLog } from './log-ghosts.ts';
+import { readPointGhost } from './point-reader.ts';
 
 /** Position and value of the byte that marks a blob as a page. */
 const PAGE_KIND = { at: 1, value: 2 };
@@ -27,8 +29,8 @@ export class TierGhosts {
   readonly #images = new ImageTracker();
   /** Maps each tier id that ever existed to its topic. */
   readonly #topicIds = new Map<string, TopicId>();
-  /** Records of the keeper's logs, by `offset epoch`. */
-  readonly #appended = new Map<string, BatchRecord>();
+  /** Records of the keeper's logs, by `offset epoch`, with the wall clock of their author at true time 0. */
+  readonly #appended = new Map<string, BatchRecord & { readonly wallOriginMs: number }>();
   #replicatedEnd: Offset = 0;
   #image: ClusterImage | undefined;
 
@@ -52,15 +54,21 @@ export class TierGhosts {
     bucket.keys.add(key);
   }
 
-  logChanged({ name }: SeenLog, frame: PartitionFrame): void {
+  logChanged({ name }: SeenLog, frame: PartitionFrame, wallOriginMs: number): void {
     const isAdopting = this.#image && partitionOf(this.#image, name.topicId, name.partition)?.isAdopting;
-    if (frame.kind === 'reset' && isAdopting) this.#ghost.tierCoverage.adoptedHistories++;
+    if (
+      frame.kind === 'reset' &&
+      isAdopting &&
+      !this.#ghost.backup.unborn.has(partitionKey(name.topicId, name.partition))
+    )
+      this.#ghost.tierCoverage.adoptedHistories++;
     if (frame.kind !== 'append' || name.topicId !== this.#ghost.topicIds.get(TIER_STATE_TOPIC)) return;
     // A copy, because the log reuses its memory.
     const batches = new Uint8Array(frame.batches);
     for (const { header, position } of splitBatches(batches)) {
+      if (this.#appended.has(`${header.baseOffset} ${header.leaderEpoch}`)) continue;
       for (const record of readBatchRecords(batches, header, position))
-        this.#appended.set(`${record.offset} ${header.leaderEpoch}`, record);
+        this.#appended.set(`${record.offset} ${header.leaderEpoch}`, { ...record, wallOriginMs });
     }
   }
 
@@ -69,26 +77,42 @@ export class TierGhosts {
       this.#image = after;
       this.#noteTiers(before ?? after, after);
       if (after.catalog !== '' && after.catalog !== before?.catalog) this.#noteCatalog(after);
+      this.#ghost.backup.images.push({ atMs: observation.nowMs, image: after });
+      noteHeirs(this.#ghost, after, observation.nowMs);
     }
     const topicId = this.#ghost.topicIds.get(TIER_STATE_TOPIC);
     for (const replica of changedReplicas(observation)) {
       if (replica.role !== 'leader' || replica.topicId !== topicId) continue;
       const log = this.#ghost.log(replica.brokerId, replica.key);
       for (; this.#replicatedEnd < replica.highWatermark; this.#replicatedEnd++) {
-        const { key, value } = this.#appended.get(`${this.#replicatedEnd} ${log.at(this.#replicatedEnd)?.epoch}`) ?? {};
+        const {
+          key,
+          value,
+          wallOriginMs = 0,
+        } = this.#appended.get(`${this.#replicatedEnd} ${log.at(this.#replicatedEnd)?.epoch}`) ?? {};
         const [kind, tierId = '', partition] = key ? utf8Decode(key).split('/') : [];
         if (kind === 'head' && value) this.#noteHead(tierId, Number(partition), TierHead.decode(value));
+        if (kind === 'note' && value) this.#noteNote(KeeperNote.decode(value), wallOriginMs, observation);
       }
     }
   }
 
+  #noteNote({ kind, id, value }: KeeperNote, wallOriginMs: number, { nowMs }: Observation): void {
+    if (kind !== 'point' || this.#ghost.backup.points.some((point) => point.id === id)) return;
+    const note = PointNote.decode(value);
+    // Wall clocks have whole milliseconds.
+    const beganMs = note.timeMs - Math.ceil(wallOriginMs);
+    notePoint(this.#ghost, readPointGhost(this.#reader, note, beganMs > nowMs ? 0 : Math.max(beganMs, 0)));
+  }
+
   #noteTiers(before: ClusterImage, after: ClusterImage): void {
-    const { tierCoverage, partitions, unsettled } = this.#ghost;
+    const { tierCoverage, everKnown, backup } = this.#ghost;
     for (const { key, topicId, partition, state } of partitionsOf(after)) {
       const tierId = after.topics.get(topicId)?.tierId ?? '';
-      const known = partitions.get(key) ?? unsettled.get(key);
+      const known = everKnown.get(key);
       this.#topicIds.set(tierId, topicId);
-      if (partitionOf(before, topicId, partition)?.isAdopting && !state.isAdopting) tierCoverage.adoptions++;
+      if (partitionOf(before, topicId, partition)?.isAdopting && !state.isAdopting && !backup.unborn.has(key))
+        tierCoverage.adoptions++;
       if (known === undefined || known.tierId === tierId) continue;
       if (tierId === '') tierCoverage.switchesOff++;
       known.giveUpBelow(known.safeEnd);
@@ -97,15 +121,20 @@ export class TierGhosts {
   }
 
   #noteCatalog({ storeId, catalog }: ClusterImage): void {
-    const { bucket, tierCoverage, partitions, unsettled } = this.#ghost;
+    const { bucket, backup, tierCoverage, partitions, unsettled } = this.#ghost;
     bucket.catalog = `${storeId}/catalogs/${catalog}`;
-    const { heads, generation } = this.#reader.catalog(bucket.catalog);
+    const { heads, generation, notes } = this.#reader.catalog(bucket.catalog);
+    backup.saved = backup.points.filter((point) => notes.some(({ kind, id }) => kind === 'point' && id === point.id));
+    const noted = notes.flatMap(({ tierIds }) => tierIds);
+    bucket.kept = heads.flatMap(({ tierId, head }) =>
+      head && (head.cut || noted.includes(tierId)) ? this.#reader.copy(tierId, head) : [],
+    );
     tierCoverage.savedCatalogs++;
     tierCoverage.sweeps = generation - 1;
     const absent = new Set([...partitions.values(), ...unsettled.values()]);
     for (const { tierId, partition, head } of heads) {
       const known = this.#touch(tierId, partition);
-      if (known === undefined || head === undefined || head.end < 0) continue;
+      if (known === undefined || head === undefined || head.end < 0 || head.cut !== undefined) continue;
       // The leader may not know yet that tiering was switched off.
       if (known.tierId !== tierId) known.giveUpBelow(head.stableEnd);
       else {
@@ -120,7 +149,7 @@ export class TierGhosts {
   #noteHead(tierId: string, partition: PartitionId, head: TierHead): void {
     const known = this.#touch(tierId, partition);
     known?.retained(head.start);
-    if (known?.tierId !== tierId || head.end < 0) return;
+    if (known?.tierId !== tierId || head.end < 0 || head.cut !== undefined) return;
     const copy = this.#reader.copy(tierId, head);
     if (known.uploaded !== undefined) this.#count(known.uploaded, copy);
     else if (head.firstCopyEnd > head.end) this.#ghost.tierCoverage.firstCopies++;
@@ -142,6 +171,6 @@ export class TierGhosts {
   #touch(tierId: string, partition: PartitionId): PartitionGhost | undefined {
     const key = partitionKey(this.#topicIds.get(tierId) ?? '', partition);
     this.#ghost.touched.add(key);
-    return this.#ghost.partitions.get(key) ?? this.#ghost.unsettled.get(key);
+    return this.#ghost.everKnown.get(key);
   }
 }

@@ -1,3 +1,4 @@
+import { getOrCreate } from '@moldau/base';
 import { type ClusterImage, topicConfig } from '@moldau/metadata';
 import { ImageTracker } from '../../checkers/image-tracker.ts';
 import { partitionsOf } from '../../checkers/partition-state.ts';
@@ -21,9 +22,9 @@ export function topicGhosts(ghost: Ghost, onImage: (image: ClusterImage) => void
     const image = tracker.next(observation).at(-1)?.after;
     if (image === undefined) return;
     for (const topic of image.topics.values()) ghost.topicIds.set(topic.name, topic.topicId);
-    for (const { key, topicId } of partitionsOf(image)) {
+    for (const { key, topicId, state } of partitionsOf(image)) {
       const topic = image.topics.get(topicId);
-      if (topic === undefined || ghost.condemned.has(topic.name)) continue;
+      if (topic === undefined) continue;
       const { durability, retentionBytes, retentionMs, isCompacted, deleteRetentionMs } = topicConfig(
         image,
         topic.name,
@@ -31,12 +32,15 @@ export function topicGhosts(ghost: Ghost, onImage: (image: ClusterImage) => void
       const compaction = isCompacted ? { tombstoneMs: deleteRetentionMs } : undefined;
       const flushed = durability === 'flushed';
       const hasRetention = retentionBytes >= 0 || (retentionMs >= 0 && retentionMs < RUN_MS_MAX);
-      const known = ghost.partitions.get(key) ?? ghost.unsettled.get(key);
-      if (known === undefined) ghost.partitions.set(key, new PartitionGhost({ flushed, hasRetention, compaction }));
-      else {
-        known.flushed = flushed;
-        known.hasRetention ||= hasRetention;
-      }
+      const known = getOrCreate(ghost.everKnown, key, () => {
+        const created = new PartitionGhost({ flushed, hasRetention, compaction });
+        created.bornMs = state.isAdopting ? Infinity : 0;
+        if (state.isAdopting) ghost.backup.unborn.set(key, created);
+        else if (!ghost.condemned.has(topic.name)) ghost.partitions.set(key, created);
+        return created;
+      });
+      known.flushed = flushed;
+      known.hasRetention ||= hasRetention;
     }
     onImage(image);
   };

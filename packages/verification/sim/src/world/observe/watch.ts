@@ -8,6 +8,7 @@ import { coverageWatcher } from '../../coverage.ts';
 import type { BrokerView, Observation } from '../../observation.ts';
 import type { Machine } from '../machine.ts';
 import type { World } from '../world.ts';
+import { transactionTimes } from './backup-ghosts.ts';
 import { brokerView, changedKeys } from './broker-view.ts';
 import { noteCommitted } from './commit-ghosts.ts';
 import { quorumView, type SeenQuorumView, sameQuorumView } from './quorum-view.ts';
@@ -60,17 +61,15 @@ export class Watch {
       for (const listener of this.imageListeners) listener(image);
     };
     const noteUnclean = uncleanGhosts(world.ghost, world.coverage);
+    const notes = [noteTiers, noteUnclean, noteCommitted, noteReplicated, ...(bucket ? [transactionTimes()] : [])];
     this.#all = [
       topicGhosts(world.ghost, tell),
-      noteTiers,
-      noteUnclean,
-      noteCommitted,
-      noteReplicated,
+      ...notes,
       ...all.map(({ check }) => check),
       coverageWatcher(world.coverage),
     ];
     const others = all.filter(({ invariant }) => !QUORUM_INVARIANTS.includes(invariant));
-    this.#withoutQuorum = [noteTiers, noteUnclean, noteCommitted, noteReplicated, ...others.map(({ check }) => check)];
+    this.#withoutQuorum = [...notes, ...others.map(({ check }) => check)];
     this.#observation = { nowMs: 0, quorum: [], brokers: [], ghost: world.ghost };
   }
 

@@ -1,0 +1,68 @@
+import type { Offset } from '@moldau/base';
+import { RESET_PRODUCER_ID } from '@moldau/records';
+import type { Heir, Origin } from '../../ghost/backup-ghost.ts';
+import type { BucketCopy } from '../../ghost/bucket-ghost.ts';
+import { outcomesOf } from '../../ghost/outcomes.ts';
+import type { PartitionGhost } from '../../ghost/partition-ghost.ts';
+import { partitionKey } from '../../ghost/partition-key.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
+import { eachOnce } from './each-once.ts';
+import { prefixFault } from './prefix.ts';
+
+export const heirMatchesOrigin: Invariant = {
+  name: 'backup/heir-matches-origin',
+  sentence:
+    'A restored, forked or undeleted partition begins with the records of its source up to the point, the time or the deletion, or if compacted with their last values. Only aborts of the open transactions and a producer reset follow.',
+  create() {
+    const check = violationReporter(heirMatchesOrigin.name);
+    return eachOnce(
+      ({ heirs }) => heirs,
+      (heir, { backup }) => {
+        const { topic, partition, copy } = heir;
+        const fault = heirFault(heir, backup.origins.get(topic));
+        check(
+          fault === undefined,
+          () => `${topic}/${partition} begins with [${copy.head.start}, ${copy.head.end}): ${fault}`,
+        );
+      },
+    );
+  },
+};
+
+function heirFault({ partition, copy }: Heir, origin: Origin | undefined): string | undefined {
+  if (origin === undefined) return 'nobody has asked for it';
+  const { head, log } = copy;
+  const key = partitionKey(origin.topicId, partition);
+  const source = origin.ghost.everKnown.get(key);
+  if (source === undefined) return head.end === 0 ? undefined : 'its source never had a record';
+  const { cut } = origin;
+  if (cut.kind === 'point' && source.bornMs <= cut.point.beganMs) {
+    const ofPoint = cut.point.cuts.get(key);
+    if (ofPoint?.copy.head.start !== head.start) return `the point starts at ${ofPoint?.copy.head.start}`;
+    return cutFault(copy, Math.max(head.start, ofPoint.end), source);
+  }
+  const { timeMs, askedMs } = cut.kind === 'time' ? cut : { timeMs: Infinity, askedMs: Infinity };
+  const later = source.pastWithin({ start: head.start }).find(({ batchMs = 0 }) => batchMs > timeMs);
+  // A source that was still adopting passes its own cut on.
+  const sourceEnd = cut.kind === 'point' ? source.inheritedEnd - 1 : source.endAt(askedMs);
+  const endMin = Math.max(head.start, Math.min(later?.offset ?? Infinity, sourceEnd));
+  // The copy does not say which of its last aborts are new. The highest possible cut is the one that counts.
+  let end = Math.max(head.start, head.end - 1);
+  while (end > endMin && log.at(end - 1)?.transaction?.outcome === 'abort' && cutFault(copy, end, source)) end--;
+  if (end < endMin) return `it lacks the records up to ${endMin}`;
+  const late = [...log.records()].find(({ offset, batchMs = 0 }) => offset < end && batchMs > timeMs);
+  return late === undefined ? cutFault(copy, end, source) : `offset ${late.offset} is later than ${timeMs}`;
+}
+
+function cutFault(copy: BucketCopy, end: Offset, source: PartitionGhost): string | undefined {
+  const records = [...copy.log.records()];
+  const { open } = outcomesOf(records.filter(({ offset }) => offset < end));
+  const expected = (end === copy.head.start ? [] : [...open, RESET_PRODUCER_ID]).map((id) => `abort ${id}`);
+  const found = records
+    .filter(({ offset }) => offset >= end)
+    .map(({ transaction, value }) =>
+      transaction?.outcome ? `${transaction.outcome} ${transaction.producerId}` : value,
+    );
+  if (String(found) !== String(expected)) return `[${found}] follow the cut at ${end} instead of [${expected}]`;
+  return prefixFault(copy, end, source);
+}

@@ -1,0 +1,45 @@
+import type { Offset } from '@moldau/base';
+import type { BucketCopy } from '../../ghost/bucket-ghost.ts';
+import { outcomesOf } from '../../ghost/outcomes.ts';
+import type { PartitionGhost } from '../../ghost/partition-ghost.ts';
+import type { PlacedRecord } from '../../ghost/replica-log.ts';
+import { LONG_TOMBSTONES_MS } from '../../options.ts';
+
+/** Describes how the copy, up to `end`, differs from what the partition was when it ended there. */
+export function prefixFault(
+  { head, log, faults }: BucketCopy,
+  end: Offset,
+  source: PartitionGhost,
+): string | undefined {
+  if (faults.length > 0) return faults[0];
+  if (end > head.end) return `the head ends at ${head.end}`;
+  if (head.start > Math.max(source.legalStart, source.firstOffset)) return `nothing has deleted below ${head.start}`;
+  const found = [...log.records()].filter(({ offset }) => offset < end);
+  for (const { offset, key, value, epoch } of found) {
+    const known = source.past.get(offset);
+    if (known?.value !== value || known.key !== key || known.epoch !== epoch)
+      return `offset ${offset} has ${value} of epoch ${epoch}, but ${known?.value} of epoch ${known?.epoch} was replicated`;
+  }
+  const past = source.pastWithin({ start: head.start, end });
+  if (source.compaction !== undefined) return wrongLastValue(outcomesOf(found).visible, past, source);
+  const missing = past.find(({ offset }) => log.at(offset) === undefined);
+  return missing && `offset ${missing.offset} is missing`;
+}
+
+/** Describes a key for which a reader of a compacted partition gets another last value than these records give. */
+export function wrongLastValue(
+  read: readonly Pick<PlacedRecord, 'offset'>[],
+  past: readonly PlacedRecord[],
+  source: PartitionGhost,
+): string | undefined {
+  const lastRead = new Map(read.map(({ offset }) => [source.past.get(offset)?.key, source.past.get(offset)]));
+  const last = new Map(outcomesOf(past).visible.map((record) => [record.key, record]));
+  // A replica that was away for longer than `delete.retention.ms` may keep deleted keys.
+  const areDeletionsSure = (source.compaction?.tombstoneMs ?? 0) >= LONG_TOMBSTONES_MS;
+  for (const key of new Set([...last.keys(), ...lastRead.keys()])) {
+    const [found, expected] = [lastRead.get(key), last.get(key)];
+    const isRight = expected?.value === '' ? !(areDeletionsSure && found?.value) : found?.offset === expected?.offset;
+    if (!isRight) return `the key ${key} has its last value at ${found?.offset} instead of ${expected?.offset}`;
+  }
+  return undefined;
+}

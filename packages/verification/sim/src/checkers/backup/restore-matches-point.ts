@@ -1,0 +1,42 @@
+import { isInternalTopic } from '@moldau/metadata';
+import type { GroupPosition } from '../../ghost/backup-ghost.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
+import { eachOnce } from './each-once.ts';
+import { differences, type Setting, settingsOf } from './settings.ts';
+
+/** A restore raises the first, and drops the others. */
+const CHANGED = /^retention\.ms$|^mirror\.|throttled\.replicas$|skipped\.records$/;
+
+export const restoreMatchesPoint: Invariant = {
+  name: 'backup/restore-matches-point',
+  sentence:
+    'A restored cluster has the partitions, configs, quotas, users, ACLs and committed offsets of its point, and gives out no producer id again. A topic that was left out has no offsets.',
+  create() {
+    const check = violationReporter(restoreMatchesPoint.name);
+    return eachOnce(
+      ({ restores }) => restores,
+      ({ point, image, positions }, { everKnown }) => {
+        const included = new Set([...point.cuts.values()].map(({ topic }) => topic));
+        const counts = ({ topic, name }: Setting): boolean =>
+          !CHANGED.test(name) && (included.has(topic) || !(isInternalTopic(topic) || name === 'id'));
+        const kept = point.positions.filter(({ topic, isShared }) => included.has(topic) && !isShared);
+        const wrong = differences({
+          found: [...settingsOf(image).filter(counts), ...positions.map(asSetting)],
+          expected: [...settingsOf(point.image).filter(counts), ...kept.map(asSetting)],
+        });
+        check(wrong.length === 0, () => `the cluster ${wrong.join(', ')}`);
+        check(
+          image.nextProducerId >= point.image.nextProducerId,
+          () => `producer ids begin at ${image.nextProducerId}`,
+        );
+        for (const [key, { topic }] of point.cuts) {
+          check((everKnown.get(key)?.bornMs ?? 0) > 0, () => `${topic} has not adopted its head`);
+        }
+      },
+    );
+  },
+};
+
+function asSetting({ group, topic, partition, offset }: GroupPosition): Setting {
+  return { topic, name: `offset of ${group} in ${partition}`, value: String(offset) };
+}

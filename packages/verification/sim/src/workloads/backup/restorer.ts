@@ -1,0 +1,102 @@
+/** What an operator does to have backups, and to come back from them. */
+import { present } from '@moldau/base';
+import { isInternalTopic } from '@moldau/metadata';
+import { newestImage } from '../../checkers/partition-state.ts';
+import type { GroupPosition, PointGhost } from '../../ghost/backup-ghost.ts';
+import type { Ghost } from '../../ghost/ghost.ts';
+import { pick } from '../../pick.ts';
+import type { BackupPlan } from '../../tiering.ts';
+import { expectMoldauError } from '../client-machine.ts';
+import type { Errand } from './errand.ts';
+
+const CALL = { timeoutMs: 10_000 };
+/** Share of restores that take the newest point. The others take any. */
+const NEWEST_SHARE = 0.8;
+
+/** Also gives the cluster a user, a quota and an ACL. */
+export async function startBackups({ client }: Errand, { retentionMs }: BackupPlan): Promise<void> {
+  const admin = client.admin();
+  const configs = {
+    'backup.enable': true,
+    'backup.interval.ms': 1_000,
+    'backup.retention.ms': retentionMs,
+    'log.undelete.retention.ms': 2_500,
+  };
+  await Promise.all([
+    admin.setPassword({ name: 'ann', password: 'password of the simulation', mechanisms: ['scram-sha-256'] }),
+    admin.alterQuotas([{ entity: { user: 'ann' }, values: { producer_byte_rate: 1_000_000 } }]),
+    admin.createAcls([{ principal: 'User:ann', operation: 'read', resourceType: 'topic', resourceName: 'other' }]),
+    admin.alterConfigs(
+      Object.entries(configs).map(([setting, value]) => ({ type: 'cluster', name: '', setting, value: String(value) })),
+    ),
+  ]);
+}
+
+/** Begins the restore of a point that the bucket lists. Takes another if it expires first. */
+export function beginRestore({ world, client, insist }: Errand, original: Ghost): Promise<PointGhost> {
+  const [admin, random] = [client.admin(), world.random.fork('workload restorer')];
+  const attempt = async (): Promise<PointGhost | undefined> => {
+    const store = (await admin.listBackups({ ...CALL, allStores: true })).find(({ isOwn }) => !isOwn);
+    const chosen = random.chance(NEWEST_SHARE) ? store?.points.at(-1) : pick(random, store?.points ?? []);
+    if (store === undefined || chosen === undefined) return undefined;
+    const point = present(
+      original.backup.points.find(({ id }) => id === chosen.id),
+      'the ghost of a listed point',
+    );
+    for (const { name, topicId } of point.image.topics.values())
+      world.ghost.backup.origins.set(name, { ghost: original, topicId, cut: { kind: 'point', point } });
+    const spec = { storeId: store.storeId, pointId: point.id, partial: chosen.leftOutCount > 0 };
+    await insist(() => admin.restoreBackup(spec, CALL));
+    return point;
+  };
+  return insist(attempt, ['RESOURCE_NOT_FOUND']);
+}
+
+/** Waits for the end of the restore, and shows the checkers what the cluster has then. */
+export async function finishRestore({ world, client, insist }: Errand, point: PointGhost): Promise<void> {
+  const admin = client.admin();
+  await insist(async () => (await admin.describeRestore(CALL))?.isDone || undefined);
+  const positions: GroupPosition[] = [];
+  for (const group of new Set(point.positions.flatMap((each) => (each.isShared ? [] : each.group)))) {
+    for (const { topic, partition, offset } of await insist(() => admin.listGroupOffsets(group, CALL)))
+      if (offset !== undefined) positions.push({ group, isShared: false, topic, partition, offset: Number(offset) });
+  }
+  const { ghost, watch } = world;
+  ghost.backup.restores.push({ point, positions, image: present(newestImage(watch.observation), 'the metadata') });
+  ghost.tierCoverage.restoredOffsets += positions.length;
+  ghost.isAlarmed = true;
+}
+
+/** Forks a topic from the point of another cluster, unless the point has expired. */
+export async function forkForeign({ world, client }: Errand, original: Ghost, point: PointGhost): Promise<void> {
+  const topics = [...point.cuts.values()].map(({ topic }) => topic).filter((topic) => !isInternalTopic(topic));
+  const [source, name] = [pick(world.random.fork('workload foreign fork'), topics), 'foreign-heir'];
+  if (source === undefined) return;
+  const { storeId, topicIds } = point.image;
+  world.ghost.backup.origins.set(name, {
+    ghost: original,
+    topicId: topicIds.get(source) ?? '',
+    cut: { kind: 'point', point },
+  });
+  try {
+    await client.admin().forkTopic({ source, name, storeId, pointId: point.id });
+    world.ghost.tierCoverage.foreignForks++;
+  } catch (error) {
+    expectMoldauError(world, error, ['RESOURCE_NOT_FOUND']);
+  }
+}
+
+/** Deletes all topics and restore points, so that only pins hold their objects. */
+export async function eraseCluster({ world, client, insist }: Errand): Promise<void> {
+  const admin = client.admin();
+  const configs = { 'backup.enable': 'false', 'backup.retention.ms': '0', 'log.undelete.retention.ms': '0' };
+  const changes = Object.entries(configs).map(
+    ([setting, value]) => ({ type: 'cluster', name: '', setting, value }) as const,
+  );
+  await insist(() => admin.alterConfigs(changes).then(() => true));
+  const names = [...(newestImage(world.watch.observation)?.topics.values() ?? [])]
+    .map(({ name }) => name)
+    .filter((name) => !isInternalTopic(name));
+  for (const name of names) world.ghost.markDeletionRequested(name);
+  await admin.deleteTopics(names);
+}
