@@ -255,16 +255,18 @@ describe('the switch of backups', () => {
     expect(['', tierId]).not.toContain(topicByName(each.image, GROUPS)?.tierId);
   });
 
-  test('compacted topics of positions and schemas are known by their names, others by a config', () => {
+  test('the topics of Connect and of the registry are known, others by a config', () => {
     const each = new Cluster(16);
     const topics = {
       [GROUPS]: COMPACT,
       'connect-offsets': COMPACT,
-      'carbon-offsets': {},
+      'connect-configs': COMPACT,
+      'connect-status': COMPACT,
+      'carbon-offsets': COMPACT,
       _schemas: COMPACT,
       types: { 'backup.order': 'schemas' },
     };
     for (const [name, configs] of Object.entries(topics)) each.create(configs, name);
-    expect(Object.keys(topics).map((name) => backupPass(each.image, name))).toEqual([0, 1, 2, 3, 3]);
+    expect(Object.keys(topics).map((name) => backupPass(each.image, name))).toEqual([0, 1, 2, 2, 2, 3, 3]);
   });
 });

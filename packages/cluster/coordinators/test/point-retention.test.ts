@@ -25,6 +25,15 @@ test('retention of points: a complete one stands for its day', () => {
   expect(agesAfter(50, 80 * HOUR_MS, (hour) => hour < 2.5)[0]).toBe(47.5);
 });
 
+test('retention of points: a requested one is not thinned out, and the last complete one outlasts the retention', () => {
+  const leftOut = [{ topic: 't', reason: 'a partition has no leader' }];
+  const points = Array.from({ length: 20 }, (_, sequence) =>
+    PointNote.create({ sequence, isRequested: sequence === 5, ...(sequence > 1 && { leftOut }) }),
+  );
+  const expired = expiredPoints(points, 19, { isEnabled: true, retentionMs: 17 });
+  expect(expired.map(({ sequence }) => sequence)).toEqual([0, 2, 4, 6, 7]);
+});
+
 test('retention of points: the newest always stays', () => {
   expect(agesAfter(2, 0)).toEqual([0]);
 });

@@ -179,6 +179,12 @@ describe('registry store', () => {
     });
   });
 
+  test('a topic with another name tells backups that it has schemas', async () => {
+    await (await start('types')).api.register('a', { schema: '"string"' });
+    const [configs] = await client.admin().describeConfigs([{ type: 'topic', name: 'types' }]);
+    expect(configs?.entries).toContainEqual(expect.objectContaining({ name: 'backup.order', value: 'schemas' }));
+  });
+
   test.for([
     ['retained', { partitions: 1 }, 'cleanup.policy=delete'],
     ['both', { partitions: 1, configs: { 'cleanup.policy': 'compact,delete' } }, 'cleanup.policy=compact,delete'],

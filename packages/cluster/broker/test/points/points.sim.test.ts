@@ -200,6 +200,7 @@ describe('restore points', () => {
       'the point',
     );
     expect(await (await world.content(point)).values('t')).toEqual(['1']);
+    expect(point.isRequested).toBe(true);
     await world.set({ 'backup.enable': 'false' });
     await expect(world.settle(world.admin.createBackup())).rejects.toThrow('backup.enable');
   });
@@ -215,6 +216,26 @@ describe('restore points', () => {
     const { image, values } = await world.content(await world.nextPoint());
     expect(topicByName(image, 'copy')?.partitions.map(({ isAdopting }) => isAdopting)).toContain(true);
     expect(await values('copy')).toEqual(['0', '1', '2']);
+  });
+
+  test('a topic without a leader is left out after a minute', async () => {
+    const world = await PointWorld.create('offline', {}, { roundMs: 4000, sweepMs: 20_000 });
+    const lost = (world.keeperId % 3) + 1;
+    await world.settle(world.admin.createTopics([on('scratch', lost)]));
+    world.kill(lost);
+    world.controller.fence(lost);
+    const fromMs = nowMs(world);
+    const { leftOut, timeMs } = await world.nextPoint();
+    expect(leftOut).toEqual([{ topic: 'scratch', reason: 'a partition has no leader' }]);
+    expect(timeMs - fromMs).toBeGreaterThan(60_000);
+  });
+
+  test('the first catalog with a point still has the one before', async () => {
+    const world = await PointWorld.create('overlap');
+    await world.set({ 'backup.retention.ms': '0' });
+    expect([await world.nextPoint(), await world.nextPoint()]).toEqual(world.points);
+    await world.run(400);
+    expect(world.points).toHaveLength(1);
   });
 
   test('a change of the leader after its mark ends the attempt', async () => {
@@ -245,7 +266,7 @@ describe('restore points', () => {
     await world.set({ 'log.local.retention.bytes': '0' });
     const commit = (offset: bigint) => world.settle(world.admin.alterGroupOffsets('g', [{ ...T, offset }]));
     await commit(1n);
-    await world.nextPoint();
+    await world.settle(world.admin.createBackup());
     const mend = world.bucket.inject({ kind: 'unavailable' });
     const { topicId, partitions } = present(topicByName(world.controller.image, OFFSETS_TOPIC), 'the topic');
     for (const { partition, leader } of partitions) world.controller.moveLeader(topicId, partition, (leader % 3) + 1);

@@ -1,4 +1,4 @@
-import { type NodeId, RequestError, RpcError, randomUuid } from '@moldau/base';
+import { type NodeId, RequestError, RpcError, randomUuid, type TopicId } from '@moldau/base';
 import { BACKUP_PASSES } from '@moldau/metadata';
 import { PointBrokerService, type PointPartition, PointStepRequest, type PointStepResponse } from '@moldau/proto';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
@@ -27,23 +27,23 @@ export class PointAttempt {
     this.#id = randomUuid(keeper.context.random);
   }
 
-  /** @throws RequestError */
-  async run(holdMs: number): Promise<PointContent & { readonly timeMs: number }> {
+  /** @param offline topics to leave out @throws RequestError */
+  async run(holdMs: number, offline: ReadonlySet<TopicId>): Promise<PointContent & { readonly timeMs: number }> {
     const first = await this.#keeper.confirmedImage();
-    checkLeaders(first);
+    checkLeaders(first, offline);
     this.#brokers = [...first.brokers.values()].flatMap(({ brokerId, fenced }) => (fenced ? [] : brokerId));
     try {
       await this.#all({ step: 'prepare', metadataOffset: first.offset });
       // Leaders may change during a long preparation.
       const before = this.#keeper.context.metadata.image();
-      checkLeaders(before);
+      checkLeaders(before, offline);
       const timeMs = Math.floor(this.#keeper.context.clock.wallMs());
       const coordinators = await this.#mark(holdMs);
       // A leader that this metadata still names was not deposed when it answered.
       const image = await this.#keeper.confirmedImage();
       const partitions = await this.#all({ step: 'collect', metadataOffset: image.offset });
       const after = await this.#keeper.confirmedImage();
-      return { ...pointContent({ before, image, after }, { coordinators, partitions }), timeMs };
+      return { ...pointContent({ before, image, after }, { coordinators, partitions }, offline), timeMs };
     } finally {
       // A broker that this does not reach ends the attempt by itself.
       await Promise.allSettled(this.#brokers.map((brokerId) => this.#call(brokerId, { step: 'end' })));

@@ -1,5 +1,5 @@
 /** Decides from the metadata and the brokers' answers whether there is a restore point, and what it has. */
-import { NO_LEADER, RequestError } from '@moldau/base';
+import { NO_LEADER, RequestError, type TopicId } from '@moldau/base';
 import {
   applyBatch,
   type ClusterImage,
@@ -38,12 +38,12 @@ export function abandoned(reason: string): RequestError {
 }
 
 /** @throws RequestError if an attempt would hold commits in vain */
-export function checkLeaders(image: ClusterImage): void {
+export function checkLeaders(image: ClusterImage, offline: ReadonlySet<TopicId>): void {
   checkRestored(image);
   for (const topic of image.topics.values()) {
-    if (topic.name !== TRANSACTIONS_TOPIC && omissionByConfig(image, topic) !== undefined) continue;
-    const offline = topic.partitions.find(({ leader }) => leader === NO_LEADER);
-    if (offline !== undefined) throw abandoned(`${topic.name}-${offline.partition} has no leader`);
+    if (topic.name !== TRANSACTIONS_TOPIC && knownOmission(image, topic, offline) !== undefined) continue;
+    const lacking = topic.partitions.find(({ leader }) => leader === NO_LEADER);
+    if (lacking !== undefined) throw abandoned(`${topic.name}-${lacking.partition} has no leader`);
   }
 }
 
@@ -51,6 +51,7 @@ export function checkLeaders(image: ClusterImage): void {
 export function pointContent(
   { before, image, after }: Images,
   answers: Readonly<Record<'coordinators' | 'partitions', readonly PointPartition[]>>,
+  offline: ReadonlySet<TopicId>,
 ): PointContent {
   checkRestored(image);
   const byName = new Map([...answers.coordinators, ...answers.partitions].map((each) => [headName(each), each]));
@@ -72,7 +73,7 @@ export function pointContent(
     const isWhole = found.length === partitions.length;
     if (name === TRANSACTIONS_TOPIC && !isWhole) throw abandoned('a coordinator of transactions has changed');
     if (isInternalTopic(name) && !isGroupsTopic(name)) continue;
-    const reason = omissionByConfig(image, topic) ?? found.find(({ head }) => head === undefined)?.omission;
+    const reason = knownOmission(image, topic, offline) ?? found.find(({ head }) => head === undefined)?.omission;
     if (reason !== undefined) leftOut.push({ topic: name, reason });
     else if (isWhole)
       for (const { partition, head } of found) heads.push({ tierId, partition, head, generation: undefined });
@@ -97,7 +98,12 @@ function checkRestored({ isRestoring }: ClusterImage): void {
   if (isRestoring) throw abandoned('the cluster is being restored');
 }
 
-function omissionByConfig(image: ClusterImage, { name, tierId }: TopicImage): string | undefined {
+function knownOmission(
+  image: ClusterImage,
+  { name, tierId, topicId }: TopicImage,
+  offline: ReadonlySet<TopicId>,
+): string | undefined {
   if (tierId === '') return isTopicConfigSet(image, name, TIERING) ? CHOSEN.untiered : 'it is not tiered';
-  return topicConfig(image, name).isCopyDisabled ? CHOSEN.stopped : undefined;
+  if (topicConfig(image, name).isCopyDisabled) return CHOSEN.stopped;
+  return offline.has(topicId) ? 'a partition has no leader' : undefined;
 }

@@ -1,8 +1,11 @@
 import type { PointNote } from '@moldau/proto';
+import { isChosen } from './point-content.ts';
 
 const HOUR_MS = 3_600_000;
 /** The newest restore points, which all stay. */
 const RECENT_POINTS_MAX = 12;
+/** The newest restore points that users have asked for, which stay for the whole retention. */
+const REQUESTED_POINTS_MAX = 100;
 /** Up to each age, one point of each period stays. A period is a multiple of the one before. */
 const THINNING = [
   { ageMs: HOUR_MS, periodMs: HOUR_MS / 12 },
@@ -22,7 +25,11 @@ export function expiredPoints(
   { isEnabled, retentionMs }: { readonly isEnabled: boolean; readonly retentionMs: number },
 ): PointNote[] {
   const young = points.filter((point) => sequence - point.sequence < retentionMs);
-  const kept = new Set([...young.slice(-RECENT_POINTS_MAX), ...(isEnabled ? points.slice(-1) : [])]);
+  const kept = new Set([
+    ...young.slice(-RECENT_POINTS_MAX),
+    ...young.filter(({ isRequested }) => isRequested).slice(-REQUESTED_POINTS_MAX),
+    ...(isEnabled ? [points.at(-1), points.findLast(({ leftOut }) => leftOut.every(isChosen))] : []),
+  ]);
   for (const { ageMs, periodMs } of THINNING) {
     const best = new Map<number, PointNote>();
     for (const point of young) {

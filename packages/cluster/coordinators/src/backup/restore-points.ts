@@ -1,4 +1,4 @@
-import { gauge, type MetricSample, RequestError, sleep } from '@moldau/base';
+import { gauge, type MetricSample, NO_LEADER, RequestError, sleep, type TopicId } from '@moldau/base';
 import {
   aboutBroker,
   type BackupConfig,
@@ -23,6 +23,8 @@ import { expiredPoints } from './point-retention.ts';
 const HOLD_MS_MIN = 250;
 /** Time for which a commit waits for a restore point at most. */
 const HOLD_MS_MAX = 2000;
+/** Time for which restore points wait for a leader, before they leave its topic out. */
+const LEADER_WAIT_MS_MAX = 60_000;
 /** Topics that a catalog names as left out of a restore point. */
 const NAMED_OMISSIONS_MAX = 10;
 /** Leaves time for retention between two points, however long each takes. */
@@ -43,6 +45,7 @@ export class RestorePoints implements KeeperTask {
   #sequenceBase: number | undefined;
   /** Monotonic time since which this keeper is expected to make points. */
   #expectedMs: number | undefined;
+  #offlineSince: ReadonlyMap<TopicId, number> = new Map();
   #holdMs = HOLD_MS_MIN;
   #attempt: PointAttempt | undefined;
   #last: { readonly id: string; readonly content: PointContent; readonly secretId: number } | undefined;
@@ -177,6 +180,9 @@ export class RestorePoints implements KeeperTask {
     if (keeper.savedNotes === undefined) await keeper.save();
     this.#unsaved ??= await keeper.betweenSweeps(() => this.#store());
     await keeper.save();
+    // Others trust only what all catalogs of the highest sequence list, and a failed one may share that of the first save.
+    await this.#expire();
+    await keeper.save();
     const point = this.#unsaved;
     this.#unsaved = undefined;
     if (!keeper.state.notesOf(POINT_NOTES).has(point.id)) throw abandoned('the keeper has recovered');
@@ -185,12 +191,13 @@ export class RestorePoints implements KeeperTask {
   }
 
   async #store(): Promise<PointNote> {
+    const isRequested = this.#wanted > this.#begun;
     this.#begun++;
     const keeper = this.#keeper;
     const { recoveryId } = keeper.state.summary;
     const attempt = new PointAttempt(keeper, this.#channels);
     this.#attempt = attempt;
-    const { timeMs, ...content } = await attempt.run(this.#holdMs).finally(() => {
+    const { timeMs, ...content } = await attempt.run(this.#holdMs, this.#lastingOffline()).finally(() => {
       if (attempt.heldMs !== undefined)
         this.#holdMs = Math.min(Math.max(Math.ceil(4 * attempt.heldMs), HOLD_MS_MIN), HOLD_MS_MAX);
     });
@@ -198,11 +205,30 @@ export class RestorePoints implements KeeperTask {
     const parts = await this.#write(content, secretId);
     if (keeper.state.summary.recoveryId !== recoveryId) throw abandoned('the keeper has recovered');
     const id = Array.from(keeper.context.random.bytes(ID_BYTES), (byte) => byte.toString(16).padStart(2, '0')).join('');
-    const point = { ...summaryOf(content), id, timeMs, parts, sequence: this.#sequence(this.#points.at(-1)) };
+    const point = {
+      ...summaryOf(content),
+      id,
+      timeMs,
+      parts,
+      isRequested,
+      sequence: this.#sequence(this.#points.at(-1)),
+    };
     this.#last = { id, content, secretId };
     await keeper.store([noteChange(POINT_NOTES, id, point)]);
-    await this.#expire();
     return point;
+  }
+
+  /** Returns the topics that have lacked a leader at each attempt for a while. */
+  #lastingOffline(): Set<TopicId> {
+    const { clock, metadata } = this.#keeper.context;
+    const nowMs = clock.nowMs();
+    const offline = [...metadata.image().topics.values()].filter(({ partitions }) =>
+      partitions.some(({ leader }) => leader === NO_LEADER),
+    );
+    this.#offlineSince = new Map(offline.map(({ topicId }) => [topicId, this.#offlineSince.get(topicId) ?? nowMs]));
+    return new Set(
+      [...this.#offlineSince].flatMap(([topicId, sinceMs]) => (nowMs - sinceMs >= LEADER_WAIT_MS_MAX ? topicId : [])),
+    );
   }
 
   async #write(content: PointContent, secretId: number): Promise<readonly Pointer[]> {
@@ -218,7 +244,11 @@ export class RestorePoints implements KeeperTask {
   }
 }
 
-function summaryOf({ image, heads, leftOut }: PointContent): Omit<PointNote, 'id' | 'timeMs' | 'parts' | 'sequence'> {
+function summaryOf({
+  image,
+  heads,
+  leftOut,
+}: PointContent): Omit<PointNote, 'id' | 'timeMs' | 'parts' | 'sequence' | 'isRequested'> {
   const ofUsers = heads.filter(({ tierId }) => !isInternalTopic(tieredTopics(image).get(tierId)?.name ?? ''));
   return {
     clusterId: image.clusterId,

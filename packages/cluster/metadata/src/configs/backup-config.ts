@@ -32,7 +32,15 @@ export function topicUndeleteMs(image: ClusterImage, topic: string): number {
 export function backupPass(image: ClusterImage, topic: string): number {
   if (isGroupsTopic(topic)) return 0;
   const order = topicConfigValue(image, topic, BACKUP_ORDER_CONFIG.name);
-  if (order !== 'auto') return BACKUP_PASSES.indexOf(order);
-  const named = /offset/i.test(topic) ? 'positions' : /schema/i.test(topic) && 'schemas';
-  return BACKUP_PASSES.indexOf(named && topicConfig(image, topic).isCompacted ? named : 'data');
+  return BACKUP_PASSES.indexOf(order === 'auto' ? usualOrder(image, topic) : order);
+}
+
+/** A name alone does not tell Connect's offsets: `carbon-offsets` may be what a connector fills. */
+function usualOrder(image: ClusterImage, topic: string): string {
+  if (topic === '_schemas') return 'schemas';
+  const isState = (name: string): boolean => image.topicIds.has(name) && topicConfig(image, name).isCompacted;
+  const has = (...words: string[]): boolean => words.some((word) => isState(topic.replace(/offsets?$/, word)));
+  return /offsets?$/.test(topic) && isState(topic) && has('configs', 'config') && has('status', 'statuses')
+    ? 'positions'
+    : 'data';
 }

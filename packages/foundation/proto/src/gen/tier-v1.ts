@@ -1350,9 +1350,11 @@ export interface PointNote {
   readonly leftOutCount: number;
   /** The first few. */
   readonly leftOut: readonly PointOmission[];
+  /** A user has asked for it, so it is not thinned out. */
+  readonly isRequested: boolean;
 }
 export const PointNote: MessageCodec<PointNote> = messageCodec<PointNote>({
-  empty: () => ({ id: '', sequence: 0, timeMs: 0, clusterId: '', parts: [], topicCount: 0, partitionCount: 0, bytes: 0, leftOutCount: 0, leftOut: [] }),
+  empty: () => ({ id: '', sequence: 0, timeMs: 0, clusterId: '', parts: [], topicCount: 0, partitionCount: 0, bytes: 0, leftOutCount: 0, leftOut: [], isRequested: false }),
   write(w, m) {
     if (m.id !== '') w.uint32(10).string(m.id);
     if (m.sequence !== 0) int64Write(w.uint32(16), m.sequence);
@@ -1364,6 +1366,7 @@ export const PointNote: MessageCodec<PointNote> = messageCodec<PointNote>({
     if (m.bytes !== 0) int64Write(w.uint32(64), m.bytes);
     if (m.leftOutCount !== 0) w.uint32(72).uint32(m.leftOutCount);
     for (const item of m.leftOut) writeNested(w, 82, PointOmission, item);
+    if (m.isRequested !== false) w.uint32(88).bool(m.isRequested);
   },
   read(r, end) {
     let id: string = '';
@@ -1376,6 +1379,7 @@ export const PointNote: MessageCodec<PointNote> = messageCodec<PointNote>({
     let bytes: number = 0;
     let leftOutCount: number = 0;
     const leftOut: PointOmission[] = [];
+    let isRequested: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1409,11 +1413,14 @@ export const PointNote: MessageCodec<PointNote> = messageCodec<PointNote>({
         case 82:
           leftOut.push(readNested(r, PointOmission));
           break;
+        case 88:
+          isRequested = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { id, sequence, timeMs, clusterId, parts, topicCount, partitionCount, bytes, leftOutCount, leftOut };
+    return { id, sequence, timeMs, clusterId, parts, topicCount, partitionCount, bytes, leftOutCount, leftOut, isRequested };
   },
 });
 

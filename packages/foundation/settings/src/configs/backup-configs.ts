@@ -19,7 +19,7 @@ export const BACKUP_CONFIGS: readonly ConfigDefinition[] = [
   ofCluster('backup.retention.ms', {
     type: long(0, 731 * DAY_MS),
     defaultValue: String(7 * DAY_MS),
-    doc: 'Age in ms after which a restore point is deleted. The newest stays while backup.enable is true.',
+    doc: 'Age in ms after which a restore point is deleted. The newest, and the newest complete one, stay while backup.enable is true.',
   }),
 ];
 
@@ -40,7 +40,7 @@ export const BACKUP_ORDER_CONFIG: ConfigDefinition = {
   defaultValue: 'auto',
   scopes: ['topic'],
   isListedOnlyIfSet: true,
-  doc: 'A restore point cuts positions before data, and data before schemas, so it has whatever they refer to. auto: a compacted topic with "offset" in its name has positions, and one with "schema" has schemas.',
+  doc: 'A restore point cuts positions before data, and data before schemas, so it has whatever they refer to. auto: _schemas has schemas, and a compacted X-offsets beside X-configs and X-status has positions.',
 };
 
 function ofCluster(name: string, rest: Pick<ConfigDefinition, 'type' | 'defaultValue' | 'doc'>): ConfigDefinition {

@@ -1,5 +1,8 @@
+import type { Logger } from '@moldau/base';
 import { type Admin, type AdminOptions, MoldauError, type NewTopicSpec } from '@moldau/client';
 import { unlessError } from '@moldau/client/parts';
+
+const ORDER = 'backup.order';
 
 /** The largest request, with room for the escapes of JSON. */
 const RECORD_BYTES_MAX = 16 * 1024 * 1024;
@@ -10,7 +13,7 @@ export function topicSpec(name: string, replicationFactor: number | undefined): 
 }
 
 /** Returns whether the topic exists. @throws MoldauError INVALID_CONFIG if it would lose or reorder records */
-export async function checkTopic(admin: Admin, name: string, call: AdminOptions): Promise<boolean> {
+export async function checkTopic(admin: Admin, name: string, call: AdminOptions, logger: Logger): Promise<boolean> {
   const topics = await unlessError('UNKNOWN_TOPIC_OR_PARTITION', admin.describeTopics([name], call));
   if (topics === undefined) return false;
   const reject = (problem: string) =>
@@ -22,5 +25,22 @@ export async function checkTopic(admin: Admin, name: string, call: AdminOptions)
   const policy = configs?.entries.find((entry) => entry.name === 'cleanup.policy')?.value;
   if (policy !== 'compact')
     throw reject(`has cleanup.policy=${policy}, so retention would delete schemas: set cleanup.policy=compact`);
+  const has = (config: string): boolean => configs?.entries.some((entry) => entry.name === config) === true;
+  // Kafka has no `durability`, and brokers know the usual name.
+  if (has('durability') && !has(ORDER) && name !== '_schemas') await declareOrder(admin, name, call, logger);
   return true;
+}
+
+/** Without it, a restore point may have records and lack their schema. */
+async function declareOrder(admin: Admin, name: string, call: AdminOptions, logger: Logger): Promise<void> {
+  try {
+    // A cluster below level 16 rejects the config, and has no backups.
+    await unlessError(
+      'INVALID_CONFIG',
+      admin.alterConfigs([{ type: 'topic', name, setting: ORDER, value: 'schemas' }], call),
+    );
+  } catch (err) {
+    if (!(err instanceof MoldauError)) throw err;
+    logger.warn('registry.backup_order_unset', { topic: name, err, toDo: `for backups, set ${ORDER}=schemas on it` });
+  }
 }

@@ -95,7 +95,7 @@ export class TopicReader {
 
   async #readToEnd(): Promise<void> {
     if (this.#store === undefined) {
-      if (!(await checkTopic(this.#client.admin(), this.#topic, { timeoutMs: CALL_MS_MAX }))) return;
+      if (!(await checkTopic(this.#client.admin(), this.#topic, { timeoutMs: CALL_MS_MAX }, this.#logger))) return;
       this.#store = this.#follow();
     }
     await this.readUpTo(await this.endOffset('read-committed'));
