@@ -1,5 +1,5 @@
 import { type ClusterImage, encodeBatch, storeRecord, TIER_STATE_TOPIC } from '@moldau/metadata';
-import { BeginRestoreRequest, type KeeperFence, NewTopic, TopicFromHeads } from '@moldau/proto';
+import { Acl, BeginRestoreRequest, type KeeperFence, NewTopic, TopicFromHeads } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { beginRestore, continueRestore, createFromHeads } from '../src/managers/restores.ts';
 import { resetStore } from '../src/managers/tiers.ts';
@@ -82,4 +82,11 @@ test('restore: nobody else creates or deletes topics until its last step, or a r
 
 test('restore: a cluster config that does not fit refuses it', () => {
   expect(() => begin(withKeeper(), { 'min.insync.zones': '2' })).toThrow('does not fit');
+});
+
+test('restore: a repeated step adds no ACL twice', () => {
+  const value = Acl.create({ resourceType: 'topic', resourceName: 't', patternType: 'literal', principal: 'User:a' });
+  const request = { fence, records: [{ record: { kind: 'acl', value } }], isLast: false } as const;
+  const step = (image: ClusterImage): ClusterImage => apply(image, continueRestore(image, request).records);
+  expect(step(step(begin(withKeeper()))).acls.size).toBe(1);
 });

@@ -99,7 +99,9 @@ export function continueRestore(
   if (!image.isRestoring) return decided([]);
   if (!records.every(isSetting))
     throw new RequestError('INVALID_REQUEST', 'A restore adds only ACLs, users, quotas and configs of groups.');
-  return decided(isLast ? [...records, storeRecord({ ...image, isRestoring: false })] : records);
+  // The request may be a repetition, and an image takes an ACL only once.
+  const added = records.filter(({ record }) => record?.kind !== 'acl' || !image.acls.has(record.value));
+  return decided(isLast ? [...added, storeRecord({ ...image, isRestoring: false })] : added);
 }
 
 function checkEmpty({ restoreId, topics }: ClusterImage): void {
