@@ -6,8 +6,8 @@
  *   drill        while the first cluster lives, deletes its topics and points, and sweeps
  */
 
-import { NO_LEADER, present } from '@moldau/base';
-import { newestImage, partitionsOf } from './checkers/partition-state.ts';
+import { present } from '@moldau/base';
+import { newestImage } from './checkers/partition-state.ts';
 import { FaultDriver } from './faults/driver.ts';
 import type { PointGhost } from './ghost/backup-ghost.ts';
 import { restoredOptions } from './options.ts';
@@ -16,17 +16,27 @@ import { runErrand } from './workloads/backup/errand.ts';
 import { forkerMachine } from './workloads/backup/forker.ts';
 import { useHeirs } from './workloads/backup/heir-user.ts';
 import { purgerMachine } from './workloads/backup/purger.ts';
-import { beginRestore, eraseCluster, finishRestore, forkForeign, startBackups } from './workloads/backup/restorer.ts';
+import {
+  beginRestore,
+  eraseCluster,
+  finishRestore,
+  forkForeign,
+  leaveOut,
+  startBackups,
+} from './workloads/backup/restorer.ts';
 import type { WorkloadContext } from './workloads/context.ts';
 import { operatorMachine } from './workloads/operator.ts';
-import { runUntilContent } from './world/guarantee.ts';
+import { GuaranteeViolation, runUntilContent } from './world/guarantee.ts';
 import { livenessProblems } from './world/liveness.ts';
 import { openTransactionsOf } from './world/observe/backup-ghosts.ts';
+import { LEDGER_TOPIC } from './world/observe/transaction-ghosts.ts';
 import { awaitSweep, unusedObjects } from './world/tier-liveness.ts';
 import { World } from './world/world.ts';
 import type { WorldBucket } from './world/world-bucket.ts';
 
 const WAIT_MS_MAX = 60_000;
+/** A disaster waits for a point with this much load. */
+const LOAD_MS_MIN = 700;
 const LOOK_MS = 100;
 /** When the second sweep begins, the first has ended. */
 const DRILL_SWEEPS = 2;
@@ -59,7 +69,7 @@ export class BackupRun {
     if (this.#plan.purges) purgerMachine(this.#context).start();
     this.#bucket.steps.delayMsMax = this.#plan.stepDelayMsMax;
     const strike = (): void => {
-      if (ghost.backup.saved.some(({ beganMs }) => beganMs > nowMs))
+      if (ghost.backup.saved.some(({ beganMs }) => beganMs > nowMs + LOAD_MS_MIN))
         this.#remains = new Map(this.#bucket.store.objects);
       else scheduler.after(LOOK_MS, strike);
     };
@@ -79,7 +89,7 @@ export class BackupRun {
   async restore(): Promise<void> {
     const [first, { ending, forksForeign }] = [this.#world, this.#plan];
     const { tierCoverage } = first.ghost;
-    await awaitPoint(first, this.#loadMs);
+    await awaitPoint(first, this.#loadMs + LOAD_MS_MIN);
     await runUntilContent(first, WAIT_MS_MAX, () =>
       first.ghost.backup.unborn.size > 0 ? livenessProblems(first) : [],
     );
@@ -136,13 +146,21 @@ function awaitWhole(world: World): Promise<void> {
   return runUntilContent(world, world.options.healMsMax, () => livenessProblems(world));
 }
 
-/** Runs until a point that began after this time is saved, unless a partition has no leader. */
-function awaitPoint(world: World, afterMs: number): Promise<void> {
-  return runUntilContent(world, WAIT_MS_MAX, function* () {
-    const image = present(newestImage(world.watch.observation), 'the metadata');
-    if (partitionsOf(image).some(({ key, state }) => state.leader === NO_LEADER && !world.ghost.promised(key))) return;
-    if (!world.ghost.backup.saved.some(({ beganMs }) => beganMs > afterMs)) yield 'no restore point is made';
-  });
+/** Runs until a point that began after this time is saved. The operator leaves out the topics that nobody can lead. */
+async function awaitPoint(world: World, afterMs: number): Promise<void> {
+  const isSaved = (): boolean => world.ghost.backup.saved.some(({ beganMs }) => beganMs > afterMs);
+  const leftOut = new Set<string>();
+  for (const endMs = world.nowMs + WAIT_MS_MAX; !(await world.runUntil(isSaved, LOOK_MS)); ) {
+    if (world.nowMs > endMs) throw new GuaranteeViolation('liveness', 'no restore point is made');
+    for (const { name, tierId, partitions } of newestImage(world.watch.observation)?.topics.values() ?? []) {
+      const isLost = partitions.some(({ isr, elr }) => isr.length + elr.length === 0);
+      // A commit may wait for its markers there.
+      if (isLost && name === LEDGER_TOPIC) return;
+      if (!isLost || tierId === '' || leftOut.has(name) || world.ghost.backup.origins.has(name)) continue;
+      leftOut.add(name);
+      await runErrand(world, `operator-of-${name}`, (errand) => leaveOut(errand, name));
+    }
+  }
 }
 
 /** Runs until the second cluster has replaced its first pin, and the first has swept by the new one. */

@@ -3,10 +3,12 @@ import type { StorageTuning } from '@moldau/base';
 import { SimRandom } from '@moldau/sim-host';
 import type { SimOptions } from './options.ts';
 import { pick } from './pick.ts';
-import { AGED_TOPIC } from './world/topics.ts';
+import { AGED_TOPIC, RISKED_TOPIC } from './world/topics.ts';
 
 /** Share of topics that are created without tiering. The archivist switches it on under load. */
 const LATE_SHARE = 0.25;
+/** Share of `replicated` topics that a small seed makes `flushed`. Two crashes would leave it without leader and points. */
+const FLUSHED_SHARE = 0.75;
 /** Disks keep nothing, their last segment, a second, or everything. */
 const LOCAL_RETENTIONS: readonly Readonly<Record<string, string>>[] = [
   { 'local.retention.bytes': '0' },
@@ -144,5 +146,6 @@ export function tierConfigs({ seed, tiering, pace }: SimOptions, topic: string):
     'segment.bytes': '4096',
     ...(random.chance(0.5) && { 'segment.ms': '1000' }),
     ...pick(random, LOCAL_RETENTIONS),
+    ...(pace > 1 && topic !== RISKED_TOPIC && random.chance(FLUSHED_SHARE) && { durability: 'flushed' }),
   };
 }

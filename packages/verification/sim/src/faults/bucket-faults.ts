@@ -50,7 +50,10 @@ function bucketFault(kind: FaultKind, draw: (random: SimRandom) => ObjectFault):
       if (world.bucket === undefined) return false;
       const client = random.chance(0.5) ? pick(random, world.brokers.values())?.host : undefined;
       const probability = random.between(0.1, 0.8);
-      healLater(world.bucket.store.inject({ probability, ...(client && { client }), ...draw(random) }));
+      const { delayMs = 0, ...fault } = draw(random);
+      // Small seeds sweep more often, and would end before most responses.
+      const scaledMs = delayMs / Math.sqrt(world.options.pace);
+      healLater(world.bucket.store.inject({ probability, ...(client && { client }), ...fault, delayMs: scaledMs }));
       return true;
     },
   };

@@ -1,4 +1,5 @@
 import { type ProducerName, transactionEvents } from '../../ghost/transaction-history.ts';
+import { LEDGER_TOPIC } from '../../world/observe/transaction-ghosts.ts';
 import { type Invariant, violationReporter } from '../checker.ts';
 import { CoordinatedTransactions, recordsOf } from './coordinated-transactions.ts';
 import { PartitionTransactions } from './partition-transactions.ts';
@@ -27,8 +28,8 @@ export const oneOutcome: Invariant = {
           );
         } else if (event.kind === 'step' && event.state.startsWith('Complete')) {
           const producer = recordsOf(event);
-          const left = [...(coordinated.get(producer)?.partitions ?? [])].find((key) =>
-            partitions.isOpen(key, producer),
+          const left = [...(coordinated.get(producer)?.partitions ?? [])].find(
+            (key) => partitions.isOpen(key, producer) && !ghost.condemned.has(LEDGER_TOPIC),
           );
           check(left === undefined, () => `${event.transactionalId} is in ${event.state}, but open in ${left}`);
         } else if (event.kind === 'ended') {

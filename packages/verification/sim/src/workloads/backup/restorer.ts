@@ -10,7 +10,7 @@ import { expectMoldauError } from '../client-machine.ts';
 import type { Errand } from './errand.ts';
 
 const CALL = { timeoutMs: 10_000 };
-/** Share of restores that take the newest point. The others take any. */
+/** Share of restores that take the newest point. The others take any with records. */
 const NEWEST_SHARE = 0.8;
 
 /** Also gives the cluster a user, a quota and an ACL. */
@@ -32,12 +32,29 @@ export async function startBackups({ client }: Errand, { retentionMs }: BackupPl
   ]);
 }
 
+/** Stops the uploads of a topic, so that points do not wait for it. */
+export async function leaveOut({ world, client, insist }: Errand, name: string): Promise<void> {
+  const configs = {
+    'remote.log.copy.disable': 'true',
+    'local.retention.ms': undefined,
+    'local.retention.bytes': undefined,
+  };
+  const changes = Object.entries(configs).map(([setting, value]) => ({ type: 'topic', name, setting, value }) as const);
+  await insist(() =>
+    client
+      .admin()
+      .alterConfigs(changes, CALL)
+      .then(() => true),
+  ).catch((error: unknown) => expectMoldauError(world, error, ['UNKNOWN_TOPIC_OR_PARTITION']));
+}
+
 /** Begins the restore of a point that the bucket lists. Takes another if it expires first. */
 export function beginRestore({ world, client, insist }: Errand, original: Ghost): Promise<PointGhost> {
   const [admin, random] = [client.admin(), world.random.fork('workload restorer')];
   const attempt = async (): Promise<PointGhost | undefined> => {
     const store = (await admin.listBackups({ ...CALL, allStores: true })).find(({ isOwn }) => !isOwn);
-    const chosen = random.chance(NEWEST_SHARE) ? store?.points.at(-1) : pick(random, store?.points ?? []);
+    const any = pick(random, store?.points.filter(({ bytes }) => bytes > 0) ?? []);
+    const chosen = any === undefined || random.chance(NEWEST_SHARE) ? store?.points.at(-1) : any;
     if (store === undefined || chosen === undefined) return undefined;
     const point = present(
       original.backup.points.find(({ id }) => id === chosen.id),

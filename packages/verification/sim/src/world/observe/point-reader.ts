@@ -4,6 +4,8 @@ import { type ClusterImage, decodeSnapshot, isGroupsTopic } from '@moldau/metada
 import { type PointNote, PointPart } from '@moldau/proto';
 import { readBatchRecords, splitBatches } from '@moldau/records';
 import { objectKey } from '@moldau/tier';
+import { InvariantViolation } from '../../checkers/checker.ts';
+import { referencedObjectsExist } from '../../checkers/tier/referenced-objects-exist.ts';
 import type { GroupPosition, PointCut, PointGhost } from '../../ghost/backup-ghost.ts';
 import { outcomesOf } from '../../ghost/outcomes.ts';
 import { partitionKey } from '../../ghost/partition-key.ts';
@@ -12,7 +14,9 @@ import { OFFSETS_TOPIC } from './topic-ghosts.ts';
 
 /** No world has enough partitions for a second part. */
 export function readPointGhost(reader: BucketReader, { id, parts }: PointNote, beganMs: number): PointGhost {
-  const { heads, metadata, leftOut } = PointPart.decode(present(reader.blob(parts[0]), 'the content of a point'));
+  const content = reader.blob(parts[0]);
+  if (content === undefined) throw new InvariantViolation(referencedObjectsExist.name, `the point ${id} was not put`);
+  const { heads, metadata, leftOut } = PointPart.decode(content);
   const image = decodeSnapshot(metadata);
   const topics = new Map([...image.topics.values()].map((topic) => [topic.tierId, topic]));
   const cuts = new Map<string, PointCut>();
