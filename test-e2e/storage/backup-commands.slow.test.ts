@@ -59,6 +59,11 @@ test('topic: a fork ends at its time and is writable, and a deleted topic comes 
   expect(await done(cluster, 'topic undelete orders --dry-run')).toEqual([]);
   expect(await done(cluster, 'topic undelete orders')).toMatchObject([{ name: 'orders' }]);
   expect(await read(cluster, 'orders')).toBe('old\nnew\nlast\n');
+
+  await done(cluster, 'topic create wide -p 20 -c remote.storage.enable=true');
+  await cluster.client().admin().alterQuotas([{ entity: { clientId: 'moldau-cli' }, values: { controller_mutation_rate: 0.2 } }]);
+  await done(cluster, 'topic fork wide');
+  await expectRefused(cluster, 'topic fork wide second --timeout 1s', 'controller_mutation_rate');
 });
 
 test('backup: another cluster restores a point, forks a later one, finds damage, and retires the store', async () => {

@@ -9,13 +9,14 @@ import {
 } from '@moldau/base';
 import type { Heads } from '@moldau/coordinators';
 import { allowsBackups, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
-import { BackupApiService as Api, ControllerService, BackupKeeperService as Keeper } from '@moldau/proto';
+import { BackupApiService as Api, ControllerService, BackupKeeperService as Keeper, type MadeTopicResponse } from '@moldau/proto';
 import { type Access, enforce } from '../authorization/access.ts';
 import type { Action, ClusterAction } from '../authorization/permissions.ts';
-import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
+import { changeMetadata } from '../controller-link/controller-requests.ts';
 import { withAudit } from '../service/forwarding/forward.ts';
 import { checkCurrent } from '../service/leadership.ts';
 import type { Services } from '../service/services.ts';
+import { chargeMutations } from './forwarded-requests.ts';
 
 /** Time for which a call waits for the metadata that its client has seen. */
 const METADATA_WAIT_MS = 1000;
@@ -66,13 +67,13 @@ export function backupHandlers(services: Services, heads: Heads): RpcHandler[] {
       if (storeId === '') call.needsStore('The source of a fork needs remote.storage.enable=true.');
       // This cluster's ACLs say nothing about the topics of another.
       if (storeId !== '' && storeId !== services.requests.image().storeId) call.needs('restoreBackup');
-      return call.change('forkTopic', `topic ${name} from ${source}`, Keeper.forkTopic, request);
+      return call.makeTopic('forkTopic', `topic ${name} from ${source}`, Keeper.forkTopic, request);
     }),
     handler(Api.undeleteTopic, (call, request) => {
       const name = request.newName || request.name;
       call.needsToCopy({ source: request.name, name });
       call.needsStore('Only those are kept after their deletion.');
-      return call.change('undeleteTopic', `topic ${name} from ${request.name}`, Keeper.undeleteTopic, request);
+      return call.makeTopic('undeleteTopic', `topic ${name} from ${request.name}`, Keeper.undeleteTopic, request);
     }),
     handler(Api.listDeletedTopics, async (call, request) => {
       const { topics } = call.hasKeeper() ? await call.ask(Keeper.listDeletedTopics, request) : { topics: [] };
@@ -85,16 +86,16 @@ export function backupHandlers(services: Services, heads: Heads): RpcHandler[] {
 class BackupCall {
   readonly access: Access;
   readonly #requests: Services['requests'];
-  readonly #controllers: ControllerAccess;
+  readonly #services: Services;
   readonly #heads: Heads;
-  readonly #deadlineMs: number;
+  readonly #context: RpcContext;
 
-  constructor({ authorizer, requests, link, observer }: Services, heads: Heads, context: RpcContext) {
-    this.access = authorizer.admit(context);
-    this.#requests = requests;
-    this.#controllers = { link, observer };
+  constructor(services: Services, heads: Heads, context: RpcContext) {
+    this.access = services.authorizer.admit(context);
+    this.#requests = services.requests;
+    this.#services = services;
     this.#heads = heads;
-    this.#deadlineMs = context.deadlineMs;
+    this.#context = context;
   }
 
   needs(action: ClusterAction): ClusterAction {
@@ -129,9 +130,17 @@ class BackupCall {
   ): Promise<Response> {
     const metadataOffset = this.hasKeeper()
       ? this.#requests.image().offset
-      : (await changeMetadata(this.#controllers, ControllerService.openStore, {})).metadataOffset;
-    const timeoutMs = Math.min(Math.max(this.#deadlineMs - this.#requests.clock.nowMs(), 1), KEEPER_TIMEOUT_MS_MAX);
+      : (await changeMetadata(this.#services, ControllerService.openStore, {})).metadataOffset;
+    const timeoutMs = Math.min(Math.max(this.#context.deadlineMs - this.#requests.clock.nowMs(), 1), KEEPER_TIMEOUT_MS_MAX);
     return await this.#heads.call(method, { ...request, metadataOffset }, timeoutMs);
+  }
+
+  /** Only the keeper knows the number of partitions. So the quota is charged with one before, and with the rest after. */
+  async makeTopic<Request extends Versioned>(action: Action, resource: string, method: UnaryMethod<Request, MadeTopicResponse>, request: Request): Promise<MadeTopicResponse> {
+    chargeMutations(this.#services, this.#context, 1);
+    const made = await this.change(action, resource, method, request);
+    this.#services.quotas.charge('controller_mutation_rate', this.#context, made.partitions - 1);
+    return made;
   }
 
   change<Request extends Versioned, Response>(

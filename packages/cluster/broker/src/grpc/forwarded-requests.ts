@@ -57,7 +57,7 @@ export function forwardedHandlers(services: Services): RpcHandler[] {
 }
 
 /** @throws RequestError while the client exceeds its `controller_mutation_rate` */
-function chargeMutations({ quotas }: Pick<Services, 'quotas'>, client: QuotaClient, cost: number): void {
+export function chargeMutations({ quotas }: Pick<Services, 'quotas'>, client: QuotaClient, cost: number): void {
   if (cost === 0) return;
   const key = 'controller_mutation_rate';
   const delayMs = quotas.delayMs(key, client);
