@@ -82,6 +82,7 @@ const PAGES: readonly (readonly [address: string, text: string, ...buttons: stri
   ['/streams/counter', 'Changelog'],
   ['/mirrors', 'No copier runs'],
   ['/reassignments', 'No partition is moving'],
+  ['/backups', 'No restore points'],
   ['/users', ODD_SHOWN],
   ['/acls', ODD_SHOWN, 'Create ACLs'],
   ['/quotas', ODD_SHOWN],

@@ -61,7 +61,10 @@ test('topic: a fork ends at its time and is writable, and a deleted topic comes 
   expect(await read(cluster, 'orders')).toBe('old\nnew\nlast\n');
 
   await done(cluster, 'topic create wide -p 20 -c remote.storage.enable=true');
-  await cluster.client().admin().alterQuotas([{ entity: { clientId: 'moldau-cli' }, values: { controller_mutation_rate: 0.2 } }]);
+  await cluster
+    .client()
+    .admin()
+    .alterQuotas([{ entity: { clientId: 'moldau-cli' }, values: { controller_mutation_rate: 0.2 } }]);
   await done(cluster, 'topic fork wide');
   await expectRefused(cluster, 'topic fork wide second --timeout 1s', 'controller_mutation_rate');
 });
@@ -93,6 +96,8 @@ test('backup: another cluster restores a point, forks a later one, finds damage,
   {
     await using stranger = await start('stranger', 'x');
     await expectRefused(stranger, 'backup restore -y', `store ${store} cannot be read`);
+    for (const line of ['topic create own', 'cluster config set backup.enable=true -y', 'backup create'])
+      await done(stranger, line);
   }
 
   await using cluster = await start('new');
@@ -100,7 +105,7 @@ test('backup: another cluster restores a point, forks a later one, finds damage,
   await expectRefused(cluster, 'backup restore -y', 'several clusters');
   await expectRefused(cluster, `${restore} -y`, 'lacks the records of cache');
   await expectRefused(cluster, `${restore} --partial`, 'needs a confirmation');
-  await done(cluster, `${restore} --partial --dry-run`);
+  await done(cluster, `backup restore --store ${store} --partial --dry-run`);
   await done(cluster, 'topic create early');
   await expectRefused(cluster, `${restore} --partial -y`, 'early');
   await done(cluster, 'topic delete early -y');

@@ -9,7 +9,12 @@ import {
 } from '@moldau/base';
 import type { Heads } from '@moldau/coordinators';
 import { allowsBackups, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
-import { BackupApiService as Api, ControllerService, BackupKeeperService as Keeper, type MadeTopicResponse } from '@moldau/proto';
+import {
+  BackupApiService as Api,
+  ControllerService,
+  BackupKeeperService as Keeper,
+  type MadeTopicResponse,
+} from '@moldau/proto';
 import { type Access, enforce } from '../authorization/access.ts';
 import type { Action, ClusterAction } from '../authorization/permissions.ts';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
@@ -131,12 +136,20 @@ class BackupCall {
     const metadataOffset = this.hasKeeper()
       ? this.#requests.image().offset
       : (await changeMetadata(this.#services, ControllerService.openStore, {})).metadataOffset;
-    const timeoutMs = Math.min(Math.max(this.#context.deadlineMs - this.#requests.clock.nowMs(), 1), KEEPER_TIMEOUT_MS_MAX);
+    const timeoutMs = Math.min(
+      Math.max(this.#context.deadlineMs - this.#requests.clock.nowMs(), 1),
+      KEEPER_TIMEOUT_MS_MAX,
+    );
     return await this.#heads.call(method, { ...request, metadataOffset }, timeoutMs);
   }
 
   /** Only the keeper knows the number of partitions. So the quota is charged with one before, and with the rest after. */
-  async makeTopic<Request extends Versioned>(action: Action, resource: string, method: UnaryMethod<Request, MadeTopicResponse>, request: Request): Promise<MadeTopicResponse> {
+  async makeTopic<Request extends Versioned>(
+    action: Action,
+    resource: string,
+    method: UnaryMethod<Request, MadeTopicResponse>,
+    request: Request,
+  ): Promise<MadeTopicResponse> {
     chargeMutations(this.#services, this.#context, 1);
     const made = await this.change(action, resource, method, request);
     this.#services.quotas.charge('controller_mutation_rate', this.#context, made.partitions - 1);

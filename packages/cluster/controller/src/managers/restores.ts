@@ -4,7 +4,7 @@
  *
  *     never restored ──begin──> restoring ──last step, or a reset of the store──> restored
  */
-import { counted, errorCodeFromNumber, NO_ERROR, RequestError, randomUuid } from '@moldau/base';
+import { counted, errorCodeFromNumber, NO_ERROR, RequestError } from '@moldau/base';
 import {
   allowsBackups,
   type ClusterImage,
@@ -25,7 +25,7 @@ import {
 } from '@moldau/proto';
 import { alterConfigs } from './configs.ts';
 import type { Decision, DecisionContext } from './decision.ts';
-import { checkKeeper } from './tiers.ts';
+import { checkKeeper, newStoreId } from './tiers.ts';
 import { checkNotRestoring, planFromHeads } from './topics.ts';
 
 /** Topics that the refusal of a restore names. */
@@ -39,7 +39,7 @@ export function openStore(image: ClusterImage, { random }: DecisionContext): Kee
   const mismatch = storeMismatch(image);
   if (mismatch !== undefined)
     throw new RequestError('INVALID_REQUEST', `backups, forks and undelete need a bucket, but ${mismatch}`);
-  return decided(image.storeId === '' ? [storeRecord({ ...image, storeId: randomUuid(random) })] : []);
+  return decided(image.storeId === '' ? [storeRecord({ ...image, storeId: newStoreId(random) })] : []);
 }
 
 /** Creates all topics or none. @throws RequestError */

@@ -86,7 +86,7 @@ export function newTier(topicId: TopicId, random: Random, given?: string): Metad
 /** Adds the store id to the batch that tiers the first topic. */
 export function withStore(image: ClusterImage, records: MetadataRecord[], random: Random): MetadataRecord[] {
   if (image.storeId !== '' || !records.some(({ record }) => record?.kind === 'tier')) return records;
-  return [storeRecord({ ...image, storeId: randomUuid(random) }), ...records];
+  return [storeRecord({ ...image, storeId: newStoreId(random) }), ...records];
 }
 
 /** @throws RequestError unless the request names the current store */
@@ -96,7 +96,7 @@ export function resetStore(
   { random }: DecisionContext,
 ): Decision<ResetStoreResponse> {
   checkStore(image, request.storeId);
-  const storeId = randomUuid(random);
+  const storeId = newStoreId(random);
   const tiered = [...image.topics.values()].filter(({ tierId }) => tierId !== '');
   return {
     records: [
@@ -124,6 +124,11 @@ export function checkKeeper(image: ClusterImage, { storeId, leaderEpoch }: Keepe
   checkStore(image, storeId);
   if (topicByName(image, TIER_STATE_TOPIC)?.partitions[0]?.leaderEpoch !== leaderEpoch)
     throw new RequestError('FENCED_LEADER_EPOCH', `${TIER_STATE_TOPIC} has another leader now.`);
+}
+
+/** Operators type it, and a command line would take a first hyphen for an option. */
+export function newStoreId(random: Random): string {
+  return randomUuid(random).replace(/^-/, '_');
 }
 
 function checkStore({ storeId }: ClusterImage, named: string): void {

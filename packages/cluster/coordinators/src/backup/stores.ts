@@ -3,6 +3,7 @@ import { durationText, JobQueue, ObjectStoreError, RequestError } from '@moldau/
 import { BackupStore, type ListBackupsRequest, type ListBackupsResponse, type RetireStoreRequest } from '@moldau/proto';
 import {
   isStorageError,
+  isStoreId,
   listPins,
   listStores,
   pointsOf,
@@ -22,13 +23,14 @@ const STORE_READS_MAX = 8;
 /** The cluster's own store comes first. @throws RequestError, errors of the storage */
 export async function listBackups(
   keeper: ActiveKeeper,
-  { allStores }: ListBackupsRequest,
+  { allStores, storeId: named }: ListBackupsRequest,
 ): Promise<ListBackupsResponse> {
   const { context, savedNotes, state } = keeper;
   const storeId = state.summary.store;
   // A new keeper must answer during an outage too. Its newest point may not be saved yet.
   const own = BackupStore.create({ storeId, isOwn: true, points: pointsOf(savedNotes ?? state.notes.values()) });
   if (!allStores) return { stores: [own] };
+  if (named !== '') return { stores: isStoreId(named) ? [await describeStore(context, named)] : [] };
   const ids = await listStores(storeAccess(context, storeId).bucket);
   if (ids === undefined)
     throw new RequestError(

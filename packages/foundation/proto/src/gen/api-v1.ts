@@ -6393,16 +6393,20 @@ export interface ListBackupsRequest {
   readonly metadataOffset: number;
   /** Also the stores of other clusters under the same prefix. Only this reads the bucket. */
   readonly allStores: boolean;
+  /** With `all_stores`: only this one of them. */
+  readonly storeId: string;
 }
 export const ListBackupsRequest: MessageCodec<ListBackupsRequest> = messageCodec<ListBackupsRequest>({
-  empty: () => ({ metadataOffset: 0, allStores: false }),
+  empty: () => ({ metadataOffset: 0, allStores: false, storeId: '' }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
     if (m.allStores !== false) w.uint32(16).bool(m.allStores);
+    if (m.storeId !== '') w.uint32(26).string(m.storeId);
   },
   read(r, end) {
     let metadataOffset: number = 0;
     let allStores: boolean = false;
+    let storeId: string = '';
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -6412,11 +6416,14 @@ export const ListBackupsRequest: MessageCodec<ListBackupsRequest> = messageCodec
         case 16:
           allStores = r.bool();
           break;
+        case 26:
+          storeId = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { metadataOffset, allStores };
+    return { metadataOffset, allStores, storeId };
   },
 });
 

@@ -519,15 +519,17 @@ export class Admin {
   }
 
   /**
-   * Returns the restore points of this cluster. With `allStores` it also reads those of the other clusters in its bucket.
-   * Like all calls about backups, forks and deleted topics, it needs gRPC addresses.
+   * Returns the restore points of this cluster. With `allStores` it also reads those of the other clusters in its bucket,
+   * and with `storeId` only those of that store. Like all calls about backups, forks and deleted topics, it needs gRPC addresses.
    */
   async listBackups(
-    options: AdminOptions & { readonly allStores?: boolean | undefined } = {},
+    options: AdminOptions & { readonly allStores?: boolean | undefined; readonly storeId?: string | undefined } = {},
   ): Promise<readonly StoreDescription[]> {
-    this.#warn('listBackups', options, { names: { ...CALL_OPTIONS.names, allStores: true } });
-    return (await this.#askKeeper(BackupApiService.listBackups, { allStores: options.allStores === true }, options))
-      .stores;
+    this.#warn('listBackups', options, { names: { ...CALL_OPTIONS.names, allStores: true, storeId: true } });
+    const { storeId = '' } = options;
+    checkText('storeId', storeId);
+    const request = { allStores: options.allStores === true || storeId !== '', storeId };
+    return (await this.#askKeeper(BackupApiService.listBackups, request, options)).stores;
   }
 
   /** Makes a restore point now, and resolves when the bucket has it. Needs the cluster config `backup.enable`. */

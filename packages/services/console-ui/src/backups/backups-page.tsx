@@ -10,6 +10,8 @@ import { Empty, Loaded, Note } from '../parts/states.tsx';
 import { Stat, Stats } from '../parts/stats.tsx';
 import { Table } from '../parts/table.tsx';
 import { Ago } from '../parts/time.tsx';
+import { Problems } from '../problems/problems.tsx';
+import { useProblems } from '../problems/use-problems.ts';
 import { link } from '../state/address.ts';
 import { formatBytes, formatCount, formatDuration, formatTime, NONE, pluralize } from '../text/format.ts';
 import { sentence, visible } from '../text/visible.ts';
@@ -18,6 +20,8 @@ import { DeletedTopics } from './deleted-topics.tsx';
 /** What can be brought back: the whole cluster from a restore point, and deleted topics. */
 export function BackupsPage() {
   const load = useGet<BackupList>(`${CLUSTER}/backups`);
+  const { data: checked } = useProblems();
+  const late = checked?.data.filter(({ kind }) => kind === 'backup-behind') ?? [];
   const isOff = load.data?.schedule?.is_enabled === false;
   return (
     <Page title="Backups" actions={load.data && (isOff ? <SwitchOn /> : <CreatePoint />)}>
@@ -25,6 +29,7 @@ export function BackupsPage() {
         A restore point has the whole cluster at one moment. <code>moldau backup restore</code> fills a new cluster from
         it. To go back with one topic, fork it on its page.
       </p>
+      {checked && <Problems problems={late} nowMs={checked.time_ms} />}
       <Loaded load={load}>
         {(list) => (
           <>
@@ -57,7 +62,7 @@ function Summary({ list: { schedule, data, now_ms } }: { readonly list: BackupLi
       </Stat>
       <Stat
         label="Oldest point"
-        detail={oldest && schedule ? `kept for ${formatDuration(schedule.retention_ms)}` : undefined}
+        detail={oldest && schedule ? `points stay for up to ${formatDuration(schedule.retention_ms)}` : undefined}
       >
         {oldest ? <Ago timeMs={oldest.time_ms} nowMs={now_ms} /> : NONE}
       </Stat>
@@ -68,20 +73,13 @@ function Summary({ list: { schedule, data, now_ms } }: { readonly list: BackupLi
   );
 }
 
-function Points({ list: { data, gaps } }: { readonly list: BackupList }) {
-  const isUnknown = gaps.some(({ lacks }) => lacks?.includes('data'));
+function Points({ list: { data } }: { readonly list: BackupList }) {
   return (
     <Table
       title="Restore points"
       rows={data}
       rowKey={(point) => point.id}
-      empty={
-        isUnknown ? (
-          <Empty title="Not known right now" />
-        ) : (
-          <Empty title="No restore points">If all disks are lost, this cluster cannot be restored.</Empty>
-        )
-      }
+      empty={<Empty title="No restore points">If all disks are lost, this cluster cannot be restored.</Empty>}
       columns={[
         { title: 'Point', value: (point) => point.id, cell: (point) => <Name>{point.id}</Name> },
         { title: 'Time', value: (point) => formatTime(point.time_ms) },

@@ -11,7 +11,6 @@ export async function backupsOf({ admin, call, links }: AdminScope): Promise<Bac
     admin.describeRestore(call),
     gaps.optional('schedule', admin.describeConfigs([{ type: 'cluster', name: '' }], gaps.call), ['schedule']),
   ]);
-  if (store?.problem) gaps.add('restore points', { code: 'KAFKA_STORAGE_ERROR', message: store.problem }, ['data']);
   return {
     ...links.list('RestorePoint', (store?.points ?? []).map(pointData).reverse()),
     now_ms: Date.now(),

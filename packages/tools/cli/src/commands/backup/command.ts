@@ -37,7 +37,8 @@ export function addBackup(program: Command, act: Act): void {
       ),
     );
   backup
-    .command('retire <store>')
+    .command('retire')
+    .argument('<store>', 'from backup list --all; write -- before an id that begins with a hyphen', nonEmpty)
     .description('give up the points of a cluster that is gone, and free its space; it asks first')
     .option('--force', 'also if that cluster has written recently')
     .action((storeId: string, options, command: Command) =>

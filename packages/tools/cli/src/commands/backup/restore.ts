@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { bytesText, counted } from '@moldau/base';
+import { bytesText, counted, printable } from '@moldau/base';
 import type { PointChoice, RestoreDescription, RestorePoint, StoreDescription } from '@moldau/client';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
@@ -29,7 +29,7 @@ export async function restore(
     context.note(`${fact} already; nothing was changed`);
     return await follow(context, begun);
   }
-  const stores = await admin.listBackups({ ...context.call, allStores: true });
+  const stores = await admin.listBackups({ ...context.call, allStores: true, storeId: choice.storeId });
   const { storeId, point } = choosePoint(stores, choice);
   const whole = stores.find((each) => each.storeId === storeId)?.points.findLast((each) => each.leftOutCount === 0);
   context.note(`point ${point.id} has cluster ${point.clusterId} as of ${instantText(point.timeMs, Date.now())}`);
@@ -71,12 +71,15 @@ function choosePoint(stores: readonly StoreDescription[], { storeId, pointId }: 
 
 async function follow(context: Context, first: RestoreDescription): Promise<number> {
   const admin = await context.admin();
-  if (!first.isDone) context.note('the restore goes on if this command ends; run it again to wait');
+  if (!first.isDone)
+    context.note('the restore goes on if this command ends. If it stands still, npx moldau why tells the cause');
+  const progress = context.progress('step', { isDrawn: true });
   let state = first;
   for (let told = ''; !state.isDone; ) {
-    const text = state.problem === '' ? state.step : `${state.step} is delayed: ${state.problem}`;
-    if (text !== told) context.note(text);
-    told = text;
+    const { step, problem } = state;
+    if (problem !== '' && problem !== told) context.note(`${step} is delayed: ${problem}`);
+    told = problem;
+    progress({ count: 0, share: undefined, text: printable(step) });
     await delay(POLL_MS);
     const next = await admin.describeRestore(context.call);
     if (next === undefined)

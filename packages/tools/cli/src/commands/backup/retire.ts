@@ -7,7 +7,7 @@ import { POINT_COLUMNS, unreadableText } from './points.ts';
 /** Ends the store of another cluster, and shows the points that it had. */
 export async function retire(context: Context, storeId: string, { force }: { readonly force?: true }): Promise<number> {
   const admin = await context.admin();
-  const stores = await admin.listBackups({ ...context.call, allStores: true });
+  const stores = await admin.listBackups({ ...context.call, storeId });
   const store = stores.find((each) => each.storeId === storeId && !each.isOwn);
   if (store === undefined)
     throw usageError(`no other cluster in the bucket has the store ${storeId}`, 'npx moldau backup list --all');
