@@ -30,7 +30,8 @@ const configOf =
   (facts, random) => {
     facts.config = drawConfig(random, scope);
   };
-const config = (scope: 'topic' | 'group', name: string, value: string): Step => set({ config: { scope, name, value } });
+const config = (scope: 'topic' | 'group' | 'cluster', name: string, value: string): Step =>
+  set({ config: { scope, name, value } });
 
 /** `A|B` is one of the two endpoints. */
 const PRODUCE = 'Produce|Api/Produce';
@@ -47,6 +48,10 @@ const OFFSETS = 'ListOffsets|Api/ListOffsets';
 const ALTER = 'IncrementalAlterConfigs|IncrementalAlterConfigs|AlterConfigs|Api/AlterConfigs|Controller/AlterConfigs';
 const DELETE_GROUP = 'DeleteGroups|Api/DeleteGroup';
 const everywhere = (verb: string): string => `${verb}|Api/${verb}|Controller/${verb}`;
+const backup = (verb: string): string => `BackupApi/${verb}|BackupApi/${verb}|BackupKeeper/${verb}`;
+const toFork: Step = (facts) => {
+  facts.topic += '-fork';
+};
 const CREDENTIALS = 'AlterUserScramCredentials|Api/AlterScramCredentials|Controller/AlterScramCredentials';
 
 const USE_TOPIC: readonly Step[] = [PRODUCE, PRODUCE, OFFSETS, PRODUCE, 'Fetch|Api/Fetch'];
@@ -100,6 +105,10 @@ const OF_ADMINISTRATORS: readonly (readonly Step[])[] = [
   [ownTopic, config('topic', 'mirror.state', 'mirroring'), everywhere('CreateTopics'), 20, ALTER, 'MirrorApi/DescribeMirrored',
     'MirrorApi/AppendMirrored', 'MirrorApi/AppendMirrored', 'MirrorApi/AppendMirrored', config('topic', 'mirror.state', 'stopped'),
     ALTER, 'MirrorApi/PromoteMirrored', undo, ALTER, ...USE_TOPIC, everywhere('DeleteTopics')],
+  [config('cluster', 'backup.enable', 'true'), 'Api/AlterConfigs', PRODUCE, backup('CreateBackup'), backup('ListBackups'),
+    backup('VerifyBackup'), backup('RestoreBackup'), undo, 'Api/AlterConfigs'],
+  [PRODUCE, backup('ForkTopic'), toFork, 200, ...USE_TOPIC, 'Api/DeleteTopics', backup('ListDeletedTopics'),
+    backup('UndeleteTopic'), 200, ...USE_TOPIC, 'Api/DeleteTopics'],
   [shareGroup, 'ShareCoordination/OpenShareState', 'ShareCoordination/WriteShareState', 'ShareCoordination/ListShareStates',
     ...SHARE_STREAM, 'ShareApi/DescribeQueues', 'ShareCoordination/CountShareRecords', 'ShareCoordination/ResetShareStates'],
 ];

@@ -65,6 +65,12 @@ const BY_NAMES: Readonly<Record<string, Usual>> = {
     isUndoing ? null : oneOf(random, [brokerIds, brokerIds.toReversed(), brokerIds.slice(-2)]),
   allowReplicationFactorChange: () => true,
 
+  // Forks and undeletes.
+  'ForkTopic.source UndeleteTopic.name': (f) => f.topic,
+  'ForkTopic.name': (f) => `${f.topic}-fork`,
+  'ForkTopic.timeMs': (_, { random, wallMs }) => (random.chance(0.5) ? null : Math.floor(wallMs) - 100),
+  'UndeleteTopic.topicId': () => '',
+
   // Producing and fetching.
   records: (f, { random, wallMs }) => drawBatch(random, f, wallMs),
   'AppendMirrored.records': (f, { random, wallMs }) => drawMirroredBatch(random, f, wallMs),

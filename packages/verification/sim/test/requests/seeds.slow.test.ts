@@ -22,8 +22,12 @@ test('generated requests: no node ends, whatever the rights, and the requests ge
   const total: Tally = {};
   const seen: string[] = [];
   for (const seed of [1, 2, 3]) {
-    const { failure, tally, rights } = await runRequests({ seed, requests: REQUESTS });
-    expect(failure?.stack, `npm run sim -- --requests ${REQUESTS} --seed ${seed}`).toBeUndefined();
+    const isTiered = seed === 3;
+    const { failure, tally, rights } = await runRequests({ seed, requests: REQUESTS, isTiered });
+    expect(
+      failure?.stack,
+      `npm run sim -- --requests ${REQUESTS} --seed ${seed}${isTiered ? ' --tiered' : ''}`,
+    ).toBeUndefined();
     addTally(total, tally);
     seen.push(rights);
   }
