@@ -56,7 +56,11 @@ export async function verifyHeads(
       else [verified.bytes, verified.extents] = [verified.bytes + read.length, verified.extents + 1];
     } while (goesOn() && verified.damages.length < VERIFY_DAMAGES_MAX);
   };
-  await Promise.all(Array.from({ length: VERIFY_LANES }, lane)).finally(() => all.return(undefined));
+  try {
+    await Promise.all(Array.from({ length: VERIFY_LANES }, lane));
+  } finally {
+    await all.return(undefined);
+  }
   verified.damages.sort((left, right) => left.index - right.index || left.damage.base - right.damage.base);
   return verified;
 }

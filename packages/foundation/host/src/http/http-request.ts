@@ -178,7 +178,10 @@ async function readResponse(
     else if (parts.isBulk) {
       release(chunk);
       response.pause();
-      void downloadTurns.take(length).then(() => response.resume());
+      downloadTurns.take(length).then(
+        () => response.resume(),
+        (error: Error) => response.destroy(error),
+      );
     }
   });
   try {
