@@ -23,6 +23,8 @@ const COMPACTED_CONFIGS = { ...SHARED_CONFIGS, 'cleanup.policy': 'compact' };
 const REPARTITION_CONFIGS = { ...SHARED_CONFIGS, 'cleanup.policy': 'delete', 'retention.ms': '-1' };
 /** Attempts to find a new topic, whose creation other brokers learn a little later: about 16 s. */
 const LOOKUP_ATTEMPTS_MAX = 10;
+/** Offsets without a record that may follow a manifest. Each restore or undelete of its topic adds one. */
+const TRAILING_MARKERS_MAX = 100;
 
 type Topics = ReadonlyMap<string, KnownTopic>;
 
@@ -209,11 +211,11 @@ export async function readManifest(
   const end = found?.offset ?? 0n;
   if (end === 0n) return undefined;
   let last: Message | undefined;
-  for await (const { messages } of readLogs(client, [{ topic, partition: 0, offset: end - 1n, end }], {
-    ...options,
-    until: 'end',
-  }))
-    last = messages.at(-1) ?? last;
+  for (let markers = 0; last === undefined && markers < end && markers <= TRAILING_MARKERS_MAX; markers++) {
+    const cursor = { topic, partition: 0, offset: end - 1n - BigInt(markers), end };
+    for await (const { messages } of readLogs(client, [cursor], { ...options, until: 'end' }))
+      last = messages.at(-1) ?? last;
+  }
   return { manifest: decodeManifest(topic, last?.value ?? new Uint8Array()), revision: Number(last?.offset) };
 }
 
