@@ -22,8 +22,8 @@ const entry = fc
     expiresMs: fc.option(fc.nat(), { nil: undefined }),
     topicId,
   })
-  // Kafka's record version with an expiry time has no leader epoch and no topic id; its clients do not send both.
-  .map((each) => (each.expiresMs === undefined ? each : { ...each, leaderEpoch: -1, topicId: '' }));
+  // Kafka's record version with an expiry time has no leader epoch; its clients do not send both.
+  .map((each) => (each.expiresMs === undefined ? each : { ...each, leaderEpoch: -1 }));
 const member = fc.record({
   memberId: text,
   instanceId: fc.option(text),

@@ -1,5 +1,6 @@
 import type { ErrorCode, LeaderEpoch, MetricSample, Ports, Random } from '@moldau/base';
 import {
+  allowsBackups,
   allowsServerAssignment,
   allowsShareGroups,
   allowsTransactions,
@@ -493,6 +494,7 @@ export class GroupCoordinator {
     const committedMs = shard.ageMs;
     const expiresMs =
       retentionMs === undefined ? undefined : Math.min(committedMs + retentionMs, Number.MAX_SAFE_INTEGER);
+    const storesId = expiresMs === undefined || allowsBackups(this.#topic.image.features);
     // OffsetFetch cannot return a longer string, and some versions of the record cannot hold it.
     const metadataBytesMax = Math.min(this.#settings.offsetMetadataBytesMax, STRING_BYTES_MAX);
     const accepted: CommittedOffset[] = [];
@@ -504,7 +506,7 @@ export class GroupCoordinator {
       const isNew = shard.offsets.get(groupId)?.has(topic.name, each.partition) !== true;
       if (isNew && --room < 0) return 'INVALID_COMMIT_OFFSET_SIZE';
       const { offset, leaderEpoch, metadata, partition } = each;
-      const entry = { offset, leaderEpoch, metadata, committedMs, expiresMs, topicId: topic.topicId };
+      const entry = { offset, leaderEpoch, metadata, committedMs, expiresMs, topicId: storesId ? topic.topicId : '' };
       accepted.push({ topic: topic.name, partition, entry });
       return undefined;
     });

@@ -10,7 +10,7 @@ import { decodeModernRecord, encodeModernRecord, type ModernRecord } from './mod
 //   key    i16 version: 0, 1  string group, string topic, i32 partition        an offset
 //                       2     string group                                     a group
 //   offset i16 version: 3     i64 offset, i32 leader epoch, string metadata, i64 committed at
-//                       1     i64 offset, string metadata, i64 committed at, i64 expires at
+//                       1     i64 offset, string metadata, i64 committed at, i64 expires at; optional topic id
 //                       4     as 3, string and tags compact; tag 0: topic id
 //   group  i16 version: 3     string protocol type, i32 generation, string protocol, string leader, i64 state since,
 //                             i32 count; each member: string id, string instance id, string client id,
@@ -19,7 +19,8 @@ import { decodeModernRecord, encodeModernRecord, type ModernRecord } from './mod
 //
 // A record without a value is a deletion. Offsets are written with version 4 and the topic id (Kafka reads it since
 // 3.5), or with version 1 if the client set an expiry time. Groups are written with version 3. All versions that Kafka
-// has ever written can be read. `modern-records.ts` has the other keys.
+// has ever written can be read. `modern-records.ts` has the other keys. Kafka's version 1 has no topic id, and its
+// readers stop before ours.
 
 const KEY_OFFSET = 1;
 const KEY_GROUP = 2;
@@ -97,7 +98,8 @@ function encodeOffset(entry: OffsetEntry): Uint8Array {
   const { offset, leaderEpoch, metadata, committedMs, expiresMs, topicId } = entry;
   const writer = new ByteWriter(64);
   if (expiresMs !== undefined) {
-    return string(writer.int16(OFFSET_EXPIRING).int64(offset), metadata).int64(committedMs).int64(expiresMs).finish();
+    string(writer.int16(OFFSET_EXPIRING).int64(offset), metadata).int64(committedMs).int64(expiresMs);
+    return (topicId === '' ? writer : writer.bytes(uuidToBytes(topicId))).finish();
   }
   if (topicId === '') {
     writer.int16(OFFSET_PLAIN).int64(offset).int32(leaderEpoch);
@@ -127,7 +129,8 @@ function decodeOffset(bytes: Uint8Array): OffsetEntry {
   const committedMs = reader.int64();
   const expires = version === OFFSET_EXPIRING ? reader.int64() : -1;
   const expiresMs = expires < 0 ? undefined : expires;
-  return { offset, leaderEpoch, metadata, committedMs, expiresMs, topicId: '' };
+  const topicId = reader.remaining === UUID_BYTES ? uuidFromBytes(reader.bytes(UUID_BYTES)) : '';
+  return { offset, leaderEpoch, metadata, committedMs, expiresMs, topicId };
 }
 
 function readTopicId(reader: ByteReader): string {
