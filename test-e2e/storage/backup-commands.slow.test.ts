@@ -1,11 +1,10 @@
 /** `moldau backup`, `topic fork` and `topic undelete`, with embedded clusters that share a directory as their bucket. */
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
+import { readdirSync, rmSync, statSync } from 'node:fs';
 import { string } from '@moldau/client';
 import { type Cluster, startCluster } from '@moldau/testing';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { envelopeOf, moldau } from '../support/command.ts';
+import { sharedBucket } from './shared-bucket.ts';
 
 const run = (cluster: Cluster, line: string, stdin = '') =>
   moldau(['-b', cluster.bootstrap.join(), ...line.split(' ')], { stdin });
@@ -70,16 +69,7 @@ test('topic: a fork ends at its time and is writable, and a deleted topic comes 
 });
 
 test('backup: another cluster restores a point, forks a later one, finds damage, and retires the store', async () => {
-  const root = mkdtempSync(path.join(tmpdir(), 'moldau-backup-'));
-  onTestFinished(() => rmSync(root, { recursive: true }));
-  mkdirSync(`${root}/bucket`);
-  const start = (name: string, secret = 's'): Promise<Cluster> => {
-    const disk = path.join(root, name);
-    mkdirSync(disk);
-    symlinkSync(`${root}/bucket`, `${disk}/bucket`);
-    writeFileSync(`${disk}/bucket.secret`, secret.repeat(32));
-    return startCluster({ disk });
-  };
+  const { root, start } = sharedBucket();
   await using old = await start('old');
   await done(old, 'topic create orders -p 1');
   await done(old, 'topic create cache -p 1 -c remote.storage.enable=false');
@@ -125,4 +115,21 @@ test('backup: another cluster restores a point, forks a later one, finds damage,
   await done(cluster, `backup retire ${store} --force -y`);
   expect((await run(cluster, 'backup list --all')).err).toContain(`store ${store} of another cluster: retired`);
   expect(await read(cluster, 'later')).toBe('a\nb\n');
+});
+
+test('backup: a store without its catalog is listed and restored, and both say so', async () => {
+  const { root, start } = sharedBucket();
+  await using old = await start('old');
+  await done(old, 'topic create orders -p 1');
+  await run(old, 'produce orders', 'a\n');
+  await done(old, 'cluster config set backup.enable=true -y');
+  const [point] = await done(old, 'backup create');
+  const store = (await done(old, 'backup list'))[0]?.['storeId'];
+  await old.close();
+  rmSync(`${root}/bucket/${store}/catalogs`, { recursive: true });
+  await using cluster = await start('new');
+  const told = { out: expect.stringContaining(String(point?.['id'])), err: expect.stringContaining('spare') };
+  for (const line of ['list --all', 'restore --dry-run', 'restore -y'])
+    expect(await run(cluster, `backup ${line}`), line).toMatchObject(told);
+  expect(await read(cluster, 'orders')).toBe('a\n');
 });

@@ -1,4 +1,5 @@
 export * from './backup/points.ts';
+export { renewSpares } from './backup/spares.ts';
 export * from './backup/stores.ts';
 export { type VerifyCursor, verifyHeads } from './backup/verify.ts';
 export { BlobCache } from './blobs/blob-cache.ts';

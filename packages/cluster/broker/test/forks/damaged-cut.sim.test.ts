@@ -4,6 +4,7 @@ import { topicByName } from '@moldau/metadata';
 import { objectKey } from '@moldau/tier';
 import { expect, test } from 'vitest';
 import { RestoreWorld } from '../restore/restore-world.ts';
+import { ForkWorld } from './fork-world.ts';
 
 test('damaged roots: a restored topic serves after a minute, and the other groups survive the remedy for one', async () => {
   const old = await RestoreWorld.original('damaged');
@@ -34,7 +35,31 @@ test('damaged roots: a restored topic serves after a minute, and the other group
     ['remote.storage.enable', 'true'],
   ] as const)
     await fresh.settle(fresh.admin.alterConfigs([{ type: 'topic', name: OFFSETS_TOPIC, setting, value }]));
-  await fresh.restored();
+  const warnings = [expect.stringMatching(/damaged.*: t-0 \(offsets 0 to 29\)/)];
+  expect(await fresh.restored()).toMatchObject({ warnings });
+  await fresh.run(2000);
+  await fresh.restart(1);
+  expect(await fresh.restored()).toMatchObject({ warnings });
   const offsets = await fresh.settle(Promise.all(['g', 'h'].map((group) => fresh.admin.listGroupOffsets(group))));
   expect(offsets).toMatchObject([[{ offset: 7n }], []]);
+});
+
+test('damaged roots: the stopped sweep names a deleted topic, and goes on when that expires', async () => {
+  const world = await ForkWorld.tiered('deleted', { 'undelete.retention.ms': '20000' });
+  await world.write(['a=1']);
+  await world.delete('t');
+  const { keeper } = world.broker(world.keeperId);
+  const [kept] = present(keeper.shards.get(0), 'the keeper').state.heads.values();
+  const key = objectKey(present(kept?.head?.root, 'a root'));
+  world.bucket.objects.get(key)?.fill(0);
+  const [{ expiresMs = 0 } = {}] = await world.settle(world.admin.listDeletedTopics());
+  await world.until(() => keeper.problems().length > 0);
+  expect(keeper.problems()).toMatchObject([
+    {
+      cause: expect.stringContaining('partition 0 of the deleted topic t,'),
+      nextStep: expect.stringContaining('wait until the topic expires'),
+    },
+  ]);
+  await world.run(expiresMs - world.nowMs + 5000);
+  expect([keeper.problems(), world.objects]).toEqual([[], []]);
 });

@@ -111,7 +111,7 @@ export class RestoreWorld extends TieredWorld {
     await this.point();
   }
 
-  keys(folder: 'objects' | 'pins' | 'catalogs'): string[] {
+  keys(folder: 'objects' | 'pins' | 'catalogs' | 'spares'): string[] {
     return [...this.bucket.objects.keys()].filter((key) => key.startsWith(`${this.image.storeId}/${folder}/`));
   }
 

@@ -1,5 +1,6 @@
 import { deferred, present, RequestError, type UnaryMethod } from '@moldau/base';
 import { partitionForKey } from '@moldau/coordinators';
+import { offsetCommit } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
 import { Acl, ApiService, ControllerService, InitProducerIdRequest, type MetadataRecord } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
@@ -269,6 +270,22 @@ describe('restore', () => {
     await expect(old.restore(old, { storeId })).rejects.toThrow('of this cluster');
   });
 
+  test('an offset with its own retention time stays only if its topic has its records', async () => {
+    const { old, fresh } = await pair('retention');
+    const configs = { 'remote.storage.enable': 'false' };
+    await old.settle(old.admin.createTopics([{ name: 'cache', replicationFactor: 1, configs }]));
+    await old.run(100);
+    const topics = ['cache', 't'].map((name) => ({
+      name,
+      partitions: [{ partitionIndex: 0, committedOffset: 3, committedMetadata: '' }],
+    }));
+    await old.kafka(1).ask(offsetCommit, 2, { groupId: 'h', retentionTimeMs: 1e9, topics });
+    expect(await old.settle(old.admin.listGroupOffsets('h'))).toHaveLength(2);
+    await old.point();
+    await fresh.restore(old, { partial: true });
+    expect(await fresh.settle(fresh.admin.listGroupOffsets('h'))).toMatchObject([{ topic: 't', offset: 3n }]);
+  });
+
   test('a point that expires before its pin arrives is refused', async () => {
     const { old, fresh } = await pair('expiring');
     const { reached, resume } = stall(fresh, beginRestore, 1);
@@ -277,6 +294,58 @@ describe('restore', () => {
     await old.dropHistory();
     resume();
     await expect(fresh.settle(request)).rejects.toThrow('has no restore point');
+  });
+});
+
+describe('a lost catalog', () => {
+  test.each(['missing', 'damaged', 'outdated'])('%s: the spares serve, with a warning', async (loss) => {
+    const { old, fresh } = await pair(loss);
+    const [{ objects }, { storeId }] = [old.bucket, old.image];
+    const earlier = [...objects].filter(([key]) => old.keys('catalogs').includes(key));
+    await old.set({ 'backup.retention.ms': '3600000' });
+    const [id, last] = [await old.point(), await old.point()];
+    old.destroy();
+    await old.run(3 * SWEEP_MS);
+    for (const key of old.keys('spares')) if (key.endsWith(last)) objects.set(key, new Uint8Array());
+    for (const key of old.keys('catalogs')) loss === 'damaged' ? objects.get(key)?.fill(0, 30) : objects.delete(key);
+    if (loss === 'outdated') for (const [key, bytes] of earlier) objects.set(key, bytes);
+
+    const spare = expect.stringMatching(/catalog.*spare/);
+    expect(await fresh.restore(old)).toMatchObject({ point: { id }, warnings: [spare] });
+    expect(await fresh.content()).toEqual(CONTENT);
+    expect((await fresh.settle(fresh.admin.listBackups({ allStores: true })))[1]).toMatchObject({ problem: spare });
+    expect((await fresh.settle(fresh.admin.forkTopic({ source: 't', name: 'f', storeId }))).warnings).toEqual([spare]);
+    await expect(fresh.settle(fresh.admin.retireStore(storeId))).rejects.toThrow('no catalog');
+  });
+
+  test('a point is not swept while its spare stays', async () => {
+    const { old, fresh } = await pair('stuck');
+    const pointId = await old.point();
+    old.bucket.inject({ kind: 'denied', operation: 'delete', keyPart: 'spares' });
+    await old.dropHistory();
+    await old.run(5 * SWEEP_MS);
+    expect(old.broker(1).keeper.problems()).toMatchObject([{ kind: 'sweep-stopped' }]);
+    old.destroy();
+    for (const key of old.keys('catalogs')) old.bucket.objects.delete(key);
+    await fresh.restore(old, { pointId });
+    expect(await fresh.content()).toEqual(CONTENT);
+  });
+
+  test('neither an expired point nor a retired store returns', async () => {
+    const { old, fresh } = await pair('gone');
+    const pointId = await old.point();
+    await old.dropHistory();
+    old.destroy();
+    for (const key of old.keys('catalogs')) old.bucket.objects.delete(key);
+    await expect(fresh.restore(old, { pointId })).rejects.toThrow('has no restore point');
+    const heal = old.bucket.inject({ kind: 'denied', operation: 'delete', keyPart: 'spares' });
+    await fresh.settle(fresh.admin.retireStore(old.image.storeId, { force: true }));
+    await expect(fresh.restore(old)).rejects.toThrow('is retired');
+    expect(old.keys('spares')).toHaveLength(1);
+    heal();
+    await fresh.until(() => old.keys('objects').length === 0);
+    for (const key of old.keys('catalogs')) old.bucket.objects.delete(key);
+    await expect(fresh.restore(old)).rejects.toThrow('has no restore point');
   });
 });
 

@@ -14,14 +14,14 @@ import {
 } from '@moldau/metadata';
 import {
   ControllerService,
-  DeletedNote,
+  type DeletedNote,
   type DeletedTopicInfo,
   type DeleteTopicsRequest,
   type DeleteTopicsResponse,
   type KeptTopic,
   type TopicTemplate,
 } from '@moldau/proto';
-import { isStorageError, type NoteKind } from '@moldau/tier';
+import { DELETED_NOTES, isStorageError } from '@moldau/tier';
 import { Duty } from '../tier/duty.ts';
 import { headName, noteChange } from '../tier/keeper-records.ts';
 import type { ActiveKeeper, KeeperTask } from '../tier/keeper-task.ts';
@@ -38,8 +38,6 @@ const BUSY_POLL_MS = 50;
 const LAST_DATE_MS = 8.64e15;
 
 type Deleted = DeletedNote & { readonly topicId: TopicId; readonly template: TopicTemplate };
-
-const DELETED_NOTES: NoteKind<DeletedNote> = { name: 'deleted', codec: DeletedNote, keeps: ({ tierId }) => [tierId] };
 
 export class Deletions implements KeeperTask {
   readonly #keeper: ActiveKeeper;

@@ -152,7 +152,13 @@ export class Forks implements KeeperTask {
       return stored;
     };
     const warnings = timeMs > asOfMs ? [`It ends at the restore point ${id}, which is before the time.`] : [];
-    return { template: templateOf(point.image, topic), asOfMs, isWhole: true, heads, warnings };
+    return {
+      template: templateOf(point.image, topic),
+      asOfMs,
+      isWhole: true,
+      heads,
+      warnings: [...found.warnings, ...warnings],
+    };
   }
 
   #headsOf(tierId: string, { name, partitionCount }: TopicTemplate): Head[] {

@@ -25,6 +25,7 @@ const LENDERS_MAX = 1000;
 export interface FoundPoint extends Pick<StoreView, 'reach' | 'points'> {
   readonly store: string;
   readonly note: PointNote;
+  readonly warnings: readonly string[];
 }
 
 export interface OpenPoint {
@@ -41,9 +42,11 @@ export async function findPoint(
 ): Promise<FoundPoint> {
   const store = wanted.store || context.metadata.image().storeId;
   if (store === '') throw new RequestError('RESOURCE_NOT_FOUND', 'This cluster has no restore points. Name a store.');
-  const { points, reach, isRetired } = await viewNamedStore(context, store);
+  const { points, reach, isRetired, problem } = await viewNamedStore(context, store);
   const note = points.findLast(({ id }) => wanted.point === '' || id === wanted.point);
-  if (note !== undefined) return { store, note, reach, points };
+  const advice = `More may be lost: run moldau backup verify ${note?.id} --store ${store}`;
+  const warnings = problem === '' ? [] : [`In the point's store, ${problem}. ${advice}.`];
+  if (note !== undefined) return { store, note, reach, points, warnings };
   const lacks = isRetired ? 'is retired' : `has no restore point${wanted.point && ` ${quoted(wanted.point)}`}`;
   throw new RequestError('RESOURCE_NOT_FOUND', `The store ${store} ${lacks}. See moldau backup list.`);
 }

@@ -25,6 +25,7 @@ import {
 import { RESTORE_NOTES } from '@moldau/tier';
 import { Duty } from '../tier/duty.ts';
 import { noteChange } from '../tier/keeper-records.ts';
+import { tieredTopics } from '../tier/keeper-state.ts';
 import type { ActiveKeeper, KeeperTask } from '../tier/keeper-task.ts';
 import { findPoint, holdPoint, type OpenPoint, openPoint } from './point-access.ts';
 import { askAsKeeper, Proposals } from './proposals.ts';
@@ -78,7 +79,10 @@ export class Restore implements KeeperTask {
     const progress = image.isRestoring
       ? { isDone: false, step: this.#step, problem: this.#duty.lastError?.message ?? '' }
       : this.#adoptions(note);
-    return { metadataOffset: image.offset, restore: { ...note, storeId: note.store, ...progress } };
+    return {
+      metadataOffset: image.offset,
+      restore: { ...note, warnings: this.#warnings(note), storeId: note.store, ...progress },
+    };
   }
 
   runDue(): void {
@@ -124,7 +128,8 @@ export class Restore implements KeeperTask {
       throw new RequestError('INVALID_REQUEST', message);
     }
     const ageMs = Math.max(Math.floor(context.clock.wallMs()) - found.note.timeMs, 0);
-    const { configs, nextProducerId, topics, warnings } = this.#plan(point, ageMs);
+    const { configs, nextProducerId, topics, ...plan } = this.#plan(point, ageMs);
+    const warnings = [...found.warnings, ...plan.warnings];
     const tooLarge = topics.map(topicSizeProblem).find((problem) => problem !== undefined);
     if (tooLarge !== undefined) throw tooLarge;
     const ask = (restoreId: string): Promise<void> =>
@@ -154,9 +159,25 @@ export class Restore implements KeeperTask {
 
   /** From now on the sweep ignores the point, and no later adoption counts as a part of the restore. */
   async #release(note: Note): Promise<void> {
-    const released = { ...note, point: { ...note.point, parts: [] } };
-    if (this.#adoptions(note).isDone)
-      await this.#keeper.store([noteChange(RESTORE_NOTES, this.#image.restoreId, released)]);
+    if (!this.#adoptions(note).isDone) return;
+    const released = { ...note, warnings: this.#warnings(note), point: { ...note.point, parts: [] } };
+    await this.#keeper.store([noteChange(RESTORE_NOTES, this.#image.restoreId, released)]);
+  }
+
+  /** Adds what the cuts have given up. A released note has that already. */
+  #warnings({ store, point, warnings }: Note): readonly string[] {
+    if (point.parts.length === 0) return warnings;
+    const topics = tieredTopics(this.#image);
+    const losses = [...this.#keeper.state.heads.values()].flatMap(({ tierId, partition, head }) => {
+      const [topic, lost] = [topics.get(tierId), head?.lostAtCut];
+      return topic && lost ? `${topic.name}-${partition} (offsets ${lost.base} to ${lost.end - 1})` : [];
+    });
+    if (losses.length === 0) return warnings;
+    const advice = `For all damage, run moldau backup verify ${point.id} --store ${store}`;
+    return [
+      ...warnings,
+      `Objects were damaged, so these records are lost, and consumers get an error there: ${namesText(losses)}. ${advice}.`,
+    ];
   }
 
   #adoptions({ point }: Note): Pick<RestoreProgress, 'isDone' | 'step' | 'problem'> {
@@ -165,9 +186,7 @@ export class Restore implements KeeperTask {
     const nowMs = this.#keeper.context.clock.nowMs();
     if (count !== this.#adopting.count) this.#adopting = { count, sinceMs: nowMs };
     const isSlow = nowMs - this.#adopting.sinceMs > SLOW_MS;
-    const problem = isSlow
-      ? 'none has opened for a while; unless they are large and compacted, moldau why names the cause'
-      : '';
+    const problem = isSlow ? 'none has opened for a while; moldau why names the cause' : '';
     return { isDone: false, step: `opening ${counted(count, 'partition')}`, problem };
   }
 

@@ -64,7 +64,7 @@ function doubtAbout(
   store: string,
   { savedMs }: StoreView,
 ): string | undefined {
-  if (savedMs === undefined) return 'has no catalog: check its id';
+  if (savedMs === undefined) return 'has no catalog that tells when it was last used: check its id';
   const ageMs = Math.max(context.clock.wallMs() - savedMs, 0);
   // An idle cluster saves only for its sweeps.
   if (ageMs < 2 * sweepMs)

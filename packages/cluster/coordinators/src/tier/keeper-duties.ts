@@ -17,8 +17,10 @@ import {
   type Catalog,
   checkSoleCatalog,
   nextCatalogName,
+  pointsOf,
   putCatalog,
   readCatalog,
+  renewSpares,
   type StoreAccess,
   sweep,
 } from '@moldau/tier';
@@ -63,6 +65,8 @@ export class KeeperDuties implements ActiveKeeper {
   readonly #sweepTurns = new JobQueue(1);
   #waitingSave: Promise<unknown> | undefined;
   #tried: string[] = [];
+  /** The ids of the points at the last renewal of their spares. */
+  #spared = '';
   #isConfirmed = false;
 
   constructor(context: KeeperContext, log: KeeperLog) {
@@ -213,6 +217,16 @@ export class KeeperDuties implements ActiveKeeper {
     this.#tried = [];
     this.saved = { heads, notes, offset, changes, secretId, configs };
     counts.saves++;
+    const points = pointsOf(notes)
+      .map(({ id }) => id)
+      .join();
+    try {
+      if (points !== this.#spared) await renewSpares(access, catalog, { name, secretId });
+      this.#spared = points;
+    } catch (err) {
+      if (!(err instanceof ObjectStoreError)) throw err;
+      logger.warn('the spares of restore points could not be renewed; the next save tries again', { err });
+    }
     try {
       await access.bucket.delete(outdated);
     } catch (err) {
@@ -237,6 +251,8 @@ export class KeeperDuties implements ActiveKeeper {
       this.#turns.run(async () => {
         const saved = await this.#save();
         await checkSoleCatalog(saved.access, saved.name);
+        // A put may have arrived late, or a deletion may have failed.
+        await renewSpares(saved.access, saved.catalog, { name: saved.name, secretId: chosenSecretId(this.context) });
         return saved;
       }),
     );

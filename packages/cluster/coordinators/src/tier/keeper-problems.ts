@@ -7,8 +7,16 @@ import {
   storeMismatch,
   TIER_STATE_TOPIC,
 } from '@moldau/metadata';
-import type { ClusterProblem } from '@moldau/proto';
-import { DamagedBlob, DamagedPoint, DamagedTree, ForeignStore, MissingSecret, UnreadablePin } from '@moldau/tier';
+import type { ClusterProblem, DeletedNote, HeadItem } from '@moldau/proto';
+import {
+  DamagedBlob,
+  DamagedPoint,
+  DamagedTree,
+  DELETED_NOTES,
+  ForeignStore,
+  MissingSecret,
+  UnreadablePin,
+} from '@moldau/tier';
 import type { Duty } from './duty.ts';
 import type { KeeperShard } from './keeper-shard.ts';
 import { tieredTopics } from './keeper-state.ts';
@@ -30,7 +38,8 @@ export function keeperProblems(
     const topic = damaged && topics.get(damaged.tierId);
     const place = topic && { topics: [{ topic: topic.name, partitions: [damaged.partition] }], partitionCount: 1 };
     const fields = { summary: `broker ${nodeId} ${summary}`, cause: error.message, nextStep: remedyOf(error) };
-    return problemOf(kind, { ...fields, sinceMs, ...aboutBroker(nodeId), ...place });
+    const deleted = damaged && ofDeletedTopic(error, damaged, duties.state.notesOf(DELETED_NOTES));
+    return problemOf(kind, { ...fields, sinceMs, ...aboutBroker(nodeId), ...(place ?? deleted) });
   };
   const ofDuty = duties.isReady
     ? (failed(
@@ -49,6 +58,23 @@ export function keeperProblems(
   return [mismatch, ofDuty].filter((problem) => problem !== undefined);
 }
 
+/** Nobody can delete the damaged records of a deleted topic. */
+function ofDeletedTopic(
+  error: Error,
+  { tierId, partition }: HeadItem,
+  notes: ReadonlyMap<string, DeletedNote>,
+): Partial<ClusterProblem> | undefined {
+  const note = [...notes.values()].find((each) => each.tierId === tierId);
+  if (note?.template === undefined) return undefined;
+  return {
+    // This hides the cause from those who may not see the topic.
+    topics: [{ topic: note.template.name, partitions: [] }],
+    cause: `in partition ${partition} of the deleted topic ${note.template.name}, ${error.message}`,
+    nextStep:
+      'put the object back, or wait until the topic expires, which `moldau topic list --deleted` shows; restore points count until they expire',
+  };
+}
+
 /** A damaged replica leads only if it is the sole one. */
 function damagedLogProblem(nodeId: NodeId): ClusterProblem {
   return problemOf('coordinator-out-of-service', {
@@ -64,7 +90,7 @@ function damagedLogProblem(nodeId: NodeId): ClusterProblem {
 function remedyOf(error: Error): string {
   if (error instanceof MissingSecret) return 'give all brokers the same secrets, including the earlier ones';
   if (error instanceof DamagedTree)
-    return 'put the object back, or delete the damaged records of the partition; restore points and deleted topics count until they expire';
+    return 'put the object back, or delete the damaged records of the partition; restore points count until they expire';
   if (error instanceof DamagedPoint)
     return 'put the object back, or lower backup.retention.ms so that the next point ends this one';
   if (error instanceof UnreadablePin)

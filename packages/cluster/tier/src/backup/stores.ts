@@ -1,9 +1,10 @@
 /** What the bucket alone tells about the stores under the prefix. */
 import type { CatalogPart, PointNote } from '@moldau/proto';
 import { type Bucket, DamagedBlob } from '../blobs/bucket.ts';
-import { LAST_CATALOG, newestCatalogs, readCatalogPart, type StoreAccess } from '../catalog/catalogs.ts';
+import { LAST_CATALOG, newestCatalogs, readCatalogPart, type StoreAccess, sequenceOf } from '../catalog/catalogs.ts';
 import { LENDER_NOTES, notesOf } from '../catalog/notes.ts';
 import { pointsOf } from './points.ts';
+import { listSpares, readSpares } from './spares.ts';
 
 /** Folders under the prefix that a search for stores visits, with at most one request each. */
 export const STORES_MAX = 1000;
@@ -12,7 +13,9 @@ const CATALOG_READS_MAX = 4;
 
 export interface StoreView {
   readonly isRetired: boolean;
-  /** Unix time of the last catalog; undefined without one. */
+  /** A clause that says why the points are those of the spares; or empty. */
+  readonly problem: string;
+  /** Unix time of the last catalog; undefined if there is none to read. */
   readonly savedMs: number | undefined;
   /** Oldest first. Pins that were put before this view protect them. */
   readonly points: readonly PointNote[];
@@ -46,16 +49,35 @@ export async function listStores(bucket: Bucket): Promise<string[] | undefined> 
  */
 export async function viewStore(access: StoreAccess): Promise<StoreView> {
   for (let attempt = 1; ; attempt++) {
+    // In this order, no spare is of a later catalog than the listed ones.
+    const spared = (await listSpares(access)).at(-1)?.catalog ?? '';
     const names = await newestCatalogs(access);
     if (names.includes(LAST_CATALOG)) return { ...viewOf(access.store, []), isRetired: true };
     try {
+      if (sequenceOf(spared) > sequenceOf(names[0] ?? '')) throw new DamagedBlob('the newest catalog is missing');
       const catalogs: CatalogPart[] = [];
       for (const name of names) catalogs.push({ ...(await readCatalogPart(access, name, 0)), heads: [], topics: [] });
       return viewOf(access.store, catalogs);
     } catch (error) {
-      if (!(error instanceof DamagedBlob) || attempt === CATALOG_READS_MAX) throw error;
+      if (!(error instanceof DamagedBlob)) throw error;
+      if (attempt === CATALOG_READS_MAX) return await viewSpares(access, error);
     }
   }
+}
+
+async function viewSpares(access: StoreAccess, damage: DamagedBlob): Promise<StoreView> {
+  const read = await readSpares(access, await listSpares(access));
+  const spares = read.flatMap((each) => (each instanceof Error ? [] : each));
+  const unread = read.findLast((each) => each instanceof Error);
+  if (spares.length === 0) throw unread ?? damage;
+  const lack =
+    unread === undefined ? '' : `; ${read.length - spares.length} of these cannot be read, as ${unread.message}`;
+  return {
+    ...viewOf(access.store, spares),
+    problem: `${damage.message}, so the points are known only from their spare notes${lack}`,
+    savedMs: undefined,
+    points: pointsOf(spares.flatMap(({ notes }) => notes)),
+  };
 }
 
 function viewOf(store: string, catalogs: readonly CatalogPart[]): StoreView {
@@ -70,6 +92,7 @@ function viewOf(store: string, catalogs: readonly CatalogPart[]): StoreView {
   }
   return {
     isRetired: false,
+    problem: '',
     savedMs:
       catalogs.length === 0
         ? undefined

@@ -167,6 +167,6 @@ function keyOf({ store }: StoreAccess, name: string, part: number): string {
 }
 
 /** 0 for the empty name. */
-function sequenceOf(name: string): number {
+export function sequenceOf(name: string): number {
   return Number(name.slice(0, SEQUENCE_DIGITS));
 }

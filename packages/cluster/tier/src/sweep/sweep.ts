@@ -3,6 +3,7 @@
  * a recent generation. So what is garbage by a saved catalog stays garbage, however late it is deleted.
  */
 import { OBJECT_KEYS_MAX, type Ports } from '@moldau/base';
+import { deleteSpares, listSpares } from '../backup/spares.ts';
 import { generationOf, objectKey, objectsPrefix } from '../blobs/object-key.ts';
 import { type Catalog, deleteRetiredCatalogs, isRetired, type StoreAccess } from '../catalog/catalogs.ts';
 import { LENDER_NOTES, notesOf } from '../catalog/notes.ts';
@@ -77,8 +78,10 @@ export async function sweep(
   }
   for (const store of lenders.keys()) {
     if (!(await isRetired({ store, bucket }))) continue;
-    await deleteUnused(ports, { store, bucket, generationEnd: Infinity }, undefined, events);
+    // If the last catalog gets lost, nothing must list the points any more.
+    await deleteSpares({ store, bucket }, await listSpares({ store, bucket }));
     await deleteRetiredCatalogs({ store, bucket });
+    await deleteUnused(ports, { store, bucket, generationEnd: Infinity }, undefined, events);
   }
 }
 

@@ -31,6 +31,7 @@ interface Edge {
   readonly entries: Entry[];
   /** What remains of the extent that the cut divides. */
   readonly trimmed: readonly Piece[];
+  readonly lostAtCut?: Head['lostAtCut'];
 }
 
 /** Returns the head for a new partition. A cut that is still pending counts too: its partition never had later records. */
@@ -39,7 +40,7 @@ export function withCut(head: Head, cut: Partial<TierCut>): Head {
     const [pending, own] = [head.cut?.[field], cut[field]];
     return pending === undefined ? own : Math.min(pending, own ?? pending);
   };
-  return { ...head, cut: { end: lower('end'), timeMs: lower('timeMs') } };
+  return { ...head, lostAtCut: undefined, cut: { end: lower('end'), timeMs: lower('timeMs') } };
 }
 
 /**
@@ -47,7 +48,7 @@ export function withCut(head: Head, cut: Partial<TierCut>): Head {
  * and a producer reset: the producer ids may be those of another cluster.
  */
 export async function performCut(remote: RemoteLog, { out, checksum, wallMs, onLoss }: CutJob): Promise<Head> {
-  const { end, open, entries, trimmed } = await edgeOf(remote).catch(async (error: unknown) => {
+  const { end, open, entries, trimmed, lostAtCut } = await edgeOf(remote).catch(async (error: unknown) => {
     if (!(error instanceof DamagedRange) || onLoss === undefined) throw error;
     const edge = await lostEdge(remote, error, wallMs);
     onLoss(
@@ -59,6 +60,7 @@ export async function performCut(remote: RemoteLog, { out, checksum, wallMs, onL
   const head = {
     ...remote.head,
     cut: undefined,
+    lostAtCut,
     end,
     compactedEnd: Math.min(compactedEnd, end),
     firstCopyEnd: Math.min(firstCopyEnd, end),
@@ -148,7 +150,8 @@ async function lostEdge(remote: RemoteLog, damage: DamagedRange, wallMs: number)
   const times = { maxTimestamp: -1, oldestMs: wallMs, newestMs: wallMs, uploadedMs: wallMs };
   // An entry needs an offset, also when the damage begins at the cut.
   const lost = TierEntry.create({ base, end: Math.max(end, base + 1), openFrom, abortedFrom, ...times });
-  return { end: lost.end, open: [], entries: [...all.filter((entry) => entry.end <= base), lost], trimmed: [] };
+  const entries = [...all.filter((entry) => entry.end <= base), lost];
+  return { end: lost.end, open: [], entries, trimmed: [], lostAtCut: { base, end: lost.end } };
 }
 
 async function cutEnd(remote: RemoteLog): Promise<Offset> {

@@ -6456,7 +6456,7 @@ export interface BackupStore {
   readonly storeId: string;
   readonly isOwn: boolean;
   readonly isRetired: boolean;
-  /** Why its points cannot be read, as a clause; or empty. */
+  /** Why its catalog cannot be read, as a clause; or empty. Any points are then those of their spare notes. */
   readonly problem: string;
   /** The oldest first. */
   readonly points: readonly BackupPoint[];

@@ -1070,9 +1070,11 @@ export interface TierHead {
   readonly producerIdMax: number;
   /** Present until the first leader of a restored or forked partition has performed it. */
   readonly cut: TierCut | undefined;
+  /** What the cut of this partition has given up because of damage. */
+  readonly lostAtCut: TierRange | undefined;
 }
 export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
-  empty: () => ({ version: 0, leaderEpoch: 0, root: undefined, start: 0, end: 0, stableEnd: 0, compactedEnd: 0, wholeFrom: 0, firstCopyEnd: 0, bytes: 0, newestMs: 0, packedMs: 0, epochs: [], producerIdMax: 0, cut: undefined }),
+  empty: () => ({ version: 0, leaderEpoch: 0, root: undefined, start: 0, end: 0, stableEnd: 0, compactedEnd: 0, wholeFrom: 0, firstCopyEnd: 0, bytes: 0, newestMs: 0, packedMs: 0, epochs: [], producerIdMax: 0, cut: undefined, lostAtCut: undefined }),
   write(w, m) {
     if (m.version !== 0) int64Write(w.uint32(8), m.version);
     if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
@@ -1089,6 +1091,7 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
     for (const item of m.epochs) writeNested(w, 98, TierEpoch, item);
     if (m.producerIdMax !== 0) int64Write(w.uint32(104), m.producerIdMax);
     if (m.cut !== undefined) writeNested(w, 122, TierCut, m.cut);
+    if (m.lostAtCut !== undefined) writeNested(w, 138, TierRange, m.lostAtCut);
   },
   read(r, messageEnd) {
     let version: number = 0;
@@ -1106,6 +1109,7 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
     const epochs: TierEpoch[] = [];
     let producerIdMax: number = 0;
     let cut: TierCut | undefined = undefined;
+    let lostAtCut: TierRange | undefined = undefined;
     while (r.pos < messageEnd) {
       const tag = r.uint32();
       switch (tag) {
@@ -1154,11 +1158,44 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
         case 122:
           cut = readNested(r, TierCut);
           break;
+        case 138:
+          lostAtCut = readNested(r, TierRange);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { version, leaderEpoch, root, start, end, stableEnd, compactedEnd, wholeFrom, firstCopyEnd, bytes, newestMs, packedMs, epochs, producerIdMax, cut };
+    return { version, leaderEpoch, root, start, end, stableEnd, compactedEnd, wholeFrom, firstCopyEnd, bytes, newestMs, packedMs, epochs, producerIdMax, cut, lostAtCut };
+  },
+});
+
+export interface TierRange {
+  readonly base: number;
+  readonly end: number;
+}
+export const TierRange: MessageCodec<TierRange> = messageCodec<TierRange>({
+  empty: () => ({ base: 0, end: 0 }),
+  write(w, m) {
+    if (m.base !== 0) int64Write(w.uint32(8), m.base);
+    if (m.end !== 0) int64Write(w.uint32(16), m.end);
+  },
+  read(r, messageEnd) {
+    let base: number = 0;
+    let end: number = 0;
+    while (r.pos < messageEnd) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          base = int64Read(r);
+          break;
+        case 16:
+          end = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { base, end };
   },
 });
 

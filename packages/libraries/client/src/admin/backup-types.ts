@@ -19,7 +19,7 @@ export interface StoreDescription {
   readonly storeId: string;
   readonly isOwn: boolean;
   readonly isRetired: boolean;
-  /** Why its points cannot be read; or empty. */
+  /** Why its catalog cannot be read; or empty. Any points are then those of their spare notes. */
   readonly problem: string;
   /** The oldest first. */
   readonly points: readonly RestorePoint[];

@@ -23,7 +23,9 @@ export function unusedObjects({ ghost, watch }: World): string[] {
   const all = [...ghost.partitions.values(), ...ghost.unsettled.values()];
   const holders = [...all.flatMap(({ uploaded }) => uploaded ?? []), ...ghost.bucket.kept, ...ghost.backup.saved];
   const used = new Set([ghost.bucket.catalog, ...holders.flatMap(({ objects }) => [...objects])]);
-  return [...ghost.bucket.keys].filter((key) => !used.has(key) && !key.startsWith('probes/'));
+  const isSpare = (key: string): boolean =>
+    key.includes('/spares/') && ghost.backup.saved.some(({ id }) => key.endsWith(id));
+  return [...ghost.bucket.keys].filter((key) => !used.has(key) && !isSpare(key) && !key.startsWith('probes/'));
 }
 
 function* lateUploads({ ghost, watch }: World): Iterable<string> {

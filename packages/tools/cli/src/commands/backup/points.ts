@@ -71,13 +71,17 @@ export function noteLeftOut(context: Context, { id, leftOut, leftOutCount }: Res
   if (leftOutCount > leftOut.length) context.note(`it lacks ${counted(leftOutCount - leftOut.length, 'more topic')}`);
 }
 
-export function unreadableText({ storeId, problem }: StoreDescription): string {
-  return `store ${storeId} cannot be read: ${problem}`;
+export function unreadableText({ storeId, problem, points }: StoreDescription): string {
+  return `store ${storeId} ${points.length === 0 ? 'cannot be read' : 'is damaged'}: ${problem}`;
 }
 
 function storeText({ storeId, isOwn, isRetired, problem, points, usedBy }: StoreDescription): string {
   const clusterId = points.at(-1)?.clusterId;
   const owner = isOwn ? 'this cluster' : clusterId === undefined ? 'another cluster' : `cluster ${clusterId}`;
-  const content = isRetired ? 'retired' : problem === '' ? counted(points.length, 'point') : 'unreadable';
+  const content = isRetired
+    ? 'retired'
+    : problem === '' || points.length > 0
+      ? counted(points.length, 'point')
+      : 'unreadable';
   return `store ${storeId} of ${owner}: ${content}${usedBy.length === 0 ? '' : `; its objects are used by ${usedBy.join(', ')}`}`;
 }

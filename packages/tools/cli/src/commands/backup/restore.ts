@@ -31,7 +31,9 @@ export async function restore(
   }
   const stores = await admin.listBackups({ ...context.call, allStores: true, storeId: choice.storeId });
   const { storeId, point } = choosePoint(stores, choice);
-  const whole = stores.find((each) => each.storeId === storeId)?.points.findLast((each) => each.leftOutCount === 0);
+  const store = stores.find((each) => each.storeId === storeId);
+  if (store?.problem) context.note(unreadableText(store));
+  const whole = store?.points.findLast((each) => each.leftOutCount === 0);
   context.note(`point ${point.id} has cluster ${point.clusterId} as of ${instantText(point.timeMs, Date.now())}`);
   noteLeftOut(context, point);
   if (point.leftOutCount > 0 && partial !== true)
@@ -47,7 +49,7 @@ export async function restore(
 /** Never guesses among clusters. A store that cannot be read may be the one that the user means. @throws CliError */
 function choosePoint(stores: readonly StoreDescription[], { storeId, pointId }: PointChoice): Chosen {
   const named = stores.filter((store) => (storeId === undefined ? !store.isOwn : store.storeId === storeId));
-  const unreadable = named.filter(({ problem }) => problem !== '');
+  const unreadable = named.filter(({ problem, points }) => problem !== '' && points.length === 0);
   const [first, ...others] = named.flatMap((store) => {
     const point = store.points.findLast(({ id }) => id === (pointId ?? id));
     return point === undefined ? [] : [{ storeId: store.storeId, point }];
