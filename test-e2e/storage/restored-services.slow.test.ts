@@ -1,4 +1,5 @@
 /** Programs with state of their own have seen records after the restore point. New records then get those offsets. */
+import { EventEmitter, once } from 'node:events';
 import { DatabaseSync } from 'node:sqlite';
 import { string } from '@moldau/client';
 import { startWorker } from '@moldau/connect';
@@ -50,16 +51,16 @@ test('restore: a share group gets the jobs that were unfinished at the point, an
   };
   await work(old, 'ab', ['a1', 'b1', 'b2', 'b3', 'b4', 'b5'], 'b');
 
-  const [seen, held] = [[] as unknown[], Promise.withResolvers<void>()];
+  const [seen, held] = [[] as unknown[], new EventEmitter()];
   const holder = old.client().worker('events', { group: 'jobs', key: string() }, ({ key }) => {
     seen.push(key);
-    return held.promise;
+    return once(held, 'end');
   });
   await say(old, 'c');
   await until(() => seen).toEqual(['c']);
   await work(old, 'd', ['d1']);
   const point = await admin.createBackup();
-  held.resolve();
+  held.emit('end');
   await holder.close();
   await work(old, 'lmn', ['l1', 'm1', 'n1']);
 
@@ -82,7 +83,9 @@ test('restore: streams discard the counts of lost records, though the changelog 
     await until(async () => {
       const assignments = [{ topic: 'counts', from: 'earliest' }] as const;
       await using consumer = client.consumer({ assignments, until: 'end', key: string(), value: int64() });
-      return Object.fromEntries(await Array.fromAsync(consumer, ({ key, value }) => [key, Number(value)]));
+      const found: Record<string, number> = {};
+      for await (const { key, value } of consumer) found[String(key)] = Number(value);
+      return found;
     }).toMatchObject(totals);
   };
   await count(old, 'state', 'aa', { a: 2 });
