@@ -22,6 +22,7 @@ import {
   finishRestore,
   forkForeign,
   leaveOut,
+  resumePoints,
   startBackups,
 } from './workloads/backup/restorer.ts';
 import type { WorkloadContext } from './workloads/context.ts';
@@ -81,6 +82,7 @@ export class BackupRun {
     const world = this.#world;
     await awaitWhole(world);
     await useHeirs(world);
+    if (this.#plan.pauses) await runErrand(world, 'resumer', resumePoints);
     await awaitPoint(world, this.#loadMs + world.options.faultPhaseMs);
     world.ghost.tierCoverage.healings++;
   }

@@ -19,8 +19,8 @@ const EXTRAS = [
 const SHORTER = 5;
 /** The pauses between faults, administrative operations and sweeps are shorter by this factor. */
 const DENSER = 2;
-/** Share of small seeds whose first cluster heals. */
-const HEALING_SHARE = 0.12;
+/** Share of small seeds whose first cluster heals without need. */
+const HEALING_SHARE = 0.04;
 /** `crash-after-truncation` begins early, and needs this time for its steps. */
 const TRUNCATION = { everyMs: 500, phaseMs: 5_000 };
 
@@ -55,7 +55,9 @@ export function smaller(options: SimOptions): SimOptions {
     }),
     tombstoneMs:
       options.tombstoneMs > options.faultPhaseMs ? options.tombstoneMs : Math.round(options.tombstoneMs / SHORTER),
-    ...(backups && { backups: { ...backups, heals: backups.ending === 'drill' || random.chance(HEALING_SHARE) } }),
+    ...(backups && {
+      backups: { ...backups, heals: backups.ending === 'drill' || backups.pauses || random.chance(HEALING_SHARE) },
+    }),
     largeJobs: false,
     ...(extra !== 'three controllers' && {
       controllers: 1,

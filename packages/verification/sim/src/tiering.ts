@@ -19,6 +19,7 @@ const LOCAL_RETENTIONS: readonly Readonly<Record<string, string>>[] = [
 
 /** Of this many seeds in a row, one has each of the endings that wait for sweeps. */
 const SEEDS_PER_ENDING = 17;
+const SEEDS_PER_PAUSE = 11;
 const ENDINGS = [undefined, 'drill', 'retirement'] as const;
 
 /** Minimum sums for each `SEEDS_JUDGED` tiered seeds: about a quarter of the usual sums. A fraction counts only in long runs. */
@@ -111,6 +112,8 @@ export interface BackupPlan {
   readonly stepDelayMsMax: number;
   /** Whether a client deletes records while points are cut. */
   readonly purges: boolean;
+  /** Whether points pause until the cluster has healed. They keep sweeps and cleaners from overtaking slow uploads. */
+  readonly pauses: boolean;
   /** See `backup-run.ts`. */
   readonly ending: 'disaster' | 'retirement' | 'drill';
   /** Time of the disaster, in lengths of the phase with faults. */
@@ -130,6 +133,7 @@ export function drawBackups(seed: number): BackupPlan {
     disasterAt: random.between(0.8, 1.1),
     stepDelayMsMax: random.chance(0.8) ? random.between(5, 40) : 0,
     purges: random.chance(0.3),
+    pauses: seed % SEEDS_PER_PAUSE === 0,
     heals: true,
     forksForeign: random.chance(0.2),
   };

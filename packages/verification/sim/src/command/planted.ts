@@ -98,10 +98,10 @@ export function tablePage(before: string, verdict: PlantedVerdict): string {
   );
   return `# Planted bugs and the invariants that catch them
 
-Written by \`npm run sim -- --table\`, each row as soon as it is known. The search runs seeds from 1 to at most 1,000, with one bug
+Written by \`npm run sim -- --table\`, each row as soon as it is known. The search runs seeds from 1 to at most 1,000, or chosen ones, with one bug
 enabled at a time. The workload is that of every other seed, and so are the faults unless the row names some. If a bug can violate
 another invariant first, that one counts too. The seed that catches a bug passes without it. A change of the code can
-move the seeds. A bug without a row was not searched so. Unless it needs tiered seeds, \`test/planted/catching-tests.ts\` names a test that catches it.
+move the seeds. A bug without a row was not searched so. For those, \`test/planted/catching-tests.ts\` names a test that catches it.
 
 | bug | what it does | expected invariant | or | caught by | seed | lower seeds that failed otherwise |
 |---|---|---|---|---|---|---|

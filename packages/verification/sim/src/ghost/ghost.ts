@@ -168,6 +168,10 @@ export class Ghost {
     for (const key of this.partitions.keys()) if (key.startsWith(`${topicId}:`)) this.partitions.delete(key);
   }
 
+  isCondemned(key: string): boolean {
+    return [...this.condemned].some((topic) => key.startsWith(`${this.topicIds.get(topic)}:`));
+  }
+
   voteSeen(term: ControllerEpoch, voter: string, candidate: string): void {
     const key = `${term} ${voter}`;
     const earlier = this.votes.get(key);

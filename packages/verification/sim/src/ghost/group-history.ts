@@ -72,3 +72,6 @@ export function groupEvents(): (history: GroupHistory) => Iterable<readonly [ind
     return first === next ? [] : events.slice(first).map((event, index) => [first + index, event] as const);
   };
 }
+
+/** A group without members. Its offsets are not those of records. */
+export const LONE_GROUP = 'alone';

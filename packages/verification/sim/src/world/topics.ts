@@ -43,5 +43,5 @@ export const SHARE_GROUP = 'shared';
 /** The group of the programs that run a loop of the client. */
 export const LOOP_GROUP = 'loop';
 
-/** A group without members. Its offsets are not those of records. */
-export const LONE_GROUP = 'alone';
+/** A topic whose records are deleted as soon as they are processed. Exists only in some tiered seeds. */
+export const PURGED_TOPIC = 'purged';

@@ -1,6 +1,6 @@
 import { isGroupsTopic } from '@moldau/metadata';
+import { LONE_GROUP } from '../../ghost/group-history.ts';
 import { partitionKey } from '../../ghost/partition-key.ts';
-import { LONE_GROUP } from '../../world/topics.ts';
 import { type Invariant, violationReporter } from '../checker.ts';
 import { eachOnce } from './each-once.ts';
 

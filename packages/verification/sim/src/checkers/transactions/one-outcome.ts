@@ -1,5 +1,4 @@
 import { type ProducerName, transactionEvents } from '../../ghost/transaction-history.ts';
-import { LEDGER_TOPIC } from '../../world/observe/transaction-ghosts.ts';
 import { type Invariant, violationReporter } from '../checker.ts';
 import { CoordinatedTransactions, recordsOf } from './coordinated-transactions.ts';
 import { PartitionTransactions } from './partition-transactions.ts';
@@ -29,7 +28,7 @@ export const oneOutcome: Invariant = {
         } else if (event.kind === 'step' && event.state.startsWith('Complete')) {
           const producer = recordsOf(event);
           const left = [...(coordinated.get(producer)?.partitions ?? [])].find(
-            (key) => partitions.isOpen(key, producer) && !ghost.condemned.has(LEDGER_TOPIC),
+            (key) => partitions.isOpen(key, producer) && !ghost.isCondemned(key),
           );
           check(left === undefined, () => `${event.transactionalId} is in ${event.state}, but open in ${left}`);
         } else if (event.kind === 'ended') {

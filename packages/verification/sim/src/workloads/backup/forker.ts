@@ -1,5 +1,5 @@
 import type { Ports } from '@moldau/base';
-import type { Admin, Client, ClientErrorCode } from '@moldau/client';
+import { type Admin, type Client, type ClientErrorCode, string } from '@moldau/client';
 import { isInternalTopic } from '@moldau/metadata';
 import type { SimRandom } from '@moldau/sim-host';
 import { newestImage } from '../../checkers/partition-state.ts';
@@ -11,6 +11,9 @@ import { clientMachine, expectMoldauError, sleep } from '../client-machine.ts';
 import type { WorkloadContext } from '../context.ts';
 
 const CALL = { timeoutMs: 5_000 };
+/** The records that race a deletion. */
+const LAST_RECORDS = 12;
+const LAST_PAUSE_MS = 20;
 /** A fork by time goes back at most this far. */
 const BACK_MS_MAX = 1_500;
 /**
@@ -27,6 +30,7 @@ const FORK_CODES: readonly ClientErrorCode[] = [
 ];
 
 interface Forker extends WorkloadContext {
+  readonly client: Client;
   readonly admin: Admin;
   readonly ports: Ports;
   readonly random: SimRandom;
@@ -41,7 +45,7 @@ export function forkerMachine(context: WorkloadContext, { forks }: BackupPlan): 
       await sleep(ports, random.between(0.3, 0.9) * world.options.faultPhaseMs);
       const act = pick(random, [forkByTime, forkByTime, forkAtPoint, undelete]);
       try {
-        await act?.({ ...context, admin: client.admin(), ports, random }, name);
+        await act?.({ ...context, client, admin: client.admin(), ports, random }, name);
       } catch (error) {
         world.ring.add('forker', 'info', 'no topic is made', {
           name,
@@ -80,13 +84,23 @@ async function forkAtPoint({ world: { ghost }, admin, random }: Forker, name: st
   ghost.tierCoverage.forksAtPoints++;
 }
 
-/** Producers go on during the deletion. The topic returns under a new name, because no world uses a name twice. */
-async function undelete({ world: { ghost }, topics, admin, ports, random }: Forker, newName: string): Promise<void> {
+/** A producer goes on during the deletion. The topic returns under a new name, because no world uses a name twice. */
+async function undelete({ world, topics, client, admin, ports, random }: Forker, newName: string): Promise<void> {
+  const { ghost } = world;
   const name = topics.names().find((each) => each.startsWith('passing-'));
   if (name === undefined) return;
   ghost.markDeletionRequested(name);
-  await admin.deleteTopics([name], CALL).finally(() => topics.remove(name));
-  await sleep(ports, random.between(0, BACK_MS_MAX));
+  topics.remove(name);
+  const producer = client.producer({ value: string(), deliveryTimeoutMs: 1_000, requestTimeoutMs: 500 });
+  const write = async (): Promise<void> => {
+    for (let count = 0; count < LAST_RECORDS; count++) {
+      await producer.send(name, { value: `${newName} ${count}` });
+      await sleep(ports, LAST_PAUSE_MS);
+    }
+  };
+  write().catch((error: unknown) => expectMoldauError(world, error, ['OUTCOME_UNKNOWN', 'UNKNOWN_TOPIC_OR_PARTITION']));
+  await admin.deleteTopics([name], CALL);
+  await sleep(ports, random.between(0, BACK_MS_MAX) / world.options.pace);
   ghost.backup.origins.set(newName, { ghost, topicId: ghost.topicIds.get(name) ?? '', cut: { kind: 'deletion' } });
   await admin.undeleteTopic({ name, newName }, CALL);
   ghost.tierCoverage.undeletes++;

@@ -1,4 +1,5 @@
 /** What an operator does to have backups, and to come back from them. */
+
 import { present } from '@moldau/base';
 import { isInternalTopic } from '@moldau/metadata';
 import { newestImage } from '../../checkers/partition-state.ts';
@@ -6,19 +7,23 @@ import type { GroupPosition, PointGhost } from '../../ghost/backup-ghost.ts';
 import type { Ghost } from '../../ghost/ghost.ts';
 import { pick } from '../../pick.ts';
 import type { BackupPlan } from '../../tiering.ts';
+import { PURGED_TOPIC } from '../../world/topics.ts';
 import { expectMoldauError } from '../client-machine.ts';
 import type { Errand } from './errand.ts';
 
+const INTERVAL_MS = 1_000;
+const PAUSE_MS = 3_600_000;
 const CALL = { timeoutMs: 10_000 };
 /** Share of restores that take the newest point. The others take any with records. */
 const NEWEST_SHARE = 0.8;
 
 /** Also gives the cluster a user, a quota and an ACL. */
-export async function startBackups({ client }: Errand, { retentionMs }: BackupPlan): Promise<void> {
+export async function startBackups({ client }: Errand, { retentionMs, purges, pauses }: BackupPlan): Promise<void> {
   const admin = client.admin();
+  if (purges) await admin.createTopics([{ name: PURGED_TOPIC, partitions: 1, replicationFactor: 3 }]);
   const configs = {
     'backup.enable': true,
-    'backup.interval.ms': 1_000,
+    'backup.interval.ms': pauses ? PAUSE_MS : INTERVAL_MS,
     'backup.retention.ms': retentionMs,
     'log.undelete.retention.ms': 2_500,
   };
@@ -30,6 +35,16 @@ export async function startBackups({ client }: Errand, { retentionMs }: BackupPl
       Object.entries(configs).map(([setting, value]) => ({ type: 'cluster', name: '', setting, value: String(value) })),
     ),
   ]);
+}
+
+export async function resumePoints({ client, insist }: Errand): Promise<void> {
+  const change = { type: 'cluster', name: '', setting: 'backup.interval.ms', value: String(INTERVAL_MS) } as const;
+  await insist(() =>
+    client
+      .admin()
+      .alterConfigs([change], CALL)
+      .then(() => true),
+  );
 }
 
 /** Stops the uploads of a topic, so that points do not wait for it. */

@@ -1,5 +1,6 @@
+import { LONE_GROUP } from '../../ghost/group-history.ts';
 import type { Machine } from '../../world/machine.ts';
-import { FLUSHED_TOPIC, LONE_GROUP } from '../../world/topics.ts';
+import { FLUSHED_TOPIC } from '../../world/topics.ts';
 import type { World } from '../../world/world.ts';
 import { sleep } from '../client-machine.ts';
 import { CoordinatorClient } from './coordinator-client.ts';

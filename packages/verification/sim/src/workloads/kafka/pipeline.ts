@@ -53,7 +53,7 @@ export async function runPipeline(parts: PipelineParts, outputPartition: number)
       () => client.begin(LEDGER_TOPIC, [outputPartition]),
       () => client.write({ topic: LEDGER_TOPIC, partition: outputPartition, values }),
       () => client.commitOffset(GROUP, coordinator, { ...INPUT, offset: reader.position }),
-      () => client.end(isCommitted),
+      () => world.bucket?.steps.aimCommit(ports.timers).then(() => client.end(isCommitted)) ?? client.end(isCommitted),
     ];
     for (const step of steps) if (outcome === 'done') outcome = await step();
     if (!isCommitted) reader.position = from;
