@@ -44,7 +44,7 @@ function heirFault({ partition, copy }: Heir, origin: Origin | undefined): strin
   const { timeMs, askedMs } = cut.kind === 'time' ? cut : { timeMs: Infinity, askedMs: Infinity };
   const later = source.pastWithin({ start: head.start }).find(({ batchMs = 0 }) => batchMs > timeMs);
   // A source that was still adopting passes its own cut on.
-  const sourceEnd = cut.kind === 'point' ? source.inheritedEnd - 1 : source.endAt(askedMs);
+  const sourceEnd = cut.kind === 'point' ? endBeforeAborts(source) : source.endAt(askedMs);
   const endMin = Math.max(head.start, Math.min(later?.offset ?? Infinity, sourceEnd));
   // The copy does not say which of its last aborts are new. The highest possible cut is the one that counts.
   let end = Math.max(head.start, head.end - 1);
@@ -52,6 +52,12 @@ function heirFault({ partition, copy }: Heir, origin: Origin | undefined): strin
   if (end < endMin) return `it lacks the records up to ${endMin}`;
   const late = [...log.records()].find(({ offset, batchMs = 0 }) => offset < end && batchMs > timeMs);
   return late === undefined ? cutFault(copy, end, source) : `offset ${late.offset} is later than ${timeMs}`;
+}
+
+function endBeforeAborts({ inheritedEnd, past }: PartitionGhost): Offset {
+  let end = inheritedEnd;
+  while (past.get(end - 1)?.transaction?.outcome === 'abort') end--;
+  return end;
 }
 
 function cutFault(copy: BucketCopy, end: Offset, source: PartitionGhost): string | undefined {
