@@ -20,8 +20,10 @@ export const restoreMatchesPoint: Invariant = {
         const counts = ({ topic, name }: Setting): boolean =>
           !CHANGED.test(name) && (included.has(topic) || !(isInternalTopic(topic) || name === 'id'));
         const kept = point.positions.filter(({ topic, isShared }) => included.has(topic) && !isShared);
+        // The offsets of a topic that was deleted during the point may outlast it, as after any change of coordinator.
+        const answered = positions.filter(({ topic }) => image.topicIds.has(topic));
         const wrong = differences({
-          found: [...settingsOf(image).filter(counts), ...positions.map(asSetting)],
+          found: [...settingsOf(image).filter(counts), ...answered.map(asSetting)],
           expected: [...settingsOf(point.image).filter(counts), ...kept.map(asSetting)],
         });
         check(wrong.length === 0, () => `the cluster ${wrong.join(', ')}`);
