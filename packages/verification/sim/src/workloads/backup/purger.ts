@@ -9,6 +9,13 @@ import type { WorkloadContext } from '../context.ts';
 
 const CALL = { timeoutMs: 3_000 };
 const WAIT_MS_MAX = 3_000;
+/** A call about a group that times out has the code of its last attempt. */
+const CODES = [
+  'OUTCOME_UNKNOWN',
+  'NOT_COORDINATOR',
+  'COORDINATOR_NOT_AVAILABLE',
+  'COORDINATOR_LOAD_IN_PROGRESS',
+] as const;
 const PLACE = { topic: PURGED_TOPIC, partition: 0 };
 
 /** During the passes of each point, it writes a record, commits its end, and deletes those before it, as streams do. */
@@ -22,7 +29,7 @@ async function run(context: WorkloadContext, client: Client, { timers }: Ports):
   const { world } = context;
   const [admin, producer] = [client.admin(), client.producer({ value: string(), lingerMs: 0 })];
   const known = world.ghost.partition(partitionKey(world.ghost.topicIds.get(PURGED_TOPIC) ?? '', 0));
-  const tolerate = (error: unknown): unknown => expectMoldauError(world, error, [...ACT_CODES, 'OUTCOME_UNKNOWN']);
+  const tolerate = (error: unknown): unknown => expectMoldauError(world, error, [...ACT_CODES, ...CODES]);
   const purge = async (): Promise<void> => {
     const { offset } = await producer.send(PURGED_TOPIC, { value: `purged at ${world.nowMs}` });
     await admin.alterGroupOffsets('purger', [{ ...PLACE, offset: offset + 1n }], CALL);
