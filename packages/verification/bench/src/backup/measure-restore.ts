@@ -72,7 +72,7 @@ async function writeHistory(client: Client, megabytes: number): Promise<void> {
   const value = randomBytes(RECORD_BYTES);
   for (let left = megabytes; left > 0; left -= STEP_MEGABYTES) {
     for (let index = 0; index < (Math.min(left, STEP_MEGABYTES) * 1e6) / RECORD_BYTES; index++)
-      if (!producer.enqueue(HISTORY, { value, partition: index % PARTITIONS.length })) await producer.ready();
+      while (!producer.enqueue(HISTORY, { value, partition: index % PARTITIONS.length })) await producer.ready();
     await producer.flush();
     await client.admin().createBackup({ timeoutMs: UPLOAD_MS_MAX });
   }
