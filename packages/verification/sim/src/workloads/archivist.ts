@@ -15,8 +15,13 @@ const SWITCH_MS_MAX = 4_000;
 const READ_MS_MAX = 500;
 const TIMEOUT_MS = 5_000;
 const DELETED_CODES: readonly ClientErrorCode[] = ['UNKNOWN_TOPIC_OR_PARTITION', 'UNKNOWN_TOPIC_ID'];
-/** Retention may overtake the reader, and the asked broker may not know a new partition yet. */
-const READ_CODES: readonly ClientErrorCode[] = [...DELETED_CODES, 'OFFSET_OUT_OF_RANGE', 'INVALID_ARGUMENT'];
+/** Retention may overtake the reader, the asked broker may not know a new partition yet, or no replica may lead. */
+const READ_CODES: readonly ClientErrorCode[] = [
+  ...DELETED_CODES,
+  'OFFSET_OUT_OF_RANGE',
+  'INVALID_ARGUMENT',
+  'LEADER_NOT_AVAILABLE',
+];
 
 /** The client of tiered seeds. It switches tiering on and off, and reads history while it is compacted and deleted. */
 export function archivistMachine(context: WorkloadContext): Machine<Client> {
