@@ -78,6 +78,11 @@ class Cluster {
 }
 
 describe('configs of tiering', () => {
+  test('a cluster without brokers names that, and not their secrets', () => {
+    expect(new Cluster(15, []).create(ON)).toContain('3 replicas need 3 brokers');
+    expect(new Cluster(16, []).alter({ 'backup.enable': 'true' }, { resourceName: '' })).toContain('no broker has');
+  });
+
   test.for<[Configs, RegExp]>([
     [{ ...ON, 'retention.ms': '10', 'local.retention.ms': '10' }, /^$/],
     [{ ...ON, 'retention.ms': '10', 'local.retention.ms': '11' }, /more than retention.ms=10/],

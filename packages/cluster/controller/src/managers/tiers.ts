@@ -44,7 +44,8 @@ export function tieringProblem(
   const ofInternal = isTiered ? internalTieringProblem(image, topic, after) : undefined;
   if (ofInternal !== undefined) return invalid(ofInternal);
   // With backups, one broker with a wrong store would otherwise stop the creation of all topics. A problem names it.
-  if (isTiered && !wasTiered && !backupConfig(image).isEnabled) {
+  // Without brokers, a new topic gets the usual error of a cluster that is still starting.
+  if (isTiered && !wasTiered && !backupConfig(image).isEnabled && image.brokers.size > 0) {
     const mismatch = storeMismatch(image);
     if (mismatch !== undefined)
       return invalid(`Topic ${topic} cannot be tiered: ${mismatch}. Restart the brokers with the same object store.`);

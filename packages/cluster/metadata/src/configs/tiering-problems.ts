@@ -24,13 +24,14 @@ export function localRetentionProblem(inForce: (config: string) => string): stri
 /** Returns why one broker could not read what another uploads. Fenced brokers count, because they may lead again. */
 export function storeMismatch(image: ClusterImage): string | undefined {
   const [first] = image.brokers.values();
+  if (first === undefined) return 'no broker has registered yet';
   for (const { brokerId, objectStore } of image.brokers.values()) {
     if (objectStore === undefined)
       return `broker ${brokerId} has no object store, or was started below level 15 of metadata.version`;
-    if (objectStore.location !== first?.objectStore?.location)
-      return `broker ${first?.brokerId} uses ${first?.objectStore?.location}, but broker ${brokerId} uses ${objectStore.location}`;
+    if (objectStore.location !== first.objectStore?.location)
+      return `broker ${first.brokerId} uses ${first.objectStore?.location}, but broker ${brokerId} uses ${objectStore.location}`;
   }
-  const isShared = sharedSecretId(image, first?.objectStore?.secretIds ?? []) !== undefined;
+  const isShared = sharedSecretId(image, first.objectStore?.secretIds ?? []) !== undefined;
   return isShared ? undefined : 'the brokers have no secret of the object store in common';
 }
 
