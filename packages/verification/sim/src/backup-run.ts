@@ -91,7 +91,7 @@ export class BackupRun {
   async restore(): Promise<void> {
     const [first, { ending, forksForeign }] = [this.#world, this.#plan];
     const { tierCoverage } = first.ghost;
-    await awaitPoint(first, this.#loadMs + LOAD_MS_MIN);
+    if (!this.#plan.heals) await awaitPoint(first, this.#loadMs + LOAD_MS_MIN);
     await runUntilContent(first, WAIT_MS_MAX, () =>
       first.ghost.backup.unborn.size > 0 ? livenessProblems(first) : [],
     );
