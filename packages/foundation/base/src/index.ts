@@ -89,6 +89,7 @@ export { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, type ScramKeys, scramKeys }
 export * from './series/cells.ts';
 export { type LagTrend, lagTrend, TREND_STEPS } from './series/lag-trend.ts';
 export * from './series/series.ts';
+export { splitBySize } from './split-by-size.ts';
 export { topicNameProblem } from './topic-name.ts';
 export { findUnknownOption, type KnownOptions, type OptionName, warnOfUnknownOptions } from './unknown-options.ts';
 export { isUuid, randomUuid, uuidFromBytes, uuidToBytes } from './uuid.ts';

@@ -2,7 +2,7 @@
  * Fills an empty cluster from a restore point. The restore begins with one change of the metadata, which names its note.
  * Before that a failure changes nothing. After it, each keeper does what is still missing.
  */
-import { counted, JobQueue, present, RequestError } from '@moldau/base';
+import { counted, JobQueue, present, RequestError, splitBySize } from '@moldau/base';
 import {
   aboutBroker,
   type ClusterImage,
@@ -149,10 +149,11 @@ export class Restore implements KeeperTask {
     this.#step = 'reading the point';
     const { settings, topics } = this.#plan(await openPoint(keeper.context, point), ageMs);
     this.#step = 'adding ACLs, users and quotas';
-    for (const step of inSteps(settings, (record) => MetadataRecord.encode(record).length)) await add(step, false);
+    for (const step of splitBySize(settings, STEP_BYTES_MAX, (record) => MetadataRecord.encode(record).length))
+      await add(step, false);
     this.#step = 'creating topics';
     const missing = topics.filter(({ name }) => topicByName(this.#image, name) === undefined);
-    for (const step of inSteps(missing, topicBytes)) await this.#maker.make(step);
+    for (const step of splitBySize(missing, STEP_BYTES_MAX, topicBytes)) await this.#maker.make(step);
     await add([], true);
     keeper.context.logger.info('the restore has created all topics', { topics: topics.length });
   }
@@ -215,19 +216,4 @@ function hasSameDisks(old: ClusterImage, image: ClusterImage): boolean {
 
 function topicBytes({ name, partitions, configs }: RestorePlan['topics'][number]): number {
   return [...configs].reduce((sum, entry) => sum + name.length + entry.join().length, partitions * PARTITION_BYTES);
-}
-
-function* inSteps<Item>(items: readonly Item[], bytesOf: (item: Item) => number): Iterable<Item[]> {
-  const step: Item[] = [];
-  let room = STEP_BYTES_MAX;
-  for (const item of items) {
-    const bytes = bytesOf(item);
-    if (bytes > room && step.length > 0) {
-      yield step.splice(0);
-      room = STEP_BYTES_MAX;
-    }
-    step.push(item);
-    room -= bytes;
-  }
-  if (step.length > 0) yield step;
 }

@@ -3,7 +3,7 @@
  *
  *     loaded ──the controller confirms──> ready <──> recovering, while the state does not continue the saved catalog
  */
-import { JobQueue, type LeaderEpoch, ObjectStoreError, type Offset, RequestError } from '@moldau/base';
+import { JobQueue, type LeaderEpoch, ObjectStoreError, type Offset, RequestError, splitBySize } from '@moldau/base';
 import { type ClusterImage, configResourceKey } from '@moldau/metadata';
 import {
   CatalogPart,
@@ -300,20 +300,11 @@ export class KeeperDuties implements ActiveKeeper {
   }
 }
 
-function* inWrites(changes: readonly KeeperChange[]): Iterable<KeeperChange[]> {
-  const write: KeeperChange[] = [];
-  let room = HEADS_PER_WRITE_MAX;
-  for (const change of changes) {
-    // A head takes up to 1 KiB.
-    const size = 'note' in change && change.note ? Math.ceil(KeeperNote.encode(change.note).length / 1024) : 1;
-    if (size > room && write.length > 0) {
-      yield write.splice(0);
-      room = HEADS_PER_WRITE_MAX;
-    }
-    write.push(change);
-    room -= size;
-  }
-  if (write.length > 0) yield write;
+function inWrites(changes: readonly KeeperChange[]): Iterable<KeeperChange[]> {
+  // A head takes up to 1 KiB.
+  return splitBySize(changes, HEADS_PER_WRITE_MAX, (change) =>
+    'note' in change && change.note ? Math.ceil(KeeperNote.encode(change.note).length / 1024) : 1,
+  );
 }
 
 function catalogTopics(image: ClusterImage): CatalogTopic[] {
