@@ -15,6 +15,8 @@ test.for<[Record<string, string>, string[]]>([
   [{ 'local.retention.ms': '5', 'local.retention.bytes': '-2' }, ['local.retention.ms has no effect']],
   [{ 'local.retention.ms': '5', 'remote.storage.enable': 'true' }, []],
   [{ 'undelete.retention.ms': '5' }, ['unless the cluster has backup.enable']],
+  [{ 'backup.order': 'schemas' }, []],
+  [{ 'backup.order': 'schemas', 'remote.storage.enable': 'false' }, ['backup.order has no effect']],
   [UNCHECKED, []],
   [{ ...UNCHECKED, ...KEYS }, ['key.schema.validation needs']],
   [{ ...UNCHECKED, 'cleanup.policy': 'delete,compact' }, ['compaction needs']],

@@ -1,4 +1,4 @@
-import { BACKUP, UNDELETE_CONFIG } from './backup-configs.ts';
+import { BACKUP, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
 import { integerValue, listValue } from './config-value.ts';
 import { TIERING, TIERING_CONFIGS } from './tiering-configs.ts';
 import { BATCH_VALIDATION, FORMAT_VALIDATION, STRATEGY_DEFAULT } from './validation-configs.ts';
@@ -42,7 +42,9 @@ export function idleTopicConfigs(
   if (has(TIERING, 'true')) return idle;
   // Who creates a topic does not know whether the cluster will tier it.
   const exception = configOf(TIERING) === undefined ? `, unless the cluster has ${BACKUP}=true` : '';
-  for (const { name, defaultValue = '' } of [...TIERING_CONFIGS, UNDELETE_CONFIG]) {
+  // Backups tier every other topic, so its order may be set in advance.
+  const ifLeftOut = has(TIERING, 'false') && isOwn(TIERING) ? [BACKUP_ORDER_CONFIG] : [];
+  for (const { name, defaultValue = '' } of [...TIERING_CONFIGS, UNDELETE_CONFIG, ...ifLeftOut]) {
     // The flag for switching off stays set afterwards.
     if (configOf(name) && isOwn(name) && !has(name, defaultValue) && name !== 'remote.log.delete.on.disable')
       idle.push(`${name} has no effect: set ${TIERING}=true${exception}`);
