@@ -4,8 +4,11 @@
  */
 import { setImmediate } from 'node:timers';
 
-/** Small enough that its copies stay in the processor's cache. */
-const SLICE_BYTES = 64 * 1024;
+/**
+ * Small enough that its copies stay in the processor's cache. It is no multiple of 4 KiB: a cipher copies between two
+ * neighbouring buffers of this size, and AMD's processors copy slowly over just more than a whole number of pages.
+ */
+const SLICE_BYTES = 66 * 1024;
 
 export class BulkTurns {
   readonly #turnBytes: number;

@@ -26,7 +26,7 @@ export const nodeCrypto: Crypto = {
     new Uint8Array(await derive(password, salt, iterations, HASH_BYTES[hash], DIGESTS[hash])),
   async encrypt(key, plain, context) {
     const cipher = createCipheriv('aes-256-gcm', key, NONCE).setAAD(context);
-    const sealed = new Uint8Array(plain.length + ENCRYPTION_TAG_BYTES);
+    const sealed = new Uint8Array(Buffer.allocUnsafeSlow(plain.length + ENCRYPTION_TAG_BYTES).buffer);
     await uploadTurns.inSlices(plain, writingTo(sealed, cipher));
     cipher.final();
     sealed.set(cipher.getAuthTag(), plain.length);

@@ -16,7 +16,7 @@ test('a turn admits work in order until its bytes are used', async () => {
   expect(done).toEqual([7, 1]);
 });
 
-test.each([0, 65_536, 300_001])('AES in slices agrees with Web Crypto on %i bytes', async (length) => {
+test.each([0, 66 * 1024, 300_001])('AES in slices agrees with Web Crypto on %i bytes', async (length) => {
   const [key, plain, additionalData] = [randomBytes(32), randomBytes(length), randomBytes(9)];
   const imported = await subtle.importKey('raw', key, 'AES-GCM', false, ['encrypt']);
   const sealed = Buffer.from(
