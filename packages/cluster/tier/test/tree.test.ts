@@ -1,6 +1,7 @@
 import { present, sleep, storageSecret } from '@moldau/base';
 import { NO_PRODUCERS } from '@moldau/log';
-import { describe, expect, test } from 'vitest';
+import { TierPage, TierRoot } from '@moldau/proto';
+import { describe, expect, test, vi } from 'vitest';
 import { Bucket, continues, DamagedRange, objectKey, type Pointer, retained, startingAt } from '../src/index.ts';
 import { COMPACTION, inWorld, type TreeWorld } from './tree-world.ts';
 
@@ -24,6 +25,29 @@ async function getsOf({ store }: TreeWorld, work: () => Promise<unknown>): Promi
   await work();
   return store.requests.get - before;
 }
+
+test('a second reader decodes no root or page again', () =>
+  inWorld({}, async (world) => {
+    await world.fill(20);
+    using roots = vi.spyOn(TierRoot, 'decode');
+    using pages = vi.spyOn(TierPage, 'decode');
+    const rows = await world.rows();
+    const count = pages.mock.calls.length;
+    expect(await world.rows()).toEqual(rows);
+    expect(count).toBeGreaterThan(0);
+    expect([roots.mock.calls.length, pages.mock.calls.length]).toEqual([1, count]);
+  }));
+
+test('a large blob is freed after its put, but not before a second attempt', () =>
+  inWorld({}, async (world) => {
+    const put = vi.spyOn(world.bucket, 'put');
+    world.store.inject({ kind: 'throttled', operation: 'put', count: 2 });
+    const rows = world.append([`k=${'v'.repeat(20_000)}`]);
+    await world.upload();
+    expect(world.bucket.counts.put.errors).toBe(2);
+    expect(put.mock.calls.flatMap(([, parts]) => parts.map(({ length }) => length))).toContain(0);
+    expect(await world.rows()).toEqual(rows);
+  }));
 
 describe('damage', () => {
   const harms = {

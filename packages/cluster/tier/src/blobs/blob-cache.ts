@@ -1,4 +1,5 @@
 import { concatBytes, getOrCreate, JobQueue, type Ports, RecentlyUsed, type Timer } from '@moldau/base';
+import type { MessageCodec } from '@moldau/proto';
 import type { TierLimits } from '../limits.ts';
 import type { BlobKind, Bucket } from './bucket.ts';
 import { type Loan, Loans } from './loans.ts';
@@ -8,6 +9,8 @@ import { objectKey, type Pointer } from './object-key.ts';
 const DOWNLOADS_MAX = 24;
 /** Memory of a cached blob besides its bytes. */
 const SLOT_BYTES = 400;
+/** Roots and pages that are kept decoded, by their encoded size. They take about five times as much. */
+const DECODED = { entriesMax: 256, sizeMax: 1024 * 1024 };
 /** Shares of the cache. Reading ahead takes only a part of what is held, so that other readers need not wait for it. */
 const SHARES = { nodes: 1 / 8, recent: 1 / 2, held: 3 / 8, ahead: 1 / 4 };
 
@@ -28,6 +31,7 @@ export class BlobCache {
   readonly #nodes: RecentlyUsed<string, Uint8Array>;
   /** Extents, and blocks of packs. */
   readonly #recent: RecentlyUsed<string, Uint8Array>;
+  readonly #decoded = new RecentlyUsed<Uint8Array, object>(DECODED);
   readonly #loading = new Map<string, Promise<Uint8Array>>();
   readonly #downloads = new JobQueue(DOWNLOADS_MAX);
   readonly #held = new Map<string, Loan & { readonly timer: Timer }>();
@@ -55,6 +59,15 @@ export class BlobCache {
   /** @throws DamagedBlob, MissingSecret, ObjectStoreError */
   async get(at: Pointer, kind: BlobKind): Promise<Uint8Array> {
     return (await this.#borrow(at, kind)).plain;
+  }
+
+  /** Decodes a root or page that {@link get} has returned. Each fetch passes through several. */
+  decoded<Node extends object>(codec: MessageCodec<Node>, plain: Uint8Array): Node {
+    const known = this.#decoded.get(plain) as Node | undefined;
+    if (known !== undefined) return known;
+    const node = codec.decode(plain);
+    this.#decoded.set(plain, node, plain.length);
+    return node;
   }
 
   /** Keeps a root or page that is being written. */

@@ -1,4 +1,4 @@
-import { type Ports, randomUuid } from '@moldau/base';
+import { type Ports, randomUuid, release } from '@moldau/base';
 import type { TierLimits } from '../limits.ts';
 import { BLOB_OVERHEAD_BYTES, type BlobKind, type Bucket } from './bucket.ts';
 import { objectKey, type Pointer } from './object-key.ts';
@@ -86,17 +86,18 @@ export class BlobWriter {
     return { store, generation, id, position, bytes, isPack };
   }
 
-  #put(blobs: readonly Blob[]): void {
+  #put(blobs: Blob[]): void {
     const last = blobs.at(-1)?.at;
     if (last === undefined || this.#failure !== undefined) return;
     const [key, bytes] = [objectKey(last), last.position + last.bytes];
     const { secretId } = this.#terms;
     const write = async (): Promise<void> => {
       const parts: Uint8Array[] = [];
-      // One at a time: encryption shares its threads with the disks.
-      for (const { at, kind, plain } of blobs)
-        parts.push(...(await this.#bucket.seal(kind, plain, { key, position: at.position, secretId })));
+      // A blob that stayed until the end of the put would wait for a full garbage collection.
+      for (let blob = blobs.shift(); blob !== undefined; blob = blobs.shift())
+        parts.push(...(await this.#bucket.seal(blob.kind, blob.plain, { key, position: blob.at.position, secretId })));
       await this.#bucket.put(key, parts);
+      for (const part of parts) release(part);
     };
     const put = write()
       .catch((error: unknown) => {

@@ -164,11 +164,13 @@ export class RemoteLog {
 
   async root(): Promise<TierRoot> {
     const { root: at, start: base, end } = this.head;
-    return at === undefined ? TierRoot.create({}) : TierRoot.decode(await this.#blob({ at, base, end }, 'root'));
+    return at === undefined
+      ? TierRoot.create({})
+      : this.blobs.decoded(TierRoot, await this.#blob({ at, base, end }, 'root'));
   }
 
   async children(page: Entry): Promise<readonly Entry[]> {
-    return TierPage.decode(await this.#blob(page, 'page')).entries;
+    return this.blobs.decoded(TierPage, await this.#blob(page, 'page')).entries;
   }
 
   batches(extent: Entry): Promise<Uint8Array> {
