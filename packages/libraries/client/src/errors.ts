@@ -63,6 +63,17 @@ export class MoldauError extends Error {
   }
 }
 
+/** The LOG_TRUNCATED of a consumer. */
+export class LogTruncatedError extends MoldauError {
+  /** From this offset on, the log has other records than the delivered ones, or none. */
+  readonly divergentOffset: bigint;
+
+  constructor(message: string, details: MoldauErrorDetails & { readonly divergentOffset: bigint }) {
+    super('LOG_TRUNCATED', message, details);
+    this.divergentOffset = details.divergentOffset;
+  }
+}
+
 /** Outcome of one item of a call for several items. */
 export interface ItemOutcome {
   readonly name: string;

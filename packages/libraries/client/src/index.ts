@@ -44,7 +44,13 @@ export type {
 export type { Delivery, ExactlyOnceOptions, RunOptions } from './consumer/run-options.ts';
 export type { CommittedOffset, OffsetAndMetadata } from './coordinator/committed-offset.ts';
 export type { DelayOptions, DelayText } from './delays.ts';
-export { type ClientErrorCode, type ItemOutcome, MoldauError, PartialFailureError } from './errors.ts';
+export {
+  type ClientErrorCode,
+  type ItemOutcome,
+  LogTruncatedError,
+  MoldauError,
+  PartialFailureError,
+} from './errors.ts';
 export type { OffsetReset, StartFrom } from './fetch/start-position.ts';
 export { type FrameWarning, frameWarning } from './frames.ts';
 export type { AssignorName, PartitionCounts } from './group/assignor.ts';

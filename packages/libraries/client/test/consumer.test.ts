@@ -116,6 +116,42 @@ describeBothWays('consumer', (way) => {
     expect(await cluster.settle(codeOf(valuesOf(consumer, 1)))).toBe('LOG_TRUNCATED');
   });
 
+  test('truncated log: a later consumer notices by the epoch of a stored position', async () => {
+    const cluster = newCluster(13);
+    append(cluster, 0, ['a']);
+    append(cluster, 0, ['b']);
+    const { client } = cluster.client();
+    const at = (start: object) =>
+      client.consumer({ assignments: [{ topic: 't', partition: 0, from: 1n, ...start }], ...TEXT });
+    const { leaderEpoch } = (await cluster.settle(at({}).batches().next())).value;
+    const log = cluster.partition('t', 0);
+    log.batches.pop();
+    log.endOffset = 1;
+    cluster.move(log, 2);
+    append(cluster, 0, ['B', 'C']);
+    cluster.diverging = ({ lastFetchedEpoch: epoch, offset }) =>
+      epoch === log.leaderEpoch - 1 && offset > 1 ? { epoch, endOffset: 1 } : undefined;
+    const resumed = at({ from: 2n, leaderEpoch });
+    const failure = await cluster.settle(valuesOf(resumed, 1).catch((error) => error));
+    expect(failure).toMatchObject({ code: 'LOG_TRUNCATED', divergentOffset: 1n });
+    resumed.seek('t', 0, 2n);
+    expect(await cluster.settle(valuesOf(resumed, 1))).toEqual(['C']);
+    expect(await cluster.settle(valuesOf(at({ leaderEpoch }), 1))).toEqual(['B']);
+    const report = await cluster.settle(
+      at({ from: 3n, leaderEpoch: leaderEpoch + 1 })
+        .progress()
+        .next(),
+    );
+    expect(report.value).toMatchObject({ nextOffset: 3n, leaderEpoch: leaderEpoch + 1 });
+    for (const wrong of [
+      { from: 'earliest' },
+      { partition: undefined },
+      { leaderEpoch: '1' },
+      { leaderEpoch: 2 ** 31 },
+    ])
+      expect(() => at({ leaderEpoch, ...wrong })).toThrow('assignments[0].leaderEpoch');
+  });
+
   test('diverging log: an error, unless the leader only lacks such an old epoch', async () => {
     const cluster = newCluster(18);
     append(cluster, 0, ['a', 'b']);

@@ -83,7 +83,7 @@ const ASSIGNMENTS_OPTIONS: KnownOptions<keyof AssignmentOptions> = {
 };
 
 const ASSIGNMENT_OPTIONS: KnownOptions<keyof Assignment> = {
-  names: { topic: true, partition: true, from: true },
+  names: { topic: true, partition: true, from: true, leaderEpoch: true },
   advice: { offset: 'use from: OFFSET', fromBeginning: "use from: 'earliest'" },
 };
 

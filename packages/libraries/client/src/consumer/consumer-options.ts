@@ -11,6 +11,11 @@ export interface Assignment {
   readonly topic: string;
   readonly partition?: number | undefined;
   readonly from: StartFrom;
+  /**
+   * The `leaderEpoch` of the batch that was read before the offset `from`; -1 if it is unknown. The consumer fails with
+   * LOG_TRUNCATED if a restore or an unclean election has removed those records since.
+   */
+  readonly leaderEpoch?: number | undefined;
 }
 
 /** The offset after the last record of a partition that is to be read. */

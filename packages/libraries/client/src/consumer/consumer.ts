@@ -43,6 +43,8 @@ export interface MessageBatch<K, V> extends PartitionName {
   readonly messages: readonly Message<K, V>[];
   /** Offset after the last record that consumers can read. */
   readonly highWatermark: bigint;
+  /** The epoch of the leader that wrote the last record read; -1 if it is unknown. See `leaderEpoch` of an assignment. */
+  readonly leaderEpoch?: number;
 }
 
 /** How far a partition is read, with the records since its previous report. There may be none. */
@@ -654,8 +656,8 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       reader.pass(record);
       if (message !== undefined) messages.push(message);
     }
-    const { topic, partition } = reader;
-    return { topic, partition, messages, highWatermark: BigInt(reader.highWatermark) };
+    const { topic, partition, positionEpoch: leaderEpoch } = reader;
+    return { topic, partition, messages, leaderEpoch, highWatermark: BigInt(reader.highWatermark) };
   }
 
   #takeProgress(tracker: ProgressTracker): ReadProgress<K, V> | undefined {
@@ -664,9 +666,16 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     const reader = found ?? (batch === undefined ? tracker.scan(this.#readers.all) : this.#readers.current);
     if (reader === undefined) return undefined;
     tracker.markReported(reader);
-    const { topic, partition, position, highWatermark } = reader;
+    const { topic, partition, position, positionEpoch: leaderEpoch, highWatermark } = reader;
     const messages = batch?.messages ?? [];
-    return { topic, partition, messages, nextOffset: BigInt(position), highWatermark: BigInt(highWatermark) };
+    return {
+      topic,
+      partition,
+      messages,
+      leaderEpoch,
+      nextOffset: BigInt(position),
+      highWatermark: BigInt(highWatermark),
+    };
   }
 
   /**

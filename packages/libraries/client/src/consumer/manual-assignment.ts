@@ -1,4 +1,4 @@
-import type { AbortSignalLike } from '@moldau/base';
+import { type AbortSignalLike, INT32_MAX } from '@moldau/base';
 import { checkList, checkPartition } from '../checks.ts';
 import type { ClusterMetadata } from '../cluster/cluster-metadata.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
@@ -16,10 +16,16 @@ export function checkAssignments(assignments: readonly Assignment[]): void {
   }
   checkList('assignments', assignments);
   if (assignments.length === 0) throw new MoldauError('INVALID_ARGUMENT', 'assignments must not be empty');
-  for (const [index, { topic, partition, from }] of assignments.entries()) {
+  for (const [index, { topic, partition, from, leaderEpoch }] of assignments.entries()) {
     checkTopicName(topic);
     if (partition !== undefined) checkPartition(`assignments[${index}].partition`, partition);
     checkStart(from);
+    if (leaderEpoch === undefined) continue;
+    const name = `assignments[${index}].leaderEpoch`;
+    if (!Number.isInteger(leaderEpoch) || leaderEpoch < -1 || leaderEpoch > INT32_MAX)
+      throw new MoldauError('INVALID_ARGUMENT', `${name} must be a whole number from -1 to ${INT32_MAX}`);
+    if (partition === undefined || typeof from !== 'bigint')
+      throw new MoldauError('INVALID_ARGUMENT', `${name} needs a partition, and an offset as from`);
   }
 }
 
@@ -40,7 +46,7 @@ export async function readersForAssignments(
 ): Promise<readonly PartitionReader[]> {
   const { timeoutMs, missingMs, signal, onUnreadable } = options;
   const readers = new Map<string, PartitionReader>();
-  for (const { topic, partition, from } of assignments) {
+  for (const { topic, partition, from, leaderEpoch } of assignments) {
     const partitionsMin = partition === undefined ? Number.POSITIVE_INFINITY : partition + 1;
     const known = await metadata.awaitTopic(topic, { timeoutMs, missingMs, signal, partitionsMin });
     const all = Array.from({ length: known.partitionCount }, (_, index) => index);
@@ -54,7 +60,9 @@ export async function readersForAssignments(
         const twice = `partition ${each} of topic ${topic} is assigned twice`;
         throw new MoldauError('INVALID_ARGUMENT', twice, { topic, partition: each });
       }
-      readers.set(key, new PartitionReader(topic, each, { start: from, onUnreadable }));
+      const reader = new PartitionReader(topic, each, { start: from, onUnreadable });
+      reader.startEpoch = leaderEpoch ?? -1;
+      readers.set(key, reader);
     }
   }
   return [...readers.values()];

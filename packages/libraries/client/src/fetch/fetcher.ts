@@ -4,7 +4,7 @@ import type { Leader } from '../cluster/cluster-metadata.ts';
 import type { Isolation } from '../cluster/isolation.ts';
 import type { LeaderSource } from '../cluster/leader-calls.ts';
 import { EARLIEST, LATEST, listOffsets } from '../cluster/list-offsets.ts';
-import { errorFromCall, errorFromWire, MoldauError } from '../errors.ts';
+import { errorFromCall, errorFromWire, LogTruncatedError, MoldauError } from '../errors.ts';
 import { isRetrying } from '../health.ts';
 import { backoffMs } from '../waiting.ts';
 import { FetchStream } from './fetch-stream.ts';
@@ -196,7 +196,7 @@ export class Fetcher {
       else if (this.#source.metadata.topic(state.reader.topic) === undefined) this.#awaitTopic(state, nowMs);
       else if (state.reader.start === undefined) this.#subscribe(state, nowMs);
       else if (typeof state.reader.start === 'bigint') {
-        state.reader.startAt(Number(state.reader.start));
+        state.reader.startAt(Number(state.reader.start), state.reader.startEpoch);
         this.#events.onMoved();
         if (!state.reader.hasReceivedAll) this.#subscribe(state, nowMs);
       } else lookups.push(state);
@@ -371,8 +371,9 @@ export class Fetcher {
     const { topic, partition, position } = state.reader;
     switch (state.reader.diverged(epoch, endOffset)) {
       case 'truncated': {
-        const message = `the log lost records before offset ${position} that were delivered: the new leader has the same records up to offset ${Math.min(endOffset, position)} at most; seek to continue`;
-        this.#fail(state, new MoldauError('LOG_TRUNCATED', message, { topic, partition }));
+        const divergentOffset = BigInt(Math.min(endOffset, position));
+        const message = `the log lost records before offset ${position} that were delivered: the new leader has the same records up to offset ${divergentOffset} at most; seek to continue`;
+        this.#fail(state, new LogTruncatedError(message, { topic, partition, divergentOffset }));
         return;
       }
       case 'unchecked':

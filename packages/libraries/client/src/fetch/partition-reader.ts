@@ -62,6 +62,8 @@ export class PartitionReader {
   readonly partition: number;
   /** Start position, until its offset is known. */
   start: StartFrom | undefined;
+  /** The leader epoch of the record before a {@link start} that is an offset; -1 if it is unknown. */
+  startEpoch: LeaderEpoch = -1;
   position: Offset = 0;
   /** No record at or after this offset is delivered. */
   end: Offset = Infinity;
@@ -125,7 +127,7 @@ export class PartitionReader {
   /** Position after all delivered records; undefined while it is unknown. */
   get place(): Place | undefined {
     if (this.hasPosition) return { offset: this.position, leaderEpoch: this.#positionEpoch };
-    return typeof this.start === 'bigint' ? { offset: Number(this.start), leaderEpoch: -1 } : undefined;
+    return typeof this.start === 'bigint' ? { offset: Number(this.start), leaderEpoch: this.startEpoch } : undefined;
   }
 
   get waitingBytes(): number {
@@ -149,6 +151,7 @@ export class PartitionReader {
   /** Continues at another position. Received records are dropped. */
   seek(to: StartFrom): void {
     this.start = to;
+    this.startEpoch = -1;
     this.failure = undefined;
     this.#drop();
   }
