@@ -103,6 +103,12 @@ test('KafkaSource reads Apache Kafka, and hides its aborted records', async (con
   await using source = new SourceDriver(kafkaSource, config);
   const records = await source.read(2, START_TIMEOUT_MS);
   expect(records.map(({ value }) => String(Buffer.from(value as Uint8Array)))).toEqual(['first', 'second']);
+
+  // Kafka checks the stored leader epoch.
+  await source.restart();
+  await producer.transaction((each) => each.send('partner', { value: 'third' }));
+  expect(await source.read(1, START_TIMEOUT_MS)).toMatchObject([{ value: new TextEncoder().encode('third') }]);
+  expect(source.status.warnings).toEqual([]);
 });
 
 // It is in this file for the same reason.

@@ -2,8 +2,8 @@
 import { EventEmitter, once } from 'node:events';
 import { DatabaseSync } from 'node:sqlite';
 import { string } from '@moldau/client';
-import { startWorker } from '@moldau/connect';
-import { CONNECTORS_ENTRY_FILE } from '@moldau/connectors';
+import { SourceDriver, startWorker } from '@moldau/connect';
+import { CONNECTORS_ENTRY_FILE, kafkaSource } from '@moldau/connectors';
 import { int64, streams, topic } from '@moldau/streams';
 import type { Cluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
@@ -94,6 +94,28 @@ test('restore: streams discard the counts of lost records, though the changelog 
   const cluster = await restore(point);
   await count(cluster, 'other', 'bcdefghij', { a: 2, j: 1 });
   await count(cluster, 'state', 'ab', { a: 3, b: 2 });
+});
+
+test('restore: KafkaSource reports the lost records, and copies those that have their offsets', async () => {
+  const { old, admin, restore } = await backedUp();
+  const config = ({ kafka }: Cluster) => ({ 'source.bootstrap.servers': kafka.join(), 'source.topics': 'events' });
+  await say(old, 'ab');
+  const point = await admin.createBackup();
+  await say(old, 'lmn');
+  await using before = new SourceDriver(kafkaSource, config(old));
+  await before.read(5, 30_000);
+  await before.stop();
+  const { offsets } = before;
+  const cluster = await restore(point);
+  await say(cluster, 'wxyz');
+
+  const gap = 'has lost copied records from offset 2 on';
+  await using strict = new SourceDriver(kafkaSource, { ...config(cluster), 'on.gap': 'fail' }, { offsets });
+  await expect(strict.read(1, 30_000)).rejects.toThrow(gap);
+  await using source = new SourceDriver(kafkaSource, config(cluster), { offsets });
+  const records = await source.read(4, 30_000);
+  expect(records.map(({ key }) => Buffer.from(key as Uint8Array)).join('')).toBe('wxyz');
+  expect(source.status.warnings).toEqual([expect.stringContaining(gap)]);
 });
 
 // It starts three workers.

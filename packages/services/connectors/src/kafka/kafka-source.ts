@@ -1,7 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { present, utf8Encode } from '@moldau/base';
 import {
+  type Assignment,
   type Client,
+  LogTruncatedError,
   type MessageBatch,
   MoldauError,
   type PartitionName,
@@ -111,7 +113,7 @@ async function* copy(context: Context, client: Client, offsets: Map<string, Json
   const assignments = own.map((each) => {
     const { topic, partition } = each;
     const stored = offsets.get(partitionKey(each)) ?? context.offset({ topic, partition });
-    return { topic, partition, from: startOf(context, each, stored) };
+    return { topic, partition, ...startOf(context, each, stored) };
   });
   const round = new AbortController();
   const signal = AbortSignal.any([context.signal, round.signal]);
@@ -124,9 +126,9 @@ async function* copy(context: Context, client: Client, offsets: Map<string, Json
   try {
     if (consumer === undefined) await watching;
     for await (const batch of consumer?.batches() ?? []) {
-      const { topic, partition, messages } = batch;
+      const { topic, partition, messages, leaderEpoch = -1 } = batch;
       const { topicId, partitionCount } = present(topics.get(topic), 'the topic of a batch');
-      const offset = { offset: Number(messages.at(-1)?.offset) + 1, topicId };
+      const offset = { offset: Number(messages.at(-1)?.offset) + 1, topicId, leaderEpoch };
       offsets.set(partitionKey(batch), offset);
       yield {
         records: recordsOf(context, batch),
@@ -136,8 +138,16 @@ async function* copy(context: Context, client: Client, offsets: Map<string, Json
     }
   } catch (error) {
     if (!(error instanceof MoldauError)) throw error;
-    if (error.code === 'OFFSET_OUT_OF_RANGE') {
-      const { topic = '', partition = 0 } = error;
+    const { topic = '', partition = 0 } = error;
+    if (error instanceof LogTruncatedError) {
+      const offset = Number(error.divergentOffset);
+      const { topicId } = present(topics.get(topic), 'the topic of a truncation');
+      reportGap(
+        context,
+        `Partition ${partition} of the source topic ${topic} has lost copied records from offset ${offset} on, as in a restore or an unclean election.`,
+      );
+      offsets.set(partitionKey({ topic, partition }), { offset, topicId });
+    } else if (error.code === 'OFFSET_OUT_OF_RANGE') {
       reportGap(context, `Partition ${partition} of the source topic ${topic} no longer has the next offset to copy.`);
       offsets.set(partitionKey({ topic, partition }), {});
     } else if (!signal.aborted) throw error;
@@ -179,12 +189,17 @@ function isOwn({ taskId, taskCount }: Context, { topic, partition }: PartitionNa
   return (partitionOfKey(utf8Encode(topic), taskCount) + partition) % taskCount === taskId;
 }
 
-function startOf(context: Context, { topic, topicId }: SourcePartition, stored: JsonObject = {}): bigint | 'earliest' {
-  const { offset, topicId: before } = stored;
-  if (typeof offset !== 'number') return 'earliest';
-  if (typeof before !== 'string' || before === topicId || NO_TOPIC_ID.test(before)) return BigInt(offset);
+function startOf(
+  context: Context,
+  { topic, topicId }: SourcePartition,
+  stored: JsonObject = {},
+): Pick<Assignment, 'from' | 'leaderEpoch'> {
+  const { offset, topicId: before, leaderEpoch } = stored;
+  if (typeof offset !== 'number') return { from: 'earliest' };
+  if (typeof before !== 'string' || before === topicId || NO_TOPIC_ID.test(before))
+    return { from: BigInt(offset), leaderEpoch: Number(leaderEpoch ?? -1) };
   reportGap(context, `The source topic ${topic} was deleted and created again.`);
-  return 'earliest';
+  return { from: 'earliest' };
 }
 
 function recordsOf({ config }: Context, batch: MessageBatch<Uint8Array, Uint8Array>): SourceBatch['records'] {
