@@ -48,6 +48,13 @@ export function clientMachine(
 /** Errors that any call may end with during faults: no broker is reachable, or none answers in time. */
 const TRANSIENT_CODES: readonly ClientErrorCode[] = ['UNREACHABLE', 'TIMED_OUT', 'REQUEST_TIMED_OUT'];
 
+/** A call to a coordinator or the keeper that times out has the code of its last attempt. */
+export const COORDINATOR_CODES: readonly ClientErrorCode[] = [
+  'NOT_COORDINATOR',
+  'COORDINATOR_NOT_AVAILABLE',
+  'COORDINATOR_LOAD_IN_PROGRESS',
+];
+
 /** Further errors of reads: delivered records no longer exist. The reader judges whether they may be lost. */
 export const READ_CODES: readonly ClientErrorCode[] = ['LOG_TRUNCATED'];
 

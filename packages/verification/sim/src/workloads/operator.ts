@@ -1,5 +1,6 @@
 import type { NodeId, Ports } from '@moldau/base';
 import type { Admin, Client, ClientErrorCode } from '@moldau/client';
+import { topicConfigValue } from '@moldau/metadata';
 import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
 import type { Machine } from '../world/machine.ts';
 import { controllerAddress } from '../world/names.ts';
@@ -47,12 +48,19 @@ async function operate(world: World, admin: Admin, ports: Ports): Promise<void> 
   }
 }
 
-/** A partition that is made from a head has one eligible replica until a follower joins. The bucket has all its records. */
+/**
+ * A partition that is made from a head has one eligible replica until a follower joins. The bucket has all its records.
+ * A topic that a point has left out is empty. Without flushes it has no eligible replica after a power loss of all.
+ */
 async function reviveHeirs(world: World, admin: Admin): Promise<void> {
+  const { everKnown, backup } = world.ghost;
   const image = newestImage(world.watch.observation);
-  for (const { key, topicId, partition, state } of image === undefined ? [] : partitionsOf(image)) {
-    if (state.isr.length + state.elr.length > 0 || !world.ghost.everKnown.get(key)?.bornMs) continue;
-    await electUncleanly(world, admin, { key, topic: image?.topics.get(topicId)?.name ?? '', partition });
+  if (image === undefined) return;
+  for (const { key, topicId, partition, state } of partitionsOf(image)) {
+    if (state.isr.length + state.elr.length > 0) continue;
+    const topic = image.topics.get(topicId)?.name ?? '';
+    const isUnflushedHeir = backup.origins.has(topic) && topicConfigValue(image, topic, 'durability') === 'replicated';
+    if (everKnown.get(key)?.bornMs || isUnflushedHeir) await electUncleanly(world, admin, { key, topic, partition });
   }
 }
 

@@ -7,7 +7,7 @@ import type { Ghost } from '../../ghost/ghost.ts';
 import { pick } from '../../pick.ts';
 import type { BackupPlan } from '../../tiering.ts';
 import type { Machine } from '../../world/machine.ts';
-import { clientMachine, expectMoldauError, sleep } from '../client-machine.ts';
+import { COORDINATOR_CODES, clientMachine, expectMoldauError, sleep } from '../client-machine.ts';
 import type { WorkloadContext } from '../context.ts';
 
 const CALL = { timeoutMs: 5_000 };
@@ -27,6 +27,7 @@ const FORK_CODES: readonly ClientErrorCode[] = [
   'RESOURCE_NOT_FOUND',
   'INVALID_REPLICATION_FACTOR',
   'TOPIC_ALREADY_EXISTS',
+  ...COORDINATOR_CODES,
 ];
 
 interface Forker extends WorkloadContext {

@@ -4,18 +4,12 @@ import { partitionKey } from '../../ghost/partition-key.ts';
 import type { Machine } from '../../world/machine.ts';
 import { PURGED_TOPIC } from '../../world/topics.ts';
 import { ACT_CODES } from '../administrator.ts';
-import { clientMachine, expectMoldauError } from '../client-machine.ts';
+import { COORDINATOR_CODES, clientMachine, expectMoldauError } from '../client-machine.ts';
 import type { WorkloadContext } from '../context.ts';
 
 const CALL = { timeoutMs: 3_000 };
 const WAIT_MS_MAX = 3_000;
-/** A call about a group that times out has the code of its last attempt. */
-const CODES = [
-  'OUTCOME_UNKNOWN',
-  'NOT_COORDINATOR',
-  'COORDINATOR_NOT_AVAILABLE',
-  'COORDINATOR_LOAD_IN_PROGRESS',
-] as const;
+const CODES = ['OUTCOME_UNKNOWN', ...COORDINATOR_CODES] as const;
 const PLACE = { topic: PURGED_TOPIC, partition: 0 };
 
 /** During the passes of each point, it writes a record, commits its end, and deletes those before it, as streams do. */
