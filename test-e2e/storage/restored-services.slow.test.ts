@@ -1,7 +1,7 @@
 /** Programs with state of their own have seen records after the restore point. New records then get those offsets. */
 import { EventEmitter, once } from 'node:events';
 import { DatabaseSync } from 'node:sqlite';
-import { string } from '@moldau/client';
+import { createClient, string } from '@moldau/client';
 import { SourceDriver, startWorker } from '@moldau/connect';
 import { CONNECTORS_ENTRY_FILE, kafkaSource } from '@moldau/connectors';
 import { int64, streams, topic } from '@moldau/streams';
@@ -67,10 +67,12 @@ test('restore: a share group gets the jobs that were unfinished at the point, an
   await work(await restore(point), 'xy', [expect.stringMatching(/^c/), 'x1', 'y1']);
 });
 
-test('restore: streams discard the counts of lost records, though the changelog has passed their checkpoint', async () => {
+test.each(['gRPC', 'Kafka'])('restore: streams over %s discard the counts of lost records', async (protocol) => {
   const { root, old, admin, restore } = await backedUp();
   const count = async (cluster: Cluster, folder: string, letters: string, totals: object): Promise<void> => {
-    const [client, builder] = [cluster.client(), streams()];
+    const bootstrap = protocol === 'Kafka' ? cluster.kafka.map((each) => `kafka://${each}`) : cluster.bootstrap;
+    await using client = createClient({ bootstrap });
+    const builder = streams();
     const counts = topic('counts', string(), int64());
     builder
       .stream(topic('events', string(), string()))
@@ -92,6 +94,7 @@ test('restore: streams discard the counts of lost records, though the changelog 
   const point = await admin.createBackup();
   await count(old, 'state', 'aaa', { a: 5 });
   const cluster = await restore(point);
+  // The changelog passes the first instance's checkpoint again.
   await count(cluster, 'other', 'bcdefghij', { a: 2, j: 1 });
   await count(cluster, 'state', 'ab', { a: 3, b: 2 });
 });

@@ -45,5 +45,7 @@ export const describeCluster = defineApi({
     },
     /** Bit field of the authorized operations; the lowest number if they were not requested. */
     clusterAuthorizedOperations: { type: 'int32', default: -2_147_483_648 },
+    /** Id of the restore that has filled the cluster. Only Moldau has it, so its tag is far from Kafka's. */
+    restoreId: { type: 'string', tag: 19_779, default: '' },
   },
 });

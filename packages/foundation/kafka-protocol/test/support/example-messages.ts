@@ -3,8 +3,10 @@ import type { Field, Fields, ScalarType } from '../../src/definition/field.ts';
 import { has, type MessageVersion } from './arbitrary-messages.ts';
 
 const ELEMENTS = 2;
+/** Kafka counts its tags from 0. */
+const OWN_TAG_MIN = 10_000;
 
-/** Returns a fixed example message in which every field has a value, and neighbouring fields have different ones. */
+/** Returns a fixed example message in which each of Kafka's fields has a value, and neighbouring fields have different ones. */
 export function exampleMessage({ api, direction, version }: MessageVersion): object {
   let count = 0;
   return exampleStruct(api[direction], version, () => ++count);
@@ -13,7 +15,7 @@ export function exampleMessage({ api, direction, version }: MessageVersion): obj
 function exampleStruct(fields: Fields, version: number, next: () => number): object {
   return Object.fromEntries(
     Object.entries(fields)
-      .filter(([, field]) => has(field.versions, version))
+      .filter(([, field]) => has(field.versions, version) && (field.tag ?? 0) < OWN_TAG_MIN)
       .map(([name, field]) => [name, exampleValue(field, version, next)]),
   );
 }

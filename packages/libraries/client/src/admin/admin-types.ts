@@ -140,7 +140,7 @@ export interface ClusterDescription {
   readonly controllerId: number;
   /**
    * Present in a cluster that was restored from a backup, and another one for each restore. An offset that was stored
-   * elsewhere before may now be that of another record. Kafka's protocol does not tell it.
+   * elsewhere before may now be that of another record.
    */
   readonly restoreId?: string;
   readonly brokers: readonly BrokerDescription[];

@@ -25,7 +25,7 @@ import { CALL_OPTIONS } from '../call-options.ts';
 import { checkList, checkNumber, checkObject, checkPartition, checkPartitions, checkText } from '../checks.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import { deleteRecords } from '../cluster/delete-records.ts';
-import { describedMetadata, movingMetadata } from '../cluster/described-metadata.ts';
+import { clusterMetadata, describedMetadata, movingMetadata } from '../cluster/described-metadata.ts';
 import { checkIsolation, ISOLATION, type Isolation } from '../cluster/isolation.ts';
 import { EARLIEST, LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
@@ -307,6 +307,7 @@ export class Admin {
     const { clusterId, controllerId, brokers, restoreId } = await this.#metadata(
       { topics: [], brokersOnly: true },
       options,
+      clusterMetadata,
     );
     return {
       clusterId,

@@ -9,3 +9,6 @@ export const describedMetadata: UnaryMethod<MetadataRequest, MetadataResponse> =
 
 /** The same, but fails if the client may not list reassignments. {@link describedMetadata} then leaves them out. */
 export const movingMetadata: UnaryMethod<MetadataRequest, MetadataResponse> = { ...ApiService.metadata };
+
+/** Metadata request that also returns the `restoreId`. Kafka's protocol needs a further request for it. */
+export const clusterMetadata: UnaryMethod<MetadataRequest, MetadataResponse> = { ...ApiService.metadata };

@@ -10,7 +10,7 @@ const CONTROLLERS = 2;
 export function describeClusterHandler(context: KafkaContext): KafkaHandler {
   return kafkaHandler(describeCluster, (request, call) => {
     const { listener } = call;
-    const { clusterId, brokers } = context.requests.image();
+    const { clusterId, brokers, restoreId } = context.requests.image();
     const { endpointType } = request;
     if (endpointType !== BROKERS) {
       const code = endpointType === CONTROLLERS ? 'MISMATCHED_ENDPOINT_TYPE' : 'UNSUPPORTED_ENDPOINT_TYPE';
@@ -21,6 +21,7 @@ export function describeClusterHandler(context: KafkaContext): KafkaHandler {
       errorCode: 0,
       endpointType,
       clusterId,
+      restoreId,
       controllerId: context.requests.nodeId,
       brokers: [...brokers.values()].flatMap((broker) => {
         const node = kafkaNode(broker, listener);

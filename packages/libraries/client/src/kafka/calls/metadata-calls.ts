@@ -1,5 +1,5 @@
 import { errorNumber, formatAddress, NO_ERROR, RequestError } from '@moldau/base';
-import { listPartitionReassignments, metadata, type ResponseOf } from '@moldau/kafka-protocol';
+import { describeCluster, listPartitionReassignments, metadata, type ResponseOf } from '@moldau/kafka-protocol';
 import {
   ApiService,
   type MetadataRequest,
@@ -7,7 +7,7 @@ import {
   type PartitionInfo,
   type TopicInfo,
 } from '@moldau/proto';
-import { describedMetadata, movingMetadata } from '../../cluster/described-metadata.ts';
+import { clusterMetadata, describedMetadata, movingMetadata } from '../../cluster/described-metadata.ts';
 import { partitionKey } from '../../partition-name.ts';
 import { delay } from '../../waiting.ts';
 import { idOf, type KafkaMetadata, type KafkaTopic } from '../cluster-facts.ts';
@@ -18,6 +18,10 @@ const RECHECK_MS = 20;
 
 export const METADATA_CALLS: readonly KafkaCall[] = [
   kafkaCall(ApiService.metadata, async (request, context) => infoOf(await ask(request, context))),
+  kafkaCall(clusterMetadata, async (request, context) => ({
+    ...infoOf(await ask(request, context)),
+    restoreId: await restoreIdOf(context),
+  })),
   kafkaCall(describedMetadata, async (request, context) =>
     withMoves(infoOf(await ask(request, context)), context, 'if allowed'),
   ),
@@ -42,6 +46,16 @@ async function ask(request: MetadataRequest, context: KafkaCallContext): Promise
     if (clock.nowMs() + RECHECK_MS >= context.deadlineMs)
       throw new RequestError('REQUEST_TIMED_OUT', 'the broker has not seen the latest change yet');
     await delay(timers, RECHECK_MS);
+  }
+}
+
+/** A broker that lacks or rejects this request is not one of Moldau, and so was not restored. */
+async function restoreIdOf(context: KafkaCallContext): Promise<string> {
+  try {
+    return (await context.ask(describeCluster, () => ({ includeClusterAuthorizedOperations: false }))).restoreId;
+  } catch (error) {
+    if (error instanceof RequestError && error.code === 'UNSUPPORTED_VERSION') return '';
+    throw error;
   }
 }
 
