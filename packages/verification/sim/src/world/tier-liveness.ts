@@ -1,14 +1,22 @@
-import { topicConfig } from '@moldau/metadata';
+import { isGroupsTopic, topicConfig } from '@moldau/metadata';
 import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
 import type { World } from './world.ts';
 
 /** Time for rounds, saves and several sweeps, after the longest back-off. */
 const TIERING_MS_MAX = 40_000;
+/** Members of groups may commit without a pause. Their commits of this last part of the time need not be saved. */
+const GROUPS_LAG_MS_MAX = 10_000;
 const LOOK_MS = 100;
 
 /** Runs until everything is saved, and evicted where the disks are to keep nothing. @throws InvariantViolation */
 export function awaitUploads(world: World): Promise<void> {
-  return awaitNone(world, 'uploads', () => [...lateUploads(world)]);
+  const earlierEnds = new Map<string, number>();
+  const lastMs = world.nowMs + TIERING_MS_MAX - GROUPS_LAG_MS_MAX;
+  const groupsEnd = (key: string, end: number): number => {
+    if (world.nowMs <= lastMs) earlierEnds.set(key, end);
+    return earlierEnds.get(key) ?? end;
+  };
+  return awaitNone(world, 'uploads', () => [...lateUploads(world, groupsEnd)]);
 }
 
 /** Runs until these objects are deleted or in use. @throws InvariantViolation */
@@ -28,7 +36,7 @@ export function unusedObjects({ ghost, watch }: World): string[] {
   return [...ghost.bucket.keys].filter((key) => !used.has(key) && !isSpare(key) && !key.startsWith('probes/'));
 }
 
-function* lateUploads({ ghost, watch }: World): Iterable<string> {
+function* lateUploads({ ghost, watch }: World, groupsEnd: (key: string, end: number) => number): Iterable<string> {
   const image = newestImage(watch.observation);
   if (image === undefined) return;
   for (const { key, topicId, state } of partitionsOf(image)) {
@@ -37,7 +45,8 @@ function* lateUploads({ ghost, watch }: World): Iterable<string> {
     const { committedEnd, saved, safeEnd } = known;
     const topic = image.topics.get(topicId)?.name ?? '';
     const name = `${topic}/${state.partition}`;
-    if ((saved?.head.end ?? 0) < committedEnd) yield `${name} is saved up to ${saved?.head.end} of ${committedEnd}`;
+    const dueEnd = isGroupsTopic(topic) ? groupsEnd(key, committedEnd) : committedEnd;
+    if ((saved?.head.end ?? 0) < dueEnd) yield `${name} is saved up to ${saved?.head.end} of ${dueEnd}`;
     if (topicConfig(image, topic).localRetentionBytes !== 0 || safeEnd < committedEnd) continue;
     for (const brokerId of state.isr) {
       const { startOffset } = ghost.log(brokerId, key);
