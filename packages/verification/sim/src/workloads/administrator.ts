@@ -57,6 +57,9 @@ export const ACT_CODES: readonly ClientErrorCode[] = [
   'OFFSET_OUT_OF_RANGE',
 ];
 
+/** A tiered topic stays unless its last records reach the bucket, and a keeper answers. */
+export const TIERED_DELETION_CODES: readonly ClientErrorCode[] = ['KAFKA_STORAGE_ERROR', 'NOT_CONTROLLER'];
+
 /** Share of `min.insync.replicas` changes that wait until some broker's metadata lags, and the longest such wait. */
 const LATE_SHARE = 0.5;
 const LATE_MS_MAX = 3_000;
@@ -242,8 +245,7 @@ export class AdministratorWorkload {
     try {
       await admin.deleteTopics([name], { timeoutMs: TIMEOUT_MS });
     } catch (error) {
-      // A tiered topic stays unless its last records reach the bucket.
-      expectMoldauError(world, error, world.bucket ? [...ACT_CODES, 'KAFKA_STORAGE_ERROR'] : ACT_CODES);
+      expectMoldauError(world, error, world.bucket ? [...ACT_CODES, ...TIERED_DELETION_CODES] : ACT_CODES);
     }
   }
 

@@ -7,6 +7,7 @@ import type { Ghost } from '../../ghost/ghost.ts';
 import { pick } from '../../pick.ts';
 import type { BackupPlan } from '../../tiering.ts';
 import type { Machine } from '../../world/machine.ts';
+import { TIERED_DELETION_CODES } from '../administrator.ts';
 import { COORDINATOR_CODES, clientMachine, expectMoldauError, sleep } from '../client-machine.ts';
 import type { WorkloadContext } from '../context.ts';
 
@@ -23,11 +24,11 @@ const BACK_MS_MAX = 1_500;
 const FORK_CODES: readonly ClientErrorCode[] = [
   'UNKNOWN_TOPIC_OR_PARTITION',
   'INVALID_REQUEST',
-  'KAFKA_STORAGE_ERROR',
   'RESOURCE_NOT_FOUND',
   'INVALID_REPLICATION_FACTOR',
   'TOPIC_ALREADY_EXISTS',
   ...COORDINATOR_CODES,
+  ...TIERED_DELETION_CODES,
 ];
 
 interface Forker extends WorkloadContext {
