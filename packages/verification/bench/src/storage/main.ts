@@ -10,11 +10,12 @@ const USAGE = `Usage: npm run bench -- storage [options]
 
 Starts three brokers and SeaweedFS. With Kafka's client it compares a tiered topic with another one: the speed of
 reading history, the producers' latency meanwhile, and the speed of producing. It also replaces a broker by an empty one.
-Needs Java, Maven and micromamba, and space for four times the history and for 1 GB for each second of a measurement.
+Needs Java, Maven, micromamba and taskset, and space for four times the history and for 1 GB for each second of a measurement.
 
   --megabytes N    history of the tiered topic, default 1000; the other one has at most 1000
   --seconds N      of each measurement, default 10
   --runs N         of each measurement, default 3; the median is printed
+  --warm-up N      seconds of reading, and of producing, before they are measured, default 90
   --data DIR       directory for the cluster and the bucket, default the current directory
 `;
 
@@ -40,6 +41,7 @@ function storageOptions(args: string[]): StorageOptions {
       megabytes: { type: 'string', default: '1000' },
       seconds: { type: 'string', default: '10' },
       runs: { type: 'string', default: '3' },
+      'warm-up': { type: 'string', default: '90' },
       data: { type: 'string', default: '.' },
     },
   });
@@ -48,6 +50,7 @@ function storageOptions(args: string[]): StorageOptions {
     megabytes: wholeNumber('--megabytes', values.megabytes, 1),
     seconds: wholeNumber('--seconds', values.seconds, 1),
     runs: wholeNumber('--runs', values.runs, 1),
+    warmUpSeconds: wholeNumber('--warm-up', values['warm-up'], 0),
     data: values.data,
   };
 }

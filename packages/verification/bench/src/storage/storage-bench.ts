@@ -4,22 +4,17 @@ import { getOrCreate, present } from '@moldau/base';
 import type { Admin, PartitionStorage } from '@moldau/client';
 import { DevError, HOST, type LocalCluster } from '@moldau/local-cluster';
 import { KafkaClient } from '../against/clients/kafka-client.ts';
-import {
-  BATCH_BYTES,
-  type FillLoad,
-  LEAD_IN_MS,
-  PARTITIONS,
-  RECORD_BYTES,
-  type Window,
-} from '../against/clients/load-client.ts';
-import { secondsOf } from '../against/process-usage.ts';
+import { BATCH_BYTES, type FillLoad, LEAD_IN_MS, PARTITIONS, RECORD_BYTES } from '../against/clients/load-client.ts';
+import { compilerPercent, Meter, megabytesPerSecond, perGigabyte } from '../against/meter.ts';
 import { Rivals } from '../against/rivals.ts';
 import { summarize } from '../against/statistics.ts';
+import { separateCores } from './separate-cores.ts';
 
 export interface StorageOptions {
   readonly megabytes: number;
   readonly seconds: number;
   readonly runs: number;
+  readonly warmUpSeconds: number;
   readonly data: string;
 }
 
@@ -28,6 +23,7 @@ type Setup = StorageOptions & { readonly storePid: number };
 const KINDS = ['local', 'tiered'] as const;
 type Kind = (typeof KINDS)[number];
 type Figures = Readonly<Record<string, number>>;
+type Measure = (kind: Kind) => Promise<Figures>;
 
 /** It takes three times as much space, and a reader is no slower for more. */
 const LOCAL_MEGABYTES_MAX = 1000;
@@ -58,58 +54,77 @@ export class StorageBench {
   }
 
   async run(): Promise<void> {
-    print('', [...KINDS, 'ratio']);
+    print('', [...KINDS, 'ratio', 'lowest', 'highest']);
     for (const kind of KINDS) await this.#clients[kind].fill(this.#history(kind));
     await this.#untilAll((each) => each.localStartOffset === each.endOffset);
+    await this.#compareWarm((kind) => this.#read(kind));
     await this.#compare(async () => ({ 'p99 of a producer without a reader, ms': await this.#p99Ms() }), ['local']);
-    await this.#compare((kind) => this.#read(kind));
     for (const client of [this.#bystander, this.#clients.local]) await client.deleteTopics();
     await this.#compare(() => this.#replaceBroker(), ['tiered']);
     await this.#clients.tiered.deleteTopics();
-    await this.#compare((kind) => this.#produce(kind));
+    await this.#compareWarm((kind) => this.#produce(kind));
   }
 
-  /** The kinds take turns, after a run that warms them up. */
-  async #compare(measure: (kind: Kind) => Promise<Figures>, kinds: readonly Kind[] = KINDS): Promise<void> {
+  /** On shared cores the store takes processor time from the brokers, which one on other machines does not. */
+  async #compareWarm(measure: Measure): Promise<void> {
+    const { warmUpSeconds, storePid } = this.#options;
+    for (const endMs = performance.now() + warmUpSeconds * 1000; performance.now() < endMs; )
+      for (const kind of KINDS) await measure(kind);
+    print('All share the cores:', []);
+    await this.#compare(measure);
+    using _ = separateCores(this.#nodePids(), [storePid, ...(await this.#clientPids())]);
+    print('Moldau has half of the cores to itself:', []);
+    await this.#compare(measure);
+  }
+
+  /** The kinds take turns. A ratio is that of neighbouring runs, because the machine's speed drifts. */
+  async #compare(measure: Measure, kinds: readonly Kind[] = KINDS): Promise<void> {
     const rows = new Map<string, Record<Kind, number[]>>();
-    for (let run = 0; run <= this.#options.runs; run++)
+    for (let run = 0; run < this.#options.runs; run++)
       for (const kind of kinds)
         for (const [name, value] of Object.entries(await measure(kind)))
           getOrCreate(rows, name, () => ({ local: [], tiered: [] }))[kind].push(value);
-    for (const [name, values] of rows) {
-      const [local, tiered] = KINDS.map((kind) => summarize(values[kind].slice(1))?.median);
+    for (const [name, { local, tiered }] of rows) {
+      const ratios = summarize(tiered.flatMap((value, run) => (local[run] ? value / local[run] : [])));
+      const range = ratios ?? summarize([...local, ...tiered]);
+      const cells = [
+        summarize(local)?.median,
+        summarize(tiered)?.median,
+        ratios?.median,
+        range?.lowest,
+        range?.highest,
+      ];
       print(
         name,
-        [local, tiered, local && tiered ? tiered / local : undefined].map((value) => value?.toFixed(2) ?? ''),
+        cells.map((value) => value?.toFixed(2) ?? ''),
       );
     }
   }
 
   async #read(kind: Kind): Promise<Figures> {
     const before = await this.#downloadedBytes();
-    const window = this.#window();
-    const used = this.#processorTime();
-    const [p99Ms] = await Promise.all([this.#p99Ms(), this.#clients[kind].read(this.#history(kind), 1, window)]);
+    const meter = await this.#meter();
+    const [p99Ms] = await Promise.all([this.#p99Ms(), this.#clients[kind].read(this.#history(kind), 1, meter)]);
     const downloaded = (await this.#downloadedBytes()) - before;
     return {
-      'reading history, MB/s': window.megabytesPerSecond,
-      '  downloads, MB/s (if less, the caches served)': downloaded / 1000 / (LEAD_IN_MS + window.durationMs),
+      'reading history, MB/s': megabytesPerSecond(meter.total()),
       '  p99 of a producer meanwhile, ms': p99Ms,
-      ...used(window.megabytesPerSecond, 'read'),
+      ...processorTime(meter, kind),
+      ...(kind === 'tiered' && {
+        '  downloads, MB/s (if less, the caches served)': downloaded / 1000 / (LEAD_IN_MS + meter.durationMs),
+      }),
     };
   }
 
   async #produce(kind: Kind): Promise<Figures> {
-    const window = this.#window();
+    const meter = await this.#meter();
     const load = { recordBytes: RECORD_BYTES, partitions: PARTITIONS, batchBytes: BATCH_BYTES };
-    const used = this.#processorTime();
-    await this.#clients[kind].produce(load, window);
+    await this.#clients[kind].produce(load, meter);
     const endedMs = performance.now();
     await this.#untilAll((each) => each.uploadedEndOffset === each.endOffset);
     const lag = kind === 'tiered' && { '  until the rest is uploaded, s': (performance.now() - endedMs) / 1000 };
-    const times = used(window.megabytesPerSecond, 'produced');
     await this.#clients[kind].deleteTopics();
-    return { 'producing, MB/s': window.megabytesPerSecond, ...lag, ...times };
+    return { 'producing, MB/s': megabytesPerSecond(meter.total()), ...processorTime(meter, kind), ...lag };
   }
 
   async #replaceBroker(): Promise<Figures> {
@@ -119,15 +134,17 @@ export class StorageBench {
     const startedMs = performance.now();
     this.#cluster.start(name);
     await this.#cluster.untilReady([name]);
+    const readyMs = performance.now();
     await this.#clients.tiered.untilInSync('tiered');
     return {
       [`an empty broker is in sync with ${this.#options.megabytes} MB, s`]: (performance.now() - startedMs) / 1000,
+      '  of that, until it is ready, s': (readyMs - startedMs) / 1000,
     };
   }
 
   async #p99Ms(): Promise<number> {
     const load = { partitions: PARTITIONS, recordsPerSecond: 1000, consumers: 0 };
-    return (await this.#bystander.measureLatency(load, this.#window())).acknowledged.p99Ms;
+    return (await this.#bystander.measureLatency(load, await this.#meter())).acknowledged.p99Ms;
   }
 
   #history(kind: Kind): FillLoad {
@@ -135,30 +152,19 @@ export class StorageBench {
     return { topic: kind, records: Math.ceil((megabytes * 1e6) / RECORD_BYTES) };
   }
 
-  #window(): Window & { megabytesPerSecond: number } {
-    const durationMs = this.#options.seconds * 1000;
-    return {
-      durationMs,
-      intervalMs: durationMs,
-      megabytesPerSecond: Number.NaN,
-      onProgress({ bytes, elapsedMs }) {
-        this.megabytesPerSecond = bytes / 1000 / elapsedMs;
-      },
-    };
+  /** The meter counts the store as `waiting`. */
+  async #meter(): Promise<Meter> {
+    const { seconds, storePid } = this.#options;
+    const pids = { servers: this.#nodePids(), clients: await this.#clientPids(), waiting: [storePid] };
+    return new Meter(pids, { durationMs: seconds * 1000, intervalMs: seconds * 1000 });
   }
 
-  /** The store takes its processor time from the brokers here, which a real one does not. */
-  #processorTime(): (megabytesPerSecond: number, verb: string) => Figures {
-    const { storePid, seconds } = this.#options;
-    const pids = this.#cluster.plan.map(({ name }) => present(this.#cluster.node(name).pid, 'the pid of a node'));
-    const [nodes, store] = [secondsOf(pids), secondsOf([storePid])];
-    return (megabytesPerSecond, verb) => {
-      const gigabytes = (megabytesPerSecond * (seconds + LEAD_IN_MS / 1000)) / 1000;
-      return {
-        [`  processor s for each GB ${verb}: Moldau`]: (secondsOf(pids) - nodes) / gigabytes,
-        [`  processor s for each GB ${verb}: SeaweedFS`]: (secondsOf([storePid]) - store) / gigabytes,
-      };
-    };
+  #nodePids(): number[] {
+    return this.#cluster.plan.map(({ name }) => present(this.#cluster.node(name).pid, 'the pid of a node'));
+  }
+
+  async #clientPids(): Promise<number[]> {
+    return [...(await this.#clients.local.pids()), ...(await this.#bystander.pids())];
   }
 
   async #downloadedBytes(): Promise<number> {
@@ -175,6 +181,15 @@ export class StorageBench {
     }
     throw new DevError(`uploads and eviction did not end within ${UPLOAD_MS_MAX / 1000} s`);
   }
+}
+
+function processorTime(meter: Meter, kind: Kind): Figures {
+  const sample = meter.total();
+  return {
+    "  Java's compiler, % of the processor time": compilerPercent(sample),
+    '  processor s for each GB: Moldau': perGigabyte(sample.serverSeconds, sample),
+    ...(kind === 'tiered' && { '  processor s for each GB: SeaweedFS': perGigabyte(sample.waitingSeconds, sample) }),
+  };
 }
 
 function print(name: string, cells: readonly string[]): void {
