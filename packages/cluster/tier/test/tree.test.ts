@@ -38,16 +38,20 @@ test('a second reader decodes no root or page again', () =>
     expect([roots.mock.calls.length, pages.mock.calls.length]).toEqual([1, count]);
   }));
 
-test('a large blob is freed after its put, but not before a second attempt', () =>
-  inWorld({}, async (world) => {
-    const put = vi.spyOn(world.bucket, 'put');
-    world.store.inject({ kind: 'throttled', operation: 'put', count: 2 });
-    const rows = world.append([`k=${'v'.repeat(20_000)}`]);
-    await world.upload();
-    expect(world.bucket.counts.put.errors).toBe(2);
-    expect(put.mock.calls.flatMap(([, parts]) => parts.map(({ length }) => length))).toContain(0);
-    expect(await world.rows()).toEqual(rows);
-  }));
+test.each([false, true])(
+  'a large blob is freed after its put, unless a failed attempt may still write it: %s',
+  (fails) =>
+    inWorld({}, async (world) => {
+      const put = vi.spyOn(world.bucket, 'put');
+      // The extent and the root.
+      if (fails) world.store.inject({ kind: 'late', operation: 'put', count: 2, delayMs: 5000 });
+      const rows = world.append([`k=${'v'.repeat(20_000)}`]);
+      await world.upload();
+      const isFreed = put.mock.calls.some(([, parts]) => parts.some(({ length }) => length === 0));
+      expect(isFreed).toBe(!fails);
+      expect(await world.rows()).toEqual(rows);
+    }),
+);
 
 describe('damage', () => {
   const harms = {

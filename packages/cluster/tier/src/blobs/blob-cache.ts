@@ -9,7 +9,7 @@ import { objectKey, type Pointer } from './object-key.ts';
 const DOWNLOADS_MAX = 24;
 /** Memory of a cached blob besides its bytes. */
 const SLOT_BYTES = 400;
-/** Roots and pages that are kept decoded, by their encoded size. They take about five times as much. */
+/** Roots and pages that are kept decoded, by their encoded size. They take several times as much. */
 const DECODED = { entriesMax: 256, sizeMax: 1024 * 1024 };
 /** Shares of the cache. Reading ahead takes only a part of what is held, so that other readers need not wait for it. */
 const SHARES = { nodes: 1 / 8, recent: 1 / 2, held: 3 / 8, ahead: 1 / 4 };

@@ -96,8 +96,10 @@ export class BlobWriter {
       // A blob that stayed until the end of the put would wait for a full garbage collection.
       for (let blob = blobs.shift(); blob !== undefined; blob = blobs.shift())
         parts.push(...(await this.#bucket.seal(blob.kind, blob.plain, { key, position: blob.at.position, secretId })));
+      const { errors } = this.#bucket.counts.put;
       await this.#bucket.put(key, parts);
-      for (const part of parts) release(part);
+      // A failed attempt may still read the parts, and would then replace the object with other bytes.
+      if (this.#bucket.counts.put.errors === errors) for (const part of parts) release(part);
     };
     const put = write()
       .catch((error: unknown) => {

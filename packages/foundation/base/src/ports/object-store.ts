@@ -20,7 +20,7 @@ export interface ObjectPage {
  * effect, also later. Gets and lists show every finished put, and never a part of one.
  */
 export interface ObjectStore {
-  /** After a success the caller may free the parts. */
+  /** A failed put may still read its parts. A successful one does not. */
   put(key: string, parts: readonly Uint8Array[]): Promise<void>;
   /** The caller owns the buffer of the result. That is short, or empty, if the object ends before the range does. */
   get(key: string, range?: ObjectRange): Promise<Uint8Array>;
