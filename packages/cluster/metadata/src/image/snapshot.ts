@@ -5,7 +5,7 @@
  *
  * The bytes have no checksum of their own, because the quorum's snapshot file has one.
  */
-import { ByteReader, ByteWriter, MalformedBytesError } from '@moldau/base';
+import { ByteReader, ByteWriter, MalformedBytesError, splitBySize } from '@moldau/base';
 import { type MetadataBatch, MetadataRecord, type StoreRecord } from '@moldau/proto';
 import { decodeBatch, encodeBatch, METADATA_BATCH_VERSION } from './apply-batch.ts';
 import type { ClientQuotas } from './client-quotas.ts';
@@ -28,19 +28,10 @@ export function* imageToBatches(
   image: ClusterImage,
   bytesMax: number = SNAPSHOT_BATCH_BYTES_MAX,
 ): IterableIterator<MetadataBatch> {
-  let records: MetadataRecord[] = [];
-  let bytes = 0;
-  for (const record of imageToRecords(image)) {
-    const size = encodedBytesMax(record);
-    if (records.length > 0 && bytes + size > bytesMax) {
-      yield { version: METADATA_BATCH_VERSION, records, timestampMs: 0 };
-      records = [];
-      bytes = 0;
-    }
-    records.push(record);
-    bytes += size;
-  }
-  yield { version: METADATA_BATCH_VERSION, records, timestampMs: 0 };
+  const parts = splitBySize(imageToRecords(image), bytesMax, encodedBytesMax);
+  // An empty image has one batch too.
+  yield { version: METADATA_BATCH_VERSION, records: parts.next().value ?? [], timestampMs: 0 };
+  for (const records of parts) yield { version: METADATA_BATCH_VERSION, records, timestampMs: 0 };
 }
 
 /** Nearly all records are partitions. Their size is bounded without encoding them a second time. */
