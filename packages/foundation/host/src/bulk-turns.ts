@@ -6,7 +6,7 @@ import { setImmediate } from 'node:timers';
 
 /**
  * Small enough that its copies stay in the processor's cache. It is no multiple of 4 KiB: a cipher copies between two
- * neighbouring buffers of this size, and AMD's processors copy slowly over just more than a whole number of pages.
+ * neighbouring buffers of this size, and AMD's processors are slow if their distance is just above such a multiple.
  */
 const SLICE_BYTES = 66 * 1024;
 

@@ -42,7 +42,7 @@ export function idleTopicConfigs(
   if (has(TIERING, 'true')) return idle;
   // Who creates a topic does not know whether the cluster will tier it.
   const exception = configOf(TIERING) === undefined ? `, unless the cluster has ${BACKUP}=true` : '';
-  // Backups tier every other topic, so its order may be set in advance.
+  // The order may be set before backups are on. It has no effect only if the topic itself switches tiering off.
   const ifLeftOut = has(TIERING, 'false') && isOwn(TIERING) ? [BACKUP_ORDER_CONFIG] : [];
   for (const { name, defaultValue = '' } of [...TIERING_CONFIGS, UNDELETE_CONFIG, ...ifLeftOut]) {
     // The flag for switching off stays set afterwards.
