@@ -57,6 +57,9 @@ const TIERING_LEVEL = 15;
 /** Level at which the bucket has restore points, deleted topics and forks. */
 const BACKUP_LEVEL = 16;
 
+/** Level of all formats that are new in release 0.2. The functions that compare with it say what they are. */
+const RELEASE_0_2_LEVEL = 17;
+
 /**
  * Levels that this version reads and writes. Level 1: the records of the first release. Level 2: {@link allowsDirectWrites}. Level 3:
  * {@link confirmsLeadership}. Level 4: {@link namesListeners}. Level 5: {@link allowsCompaction}. Level 6: {@link
@@ -64,15 +67,15 @@ const BACKUP_LEVEL = 16;
  * Level 8: {@link allowsDeploymentFeatures}. Level 9: {@link allowsSchemaValidation}. Level 10: {@link allowsTuningConfigs}.
  * Level 11: {@link allowsPooledFiles}, {@link allowsManyPartitions}. Level 12: {@link allowsFoldedDelays}.
  * Level 13: {@link allowsFormatValidation}. Level 14: {@link allowsDiskMoves}. Level 15: {@link allowsTiering}.
- * Level 16: {@link allowsBackups}.
- * A level is added with each new record, field or frame that an older version would not understand.
+ * Level 16: {@link allowsBackups}. Level 17: {@link RELEASE_0_2_LEVEL}.
+ * A release adds one level, for all its records, fields and frames that an older version would not understand.
  */
 export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
-  { name: METADATA_VERSION, minLevel: 1, maxLevel: BACKUP_LEVEL },
+  { name: METADATA_VERSION, minLevel: 1, maxLevel: RELEASE_0_2_LEVEL },
 ];
 
 /** The level with which a new cluster starts. */
-export const METADATA_VERSION_DEFAULT: number = BACKUP_LEVEL;
+export const METADATA_VERSION_DEFAULT: number = RELEASE_0_2_LEVEL;
 
 /**
  * Whether the levels in force allow direct writes: every registered broker can then read such a directory after a
