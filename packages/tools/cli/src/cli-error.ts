@@ -8,6 +8,8 @@ export const EXIT = {
   usage: 2,
   /** The cluster is not healthy, a checked operation is denied, a node must not stop, or one to be removed still runs. */
   no: 3,
+  /** Done, but with losses or omissions that no flag has accepted. */
+  incomplete: 4,
   unreachable: 5,
   interrupted: 130,
   terminated: 143,

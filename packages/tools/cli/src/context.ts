@@ -1,4 +1,4 @@
-import { type Logger, printable, printableLines } from '@moldau/base';
+import { assert, type Logger, printable, printableLines } from '@moldau/base';
 import type { Admin, Client } from '@moldau/client';
 import type { Command } from 'commander';
 import { createColors } from 'picocolors';
@@ -93,6 +93,11 @@ export class Context {
     return this.#target;
   }
 
+  /** Lowest level in the log of a command that serves until it is stopped. */
+  get serverLogLevel(): 'debug' | 'info' | 'warn' {
+    return this.options.verbose > 0 ? 'debug' : this.options.quiet === true ? 'warn' : 'info';
+  }
+
   /** Returns a logger for a client. It is silent without `-v`. */
   async logger(): Promise<Logger> {
     const { pinoLogger } = await import('@moldau/host');
@@ -170,6 +175,12 @@ export class Context {
     this.io.stderr.write(`${printable(text)}\n`);
   }
 
+  /** Prints a warning on stderr, also with `-q`: something that the user gave has no effect. */
+  warn(text: string): void {
+    this.#progress?.erase();
+    this.io.stderr.write(`warning: ${printable(text)}\n`);
+  }
+
   /**
    * Prints a failure in up to three lines: what failed, the code, and what to try. With `-o json` or `jsonl` as one
    * line of JSON.
@@ -200,6 +211,7 @@ export class Context {
    * @throws CliError if the user does not confirm, or if there is neither a terminal nor `-y`
    */
   async confirm(what: string, typed?: { readonly text: string; readonly what: string }): Promise<void> {
+    assert(this.options.dryRun !== true, 'a dry run ends before the confirmation');
     if (this.options.yes === true) return;
     if (this.io.stdin.isTTY !== true)
       throw usageError(`${what}: this needs a confirmation, and there is no terminal to ask on`, 'add -y');

@@ -1,6 +1,7 @@
 import { type Command, CommanderError } from 'commander';
 import { CliError, EXIT, explain } from './cli-error.ts';
 import { Context, type GlobalOptions } from './context.ts';
+import { checkGlobalOptions } from './declarations.ts';
 import { translateKafkaOptions } from './input/kafka-words.ts';
 import { type CliIo, write } from './io.ts';
 import { envelope, type JsonError } from './output/json.ts';
@@ -55,6 +56,7 @@ function usageJsonError({ code, message }: CommanderError): JsonError {
 async function runCommand(command: Command, work: (context: Context) => Promise<number>, io: CliIo): Promise<number> {
   const context = new Context(io, command.optsWithGlobals<GlobalOptions>());
   try {
+    for (const warning of checkGlobalOptions(command)) context.warn(warning);
     return await work(context);
   } catch (error) {
     return await reportFailure(context, error);

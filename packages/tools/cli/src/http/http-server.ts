@@ -31,7 +31,6 @@ export async function runHttpServer(
   { name, flags }: { readonly name: string; readonly flags: HttpFlags },
   start: (options: HttpServerOptions) => Promise<RunningServer>,
 ): Promise<number> {
-  if (context.options.dryRun === true) throw usageError(`the ${name} has no dry run`, 'leave out --dry-run');
   const server = await start(await optionsOf(context, name, flags));
   try {
     await context.show({
@@ -67,11 +66,10 @@ async function optionsOf(context: Context, name: string, flags: HttpFlags): Prom
     throw usageError(`--login-mechanism must be one of ${MECHANISMS.join(', ')}`);
   const tls = await serverTls(context, flags);
   const { bootstrap, security } = await context.target();
-  const { verbose, quiet } = context.options;
   return {
     client: { bootstrap, ...security, clientId: `moldau-${name}`, logger: await context.logger() },
     mechanism,
-    logger: pinoLogger({ level: verbose > 0 ? 'debug' : quiet === true ? 'warn' : 'info' }),
+    logger: pinoLogger({ level: context.serverLogLevel }),
     listen: flags.listen,
     tls,
     insecure: flags.insecure,

@@ -244,15 +244,20 @@ export async function addVoter(
   options: VoterOptions & { readonly address: string },
 ): Promise<number> {
   const { id, directory, address } = options;
-  await (await context.admin()).addVoter({ nodeId: id, directoryId: directory, address }, context.call);
-  context.note(`controller ${id} is a voter now`);
+  if (context.options.dryRun === true) context.note(`nothing was changed: --dry-run; controller ${id} would vote`);
+  else {
+    await (await context.admin()).addVoter({ nodeId: id, directoryId: directory, address }, context.call);
+    context.note(`controller ${id} is a voter now`);
+  }
   return await describeQuorum(context);
 }
 
 export async function removeVoter(context: Context, options: VoterOptions): Promise<number> {
   const { id, directory } = options;
-  await context.confirm(`this removes controller ${id} from the voters: the quorum may then survive one failure less`);
-  await (await context.admin()).removeVoter({ nodeId: id, directoryId: directory }, context.call);
-  context.note(`controller ${id} is no longer a voter`);
+  const what = `this removes controller ${id} from the voters: the quorum may then survive one failure less`;
+  if (await context.mayChange(`${what}. It can be undone with cluster quorum add`)) {
+    await (await context.admin()).removeVoter({ nodeId: id, directoryId: directory }, context.call);
+    context.note(`controller ${id} is no longer a voter`);
+  }
   return await describeQuorum(context);
 }

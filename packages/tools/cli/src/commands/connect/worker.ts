@@ -34,7 +34,6 @@ interface Flags {
 
 /** Runs a worker with the shipped connectors until SIGTERM or SIGINT. */
 export async function runWorker(context: Context, flags: Flags): Promise<number> {
-  if (context.options.dryRun === true) throw usageError('a worker has no dry run', 'leave out --dry-run');
   const options = await optionsOf(context, flags);
   // As for other commands, a cluster that does not response is reported within --timeout.
   await context.client();
@@ -89,7 +88,7 @@ async function optionsOf(context: Context, flags: Flags): Promise<WorkerOptions>
     replicationFactor: flags.replicationFactor,
     taskMemoryBytesMax: flags.taskMemory && flags.taskMemory * 2 ** 20,
     sessionTimeoutMs: flags.sessionTimeout === undefined ? undefined : durationMs(flags.sessionTimeout),
-    logLevel: context.options.verbose > 0 ? 'debug' : context.options.quiet === true ? 'warn' : 'info',
+    logLevel: context.serverLogLevel,
     version: packageVersion(),
   };
 }

@@ -2,6 +2,8 @@ import type { OffsetReset } from '@moldau/client';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
+import { keyOf } from '../../partitions/partition-arguments.ts';
+import { type Place, placesOf } from '../../partitions/record-places.ts';
 import type { ConsumeOptions } from './consume.ts';
 import { recordPrinter } from './record-printer.ts';
 
@@ -14,12 +16,8 @@ export async function consumeAsMember(
   topics: readonly string[],
   options: ConsumeOptions & { readonly group: string },
 ): Promise<number> {
-  const { group, count = Infinity, partitions, untilEnd = false, format, isolation, rack } = options;
-  if (partitions !== undefined)
-    throw usageError('-p and -g cannot be used together', 'the group assigns the partitions');
-  if (untilEnd)
-    throw usageError('--until-end and -g cannot be used together', 'stop after N records with -n N, or with Ctrl-C');
-  const autoOffsetReset = resetAt(options.offset);
+  const { group, count = Infinity, format, isolation, rack } = options;
+  const autoOffsetReset = resetOf(options);
   const { signal } = context.call;
   // Reject an unknown topic at once, as without a group. The consumer would wait for it.
   await (await context.admin()).describeTopics(topics, context.call);
@@ -49,8 +47,33 @@ export async function consumeAsMember(
   return interrupted ? EXIT.interrupted : code;
 }
 
-/** Where the group starts in partitions without a committed offset. @throws CliError */
-function resetAt(text: string): OffsetReset {
+/** For `--dry-run`: where the only member of the group would start. To read from there joins and commits nothing. */
+export async function placesOfGroup(
+  context: Context,
+  topics: readonly string[],
+  options: ConsumeOptions & { readonly group: string },
+): Promise<readonly Place[]> {
+  resetOf(options);
+  const places = await placesOf(context, topics, undefined, parseStartOffset(options.offset, Date.now()));
+  const offsets = await (await context.admin()).listGroupOffsets(options.group, context.call);
+  const committed = new Map(offsets.map((each) => [keyOf(each), each.offset]));
+  context.note(`--dry-run: this reads from the offsets of ${options.group}, and neither joins nor commits`);
+  return places.map((place) => {
+    const offset = committed.get(keyOf(place)) ?? -1n;
+    return offset < place.first || offset > place.end ? place : { ...place, start: offset };
+  });
+}
+
+/**
+ * Returns where the group starts in partitions without a committed offset.
+ *
+ * @throws CliError for options that do not go with a group
+ */
+function resetOf({ offset: text, partitions, untilEnd }: ConsumeOptions): OffsetReset {
+  if (partitions !== undefined)
+    throw usageError('-p and -g cannot be used together', 'the group assigns the partitions');
+  if (untilEnd === true)
+    throw usageError('--until-end and -g cannot be used together', 'stop after N records with -n N, or with Ctrl-C');
   const place = parseStartOffset(text, Date.now());
   if (place.kind === 'start' && place.plus === 0n) return 'earliest';
   if (place.kind === 'end' && place.minus === 0n) return 'latest';

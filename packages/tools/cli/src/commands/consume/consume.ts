@@ -3,7 +3,7 @@ import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
 import { type Place, placesOf } from '../../partitions/record-places.ts';
-import { consumeAsMember } from './consume-group.ts';
+import { consumeAsMember, placesOfGroup } from './consume-group.ts';
 import { recordPrinter } from './record-printer.ts';
 
 export interface ConsumeOptions {
@@ -25,11 +25,15 @@ export async function consume(context: Context, topics: readonly string[], optio
     throw usageError('-o json prints one document and needs an end', 'use -o jsonl, or add -n N or --until-end');
   }
   if (format !== undefined && output !== 'table') throw usageError('-f and -o cannot be used together');
-  if (group !== undefined) return await consumeAsMember(context, topics, { ...options, group });
+  if (group !== undefined && context.options.dryRun !== true)
+    return await consumeAsMember(context, topics, { ...options, group });
   const start = parseStartOffset(options.offset, Date.now());
   const { signal } = context.call;
   const printer = recordPrinter(context, format);
-  const places = await placesOf(context, topics, options.partitions, start);
+  const places =
+    group === undefined
+      ? await placesOf(context, topics, options.partitions, start)
+      : await placesOfGroup(context, topics, { ...options, group });
   const client = await context.client();
   const assignments = places.map(({ topic, partition, start: from }): Assignment => ({ topic, partition, from }));
   let interrupted = false;

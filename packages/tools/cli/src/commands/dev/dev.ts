@@ -89,6 +89,7 @@ export async function control(
   action: ControlAction,
   options: { readonly data?: string; readonly node?: string },
 ): Promise<number> {
+  if (context.options.dryRun === true && action !== 'status') return await preview(context, action, options);
   const { killedPid, nodes, services = {} } = await askSupervisor(options.data ?? DATA_DEFAULT, action, options.node);
   if (killedPid !== undefined) context.note(`pid ${killedPid} was killed`);
   if (action === 'down') {
@@ -98,5 +99,18 @@ export async function control(
     return EXIT.done;
   }
   if (action === 'status') for (const [name, url] of Object.entries(services)) context.note(`${name} ${url}`);
+  return await context.show({ ...NODES, items: nodes });
+}
+
+async function preview(
+  context: Context,
+  action: ControlAction,
+  { data = DATA_DEFAULT, node }: { readonly data?: string; readonly node?: string },
+): Promise<number> {
+  const { nodes } = await askSupervisor(data, 'status');
+  if (node !== undefined && !nodes.some(({ name }) => name === node || name.endsWith(`-${node}`)))
+    throw usageError(`there is no node ${node}; there are ${nodes.map(({ name }) => name).join(', ')}`);
+  const what = action === 'down' ? 'stop these nodes' : `${action} ${node}`;
+  context.note(`nothing was changed: --dry-run; this would ${what}`);
   return await context.show({ ...NODES, items: nodes });
 }

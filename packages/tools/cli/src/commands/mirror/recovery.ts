@@ -2,7 +2,7 @@ import { counted } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { drill, failBack, failOver, planFailback, type RecoveryPoint, readLink, type Surplus } from '@moldau/mirror';
 import type { MirrorLink } from '@moldau/proto';
-import { CliError, usageError } from '../../cli-error.ts';
+import { CliError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { type Column, Table } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
@@ -54,8 +54,6 @@ export async function failOverMirror(
 }
 
 export async function drillMirror(context: Context, name: string, options: SourceOptions): Promise<number> {
-  if (context.options.dryRun === true)
-    throw usageError('a drill creates and deletes temporary topics', 'leave out --dry-run');
   const target = await openTarget(context);
   await using source = await sourceIfAny(context, options, await readLink(target, name, context.call));
   const { points, startedMs, recoveryMs } = await drill({ source, target }, name, context.call);

@@ -19,10 +19,9 @@ export async function runMirror(
   name: string,
   options: SourceOptions & { readonly adminListener?: string; readonly exitOnRenewal?: boolean },
 ): Promise<number> {
-  if (context.options.dryRun === true) throw usageError('a copier has no dry run', 'leave out --dry-run');
   await checkTarget(context);
   const { bootstrap, security, profile } = await context.target();
-  const logger = pinoLogger({ level: context.options.verbose > 0 ? 'debug' : 'info' });
+  const logger = pinoLogger({ level: context.serverLogLevel });
   await using target = await context.io.createClient({ bootstrap, ...security, clientId: 'moldau-mirror', logger });
   const { client, named } = await openSource(context, options, await readLink(target, name, context.call));
   await using source = client;

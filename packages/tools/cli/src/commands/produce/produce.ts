@@ -1,6 +1,6 @@
 import { counted, type Encoding, inUtf8, lines } from '@moldau/base';
-import type { Acks, CompressionType, Producer, ProducerRecord } from '@moldau/client';
-import { EXIT, type Explanation, explain, usageError } from '../../cli-error.ts';
+import type { Acks, CompressionType, ProducerRecord, TopicDescription } from '@moldau/client';
+import { CliError, EXIT, type Explanation, explain, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { atLine } from '../../input/at-line.ts';
 import { LINE_BYTES_MAX } from '../../input/cells.ts';
@@ -29,9 +29,9 @@ export async function produce(context: Context, topic: string, options: ProduceO
   const found = await findTopic(context, topic);
   if (options.partition !== undefined) checkPartitions(found, [options.partition]);
   const { signal, timeoutMs } = context.call;
+  if (context.options.dryRun === true) return await checkLines(context, found, maker, options);
   const client = await context.client();
   const deliveries = new Deliveries();
-  const input = new MeasuredInput(context.io.stdin);
   // The next line of `tail -f` may come hours later, so a failure must end the wait, as Ctrl-C does.
   const failed = new AbortController();
   const producer = client.producer({
@@ -47,12 +47,11 @@ export async function produce(context: Context, topic: string, options: ProduceO
   let oldestMs = Number.POSITIVE_INFINITY;
   const badInput = await sendLines({
     context,
-    producer,
-    deliveries,
+    options,
     ended: AbortSignal.any([signal, failed.signal]),
-    input,
-    lines: lines(inUtf8(input, options.encoding), options.input === 'jsonl' ? JSON_LINE_BYTES_MAX : LINE_BYTES_MAX),
     maker,
+    doneCount: () => deliveries.records,
+    ready: (ended) => producer.ready({ signal: ended }),
     enqueue: (record) => {
       const { timestamp = -1 } = record;
       if (timestamp >= 0) oldestMs = Math.min(oldestMs, timestamp);
@@ -66,6 +65,34 @@ export async function produce(context: Context, topic: string, options: ProduceO
   if (Number.isFinite(oldestMs) && deliveries.records > 0 && !signal.aborted)
     await (await import('./retention-note.ts')).noteRetention(context, topic, oldestMs);
   return await showDeliveries(context, { topic, deliveries, badInput });
+}
+
+/** For `--dry-run`: makes the record of each line, and sends none. */
+async function checkLines(
+  context: Context,
+  topic: TopicDescription,
+  maker: RecordMaker,
+  options: ProduceOptions,
+): Promise<number> {
+  const { signal } = context.call;
+  let count = 0;
+  const badInput = await sendLines({
+    context,
+    options,
+    ended: signal,
+    maker,
+    doneCount: () => count,
+    ready: () => Promise.resolve(),
+    enqueue: ({ partition }) => {
+      if (partition !== undefined) checkPartitions(topic, [partition]);
+      count++;
+      return true;
+    },
+  });
+  context.note(`nothing was sent: --dry-run; ${counted(count, 'record')} would go to ${topic.name}`);
+  if (badInput !== undefined) throw new CliError(badInput.code, badInput.message, badInput);
+  await context.showNothing('ProducedList');
+  return signal.aborted ? EXIT.interrupted : EXIT.done;
 }
 
 /** Counts the bytes of the input before its conversion to UTF-8, so that they compare with the size of the file. */
@@ -88,21 +115,24 @@ class MeasuredInput implements AsyncIterable<Uint8Array> {
 
 interface SendContext {
   readonly context: Context;
-  readonly producer: Producer;
-  readonly deliveries: Deliveries;
+  readonly options: ProduceOptions;
   /** Aborts when no more lines are to be read. */
   readonly ended: AbortSignal;
-  readonly input: MeasuredInput;
-  readonly lines: AsyncIterable<Uint8Array>;
   readonly maker: RecordMaker;
   /** Returns false if the producer's buffer is full. */
   enqueue(record: ProducerRecord): boolean;
+  /** Waits for room in that buffer. */
+  ready(ended: AbortSignal): Promise<void>;
+  /** Number of records for the progress. */
+  doneCount(): number;
 }
 
 /** Enqueues each line. A bad line ends the input and is returned; the lines before it are still sent. */
 async function sendLines(sending: SendContext): Promise<Explanation | undefined> {
-  const { context, producer, deliveries, ended, input, maker, enqueue } = sending;
+  const { context, options, ended, maker, enqueue, ready, doneCount } = sending;
   const { stdin, inputBytes } = context.io;
+  const input = new MeasuredInput(stdin);
+  const lineBytesMax = options.input === 'jsonl' ? JSON_LINE_BYTES_MAX : LINE_BYTES_MAX;
   const advance = context.progress('record', { isDrawn: stdin.isTTY !== true });
   const totalBytes = inputBytes?.();
   const stop = (): void => void stdin.destroy();
@@ -111,14 +141,14 @@ async function sendLines(sending: SendContext): Promise<Explanation | undefined>
   let lineNumber = 0;
   const where = (): string => `line ${lineNumber}`;
   try {
-    for await (const line of sending.lines) {
+    for await (const line of lines(inUtf8(input, options.encoding), lineBytesMax)) {
       lineNumber++;
       const record = atLine(where, () => maker.recordOf(line));
-      while (record && !ended.aborted && !atLine(where, () => enqueue(record))) await producer.ready({ signal: ended });
+      while (record && !ended.aborted && !atLine(where, () => enqueue(record))) await ready(ended);
       if (ended.aborted) return undefined;
       const share =
         totalBytes === undefined || totalBytes === 0 ? undefined : Math.min(input.readBytes / totalBytes, 1);
-      advance({ count: deliveries.records, share });
+      advance({ count: doneCount(), share });
     }
     maker.end();
   } catch (error) {
