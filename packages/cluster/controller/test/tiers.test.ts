@@ -139,7 +139,7 @@ describe('configs of tiering', () => {
     expect(each.alter(ON)).toContain('needs level 15');
     expect(each.alter({ 'log.local.retention.ms': '5' }, { resourceName: '' })).toContain('needs level 15');
     each.setLevel(15);
-    expect(each.alter(ON)).toContain('was started below level 15');
+    expect(each.alter(ON)).toContain('must be restarted after the cluster got level 15');
     expect([each.image.storeId, each.tierId]).toEqual(['', '']);
   });
 

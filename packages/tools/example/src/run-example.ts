@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { requiredLevel } from '@moldau/base';
 import { createClient } from '@moldau/client';
 import type { DevContext } from '@moldau/local-cluster';
 import { CommittedRecords } from './committed-records.ts';
@@ -35,7 +36,7 @@ export async function runExample(context: DevContext, { isOpen, onWorker }: Exam
   const skip = await takeOverEarlierData(client, data);
   const guarantee = await guaranteeOf(client);
   if (guarantee === 'at-least-once')
-    context.notices.tell('the example runs without transactions until metadata.version is raised to level 6');
+    context.notices.tell(`the example runs without transactions, which need ${requiredLevel(6)}`);
   const seen = new CommittedRecords();
   await Promise.all([
     runView(context, { client, seen, file: path.join(directory, DATABASE) }),

@@ -1,4 +1,12 @@
-import { counter, type ErrorCode, gauge, type MetricSample, RecentlyUsed, topicPartitionKey } from '@moldau/base';
+import {
+  counter,
+  type ErrorCode,
+  gauge,
+  type MetricSample,
+  RecentlyUsed,
+  requiredLevel,
+  topicPartitionKey,
+} from '@moldau/base';
 import type { LogDirectory, LogMove, PartitionLog } from '@moldau/log';
 import {
   allowsDiskMoves,
@@ -147,7 +155,7 @@ export class DiskMoves {
       return { code: 'REPLICA_NOT_AVAILABLE', message: `broker ${config.nodeId} does not have this replica` };
     }
     if (allowsDiskMoves(image.features)) return wanted;
-    return { code: 'POLICY_VIOLATION', message: 'a move between directories needs level 14 of metadata.version' };
+    return { code: 'POLICY_VIOLATION', message: `a move between directories needs ${requiredLevel(14)}` };
   }
 
   #target(path: string): LogDirectory | MoveRejection {

@@ -1,4 +1,12 @@
-import { type ErrorCode, errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import {
+  type ErrorCode,
+  errorNumber,
+  NO_ERROR,
+  RequestError,
+  type RpcHandler,
+  requiredLevel,
+  unaryHandler,
+} from '@moldau/base';
 import { PatternError, type TransactionCoordinator } from '@moldau/coordinators';
 import {
   AddPartitionsToTransactionResponse,
@@ -80,7 +88,7 @@ function operatorHandlers(transactions: Services['transactions']): RpcHandler[] 
 
 /** @throws RequestError */
 function checkAllowed({ isAllowed }: ClientTransactions): void {
-  if (!isAllowed) throw new RequestError('UNSUPPORTED_VERSION', 'transactions need level 6 of metadata.version');
+  if (!isAllowed) throw new RequestError('UNSUPPORTED_VERSION', `transactions need ${requiredLevel(6)}`);
 }
 
 function toErrorNumber(error: ErrorCode | undefined): number {

@@ -1,4 +1,4 @@
-import { type ErrorCode, errorCodeFromNumber, NO_ERROR, RequestError, type TopicId } from '@moldau/base';
+import { type ErrorCode, errorCodeFromNumber, NO_ERROR, RequestError, requiredLevel, type TopicId } from '@moldau/base';
 import { type TopicImage, topicById, topicByName } from '@moldau/metadata';
 import type { ShareStateSummary } from '@moldau/proto';
 import { type Access, type Denial, enforce } from '../authorization/access.ts';
@@ -88,7 +88,7 @@ const MESSAGES: Partial<Record<ErrorCode, string>> = {
   GROUP_AUTHORIZATION_FAILED: 'the client may not change the offsets of this group; ask an administrator for an ACL',
   GROUP_ID_NOT_FOUND: 'the group is not a share group; use another id',
   NON_EMPTY_GROUP: 'the group has members; stop them first',
-  UNSUPPORTED_VERSION: 'share groups need level 6 of metadata.version',
+  UNSUPPORTED_VERSION: `share groups need ${requiredLevel(6)}`,
 };
 
 function readTopics(

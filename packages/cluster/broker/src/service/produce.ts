@@ -1,4 +1,12 @@
-import { assert, type ErrorCode, type LeaderEpoch, type Offset, type PartitionId, type TopicId } from '@moldau/base';
+import {
+  assert,
+  type ErrorCode,
+  type LeaderEpoch,
+  type Offset,
+  type PartitionId,
+  requiredLevel,
+  type TopicId,
+} from '@moldau/base';
 import { beginsUnjoined } from '@moldau/coordinators';
 import { allowsTransactions, isInternalTopic, type TopicConfig, zoneShortage } from '@moldau/metadata';
 import type { Acknowledged } from '@moldau/proto';
@@ -171,7 +179,7 @@ function takeTransactional(
   header: BatchHeader,
 ): ProduceOutcome | Promise<ProduceOutcome> {
   if (!allowsTransactions(context.image().features))
-    return produceError('INVALID_RECORD', 'transactional batches need level 6 of metadata.version: raise it first');
+    return produceError('INVALID_RECORD', `transactional batches need ${requiredLevel(6)}`);
   if (ask.transactionalId === '')
     return produceError('TRANSACTIONAL_ID_AUTHORIZATION_FAILED', 'a transactional batch needs a transactional id');
   const { starts } = context;

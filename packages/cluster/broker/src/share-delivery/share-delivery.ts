@@ -1,4 +1,4 @@
-import { type MetricSample, type Ports, RecentlyUsed, RequestError } from '@moldau/base';
+import { type MetricSample, type Ports, RecentlyUsed, RequestError, requiredLevel } from '@moldau/base';
 import {
   type CountTimes,
   coordinatorKey,
@@ -96,7 +96,7 @@ export class ShareDelivery {
     if (!this.isEnabled) {
       return {
         code: 'UNSUPPORTED_VERSION',
-        message: 'share groups need level 6 of metadata.version; upgrade the cluster',
+        message: `share groups need ${requiredLevel(6)}`,
       };
     }
     if (key.groupId === '' || key.groupId.length > GROUP_ID_LENGTH_MAX) {

@@ -1,4 +1,4 @@
-import { RequestError } from '@moldau/base';
+import { RequestError, requiredLevel } from '@moldau/base';
 import { aclKey, aclProblem, allowsSecurityRecords, type ClusterImage, selectAcls } from '@moldau/metadata';
 import type {
   Acl,
@@ -27,7 +27,7 @@ const VISITS_MAX = 1_000_000;
 /** Creates each valid ACL that does not exist yet. */
 export function createAcls(image: ClusterImage, { acls }: CreateAclsRequest): Decision<CreateAclsResponse> {
   if (!allowsSecurityRecords(image.features))
-    throw new RequestError('UNSUPPORTED_VERSION', 'ACLs need level 7 of metadata.version. Raise it first.');
+    throw new RequestError('UNSUPPORTED_VERSION', `ACLs need ${requiredLevel(7)}`);
   checkSize({ count: acls.length, characters: charactersOf(acls) });
   const after = image.acls.edit();
   const records: MetadataRecord[] = [];

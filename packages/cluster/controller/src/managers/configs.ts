@@ -1,4 +1,4 @@
-import { RequestError } from '@moldau/base';
+import { RequestError, requiredLevel } from '@moldau/base';
 import {
   allowsDeploymentFeatures,
   allowsShareGroups,
@@ -132,7 +132,7 @@ function plainChanges(image: ClusterImage, { resource, changes, replace }: Alter
     if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
     checkZonesAllowed(image, name, value);
     if (value !== undefined && BALANCE_CONFIGS_OF_LEVEL_8.has(name) && !allowsDeploymentFeatures(image.features))
-      throw new RequestError('INVALID_CONFIG', `${name} needs level 8 of metadata.version. Raise it first.`);
+      throw new RequestError('INVALID_CONFIG', `${name} needs ${requiredLevel(8)}`);
   }
   // Of several changes of one config, the last one counts.
   const named = new Map(plain.map((change) => [change.name, change]));
@@ -183,10 +183,7 @@ function checkResource(image: ClusterImage, { type, name }: ConfigResource): voi
   if (type === 'group' && (name === '' || name.length > GROUP_ID_LENGTH_MAX))
     throw new RequestError('INVALID_REQUEST', `A group id has 1 to ${GROUP_ID_LENGTH_MAX} characters. Check the name.`);
   if (type === 'group' && !allowsShareGroups(image.features))
-    throw new RequestError(
-      'UNSUPPORTED_VERSION',
-      'Groups have configs from level 6 of metadata.version on. Raise it first.',
-    );
+    throw new RequestError('UNSUPPORTED_VERSION', `Configs of groups need ${requiredLevel(6)}`);
   if (type === 'unspecified' || type === 'founding') {
     const message = 'Resources of this type have no configs. Give topic, group, broker or cluster.';
     throw new RequestError('INVALID_REQUEST', message);

@@ -1,6 +1,6 @@
 // Delegation tokens (KIP-48). The controller keeps who owns a token and how long it lives. Its secret is derived from
 // its id by the brokers, and is never in the metadata.
-import { type Random, RequestError, randomUuid } from '@moldau/base';
+import { type Random, RequestError, randomUuid, requiredLevel } from '@moldau/base';
 import { allowsSecurityRecords, type ClusterImage, mayRenewToken, tokenRecord } from '@moldau/metadata';
 import type {
   CreateDelegationTokenRequest,
@@ -26,7 +26,7 @@ export function createDelegationToken(
   { random, wallMs }: { readonly random: Random; readonly wallMs: number },
 ): Decision<DelegationTokenResponse> {
   if (!allowsSecurityRecords(image.features)) {
-    const message = 'Delegation tokens need level 7 of metadata.version. Raise it when all nodes are upgraded.';
+    const message = `Delegation tokens need ${requiredLevel(7)}`;
     throw new RequestError('UNSUPPORTED_VERSION', message);
   }
   if ([owner, requester, ...renewers].join('').length > PRINCIPALS_LENGTH_MAX) {

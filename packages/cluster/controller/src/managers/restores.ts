@@ -4,7 +4,7 @@
  *
  *     never restored ──begin──> restoring ──last step, or a reset of the store──> restored
  */
-import { counted, errorCodeFromNumber, NO_ERROR, RequestError } from '@moldau/base';
+import { counted, errorCodeFromNumber, NO_ERROR, RequestError, requiredLevel } from '@moldau/base';
 import {
   allowsBackups,
   type ClusterImage,
@@ -127,7 +127,7 @@ function checkFence(image: ClusterImage, fence: KeeperFence = KeeperFence.create
 
 function checkLevel({ features }: ClusterImage): void {
   if (allowsBackups(features)) return;
-  const message = 'backups, forks and undelete need level 16 of metadata.version: finish the upgrade first';
+  const message = `backups, forks and undelete need ${requiredLevel(16)}`;
   throw new RequestError('UNSUPPORTED_VERSION', message);
 }
 

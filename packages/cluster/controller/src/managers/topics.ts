@@ -1,5 +1,13 @@
 /** Creates, deletes and grows topics. The number of partitions never decreases, because keys would move. */
-import { NO_LEADER, type NodeId, type Random, RequestError, randomUuid, topicNameProblem } from '@moldau/base';
+import {
+  NO_LEADER,
+  type NodeId,
+  type Random,
+  RequestError,
+  randomUuid,
+  requiredLevel,
+  topicNameProblem,
+} from '@moldau/base';
 import {
   allowsManyPartitions,
   assignmentProblem,
@@ -516,7 +524,9 @@ class PartitionBudget {
     this.#inRequestMax = inRequestMax;
     const isLimitedByLevel = partitionsMax === undefined && !allowsManyPartitions(image.features);
     this.#inClusterMax = isLimitedByLevel ? PARTITIONS_BELOW_LEVEL_MAX : (partitionsMax ?? PARTITIONS_MAX);
-    this.#remedy = isLimitedByLevel ? 'Delete topics first, or raise metadata.version to 11.' : 'Delete topics first.';
+    this.#remedy = isLimitedByLevel
+      ? `Delete topics first. More partitions need ${requiredLevel(11)}`
+      : 'Delete topics first.';
     for (const topic of image.topics.values()) this.#inCluster += topic.partitions.length;
   }
 

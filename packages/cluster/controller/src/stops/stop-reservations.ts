@@ -7,7 +7,7 @@
  * A later run needs no reservation: it counts only once it is in sync. Reservations are copied to the metadata, so the
  * next active controller continues them. It gives each the full time again, because monotonic clocks cannot be compared.
  */
-import { type NodeId, type Ports, RequestError, type Timer } from '@moldau/base';
+import { type NodeId, type Ports, RequestError, requiredLevel, type Timer } from '@moldau/base';
 import { allowsDeploymentFeatures, type ClusterImage } from '@moldau/metadata';
 import type { MayStopRequest, MayStopResponse, MetadataRecord, StopReservationRecord } from '@moldau/proto';
 import type { Decision } from '../managers/decision.ts';
@@ -16,8 +16,7 @@ import { judgeStop, type StopVerdict } from './judge-stop.ts';
 
 /** Marks a role that the node of a reservation does not have. */
 const NO_RUN = -1;
-const NOT_STORED =
-  'below level 8 of metadata.version the reservation is lost when the active controller changes: stop one node at a time';
+const NOT_STORED = `the reservation is lost when the active controller changes: stop one node at a time. A stored reservation needs ${requiredLevel(8)}`;
 
 /** The parts of the controller that the reservations need. */
 interface ReservingCluster {

@@ -2,7 +2,7 @@
  * Decides what a cluster gets from a restore point. A plan that is made during the restore lacks nothing that is still to
  * do, so any keeper can go on.
  */
-import { bytesEqual, counted, getOrCreate, RequestError, unreachable } from '@moldau/base';
+import { bytesEqual, counted, getOrCreate, RequestError, requiredLevel, unreachable } from '@moldau/base';
 import {
   applyBatch,
   type ClusterImage,
@@ -114,7 +114,7 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
       case 'featureLevel': {
         const { name, level } = record.value;
         if (level <= (image.features.get(name) ?? 0)) return false;
-        throw new RequestError('UNSUPPORTED_VERSION', `The point needs level ${level} of ${name}. Raise it first.`);
+        throw new RequestError('UNSUPPORTED_VERSION', `The point needs ${requiredLevel(level)}`);
       }
       // Other parts of the plan have these, and the configs of topics and of the cluster.
       case 'topic':

@@ -1,4 +1,11 @@
-import type { ErrorCode, LeaderEpoch, MetricSample, Ports, Random } from '@moldau/base';
+import {
+  type ErrorCode,
+  type LeaderEpoch,
+  type MetricSample,
+  type Ports,
+  type Random,
+  requiredLevel,
+} from '@moldau/base';
 import {
   allowsBackups,
   allowsServerAssignment,
@@ -528,7 +535,7 @@ export class GroupCoordinator {
     if (!isLevelTooLow(this.#topic.image, type === 'share' ? allowsShareGroups : allowsServerAssignment))
       return undefined;
     const name = type === 'share' ? 'share groups' : 'group.protocol=consumer';
-    return reject('UNSUPPORTED_VERSION', `The metadata.version of the cluster is too low for ${name}. Raise it first.`);
+    return reject('UNSUPPORTED_VERSION', `For ${name} the cluster needs ${requiredLevel(6)}`);
   }
 }
 

@@ -7,6 +7,7 @@ import {
   type PartitionId,
   type ProducerId,
   RequestError,
+  requiredLevel,
   type TopicId,
 } from '@moldau/base';
 import { allowsTransactions, type BrokerState, isLevelTooLow, topicById } from '@moldau/metadata';
@@ -159,7 +160,7 @@ export class TransactionCoordinator {
   get isAllowed(): boolean {
     if (!isLevelTooLow(this.#topic.image, allowsTransactions)) return true;
     if (!this.#hasWarned) {
-      const toAllow = 'raise metadata.version to level 6';
+      const toAllow = `transactions need ${requiredLevel(6)}`;
       this.#logger.warn('transactions are rejected, because metadata.version is below level 6', { toAllow });
     }
     this.#hasWarned = true;
@@ -175,7 +176,7 @@ export class TransactionCoordinator {
   async find(transactionalId: string): Promise<BrokerState> {
     if (this.#topic.lacksMetadata) throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'this broker is starting');
     // With a retriable code a producer would retry until its deadline, and then not report the reason.
-    if (!this.isAllowed) throw new RequestError('INVALID_REQUEST', 'transactions need level 6 of metadata.version');
+    if (!this.isAllowed) throw new RequestError('INVALID_REQUEST', `transactions need ${requiredLevel(6)}`);
     if (!isValidId(transactionalId)) throw new RequestError('INVALID_REQUEST', INVALID_ID);
     return await this.#topic.coordinatorOf(transactionalId);
   }

@@ -1,4 +1,4 @@
-import type { NodeId } from '@moldau/base';
+import { type NodeId, requiredLevel } from '@moldau/base';
 import { AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS, integerValue, listValue } from '@moldau/settings';
 import { allowsDiskMoves } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
@@ -38,7 +38,7 @@ export function cordonProblem(
   if (paths.some((path) => !/^(\/|[A-Za-z]:\\)/.test(path) || path.endsWith('/')))
     return `${name} takes "*", or absolute paths without a slash at the end.`;
   if (paths.length === 0 || allowsDiskMoves(image.features)) return undefined;
-  return `A path in ${name} needs level 14 of metadata.version. Raise it first.`;
+  return `A path in ${name} needs ${requiredLevel(14)}`;
 }
 
 /** Returns the data directories of the broker that must get no new replicas. `*` stands for all. */

@@ -1,4 +1,4 @@
-import { present, topicNameProblem } from '@moldau/base';
+import { present, requiredLevel, topicNameProblem } from '@moldau/base';
 import { GROUP_CONFIGS_OF_LEVEL_10, integerValue } from '@moldau/settings';
 import { allowsTuningConfigs } from '../features.ts';
 import { type ClusterImage, configResourceKey } from '../image/cluster-image.ts';
@@ -67,7 +67,7 @@ export function groupConfigProblem(
   if (reset === undefined) return `${invalid} Give latest, earliest, or a duration as in by_duration:P1DT12H.`;
   const isOfLevel10 = typeof reset === 'object' || GROUP_CONFIGS_OF_LEVEL_10.some((each) => each.name === name);
   if (!isOfLevel10 || allowsTuningConfigs(features)) return undefined;
-  return `${name}=${value} needs level 10 of metadata.version. Raise it first.`;
+  return `${name}=${value} needs ${requiredLevel(10)}`;
 }
 
 function offsetResetOf(value: string): ShareGroupConfig['offsetReset'] | undefined {

@@ -1,4 +1,4 @@
-import type { Offset, PartitionId } from '@moldau/base';
+import { type Offset, type PartitionId, requiredLevel } from '@moldau/base';
 import { listValue, SKIPPED_RECORDS } from '@moldau/settings';
 import { allowsTuningConfigs } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
@@ -31,8 +31,7 @@ export function skippedRecordsProblem(
 ): string | undefined {
   if (name !== SKIPPED_RECORDS || value === undefined) return undefined;
   const items = listValue(value);
-  if (items.length > 0 && !allowsTuningConfigs(features))
-    return `${name} needs level 10 of metadata.version. Raise it first.`;
+  if (items.length > 0 && !allowsTuningConfigs(features)) return `${name} needs ${requiredLevel(10)}`;
   if (items.every((item) => isInternalTopic(ITEM.exec(item)?.[1] ?? ''))) return undefined;
   return `The value of ${name} is not valid. Give a list of topic:partition:offset, such as __consumer_offsets:3:1200. Only the topics of coordinators can be named.`;
 }

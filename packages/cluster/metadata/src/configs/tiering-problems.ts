@@ -1,4 +1,5 @@
 /** Checks of tiering that concern several configs, or the brokers. Unlike in Kafka, a compacted topic may be tiered. */
+import { requiredLevel } from '@moldau/base';
 import { integerValue, listValue, TIERING } from '@moldau/settings';
 import type { ClusterImage } from '../image/cluster-image.ts';
 
@@ -27,7 +28,7 @@ export function storeMismatch(image: ClusterImage): string | undefined {
   if (first === undefined) return 'no broker has registered yet';
   for (const { brokerId, objectStore } of image.brokers.values()) {
     if (objectStore === undefined)
-      return `broker ${brokerId} has no object store, or was started below level 15 of metadata.version`;
+      return `broker ${brokerId} has no object store, or must be restarted after the cluster got ${requiredLevel(15)}`;
     if (objectStore.location !== first.objectStore?.location)
       return `broker ${first.brokerId} uses ${first.objectStore?.location}, but broker ${brokerId} uses ${objectStore.location}`;
   }

@@ -1,4 +1,5 @@
 /** Checks of topic configs that depend on the state of the cluster. `settings` checks the values themselves. */
+import { requiredLevel } from '@moldau/base';
 import {
   BACKUP_CONFIGS,
   BACKUP_ORDER_CONFIG,
@@ -33,7 +34,7 @@ export function mirrorConfigProblem(
   { name, value }: { readonly name: string; readonly value?: string | undefined },
 ): string | undefined {
   if (!MIRROR_CONFIGS.some((definition) => definition.name === name)) return undefined;
-  if (!allowsDeploymentFeatures(features)) return 'Mirrors need level 8 of metadata.version. Raise it first.';
+  if (!allowsDeploymentFeatures(features)) return `Mirrors need ${requiredLevel(8)}`;
   if (isInternalTopic(topic.name)) return `${topic.name} holds internal state of the brokers. Mirror another topic.`;
   if (name !== 'mirror.state' || topic.state !== 'mirroring' || mirrorStateOf(value) !== 'none') return undefined;
   return `Topic ${topic.name} still has the producers and transactions of its source. Use moldau mirror failover to make it writable.`;
@@ -45,7 +46,7 @@ export function validationConfigProblem(
   { name, value }: { readonly name: string; readonly value?: string | undefined },
 ): string | undefined {
   if (value === undefined) return undefined;
-  const needs = (level: number): string => `${name} needs level ${level} of metadata.version. Raise it first.`;
+  const needs = (level: number): string => `${name} needs ${requiredLevel(level)}`;
   if (name === BATCH_VALIDATION) return allowsTuningConfigs(features) ? undefined : needs(10);
   if (name === FORMAT_VALIDATION) return allowsFormatValidation(features) ? undefined : needs(13);
   const ofBackups = [...BACKUP_CONFIGS, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG].some(

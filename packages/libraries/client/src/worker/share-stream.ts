@@ -6,6 +6,7 @@ import {
   type RpcChannel,
   type RpcCloseReason,
   type RpcStream,
+  requiredLevel,
   type Timers,
   WrappingNumbers,
 } from '@moldau/base';
@@ -156,6 +157,6 @@ export class ShareStream {
 
 /** Returns the error for a cluster that is too old for workers. */
 export function withoutShareGroups(reason: string): MoldauError {
-  const needed = 'upgrade it to Kafka 4.2, or Moldau to level 6 of metadata.version';
+  const needed = `they need Kafka 4.2, or Moldau with ${requiredLevel(6)}`;
   return new MoldauError('UNSUPPORTED_VERSION', `the cluster cannot serve workers (${reason}): ${needed}`);
 }

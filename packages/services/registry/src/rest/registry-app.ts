@@ -1,4 +1,4 @@
-import type { Logger } from '@moldau/base';
+import { type Logger, requiredLevel } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
 import { type Caller, type Callers, type HttpEnv, HttpError } from '@moldau/http';
 import { CONTENT_TYPE } from '@moldau/registry-client';
@@ -31,8 +31,6 @@ const SETUP_ADVICE: Partial<Record<MoldauError['code'], string>> = {
   TOPIC_AUTHORIZATION_FAILED: "Give the registry's own login Read, Write, Create and DescribeConfigs on it.",
   TRANSACTIONAL_ID_AUTHORIZATION_FAILED: "Give the registry's own login Write on its transactional id.",
 };
-/** Brokers report a low level with a code that has other causes too. */
-const LEVEL_ADVICE = 'Upgrade all nodes, and then raise the level with kafka-features.sh upgrade.';
 
 export interface AppParts {
   readonly reader: TopicReader;
@@ -190,7 +188,10 @@ function rejectionOf(error: unknown, signal: AbortSignal): Rejection | undefined
   if (error.code === 'MESSAGE_TOO_LARGE' || error.code === 'RECORD_LIST_TOO_LARGE')
     return new Rejection('schemaTooLarge', "The schema is too large. Raise max.message.bytes of the registry's topic.");
   const reason = error.message.replace(/\.$/, '');
-  const advice = reason.includes('metadata.version') ? LEVEL_ADVICE : SETUP_ADVICE[error.code];
+  // Brokers report a low level with a code that has other causes too, and older ones do not name the command.
+  if (reason.includes('metadata.version'))
+    return new Rejection('storeFailed', `The registry writes in transactions, which need ${requiredLevel(6)}`);
+  const advice = SETUP_ADVICE[error.code];
   if (advice !== undefined)
     return new Rejection('storeFailed', `The registry cannot use its topic: ${reason}. ${advice}`);
   const isLate = ['TIMED_OUT', 'REQUEST_TIMED_OUT', 'OUTCOME_UNKNOWN'].includes(error.code);

@@ -1,4 +1,4 @@
-import { errorNumber, NO_ERROR, type TopicId } from '@moldau/base';
+import { errorNumber, NO_ERROR, requiredLevel, type TopicId } from '@moldau/base';
 import { type RequestOf, type ResponseInput, shareFetch } from '@moldau/kafka-protocol';
 import { type SharedFetch, ShareFetching } from '../../share-delivery/share-fetching.ts';
 import type { SharedPartition } from '../../share-delivery/share-sessions.ts';
@@ -29,7 +29,7 @@ export function shareFetchHandler(context: KafkaContext): KafkaHandler {
         nodeEndpoints: [],
       };
     };
-    if (!share.isEnabled) return rejected('UNSUPPORTED_VERSION', 'share groups need level 6 of metadata.version');
+    if (!share.isEnabled) return rejected('UNSUPPORTED_VERSION', `share groups need ${requiredLevel(6)}`);
     if (groupId === null || memberId === null || memberId === '') {
       return rejected('INVALID_REQUEST', 'the request names no group or no member');
     }

@@ -1,4 +1,4 @@
-import { bytesText, counted } from '@moldau/base';
+import { bytesText, counted, requiredLevel } from '@moldau/base';
 import type { PartitionStorage, TopicStorage } from '@moldau/client';
 import type { Context } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
@@ -34,9 +34,7 @@ export async function showStorage(
   const named = names.length === 0 ? [] : await admin.describeTopics([...new Set(names)], context.call);
   const { location, storeId, topics } = await admin.describeStorage(names, context.call);
   if (location === '')
-    context.note(
-      'the brokers have no bucket: they need remote.log.storage.url, and a start at level 15 of metadata.version',
-    );
+    context.note(`the brokers have no bucket: they need remote.log.storage.url, and a start at ${requiredLevel(15)}`);
   else context.note(`${counted(topics.length, 'tiered topic')} in ${location}/${storeId}`);
   const tiered = new Set(topics.map(({ name }) => name));
   const errors: JsonError[] = [
