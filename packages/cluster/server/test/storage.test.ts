@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { buffer } from 'node:stream/consumers';
 import { NodeRandom, NodeTimers, pinoLogger, systemClock } from '@moldau/host';
 import { publicSettings, readSettings } from '@moldau/settings';
 import { expect, onTestFinished, test } from 'vitest';
@@ -51,6 +52,10 @@ test.each([
   [{ 's3.region': 'EU (Ireland)' }, 'the name of a region'],
   [{ 's3.secret.access.key': 'hush' }, 'need each other'],
   [{ ...KEY, 's3.credentials.source': 'instance' }, 'remove one'],
+  [
+    { 's3.sse.algorithm': 'AES256', 's3.sse.kms.key.id': 'alias/a' },
+    'needs remote.log.storage.s3.sse.algorithm=aws:kms',
+  ],
   [{ 'manager.class.name': 'io.aiven.Plugin' }, 'needs no plugin'],
 ])('storage settings: %j is rejected without its secret', (given, message) => {
   expect(() => read(given)).toThrow(message);
@@ -88,7 +93,14 @@ test.each([
   [400, error('AuthorizationHeaderMalformed', '<Region>eu-west-2</Region>'), 'misconfigured', 'is eu-west-2, not'],
   [403, error('AccessDenied'), 'denied', 's3:ListBucket'],
   [404, '<html><body>no route</body></html>', 'misconfigured', '404'],
-  [200, '', 'misconfigured', 'does not show an object'],
+  [
+    200,
+    '<ListBucketResult><IsTruncated>false</IsTruncated></ListBucketResult>',
+    'misconfigured',
+    'does not show an object',
+  ],
+  [200, '', 'unavailable', undefined],
+  [400, error('InvalidRequest'), 'misconfigured', 'Object Lock'],
   [503, error('SlowDown'), 'throttled', undefined],
   [502, 'Bad Gateway', 'unavailable', undefined],
 ])('storage probe: %i %s is %s', async (status, body, kind, words) => {
@@ -106,4 +118,39 @@ test.each([
   expect(rejection).toEqual(words && expect.stringContaining(words));
   expect(lines.map((line) => JSON.parse(line).kind)).toEqual([kind]);
   expect(lines.join()).not.toContain('hush');
+});
+
+test('storage probe: a bucket that keeps versions works with one warning, and gets the encryption header', async () => {
+  const objects = new Map<string, Buffer>();
+  const encryptions: unknown[] = [];
+  const server = createServer((request, response) => {
+    const { pathname, searchParams } = new URL(String(request.url), 'http://store');
+    const key = pathname.slice('/history/'.length);
+    void buffer(request).then((body) => {
+      if (request.method === 'PUT') {
+        objects.set(key, body);
+        encryptions.push(request.headers['x-amz-server-side-encryption']);
+        return response.writeHead(200, { 'x-amz-version-id': 'v1' }).end();
+      }
+      if (request.method === 'DELETE') return response.writeHead(objects.delete(key) ? 204 : 404).end();
+      const contents = [...objects.keys()].map((each) => `<Contents><Key>${each}</Key></Contents>`).join('');
+      if (searchParams.has('prefix'))
+        return response.end(`<ListBucketResult><IsTruncated>false</IsTruncated>${contents}</ListBucketResult>`);
+      const object = objects.get(key);
+      return object ? response.end(object.subarray(4, 12)) : response.writeHead(404).end(error('NoSuchKey'));
+    });
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => server.close().closeAllConnections());
+  const lines: string[] = [];
+  const logger = pinoLogger({ write: (line) => lines.push(line) });
+  const endpoint = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const { storage, rejection } = await openStorage(
+    read({ ...KEY, 's3.endpoint': endpoint, 's3.sse.kms.key.id': 'alias/history' }),
+    { clock: systemClock, timers: new NodeTimers(systemClock), random: new NodeRandom(), logger },
+  );
+  await storage.store.put('next', [Uint8Array.of(1)]);
+  expect(rejection).toBeUndefined();
+  expect(lines.filter((line) => line.includes('the bucket keeps versions'))).toHaveLength(1);
+  expect(encryptions).toEqual(['aws:kms', 'aws:kms']);
 });

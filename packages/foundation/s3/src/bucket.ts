@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { ObjectCannedACL, S3, ServerSideEncryption } from '@aws-sdk/client-s3';
+import type { ListObjectsV2Output, ObjectCannedACL, S3, ServerSideEncryption } from '@aws-sdk/client-s3';
 import { byteLength, OBJECT_KEYS_MAX, type ObjectRange } from '@moldau/base';
 import { uploadTurns } from '@moldau/host/http';
 import { type CredentialOptions, credentialProvider } from './credentials.ts';
@@ -37,46 +37,24 @@ export interface NewObject {
 type Listing = { readonly prefix: string; readonly after?: string };
 type Page = { readonly names: string[]; readonly hasMore: boolean };
 
-/** The calls to one bucket. Each throws `S3Error` or the error of its connection, and is not repeated. */
+/** Rejections of a key that a tool may have replaced since it was read. */
+const STALE_KEY_CODE = /^(ExpiredToken|TokenRefreshRequired|InvalidToken|InvalidAccessKeyId|SignatureDoesNotMatch)$/;
+
+/**
+ * The calls to one bucket. Each throws `S3Error` or the error of its connection. A call is repeated only once, with
+ * credentials that were read anew, after the store has rejected the old ones.
+ */
 export class Bucket {
-  readonly #client: S3;
+  #client: Promise<S3>;
   readonly #options: BucketOptions;
 
   /** Loads the SDK, and sends nothing. */
   static async open(options: BucketOptions): Promise<Bucket> {
-    const sdk = await import('@aws-sdk/client-s3');
-    const shared = { region: options.region, requestHandler: requestHandler(options) };
-    const client = new sdk.S3({
-      ...shared,
-      ...(options.url !== undefined && { endpoint: options.url, useFipsEndpoint: false, useDualstackEndpoint: false }),
-      // AWS_ENDPOINT_URL may be meant for another program.
-      ignoreConfiguredEndpointUrls: true,
-      forcePathStyle: options.isPathStyle,
-      followRegionRedirects: options.isRegionExact !== true,
-      credentials: await credentialProvider(options.credentials, shared),
-      maxAttempts: 1,
-      expectContinueHeader: false,
-      // Many other stores reject the SDK's own checksums.
-      requestChecksumCalculation: 'WHEN_REQUIRED',
-      responseChecksumValidation: 'WHEN_REQUIRED',
-    });
-    // The signature covers this hash, and the store checks it. The SDK would hold up the event loop with it.
-    client.middlewareStack.add(
-      (next) => async (call) => {
-        const { body, headers } = call.request as {
-          body?: Uint8Array | Uint8Array[] | string;
-          headers: Record<string, string>;
-        };
-        if (typeof body === 'object') headers['x-amz-content-sha256'] = await sha256([body].flat());
-        return await next(call);
-      },
-      { step: 'build' },
-    );
-    return new Bucket(client, options);
+    return new Bucket(await openClient(options), options);
   }
 
   private constructor(client: S3, options: BucketOptions) {
-    this.#client = client;
+    this.#client = Promise.resolve(client);
     this.#options = options;
   }
 
@@ -85,9 +63,8 @@ export class Bucket {
     { name, bytes, type, metadata, tags }: NewObject,
     { ifAbsent }: { readonly ifAbsent: boolean },
   ): Promise<void> {
-    const { encryption, acl } = this.#options;
-    await this.#call(
-      this.#client.putObject({
+    await this.#call((client) =>
+      client.putObject({
         Bucket: this.#options.name,
         Key: name,
         Body: bytes,
@@ -97,26 +74,29 @@ export class Bucket {
         Metadata: metadata,
         Tagging: tags && String(new URLSearchParams(tags)),
         IfNoneMatch: ifAbsent ? '*' : undefined,
-        ACL: acl,
-        ServerSideEncryption: encryption?.algorithm,
-        SSEKMSKeyId: encryption?.kmsKeyId,
+        ACL: this.#options.acl,
+        ...this.#storeEncryption(),
         ...this.#customerKey(),
       }),
     );
   }
 
-  /** Writes an object with the defaults of the bucket, and without MD5, which would hold up the event loop. */
-  async putPlain(name: string, parts: readonly Uint8Array[]): Promise<void> {
+  /** Writes an object without MD5, which would hold up the event loop. Says whether the bucket keeps versions of it. */
+  async putPlain(name: string, parts: readonly Uint8Array[]): Promise<{ readonly isVersioned: boolean }> {
     // The SDK passes a body on to the request handler, which sends parts without joining them.
     const body = { Body: parts as unknown as Uint8Array, ContentLength: byteLength(parts) };
-    await this.#call(this.#client.putObject({ Bucket: this.#options.name, Key: name, ...body }));
+    const { VersionId } = await this.#call((client) =>
+      client.putObject({ Bucket: this.#options.name, Key: name, ...body, ...this.#storeEncryption() }),
+    );
+    // While versioning is suspended, the id is the word "null".
+    return { isVersioned: Boolean(VersionId) && VersionId !== 'null' };
   }
 
   /** Reads what {@link putPlain} wrote. A range beyond the end is empty. */
   async get(name: string, range?: ObjectRange): Promise<Uint8Array> {
     const Range = range && `bytes=${range.position}-${range.position + range.bytes - 1}`;
     try {
-      const { Body } = await this.#call(this.#client.getObject({ Bucket: this.#options.name, Key: name, Range }));
+      const { Body } = await this.#call((client) => client.getObject({ Bucket: this.#options.name, Key: name, Range }));
       // The request handler gives the body as one chunk, which the SDK's own methods would copy twice.
       for await (const chunk of Body as AsyncIterable<Buffer>)
         return new Uint8Array(chunk.buffer, chunk.byteOffset, chunk.length);
@@ -128,20 +108,24 @@ export class Bucket {
 
   /** A missing object counts as deleted, also in stores that report it. */
   async delete(name: string): Promise<void> {
-    await this.#call(this.#client.deleteObject({ Bucket: this.#options.name, Key: name })).catch((error: unknown) => {
-      if (!(error instanceof S3Error && error.code === 'NoSuchKey')) throw error;
-    });
+    await this.#call((client) => client.deleteObject({ Bucket: this.#options.name, Key: name })).catch(
+      (error: unknown) => {
+        if (!(error instanceof S3Error && error.code === 'NoSuchKey')) throw error;
+      },
+    );
   }
 
   async metadata(name: string): Promise<Readonly<Record<string, string>>> {
     const object = { Bucket: this.#options.name, Key: name };
     const key = this.#customerKey();
-    const head = this.#client.headObject({ ...object, ...key }).catch((error: unknown) => {
-      // S3 rejects a key for an object that was written without one.
-      if (key === undefined || rejectionOf(error)?.status !== 400) throw error;
-      return this.#client.headObject(object);
-    });
-    return (await this.#call(head)).Metadata ?? {};
+    const head = await this.#call((client) =>
+      client.headObject({ ...object, ...key }).catch((error: unknown) => {
+        // S3 rejects a key for an object that was written without one.
+        if (key === undefined || rejectionOf(error)?.status !== 400) throw error;
+        return client.headObject(object);
+      }),
+    );
+    return head.Metadata ?? {};
   }
 
   /** Yields the names that begin with a prefix, in the order of their bytes. */
@@ -159,11 +143,17 @@ export class Bucket {
     let token: string | undefined;
     do {
       const from = token === undefined ? { StartAfter: after } : { ContinuationToken: token };
-      const page = await this.#call(
-        this.#client.listObjectsV2({ Bucket: this.#options.name, Prefix: prefix, MaxKeys: OBJECT_KEYS_MAX, ...from }),
+      const page = await this.#call((client) =>
+        client.listObjectsV2({ Bucket: this.#options.name, Prefix: prefix, MaxKeys: OBJECT_KEYS_MAX, ...from }),
       );
-      token = page.NextContinuationToken;
-      yield { names: (page.Contents ?? []).flatMap(({ Key }) => Key ?? []), hasMore: Boolean(token) };
+      const flaw = flawOf(page, { prefix, token });
+      if (flaw !== undefined)
+        throw new S3Error(`S3 sent an invalid listing of the bucket ${this.#options.name}: ${flaw}.`, {
+          status: page.$metadata.httpStatusCode ?? 200,
+          isTransient: true,
+        });
+      token = page.IsTruncated ? page.NextContinuationToken : undefined;
+      yield { names: (page.Contents ?? []).flatMap(({ Key }) => Key ?? []), hasMore: token !== undefined };
     } while (token);
   }
 
@@ -172,16 +162,74 @@ export class Bucket {
     return key === undefined ? undefined : { SSECustomerAlgorithm: 'AES256', SSECustomerKey: key };
   }
 
-  #call<T>(request: Promise<T>): Promise<T> {
-    return request.catch((error: unknown) => {
+  #storeEncryption(): { ServerSideEncryption: ServerSideEncryption | undefined; SSEKMSKeyId: string | undefined } {
+    const { encryption } = this.#options;
+    return { ServerSideEncryption: encryption?.algorithm, SSEKMSKeyId: encryption?.kmsKeyId };
+  }
+
+  async #call<T>(send: (client: S3) => Promise<T>): Promise<T> {
+    const used = this.#client;
+    const sending = used.then(send).catch((error: unknown) => {
+      const isFixed = typeof this.#options.credentials.source !== 'string';
+      if (isFixed || !STALE_KEY_CODE.test(rejectionOf(error)?.code ?? '')) throw error;
+      // A client keeps credentials without an expiry for ever. Concurrent calls share its successor.
+      if (this.#client === used) this.#client = openClient(this.#options);
+      return this.#client.then(send);
+    });
+    return await sending.catch((error: unknown) => {
       const rejection = rejectionOf(error);
       if (rejection === undefined) throw error;
-      throw new S3Error(
-        `S3 answered ${rejection.status} ${rejection.code} for the bucket ${this.#options.name}.`,
-        rejection,
-      );
+      const { status, code, requestId } = rejection;
+      const answer = status < 300 ? `${status} with an invalid body` : `${status} ${code}`;
+      const request = requestId === undefined ? '' : ` (request ${requestId})`;
+      throw new S3Error(`S3 answered ${answer} for the bucket ${this.#options.name}${request}.`, rejection);
     });
   }
+}
+
+/** Says why a page cannot be trusted. The SDK reads an empty body, or the page of a proxy, as a listing without objects. */
+function flawOf(
+  { IsTruncated, NextContinuationToken, KeyCount, Contents = [] }: ListObjectsV2Output,
+  asked: { readonly prefix: string; readonly token: string | undefined },
+): string | undefined {
+  if (IsTruncated === undefined) return 'it does not say whether it is complete';
+  if (IsTruncated && !NextContinuationToken) return 'it is incomplete, and has no token for the next page';
+  if (IsTruncated && NextContinuationToken === asked.token) return 'its next page is the same page';
+  if (KeyCount !== undefined && KeyCount > Contents.length) return `it counts ${KeyCount} objects, and has fewer`;
+  if (!Contents.every(({ Key }) => Key?.startsWith(asked.prefix))) return 'it has an object outside the prefix';
+  return undefined;
+}
+
+async function openClient(options: BucketOptions): Promise<S3> {
+  const sdk = await import('@aws-sdk/client-s3');
+  const shared = { region: options.region, requestHandler: requestHandler(options) };
+  const client = new sdk.S3({
+    ...shared,
+    ...(options.url !== undefined && { endpoint: options.url, useFipsEndpoint: false, useDualstackEndpoint: false }),
+    // AWS_ENDPOINT_URL may be meant for another program.
+    ignoreConfiguredEndpointUrls: true,
+    forcePathStyle: options.isPathStyle,
+    followRegionRedirects: options.isRegionExact !== true,
+    credentials: await credentialProvider(options.credentials, shared),
+    maxAttempts: 1,
+    expectContinueHeader: false,
+    // Many other stores reject the SDK's own checksums.
+    requestChecksumCalculation: 'WHEN_REQUIRED',
+    responseChecksumValidation: 'WHEN_REQUIRED',
+  });
+  // The signature covers this hash, and the store checks it. The SDK would hold up the event loop with it.
+  client.middlewareStack.add(
+    (next) => async (call) => {
+      const { body, headers } = call.request as {
+        body?: Uint8Array | Uint8Array[] | string;
+        headers: Record<string, string>;
+      };
+      if (typeof body === 'object') headers['x-amz-content-sha256'] = await sha256([body].flat());
+      return await next(call);
+    },
+    { step: 'build' },
+  );
+  return client;
 }
 
 async function sha256(parts: readonly Uint8Array[]): Promise<string> {

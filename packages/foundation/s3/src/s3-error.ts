@@ -8,6 +8,8 @@ interface Rejection {
   readonly code: string;
   /** Of the bucket, if the response names it. */
   readonly region: string | undefined;
+  /** What the provider's support asks for. */
+  readonly requestId: string | undefined;
   readonly isTransient: boolean;
 }
 
@@ -35,14 +37,16 @@ export class S3Error extends Error {
 /** Returns the response behind an error of the SDK, if there is one. Its text is left out: it can quote key and token. */
 export function rejectionOf(error: unknown): Rejection | undefined {
   const { name, $metadata, $response, Region } = error as Error & {
-    $metadata?: { httpStatusCode?: number };
+    $metadata?: { httpStatusCode?: number; requestId?: string };
     $response?: { headers?: Record<string, string> };
     Region?: unknown;
   };
   const status = $metadata?.httpStatusCode;
   if (status === undefined) return undefined;
+  // A success is an error only if its body is invalid. S3 can fail after it has sent the status.
   const isTransient =
-    (status >= 500 && status !== 501) || [408, 409, 429].includes(status) || TRANSIENT_CODE.test(name);
+    status < 300 || (status >= 500 && status !== 501) || [408, 409, 429].includes(status) || TRANSIENT_CODE.test(name);
   const region = /^[\w-]{1,40}$/.exec(String($response?.headers?.['x-amz-bucket-region'] ?? Region ?? ''))?.[0];
-  return { status, code: printable(name).slice(0, 60), region, isTransient };
+  const requestId = /^[\w+/=.:-]{1,100}$/.exec($metadata?.requestId ?? '')?.[0];
+  return { status, code: printable(name).slice(0, 60), region, requestId, isTransient };
 }

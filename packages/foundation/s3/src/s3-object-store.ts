@@ -1,4 +1,10 @@
-import { type ObjectStore, ObjectStoreError, type ObjectStoreErrorKind, printable } from '@moldau/base';
+import {
+  type ObjectPage,
+  type ObjectStore,
+  ObjectStoreError,
+  type ObjectStoreErrorKind,
+  printable,
+} from '@moldau/base';
 import { Bucket, type BucketOptions } from './bucket.ts';
 import { S3Error } from './s3-error.ts';
 
@@ -11,33 +17,79 @@ const ADVICE: ReadonlyMap<string | undefined, string> = new Map([
   ['NoSuchBucket', 'The bucket does not exist.'],
   ['InvalidAccessKeyId', 'The store does not know the access key.'],
   ['SignatureDoesNotMatch', 'The secret of the access key is wrong.'],
-  ['AccessDenied', 'The credentials need s3:PutObject, s3:GetObject, s3:DeleteObject and s3:ListBucket.'],
+  [
+    'AccessDenied',
+    'The credentials need s3:PutObject, s3:GetObject, s3:DeleteObject and s3:ListBucket, and with a key of KMS also kms:GenerateDataKey and kms:Decrypt. If the policy of the bucket demands an encryption header, set remote.log.storage.s3.sse.algorithm.',
+  ],
+  ['InvalidObjectState', 'The object was archived. Restore it, and remove the lifecycle rule that archives objects.'],
+  ['InvalidRequest', 'A possible cause is Object Lock with a default retention, which is not supported.'],
+  ['KMS.NotFoundException', 'The key of KMS does not exist.'],
+  ['KMS.DisabledException', 'The key of KMS is disabled.'],
+  ['ExpiredToken', 'The credentials have expired.'],
   ['RequestTimeTooSkewed', 'The clock of this machine is wrong.'],
   ['PermanentRedirect', 'The region is wrong.'],
   ['AuthorizationHeaderMalformed', 'The region is wrong.'],
   ['IllegalLocationConstraintException', 'The region is wrong.'],
 ]);
 
+interface StoreOptions extends BucketOptions {
+  /** Called after each put into a bucket that keeps versions, where a delete frees nothing. */
+  readonly onVersioned?: () => void;
+}
+
 /** Returns the objects of a bucket below a prefix, which is empty or ends with `/`. Loads the SDK, and sends nothing. */
-export async function openS3ObjectStore(options: BucketOptions, prefix: string): Promise<ObjectStore> {
+export async function openS3ObjectStore(options: StoreOptions, prefix: string): Promise<ObjectStore> {
   const bucket = await Bucket.open({ ...options, responseBytesMax: OBJECT_BYTES_MAX, isRegionExact: true });
   const fail = (error: unknown): never => {
     throw storeError(error, options);
   };
+  const list: ObjectStore['list'] = async (part, after) => {
+    const { names, hasMore } = await bucket
+      .page({ prefix: prefix + part, ...(after && { after: prefix + after }) })
+      .catch(fail);
+    return inOrder({ keys: names.map((name) => name.slice(prefix.length)), hasMore }, after || undefined);
+  };
   return {
-    put: (key, parts) => bucket.putPlain(prefix + key, parts).catch(fail),
-    get: (key, range) => bucket.get(prefix + key, range).catch(fail),
-    async list(part, after) {
-      const { names, hasMore } = await bucket
-        .page({ prefix: prefix + part, ...(after && { after: prefix + after }) })
-        .catch(fail);
-      return { keys: names.map((name) => name.slice(prefix.length)), hasMore };
+    list,
+    async put(key, parts) {
+      const { isVersioned } = await bucket.putPlain(prefix + key, parts).catch(fail);
+      if (isVersioned) options.onVersioned?.();
     },
+    get: (key, range) =>
+      bucket.get(prefix + key, range).catch(async (error: unknown) => {
+        // Where a policy limits s3:ListBucket to a prefix, stores deny the get of a missing object.
+        const isDenied = error instanceof S3Error && error.code === 'AccessDenied';
+        if (!isDenied || (await list(key)).keys.includes(key)) return fail(error);
+        throw new ObjectStoreError('missing', `The object ${key} does not exist.`, { cause: error });
+      }),
     async delete(keys) {
-      for (let at = 0; at < keys.length; at += DELETES_MAX)
-        await Promise.all(keys.slice(at, at + DELETES_MAX).map((key) => bucket.delete(prefix + key))).catch(fail);
+      for (let at = 0; at < keys.length; at += DELETES_MAX) {
+        const some = keys.slice(at, at + DELETES_MAX);
+        const results = await Promise.allSettled(some.map((key) => bucket.delete(prefix + key)));
+        const failure = results.find((result) => result.status === 'rejected');
+        if (failure === undefined) continue;
+        const failed = some.filter((_, index) => results[index]?.status === 'rejected');
+        const { kind, message, cause } = storeError(failure.reason, options);
+        throw new ObjectStoreError(kind, message, { cause, undeleted: [...failed, ...keys.slice(at + DELETES_MAX)] });
+      }
     },
   };
+}
+
+/**
+ * Returns a page whose keys rise from `after` on. The last page is put in order. Any other must come in order, because
+ * the next one begins after its last key, and would leave out objects.
+ */
+function inOrder({ keys, hasMore }: ObjectPage, after: string | undefined): ObjectPage {
+  const follows = (key: string, before: string | undefined): boolean =>
+    before === undefined || byBytes(key, before) > 0;
+  if (!hasMore) return { keys: keys.filter((key) => follows(key, after)).sort(byBytes), hasMore };
+  if (keys.every((key, index) => follows(key, keys[index - 1] ?? after))) return { keys, hasMore };
+  throw new ObjectStoreError('misconfigured', 'The store does not list its objects in the order of their names.');
+}
+
+function byBytes(left: string, right: string): number {
+  return Buffer.compare(Buffer.from(left), Buffer.from(right));
 }
 
 function storeError(cause: unknown, { name, region }: BucketOptions): ObjectStoreError {

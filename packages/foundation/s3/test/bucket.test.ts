@@ -60,6 +60,8 @@ beforeEach(async () => {
 function respond(path: string, headers: IncomingHttpHeaders, body: string): [number, string] {
   if (path.startsWith('/lake/')) {
     uploads.push(headers);
+    if (headers.authorization?.includes('Credential=revoked'))
+      return [403, '<Error><Code>InvalidAccessKeyId</Code></Error>'];
     return [200, ''];
   }
   if (path === '/latest/api/token' || path.endsWith('/security-credentials/')) return [200, 'worker'];
@@ -136,6 +138,21 @@ test('credentials: a named source goes before the environment, and a profile is 
   }
   expect(keys()).toEqual(['variable', 'old', 'new']);
 });
+
+test.each(['profile', 'default'] as const)(
+  'credentials: a rejected key of the source %s is read again',
+  async (source) => {
+    const write = (key: string) =>
+      file('credentials', `[default]\naws_access_key_id=${key}\naws_secret_access_key=secret\n`);
+    write('revoked');
+    const put = await uploader({ credentials: { source } });
+    await expect(put()).rejects.toMatchObject({ code: 'InvalidAccessKeyId' });
+    write('rotated');
+    await put();
+    await put();
+    expect(keys()).toEqual(['revoked', 'revoked', 'revoked', 'rotated', 'rotated']);
+  },
+);
 
 test('credentials: their absence may pass, and a denied role does not', async () => {
   setEnv({ AWS_EC2_METADATA_DISABLED: 'true' });

@@ -13,7 +13,7 @@ export { GROUP_CONFIGS, GROUP_CONFIGS_OF_LEVEL_10, NORMAL_WAIT_MS } from './conf
 export { idleTopicConfigs } from './configs/idle-topic-configs.ts';
 export { MIRROR_CONFIGS, type MirrorState, mirrorStateOf } from './configs/mirror-configs.ts';
 export { NODE_CONFIGS } from './configs/node-configs.ts';
-export { STORAGE_CONFIGS } from './configs/storage-configs.ts';
+export { SSE_ALGORITHMS, STORAGE_CONFIGS } from './configs/storage-configs.ts';
 export { isThrottled, type ThrottledReplicas, throttledReplicas } from './configs/throttled-replicas.ts';
 export { TIERING, TIERING_CONFIGS } from './configs/tiering-configs.ts';
 export { TOPIC_CONFIGS } from './configs/topic-configs.ts';

@@ -13,6 +13,8 @@ import type { StorageConfig } from './storage-settings.ts';
 
 /** Longest time for which a silent bucket delays the start of a broker. */
 const PROBE_MS_MAX = 5000;
+const VERSIONS_WARNING =
+  'the bucket keeps versions, so deleted records stay in it and cost money, unless a lifecycle rule removes noncurrent versions and expired delete markers';
 
 type StoragePorts = Pick<Ports, 'clock' | 'timers' | 'random' | 'logger'>;
 
@@ -22,9 +24,14 @@ export async function openStorage(
   ports: StoragePorts,
 ): Promise<{ storage: ObjectStorage; rejection?: string }> {
   const { location, secrets, tuning = {}, timeoutMs } = config;
+  let isVersioned = false;
+  const onVersioned = (): void => {
+    if (!isVersioned) ports.logger.warn(VERSIONS_WARNING, { location });
+    isVersioned = true;
+  };
   const store =
     config.directory === undefined
-      ? await openS3ObjectStore({ ...config.bucket, timeoutMs }, config.prefix)
+      ? await openS3ObjectStore({ ...config.bucket, timeoutMs, onVersioned }, config.prefix)
       : // With lanes of its own, so that a mount that hangs does not hold up the logs.
         new DirectoryObjectStore({ ...ports, disk: new NodeDisk() }, config);
   const storage = { store, location, secrets, tuning };
@@ -54,4 +61,13 @@ async function probe(store: ObjectStore, { random }: StoragePorts): Promise<void
   } finally {
     await store.delete([key]);
   }
+  // Readers of a replaced object look for its successor only if the store reports it as missing.
+  const isMissing = await store.get(key).then(
+    () => false,
+    (error: unknown) => {
+      if (error instanceof ObjectStoreError && error.kind === 'missing') return true;
+      throw error;
+    },
+  );
+  if (!isMissing) throw new ObjectStoreError('misconfigured', 'the store still has an object after its deletion');
 }

@@ -3,7 +3,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { type ObjectStorage, type StorageSecret, storageSecret } from '@moldau/base';
 import { nodeCrypto } from '@moldau/host';
 import type { BucketOptions, CredentialSource } from '@moldau/s3';
-import { BACKUP, ConfigError, type Settings, STORAGE_CONFIGS } from '@moldau/settings';
+import { BACKUP, ConfigError, type Settings, SSE_ALGORITHMS, STORAGE_CONFIGS } from '@moldau/settings';
 
 const ENABLE = 'remote.log.storage.system.enable';
 const LOCATION = 'remote.log.storage.url';
@@ -13,6 +13,8 @@ const ENDPOINT = `${S3}endpoint`;
 const KEY_ID = `${S3}access.key.id`;
 const KEY_SECRET = `${S3}secret.access.key`;
 const SOURCE = `${S3}credentials.source`;
+const SSE_ALGORITHM = `${S3}sse.algorithm`;
+const SSE_KEY = `${S3}sse.kms.key.id`;
 
 /** A key is derived without stretching, so a secret must be too long to guess. */
 const SECRET_LENGTH_MIN = 32;
@@ -88,7 +90,23 @@ function bucketOf(settings: Settings, name: string): Omit<BucketOptions, 'timeou
   const arn = settings.text(`${S3}role.arn`);
   const role = arn === undefined ? undefined : { arn, sessionName: 'moldau', externalId: undefined };
   const isPathStyle = url !== undefined && settings.flag(`${S3}path.style.enable`);
-  return { name, region, url, isPathStyle, credentials: { source: sourceOf(settings), role } };
+  return {
+    name,
+    region,
+    url,
+    isPathStyle,
+    credentials: { source: sourceOf(settings), role },
+    encryption: encryptionOf(settings),
+  };
+}
+
+function encryptionOf(settings: Settings): BucketOptions['encryption'] {
+  const kmsKeyId = settings.text(SSE_KEY)?.trim();
+  const algorithm = SSE_ALGORITHMS.find((each) => each === settings.text(SSE_ALGORITHM));
+  if (kmsKeyId === undefined) return algorithm && { algorithm };
+  if (!/^[!-~]+$/.test(kmsKeyId)) throw new ConfigError(`${SSE_KEY} must be the id, alias or ARN of a key`);
+  if (algorithm === 'AES256') throw new ConfigError(`${SSE_KEY} needs ${SSE_ALGORITHM}=aws:kms or aws:kms:dsse`);
+  return { algorithm: algorithm ?? 'aws:kms', kmsKeyId };
 }
 
 function sourceOf(settings: Settings): BucketOptions['credentials']['source'] {

@@ -38,6 +38,14 @@ export const BLOB_OVERHEAD_BYTES: number = HEADER_BYTES + ENCRYPTION_TAG_BYTES;
 /** Attempts of a request to the bucket. One failure among a round's many requests must not undo the round. */
 const ATTEMPTS_MAX = 3;
 const RETRY = { msMin: 100, msMax: 400 };
+/** S3 needs seconds to adapt to a higher rate of requests. */
+const THROTTLED_RETRY = { msMin: 1000, msMax: 4000 };
+
+interface AttemptLimit {
+  readonly attemptsMax?: number;
+  /** Whether a failed attempt has done a part of the work. The count of attempts then begins again. */
+  readonly hasProgressed?: (error: ObjectStoreError) => boolean;
+}
 
 interface BlobPlace {
   readonly key: string;
@@ -96,7 +104,7 @@ export class Bucket {
 
   /** @throws ObjectStoreError */
   async put(key: string, parts: readonly Uint8Array[], limit?: { readonly attemptsMax: number }): Promise<void> {
-    await this.#request('put', () => this.#storage.store.put(key, parts), limit?.attemptsMax);
+    await this.#request('put', () => this.#storage.store.put(key, parts), limit);
     this.counts.put.bytes += byteLength(parts);
   }
 
@@ -122,23 +130,31 @@ export class Bucket {
     }
   }
 
-  /** @throws ObjectStoreError */
+  /** Repeats only the keys that are left, for as long as the attempts make progress. @throws ObjectStoreError */
   async delete(keys: readonly string[]): Promise<void> {
-    if (keys.length > 0) await this.#request('delete', () => this.#storage.store.delete(keys));
+    let left = keys;
+    const hasProgressed = ({ undeleted = left }: ObjectStoreError): boolean => {
+      const countBefore = left.length;
+      left = undeleted;
+      return left.length < countBefore;
+    };
+    if (keys.length > 0) await this.#request('delete', () => this.#storage.store.delete(left), { hasProgressed });
   }
 
-  async #request<T>(operation: keyof ObjectStore, send: () => Promise<T>, attemptsMax = ATTEMPTS_MAX): Promise<T> {
-    const backoff = new Backoff(this.#ports.random, RETRY);
-    for (let attempt = 1; ; attempt++) {
+  async #request<T>(operation: keyof ObjectStore, send: () => Promise<T>, limit?: AttemptLimit): Promise<T> {
+    const { random, timers } = this.#ports;
+    const [usual, throttled] = [new Backoff(random, RETRY), new Backoff(random, THROTTLED_RETRY)];
+    for (let failures = 0; ; ) {
       this.counts[operation].requests++;
       try {
         return await send();
       } catch (error) {
         this.counts[operation].errors++;
-        const mayPass = error instanceof ObjectStoreError && error.mayPass;
-        if (!mayPass || attempt === attemptsMax) throw error;
+        if (!(error instanceof ObjectStoreError && error.mayPass)) throw error;
+        failures = limit?.hasProgressed?.(error) ? 0 : failures + 1;
+        if (failures === (limit?.attemptsMax ?? ATTEMPTS_MAX)) throw error;
+        await sleep(timers, (error.kind === 'throttled' ? throttled : usual).next());
       }
-      await sleep(this.#ports.timers, backoff.next());
     }
   }
 

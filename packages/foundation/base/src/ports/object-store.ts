@@ -36,10 +36,17 @@ export type ObjectStoreErrorKind = 'missing' | 'denied' | 'misconfigured' | 'thr
 export class ObjectStoreError extends Error {
   override readonly name = 'ObjectStoreError';
   readonly kind: ObjectStoreErrorKind;
+  /** The keys that a failed deletion may have left. Undefined: any of them. */
+  readonly undeleted: readonly string[] | undefined;
 
-  constructor(kind: ObjectStoreErrorKind, message: string, options?: { cause?: unknown }) {
+  constructor(
+    kind: ObjectStoreErrorKind,
+    message: string,
+    options?: { cause?: unknown; undeleted?: readonly string[] },
+  ) {
     super(message, options);
     this.kind = kind;
+    this.undeleted = options?.undeleted;
   }
 
   /** Whether the same request may succeed without an operator. */

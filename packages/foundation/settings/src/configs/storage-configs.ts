@@ -4,6 +4,9 @@ const TEXT = { kind: 'text' } as const;
 const SECRET = { kind: 'text', secret: true } as const;
 const BOOLEAN = { kind: 'boolean' } as const;
 
+/** Values of S3's header `x-amz-server-side-encryption`. */
+export const SSE_ALGORITHMS = ['AES256', 'aws:kms', 'aws:kms:dsse'] as const;
+
 /** How a broker uses the bucket of tiered topics. */
 export const STORAGE_CONFIGS: readonly ConfigDefinition[] = [
   ofNode(
@@ -46,6 +49,18 @@ export const STORAGE_CONFIGS: readonly ConfigDefinition[] = [
     'Where the machine has its credentials. web-identity is IRSA, container is ECS or Pod Identity, and default tries the others in their order.',
   ),
   ofNode('remote.log.storage.s3.role.arn', TEXT, undefined, 'A role that the broker assumes with its credentials.'),
+  ofNode(
+    'remote.log.storage.s3.sse.algorithm',
+    { kind: 'choice', values: SSE_ALGORITHMS },
+    undefined,
+    'The server-side encryption that each upload asks for, if the policy of the bucket demands that. Brokers encrypt the objects anyway.',
+  ),
+  ofNode(
+    'remote.log.storage.s3.sse.kms.key.id',
+    TEXT,
+    undefined,
+    'The key of KMS for the server-side encryption. It implies aws:kms.',
+  ),
   ofNode('remote.log.storage.request.timeout.ms', int(100), '30000', 'Time for one request to the bucket.'),
   ofNode(
     'remote.log.manager.task.interval.ms',
