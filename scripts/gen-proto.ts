@@ -36,12 +36,15 @@ const scalar = (type: string, empty: string, name: string, wire: number): Scalar
   write: (w, v) => `${w}.${name}(${v})`,
 });
 
+/** Fields named `records` are read as views of the message. All other bytes are copied, so that anybody may keep them. */
+const BYTES_VIEW = scalar('Uint8Array', 'NO_BYTES', 'bytes', 2);
+
 const SCALARS: Readonly<Record<string, Scalar>> = {
   uint32: scalar('number', '0', 'uint32', 0),
   int32: scalar('number', '0', 'int32', 0),
   bool: scalar('boolean', 'false', 'bool', 0),
   string: scalar('string', "''", 'string', 2),
-  bytes: scalar('Uint8Array', 'NO_BYTES', 'bytes', 2),
+  bytes: { ...BYTES_VIEW, read: (r) => `${r}.ownBytes()` },
   double: scalar('number', '0', 'double', 1),
   int64: {
     type: 'number',
@@ -222,7 +225,7 @@ function messageCode(type: protobuf.Type, refer: (target: protobuf.ReflectionObj
 }
 
 function fieldModel(field: protobuf.Field, refer: (target: protobuf.ReflectionObject) => string): FieldModel {
-  const known = SCALARS[field.type];
+  const known = field.type === 'bytes' && field.name === 'records' ? BYTES_VIEW : SCALARS[field.type];
   const resolved = field.resolvedType;
   if (!known && !resolved) throw new Error(`${field.fullName}: the generator does not support the type ${field.type}`);
   const type =

@@ -12,7 +12,7 @@ export { bytesText, counted, durationText } from './amounts.ts';
 export { assert, InvariantError, present, unreachable } from './assert.ts';
 export { Backoff, type BackoffBounds, exponentialBackoffMs, withJitter } from './backoff.ts';
 export { base64Decode, base64Encode } from './bytes/base64.ts';
-export { byteLength, bytesEqual, concatBytes } from './bytes/concat.ts';
+export { byteLength, bytesEqual, concatBytes, ownBytes } from './bytes/concat.ts';
 export { crc32c, joinCrc32c } from './bytes/crc32c.ts';
 export { readUpTo } from './bytes/read-up-to.ts';
 export { ByteReader, MalformedBytesError } from './bytes/reader.ts';

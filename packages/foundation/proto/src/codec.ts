@@ -1,4 +1,4 @@
-import { type Codec, InvariantError, MalformedBytesError } from '@moldau/base';
+import { type Codec, InvariantError, MalformedBytesError, ownBytes } from '@moldau/base';
 import protobuf from 'protobufjs/minimal.js';
 import { MessageWriter } from './message-writer.ts';
 
@@ -43,6 +43,11 @@ export class WireReader extends protobuf.Reader {
     return String.fromCharCode(...ID_CODES);
   }
 
+  /** Reads a copy. `bytes` returns a view, which keeps the whole message alive. */
+  ownBytes(): Uint8Array {
+    return ownBytes(this.bytes());
+  }
+
   /** Counts a nested message. @throws MalformedBytesError when the limit is exceeded */
   countNested(): void {
     if (++this.#nested > this.#nestedMax)
@@ -73,7 +78,7 @@ export function messageCodec<T extends object>(parts: {
       const writer = new MessageWriter();
       parts.write(writer, message);
       const { buffer, byteOffset, length } = writer.finish();
-      // Returns a plain Uint8Array: the slice() of a Buffer is a view, not a copy.
+      // Returns a plain Uint8Array: the slice() of a Buffer is a view, not a copy. It lies in Node's pool if it is small.
       return new Uint8Array(buffer, byteOffset, length);
     },
     encodeParts(message) {

@@ -139,3 +139,11 @@ test('nested messages: a large message may contain more of them, if they have a 
   const item = ProduceItem.encode(ProduceItem.create({ topicId: 'a'.repeat(22), correlation: 7 }));
   expect(ProduceRequest.decode(repeated(10, item, 200_000)).items).toHaveLength(200_000);
 });
+
+test('codec: decoded bytes have memory of their own, except records', () => {
+  const bytes = Uint8Array.of(1, 2, 3);
+  const { batch } = CommittedBatch.decode(CommittedBatch.encode(CommittedBatch.create({ batch: bytes })));
+  expect(batch.buffer.byteLength).toBe(3);
+  const message = ProduceItem.encode(ProduceItem.create({ records: bytes }));
+  expect(ProduceItem.decode(message).records.buffer).toBe(message.buffer);
+});

@@ -83,13 +83,11 @@ function bodyFromWire(body: NonNullable<QuorumMessage['body']>): MessageBody {
       const prevIndex = count(body.value.prevIndex);
       const entries = body.value.entries.map(({ term, kind, payload }, position): Entry => {
         if (kind === 'voters') checkVoters(payload);
-        // The log keeps the payload for long. A copy releases the memory of the message. (slice() of a Buffer does not
-        // copy.)
         return {
           index: prevIndex + 1 + position,
           term: count(term),
           kind: entryKind(kind),
-          payload: new Uint8Array(payload),
+          payload,
         };
       });
       return {

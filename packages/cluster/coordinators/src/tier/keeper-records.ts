@@ -1,5 +1,5 @@
 // The records of `__tier_state`. A key is the text `summary`, `head/TIER/PARTITION` or `note/KIND/ID`, and a value is protobuf.
-import { type PartitionId, type Random, utf8Decode, utf8Encode } from '@moldau/base';
+import { ownBytes, type PartitionId, type Random, utf8Decode, utf8Encode } from '@moldau/base';
 import { KeeperNote, KeeperSummary, TierHead } from '@moldau/proto';
 import type { Head, NoteKind } from '@moldau/tier';
 import type { RecordFormat } from '../runtime/coordinator-log.ts';
@@ -34,7 +34,10 @@ export function noteName({ kind, id }: Pick<KeeperNote, 'kind' | 'id'>): string 
 export function noteChange<Value>(of: NoteKind<Value>, id: string, value: Value | undefined): KeeperChange {
   const key = { kind: of.name, id };
   if (value === undefined) return { ...key, note: undefined };
-  return { ...key, note: { ...key, version: 0, value: of.codec.encode(value), tierIds: of.keeps?.(value) ?? [] } };
+  return {
+    ...key,
+    note: { ...key, version: 0, value: ownBytes(of.codec.encode(value)), tierIds: of.keeps?.(value) ?? [] },
+  };
 }
 
 export function versioned(change: KeeperChange, random: Random): KeeperChange {

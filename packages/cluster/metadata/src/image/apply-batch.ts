@@ -1,4 +1,4 @@
-import { assert } from '@moldau/base';
+import { assert, ownBytes } from '@moldau/base';
 import { MetadataBatch } from '@moldau/proto';
 import type { ClusterDelta } from './cluster-delta.ts';
 import type { ClusterImage } from './cluster-image.ts';
@@ -41,9 +41,9 @@ export function advanceImage(image: ClusterImage, at: BatchPosition): ClusterIma
   return { ...image, offset: at.offset, epoch: at.epoch };
 }
 
-/** Encodes one metadata batch. */
+/** Encodes one metadata batch, which controllers keep for long. */
 export function encodeBatch(records: MetadataBatch['records'], timestampMs: number): Uint8Array {
-  return MetadataBatch.encode({ version: METADATA_BATCH_VERSION, records, timestampMs });
+  return ownBytes(MetadataBatch.encode({ version: METADATA_BATCH_VERSION, records, timestampMs }));
 }
 
 /**

@@ -433,13 +433,7 @@ export class ImageBuilder {
     const key = scramKey(of);
     this.#credentials ??= new Map(this.#base.credentials);
     if (credential === undefined) this.#credentials.delete(key);
-    else {
-      // Decoded fields share the memory of their batch, so copy them.
-      const salt = new Uint8Array(credential.salt);
-      const storedKey = new Uint8Array(credential.storedKey);
-      const serverKey = new Uint8Array(credential.serverKey);
-      this.#credentials.set(key, { ...credential, salt, storedKey, serverKey });
-    }
+    else this.#credentials.set(key, credential);
     this.#credentialsChanged.add(key);
   }
 

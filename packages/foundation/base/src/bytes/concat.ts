@@ -9,6 +9,14 @@ export function concatBytes(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffe
   return whole;
 }
 
+/**
+ * Returns the bytes with memory of their own, for whoever keeps them for long. A view keeps its whole buffer alive: a
+ * message, a read of a file, or 64 KiB of Node's pool.
+ */
+export function ownBytes(bytes: Uint8Array): Uint8Array {
+  return bytes.length === bytes.buffer.byteLength ? bytes : new Uint8Array(bytes);
+}
+
 export function byteLength(parts: readonly Uint8Array[]): number {
   return parts.reduce((sum, part) => sum + part.length, 0);
 }

@@ -2544,7 +2544,7 @@ export const GroupProtocol: MessageCodec<GroupProtocol> = messageCodec<GroupProt
           name = r.string();
           break;
         case 18:
-          metadata = r.bytes();
+          metadata = r.ownBytes();
           break;
         default:
           r.skipType(tag & 7);
@@ -2649,7 +2649,7 @@ export const JoinedMember: MessageCodec<JoinedMember> = messageCodec<JoinedMembe
           instanceId = r.string();
           break;
         case 26:
-          metadata = r.bytes();
+          metadata = r.ownBytes();
           break;
         default:
           r.skipType(tag & 7);
@@ -2740,7 +2740,7 @@ export const MemberAssignment: MessageCodec<MemberAssignment> = messageCodec<Mem
           memberId = r.string();
           break;
         case 18:
-          assignment = r.bytes();
+          assignment = r.ownBytes();
           break;
         default:
           r.skipType(tag & 7);
@@ -2770,7 +2770,7 @@ export const SyncGroupResponse: MessageCodec<SyncGroupResponse> = messageCodec<S
           errorCode = r.int32();
           break;
         case 18:
-          assignment = r.bytes();
+          assignment = r.ownBytes();
           break;
         default:
           r.skipType(tag & 7);
@@ -3462,10 +3462,10 @@ export const GroupMember: MessageCodec<GroupMember> = messageCodec<GroupMember>(
           clientHost = r.string();
           break;
         case 42:
-          subscription = r.bytes();
+          subscription = r.ownBytes();
           break;
         case 50:
-          assignment = r.bytes();
+          assignment = r.ownBytes();
           break;
         default:
           r.skipType(tag & 7);
@@ -5036,7 +5036,7 @@ export const DescribeSeriesResponse: MessageCodec<DescribeSeriesResponse> = mess
           names.push(readNested(r, SeriesName));
           break;
         case 50:
-          cells = r.bytes();
+          cells = r.ownBytes();
           break;
         case 58:
           missing.push(readNested(r, MissingBroker));

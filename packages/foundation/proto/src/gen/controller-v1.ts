@@ -381,7 +381,7 @@ export const SnapshotChunk: MessageCodec<SnapshotChunk> = messageCodec<SnapshotC
           epoch = int64Read(r);
           break;
         case 26:
-          batch = r.bytes();
+          batch = r.ownBytes();
           break;
         case 32:
           last = r.bool();
@@ -452,7 +452,7 @@ export const CommittedBatch: MessageCodec<CommittedBatch> = messageCodec<Committ
           epoch = int64Read(r);
           break;
         case 26:
-          batch = r.bytes();
+          batch = r.ownBytes();
           break;
         default:
           r.skipType(tag & 7);
@@ -3089,10 +3089,10 @@ export const ScramUpsertion: MessageCodec<ScramUpsertion> = messageCodec<ScramUp
           iterations = r.int32();
           break;
         case 34:
-          salt = r.bytes();
+          salt = r.ownBytes();
           break;
         case 42:
-          saltedPassword = r.bytes();
+          saltedPassword = r.ownBytes();
           break;
         default:
           r.skipType(tag & 7);
@@ -3542,7 +3542,7 @@ export const QuorumEntry: MessageCodec<QuorumEntry> = messageCodec<QuorumEntry>(
           kind = quorumEntryKindCodec.name(r.int32());
           break;
         case 26:
-          payload = r.bytes();
+          payload = r.ownBytes();
           break;
         default:
           r.skipType(tag & 7);
@@ -3744,7 +3744,7 @@ export const QuorumSnapshotChunk: MessageCodec<QuorumSnapshotChunk> = messageCod
           positionBytes = int64Read(r);
           break;
         case 26:
-          bytes = r.bytes();
+          bytes = r.ownBytes();
           break;
         default:
           r.skipType(tag & 7);

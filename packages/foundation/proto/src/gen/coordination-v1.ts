@@ -910,7 +910,7 @@ export const StoredRow: MessageCodec<StoredRow> = messageCodec<StoredRow>({
           part = r.string();
           break;
         case 42:
-          cells = r.bytes();
+          cells = r.ownBytes();
           break;
         default:
           r.skipType(tag & 7);

@@ -1538,13 +1538,13 @@ export const ScramCredentialRecord: MessageCodec<ScramCredentialRecord> = messag
           iterations = r.int32();
           break;
         case 34:
-          salt = r.bytes();
+          salt = r.ownBytes();
           break;
         case 42:
-          storedKey = r.bytes();
+          storedKey = r.ownBytes();
           break;
         case 50:
-          serverKey = r.bytes();
+          serverKey = r.ownBytes();
           break;
         default:
           r.skipType(tag & 7);

@@ -457,7 +457,7 @@ export const StartAt: MessageCodec<StartAt> = messageCodec<StartAt>({
           epochs.push(readNested(r, EpochStart));
           break;
         case 34:
-          producerState = r.bytes();
+          producerState = r.ownBytes();
           break;
         case 40:
           highWatermark = int64Read(r);

@@ -657,7 +657,7 @@ export const KeeperNote: MessageCodec<KeeperNote> = messageCodec<KeeperNote>({
           version = r.uint32();
           break;
         case 34:
-          value = r.bytes();
+          value = r.ownBytes();
           break;
         case 42:
           tierIds.push(r.string());
@@ -1487,7 +1487,7 @@ export const PointPart: MessageCodec<PointPart> = messageCodec<PointPart>({
           heads.push(readNested(r, HeadItem));
           break;
         case 18:
-          metadata = r.bytes();
+          metadata = r.ownBytes();
           break;
         case 26:
           leftOut.push(readNested(r, PointOmission));
@@ -1555,7 +1555,7 @@ export const TierPin: MessageCodec<TierPin> = messageCodec<TierPin>({
           generationEnd = r.uint32();
           break;
         case 18:
-          filter = r.bytes();
+          filter = r.ownBytes();
           break;
         default:
           r.skipType(tag & 7);
