@@ -16,7 +16,7 @@ beforeAll(async () => {
     ['offsets.topic.num.partitions', '1'],
     ['log.level', 'error'],
   ]);
-  cluster = await startLockedCluster({ users: ['ann', 'bob'], settings });
+  cluster = await startLockedCluster({ users: ['ann', 'bob', 'carl'], settings });
   expect(await as('admin', 'topic create orders stock -r 1')).toMatchObject({ code: 0 });
 }, START_TIMEOUT_MS);
 afterAll(() => cluster.close());
@@ -70,6 +70,15 @@ test("ACLs: kafka-acls grants and revokes what Kafka's Java client and kafka-con
   const responses = said.split(/(?<=^= .*\n)/m);
   for (const [index, [line, expected]] of steps.entries()) expect(responses[index], line).toMatch(expected);
 }, 240_000);
+
+test("ACLs: Kafka's Admin reports each denied call as a failure of authorization", async (context) => {
+  if (java.missing !== undefined) return context.skip(java.missing);
+  const ends: string[] = [];
+  const argv = [cluster.sslBootstrap.join(), path.join(cluster.directory, 'users/carl/client.properties')];
+  await new ClientProcess(javaIn(java.folder, 'JavaDenied'), argv, (line) => ends.push(line)).finish();
+  expect(ends).toContain('alterPartitionReassignments ClusterAuthorizationException');
+  expect(ends.filter((end) => !end.endsWith('AuthorizationException'))).toEqual([]);
+});
 
 test('ACLs: moldau acl manages them and names the rule that decides, and the audit log ignores log.level', async () => {
   const steps: readonly (readonly [user: string, line: string, code: number, said: RegExp])[] = [

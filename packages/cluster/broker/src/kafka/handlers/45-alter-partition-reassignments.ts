@@ -14,17 +14,17 @@ export function alterPartitionReassignmentsHandler(context: KafkaContext): Kafka
     const { allowReplicationFactorChange, timeoutMs } = request;
     const asked = { reassignments: reassignmentsOf(request), allowReplicationFactorChange };
     const response = await changeCluster(context, call, forwardReassignments, asked, timeoutMs);
-    if (response instanceof RequestError)
-      return { allowReplicationFactorChange, ...toErrorFields(response), responses: [] };
+    // Java's client expects each partition also after a failure of the whole request.
     let next = 0;
     const responses = request.topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({
         partitionIndex,
-        ...toErrorFields(outcomeAt(response.outcomes, next++)),
+        ...toErrorFields(response instanceof RequestError ? response : outcomeAt(response.outcomes, next++)),
       })),
     }));
-    return { allowReplicationFactorChange, errorCode: 0, responses };
+    const overall = response instanceof RequestError ? toErrorFields(response) : { errorCode: 0 };
+    return { allowReplicationFactorChange, ...overall, responses };
   });
 }
 
