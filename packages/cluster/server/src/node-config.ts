@@ -99,7 +99,8 @@ export function initialClusterConfigs(settings: Settings): ReadonlyMap<string, s
       (each) => settings.given(each) !== undefined,
     );
     if (twice.length > 1) throw new ConfigError(`${twice.join(' and ')} set the same config: keep one of them`);
-    configs.set(of, String(settings.integer(name) * factor));
+    // -1 means "no limit" in each unit.
+    configs.set(of, String(Math.max(settings.integer(name) * factor, -1)));
   }
   return configs;
 }

@@ -142,6 +142,7 @@ describe('node config', () => {
       ['metadata.log.dir=/data/a/x'],
       'metadata.log.dir /data/a/x must not be in log.dirs (/data/a)',
     ],
+    ['a retention of no hours', ['log.retention.hours=0'], 'but not 0'],
     [
       'retention in two units',
       ['log.retention.ms=1', 'log.retention.hours=1'],
@@ -198,6 +199,7 @@ describe('initial values of a new quorum', () => {
 
   test.each([
     ['log.retention.ms=-1', '-1'],
+    ['log.retention.hours=-1', '-1'],
     ['log.retention.minutes=2', '120000'],
     ['log.retention.hours=1', '3600000'],
   ])('retention in each of three units: %s', (text, retentionMs) => {
@@ -258,6 +260,7 @@ test.each([
   [['log.retention.hours=1'], 'log.retention.ms', '3600000'],
   [['log.roll.hours=2'], 'log.roll.ms', '7200000'],
   [['log.retention.ms=9223372036854775807'], 'log.retention.ms', '9223372036854775807'],
+  [['log.roll.jitter.hours=0'], 'log.roll.jitter.ms', '0'],
   [['num.partitions=4'], 'num.partitions', '4'],
   [['log.cleanup.policy=compact,delete'], 'log.cleanup.policy', 'compact,delete'],
 ])('initial values: %s sets %s', (sets, name, value) => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { BROKER_CONFIGS, configProblem, integerValue, NODE_CONFIGS, TOPIC_CONFIGS } from '../src/index.ts';
+import { BROKER_CONFIGS, configProblem, integerValue, keptValue, NODE_CONFIGS, TOPIC_CONFIGS } from '../src/index.ts';
 
 describe('config value', () => {
   test.each([
@@ -80,4 +80,16 @@ describe('config value', () => {
   test('numbers above 2^53 mean unlimited', () => {
     expect(integerValue('9223372036854775807')).toBe(Number.MAX_SAFE_INTEGER);
   });
+});
+
+test.each([
+  ['topic', 'min.cleanable.dirty.ratio', '.5', '0.5'],
+  ['topic', 'min.cleanable.dirty.ratio', '1.0E-7', '0.0000001'],
+  ['topic', 'min.cleanable.dirty.ratio', '0.50', '0.50'],
+  ['topic', 'retention.bytes', '-1024', '-1'],
+  ['cluster', 'log.cleaner.io.max.bytes.per.second', '1.7976931348623157E308', '9223372036854775807'],
+  ['cluster', 'log.cleaner.io.max.bytes.per.second', '1048576.0', '1048576'],
+] as const)('config values: %s %s=%s, as Kafka reads it, is kept as %s', (type, name, value, kept) => {
+  expect(keptValue(type, name, value)).toBe(kept);
+  expect(configProblem(type, name, kept)).toBeUndefined();
 });

@@ -44,8 +44,8 @@ describe('sources', () => {
     ],
     [
       'environment',
-      { env: { MOLDAU_LOG_DIR: '/x' } },
-      'log.dir (environment MOLDAU_LOG_DIR) is not a setting of Moldau. Did you mean log.dirs?',
+      { env: { MOLDAU_LOG_DIRZ: '/x' } },
+      'log.dirz (environment MOLDAU_LOG_DIRZ) is not a setting of Moldau. Did you mean log.dirs?',
     ],
     ['--set', { sets: ['colour=a'] }, 'colour (--set) is not a setting of Moldau. See docs/reference/settings.md'],
     ['quotes', { sets: ['log.dirs=/a, "/var/lib/moldau/log"'] }, 'log.dirs (--set) must be a path without quotes'],

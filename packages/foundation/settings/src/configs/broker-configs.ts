@@ -56,7 +56,7 @@ export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
   {
     name: 'log.cleaner.io.max.bytes.per.second',
     defaultName: 'log.cleaner.io.max.bytes.per.second',
-    type: long(1),
+    type: { ...long(1), isDoubleInKafka: true },
     defaultValue: String(32 * MIB),
     scopes: ['broker', 'cluster'],
     doc: 'Bytes per second that a broker reads and writes to compact logs, in each data directory.',

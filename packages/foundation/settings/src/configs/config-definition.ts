@@ -15,12 +15,16 @@ export type ConfigType =
       readonly max: number;
       /** An invalid value between `min` and `max`. */
       readonly except?: number;
+      /** Set when Kafka reads every negative number as "no limit". It becomes -1, if that is valid. */
+      readonly isNegativeUnlimited?: true;
+      /** Set when Kafka's type is double. A fraction is cut off. */
+      readonly isDoubleInKafka?: true;
     }
   | { readonly kind: 'decimal'; readonly min: number; readonly max: number }
   | { readonly kind: 'boolean' }
   /** The value of a `secret` is never shown. */
   | { readonly kind: 'text'; readonly secret?: true }
-  | { readonly kind: 'choice'; readonly values: readonly string[] }
+  | { readonly kind: 'choice'; readonly values: readonly string[]; readonly isCaseIgnored?: true }
   /** Comma-separated items. With `values`, each item must be one of them. */
   | { readonly kind: 'list'; readonly values?: readonly string[] }
   /** Comma-separated `partition:broker` items; "*" for all; empty for none. */
@@ -65,15 +69,17 @@ export interface ConfigDefinition {
 /** Kafka's value for "unlimited". */
 export const INT64_MAX = '9223372036854775807';
 
-export function short(min: number, max: number): ConfigType {
+export type IntegerType = Extract<ConfigType, { kind: 'integer' }>;
+
+export function short(min: number, max: number): IntegerType {
   return { kind: 'integer', bits: 16, min, max };
 }
 
-export function int(min: number, max: number = INT32_MAX): ConfigType {
+export function int(min: number, max: number = INT32_MAX): IntegerType {
   return { kind: 'integer', bits: 32, min, max };
 }
 
-export function long(min: number, max: number = Number.MAX_SAFE_INTEGER): ConfigType {
+export function long(min: number, max: number = Number.MAX_SAFE_INTEGER): IntegerType {
   return { kind: 'integer', bits: 64, min, max };
 }
 

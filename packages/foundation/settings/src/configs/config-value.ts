@@ -4,13 +4,13 @@ import type { ConfigDefinition, ConfigScope, ConfigType } from './config-definit
 import { GROUP_CONFIGS } from './group-configs.ts';
 import { insteadOfKafkaConfig } from './kafka-configs.ts';
 import { NODE_CONFIGS } from './node-configs.ts';
+import { canonicalNumber, numberProblem } from './numbers.ts';
 import { TOPIC_CONFIGS } from './topic-configs.ts';
 
 /** Characters in a value; far more than any valid value has. */
 const VALUE_LENGTH_MAX = 1024;
 /** Characters in a long list: enough for 10,000 partitions with three replicas each, or 10,000 records. */
 const LONG_LIST_LENGTH_MAX = 384 * 1024;
-const INT64_MAX = 2n ** 63n - 1n;
 
 const TOPIC_BY_NAME = new Map(TOPIC_CONFIGS.map((definition) => [definition.name, definition]));
 const GROUP_BY_NAME = new Map(GROUP_CONFIGS.map((definition) => [definition.name, definition]));
@@ -32,9 +32,12 @@ export function keptValue(type: ConfigResourceType, name: string, value: string)
   return canonicalValue(configDefinition(type, name)?.type, value);
 }
 
-/** The one way to write a value: without blanks around it and booleans in small letters, since Kafka reads either way. */
+/** The one way to write a value: without blanks around it, booleans in small letters, and numbers without an exponent. */
 export function canonicalValue(type: ConfigType | undefined, value: string): string {
   const trimmed = value.trim();
+  if (type?.kind === 'integer' || type?.kind === 'decimal') return canonicalNumber(type, trimmed);
+  if (type?.kind === 'choice' && type.isCaseIgnored)
+    return type.values.find((each) => each.toLowerCase() === trimmed.toLowerCase()) ?? trimmed;
   return type?.kind === 'boolean' ? trimmed.toLowerCase() : trimmed;
 }
 
@@ -58,9 +61,10 @@ function unknownName(type: ConfigResourceType, name: string): string {
   const elsewhere = topicConfig ?? GROUP_BY_NAME.get(name) ?? DEFAULT_BY_NAME.get(name);
   if (elsewhere !== undefined)
     return `The config ${name} cannot be set on a ${type}. Set it on: ${elsewhere.scopes.join(', ')}.`;
-  const instead = type === 'broker' || type === 'cluster' ? insteadOfKafkaConfig(name) : undefined;
-  const advice = instead ?? `Known: ${knownNames(type).join(', ')}`;
-  return `There is no config ${JSON.stringify(name.slice(0, VALUE_LENGTH_MAX))} of a ${type}. ${advice}.`;
+  const shown = JSON.stringify(name.slice(0, VALUE_LENGTH_MAX));
+  const instead = insteadOfKafkaConfig(type === 'topic' || type === 'group' ? type : 'node', name);
+  if (instead !== undefined) return `${shown} is a config of Kafka that Moldau does not have. ${instead}.`;
+  return `There is no config ${shown} of a ${type}. Known: ${knownNames(type).join(', ')}.`;
 }
 
 function knownNames(type: ConfigResourceType): string[] {
@@ -84,19 +88,10 @@ function valueProblem(definition: ConfigDefinition, name: string, value: string)
 /** Returns what is expected instead of the value, or undefined when the value has the right type. */
 function expectedInstead(type: ConfigType, value: string): string | undefined {
   switch (type.kind) {
-    case 'integer': {
-      const max = type.max === Number.MAX_SAFE_INTEGER ? INT64_MAX : BigInt(type.max);
-      const valid =
-        /^[+-]?\d{1,19}$/.test(value) &&
-        BigInt(value.replace(/^\+/, '')) >= BigInt(type.min) &&
-        BigInt(value.replace(/^\+/, '')) <= max &&
-        Number(value) !== type.except;
-      const except = type.except === undefined ? '' : `, but not ${type.except}`;
-      return valid ? undefined : `a whole number from ${type.min} to ${max}${except}`;
-    }
+    case 'integer':
     case 'decimal': {
-      const valid = /^\d+(\.\d+)?$/.test(value) && Number(value) >= type.min && Number(value) <= type.max;
-      return valid ? undefined : `a number from ${type.min} to ${type.max}`;
+      const problem = numberProblem(type, value);
+      return problem && problem.expected + problem.advice;
     }
     case 'boolean':
       return value === 'true' || value === 'false' ? undefined : '"true" or "false"';

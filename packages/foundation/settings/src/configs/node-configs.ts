@@ -171,7 +171,7 @@ const KAFKA: readonly ConfigDefinition[] = [
   ),
   ofNode(
     'connections.max.idle.ms',
-    long(1000, INT32_MAX),
+    { ...long(1000, INT32_MAX), isNegativeUnlimited: true },
     '600000',
     'A connection of a Kafka client is closed after this time without a request.',
   ),
@@ -218,7 +218,7 @@ const GROUPS: readonly ConfigDefinition[] = [
   ),
   ofNode(
     'group.consumer.migration.policy',
-    { kind: 'choice', values: ['bidirectional', 'upgrade', 'downgrade', 'disabled'] },
+    { kind: 'choice', values: ['bidirectional', 'upgrade', 'downgrade', 'disabled'], isCaseIgnored: true },
     'bidirectional',
     'Whether a group with members may change to `group.protocol=consumer` (upgrade) and back (downgrade).',
   ),

@@ -35,7 +35,7 @@ const RETENTION: readonly ConfigDefinition[] = [
   {
     name: 'retention.bytes',
     defaultName: 'log.retention.bytes',
-    type: long(-1),
+    type: { ...long(-1), isNegativeUnlimited: true },
     defaultValue: '-1',
     scopes: TOPIC_AND_CLUSTER,
     doc: 'The oldest segments of a partition are deleted while it is larger than this many bytes. -1: never by size.',

@@ -1,6 +1,6 @@
-import { INT32_MAX } from '@moldau/base';
+import { assert, INT32_MAX } from '@moldau/base';
 import { BROKER_CONFIGS } from '../configs/broker-configs.ts';
-import type { ConfigDefinition } from '../configs/config-definition.ts';
+import type { ConfigDefinition, ConfigType } from '../configs/config-definition.ts';
 import { GROUP_CONFIGS } from '../configs/group-configs.ts';
 import { NODE_CONFIGS } from '../configs/node-configs.ts';
 import { TOPIC_CONFIGS } from '../configs/topic-configs.ts';
@@ -37,17 +37,24 @@ interface GreaterUnit {
   readonly name: string;
   readonly of: string;
   readonly factor: number;
+  readonly type: ConfigType;
 }
 
-export const GREATER_UNITS: readonly GreaterUnit[] = OF_CLUSTER.flatMap(({ defaultName, greaterUnits }) =>
-  [...(greaterUnits ?? [])].map(([name, factor]) => ({ name, of: defaultName, factor })),
+export const GREATER_UNITS: readonly GreaterUnit[] = OF_CLUSTER.flatMap(({ defaultName, greaterUnits, type }) =>
+  [...(greaterUnits ?? [])].map(([name, factor]) => ({ name, of: defaultName, factor, type: inGreaterUnit(type) })),
 );
 
-const UNITS: readonly SettingDefinition[] = GREATER_UNITS.map(({ name, of }) => ({
+const UNITS: readonly SettingDefinition[] = GREATER_UNITS.map(({ name, of, type }) => ({
   name,
-  type: { kind: 'integer', bits: 32, min: 1, max: INT32_MAX },
+  type,
   doc: `${of} in ${name.slice(name.lastIndexOf('.') + 1)}. Give only one of them.`,
 }));
 
 /** All settings of a node, in the order of the guide. */
 export const SETTING_DEFINITIONS: readonly SettingDefinition[] = [...OF_NODE, ...CLUSTER_DEFAULTS, ...UNITS];
+
+/** Keeps the lower bound, so that -1 means the same in each unit. As in Kafka, no retention is 0 hours: that would delete all records. */
+function inGreaterUnit(type: ConfigType): ConfigType {
+  assert(type.kind === 'integer', 'a config with greater units is a whole number');
+  return { ...type, bits: 32, max: INT32_MAX, ...(type.min < 0 && { except: 0 }) };
+}

@@ -172,7 +172,7 @@ function unknownSetting(name: string, where: string): string {
   // A key that lacks the backslashes at its line ends must not be printed.
   if (/^[A-Za-z\d+/]{20,}$/.test(name)) return `${where} looks like a line of PEM text: end the line before it with \\`;
   const shown = shortened(name);
-  const instead = insteadOfKafkaConfig(name);
+  const instead = insteadOfKafkaConfig('node', name);
   if (instead !== undefined) return `${shown} (${where}) is a setting of Kafka that Moldau does not have. ${instead}`;
   const near = nearestName(shown, BY_NAME.keys());
   const hint = near ? `Did you mean ${near}?` : 'See docs/reference/settings.md';

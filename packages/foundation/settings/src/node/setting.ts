@@ -1,6 +1,7 @@
 import { assert, quoted } from '@moldau/base';
 import type { ConfigType } from '../configs/config-definition.ts';
 import { integerValue } from '../configs/config-value.ts';
+import { numberProblem } from '../configs/numbers.ts';
 import { pathExpected } from './literal-values.ts';
 
 /** Definition of one setting. */
@@ -36,28 +37,19 @@ export class ConfigError extends Error {
 
 /** @param where source of the text, for the message @throws ConfigError if the text is not a valid value */
 export function parseSetting(definition: SettingDefinition, text: string, where: string): SettingValue {
-  const wrong = (expected: string): ConfigError =>
-    new ConfigError(`${definition.name} (${where}) must be ${expected}, not ${quoted(text)}`);
+  const wrong = (expected: string, advice = ''): ConfigError =>
+    new ConfigError(`${definition.name} (${where}) must be ${expected}, not ${quoted(text)}${advice}`);
   const { name, type } = definition;
   for (const path of PATH_NAME.test(name) ? (type.kind === 'list' ? text.split(',') : [text]) : []) {
     const expected = pathExpected(path.trim());
     if (expected !== undefined) throw wrong(expected);
   }
   switch (type.kind) {
-    case 'integer': {
-      const { min, max, except } = type;
-      // Numbers beyond 2^53 mean "unlimited".
-      const value = integerValue(text);
-      if (!/^[+-]?\d{1,19}$/.test(text) || value < min || value > max)
-        throw wrong(`a whole number from ${min} to ${max}`);
-      if (value === except) throw wrong(`a whole number from ${min} to ${max}, but not ${except}`);
-      return value;
-    }
+    case 'integer':
     case 'decimal': {
-      const value = Number(text);
-      const { min, max } = type;
-      if (!/^\d+(\.\d+)?$/.test(text) || value < min || value > max) throw wrong(`a number from ${min} to ${max}`);
-      return value;
+      const problem = numberProblem(type, text);
+      if (problem !== undefined) throw wrong(problem.expected, problem.advice);
+      return type.kind === 'integer' ? integerValue(text) : Number(text);
     }
     case 'boolean':
       if (text !== 'true' && text !== 'false') throw wrong('true or false');
