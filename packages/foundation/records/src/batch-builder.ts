@@ -27,6 +27,11 @@ const CAPACITY_INITIAL = 1024;
  */
 export const TIMESTAMP_END_MS: number = 2 ** 52 - 1;
 
+/** Whether a batch can be built with this timestamp. Brokers also accept others, such as those before 1970. */
+export function isValidTimestamp(timestampMs: number): boolean {
+  return Number.isInteger(timestampMs) && timestampMs >= -1 && timestampMs < TIMESTAMP_END_MS;
+}
+
 /**
  * Collects records into one uncompressed batch. The caller uses {@link BatchBuilder.sizeBytesWith} to decide when it is
  * full.
@@ -65,8 +70,7 @@ export class BatchBuilder {
    * @param timestampMs Unix time in whole milliseconds, -1 for none
    */
   append(record: RecordData, timestampMs: number): void {
-    const isTime = Number.isSafeInteger(timestampMs) && timestampMs >= -1 && timestampMs < TIMESTAMP_END_MS;
-    assert(isTime, 'a timestamp is in whole milliseconds', { timestampMs });
+    assert(isValidTimestamp(timestampMs), 'a timestamp is in whole milliseconds', { timestampMs });
     assertWritable(record);
     if (this.#count === 0) this.#start(timestampMs);
     const { key, value, headers } = record;

@@ -1,4 +1,4 @@
-export { BatchBuilder, type BatchOptions, TIMESTAMP_END_MS } from './batch-builder.ts';
+export { BatchBuilder, type BatchOptions, isValidTimestamp, TIMESTAMP_END_MS } from './batch-builder.ts';
 export {
   assignBatch,
   assignCreateTime,
@@ -68,6 +68,6 @@ export { DELIVER_AFTER, DELIVER_AT, parseDeliverAfter, parseDeliverAt } from './
 export { isProducerReset, producerResetBatch, RESET_PRODUCER_ID } from './producer-reset.ts';
 export type { RecordData, RecordHeader } from './record.ts';
 export { RecordCursor } from './record-cursor.ts';
-export { type WalkedRecord, walkRecords } from './record-walk.ts';
+export { boundedTimestamp, type WalkedRecord, walkRecords } from './record-walk.ts';
 export { regularRecords } from './regular-records.ts';
 export { SEQUENCE_MODULUS, sequenceAfter } from './sequence.ts';

@@ -1,4 +1,3 @@
-import { MalformedBytesError } from '@moldau/base';
 import type { BatchHeader } from './batch-header.ts';
 import { RecordCursor } from './record-cursor.ts';
 
@@ -10,13 +9,18 @@ export interface WalkedRecord {
   readonly start: number;
   readonly end: number;
   readonly offsetDelta: number;
-  /** The producer's timestamp: the batch's base timestamp plus the record's delta. */
+  /** The producer's timestamp: the batch's base timestamp plus the record's delta, see {@link boundedTimestamp}. */
   readonly timestampMs: number;
   /** Range of the key; undefined for a record without a key. */
   readonly key: readonly [start: number, end: number] | undefined;
   readonly valueStart: number;
   /** -1 for a tombstone. */
   readonly valueBytes: number;
+}
+
+/** Returns the nearest timestamp of 53 bits. Only a batch whose records no broker has checked has others. */
+export function boundedTimestamp(timestampMs: number): number {
+  return Math.max(Number.MIN_SAFE_INTEGER, Math.min(timestampMs, Number.MAX_SAFE_INTEGER));
 }
 
 /** Records visited in one step: 1 to 2 ms. */
@@ -38,8 +42,7 @@ export function* walkRecords(
   for (let index = 0; index < header.recordCount; index++) {
     cursor.nextRecord();
     const { start, end, timestampDelta, offsetDelta, keyStart, keyBytes, valueStart, valueBytes } = cursor;
-    if (!Number.isFinite(timestampDelta)) throw new MalformedBytesError('a timestamp does not fit 53 bits');
-    const timestampMs = header.baseTimestamp + timestampDelta;
+    const timestampMs = boundedTimestamp(header.baseTimestamp + timestampDelta);
     const key = keyBytes < 0 ? undefined : ([keyStart, keyStart + keyBytes] as const);
     if (!visit({ index, start, end, offsetDelta, timestampMs, key, valueStart, valueBytes })) return;
     if (index % recordsPerStep === recordsPerStep - 1) yield;

@@ -70,7 +70,8 @@ export function readRecord(reader: ByteReader): DeltaRecord {
   // A reader for each record, limited to its bytes, would cost more time than all its fields. The end is checked instead.
   const end = reader.position + sizeBytes;
   reader.skip(1);
-  const timestampDelta = reader.varlong();
+  // Kafka accepts a batch with timestamps in different units, so a delta beyond 53 bits must not stop a consumer.
+  const timestampDelta = reader.roundedVarlong();
   const offsetDelta = reader.varint();
   if (offsetDelta < 0) throw new MalformedBytesError(`a record has offset delta ${offsetDelta}`);
   const key = readNullable(reader);

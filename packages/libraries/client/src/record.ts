@@ -1,5 +1,5 @@
 import { type Codec, utf8Encode } from '@moldau/base';
-import { type RecordData, type RecordHeader, TIMESTAMP_END_MS } from '@moldau/records';
+import { isValidTimestamp, type RecordData, type RecordHeader, TIMESTAMP_END_MS } from '@moldau/records';
 import { checkObject, kindOf } from './checks.ts';
 import { MoldauError } from './errors.ts';
 
@@ -89,7 +89,7 @@ export function encodeRecord<K, V>(
 ): EncodedRecord {
   checkObject('record', record);
   const { timestamp = nowMs, partition } = record;
-  if (!Number.isSafeInteger(timestamp) || timestamp < -1 || timestamp >= TIMESTAMP_END_MS) {
+  if (!isValidTimestamp(timestamp)) {
     const message = `a timestamp must be in whole ms since 1970, at most ${TIMESTAMP_END_MS - 1}, not ${timestamp}`;
     throw new MoldauError('INVALID_ARGUMENT', message, { topic });
   }

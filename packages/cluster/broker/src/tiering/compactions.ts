@@ -1,3 +1,4 @@
+import { UNCOMPACTABLE_EVENT } from '@moldau/log';
 import { type CompactionStep, compactionEnd, DamagedRange, type Head, RemoteCompaction, RemoteLog } from '@moldau/tier';
 import type { HeadChange } from './head-commits.ts';
 import { hasSameRecords, type LedHead } from './led-head.ts';
@@ -55,6 +56,13 @@ export class Compactions {
       });
       if (next !== undefined && next !== base) changes.push({ led, base, next });
       if (led.compaction?.isDone === false) break;
+      const offset = led.compaction?.uncompactable;
+      if (offset !== undefined)
+        ports.logger.warn(UNCOMPACTABLE_EVENT, {
+          topic: led.partition.topic,
+          partition: led.partition.partition,
+          offset,
+        });
       led.compaction = undefined;
       led.considered = next && { wallMs: ports.clock.wallMs(), bytes: next.bytes };
       this.#queue.delete(led);

@@ -26,7 +26,7 @@ export interface CorpusCase {
 type Bytes = readonly number[] | Uint8Array;
 
 /** The encoded fields of a record, where they differ from the usual ones. */
-interface RecordParts {
+export interface RecordParts {
   readonly sizeError?: number;
   readonly attributes?: Bytes;
   readonly timestamp?: Bytes;
@@ -270,7 +270,7 @@ function caseOf(codec: Codec | undefined, name: string, kafka: Response, oddity:
   return { name: `${codec ?? 'none'}: ${name}`, topic, kafka, moldau, batch: (nowMs) => batchOf(codec, oddity, nowMs) };
 }
 
-function batchOf(codec: Codec | undefined, oddity: Oddity, nowMs: number): Uint8Array {
+export function batchOf(codec: Codec | undefined, oddity: Oddity, nowMs: number): Uint8Array {
   const usual = concatBytes((oddity.records ?? [{}, {}, {}]).map(recordOf));
   const plain = oddity.plain?.(usual) ?? usual;
   const batch = join(new Uint8Array(61), oddity.packed?.(plain) ?? pack(codec, plain));
@@ -322,17 +322,17 @@ function uint32(value: number): Bytes {
   return [0, 8, 16, 24].map((shift) => (value >>> shift) & 0xff);
 }
 
-function sized(text: string): Uint8Array {
+export function sized(text: string): Uint8Array {
   return join(varint(text.length), utf8Encode(text));
 }
 
-function varint(value: number): Bytes {
+export function varint(value: number | bigint): Bytes {
   const bytes: number[] = [];
   let rest = (BigInt(value) << 1n) ^ (BigInt(value) >> 63n);
   for (; rest >= 128n; rest >>= 7n) bytes.push(Number(rest & 127n) | 128);
   return [...bytes, Number(rest)];
 }
 
-function join(...parts: readonly Bytes[]): Uint8Array {
+export function join(...parts: readonly Bytes[]): Uint8Array {
   return concatBytes(parts.map((part) => new Uint8Array(part)));
 }

@@ -8,6 +8,7 @@ import {
   codecOf,
   compress,
   compressionCodec,
+  DECOMPRESSED_BYTES_MAX,
   DEFAULT_LEVELS,
   DELETE_HORIZON_BIT,
   decompressedRecords,
@@ -15,6 +16,7 @@ import {
   inSteps,
   isAppendTime,
   isControl,
+  isValidTimestamp,
   TIMESTAMP_END_MS,
   type WalkedRecord,
   withRecords,
@@ -23,9 +25,12 @@ import { FRAME_PAYLOAD_BYTES_MAX } from '../journal/frame.ts';
 import { APPEND_PREFIX_BYTES } from '../journal/partition-frames.ts';
 import type { OffsetMap } from './offset-map.ts';
 import { RECORDS_PER_STEP, walkInOrder } from './record-walk.ts';
+import type { TombstoneGuard } from './tombstone-guard.ts';
 
 /** Maximum size of a compacted batch. The journal of a follower must hold it as one frame. */
 const BATCH_BYTES_MAX = FRAME_PAYLOAD_BYTES_MAX - APPEND_PREFIX_BYTES;
+/** Records of up to this size always fit that, also with longer timestamp deltas and without any gain from their codec. */
+const FITTING_BYTES_MAX = BATCH_BYTES_MAX / 3;
 
 /** The rules by which a pass keeps records. */
 export interface KeepRules {
@@ -44,6 +49,7 @@ export interface KeepRules {
   readonly isFromLeader?: boolean;
   /** Tombstones and markers from this offset on neither expire nor get their first horizon. Default: no limit. */
   readonly cleanableEnd?: Offset;
+  readonly guard: TombstoneGuard;
   /** Whether the batch stays when it has no records left. */
   readonly isNeeded: (header: BatchHeader) => boolean;
   /** Whether the batch belongs to an aborted transaction. */
@@ -61,7 +67,7 @@ export function deleteHorizonMs({ attributes, baseTimestamp }: BatchHeader): num
  * Returns the batch without the records that compaction removes: the same bytes when it keeps all of them, undefined when the batch
  * goes. The batch keeps its offsets, epoch, codec and producer.
  *
- * Batches that cannot be read are kept, since it is unknown what they contain. Records of aborted transactions are removed. The marker
+ * Batches that cannot be read are kept, since it is unknown what they contain, and so are the tombstones after them. Records of aborted transactions are removed. The marker
  * of a transaction stays as long as one of its batches, and for the time of a tombstone after that: a consumer that has read
  * the aborted records waits for it.
  */
@@ -77,18 +83,42 @@ export async function cleanedBatch(
   if (header.recordCount === 0) return rules.isNeeded(header) ? batch : undefined;
   if (rules.isAborted(header)) return rules.isNeeded(header) ? emptiedBatch(batch, ports.checksum) : undefined;
   const kept = await keptRecords(ports, batch, header, rules);
-  if (kept === undefined) return batch;
+  if (kept === undefined) return uncompacted(batch, header, rules);
+  const isDeferred = kept.isDoubtful && rules.guard.defers(header.baseOffset);
+  if (rules.guard.isCollecting && kept.hasTombstone)
+    await inSteps(collectTombstones(kept, header, rules), ports.timers);
+  if (isDeferred) return batch;
   if (kept.count === 0) return rules.isNeeded(header) ? emptiedBatch(batch, ports.checksum) : undefined;
   const isFirstDue =
     deleteHorizonMs(header) === undefined &&
     !isHeld(header, rules) &&
     // Otherwise earlier records of a key may remain, and a reader of them must still find the tombstone later.
-    batchEndOffset(header) <= rules.mapEnd;
-  const isHorizonDue = kept.hasTombstone && (hasForeignHorizon || isFirstDue);
-  if (kept.count === header.recordCount && !isHorizonDue) return batch;
-  const horizonMs = isHorizonDue ? newHorizonMs(rules) : undefined;
-  const rebuilt = await rebuiltBatch(ports, header, kept, horizonMs);
-  return rebuilt.length <= BATCH_BYTES_MAX ? rebuilt : batch;
+    batchEndOffset(header) <= rules.mapEnd &&
+    !rules.guard.keeps(batchEndOffset(header) - 1);
+  const horizonMs = newHorizonMs(rules);
+  const isHorizonDue = kept.hasTombstone && (hasForeignHorizon || isFirstDue) && isInReach(kept, horizonMs);
+  // Tombstones whose batch cannot take a horizon stay.
+  const dated = isHorizonDue ? await rebuiltBatch(ports, header, kept, horizonMs) : undefined;
+  if (dated !== undefined) return dated;
+  if (kept.count === header.recordCount) return batch;
+  return (await rebuiltBatch(ports, header, kept, undefined)) ?? uncompacted(batch, header, rules);
+}
+
+function uncompacted(batch: Uint8Array, { baseOffset }: BatchHeader, { guard }: KeepRules): Uint8Array {
+  guard.noteUncompactable(baseOffset);
+  return batch;
+}
+
+function collectTombstones({ plain }: Survey, header: BatchHeader, { guard }: KeepRules): Generator<void, void> {
+  return walkInOrder(plain, header, ({ key, valueBytes, offsetDelta }) => {
+    if (key !== undefined && valueBytes < 0) guard.collect(plain.subarray(...key), header.baseOffset + offsetDelta);
+    return true;
+  });
+}
+
+/** Whether the timestamps of the kept records can be written as deltas to the horizon, which have 53 bits. */
+function isInReach({ earliestMs, latestMs }: Survey, horizonMs: number): boolean {
+  return horizonMs - earliestMs < TIMESTAMP_END_MS && latestMs - horizonMs < TIMESTAMP_END_MS;
 }
 
 /** Returns the delete horizon if the clock of this replica has set it. */
@@ -116,8 +146,8 @@ async function cleanedMarker(
   if (horizonMs !== undefined) return horizonMs <= rules.nowMs ? undefined : batch;
   const plain = batch.subarray(BATCH_HEADER_BYTES);
   const { recordCount: count, maxTimestamp } = header;
-  const kept = { plain, ranges: [0, plain.length], count, hasTombstone: false, maxTimestamp };
-  return rebuiltBatch(ports, header, kept, newHorizonMs(rules));
+  const kept = { plain, ranges: [0, plain.length], count, maxTimestamp };
+  return (await rebuiltBatch(ports, header, kept, newHorizonMs(rules))) ?? batch;
 }
 
 interface KeptRecords {
@@ -126,9 +156,20 @@ interface KeptRecords {
   /** Start and end of each range of kept records. An object per record could take much more memory than the batch. */
   readonly ranges: readonly number[];
   readonly count: number;
-  readonly hasTombstone: boolean;
-  /** Highest timestamp of the kept records. */
+  /** Highest timestamp of the kept records, as the header has it. */
   readonly maxTimestamp: number;
+}
+
+interface Survey extends KeptRecords {
+  readonly hasTombstone: boolean;
+  /** Range of the producer's timestamps in the kept records. */
+  readonly earliestMs: number;
+  readonly latestMs: number;
+  /**
+   * Whether an earlier compaction may have left superseded records in it: because it is large, or because it has a
+   * timestamp that versions before 0.2 did not compact.
+   */
+  readonly isDoubtful: boolean;
 }
 
 /** Returns undefined when the records cannot be read. */
@@ -137,28 +178,31 @@ async function keptRecords(
   batch: Uint8Array,
   header: BatchHeader,
   rules: KeepRules,
-): Promise<KeptRecords | undefined> {
+): Promise<Survey | undefined> {
   const ranges: number[] = [];
-  let [count, hasTombstone, maxTimestamp] = [0, false, -1];
+  let [count, hasTombstone, hasOddTime] = [0, false, false];
+  let [earliestMs, latestMs] = [Infinity, -Infinity];
   const horizonMs = ownHorizonMs(header, rules);
   const isExpired = horizonMs !== undefined && horizonMs <= rules.nowMs && !isHeld(header, rules);
   const isKept = (plain: Uint8Array, { offsetDelta, key, valueBytes }: WalkedRecord): boolean => {
     const offset = header.baseOffset + offsetDelta;
     if (offset >= rules.mapEnd) return true;
-    if (key === undefined || offset < rules.map.lastOffset(plain.subarray(...key))) return false;
-    return valueBytes >= 0 || !isExpired;
+    if (key === undefined) return false;
+    const keyBytes = plain.subarray(...key);
+    if (offset < rules.map.lastOffset(keyBytes) || rules.guard.isDeleted(keyBytes, offset)) return false;
+    return valueBytes >= 0 || !isExpired || rules.guard.keeps(offset);
   };
   const visit = (plain: Uint8Array, record: WalkedRecord): boolean => {
-    const { timestampMs: timestamp } = record;
-    // Other values could not be written again.
-    if (timestamp < -1 || timestamp >= TIMESTAMP_END_MS) throw new MalformedBytesError(`a timestamp of ${timestamp}`);
+    const { timestampMs } = record;
+    hasOddTime ||= !isValidTimestamp(timestampMs);
     if (!isKept(plain, record)) return true;
     if (ranges.at(-1) === record.start) ranges.pop();
     else ranges.push(record.start);
     ranges.push(record.end);
     count++;
     hasTombstone ||= record.valueBytes < 0;
-    maxTimestamp = Math.max(maxTimestamp, timestamp);
+    earliestMs = Math.min(earliestMs, timestampMs);
+    latestMs = Math.max(latestMs, timestampMs);
     return true;
   };
   try {
@@ -172,7 +216,10 @@ async function keptRecords(
       ranges,
       count,
       hasTombstone,
-      maxTimestamp: isAppendTime(header) ? header.maxTimestamp : maxTimestamp,
+      earliestMs,
+      latestMs,
+      maxTimestamp: isAppendTime(header) ? header.maxTimestamp : Math.max(latestMs, -1),
+      isDoubtful: hasOddTime || plain.length > FITTING_BYTES_MAX,
     };
   } catch (error) {
     if (error instanceof MalformedBytesError) return undefined;
@@ -180,16 +227,22 @@ async function keptRecords(
   }
 }
 
+/** Returns undefined when the batch would be too large for a follower or a consumer. */
 async function rebuiltBatch(
   ports: CompressionPorts & { readonly checksum: Checksum },
   header: BatchHeader,
   kept: KeptRecords,
   horizonMs: number | undefined,
-): Promise<Uint8Array> {
+): Promise<Uint8Array | undefined> {
   const baseTimestamp = horizonMs ?? header.baseTimestamp;
-  const records = await inSteps(copiedRecords(kept, header.baseTimestamp - baseTimestamp), ports.timers);
+  const records = await inSteps(
+    copiedRecords(kept, { fromMs: header.baseTimestamp, toMs: baseTimestamp }),
+    ports.timers,
+  );
+  if (records.length > DECOMPRESSED_BYTES_MAX) return undefined;
   const codec = codecOf(compressionCodec(header));
   const stored = codec === undefined ? records : await compress(ports, codec, records, DEFAULT_LEVELS[codec]);
+  if (BATCH_HEADER_BYTES + stored.length > BATCH_BYTES_MAX) return undefined;
   const attributes = horizonMs === undefined ? header.attributes : header.attributes | DELETE_HORIZON_BIT;
   // `withRecords` sets the length, the codec and the checksum.
   const head = new ByteWriter(BATCH_HEADER_BYTES)
@@ -210,20 +263,23 @@ async function rebuiltBatch(
   return withRecords(head, stored, codec, ports.checksum);
 }
 
-/** Returns the kept records with their timestamp deltas raised by `shiftMs`. */
-function* copiedRecords({ plain, ranges }: KeptRecords, shiftMs: number): Generator<void, Uint8Array> {
+/** Returns the kept records with their timestamp deltas moved from one base timestamp to another. */
+function* copiedRecords(
+  { plain, ranges }: KeptRecords,
+  { fromMs, toMs }: { readonly fromMs: number; readonly toMs: number },
+): Generator<void, Uint8Array> {
   const writer = new ByteWriter(plain.length);
   let count = 0;
   for (let index = 0; index < ranges.length; index += 2) {
     const range = plain.subarray(ranges[index], ranges[index + 1]);
-    if (shiftMs === 0) {
+    if (fromMs === toMs) {
       writer.bytes(range);
       continue;
     }
     for (const reader = new ByteReader(range); reader.remaining > 0; count++) {
       const end = reader.varint() + reader.position;
       const attributes = reader.int8();
-      const timestampDelta = reader.varlong() + shiftMs;
+      const timestampDelta = fromMs + reader.roundedVarlong() - toMs;
       const rest = reader.bytes(end - reader.position);
       writer.varlong(1 + varlongSize(timestampDelta) + rest.length).int8(attributes);
       writer.varlong(timestampDelta).bytes(rest);

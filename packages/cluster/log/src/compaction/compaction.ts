@@ -10,6 +10,7 @@ import { KeyDigest } from './key-digest.ts';
 import { OffsetMap } from './offset-map.ts';
 import { type CompactionPlan, segmentGroups } from './plan.ts';
 import { AbortedBatches, SweptTransactions } from './swept-transactions.ts';
+import { TombstoneGuard } from './tombstone-guard.ts';
 
 export interface CompactionPorts extends CompressionPorts {
   readonly disk: Disk;
@@ -57,6 +58,8 @@ export interface CompactionSummary {
   readonly keptBytes: number;
   /** Used share of the map. */
   readonly mapUtilization: number;
+  /** Base offset of the first batch that could not be compacted. The tombstones after it stay. */
+  readonly uncompactable: Offset | undefined;
 }
 
 /**
@@ -81,12 +84,25 @@ export class Compaction {
 
   /** Returns undefined when the compaction was cancelled, or when the disk has too little space. @throws DiskError */
   async run(): Promise<CompactionSummary | undefined> {
-    const { dirtyStart, end, tombstoneMs } = this.#plan;
-    const map = new OffsetMap(KeyDigest.random(this.#ports.random), {
-      bytesMax: this.#host.mapBytesMax,
-      keysMax: end - dirtyStart,
-    });
-    const mapEnd = await this.#fill(map);
+    const { dirtyStart, end } = this.#plan;
+    const newMap = (keysMax: number): OffsetMap =>
+      new OffsetMap(KeyDigest.random(this.#ports.random), { bytesMax: this.#host.mapBytesMax, keysMax });
+    const map = newMap(end - dirtyStart);
+    const known = { map, mapEnd: await this.#fill(map), guard: new TombstoneGuard(dirtyStart, newMap) };
+    const first = await this.#pass(known);
+    if (first === undefined || !known.guard.isCollecting) return first;
+    known.guard.beginSecondPass();
+    const second = await this.#pass(known);
+    return second && { ...second, sourceBytes: first.sourceBytes };
+  }
+
+  /** Copies the segments up to the end of the map. */
+  async #pass({
+    map,
+    mapEnd,
+    guard,
+  }: Pick<KeepRules, 'map' | 'mapEnd' | 'guard'>): Promise<CompactionSummary | undefined> {
+    const { end, tombstoneMs } = this.#plan;
     const { segments, segmentBytesMax, producerEnds, cleanableEnd } = this.#log;
     const isNeeded = (header: BatchHeader): boolean => {
       const batchEnd = batchEndOffset(header);
@@ -102,7 +118,7 @@ export class Compaction {
     for (const [index, sources] of groups.entries()) {
       const bytes = sources.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
       if (!this.#log.isCurrent() || !(await this.#host.hasSpace(waitingBytes + bytes))) break;
-      const rules = { map, mapEnd, nowMs: this.#host.nowMs(), tombstoneMs, cleanableEnd, isNeeded, isSwept };
+      const rules = { map, mapEnd, guard, nowMs: this.#host.nowMs(), tombstoneMs, cleanableEnd, isNeeded, isSwept };
       const { compacted, isChanged } = await this.#copy(sources, rules, transactions);
       if (isChanged) waiting.push({ sources, compacted });
       else await compacted.abandon();
@@ -111,8 +127,9 @@ export class Compaction {
       waitingBytes += bytes;
       const isLast = index === groups.length - 1;
       if (waitingBytes < SWAP_BYTES && !isLast) continue;
-      if (!(await this.#swap(waiting, isLast ? mapEnd : undefined))) break;
-      if (isLast) return { endOffset: mapEnd, sourceBytes, keptBytes, mapUtilization: map.utilization };
+      if (!(await this.#swap(waiting, isLast && !guard.isCollecting ? mapEnd : undefined))) break;
+      const { uncompactable } = guard;
+      if (isLast) return { endOffset: mapEnd, sourceBytes, keptBytes, mapUtilization: map.utilization, uncompactable };
       [waiting, waitingBytes] = [[], 0];
     }
     for (const { compacted } of waiting) await compacted.abandon();

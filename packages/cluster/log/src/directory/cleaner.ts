@@ -7,6 +7,7 @@ import {
 } from '../compaction/compaction.ts';
 import type { CompactionTarget } from '../compaction/compaction-target.ts';
 import { type CompactionPlan, compareUrgency } from '../compaction/plan.ts';
+import { UNCOMPACTABLE_EVENT } from '../compaction/tombstone-guard.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { Checkpointer } from './checkpointer.ts';
@@ -210,12 +211,13 @@ export class Cleaner {
   }
 
   #report(log: PartitionLog, summary: CompactionSummary, durationMs: number): void {
-    const { endOffset, sourceBytes, keptBytes, mapUtilization } = summary;
+    const { endOffset, sourceBytes, keptBytes, mapUtilization, uncompactable } = summary;
     this.#compactionCount++;
     this.#removedBytes += Math.max(0, sourceBytes - keptBytes);
     this.#last = { durationMs, keptShare: sourceBytes === 0 ? 0 : keptBytes / sourceBytes, mapUtilization };
     const { directory } = log;
     this.#core.logger.info('log compacted', { directory, endOffset, sourceBytes, keptBytes, durationMs });
+    if (uncompactable !== undefined) this.#core.logger.warn(UNCOMPACTABLE_EVENT, { directory, offset: uncompactable });
   }
 
   #sleep(ms: number): Promise<void> {

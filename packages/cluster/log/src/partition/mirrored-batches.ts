@@ -5,11 +5,11 @@ import {
   batchEndOffset,
   isControl,
   isTransactional,
+  isValidTimestamp,
   markerBatch,
   markerIn,
   type RecordBatches,
   recordBatches,
-  TIMESTAMP_END_MS,
 } from '@moldau/records';
 import type { Rejection } from './log-host.ts';
 import { type ProducerState, TRANSACTIONS_MAX } from './producer-state.ts';
@@ -25,7 +25,7 @@ export function mirroredRejection(
   for (const { header } of batches) {
     const { baseOffset, baseTimestamp, maxTimestamp, producerId } = header;
     if (baseOffset < endOffset) return reject(`a batch at offset ${baseOffset} cannot follow offset ${endOffset}`);
-    if (!Number.isSafeInteger(baseTimestamp) || maxTimestamp < -1 || maxTimestamp >= TIMESTAMP_END_MS)
+    if (!Number.isSafeInteger(baseTimestamp) || !Number.isSafeInteger(maxTimestamp))
       return reject(`the timestamps of the batch at offset ${baseOffset} are not Unix milliseconds`);
     if (isControl(header) && header.recordCount > 0) open.delete(producerId);
     else if (isTransactional(header)) open.add(producerId);
@@ -56,7 +56,8 @@ export function* mirroredRuns(
     start = position;
     const transaction = producers.transactionToEnd(producerId, baseOffset);
     if (transaction === undefined) continue;
-    const completed = markerBatch({ ...marker, transaction }, { producerId, producerEpoch }, maxTimestamp, checksum);
+    const timestampMs = isValidTimestamp(maxTimestamp) ? maxTimestamp : -1;
+    const completed = markerBatch({ ...marker, transaction }, { producerId, producerEpoch }, timestampMs, checksum);
     assignBatch(completed, 0, { baseOffset, leaderEpoch });
     yield recordBatches(completed);
     start += header.sizeBytes;

@@ -1,5 +1,12 @@
 import { type LeaderEpoch, MalformedBytesError, type Offset } from '@moldau/base';
-import { type BatchHeader, type BatchRecord, compressionCodec, isAppendTime, readBatchRecords } from '@moldau/records';
+import {
+  type BatchHeader,
+  type BatchRecord,
+  boundedTimestamp,
+  compressionCodec,
+  isAppendTime,
+  readBatchRecords,
+} from '@moldau/records';
 
 /** A record found by its timestamp. */
 export interface TimestampedOffset {
@@ -38,7 +45,10 @@ export function foundInBatch(
   const found = young.find(({ offset }) => offset >= fromOffset);
   if (found === undefined) return undefined;
   const { offset } = found;
-  return { kind: 'record', record: { offset, timestampMs: found.timestampMs, leaderEpoch: header.leaderEpoch } };
+  return {
+    kind: 'record',
+    record: { offset, timestampMs: boundedTimestamp(found.timestampMs), leaderEpoch: header.leaderEpoch },
+  };
 }
 
 /**

@@ -17,6 +17,7 @@ import { describe, expect, test } from 'vitest';
 import { cleanedBatch, deleteHorizonMs, type KeepRules } from '../../src/compaction/cleaned-batch.ts';
 import { KeyDigest } from '../../src/compaction/key-digest.ts';
 import { OffsetMap } from '../../src/compaction/offset-map.ts';
+import { TombstoneGuard } from '../../src/compaction/tombstone-guard.ts';
 
 const random = new SimRandom('batch');
 const scheduler = new Scheduler(random.fork('scheduler'));
@@ -53,7 +54,7 @@ function survivalOf(last: Readonly<Record<string, number>>, changes: Partial<Kee
   const map = new OffsetMap(KeyDigest.random(random), { bytesMax: 10_000, keysMax: 100 });
   for (const [key, offset] of Object.entries(last)) map.put(utf8Encode(key), offset);
   const never = (): boolean => false;
-  const rules = { isNeeded: never, isAborted: never, isSwept: never };
+  const rules = { isNeeded: never, isAborted: never, isSwept: never, guard: new TombstoneGuard(0, () => map) };
   return { map, mapEnd: 1_000, nowMs: 10_000, tombstoneMs: 500, ...rules, ...changes };
 }
 

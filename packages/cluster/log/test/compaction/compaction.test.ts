@@ -1,4 +1,4 @@
-import type { Disk } from '@moldau/base';
+import { type Disk, pureChecksum } from '@moldau/base';
 import { recordBatches } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { dumpSegment, type LogConfig, type LogDirectory, NO_PRODUCERS, type PartitionLog } from '../../src/index.ts';
@@ -88,6 +88,39 @@ describe('compaction', () => {
     await world.pass(400_000);
     expect(await more(2)).toEqual([]);
   });
+
+  test.each([100_000, 100])(
+    'removes the values of 1965 that an earlier version has passed over, with a map of %i bytes',
+    async (mapBytesMax) => {
+      const world = new LogWorld('passed over');
+      const directory = await world.open();
+      const log = await createLog(world, directory);
+      const keys = ['a', 'b', 'c', 'd', 'e'];
+      const batch = keyedBatch([...keys, 'kept'].map((key) => [key, 'value']));
+      const view = new DataView(batch.buffer, batch.byteOffset);
+      view.setBigInt64(27, -157_766_400_000n);
+      view.setUint32(17, pureChecksum.crc32c(batch.subarray(21)));
+      appended(log, batch);
+      for (const key of keys) put(log, [[key, null]]);
+      const end = log.endOffset;
+      const more = async (): Promise<string[]> => {
+        for (let count = 0; count < 20; count++) put(log, [['other', 'x'.repeat(60)]]);
+        await world.pass(DAY_MS + 200_000);
+        return (await pairsOf(world, log)).filter((pair) => !pair.includes('other'));
+      };
+      await more();
+      // That version has counted the tombstones as compacted.
+      log.openForCompaction().compactedTo(end);
+      directory.allowCompaction(() => ({ ...LIMITS, mapBytesMax, backoffMs: 3_600_000 }));
+      let pairs: string[] = [];
+      for (let day = 0; day < 5; day++) {
+        pairs = await more();
+        const has = (pair: string): boolean => pairs.some((each) => each.endsWith(pair));
+        expect(keys.filter((key) => has(` ${key}=value`) && !has(` ${key}=null`))).toEqual([]);
+      }
+      expect(pairs).toEqual(['5 kept=value']);
+    },
+  );
 
   test('waits until the share of new bytes is high enough, or a segment is too old', async () => {
     const world = new LogWorld('due');

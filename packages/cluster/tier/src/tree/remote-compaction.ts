@@ -7,6 +7,7 @@ import {
   KeyDigest,
   OffsetMap,
   SweptTransactions,
+  TombstoneGuard,
 } from '@moldau/log';
 import {
   type BatchHeader,
@@ -69,7 +70,8 @@ export async function compactionEnd(
 export class RemoteCompaction {
   readonly #ports: CompactionPorts;
   readonly #map: OffsetMap;
-  readonly #transactions = new SweptTransactions();
+  readonly #guard: TombstoneGuard;
+  #transactions = new SweptTransactions();
   readonly #dirtyStart: Offset;
   /** Lowered if the map becomes full. */
   #end: Offset;
@@ -81,8 +83,15 @@ export class RemoteCompaction {
     this.#dirtyStart = Math.max(head.start, head.compactedEnd);
     this.#mappedEnd = this.#dirtyStart;
     this.#end = end;
-    const limits = { bytesMax: blobs.limits.mapBytes, keysMax: end - this.#dirtyStart };
-    this.#map = new OffsetMap(KeyDigest.random(ports.random), limits);
+    const newMap = (keysMax: number): OffsetMap =>
+      new OffsetMap(KeyDigest.random(ports.random), { bytesMax: blobs.limits.mapBytes, keysMax });
+    this.#map = newMap(end - this.#dirtyStart);
+    this.#guard = new TombstoneGuard(this.#dirtyStart, newMap);
+  }
+
+  /** Base offset of the first batch that could not be compacted. The tombstones after it stay. */
+  get uncompactable(): Offset | undefined {
+    return this.#guard.uncompactable;
   }
 
   get isDone(): boolean {
@@ -96,6 +105,11 @@ export class RemoteCompaction {
     for await (const piece of this.#pieces(remote, this.#cleanedEnd, step))
       pieces.push(await this.#clean(remote, piece, step));
     this.#cleanedEnd = Math.max(this.#cleanedEnd, remote.head.start);
+    if (this.isDone && this.#guard.isCollecting) {
+      this.#guard.beginSecondPass();
+      this.#transactions = new SweptTransactions();
+      this.#cleanedEnd = 0;
+    }
     const cleaned = await replaced(remote, pieces, step);
     const head = cleaned === remote.head ? cleaned : { ...cleaned, wholeFrom: Math.max(cleaned.wholeFrom, this.#end) };
     return this.isDone ? { ...head, compactedEnd: Math.max(head.compactedEnd, this.#end) } : head;
@@ -124,6 +138,7 @@ export class RemoteCompaction {
     const rules = {
       map: this.#map,
       mapEnd: this.#end,
+      guard: this.#guard,
       nowMs,
       // Another leader judges the horizon, and this clock may be behind.
       tombstoneMs: config.compaction.tombstoneMs + Math.max(agesFromMs(piece, nowMs) - nowMs, 0),

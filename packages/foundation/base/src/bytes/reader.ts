@@ -76,6 +76,19 @@ export class ByteReader {
     throw new MalformedBytesError('a varint is longer than 10 bytes');
   }
 
+  /** Like {@link varlong}, but a number beyond 53 bits is rounded. */
+  roundedVarlong(): number {
+    let byte = this.uint8();
+    const isNegative = (byte & 1) === 1;
+    let half = (byte & 127) >>> 1;
+    for (let count = 1, scale = 64; byte >= 128; count++, scale *= 128) {
+      if (count === VARLONG_BYTES_MAX) throw new MalformedBytesError('a varint is longer than 10 bytes');
+      byte = this.uint8();
+      half += (byte & 127) * scale;
+    }
+    return isNegative ? -half - 1 : half;
+  }
+
   /** Returns a view of the next bytes, not a copy. */
   bytes(count: number): Uint8Array {
     if (count < 0) throw new MalformedBytesError(`a length is negative: ${count}`);

@@ -27,7 +27,7 @@ export function failedStep({ stage, step, input }: BadRecord): string {
 
 /** Returns the function `onBadRecord` of a task. Without `send`, dead letters are only skipped. */
 export function badRecordHandler(
-  { settings, counters, throttle, logger }: Context,
+  { settings, counters, throttle, logger, clock }: Context,
   send?: (topic: string, record: ProducerRecord) => void,
 ): (bad: BadRecord) => void {
   const { onBadRecord, deadLetterTopic } = settings;
@@ -39,7 +39,7 @@ export function badRecordHandler(
     checkAction(action, settings);
     if (action === 'fail') throw new BadRecordError(bad);
     if (action === 'dead-letter' && deadLetterTopic !== undefined && send !== undefined) {
-      send(deadLetterTopic, deadLetterOf(bad));
+      send(deadLetterTopic, deadLetterOf(bad, clock.wallMs()));
       counters.deadLetters++;
     }
     const place = input && { topic: input.topic, partition: input.partition, offset: Number(input.offset) };
@@ -50,13 +50,14 @@ export function badRecordHandler(
 }
 
 /** Returns the input as it was read, with the headers of KIP-1034 after its own. */
-function deadLetterOf({ error, input, step }: BadRecord): ProducerRecord {
-  return letterOf(input, '__streams.errors', {
+function deadLetterOf({ error, input, step }: BadRecord, wallMs: number): ProducerRecord {
+  const facts = {
     exception: error instanceof Error ? error.name : typeof error,
     message: messageOf(error),
     stacktrace: error instanceof Error ? (error.stack ?? '') : '',
     step,
-  });
+  };
+  return letterOf(input, '__streams.errors', facts, wallMs);
 }
 
 function messageOf(error: unknown): string {

@@ -1,5 +1,6 @@
 import { utf8Encode } from '@moldau/base';
 import type { Message, ProducerRecord } from '@moldau/client';
+import { letterTimestamp } from '@moldau/client/parts';
 
 /** Keeps a letter within the size that its record had, plus a little. */
 const HEADER_LENGTH_MAX = 4_096;
@@ -9,6 +10,7 @@ export function letterOf(
   input: Message | undefined,
   prefix: string,
   facts: Readonly<Record<string, string>>,
+  wallMs: number,
 ): ProducerRecord {
   const place = input && { topic: input.topic, partition: input.partition, offset: input.offset };
   const added = Object.entries({ ...facts, ...place }).map(([name, value]) => ({
@@ -18,7 +20,7 @@ export function letterOf(
   return {
     key: input?.key,
     value: input?.value ?? null,
-    timestamp: input?.timestamp,
+    timestamp: letterTimestamp(input?.timestamp, wallMs),
     headers: [...(input?.headers ?? []), ...added],
   };
 }

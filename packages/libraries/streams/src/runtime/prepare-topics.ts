@@ -21,6 +21,11 @@ const SHARED_CONFIGS = { 'message.timestamp.type': 'CreateTime', 'segment.bytes'
 const COMPACTED_CONFIGS = { ...SHARED_CONFIGS, 'cleanup.policy': 'compact' };
 /** Records stay until the application has processed them, however old their timestamps are. */
 const REPARTITION_CONFIGS = { ...SHARED_CONFIGS, 'cleanup.policy': 'delete', 'retention.ms': '-1' };
+/** A source has accepted these timestamps, or a step has set them. Kafka knows the configs since 3.6. */
+const ANY_TIME_CONFIGS = {
+  'message.timestamp.before.max.ms': `${2n ** 63n - 1n}`,
+  'message.timestamp.after.max.ms': `${2n ** 63n - 1n}`,
+};
 /** Attempts to find a new topic, whose creation other brokers learn a little later: about 16 s. */
 const LOOKUP_ATTEMPTS_MAX = 10;
 /** Offsets without a record that may follow a manifest. Each restore or undelete of its topic adds one. */
@@ -172,10 +177,12 @@ async function configsOf(client: Client, names: readonly string[]) {
 }
 
 /** Another instance may create the same topics at the same time. */
-async function create({ client, replicationFactor }: Settings, topics: readonly InternalTopic[]): Promise<void> {
+async function create(settings: Settings, topics: readonly InternalTopic[], takesAnyTime = true): Promise<void> {
   if (topics.length === 0) return;
+  const { client, replicationFactor } = settings;
+  const repartitionConfigs = { ...REPARTITION_CONFIGS, ...(takesAnyTime && ANY_TIME_CONFIGS) };
   const specs = topics.map(({ name, partitionCount: partitions, isCompacted }) => {
-    return { name, partitions, replicationFactor, configs: isCompacted ? COMPACTED_CONFIGS : REPARTITION_CONFIGS };
+    return { name, partitions, replicationFactor, configs: isCompacted ? COMPACTED_CONFIGS : repartitionConfigs };
   });
   try {
     await client.admin().createTopics(specs);
@@ -183,6 +190,8 @@ async function create({ client, replicationFactor }: Settings, topics: readonly 
     if (!(error instanceof MoldauError)) throw error;
     const errors = error instanceof PartialFailureError ? error.outcomes.flatMap((each) => each.error ?? []) : [error];
     const rejection = errors.find(({ code }) => code !== 'TOPIC_ALREADY_EXISTS' && code !== 'REQUEST_TIMED_OUT');
+    // An older Kafka has no limits by default.
+    if (takesAnyTime && rejection?.code === 'INVALID_CONFIG') return await create(settings, topics, false);
     if (rejection !== undefined) throw rejection;
   }
 }

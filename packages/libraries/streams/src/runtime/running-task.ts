@@ -256,7 +256,7 @@ export class RunningTask {
 
   #dropped(record: DroppedRecord): void {
     const { step, reason, input } = record;
-    const { settings } = this.#context;
+    const { settings, clock } = this.#context;
     const { dropped } = present(
       this.#queues.find(({ topic }) => topic === input?.topic) ?? this.#queues[0],
       'a source',
@@ -264,7 +264,7 @@ export class RunningTask {
     dropped.set(reason, (dropped.get(reason) ?? 0) + 1);
     noteDropped(this.#context, record);
     if (settings.droppedTopic !== undefined)
-      this.#add(settings.droppedTopic, letterOf(input, '__streams.dropped', { reason, step }));
+      this.#add(settings.droppedTopic, letterOf(input, '__streams.dropped', { reason, step }, clock.wallMs()));
   }
 
   #send(sink: TopicRef, output: Output): void {

@@ -1,4 +1,5 @@
 import type { Codec, DeclaredTopic, Message } from '@moldau/client';
+import { isValidTimestamp } from '@moldau/client/parts';
 import { narrowCodec } from '../stores/layout.ts';
 import { decoderOf, encoderOf, Failure, guarded } from '../task/failure.ts';
 import type { TaskContext } from '../task/task-context.ts';
@@ -8,9 +9,6 @@ import type { Graph, OwnOutlet, Receive, SourceReader } from '../topology/graph.
 import { hasSchema, refOf, type SinkTopic, type Source, type Topic, topic } from '../topology/topic.ts';
 import { extend, extendWithinStep, type Flow, isPresent, labelOf, PRESENCE, requireCodec } from './flow.ts';
 import { sinkEncoder } from './sink-encoder.ts';
-
-/** The producer rejects timestamps from here on. */
-const TIMESTAMP_END_MS = 2 ** 52 - 1;
 
 export interface SourceOptions<K, V> {
   /** Returns the event time as Unix time in whole ms. Default, and for tombstones: the timestamp of the record. */
@@ -106,7 +104,7 @@ function sourceDecoder<T>(
 }
 
 export function isTimestamp(value: number): boolean {
-  return Number.isInteger(value) && value >= 0 && value < TIMESTAMP_END_MS;
+  return value >= 0 && isValidTimestamp(value);
 }
 
 /** Adds a step that writes to a topic. */

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { utf8Encode } from '@moldau/base';
 import type { Admin, RecordHeader } from '@moldau/client';
-import { createTopicIfMissing } from '@moldau/client/parts';
+import { createTopicIfMissing, letterTimestamp } from '@moldau/client/parts';
 import type { Origin } from '../data/record.ts';
 import type { CommonSettings } from '../worker/connector-settings.ts';
 import type { TaskSpec } from './messages.ts';
@@ -89,7 +89,8 @@ export class ErrorPolicy {
 
   /** Returns the dead letter for a record with these bytes. */
   deadLetter(bytes: Pick<OutgoingRecord, 'key' | 'value' | 'headers' | 'timestamp'>, failure: Failure): OutgoingRecord {
-    const { key, value, timestamp, headers = [] } = bytes;
+    const { key, value, headers = [] } = bytes;
+    const timestamp = letterTimestamp(bytes.timestamp, Date.now());
     const reason = this.#settings['errors.deadletterqueue.context.headers.enable'] ? this.#headers(failure) : [];
     return { topic: this.deadLetterTopic, key, value, timestamp, headers: [...headers, ...reason] };
   }

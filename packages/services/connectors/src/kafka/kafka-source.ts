@@ -10,6 +10,7 @@ import {
   partitionKey,
   partitionOfKey,
 } from '@moldau/client';
+import { isValidTimestamp } from '@moldau/client/parts';
 import {
   type ConfigOf,
   checkPattern,
@@ -202,7 +203,13 @@ function startOf(
   return { from: 'earliest' };
 }
 
-function recordsOf({ config }: Context, batch: MessageBatch<Uint8Array, Uint8Array>): SourceBatch['records'] {
+function recordsOf(context: Context, batch: MessageBatch<Uint8Array, Uint8Array>): SourceBatch['records'] {
+  const { config } = context;
+  if (!batch.messages.every(({ timestamp }) => isValidTimestamp(timestamp)))
+    context.warn(
+      `timestamps ${batch.topic}`,
+      `Some records of the source topic ${batch.topic} have timestamps before 1970 or in nanoseconds. Their copies have none.`,
+    );
   const topic = config['topic.prefix'] + batch.topic;
   const partition = config['keep.partitions'] ? batch.partition : undefined;
   return batch.messages.map(({ key, value, timestamp, headers }) => ({
@@ -210,7 +217,7 @@ function recordsOf({ config }: Context, batch: MessageBatch<Uint8Array, Uint8Arr
     partition,
     key,
     value,
-    timestamp,
+    timestamp: isValidTimestamp(timestamp) ? timestamp : -1,
     headers,
   }));
 }

@@ -14,6 +14,7 @@ import { CliError, EXIT, explain } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
 import type { Column } from '../../output/table.ts';
+import { timeText } from '../../output/time-text.ts';
 
 type Summary = ReturnType<typeof summaryOf>;
 
@@ -61,7 +62,7 @@ const TOPIC: readonly Column<TopicRow>[] = [
 
 /** Shown if a topic has one of them. */
 const PROGRESS: readonly Column<TopicRow>[] = [
-  { header: 'TIME', value: ({ timeMs }) => (timeMs === null ? '' : new Date(timeMs).toISOString()) },
+  { header: 'TIME', value: ({ timeMs }) => (timeMs === null ? '' : timeText(timeMs)) },
   {
     header: 'DROPPED',
     value: (row) =>
