@@ -6,6 +6,7 @@ import { PointPartition, type PointStep, type PointStepRequest, type PointStepRe
 import { emptyAt, NEW_HEAD, withCut } from '@moldau/tier';
 import type { ControllerAccess } from '../controller-link/controller-requests.ts';
 import type { LedHead } from './led-head.ts';
+import { DecidedCommits, OpenProducers } from './point-transactions.ts';
 import { PointUploads } from './point-uploads.ts';
 import type { TieringContext } from './tiering-context.ts';
 
@@ -13,6 +14,12 @@ import type { TieringContext } from './tiering-context.ts';
 const FREEZE_MS_MAX = 10_000;
 /** Time for which a restore point waits for a first copy, before it leaves the topic out. */
 const FIRST_COPY_WAIT_MS_MAX = 10_000;
+/** Time for which a lenient attempt at a restore point waits for an upload, before it leaves the topic out. */
+const UPLOAD_WAIT_MS_MAX = 60_000;
+/** Time for which a lenient attempt at a restore point waits for the markers of earlier commits, before it holds new ones. */
+const MARKER_WAIT_MS_MAX = 2000;
+/** The share of the hold for which a lenient attempt waits for markers. The keeper waits for half of it. */
+const MARKER_WAIT_SHARE = 0.25;
 /** A broker gives up a restore point when the keeper has been silent for this long. */
 const KEEPER_SILENCE_MS_MAX = 10_000;
 /** Heads of a restore point in one response. They take up to 1 MiB. */
@@ -36,24 +43,34 @@ interface PointParts {
 
 type Answer = Partial<PointStepResponse>;
 
-/** One attempt. The keeper may repeat a step, but neither skip one nor go back. */
+/**
+ * One attempt. The keeper may repeat a step, but neither skip one nor go back. A lenient attempt leaves out the topics for
+ * which a strict one fails or waits.
+ */
 export class PointSteps {
   readonly attempt: string;
   /** Those of the preparation, and from the hold on those of the point. */
   uploads: PointUploads = new PointUploads();
   readonly #context: TieringContext;
   readonly #parts: PointParts;
+  readonly #isLenient: boolean;
+  readonly #beganMs: number;
   readonly #passes = new Map<string, number>();
   #step: PointStep = 'unspecified';
   #stepBeganMs = 0;
-  #shards: readonly (PointPartition & { readonly isDrained: () => boolean })[] = [];
+  #commits = new DecidedCommits([]);
+  /** The topics for whose markers the preparation has waited in vain. */
+  #unmarked: ReadonlySet<string> = new Set();
+  #open: OpenProducers | undefined;
   #collected: readonly PointPartition[] | undefined;
   #silence: Timer | undefined;
 
-  constructor(context: TieringContext, parts: PointParts, attempt: string) {
+  constructor(context: TieringContext, parts: PointParts, { attempt, isLenient }: PointStepRequest) {
     this.#context = context;
     this.#parts = parts;
     this.attempt = attempt;
+    this.#isLenient = isLenient;
+    this.#beganMs = context.ports.clock.nowMs();
   }
 
   /** @throws RequestError */
@@ -65,19 +82,26 @@ export class PointSteps {
     }
     const isNew = this.#enter(step);
     switch (step) {
-      case 'prepare':
+      case 'prepare': {
         if (isNew) await this.#prepare(request);
-        return { waitsFor: await this.#poll(UPLOAD_POLL_MS, () => this.#missingUpload() || this.#missingMarker()) };
-      case 'hold':
+        const missing = (): string => this.#missingUpload() || this.#missingMarker(MARKER_WAIT_MS_MAX);
+        return { waitsFor: await this.#poll(UPLOAD_POLL_MS, missing) };
+      }
+      case 'hold': {
         if (isNew) this.#hold(request);
-        return { waitsFor: await this.#poll(MARKER_POLL_MS, () => this.#missingMarker()), partitions: this.#shards };
+        const waitsFor = await this.#poll(MARKER_POLL_MS, () =>
+          this.#missingMarker(request.holdMs * MARKER_WAIT_SHARE),
+        );
+        const { coordinators, unmarkedTopics } = this.#checkedCommits();
+        return { waitsFor, partitions: coordinators, unmarkedTopics };
+      }
       case 'mark':
         this.#mark(request.index);
         return {};
       case 'release':
         this.#parts.transactions.hold.end();
         this.#parts.wake();
-        return {};
+        return { heldProducerIds: this.#isLenient ? this.#commits.activeProducers(this.#elapsedMs + ANSWER_MS) : [] };
       case 'collect':
         return await this.#collect(request);
       default:
@@ -110,7 +134,9 @@ export class PointSteps {
     if (step === 'end') throw pointFailure('it has given up the attempt');
     if ((step === 'hold' || step === 'mark') && !this.#parts.transactions.hold.isOn)
       throw pointFailure('a commit has waited too long for the other brokers');
-    if (step !== 'unspecified' && step !== 'prepare' && this.#collected === undefined && !this.#context.freeze.isOn)
+    const needsFreeze =
+      step === 'hold' || step === 'mark' || (!this.#isLenient && (step === 'release' || step === 'collect'));
+    if (needsFreeze && this.#collected === undefined && !this.#context.freeze.isOn)
       throw pointFailure('a deletion of records has waited too long for the uploads');
   }
 
@@ -128,8 +154,11 @@ export class PointSteps {
   }
 
   #hold({ holdMs }: PointStepRequest): void {
-    this.uploads = this.uploads.again();
-    this.#context.freeze.begin(FREEZE_MS_MAX);
+    const { freeze } = this.#context;
+    this.#unmarked = new Set(this.#commits.unmarkedTopics);
+    this.uploads = this.uploads.again(() => freeze.isOn);
+    if (this.#isLenient) this.#open = new OpenProducers(this.#parts.all());
+    freeze.begin(FREEZE_MS_MAX);
     this.#parts.transactions.hold.begin(holdMs);
     this.#watchCommits();
   }
@@ -137,17 +166,23 @@ export class PointSteps {
   #mark(pass: number): void {
     for (const led of this.#parts.all()) {
       if (this.#passOf(led) !== pass || this.uploads.has(led)) continue;
-      checkEstablished(led);
-      this.uploads.mark(led);
+      this.#open?.mark(led);
+      const doubt = doubtAboutEnd(led);
+      if (doubt === undefined) this.uploads.mark(led);
+      else if (this.#isLenient) this.uploads.leaveOut(led, doubt);
+      else throw pointFailure(`it does not know the high watermark of ${nameOf(led)} yet`);
     }
   }
 
   async #collect(request: PointStepRequest): Promise<Answer> {
+    const { heldProducers } = request;
     if (this.#collected === undefined) {
       await this.#awaitMetadata(request);
       const waitsFor = await this.#poll(UPLOAD_POLL_MS, () => this.#missingUpload());
       if (waitsFor !== '') return { waitsFor };
       this.#check();
+      for (const led of (heldProducers && this.#open?.withOthersThan(heldProducers.ids)) ?? [])
+        this.uploads.leaveOut(led, 'it has a transaction whose coordinator is not available');
       // These were created after their pass.
       const young = this.#parts.all().filter((led) => led.beganEmpty && !this.uploads.has(led));
       const empty = young.map((led) => [led, { ...EMPTY_HEAD, leaderEpoch: led.leaderEpoch }] as const);
@@ -161,39 +196,59 @@ export class PointSteps {
       this.#context.freeze.end();
     }
     const end = request.index + POINT_PAGE_HEADS_MAX;
-    return { partitions: this.#collected.slice(request.index, end), hasMore: end < this.#collected.length };
+    const partitions = this.#collected.slice(request.index, end);
+    return { partitions, hasMore: end < this.#collected.length, hasCheckedProducers: heldProducers !== undefined };
   }
 
   #passOf({ partition: { topic } }: LedHead): number {
     return getOrCreate(this.#passes, topic, () => backupPass(this.#parts.image(), topic));
   }
 
-  #watchCommits(): void {
-    this.#shards = [...this.#parts.transactions.shards].map((shard) => {
-      const { partition, leaderEpoch } = shard;
-      const isFinished = shard.watchCommits();
-      const isDrained = (): boolean => {
-        if (shard.fault === undefined) return isFinished();
-        throw pointFailure(`its coordinator of ${shard.replica.topic}-${partition} is not ready`);
-      };
-      // A shard that is still loading does not know its commits.
-      isDrained();
-      return { ...PointPartition.create({ partition, leaderEpoch }), isDrained };
-    });
+  get #elapsedMs(): number {
+    return this.#context.ports.clock.nowMs() - this.#beganMs;
   }
 
-  #missingMarker(): string {
-    return this.#shards.every(({ isDrained }) => isDrained()) ? '' : 'the markers of a committed transaction';
+  get #waitedMs(): number {
+    return this.#context.ports.clock.nowMs() - this.#stepBeganMs;
+  }
+
+  #watchCommits(): void {
+    this.#commits = new DecidedCommits(this.#parts.transactions.shards);
+    this.#checkedCommits();
+  }
+
+  #checkedCommits(): DecidedCommits {
+    const { unready } = this.#commits;
+    if (unready === undefined || this.#isLenient) return this.#commits;
+    throw pointFailure(`its coordinator of ${unready} is not ready`);
+  }
+
+  #missingMarker(lenientMs: number): string {
+    const topic = this.#checkedCommits().unmarkedTopics.find((each) => !this.#isLenient || !this.#unmarked.has(each));
+    if (topic === undefined || (this.#isLenient && this.#waitedMs >= lenientMs)) return '';
+    return `the marker of a committed transaction in ${topic}`;
   }
 
   #missingUpload(): string {
-    const { ports, failures } = this.#context;
-    if (ports.clock.nowMs() - this.#stepBeganMs >= FIRST_COPY_WAIT_MS_MAX) this.uploads.leaveOutSlow();
+    const outage = this.#context.failures.current.get('uploads');
+    if (this.#waitedMs >= FIRST_COPY_WAIT_MS_MAX) this.uploads.leaveOutSlow();
+    if (this.#isLenient) this.#leaveOutLate();
     const [led] = this.uploads.pending;
     if (led === undefined) return '';
-    const outage = failures.current.get('uploads')?.error;
-    if (outage !== undefined) throw pointFailure(`its uploads fail (${outage.message})`);
+    if (outage !== undefined && !this.#isLenient) throw pointFailure(`its uploads fail (${outage.error.message})`);
     return `the upload of ${nameOf(led)}`;
+  }
+
+  #leaveOutLate(): void {
+    const outage = this.#context.failures.current.get('uploads');
+    // The outage of an earlier round may be over.
+    const ofBroker = outage !== undefined && outage.lastMs >= this.#beganMs ? outage.error : undefined;
+    for (const led of this.uploads.pending) {
+      const failure = ofBroker ?? (this.#waitedMs >= FIRST_COPY_WAIT_MS_MAX ? led.failure : undefined);
+      if (failure !== undefined) this.uploads.leaveOut(led, `its uploads fail (${failure.message})`);
+      else if (this.#waitedMs >= UPLOAD_WAIT_MS_MAX) this.uploads.leaveOut(led, 'its upload takes too long');
+      else this.uploads.changed(led);
+    }
   }
 
   /** Returns what is still missing when it is time to answer; empty as soon as nothing is. */
@@ -217,10 +272,12 @@ export function pointFailure(reason: string): RequestError {
   return new RequestError('COORDINATOR_NOT_AVAILABLE', reason);
 }
 
-/** Consumers may have read beyond the high watermark of a new leader. */
-function checkEstablished(led: LedHead): void {
-  if (led.partition.leader?.reachedEpochStart === false)
-    throw pointFailure(`it does not know the high watermark of ${nameOf(led)} yet`);
+/** Consumers may have read beyond the high watermark of a new leader. Returns a clause for users about the topic. */
+function doubtAboutEnd({ partition: { leader, partition } }: LedHead): string | undefined {
+  if (leader?.reachedEpochStart !== false) return undefined;
+  return leader.hasMinIsr
+    ? `the new leader of partition ${partition} does not know its high watermark yet`
+    : `partition ${partition} has too few in-sync replicas`;
 }
 
 function nameOf({ partition: { topic, partition } }: LedHead): string {

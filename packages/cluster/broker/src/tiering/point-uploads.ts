@@ -10,6 +10,12 @@ export class PointUploads {
   /** A head with its cut, or why there is none. */
   readonly results: Map<LedHead, Head | string> = new Map();
   readonly #cuts = new Map<LedHead, Offset>();
+  readonly #keepsStarts: () => boolean;
+
+  /** @param keepsStarts whether no log start can have moved since the marks */
+  constructor(keepsStarts: () => boolean = () => true) {
+    this.#keepsStarts = keepsStarts;
+  }
 
   /** The partitions without a result, unless their leadership has ended. */
   get pending(): LedHead[] {
@@ -32,6 +38,7 @@ export class PointUploads {
     const end = this.#cuts.get(led);
     if (end === undefined) return;
     if (led.partition.config.isCopyDisabled) this.#settle(led, 'its uploads are stopped');
+    else if (!this.#keepsStarts()) this.#settle(led, 'its upload was too slow for a deletion of records that waited');
     else if (led.isMismatched) this.#settle(led, 'its log differs from the copy in the bucket');
     else if (led.isReady && led.head.end >= end) this.#settle(led, withCut(led.head, { end }));
     else if (adoptsHead(led)) this.#settle(led, withCut(led.head, { end: led.head.end }));
@@ -47,9 +54,14 @@ export class PointUploads {
     }
   }
 
+  /** @param reason a clause for users about the partition's topic */
+  leaveOut(led: LedHead, reason: string): void {
+    this.#settle(led, reason);
+  }
+
   /** Returns the uploads for a later moment. They leave out the same partitions. */
-  again(): PointUploads {
-    const next = new PointUploads();
+  again(keepsStarts: () => boolean): PointUploads {
+    const next = new PointUploads(keepsStarts);
     for (const [led, result] of this.results) if (typeof result === 'string') next.results.set(led, result);
     this.close();
     return next;

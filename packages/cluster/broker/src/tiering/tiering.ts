@@ -98,7 +98,7 @@ export class Tiering {
       const { transactions, controllers, image } = this.#options;
       const parts = { ...controllers, image, transactions, all: () => this.#tiered(), wake: () => this.#tickAfter(0) };
       this.#point?.end();
-      this.#point = new PointSteps(this.#work.context, parts, request.attempt);
+      this.#point = new PointSteps(this.#work.context, parts, request);
     }
     return PointStepResponse.create(await this.#point.step(request));
   }

@@ -1,5 +1,5 @@
 /** Decides from the metadata and the brokers' answers whether there is a restore point, and what it has. */
-import { NO_LEADER, RequestError, type TopicId } from '@moldau/base';
+import { NO_LEADER, type NodeId, type ProducerId, RequestError } from '@moldau/base';
 import {
   applyBatch,
   type ClusterImage,
@@ -10,9 +10,10 @@ import {
   type PartitionState,
   partitionOf,
   type TopicImage,
+  topicByName,
   topicConfig,
 } from '@moldau/metadata';
-import type { HeadItem, MetadataRecord, PointOmission, PointPartition } from '@moldau/proto';
+import type { HeadItem, MetadataRecord, PointOmission, PointPartition, PointProducers } from '@moldau/proto';
 import { TIERING } from '@moldau/settings';
 import { headName } from '../tier/keeper-records.ts';
 import { TRANSACTIONS_TOPIC } from '../transactions/transactions-topic.ts';
@@ -27,6 +28,16 @@ export interface PointContent {
 /** The metadata before the hold, after it, and after the uploads. */
 type Images = Readonly<Record<'before' | 'image' | 'after', ClusterImage>>;
 
+/** What the brokers have answered. */
+interface PointAnswers {
+  readonly isLenient: boolean;
+  readonly partitions: readonly PointPartition[];
+  /** The topics that may lack the marker of a commit that other topics have. */
+  readonly unmarked: ReadonlySet<string>;
+  /** The brokers that have dropped out. */
+  readonly absent: ReadonlySet<NodeId>;
+}
+
 const CHOSEN = { untiered: 'it sets remote.storage.enable=false', stopped: 'it sets remote.log.copy.disable=true' };
 
 export function isChosen({ reason }: PointOmission): boolean {
@@ -37,48 +48,61 @@ export function abandoned(reason: string): RequestError {
   return new RequestError('COORDINATOR_NOT_AVAILABLE', reason);
 }
 
-/** @throws RequestError if an attempt would hold commits in vain */
-export function checkLeaders(image: ClusterImage, offline: ReadonlySet<TopicId>): void {
+/** @throws RequestError if a strict attempt would hold commits in vain */
+export function checkLeaders(image: ClusterImage): void {
   checkRestored(image);
   for (const topic of image.topics.values()) {
-    if (topic.name !== TRANSACTIONS_TOPIC && knownOmission(image, topic, offline) !== undefined) continue;
+    if (topic.name !== TRANSACTIONS_TOPIC && knownOmission(image, topic) !== undefined) continue;
     const lacking = topic.partitions.find(({ leader }) => leader === NO_LEADER);
     if (lacking !== undefined) throw abandoned(`${topic.name}-${lacking.partition} has no leader`);
   }
 }
 
 /** @throws RequestError */
-export function pointContent(
-  { before, image, after }: Images,
-  answers: Readonly<Record<'coordinators' | 'partitions', readonly PointPartition[]>>,
-  offline: ReadonlySet<TopicId>,
-): PointContent {
+export function checkRestored({ isRestoring }: ClusterImage): void {
+  if (isRestoring) throw abandoned('the cluster is being restored');
+}
+
+/** Returns the producers whose commits were held; undefined if that is true of all, because no coordinator is missing. */
+export function heldProducersOf(
+  { before, image }: Omit<Images, 'after'>,
+  brokers: readonly {
+    readonly coordinators: readonly PointPartition[];
+    readonly heldProducerIds: readonly ProducerId[];
+  }[],
+): PointProducers | undefined {
+  const states = topicByName(image, TRANSACTIONS_TOPIC)?.partitions ?? [];
+  const isCurrent = (answer: PointPartition): boolean => isOfLeader(before, states[answer.partition], answer);
+  if (brokers.flatMap(({ coordinators }) => coordinators.filter(isCurrent)).length === states.length) return undefined;
+  // The successor of a deposed coordinator may have committed for its producers.
+  const sound = brokers.filter(({ coordinators }) => coordinators.every(isCurrent));
+  return { ids: sound.flatMap(({ heldProducerIds }) => heldProducerIds) };
+}
+
+/** @throws RequestError */
+export function pointContent({ before, image, after }: Images, answers: PointAnswers): PointContent {
   checkRestored(image);
-  const byName = new Map([...answers.coordinators, ...answers.partitions].map((each) => [headName(each), each]));
-  const answerFor = (
-    { tierId }: TopicImage,
-    { topicId, partition, leaderEpoch }: PartitionState,
-  ): PointPartition | [] => {
-    const answer = byName.get(headName({ tierId, partition }));
-    // An earlier leader may not have been asked to hold anything.
-    const firstEpoch = partitionOf(before, topicId, partition)?.leaderEpoch ?? leaderEpoch;
-    return answer?.leaderEpoch === leaderEpoch && firstEpoch === leaderEpoch ? answer : [];
-  };
+  const byName = new Map(answers.partitions.map((each) => [headName(each), each]));
   const heads: HeadItem[] = [];
   const leftOut: PointOmission[] = [];
   const records: MetadataRecord[] = [];
   for (const topic of image.topics.values()) {
     const { name, tierId, topicId, partitions } = topic;
-    const found = partitions.flatMap((state) => answerFor(topic, state));
-    const isWhole = found.length === partitions.length;
-    if (name === TRANSACTIONS_TOPIC && !isWhole) throw abandoned('a coordinator of transactions has changed');
     if (isInternalTopic(name) && !isGroupsTopic(name)) continue;
-    const reason = knownOmission(image, topic, offline) ?? found.find(({ head }) => head === undefined)?.omission;
+    const found = partitions.flatMap((state) => {
+      const answer = byName.get(headName({ tierId, partition: state.partition }));
+      return answer !== undefined && isOfLeader(before, state, answer) ? answer : [];
+    });
+    const reason =
+      knownOmission(image, topic) ??
+      found.find(({ head }) => head === undefined)?.omission ??
+      (answers.unmarked.has(name) ? 'a committed transaction cannot write its marker there' : undefined);
     if (reason !== undefined) leftOut.push({ topic: name, reason });
-    else if (isWhole)
+    else if (found.length === partitions.length)
       for (const { partition, head } of found) heads.push({ tierId, partition, head, generation: undefined });
-    else if (after.topics.has(topicId)) throw abandoned(`a leader of ${name} has changed`);
-    else records.push({ record: { kind: 'removeTopic', value: { topicId } } });
+    else if (!after.topics.has(topicId)) records.push({ record: { kind: 'removeTopic', value: { topicId } } });
+    else if (answers.isLenient) leftOut.push({ topic: name, reason: silenceOf(topic, answers.absent) });
+    else throw abandoned(`a leader of ${name} has changed`);
   }
   leftOut.sort((left, right) => Number(isChosen(left)) - Number(isChosen(right)));
   const batch = { version: METADATA_BATCH_VERSION, records, timestampMs: 0 };
@@ -94,16 +118,23 @@ export function isSameContent(left: PointContent, right: PointContent): boolean 
   return Object.values(left.image).every((part, index) => part === others[index]) && print(left) === print(right);
 }
 
-function checkRestored({ isRestoring }: ClusterImage): void {
-  if (isRestoring) throw abandoned('the cluster is being restored');
+/** An earlier leader may not have been asked to hold anything. */
+function isOfLeader(before: ClusterImage, state: PartitionState | undefined, answer: PointPartition): boolean {
+  if (state === undefined) return false;
+  const { topicId, partition, leaderEpoch } = state;
+  const firstEpoch = partitionOf(before, topicId, partition)?.leaderEpoch ?? leaderEpoch;
+  return answer.leaderEpoch === leaderEpoch && firstEpoch === leaderEpoch;
 }
 
-function knownOmission(
-  image: ClusterImage,
-  { name, tierId, topicId }: TopicImage,
-  offline: ReadonlySet<TopicId>,
-): string | undefined {
+function knownOmission(image: ClusterImage, { name, tierId }: TopicImage): string | undefined {
   if (tierId === '') return isTopicConfigSet(image, name, TIERING) ? CHOSEN.untiered : 'it is not tiered';
-  if (topicConfig(image, name).isCopyDisabled) return CHOSEN.stopped;
-  return offline.has(topicId) ? 'a partition has no leader' : undefined;
+  return topicConfig(image, name).isCopyDisabled ? CHOSEN.stopped : undefined;
+}
+
+/** Returns why not all leaders of the topic have answered. */
+function silenceOf({ partitions }: TopicImage, absent: ReadonlySet<NodeId>): string {
+  if (partitions.some(({ leader }) => leader === NO_LEADER)) return 'a partition has no leader';
+  const leader = partitions.find((each) => absent.has(each.leader))?.leader;
+  if (leader === undefined) return 'its leaders keep changing';
+  return `broker ${leader}, which leads a partition, is too slow or cannot take part`;
 }

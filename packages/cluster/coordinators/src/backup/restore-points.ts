@@ -1,4 +1,4 @@
-import { gauge, type MetricSample, NO_LEADER, RequestError, sleep, type TopicId } from '@moldau/base';
+import { gauge, type MetricSample, RequestError, sleep } from '@moldau/base';
 import {
   aboutBroker,
   type BackupConfig,
@@ -15,16 +15,10 @@ import { chosenSecretId, storeAccess } from '../tier/keeper-context.ts';
 import { noteChange } from '../tier/keeper-records.ts';
 import { tieredTopics } from '../tier/keeper-state.ts';
 import type { ActiveKeeper, KeeperTask } from '../tier/keeper-task.ts';
-import { PointAttempt } from './point-attempt.ts';
+import { HOLD_MS_MAX, PointAttempts } from './point-attempts.ts';
 import { abandoned, isChosen, isSameContent, type PointContent } from './point-content.ts';
 import { expiredPoints } from './point-retention.ts';
 
-/** Time for which a commit waits for a restore point, unless the last hold needed more. */
-const HOLD_MS_MIN = 250;
-/** Time for which a commit waits for a restore point at most. */
-const HOLD_MS_MAX = 2000;
-/** Time for which restore points wait for a leader, before they leave its topic out. */
-const LEADER_WAIT_MS_MAX = 60_000;
 /** Topics that a catalog names as left out of a restore point. */
 const NAMED_OMISSIONS_MAX = 10;
 /** Leaves time for retention between two points, however long each takes. */
@@ -37,7 +31,7 @@ const REQUEST_POLL_MS = 50;
 /** Makes the restore points, and deletes the old ones. */
 export class RestorePoints implements KeeperTask {
   readonly #keeper: ActiveKeeper;
-  readonly #channels: BrokerChannels;
+  readonly #attempts: PointAttempts;
   readonly #making: Duty;
   readonly #expiring: Duty;
   readonly #roundMs: number;
@@ -45,9 +39,6 @@ export class RestorePoints implements KeeperTask {
   #sequenceBase: number | undefined;
   /** Monotonic time since which this keeper is expected to make points. */
   #expectedMs: number | undefined;
-  #offlineSince: ReadonlyMap<TopicId, number> = new Map();
-  #holdMs = HOLD_MS_MIN;
-  #attempt: PointAttempt | undefined;
   #last: { readonly id: string; readonly content: PointContent; readonly secretId: number } | undefined;
   /** The point that is stored, but in no catalog yet. */
   #unsaved: PointNote | undefined;
@@ -61,7 +52,7 @@ export class RestorePoints implements KeeperTask {
     const { roundMs } = { ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning };
     const retry = { msMin: REST_MS, msMax: Math.max(roundMs / 2, 2 * HOLD_MS_MAX) };
     this.#keeper = keeper;
-    this.#channels = channels;
+    this.#attempts = new PointAttempts(keeper, channels);
     this.#roundMs = roundMs;
     this.#making = new Duty(context, 'restore point', retry);
     this.#expiring = new Duty(context, 'expiry of restore points', retry);
@@ -106,7 +97,7 @@ export class RestorePoints implements KeeperTask {
     const { clock, nodeId } = this.#keeper.context;
     const { newest, ageMs } = this.#saved;
     const cause =
-      this.#attempt?.obstacle ?? this.#making.lastError?.message ?? 'the catalog of the bucket is not saved';
+      this.#attempts.current?.obstacle ?? this.#making.lastError?.message ?? 'the catalog of the bucket is not saved';
     if (ageMs > 2 * this.#config.intervalMs + GRACE_MS && clock.nowMs() - this.#expectedMs > GRACE_MS) {
       const summary =
         newest === undefined ? 'the cluster has no restore point' : 'the cluster makes no new restore points';
@@ -121,7 +112,7 @@ export class RestorePoints implements KeeperTask {
         problemOf('backup-partial', {
           summary: `the newest restore point lacks topic ${topic}`,
           cause: reason,
-          nextStep: `see \`moldau storage status ${topic}\`; a first copy only needs time`,
+          nextStep: `mend that cause, and the next point has the topic again; see \`moldau topic describe ${topic}\` and \`moldau storage status ${topic}\`. A first copy only needs time`,
           subject: { kind: 'topic', name: topic },
           topics: [{ topic, partitions: [] }],
         }),
@@ -187,7 +178,7 @@ export class RestorePoints implements KeeperTask {
     this.#unsaved = undefined;
     if (!keeper.state.notesOf(POINT_NOTES).has(point.id)) throw abandoned('the keeper has recovered');
     this.#made = { attempt: this.#begun, point };
-    keeper.context.logger.info('a restore point is saved', { point: point.id, heldMs: this.#attempt?.heldMs });
+    keeper.context.logger.info('a restore point is saved', { point: point.id, heldMs: this.#attempts.current?.heldMs });
   }
 
   async #store(): Promise<PointNote> {
@@ -195,12 +186,7 @@ export class RestorePoints implements KeeperTask {
     this.#begun++;
     const keeper = this.#keeper;
     const { recoveryId } = keeper.state.summary;
-    const attempt = new PointAttempt(keeper, this.#channels);
-    this.#attempt = attempt;
-    const { timeMs, ...content } = await attempt.run(this.#holdMs, this.#lastingOffline()).finally(() => {
-      if (attempt.heldMs !== undefined)
-        this.#holdMs = Math.min(Math.max(Math.ceil(4 * attempt.heldMs), HOLD_MS_MIN), HOLD_MS_MAX);
-    });
+    const { timeMs, ...content } = await this.#attempts.run();
     const secretId = chosenSecretId(keeper.context);
     const parts = await this.#write(content, secretId);
     if (keeper.state.summary.recoveryId !== recoveryId) throw abandoned('the keeper has recovered');
@@ -216,19 +202,6 @@ export class RestorePoints implements KeeperTask {
     this.#last = { id, content, secretId };
     await keeper.store([noteChange(POINT_NOTES, id, point)]);
     return point;
-  }
-
-  /** Returns the topics that have lacked a leader at each attempt for a while. */
-  #lastingOffline(): Set<TopicId> {
-    const { clock, metadata } = this.#keeper.context;
-    const nowMs = clock.nowMs();
-    const offline = [...metadata.image().topics.values()].filter(({ partitions }) =>
-      partitions.some(({ leader }) => leader === NO_LEADER),
-    );
-    this.#offlineSince = new Map(offline.map(({ topicId }) => [topicId, this.#offlineSince.get(topicId) ?? nowMs]));
-    return new Set(
-      [...this.#offlineSince].flatMap(([topicId, sinceMs]) => (nowMs - sinceMs >= LEADER_WAIT_MS_MAX ? topicId : [])),
-    );
   }
 
   async #write(content: PointContent, secretId: number): Promise<readonly Pointer[]> {

@@ -46,6 +46,7 @@ interface OpenEnd {
   readonly coordinator: { readonly hasEnded: boolean };
   readonly written: () => void;
   partitionsLeft: number;
+  readonly unwritten: Set<Marker>;
 }
 
 /** A marker that is not written yet. */
@@ -89,20 +90,23 @@ export class MarkerSender {
   }
 
   /**
-   * Calls `written` when all partitions have their markers.
+   * Calls `written` when all partitions have their markers. Returns a function that lists the topics that still lack one.
    *
    * @param coordinator the markers are dropped when it has ended, because another broker then sends them
    */
-  send(end: TransactionEnd, coordinator: { readonly hasEnded: boolean }, written: () => void): void {
-    const open: OpenEnd = { end, coordinator, written, partitionsLeft: 1 };
+  send(end: TransactionEnd, coordinator: { readonly hasEnded: boolean }, written: () => void): () => string[] {
+    const open: OpenEnd = { end, coordinator, written, partitionsLeft: 1, unwritten: new Set() };
     for (const [topic, partitions] of end.partitions) {
       for (const partition of partitions) {
         open.partitionsLeft++;
         this.#waiting++;
-        this.#route({ of: open, topic, partition, failures: 0, dueMs: 0 });
+        const marker = { of: open, topic, partition, failures: 0, dueMs: 0 };
+        open.unwritten.add(marker);
+        this.#route(marker);
       }
     }
     this.#settle(open);
+    return () => [...open.unwritten].map(({ topic }) => topic);
   }
 
   /** Must be called about ten times a second. */
@@ -141,9 +145,10 @@ export class MarkerSender {
     this.#delayed.push(marker);
   }
 
-  #finish({ of }: Marker): void {
+  #finish(marker: Marker): void {
     this.#waiting--;
-    this.#settle(of);
+    marker.of.unwritten.delete(marker);
+    this.#settle(marker.of);
   }
 
   #settle(open: OpenEnd): void {

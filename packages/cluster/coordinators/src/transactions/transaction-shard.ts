@@ -42,6 +42,8 @@ export class TransactionShard extends Shard<TransactionRecord> {
   readonly #incomplete = new Set<string>();
   /** Transactions whose commit waits for a restore point. Neither a later request nor the timeout overtakes it. */
   readonly #held = new Set<string>();
+  /** For each decision whose markers were sent, the topics that still lack one. */
+  readonly #unmarked = new WeakMap<Transaction, () => string[]>();
   /** Requests that wait for replication. */
   readonly #unanswered = new Set<(error: ErrorCode) => void>();
 
@@ -72,12 +74,23 @@ export class TransactionShard extends Shard<TransactionRecord> {
     }
   }
 
-  /** Returns a check of whether the commits that are in the log now have all their markers. */
-  watchCommits(): () => boolean {
-    const committing = new Map<Entry, Transaction>();
-    for (const entry of this.#entries.values())
-      if (entry.appended?.state === 'PrepareCommit') committing.set(entry, entry.appended);
-    return () => [...committing].every(([{ appended }, decided]) => appended !== decided);
+  /** Returns a function that lists the topics in which a commit that is in the log now may still lack a marker. */
+  watchCommits(): () => string[] {
+    const committing = [...this.#entries.values()].flatMap(({ appended }) =>
+      appended?.state === 'PrepareCommit' ? appended : [],
+    );
+    // A decision that is not replicated yet may send its markers at any moment.
+    return () => committing.flatMap((decided) => this.#unmarked.get(decided)?.() ?? [...decided.partitions.keys()]);
+  }
+
+  /** Returns the producers that have a transaction, or have had one within this time. */
+  activeProducers(withinMs: number): ProducerId[] {
+    const sinceMs = this.ageMs - withinMs;
+    return [...this.#entries.values()].flatMap(({ appended }) =>
+      appended !== undefined && (appended.partitions.size > 0 || appended.updatedMs >= sinceMs)
+        ? appended.producerId
+        : [],
+    );
   }
 
   /**
@@ -268,7 +281,8 @@ export class TransactionShard extends Shard<TransactionRecord> {
     const { producerId, producerEpoch, partitions } = transaction;
     const { leaderEpoch: coordinatorEpoch } = this;
     const end = { producerId, producerEpoch, coordinatorEpoch, committed, keepsEpoch: !isEpochRaised, partitions };
-    this.#context.markers.send(end, this, () => this.#complete(transactionalId));
+    const unmarked = this.#context.markers.send(end, this, () => this.#complete(transactionalId));
+    this.#unmarked.set(transaction, unmarked);
   }
 
   #complete(transactionalId: string): void {

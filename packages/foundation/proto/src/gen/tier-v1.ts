@@ -1,6 +1,6 @@
 // Generated from proto/ by `npm run gen`. Not edited by hand.
 import type { UnaryMethod } from '@moldau/base';
-import { readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
+import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
 import { CreateBackupRequest, CreateBackupResponse, DescribeRestoreRequest, ForkTopicRequest, ListBackupsRequest, ListBackupsResponse, ListDeletedTopicsRequest, ListDeletedTopicsResponse, MadeTopicResponse, RestoreBackupRequest, RestoreResponse, RetireStoreRequest, RetireStoreResponse, UndeleteTopicRequest, VerifyBackupRequest, VerifyBackupResponse } from './api-v1.ts';
@@ -1239,15 +1239,21 @@ export interface PointStepRequest {
   readonly index: number;
   /** The hold breaks when a commit has waited this long. */
   readonly holdMs: number;
+  /** The broker leaves out the topics that would otherwise fail the attempt, or keep it waiting. */
+  readonly isLenient: boolean;
+  /** To collect, if a coordinator of transactions has not taken part: the producers of the other coordinators. */
+  readonly heldProducers: PointProducers | undefined;
 }
 export const PointStepRequest: MessageCodec<PointStepRequest> = messageCodec<PointStepRequest>({
-  empty: () => ({ attempt: '', step: pointStepCodec.empty, metadataOffset: 0, index: 0, holdMs: 0 }),
+  empty: () => ({ attempt: '', step: pointStepCodec.empty, metadataOffset: 0, index: 0, holdMs: 0, isLenient: false, heldProducers: undefined }),
   write(w, m) {
     if (m.attempt !== '') w.uint32(10).string(m.attempt);
     if (m.step !== pointStepCodec.empty) w.uint32(16).int32(pointStepCodec.number(m.step));
     if (m.metadataOffset !== 0) int64Write(w.uint32(24), m.metadataOffset);
     if (m.index !== 0) w.uint32(32).uint32(m.index);
     if (m.holdMs !== 0) w.uint32(40).uint32(m.holdMs);
+    if (m.isLenient !== false) w.uint32(48).bool(m.isLenient);
+    if (m.heldProducers !== undefined) writeNested(w, 58, PointProducers, m.heldProducers);
   },
   read(r, end) {
     let attempt: string = '';
@@ -1255,6 +1261,8 @@ export const PointStepRequest: MessageCodec<PointStepRequest> = messageCodec<Poi
     let metadataOffset: number = 0;
     let index: number = 0;
     let holdMs: number = 0;
+    let isLenient: boolean = false;
+    let heldProducers: PointProducers | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1273,11 +1281,48 @@ export const PointStepRequest: MessageCodec<PointStepRequest> = messageCodec<Poi
         case 40:
           holdMs = r.uint32();
           break;
+        case 48:
+          isLenient = r.bool();
+          break;
+        case 58:
+          heldProducers = readNested(r, PointProducers);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { attempt, step, metadataOffset, index, holdMs };
+    return { attempt, step, metadataOffset, index, holdMs, isLenient, heldProducers };
+  },
+});
+
+export interface PointProducers {
+  readonly ids: readonly number[];
+}
+export const PointProducers: MessageCodec<PointProducers> = messageCodec<PointProducers>({
+  empty: () => ({ ids: [] }),
+  write(w, m) {
+    if (m.ids.length > 0) {
+      w.uint32(10).fork();
+      for (const item of m.ids) int64Write(w, item);
+      w.ldelim();
+    }
+  },
+  read(r, end) {
+    const ids: number[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          ids.push(int64Read(r));
+          break;
+        case 10:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) ids.push(int64Read(r));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { ids };
   },
 });
 
@@ -1287,18 +1332,34 @@ export interface PointStepResponse {
   /** After a hold: those of `__transaction_state`, without tier id and head. */
   readonly partitions: readonly PointPartition[];
   readonly hasMore: boolean;
+  /** After a lenient hold: the topics that may lack the marker of a commit. */
+  readonly unmarkedTopics: readonly string[];
+  /** After a lenient release: the producers whose commits this broker has held. */
+  readonly heldProducerIds: readonly number[];
+  /** Confirms `held_producers`, which older brokers ignore. */
+  readonly hasCheckedProducers: boolean;
 }
 export const PointStepResponse: MessageCodec<PointStepResponse> = messageCodec<PointStepResponse>({
-  empty: () => ({ waitsFor: '', partitions: [], hasMore: false }),
+  empty: () => ({ waitsFor: '', partitions: [], hasMore: false, unmarkedTopics: [], heldProducerIds: [], hasCheckedProducers: false }),
   write(w, m) {
     if (m.waitsFor !== '') w.uint32(10).string(m.waitsFor);
     for (const item of m.partitions) writeNested(w, 18, PointPartition, item);
     if (m.hasMore !== false) w.uint32(24).bool(m.hasMore);
+    for (const item of m.unmarkedTopics) w.uint32(34).string(item);
+    if (m.heldProducerIds.length > 0) {
+      w.uint32(42).fork();
+      for (const item of m.heldProducerIds) int64Write(w, item);
+      w.ldelim();
+    }
+    if (m.hasCheckedProducers !== false) w.uint32(48).bool(m.hasCheckedProducers);
   },
   read(r, end) {
     let waitsFor: string = '';
     const partitions: PointPartition[] = [];
     let hasMore: boolean = false;
+    const unmarkedTopics: string[] = [];
+    const heldProducerIds: number[] = [];
+    let hasCheckedProducers: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1311,11 +1372,23 @@ export const PointStepResponse: MessageCodec<PointStepResponse> = messageCodec<P
         case 24:
           hasMore = r.bool();
           break;
+        case 34:
+          unmarkedTopics.push(r.string());
+          break;
+        case 40:
+          heldProducerIds.push(int64Read(r));
+          break;
+        case 42:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) heldProducerIds.push(int64Read(r));
+          break;
+        case 48:
+          hasCheckedProducers = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { waitsFor, partitions, hasMore };
+    return { waitsFor, partitions, hasMore, unmarkedTopics, heldProducerIds, hasCheckedProducers };
   },
 });
 

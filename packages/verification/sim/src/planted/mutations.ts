@@ -704,7 +704,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
     },
   ],
   'point-before-markers': [
-    { file: 'cluster/broker/src/tiering/point-steps.ts', find: 'return isFinished()', replace: 'return true' },
+    { file: 'cluster/broker/src/tiering/point-transactions.ts', find: 'unmarked?.() ?? []', replace: '[]' },
   ],
   'data-before-positions': [
     {
