@@ -407,7 +407,14 @@ describe('share groups', () => {
       onReady: () => undefined,
       onClose: () => undefined,
     });
-    const subscribe = { subscription: 1, groupId: 'g', topicId: world.topicId, partition: 0, creditRecords: 2 };
+    const subscribe = {
+      subscription: 1,
+      groupId: 'g',
+      topicId: world.topicId,
+      partition: 0,
+      creditRecords: 2,
+      wantsOffers: false,
+    };
     stream.send(ShareRequest.create({ subscribe: [subscribe] }));
     await world.run(2000);
     await world.producer(world.leader).produce(world.topicId, ['0', '1', '2']);

@@ -21,6 +21,7 @@ test('gRPC share stream: its limit applies to all subscriptions together, which 
     topicId,
     partition: 0,
     creditRecords: 100,
+    wantsOffers: false,
   }));
   const acquired = (): number[][] =>
     pushes.flatMap((push) => push.acquired.map((each) => [push.subscription, each.firstOffset, each.endOffset]));
@@ -57,7 +58,9 @@ test('gRPC share stream: a member over the quota of its user waits for the next 
     onClose: () => undefined,
   });
   stream.send(
-    ShareRequest.create({ subscribe: [{ subscription: 1, groupId: 'g', topicId, partition: 0, creditRecords: 100 }] }),
+    ShareRequest.create({
+      subscribe: [{ subscription: 1, groupId: 'g', topicId, partition: 0, creditRecords: 100, wantsOffers: false }],
+    }),
   );
   await world.until(() => pushes.length === 1);
   await world.producer(1).produce(topicId, ['next']);

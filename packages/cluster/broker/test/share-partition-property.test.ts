@@ -154,9 +154,11 @@ class Model {
   }
 
   #acquire({ member, count, aligned }: Extract<Step, { readonly kind: 'acquire' }>): void {
-    const from = this.partition.next(this.now);
-    const expected = this.records.findIndex(({ owner, isDone, dueMs }) => {
-      return owner === undefined && !isDone && dueMs <= this.nowMs;
+    const isLastAttempt = count % 2 === 0 && this.partition.nextLastAttempt(this.now) !== undefined;
+    const from = isLastAttempt ? this.partition.nextLastAttempt(this.now) : this.partition.next(this.now);
+    const expected = this.records.findIndex(({ owner, isDone, dueMs, deliveries }) => {
+      const isWanted = (deliveries + 1 === RULES.deliveriesMax) === isLastAttempt;
+      return owner === undefined && !isDone && dueMs <= this.nowMs && isWanted;
     });
     const locks = this.records.filter(({ owner }) => owner !== undefined).length;
     expect(this.partition.locks).toBe(locks);
@@ -172,7 +174,7 @@ class Model {
     const end = Math.min(this.records.length, (Math.floor(from / 4) + 3) * 4);
     this.partition.read(from - (from % 4), [{ end, due: 0 }]);
     const batchEnds = Array.from({ length: 3 }, (_, index) => Math.min(end, (Math.floor(from / 4) + index + 1) * 4));
-    const wanted = { first: from, end, recordsMax: count, ...(aligned && { batchEnds }) };
+    const wanted = { first: from, end, recordsMax: count, isLastAttempt, ...(aligned && { batchEnds }) };
     const acquired = this.partition.acquire(`m${member}`, wanted, this.now);
     let total = 0;
     for (const { first, end: until, deliveryCount } of acquired) {
@@ -183,12 +185,14 @@ class Model {
         expect(record.dueMs).toBeLessThanOrEqual(this.nowMs);
         expect(deliveryCount).toBe(record.deliveries + 1);
         Object.assign(record, { owner: member, lockEndMs: this.nowMs + RULES.lockMs, deliveries: deliveryCount });
+        expect(deliveryCount === RULES.deliveriesMax).toBe(isLastAttempt);
         total++;
       }
     }
     const isThere = expected >= from && expected < end;
     if (isThere) expect(total).toBeGreaterThan(0);
     if (!aligned) expect(total).toBeLessThanOrEqual(count);
+    if (isLastAttempt) expect(total).toBe(1);
     // Nothing is skipped.
     if (isThere) expect(acquired[0]?.first).toBe(expected);
   }

@@ -27,6 +27,7 @@ import type { ClientThrottle } from '../quotas/client-throttle.ts';
 import { leaderInstead } from '../service/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../service/request-context.ts';
 import type { Services } from '../service/services.ts';
+import type { OfferReceiver } from '../share-delivery/last-attempts.ts';
 import type {
   DeliveredRecords,
   LedSharePartition,
@@ -43,6 +44,7 @@ const CREDIT_RECORDS_MAX = 100_000;
 const PUSH_BYTES_MAX = 1024 * 1024;
 /** Longest delay of a released record: a year. */
 const DELAY_MS_MAX = 366 * 24 * 60 * 60_000;
+const NO_OFFER = 0;
 
 export function shareHandler(services: Services, share: ShareDelivery, random: Random): RpcHandler {
   // The id is not shown to other members, so that nobody can acknowledge their records.
@@ -52,12 +54,40 @@ export function shareHandler(services: Services, share: ShareDelivery, random: R
   );
 }
 
+/** Tells a member of the last attempts that wait for it in one partition. An answer counts only for the current offer. */
+class SubscriptionOffers implements OfferReceiver {
+  hasTaken = false;
+  readonly #send: (offer: number) => void;
+  #number = 0;
+  #isOpen = false;
+
+  constructor(send: (offer: number) => void) {
+    this.#send = send;
+  }
+
+  offered(): void {
+    this.#isOpen = true;
+    this.#send(++this.#number);
+  }
+
+  withdrawn(): void {
+    this.#isOpen = false;
+    this.hasTaken = false;
+    this.#send(NO_OFFER);
+  }
+
+  take(offer: number): void {
+    if (this.#isOpen && offer === this.#number) this.hasTaken = true;
+  }
+}
+
 /** A member's subscription to one partition. It stands in the queue of the partition while it has credit. */
 class ShareSubscription implements RecordsRequest {
   readonly number: number;
   readonly key: SharePartitionKey;
   readonly memberId: string;
   readonly led: LedSharePartition;
+  readonly offers: SubscriptionOffers | undefined;
   credit: number;
   isOpen = true;
   readonly #stream: ShareStream;
@@ -69,6 +99,7 @@ class ShareSubscription implements RecordsRequest {
     this.credit = Math.min(request.creditRecords, CREDIT_RECORDS_MAX);
     this.key = led.key;
     this.led = led;
+    this.offers = request.wantsOffers ? new SubscriptionOffers((offer) => stream.offer(this, offer)) : undefined;
   }
 
   wants(): RecordsWanted | undefined {
@@ -151,7 +182,7 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
     return this.#recordsMax - this.#records;
   }
 
-  onMessage({ subscribe, unsubscribe, credit, acknowledgements, limit }: ShareRequest): void {
+  onMessage({ subscribe, unsubscribe, credit, acknowledgements, limit, take }: ShareRequest): void {
     if (acknowledgements.length + subscribe.length > ITEMS_PER_MESSAGE_MAX) {
       this.#stream.close({ code: 'failed', message: `send at most ${ITEMS_PER_MESSAGE_MAX} items at once` });
       return;
@@ -168,6 +199,11 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
       if (subscription === undefined) continue;
       subscription.credit = Math.min(subscription.credit + records, CREDIT_RECORDS_MAX);
       this.wait(subscription);
+    }
+    const taker = take && this.#subscriptions.get(take.subscription);
+    if (take !== undefined && taker !== undefined) {
+      taker.offers?.take(take.offer);
+      this.wait(taker);
     }
     for (const number of unsubscribe) {
       const subscription = this.#subscriptions.get(number);
@@ -213,9 +249,14 @@ class ShareStream implements RpcStreamEvents<ShareRequest>, TurnTask {
       endOffset: end,
       deliveryCount,
     }));
-    const push = { subscription: number, records: concatBytes(parts), acquired: shared, lockMs: led.config.lockMs };
+    const { lockMs, deliveriesMax: deliveryLimit } = led.config;
+    const push = { subscription: number, records: concatBytes(parts), acquired: shared, lockMs, deliveryLimit };
     this.#stream.send({ pushes: [SharePush.create(push)], results: [] });
     this.#throttle.charge('consumer_byte_rate', this.#call, byteLength(parts));
+  }
+
+  offer({ number: subscription }: ShareSubscription, offer: number): void {
+    if (!this.#isClosed) this.#stream.send({ pushes: [SharePush.create({ subscription, offer })], results: [] });
   }
 
   end(

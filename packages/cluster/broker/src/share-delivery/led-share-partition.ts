@@ -12,6 +12,7 @@ import { isAborted } from '../service/is-aborted.ts';
 import { recordByTime } from '../service/record-by-time.ts';
 import type { TurnTask } from '../turn.ts';
 import { DeadLetters } from './dead-letters.ts';
+import { type Candidate, LastAttempts } from './last-attempts.ts';
 import { type ShareContext, shareRules } from './share-context.ts';
 import {
   type Acknowledgement,
@@ -74,8 +75,7 @@ export interface DeliveredRecords {
   readonly release: () => void;
 }
 
-export interface RecordsRequest {
-  readonly memberId: string;
+export interface RecordsRequest extends Candidate {
   /** Called before records are acquired. Undefined: the request has ended. */
   wants(): RecordsWanted | undefined;
   deliver(records: DeliveredRecords): void;
@@ -118,6 +118,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
    */
   readonly #queue = new Map<RecordsRequest, number>();
   readonly #warnings: ShareWarnings;
+  readonly #lastAttempts: LastAttempts;
   /** The total of deleted records at the last warning. */
   #deleted = 0;
   #answers: WaitingResponse[] = [];
@@ -156,6 +157,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#firstEnd = partition.log.endOffset;
     this.#ended = ended;
     this.#warnings = new ShareWarnings(context, key.groupId, partition);
+    this.#lastAttempts = new LastAttempts(context, key.groupId, this);
     partition.addConsumer(this);
     this.#open().catch(context.requests.stopProcess);
   }
@@ -195,6 +197,16 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   get #letters(): DeadLetters {
     this.#deadLetters ??= new DeadLetters(this.#context, this.key.groupId, this.partition);
     return this.#deadLetters;
+  }
+
+  /** The first record that could be delivered now for its last attempt. */
+  get lastAttempt(): Offset | undefined {
+    const offset = this.#ifReadable(this.#state?.nextLastAttempt(this.#now()));
+    return offset !== undefined && offset < this.#readableEnd ? offset : undefined;
+  }
+
+  get #readableEnd(): Offset {
+    return this.config.isCommittedOnly ? this.partition.lastStableOffset : this.partition.highWatermark;
   }
 
   /** Whether nobody needs this object: no request waits, and everything is stored. */
@@ -284,6 +296,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#state.rules = this.#rules;
     if (stalledMs > 0 && this.#state.locks > 0) this.#state.extendLocks(stalledMs);
     if (this.#state.tick(now)) this.#context.requests.turn.send(this);
+    this.#lastAttempts.review(this.lastAttempt !== undefined, this.#queue, this.config.lockMs);
     const unread = this.partition.highWatermark - this.#state.endOffset;
     if (this.#state.isFull && unread > 0) this.#warnings.full(unread, this.#state.runs);
     this.#warn();
@@ -309,6 +322,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
     this.#warn();
+    this.#lastAttempts.end();
     this.partition.removeConsumer(this);
     this.#endOpening(reason);
     for (const { done } of this.#answers.splice(0)) done(reason.code);
@@ -335,6 +349,11 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #serve(): void {
     const state = this.#state;
     if (state === undefined || this.#isReading || this.#hasEnded) return;
+    state.logStartsAt(this.partition.history.startOffset ?? 0);
+    // A worker changes the delivery limit of its group just before it reads.
+    state.rules = this.#rules;
+    const { lastAttempt } = this;
+    this.#lastAttempts.review(lastAttempt !== undefined, this.#queue, this.config.lockMs);
     for (const [request, sinceMs] of this.#queue) {
       const wanted = request.wants();
       if (wanted === undefined) {
@@ -347,16 +366,20 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         this.partition.holdConsumers();
         return;
       }
-      state.logStartsAt(this.partition.history.startOffset ?? 0);
-      const end = this.config.isCommittedOnly ? this.partition.lastStableOffset : this.partition.highWatermark;
+      const allowed = this.#lastAttempts.allowed(request, lastAttempt !== undefined);
+      if (allowed === 'nothing') continue;
+      const isLast = allowed === 'last-attempt';
+      const end = this.#readableEnd;
       const now = this.#now();
       const [next, restored] = [
-        this.#ifReadable(state.next(now)) ?? end,
+        (isLast ? lastAttempt : this.#ifReadable(state.next(now))) ?? end,
         this.#ifReadable(state.nextRestored(now)) ?? end,
       ];
       // The two take turns, so that deliveries go on while the delayed records are read again.
       const readsRestored = restored < end && (next >= end || !this.#hasReadRestored);
       const from = readsRestored ? restored : next;
+      // A later request may be allowed to take the last attempt.
+      if (from >= end && lastAttempt !== undefined) continue;
       if (from >= end) return;
       if (sinceMs >= this.#leaseEndMs) {
         this.#renewLease(state);
@@ -364,7 +387,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       }
       this.#hasReadRestored = readsRestored;
       const isSearch = readsRestored || (this.#isSkipping && state.isNew(from));
-      const bytes = isSearch ? READ_BYTES_MAX : READ_AHEAD * wanted.recordsMax * this.#recordBytes;
+      const bytes = isSearch ? READ_BYTES_MAX : READ_AHEAD * (isLast ? 1 : wanted.recordsMax) * this.#recordBytes;
       const read = this.#read(from, end, Math.min(wanted.bytesMax, bytes));
       if (read instanceof Promise) {
         this.#isReading = true;
@@ -476,34 +499,36 @@ export class LedSharePartition implements PartitionReader, TurnTask {
 
   /** Acquires the records for the first request that still wants some. */
   #deliverBatches({ from, read, batches }: ReadBatches): void {
+    const { lastAttempt } = this;
     for (const [request, sinceMs] of this.#queue) {
+      const allowed = this.#lastAttempts.allowed(request, lastAttempt !== undefined);
+      if (allowed === 'nothing') continue;
       if (sinceMs >= this.#leaseEndMs) break;
       const wanted = request.wants();
-      this.#queue.delete(request);
       if (wanted === undefined) {
+        this.#queue.delete(request);
         request.passedOver();
         continue;
       }
       const batchEnds = batches.map(({ header }) => batchEndOffset(header));
       const { recordsMax, isWholeBatches } = wanted;
-      const of = { first: from, end: read.nextOffset, recordsMax, ...(isWholeBatches && { batchEnds }) };
+      const isLastAttempt = allowed === 'last-attempt';
+      const of = { first: from, end: read.nextOffset, recordsMax, isLastAttempt, ...(isWholeBatches && { batchEnds }) };
       const acquired = this.#state?.acquire(request.memberId, of, this.#now()) ?? [];
       this.#isSkipping = acquired.length === 0;
-      if (acquired.length === 0) {
-        // All of them wait for their time. The request keeps its place.
-        const others = [...this.#queue];
-        this.#queue.clear();
-        this.#queue.set(request, sinceMs);
-        for (const other of others) this.#queue.set(...other);
-        break;
-      }
+      // The request keeps its place. The records wait for their time, or were read for a later request.
+      if (acquired.length === 0 && lastAttempt !== undefined) continue;
+      if (acquired.length === 0) break;
+      this.#queue.delete(request);
       const parts = batches.flatMap(({ part, header, position }) => {
         const isNeeded = acquired.some(({ first, end }) => first < batchEndOffset(header) && end > header.baseOffset);
         return isNeeded ? [part.subarray(position, position + header.sizeBytes)] : [];
       });
       const bytes = parts.reduce((sum, part) => sum + part.length, 0);
       this.#context.counters.deliveries += acquired.reduce((sum, { first, end }) => sum + end - first, 0);
+      if (isLastAttempt) this.#lastAttempts.acquiredBy(request.memberId);
       request.deliver({ acquired, parts, bytes, release: read.release });
+      if (isLastAttempt) this.#lastAttempts.delivered();
       return;
     }
     read.release();
@@ -532,7 +557,9 @@ export class LedSharePartition implements PartitionReader, TurnTask {
           await states.write(this.key, this.#nextWriter(), { startOffset, batches: [] });
         }
         if (this.#hasEnded) return;
-        this.#state = new SharePartition(this.#rules, { ...opened, startOffset });
+        this.#state = new SharePartition(this.#rules, { ...opened, startOffset }, (memberId, count) =>
+          this.#lastAttempts.locksChanged(memberId, count),
+        );
         this.#deleted = this.#state.totals.deleted;
         this.#state.logStartsAt(this.partition.history.startOffset ?? 0);
         this.#endOpening(undefined);

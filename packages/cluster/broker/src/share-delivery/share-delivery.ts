@@ -22,6 +22,7 @@ import { isLedHere, notLedHere } from '../service/leadership.ts';
 import { CountMemories } from './count-memory.ts';
 import { deadLetterProblems } from './dead-letter-problems.ts';
 import { LedSharePartition, type ShareStart } from './led-share-partition.ts';
+import { MemberHoldings } from './member-holdings.ts';
 import { queueCounts } from './queue-counts.ts';
 import { type ShareContext, shareRules } from './share-context.ts';
 import { ShareCounters } from './share-counters.ts';
@@ -52,14 +53,17 @@ export class ShareDelivery {
 
   constructor(
     ports: Pick<Ports, 'compression' | 'timers' | 'random'>,
-    of: Omit<ShareContext, keyof Ports | 'counters' | 'letterErrors'> & { readonly settings: ShareSettings },
+    of: Omit<ShareContext, keyof Ports | 'counters' | 'holdings' | 'letterErrors'> & {
+      readonly settings: ShareSettings;
+    },
   ) {
     const { compression, timers, random } = ports;
     const { settings, ...parts } = of;
     this.states = parts.states;
     this.#settings = settings;
     const letterErrors = new RecentlyUsed<string, string>({ entriesMax: LETTER_ERRORS_MAX });
-    this.#context = { compression, timers, random, ...parts, counters: this.#counters, letterErrors };
+    const holdings = new MemberHoldings();
+    this.#context = { compression, timers, random, ...parts, counters: this.#counters, holdings, letterErrors };
     this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
   }
 
@@ -165,6 +169,7 @@ export class ShareDelivery {
       // The next member opens the state again, because it may have been reset since.
       if (led.members.size === 0 && led.isIdle) led.end({ code: 'NOT_LEADER_OR_FOLLOWER', message: 'nobody reads' });
     }
+    this.#context.holdings.prune(this.#context.requests.clock.nowMs());
   }
 
   /** What is wrong on this broker now, for `moldau why`. */

@@ -85,7 +85,10 @@ export class ShareFetching implements TurnTask {
     this.#ports = ports;
     this.access = access;
     this.#bounds = bounds;
-    this.partitions = partitions.map(({ of, led }) => new SharedFetch(this, memberId, of, led));
+    const all = partitions.map(({ of, led }) => new SharedFetch(this, memberId, of, led));
+    // A last attempt comes first, because a response that has other records cannot take it.
+    const first = all.find(({ led }) => led?.lastAttempt !== undefined);
+    this.partitions = first === undefined ? all : [first, ...all.filter((each) => each !== first)];
     this.#hasNews = this.partitions.some(({ refused }) => refused !== undefined);
   }
 

@@ -3,6 +3,7 @@ import { DELIVERY_COUNT_MAX, type StateChanges, type StoredRecords } from '@mold
 import type { ShareTotals } from '@moldau/proto';
 import { firstDue, folded, fromOffset, joinedDelayed, type ReadRecords, readState, woken } from './delayed-runs.ts';
 import type { QueueTally } from './queue-tally.ts';
+import { hasOneAttemptLeft, type ReadyTimes, readyTimes } from './ready-times.ts';
 import { RecordRuns, type Run } from './record-runs.ts';
 import {
   isDone,
@@ -34,6 +35,9 @@ import {
 const RUNS_MAX = 20_000;
 /** Above it delayed records stay in their runs. It is higher, because a full partition must split runs to get empty. */
 const RUNS_WITH_WOKEN_MAX = 30_000;
+
+/** Fewer records are delivered at once after half of their attempts, but never before so many. As in Kafka. */
+const FULL_DELIVERIES_MIN = 2;
 
 /** The outcome that a member reports for records. `gap`: they do not exist. */
 export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew';
@@ -70,6 +74,8 @@ export interface Acquisition {
   readonly recordsMax: number;
   /** End offsets of the batches, in order. If they are given, the last batch is acquired to its end. */
   readonly batchEnds?: readonly Offset[];
+  /** Takes one record that has only its last attempt left. Other acquisitions leave such records out. */
+  readonly isLastAttempt?: boolean;
 }
 
 /** Settings of the group. They may change while it runs. */
@@ -102,9 +108,13 @@ export interface UncountedRecords {
   readonly count: number;
 }
 
+type RunFilter = (run: Run<RecordState>) => boolean;
+
 export class SharePartition {
   #rules: ShareRules;
+  #times: ReadyTimes;
   readonly #runs: RecordRuns<RecordState>;
+  readonly #onLocks: (memberId: string, count: number) => void;
   /** Records below it were deleted from the log. They are not delivered, and no acknowledgement of them is rejected. */
   #logStart: Offset = 0;
   #change = 0;
@@ -114,9 +124,15 @@ export class SharePartition {
   #givenUp: number;
   #deleted: number;
 
-  /** Restores the stored state. */
-  constructor(rules: ShareRules, stored: StoredRecords) {
+  /** Restores the stored state. @param onLocks told how many records a member has acquired, or lost if it is negative */
+  constructor(
+    rules: ShareRules,
+    stored: StoredRecords,
+    onLocks: (memberId: string, count: number) => void = () => undefined,
+  ) {
     this.#rules = rules;
+    this.#times = readyTimes(rules.deliveriesMax);
+    this.#onLocks = onLocks;
     this.#storedStart = stored.startOffset;
     this.#givenUp = stored.totals?.givenUp ?? 0;
     this.#deleted = stored.totals?.deleted ?? 0;
@@ -138,6 +154,7 @@ export class SharePartition {
 
   set rules(rules: ShareRules) {
     const beginsToFold = rules.foldsDelays && !this.#rules.foldsDelays;
+    if (rules.deliveriesMax !== this.#rules.deliveriesMax) this.#times = readyTimes(rules.deliveriesMax);
     this.#rules = rules;
     if (!beginsToFold) return;
     // The records that wait are read again, and then take fewer runs.
@@ -185,13 +202,21 @@ export class SharePartition {
 
   /**
    * Returns the first record that may be acquired now, or must be read to find out. Undefined when all known records are
-   * acquired, done or wait, and no more may be read. It leaves out those of {@link nextRestored}.
+   * acquired, done or wait, and no more may be read. It leaves out those of {@link nextRestored} and
+   * {@link nextLastAttempt}.
    */
   next({ wallMs }: ShareNow): Offset | undefined {
     if (this.#locks >= this.rules.locksMax) return undefined;
-    const [ready] = this.#runs.atMost(this.#mayWake ? readyMs : availableMs, wallMs);
+    const [ready] = this.#runs.atMost(this.#mayWake ? this.#times.withDelayed : this.#times.withoutDelayed, wallMs);
     if (ready === undefined) return this.isFull ? undefined : this.#runs.endOffset;
     return ready.state.waiting === undefined ? ready.first : firstDue(ready.state.waiting, wallMs);
+  }
+
+  /** Returns the first record that may be acquired now for its last attempt. */
+  nextLastAttempt({ wallMs }: ShareNow): Offset | undefined {
+    if (this.#locks >= this.rules.locksMax) return undefined;
+    const [due] = this.#runs.atMost(this.#times.lastAttempt, wallMs);
+    return due?.first;
   }
 
   /** Returns the start of the first restored run that must be read again, because one of its delayed records is due. */
@@ -249,11 +274,15 @@ export class SharePartition {
 
   /** Acquires available records for the member. */
   acquire(memberId: string, of: Acquisition, now: ShareNow): readonly AcquiredRecords[] {
-    this.#wake(of, now);
-    const end = this.#endOfAcquisition(of, now);
+    const { isLastAttempt = false } = of;
+    const isWanted = ({ state }: Run<RecordState>): boolean =>
+      isDue(state, now.wallMs) && hasOneAttemptLeft(state, this.rules.deliveriesMax) === isLastAttempt;
+    if (!isLastAttempt) this.#wake(of, now);
+    const limits = isLastAttempt ? { first: of.first, end: of.end, recordsMax: 1 } : of;
+    const end = this.#throttledEnd(of.first, this.#endOfAcquisition(limits, isWanted), isWanted);
     const acquired: AcquiredRecords[] = [];
     for (const run of this.#runs.within(of.first, end)) {
-      if (!isDue(run.state, now.wallMs)) continue;
+      if (!isWanted(run)) continue;
       const [first, until] = [Math.max(run.first, of.first), Math.min(run.end, end)];
       acquired.push({ first, end: until, deliveryCount: Math.min(run.state.deliveryCount + 1, DELIVERY_COUNT_MAX) });
     }
@@ -263,6 +292,7 @@ export class SharePartition {
         return { ...state, kind: 'acquired', deliveryCount, dueMs: 0, memberId, lockEndMs };
       });
       this.#locks += until - first;
+      this.#onLocks(memberId, until - first);
     }
     return acquired;
   }
@@ -316,8 +346,8 @@ export class SharePartition {
   tick(now: ShareNow): boolean {
     const expired = [...this.#runs.atMost(unlockedMs, now.ms)];
     this.#release(expired);
-    const [ready] = this.#runs.atMost(readyMs, now.wallMs);
-    return expired.length > 0 || ready !== undefined || this.nextRestored(now) !== undefined;
+    const [ready] = this.#runs.atMost(this.#times.withDelayed, now.wallMs);
+    return expired.length > 0 || (ready ?? this.nextRestored(now) ?? this.nextLastAttempt(now)) !== undefined;
   }
 
   /**
@@ -395,11 +425,11 @@ export class SharePartition {
   }
 
   /** Returns the offset at which an acquisition ends because it has enough records. */
-  #endOfAcquisition({ first, end, recordsMax, batchEnds }: Acquisition, { wallMs }: ShareNow): Offset {
+  #endOfAcquisition({ first, end, recordsMax, batchEnds }: Acquisition, isWanted: RunFilter): Offset {
     let left = Math.min(recordsMax, this.rules.locksMax - this.#locks);
     if (left <= 0) return first;
     for (const run of this.#runs.within(first, end)) {
-      if (!isDue(run.state, wallMs)) continue;
+      if (!isWanted(run)) continue;
       const from = Math.max(run.first, first);
       const count = Math.min(run.end, end) - from;
       if (count < left) {
@@ -410,6 +440,21 @@ export class SharePartition {
       return Math.min(end, batchEnds?.find((batchEnd) => batchEnd >= enough) ?? enough);
     }
     return end;
+  }
+
+  /**
+   * Shortens an acquisition of `[first, end)` that has a record which has failed often: to a half, and again with each
+   * further attempt. Most neighbours of a record that kills its members are then done before their last attempt.
+   */
+  #throttledEnd(first: Offset, end: Offset, isWanted: RunFilter): Offset {
+    const fullDeliveries = Math.max(FULL_DELIVERIES_MIN, Math.ceil(this.rules.deliveriesMax / 2));
+    let until = end;
+    for (const run of this.#runs.within(first, end)) {
+      const halvings = run.state.deliveryCount - fullDeliveries + 1;
+      if (halvings <= 0 || !isWanted(run)) continue;
+      until = Math.min(until, Math.max(first, run.first) + Math.max(1, Math.floor((end - first) / 2 ** halvings)));
+    }
+    return until;
   }
 
   #isAcquiredBy(memberId: string, first: Offset, end: Offset): boolean {
@@ -424,7 +469,7 @@ export class SharePartition {
 
   /** Ends the lock of acquired records. */
   #unlock(
-    { first, end, state: { deliveryCount, passedMs } }: Run<RecordState>,
+    { first, end, state: { deliveryCount, passedMs, memberId } }: Run<RecordState>,
     type: 'gap' | 'accept' | 'release' | 'reject',
     { dueMs, change }: { readonly dueMs: number; readonly change: number },
   ): void {
@@ -436,6 +481,7 @@ export class SharePartition {
     } else if (type === 'release') state = { ...state, kind: 'available', dueMs };
     else if (type === 'accept') state = { ...state, kind: 'acknowledged' };
     this.#locks -= end - first;
+    this.#onLocks(memberId, first - end);
     this.#runs.set([{ first, end, state }]);
     this.#archiveDeleted(first, end);
   }
@@ -514,16 +560,6 @@ export class SharePartition {
     }
     this.#runs.startAt(this.#runs.head?.state.waiting?.offsets[0] ?? this.startOffset);
   }
-}
-
-/** Unix time in ms from which the records may be acquired, or must be read. Delayed runs do not count. */
-function availableMs({ kind, dueMs }: RecordState): number {
-  return kind === 'available' || kind === 'unread' ? dueMs : Number.POSITIVE_INFINITY;
-}
-
-/** The same with the delayed runs whose records are known. */
-function readyMs(state: RecordState): number {
-  return state.waiting === undefined ? availableMs(state) : state.dueMs;
 }
 
 function restoredMs({ kind, dueMs, waiting }: RecordState): number {

@@ -7677,9 +7677,10 @@ export interface ShareRequest {
   readonly acknowledgements: readonly ShareAcknowledgement[];
   /** Absent if it is unchanged. Without one, only the credit of the subscriptions limits the pushes. */
   readonly limit: ShareLimit | undefined;
+  readonly take: ShareTake | undefined;
 }
 export const ShareRequest: MessageCodec<ShareRequest> = messageCodec<ShareRequest>({
-  empty: () => ({ subscribe: [], unsubscribe: [], credit: [], acknowledgements: [], limit: undefined }),
+  empty: () => ({ subscribe: [], unsubscribe: [], credit: [], acknowledgements: [], limit: undefined, take: undefined }),
   write(w, m) {
     for (const item of m.subscribe) writeNested(w, 10, ShareSubscribe, item);
     if (m.unsubscribe.length > 0) {
@@ -7690,6 +7691,7 @@ export const ShareRequest: MessageCodec<ShareRequest> = messageCodec<ShareReques
     for (const item of m.credit) writeNested(w, 26, ShareCredit, item);
     for (const item of m.acknowledgements) writeNested(w, 34, ShareAcknowledgement, item);
     if (m.limit !== undefined) writeNested(w, 42, ShareLimit, m.limit);
+    if (m.take !== undefined) writeNested(w, 50, ShareTake, m.take);
   },
   read(r, end) {
     const subscribe: ShareSubscribe[] = [];
@@ -7697,6 +7699,7 @@ export const ShareRequest: MessageCodec<ShareRequest> = messageCodec<ShareReques
     const credit: ShareCredit[] = [];
     const acknowledgements: ShareAcknowledgement[] = [];
     let limit: ShareLimit | undefined = undefined;
+    let take: ShareTake | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -7718,11 +7721,45 @@ export const ShareRequest: MessageCodec<ShareRequest> = messageCodec<ShareReques
         case 42:
           limit = readNested(r, ShareLimit);
           break;
+        case 50:
+          take = readNested(r, ShareTake);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscribe, unsubscribe, credit, acknowledgements, limit };
+    return { subscribe, unsubscribe, credit, acknowledgements, limit, take };
+  },
+});
+
+/** Answers an offer: the member holds no record of any broker, and starts none until the offer is withdrawn. */
+export interface ShareTake {
+  readonly subscription: number;
+  readonly offer: number;
+}
+export const ShareTake: MessageCodec<ShareTake> = messageCodec<ShareTake>({
+  empty: () => ({ subscription: 0, offer: 0 }),
+  write(w, m) {
+    if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
+    if (m.offer !== 0) int64Write(w.uint32(16), m.offer);
+  },
+  read(r, end) {
+    let subscription: number = 0;
+    let offer: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          subscription = r.uint32();
+          break;
+        case 16:
+          offer = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { subscription, offer };
   },
 });
 
@@ -7766,15 +7803,21 @@ export interface ShareSubscribe {
    * while its lock is running.
    */
   readonly creditRecords: number;
+  /**
+   * A record is delivered alone for its last attempt: to a member that holds nothing of this broker. With this field the
+   * broker offers it first, so that the member can also finish the records of other brokers.
+   */
+  readonly wantsOffers: boolean;
 }
 export const ShareSubscribe: MessageCodec<ShareSubscribe> = messageCodec<ShareSubscribe>({
-  empty: () => ({ subscription: 0, groupId: '', topicId: '', partition: 0, creditRecords: 0 }),
+  empty: () => ({ subscription: 0, groupId: '', topicId: '', partition: 0, creditRecords: 0, wantsOffers: false }),
   write(w, m) {
     if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
     if (m.groupId !== '') w.uint32(18).string(m.groupId);
     if (m.topicId !== '') w.uint32(26).string(m.topicId);
     if (m.partition !== 0) w.uint32(32).int32(m.partition);
     if (m.creditRecords !== 0) w.uint32(40).uint32(m.creditRecords);
+    if (m.wantsOffers !== false) w.uint32(48).bool(m.wantsOffers);
   },
   read(r, end) {
     let subscription: number = 0;
@@ -7782,6 +7825,7 @@ export const ShareSubscribe: MessageCodec<ShareSubscribe> = messageCodec<ShareSu
     let topicId: string = '';
     let partition: number = 0;
     let creditRecords: number = 0;
+    let wantsOffers: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -7800,11 +7844,14 @@ export const ShareSubscribe: MessageCodec<ShareSubscribe> = messageCodec<ShareSu
         case 40:
           creditRecords = r.uint32();
           break;
+        case 48:
+          wantsOffers = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscription, groupId, topicId, partition, creditRecords };
+    return { subscription, groupId, topicId, partition, creditRecords, wantsOffers };
   },
 });
 
@@ -7951,9 +7998,17 @@ export interface SharePush {
   readonly errorCode: number;
   readonly message: string;
   readonly currentLeader: CurrentLeader | undefined;
+  /** The config share.delivery.count.limit of the group, with records. 0 from older brokers. */
+  readonly deliveryLimit: number;
+  /**
+   * Only in a push without records. Above 0: the number of an offer. A last attempt waits for this member, which gets no
+   * other records of this broker meanwhile. 0: the offer is withdrawn, after the push of the record or without one. An
+   * offer needs credit and a limit for one record.
+   */
+  readonly offer: number | undefined;
 }
 export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
-  empty: () => ({ subscription: 0, records: NO_BYTES, acquired: [], lockMs: 0, errorCode: 0, message: '', currentLeader: undefined }),
+  empty: () => ({ subscription: 0, records: NO_BYTES, acquired: [], lockMs: 0, errorCode: 0, message: '', currentLeader: undefined, deliveryLimit: 0, offer: undefined }),
   write(w, m) {
     if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
     if (m.records.length > 0) w.uint32(18).bytes(m.records);
@@ -7962,6 +8017,8 @@ export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
     if (m.errorCode !== 0) w.uint32(40).int32(m.errorCode);
     if (m.message !== '') w.uint32(50).string(m.message);
     if (m.currentLeader !== undefined) writeNested(w, 58, CurrentLeader, m.currentLeader);
+    if (m.deliveryLimit !== 0) w.uint32(64).int32(m.deliveryLimit);
+    if (m.offer !== undefined) int64Write(w.uint32(72), m.offer);
   },
   read(r, end) {
     let subscription: number = 0;
@@ -7971,6 +8028,8 @@ export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
     let errorCode: number = 0;
     let message: string = '';
     let currentLeader: CurrentLeader | undefined = undefined;
+    let deliveryLimit: number = 0;
+    let offer: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -7995,11 +8054,17 @@ export const SharePush: MessageCodec<SharePush> = messageCodec<SharePush>({
         case 58:
           currentLeader = readNested(r, CurrentLeader);
           break;
+        case 64:
+          deliveryLimit = r.int32();
+          break;
+        case 72:
+          offer = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscription, records, acquired, lockMs, errorCode, message, currentLeader };
+    return { subscription, records, acquired, lockMs, errorCode, message, currentLeader, deliveryLimit, offer };
   },
 });
 

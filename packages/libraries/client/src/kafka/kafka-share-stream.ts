@@ -59,6 +59,8 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
   /** Number of acquired records, and its limit. */
   #records = 0;
   #recordsMax = 0;
+  /** Whether the worker wants one record beside the limit, and to be told when that fetch is over. */
+  #isAsked = false;
   #isRunning = false;
 
   constructor(
@@ -84,6 +86,7 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
       this.#acknowledgements.push({ ...each, of: holder.of });
     }
     this.#recordsMax = request.limit?.records ?? this.#recordsMax;
+    this.#isAsked ||= request.take !== undefined;
     if (!this.#isRunning) this.#run().catch((error: unknown) => this.#failed(error));
     return true;
   }
@@ -110,25 +113,31 @@ export class KafkaShareStream implements RpcStream<ShareRequest> {
 
   async #run(): Promise<void> {
     this.#isRunning = true;
-    while (this.#acknowledgements.length > 0 || this.#wantsRecords) {
+    while (this.#acknowledgements.length > 0 || this.#wantsRecords || this.#isAsked) {
       // Renewals go apart from outcomes: a broker that rejects one rejects all acknowledgements of its partition with it.
       const all = this.#acknowledgements.splice(0);
       for (const isRenewAck of [true, false]) {
         const some = all.filter(({ outcome }) => (outcome === 'renew') === isRenewAck);
         if (some.length > 0) await this.#acknowledge(some, isRenewAck);
       }
-      if (this.#wantsRecords) await this.#fetch();
+      if (this.#isAsked) await this.#fetchOne();
+      else if (this.#wantsRecords) await this.#fetch(this.#recordsMax - this.#records);
     }
     this.#isRunning = false;
   }
 
-  async #fetch(): Promise<void> {
+  async #fetchOne(): Promise<void> {
+    this.#isAsked = false;
+    if (this.#subscriptions.size > 0) await this.#fetch(1);
+    this.#emit({ pushes: [SharePush.create({ offer: 0 })], results: [] });
+  }
+
+  async #fetch(maxRecords: number): Promise<void> {
     const open = [...this.#subscriptions.values()];
     const before = this.#session;
     this.#session = new Map(open.map((each) => [keyOf(each), each]));
     const added = open.filter((each) => before.get(keyOf(each)) !== each);
     const forgotten = [...before.values()].filter((each) => !this.#session.has(keyOf(each)));
-    const maxRecords = this.#recordsMax - this.#records;
     const request = {
       ...this.#nextInSession(open[0]),
       maxWaitMs: WAIT_MS,

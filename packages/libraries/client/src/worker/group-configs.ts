@@ -21,6 +21,8 @@ const DELIVERIES_MAX = 1_000;
 /** Time for all brokers to learn of a changed config. One that takes longer does not lead partitions for long. */
 const SPREAD_MS_MAX = 3_000;
 const SPREAD_POLL_MS = 20;
+/** Jobs wait while the delivery limit is read. */
+const LIMIT_READ_MS_MAX = 2_000;
 
 /**
  * Gives a share group the configs that the options of a worker need. A config that has its value already is not written, so
@@ -59,6 +61,20 @@ export class GroupConfigs {
   /** Whether the group is known to get the records of aborted transactions. */
   async readsUncommitted(): Promise<boolean> {
     return (await this.#read(this.#group))[ISOLATION_LEVEL] === 'read_uncommitted';
+  }
+
+  /** Returns the delivery limit of the group; the default if it cannot be read now. Does not throw MoldauError. */
+  async deliveryLimit(): Promise<number> {
+    try {
+      const configs = await this.#describe(this.#group, { timeoutMs: LIMIT_READ_MS_MAX });
+      return Number(configs[DELIVERY_LIMIT] ?? DELIVERIES_DEFAULT);
+    } catch (err) {
+      if (!(err instanceof MoldauError)) throw err;
+      const reason = `only attempts from number ${DELIVERIES_DEFAULT} on run alone: let the worker describe the configs of its group`;
+      if (!this.#signal.aborted)
+        this.#source.ports.logger.warn('worker.delivery_limit_unknown', { group: this.#group.name, reason, err });
+      return DELIVERIES_DEFAULT;
+    }
   }
 
   async #sendLettersTo(topic: string): Promise<void> {
@@ -142,7 +158,7 @@ export class GroupConfigs {
 
   async #describe(
     target: ConfigTarget,
-    at?: { readonly brokerId: number; readonly timeoutMs: number },
+    at?: { readonly brokerId?: number; readonly timeoutMs: number },
   ): Promise<Configs> {
     const [described] = await this.#admin.describeConfigs([target], { ...at, signal: this.#signal });
     return Object.fromEntries(described?.entries.map(({ name, value }) => [name, value]) ?? []);

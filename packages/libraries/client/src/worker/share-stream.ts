@@ -16,6 +16,7 @@ import {
   type ShareCredit,
   type SharePush,
   type ShareRequest,
+  type ShareTake,
 } from '@moldau/proto';
 import { MoldauError } from '../errors.ts';
 import type { MemberSubscribe } from '../kafka/kafka-share-stream.ts';
@@ -26,6 +27,15 @@ export interface ShareEvents {
   readonly onClose: (reason: RpcCloseReason) => void;
 }
 
+interface StreamEvents {
+  /** {@link ShareStream.hasOffer} or {@link ShareStream.isAsked} has changed. */
+  readonly onOffer: () => void;
+  readonly onClose: () => void;
+}
+
+/** What a member of the Kafka protocol takes: one fetch. */
+const WITHOUT_OFFER: ShareTake = { subscription: 0, offer: 0 };
+
 /** Credit of a subscription. The limit of the stream is lower. */
 const CREDIT_RECORDS = 100_000;
 
@@ -35,7 +45,7 @@ const CREDIT_RECORDS = 100_000;
  */
 export class ShareStream {
   readonly #timers: Timers;
-  readonly #onClose: () => void;
+  readonly #events: StreamEvents;
   readonly #stream: RpcStream<ShareRequest>;
   readonly #subscriptions = new Map<number, ShareEvents>();
   readonly #unanswered = new Map<number, (error: ErrorCode | undefined) => void>();
@@ -45,6 +55,9 @@ export class ShareStream {
   #unsubscribe: number[] = [];
   #credit: ShareCredit[] = [];
   #acknowledgements: ShareAcknowledgement[] = [];
+  #offer: ShareTake | undefined;
+  #take: ShareTake | undefined;
+  #isAsked = false;
   /** Number of records that were received. */
   #received = 0;
   #limit = 0;
@@ -52,9 +65,9 @@ export class ShareStream {
   #isFlushing = false;
   #isClosed = false;
 
-  constructor(timers: Timers, channel: RpcChannel, onClose: () => void) {
+  constructor(timers: Timers, channel: RpcChannel, events: StreamEvents) {
     this.#timers = timers;
-    this.#onClose = onClose;
+    this.#events = events;
     this.#stream = channel.open(ShareApiService.share, {
       onMessage: ({ pushes, results }) => {
         for (const push of pushes) this.#onPush(push);
@@ -71,12 +84,37 @@ export class ShareStream {
     return this.#isClosed;
   }
 
+  /** Whether a last attempt waits at the broker until the member holds nothing. */
+  get hasOffer(): boolean {
+    return this.#offer !== undefined;
+  }
+
+  /** Whether the broker has not finished its answer to {@link askAlone}. */
+  get isAsked(): boolean {
+    return this.#isAsked;
+  }
+
+  /** Asks for one record, which may be a last attempt. */
+  askAlone(): void {
+    this.#isAsked = true;
+    this.#take = this.#offer ?? WITHOUT_OFFER;
+    this.#flushSoon();
+  }
+
+  /** Forgets the offer, and stops waiting for the answer to {@link askAlone}. */
+  endOffer(): void {
+    this.#offer = undefined;
+    this.#take = undefined;
+    this.#isAsked = false;
+    this.#events.onOffer();
+  }
+
   /** Returns the number of the subscription on this stream. */
   subscribe(to: Pick<MemberSubscribe, 'groupId' | 'memberId' | 'topicId' | 'partition'>, events: ShareEvents): number {
     assert(!this.#isClosed, 'a subscription needs an open stream');
     const subscription = this.#subscriptionNumbers.next(this.#subscriptions);
     this.#subscriptions.set(subscription, events);
-    this.#subscribe.push({ ...to, subscription, creditRecords: CREDIT_RECORDS });
+    this.#subscribe.push({ ...to, subscription, creditRecords: CREDIT_RECORDS, wantsOffers: true });
     this.#flushSoon();
     return subscription;
   }
@@ -108,13 +146,25 @@ export class ShareStream {
   }
 
   #onPush(push: SharePush): void {
-    const { subscription, acquired } = push;
+    const { subscription, acquired, offer } = push;
+    if (offer !== undefined) {
+      this.#onOffer(subscription, offer);
+      return;
+    }
     let records = 0;
     for (const { firstOffset, endOffset } of acquired) records += endOffset - firstOffset;
     this.#received += records;
     if (records > 0) this.#credit.push({ subscription, records });
     this.#subscriptions.get(subscription)?.onPush(push);
     if (push.errorCode !== NO_ERROR) this.#subscriptions.delete(subscription);
+  }
+
+  #onOffer(subscription: number, offer: number): void {
+    if (offer === 0) this.endOffer();
+    else {
+      this.#offer = { subscription, offer };
+      this.#events.onOffer();
+    }
   }
 
   #answer(correlation: number, error: ErrorCode | undefined): void {
@@ -139,7 +189,9 @@ export class ShareStream {
       credit: this.#credit,
       acknowledgements: this.#acknowledgements,
       limit: this.#limit === this.#limitSent ? undefined : { records: this.#limit },
+      take: this.#take,
     });
+    this.#take = undefined;
     this.#limitSent = this.#limit;
     this.#subscribe = [];
     this.#unsubscribe = [];
@@ -149,7 +201,8 @@ export class ShareStream {
 
   #closedBy(reason: RpcCloseReason): void {
     this.#isClosed = true;
-    this.#onClose();
+    this.#events.onClose();
+    this.endOffer();
     for (const events of this.#subscriptions.values()) events.onClose(reason);
     for (const correlation of [...this.#unanswered.keys()]) this.#answer(correlation, 'NETWORK_EXCEPTION');
   }

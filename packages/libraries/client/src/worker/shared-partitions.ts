@@ -6,6 +6,7 @@ import { errorFromWire, MoldauError } from '../errors.ts';
 import { isRetrying } from '../health.ts';
 import { partitionKey } from '../partition-name.ts';
 import { backoffMs } from '../waiting.ts';
+import { BrokerTurns, type WorkerLoad } from './broker-turns.ts';
 import { idleShares } from './idle-shares.ts';
 import type { ShareMembership } from './share-membership.ts';
 import { ShareStream, withoutShareGroups } from './share-stream.ts';
@@ -20,6 +21,8 @@ export interface PushSource {
 export interface SharedPartitionsEvents {
   readonly mayRead: (partition: { readonly topicId: string; readonly partition: number }) => boolean;
   readonly onPush: (push: SharePush, from: PushSource) => void;
+  /** The worker must look at {@link SharedPartitions.holdsJobsBack} again, and set its load. */
+  readonly onTurn: () => void;
   /** The group cannot be read. */
   readonly onFailure: (error: MoldauError) => void;
 }
@@ -58,7 +61,8 @@ export class SharedPartitions {
   /** Streams with subscriptions, the preferred one first. */
   #active: readonly ShareStream[] = [];
   readonly #removeListener: () => void;
-  #idle = 0;
+  readonly #turns: BrokerTurns;
+  #load: WorkerLoad = { idle: 0, isEmpty: true, isAlone: false };
   #isQuiet = false;
   #hasRecords = false;
   #turnEndMs = 0;
@@ -79,14 +83,24 @@ export class SharedPartitions {
     this.#of = of;
     this.#membership = membership;
     this.#events = events;
+    this.#turns = new BrokerTurns(source.ports.timers, { isKafka: membership !== undefined }, events.onTurn);
     this.#removeListener = source.metadata.onChange(() => this.#workSoon());
     this.#refresh();
   }
 
-  /** Sets the number of records that the member can take now. */
-  idleAre(idle: number): void {
-    this.#idle = idle;
+  loadIs(load: WorkerLoad): void {
+    this.#load = load;
     this.#allow();
+  }
+
+  /** Whether no job may start, because a last attempt may be on its way. */
+  get holdsJobsBack(): boolean {
+    return this.#turns.holdsJobsBack;
+  }
+
+  /** The worker starts a last attempt. */
+  lastAttemptFrom({ stream }: PushSource): void {
+    this.#turns.lastAttemptFrom(stream, this.#active);
   }
 
   /**
@@ -116,6 +130,7 @@ export class SharedPartitions {
   /** Ends the subscriptions. Records can still be acknowledged. */
   unsubscribe(): void {
     this.#isEnded = true;
+    this.#turns.close();
     this.#removeListener();
     for (const timer of [this.#refreshTimer, this.#retryTimer, this.#quietTimer]) timer?.cancel();
     for (const lane of this.#lanes.values()) this.#leave(lane);
@@ -222,14 +237,18 @@ export class SharedPartitions {
       },
     );
     lane.subscribed = { partition, stream, subscription, leader };
+    this.#turns.subscribed();
   }
 
   #stream(address: string): ShareStream {
     const open = this.#streams.get(address);
     if (open !== undefined) return open;
     const { ports, connections } = this.#source;
-    const stream = new ShareStream(ports.timers, connections.channel(address), () => {
-      if (this.#streams.get(address) === stream) this.#streams.delete(address);
+    const stream = new ShareStream(ports.timers, connections.channel(address), {
+      onOffer: this.#events.onTurn,
+      onClose: () => {
+        if (this.#streams.get(address) === stream) this.#streams.delete(address);
+      },
     });
     this.#streams.set(address, stream);
     return stream;
@@ -279,11 +298,13 @@ export class SharedPartitions {
 
   #allow(): void {
     if (this.#isEnded) return;
-    const shares = idleShares(this.#idle, this.#active.length, this.#isQuiet);
-    for (const [index, stream] of this.#active.entries()) stream.allow(shares[index] ?? 0);
     this.#quietTimer?.cancel();
     this.#quietTimer = undefined;
-    if (this.#isQuiet || this.#idle === 0 || this.#idle >= this.#active.length) return;
+    if (this.#turns.limit(this.#active, this.#load)) return;
+    const { idle } = this.#load;
+    const shares = idleShares(idle, this.#active.length, this.#isQuiet);
+    for (const [index, stream] of this.#active.entries()) stream.allow(shares[index] ?? 0);
+    if (this.#isQuiet || idle === 0 || idle >= this.#active.length) return;
     this.#quietTimer = this.#source.ports.timers.after(QUIET_MS, () => {
       this.#isQuiet = true;
       this.#allow();

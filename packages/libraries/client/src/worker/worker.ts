@@ -16,6 +16,7 @@ import { connectionHealth, type Health, health } from '../health.ts';
 import type { Message } from '../record.ts';
 import { tracedHandler } from '../tracing/tracing.ts';
 import { type Deferred, deferred, within } from '../waiting.ts';
+import { DeliveryLimit, isLastAttempt } from './delivery-limit.ts';
 import { GroupStart } from './group-start.ts';
 import { ShareMembership } from './share-membership.ts';
 import { type PushSource, SharedPartitions } from './shared-partitions.ts';
@@ -33,6 +34,8 @@ import {
 interface HeldRecord extends SharedRecord {
   readonly from: PushSource;
   readonly lockMs: number;
+  /** Whether the broker gives the record up if this attempt fails. It then runs alone. */
+  readonly isLastAttempt: boolean;
   /** Time at which the lock began or was renewed. */
   lockedMs: number;
   /** Time at which its handling began. */
@@ -59,7 +62,8 @@ const NO_FAILURE = { delayMs: 0, error: '' };
 /**
  * Handles the records of a topic together with the other workers of its group. Created by `client.worker(...)`, and
  * begins at once. Each record is handled by one worker, which acknowledges it afterwards. When a worker fails, others
- * handle its records again.
+ * handle its records again. A job runs alone for the last attempt that its group allows, so that a job which kills the
+ * process takes no other one along.
  */
 export class Worker<K = Uint8Array, V = Uint8Array> {
   /** Resolves when the worker is closed. Rejects with the error if the group or the topic cannot be read. */
@@ -80,6 +84,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   /** Membership in the share group; only with the Kafka protocol. */
   readonly #membership: ShareMembership | undefined;
   readonly #groupStart: GroupStart;
+  readonly #deliveryLimit: DeliveryLimit;
   readonly #partitions: SharedPartitions;
   readonly #throttle: LogThrottle;
   readonly #ready: Deferred<void> = deferred();
@@ -89,8 +94,12 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
   readonly #held = new Set<HeldRecord>();
   /** Records that arrived while all handlers were busy. Each broker has sent at most as many as were idle. */
   readonly #waiting: HeldRecord[] = [];
+  /** Last attempts that wait for the running jobs. They come first, and are never released: that would give them up. */
+  readonly #lastAttempts: HeldRecord[] = [];
   /** Number of records whose batches are being decompressed. */
   #arriving = 0;
+  /** Number of arriving pushes that may have a last attempt, and of last attempts that run or are not confirmed yet. */
+  #exclusive = 0;
   #running = 0;
   #unconfirmed = 0;
   /** Resolved when the last handler has ended, and when the last acknowledgement is answered. */
@@ -143,9 +152,11 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
       onReady: () => this.#ready.resolve(undefined),
       isReading: () => this.#partitions.isReading,
     });
+    this.#deliveryLimit = new DeliveryLimit(source.ports.clock, this.#groupStart.configs);
     this.#partitions = new SharedPartitions(source, this.#of, this.#membership, {
       mayRead: (partition) => this.#groupStart.mayRead(partition) && this.#isAssigned(partition),
       onPush: (push, from) => this.#onPush(push, from),
+      onTurn: () => this.#start(),
       onFailure: (error) => this.#fail(error),
     });
     this.#membership?.run(() => this.#partitions.assigned()).catch((error: unknown) => this.#fail(asFailure(error)));
@@ -215,7 +226,7 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     for (const held of this.#waiting.splice(0)) this.#acknowledge(held, 'release');
     await this.#membership?.leave();
     const { timers } = this.#source.ports;
-    while (this.#running > 0 || this.#arriving > 0) await this.#nextSettled();
+    while (this.#running + this.#arriving + this.#lastAttempts.length > 0) await this.#nextSettled();
     const late = (): MoldauError => new MoldauError('TIMED_OUT', 'the last acknowledgements were not answered');
     const untilMs = this.#source.ports.clock.nowMs() + CONFIRM_MS_MAX;
     while (this.#unconfirmed > 0) {
@@ -267,21 +278,26 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
         this.#source.ports.logger.debug('worker.isolation_unknown', { err }),
       );
     }
+    const mayBeLast = this.#deliveryLimit.mayBeReached(push);
     this.#arriving += count;
+    this.#exclusive += Number(mayBeLast);
     this.#update();
-    sharedRecords(this.#source.ports, push)
+    const limit = mayBeLast ? this.#deliveryLimit.of(push) : Number.POSITIVE_INFINITY;
+    Promise.all([sharedRecords(this.#source.ports, push), limit])
       .catch((error: unknown) => {
         // The broker releases these records when the worker has closed.
         this.#fail(asFailure(error));
-        return [];
+        return [[], 0] as const;
       })
-      .then((records) => {
+      .then(([records, deliveriesMax]) => {
         this.#arriving -= count;
+        this.#exclusive -= Number(mayBeLast);
         for (const record of records) {
-          const held = { ...record, from, lockMs: push.lockMs, lockedMs };
+          const isLast = isLastAttempt(record.deliveryCount, deliveriesMax);
+          const held = { ...record, from, lockMs: push.lockMs, lockedMs, isLastAttempt: isLast };
           this.#held.add(held);
           if (held.record === 'absent') this.#acknowledge(held, 'accept');
-          else this.#waiting.push(held);
+          else (isLast ? this.#lastAttempts : this.#waiting).push(held);
         }
         this.#renewLater(push.lockMs);
         if (this.#isClosing) for (const held of this.#waiting.splice(0)) this.#acknowledge(held, 'release');
@@ -292,15 +308,17 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
 
   /** Starts as many handlers as may run. */
   #start(): void {
-    while (this.#running < this.#settings.concurrency) {
-      const held = this.#waiting.shift();
-      if (held === undefined) break;
+    for (let held = this.#nextJob(); held !== undefined; held = this.#nextJob()) {
       // The broker has released the records of a stream that ended.
       if (held.from.stream.isClosed) {
         this.#held.delete(held);
         continue;
       }
       this.#running++;
+      if (held.isLastAttempt) {
+        this.#exclusive++;
+        this.#partitions.lastAttemptFrom(held.from);
+      }
       this.#handle(held)
         .catch((error: unknown) => this.#fail(asFailure(error)))
         .finally(() => {
@@ -312,13 +330,18 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#settled.resolve(undefined);
   }
 
+  #nextJob(): HeldRecord | undefined {
+    if (this.#exclusive > 0) return undefined;
+    if (this.#lastAttempts.length > 0) return this.#running === 0 ? this.#lastAttempts.shift() : undefined;
+    if (this.#running >= this.#settings.concurrency || this.#partitions.holdsJobsBack) return undefined;
+    return this.#waiting.shift();
+  }
+
   #update(): void {
     const { concurrency } = this.#settings;
-    const idle = Math.min(
-      concurrency - this.#running - this.#waiting.length - this.#arriving,
-      UNCONFIRMED_MAX - this.#unconfirmed,
-    );
-    this.#partitions.idleAre(Math.max(idle, 0));
+    const jobs = this.#running + this.#waiting.length + this.#arriving;
+    const idle = Math.max(0, Math.min(concurrency - jobs, UNCONFIRMED_MAX - this.#unconfirmed));
+    this.#partitions.loadIs({ idle, isEmpty: jobs === 0, isAlone: this.#exclusive + this.#lastAttempts.length > 0 });
   }
 
   async #handle(held: HeldRecord): Promise<void> {
@@ -363,8 +386,9 @@ export class Worker<K = Uint8Array, V = Uint8Array> {
     this.#unconfirmed++;
     this.#send(held, outcome, failure, () => {
       this.#unconfirmed--;
-      this.#update();
-      this.#settled.resolve(undefined);
+      // If the next job killed the process before, the broker would give this one up although it is done.
+      if (held.isLastAttempt && held.startedMs !== undefined) this.#exclusive--;
+      this.#start();
     });
   }
 

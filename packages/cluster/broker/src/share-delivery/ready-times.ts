@@ -1,0 +1,31 @@
+import type { Measure } from './record-runs.ts';
+import type { RecordState } from './record-state.ts';
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** Unix times in ms from which the records of a run may be acquired, or must be read. */
+export interface ReadyTimes {
+  /** Only for records that have one attempt left. The other two leave these out. */
+  readonly lastAttempt: Measure<RecordState>;
+  readonly withoutDelayed: Measure<RecordState>;
+  /** Also for the delayed runs whose records are known. */
+  readonly withDelayed: Measure<RecordState>;
+}
+
+/** Returns the measures for a delivery limit. Searches keep their results for each function, so keep these. */
+export function readyTimes(deliveriesMax: number): ReadyTimes {
+  const withoutDelayed = (state: RecordState): number => {
+    const isReady = state.kind === 'unread' || (state.kind === 'available' && !hasOneAttemptLeft(state, deliveriesMax));
+    return isReady ? state.dueMs : NEVER;
+  };
+  return {
+    lastAttempt: (state) => (hasOneAttemptLeft(state, deliveriesMax) ? state.dueMs : NEVER),
+    withoutDelayed,
+    withDelayed: (state) => (state.waiting === undefined ? withoutDelayed(state) : state.dueMs),
+  };
+}
+
+/** Whether the records wait for a delivery after which they are given up. The limit may have been lowered below their count. */
+export function hasOneAttemptLeft({ kind, deliveryCount }: RecordState, deliveriesMax: number): boolean {
+  return kind === 'available' && deliveryCount > 0 && deliveryCount + 1 >= deliveriesMax;
+}
