@@ -251,8 +251,8 @@ test('consume: -o json is one document that is printed as records arrive, and va
 });
 
 test.each<[string[], BufferEncoding, string]>([
-  [[], 'utf8', '66 %, 1 record, 0/s, 12 s left\n'],
-  [['--encoding', 'utf-16le'], 'utf16le', '66 %, 1 record, 0/s, 12 s left\n'],
+  [[], 'utf8', '66 %, 2 records, 0/s, 12 s left\n'],
+  [['--encoding', 'utf-16le'], 'utf16le', '66 %, 2 records, 0/s, 12 s left\n'],
   [['-q'], 'utf8', ''],
 ])('produce: a long command reports progress every 10 s: %j', async (options, encoding, said) => {
   const stdin = new PassThrough();

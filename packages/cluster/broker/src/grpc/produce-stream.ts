@@ -63,6 +63,8 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
   /** Whether too many bytes are in flight. */
   #isHeld = false;
   #isPaused = false;
+  /** Whether the producer must still be told of a pause. It would take the silence for a failure. */
+  #isPauseDue = false;
   #results: ProduceResult[] = [];
   #resultBytes = 0;
   #closed = false;
@@ -78,7 +80,11 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
     this.#client = call;
     this.#durations = produceDurations;
     this.#inFlight = inFlight.open({ pause: () => this.#hold(true), resume: () => this.#hold(false) });
-    this.#throttle = quotas.open(() => this.#applyBackPressure());
+    this.#throttle = quotas.open((isPaused) => {
+      this.#isPauseDue = isPaused;
+      if (isPaused) requests.turn.send(this);
+      this.#applyBackPressure();
+    });
     // A producer opens a new stream when the old one was paused for longer than its timeout.
     this.#throttle.inherit('producer_byte_rate', call);
   }
@@ -116,13 +122,14 @@ class ProduceStream implements RpcStreamEvents<ProduceRequest>, TurnTask {
 
   /** Sends the waiting answers in order. The bytes in flight limit their number. */
   runTurn(): void {
-    if (this.#closed || this.#results.length === 0 || !this.#stream.ready()) return;
+    if (this.#closed || (this.#results.length === 0 && !this.#isPauseDue) || !this.#stream.ready()) return;
+    this.#isPauseDue = false;
     const results = this.#results;
     this.#results = [];
     const bytes = this.#resultBytes;
     this.#resultBytes = 0;
     this.#inFlight.remove(bytes);
-    this.#stream.send({ results });
+    this.#stream.send({ results, throttleTimeMs: this.#throttle.leftMs });
   }
 
   produced(wait: ProduceWait, partition: Partition, error: ErrorCode | undefined): void {

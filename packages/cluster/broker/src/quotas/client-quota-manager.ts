@@ -42,6 +42,8 @@ class QuotaUsage {
   delayMs({ key, perSecond }: ClientLimit, nowMs: number): number {
     if (key === 'controller_mutation_rate') return this.bucket.delayMs(perSecond, nowMs);
     const delayMs = this.rate.delayMs(perSecond, nowMs);
+    // A sample expires after eleven seconds, also one of a request that has cost more. The bucket keeps that debt.
+    if (key === 'producer_byte_rate') return Math.max(delayMs, this.bucket.delayMs(perSecond, nowMs));
     return key === 'request_percentage' ? Math.min(delayMs, TIME_DELAY_MS_MAX) : delayMs;
   }
 
@@ -131,7 +133,8 @@ export class ClientQuotaManager {
     const usage = this.#usage(limit);
     const nowMs = this.#ports.clock.nowMs();
     usage.rate.add(amount, nowMs);
-    if (key === 'controller_mutation_rate') usage.bucket.take(amount, limit.perSecond, nowMs);
+    if (key === 'controller_mutation_rate' || key === 'producer_byte_rate')
+      usage.bucket.take(amount, limit.perSecond, nowMs);
     return usage.delayMs(limit, nowMs);
   }
 

@@ -3,7 +3,7 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, MayStopRequest, MayStopResponse, Outcome, RemoveVoterRequest, RemoveVoterResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
+import { AclFilter, AddVoterRequest, AddVoterResponse, AdoptionResponse, AlterClientQuotasRequest, AlterClientQuotasResponse, AlterConfigsRequest, AlterConfigsResponse, AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse, AlterScramCredentialsRequest, AlterScramCredentialsResponse, BeginAdoptionRequest, CreateAclsRequest, CreateAclsResponse, CreatePartitionsRequest, CreatePartitionsResponse, CreateTopicsRequest, CreateTopicsResponse, DeleteAclsRequest, DeleteAclsResponse, DeleteTopicsRequest, DeleteTopicsResponse, DescribeFeaturesRequest, DescribeFeaturesResponse, DescribeQuorumRequest, DescribeQuorumResponse, ElectLeadersRequest, ElectLeadersResponse, MayStopRequest, MayStopResponse, Outcome, RemoveVoterRequest, RemoveVoterResponse, ResetStoreRequest, ResetStoreResponse, UnregisterBrokerRequest, UnregisterBrokerResponse, UpdateFeaturesRequest, UpdateFeaturesResponse } from './controller-v1.ts';
 import { Acl, QuotaEntityPart, aclOperationCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
@@ -121,25 +121,35 @@ export const ProduceItem: MessageCodec<ProduceItem> = messageCodec<ProduceItem>(
 
 export interface ProduceResponse {
   readonly results: readonly ProduceResult[];
+  /**
+   * Time for which the broker reads nothing from this stream because of a quota, in ms. A response without results
+   * announces such a pause.
+   */
+  readonly throttleTimeMs: number;
 }
 export const ProduceResponse: MessageCodec<ProduceResponse> = messageCodec<ProduceResponse>({
-  empty: () => ({ results: [] }),
+  empty: () => ({ results: [], throttleTimeMs: 0 }),
   write(w, m) {
     for (const item of m.results) writeNested(w, 10, ProduceResult, item);
+    if (m.throttleTimeMs !== 0) w.uint32(16).uint32(m.throttleTimeMs);
   },
   read(r, end) {
     const results: ProduceResult[] = [];
+    let throttleTimeMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
           results.push(readNested(r, ProduceResult));
           break;
+        case 16:
+          throttleTimeMs = r.uint32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { results };
+    return { results, throttleTimeMs };
   },
 });
 
@@ -8366,6 +8376,7 @@ export const ApiService: {
    */
   readonly replaceLogDir: UnaryMethod<ReplaceLogDirRequest, ReplaceLogDirResponse>;
   readonly describeQuorum: UnaryMethod<DescribeQuorumRequest, DescribeQuorumResponse>;
+  readonly describeFeatures: UnaryMethod<DescribeFeaturesRequest, DescribeFeaturesResponse>;
   readonly describeAcls: UnaryMethod<AclFilter, DescribeAclsResponse>;
   /** Tells how this broker would decide an operation of any principal, and why. */
   readonly checkAccess: UnaryMethod<CheckAccessRequest, CheckAccessResponse>;
@@ -8444,6 +8455,7 @@ export const ApiService: {
   alterReplicaLogDirs: { kind: 'unary', path: '/moldau.api.v1.Api/AlterReplicaLogDirs', request: AlterReplicaLogDirsRequest, response: AlterReplicaLogDirsResponse },
   replaceLogDir: { kind: 'unary', path: '/moldau.api.v1.Api/ReplaceLogDir', request: ReplaceLogDirRequest, response: ReplaceLogDirResponse },
   describeQuorum: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeQuorum', request: DescribeQuorumRequest, response: DescribeQuorumResponse },
+  describeFeatures: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeFeatures', request: DescribeFeaturesRequest, response: DescribeFeaturesResponse },
   describeAcls: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeAcls', request: AclFilter, response: DescribeAclsResponse },
   checkAccess: { kind: 'unary', path: '/moldau.api.v1.Api/CheckAccess', request: CheckAccessRequest, response: CheckAccessResponse },
   describeEvents: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeEvents', request: DescribeEventsRequest, response: DescribeEventsResponse },

@@ -3,7 +3,7 @@ import type { StreamMethod, UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { Acl, BrokerList, DelegationTokenRecord, FeatureRange, MetadataRecord, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
+import { Acl, BrokerList, DelegationTokenRecord, FeatureLevelRecord, FeatureRange, MetadataRecord, QuotaEntityPart, RegisterBrokerRecord, RemoveScramCredentialRecord, aclOperationCodec, aclPatternTypeCodec, aclPermissionCodec, aclResourceTypeCodec, configResourceTypeCodec, scramMechanismCodec, type AclOperation, type AclPatternType, type AclPermission, type AclResourceType, type ConfigResourceType, type ScramMechanism } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -2139,6 +2139,93 @@ export const ContinueRestoreRequest: MessageCodec<ContinueRestoreRequest> = mess
   },
 });
 
+export interface DescribeFeaturesRequest {
+}
+export const DescribeFeaturesRequest: MessageCodec<DescribeFeaturesRequest> = messageCodec<DescribeFeaturesRequest>({
+  empty: () => ({  }),
+  write() {
+  },
+  read(r, end) {
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return {  };
+  },
+});
+
+export interface DescribeFeaturesResponse {
+  /** The levels in force. */
+  readonly levels: readonly FeatureLevelRecord[];
+  /** The voters, then the registered brokers. A node with both roles is listed twice. */
+  readonly nodes: readonly NodeFeatures[];
+}
+export const DescribeFeaturesResponse: MessageCodec<DescribeFeaturesResponse> = messageCodec<DescribeFeaturesResponse>({
+  empty: () => ({ levels: [], nodes: [] }),
+  write(w, m) {
+    for (const item of m.levels) writeNested(w, 10, FeatureLevelRecord, item);
+    for (const item of m.nodes) writeNested(w, 18, NodeFeatures, item);
+  },
+  read(r, end) {
+    const levels: FeatureLevelRecord[] = [];
+    const nodes: NodeFeatures[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          levels.push(readNested(r, FeatureLevelRecord));
+          break;
+        case 18:
+          nodes.push(readNested(r, NodeFeatures));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { levels, nodes };
+  },
+});
+
+export interface NodeFeatures {
+  readonly nodeId: number;
+  readonly isController: boolean;
+  /** Of a broker: what it supported when it last registered. Empty for a controller that does not answer. */
+  readonly supported: readonly FeatureRange[];
+}
+export const NodeFeatures: MessageCodec<NodeFeatures> = messageCodec<NodeFeatures>({
+  empty: () => ({ nodeId: 0, isController: false, supported: [] }),
+  write(w, m) {
+    if (m.nodeId !== 0) w.uint32(8).int32(m.nodeId);
+    if (m.isController !== false) w.uint32(16).bool(m.isController);
+    for (const item of m.supported) writeNested(w, 26, FeatureRange, item);
+  },
+  read(r, end) {
+    let nodeId: number = 0;
+    let isController: boolean = false;
+    const supported: FeatureRange[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          nodeId = r.int32();
+          break;
+        case 16:
+          isController = r.bool();
+          break;
+        case 26:
+          supported.push(readNested(r, FeatureRange));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { nodeId, isController, supported };
+  },
+});
+
 export interface UpdateFeaturesRequest {
   readonly name: string;
   readonly level: number;
@@ -3881,6 +3968,7 @@ export const ControllerService: {
   readonly setDelegationTokenExpiry: UnaryMethod<SetDelegationTokenExpiryRequest, DelegationTokenResponse>;
   readonly alterClientQuotas: UnaryMethod<AlterClientQuotasRequest, AlterClientQuotasResponse>;
   readonly alterScramCredentials: UnaryMethod<AlterScramCredentialsRequest, AlterScramCredentialsResponse>;
+  readonly describeFeatures: UnaryMethod<DescribeFeaturesRequest, DescribeFeaturesResponse>;
   readonly updateFeatures: UnaryMethod<UpdateFeaturesRequest, UpdateFeaturesResponse>;
   readonly unregisterBroker: UnaryMethod<UnregisterBrokerRequest, UnregisterBrokerResponse>;
   /** Tells whether a broker or a controller may stop now. A yes reserves the stop. */
@@ -3923,6 +4011,7 @@ export const ControllerService: {
   setDelegationTokenExpiry: { kind: 'unary', path: '/moldau.controller.v1.Controller/SetDelegationTokenExpiry', request: SetDelegationTokenExpiryRequest, response: DelegationTokenResponse },
   alterClientQuotas: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterClientQuotas', request: AlterClientQuotasRequest, response: AlterClientQuotasResponse },
   alterScramCredentials: { kind: 'unary', path: '/moldau.controller.v1.Controller/AlterScramCredentials', request: AlterScramCredentialsRequest, response: AlterScramCredentialsResponse },
+  describeFeatures: { kind: 'unary', path: '/moldau.controller.v1.Controller/DescribeFeatures', request: DescribeFeaturesRequest, response: DescribeFeaturesResponse },
   updateFeatures: { kind: 'unary', path: '/moldau.controller.v1.Controller/UpdateFeatures', request: UpdateFeaturesRequest, response: UpdateFeaturesResponse },
   unregisterBroker: { kind: 'unary', path: '/moldau.controller.v1.Controller/UnregisterBroker', request: UnregisterBrokerRequest, response: UnregisterBrokerResponse },
   mayStop: { kind: 'unary', path: '/moldau.controller.v1.Controller/MayStop', request: MayStopRequest, response: MayStopResponse },

@@ -128,7 +128,10 @@ export class KafkaProduceStream implements RpcStream<ProduceRequest> {
       );
   }
 
-  #answered(asked: AskedTopics<NamedItem>, { responses, nodeEndpoints }: ResponseOf<typeof produce>): void {
+  #answered(
+    asked: AskedTopics<NamedItem>,
+    { responses, nodeEndpoints, throttleTimeMs }: ResponseOf<typeof produce>,
+  ): void {
     const wasFull = !this.ready();
     this.#inFlight--;
     const results: ProduceResult[] = [];
@@ -151,7 +154,7 @@ export class KafkaProduceStream implements RpcStream<ProduceRequest> {
         });
       }
     }
-    this.#events.onMessage({ results }, NO_MEMORY);
+    this.#events.onMessage({ results, throttleTimeMs: Math.max(throttleTimeMs, 0) }, NO_MEMORY);
     if (wasFull && this.ready()) this.#events.onReady();
   }
 
@@ -168,7 +171,7 @@ export class KafkaProduceStream implements RpcStream<ProduceRequest> {
       recordErrors: [],
     };
     const results = items.map(({ correlation }) => ({ ...result, correlation, acknowledged: 'unspecified' as const }));
-    queueMicrotask(() => this.#events.onMessage({ results }, NO_MEMORY));
+    queueMicrotask(() => this.#events.onMessage({ results, throttleTimeMs: 0 }, NO_MEMORY));
   }
 }
 

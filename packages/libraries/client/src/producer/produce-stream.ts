@@ -21,6 +21,14 @@ export interface ProduceAttempt {
   readonly onEnd: (result: ProduceResult | RpcCloseReason) => void;
 }
 
+interface ProduceStreamEvents {
+  readonly onReady: () => void;
+  readonly onSlow: () => void;
+  /** With each response: for how many ms the broker reads nothing, because of a quota. */
+  readonly onThrottle: (leftMs: number) => void;
+  readonly onClose: () => void;
+}
+
 interface Pending {
   readonly attempt: ProduceAttempt;
   readonly sentMs: number;
@@ -33,24 +41,22 @@ interface Pending {
 export class ProduceStream {
   readonly #ports: ClientPorts;
   readonly #requestTimeoutMs: number;
-  readonly #events: { readonly onReady: () => void; readonly onSlow: () => void; readonly onClose: () => void };
+  readonly #events: ProduceStreamEvents;
   readonly #stream: RpcStream<ProduceRequest>;
   readonly #pending = new Map<number, Pending>();
   readonly #correlations = new WrappingNumbers();
   #timer: Timer | undefined;
   #closed = false;
+  /** End of the last throttle. The time for a response begins only then. */
+  #throttledUntilMs = 0;
 
-  constructor(
-    ports: ClientPorts,
-    channel: RpcChannel,
-    requestTimeoutMs: number,
-    events: { readonly onReady: () => void; readonly onSlow: () => void; readonly onClose: () => void },
-  ) {
+  constructor(ports: ClientPorts, channel: RpcChannel, requestTimeoutMs: number, events: ProduceStreamEvents) {
     this.#ports = ports;
     this.#requestTimeoutMs = requestTimeoutMs;
     this.#events = events;
     this.#stream = channel.open(ApiService.produce, {
       onMessage: (response) => {
+        this.#onThrottle(response.throttleTimeMs);
         for (const result of response.results) this.#onResult(result);
       },
       onReady: events.onReady,
@@ -93,6 +99,12 @@ export class ProduceStream {
     if (!this.#closed) this.#stream.close(reason);
   }
 
+  #onThrottle(leftMs: number): void {
+    const nowMs = this.#ports.clock.nowMs();
+    this.#throttledUntilMs = leftMs > 0 ? nowMs + leftMs : Math.min(this.#throttledUntilMs, nowMs);
+    this.#events.onThrottle(leftMs);
+  }
+
   #onResult(result: ProduceResult): void {
     const pending = this.#pending.get(result.correlation);
     if (pending === undefined) return;
@@ -122,8 +134,9 @@ export class ProduceStream {
     this.#timer = undefined;
     const [oldest] = this.#pending.values();
     if (this.#closed || oldest === undefined) return;
-    const ageMs = this.#ports.clock.nowMs() - oldest.sentMs;
-    if (ageMs >= this.#requestTimeoutMs) {
+    const nowMs = this.#ports.clock.nowMs();
+    const ageMs = nowMs - oldest.sentMs;
+    if (nowMs - Math.max(oldest.sentMs, this.#throttledUntilMs) >= this.#requestTimeoutMs) {
       this.close({ code: 'deadline', message: `no response within ${this.#requestTimeoutMs} ms` });
       return;
     }

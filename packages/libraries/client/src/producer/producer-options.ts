@@ -67,7 +67,12 @@ export interface ProducerLimits {
    * 120,000. Also the maximum time that `send` waits for free space in the buffer.
    */
   readonly deliveryTimeoutMs: number;
-  /** Time without a response after which an attempt has failed and is repeated, in ms; default 30,000. */
+  /**
+   * Whether `deliveryTimeoutMs` leaves out the time in which a broker throttles the producer, so that a quota slows it
+   * down and fails no record. Default true, but false if `deliveryTimeoutMs` is given.
+   */
+  readonly waitsForQuota: boolean;
+  /** Time without a response or a throttle after which an attempt has failed and is repeated, in ms; default 30,000. */
   readonly requestTimeoutMs: number;
   /**
    * How long a record waits for a topic that no broker knows, in ms. Then it fails with UNKNOWN_TOPIC_OR_PARTITION.
@@ -113,6 +118,7 @@ export const PRODUCER_OPTIONS: KnownOptions<keyof ProducerOptions> = {
     batchBytesMax: true,
     bufferBytesMax: true,
     deliveryTimeoutMs: true,
+    waitsForQuota: true,
     requestTimeoutMs: true,
     topicTimeoutMs: true,
     key: true,
@@ -191,6 +197,7 @@ export function producerLimits(options: Partial<ProducerLimits>): ProducerLimits
     batchBytesMax: options.batchBytesMax ?? 256 * 1024,
     bufferBytesMax: options.bufferBytesMax ?? 32 * 1024 * 1024,
     deliveryTimeoutMs: options.deliveryTimeoutMs ?? 120_000,
+    waitsForQuota: options.waitsForQuota ?? options.deliveryTimeoutMs === undefined,
     requestTimeoutMs: options.requestTimeoutMs ?? 30_000,
     topicTimeoutMs: options.topicTimeoutMs ?? 5_000,
   };

@@ -33,6 +33,7 @@ import { encodeTypedRecord } from '../typed/typed-record.ts';
 import { type ByTopic, type DeclaredTopic, isDeclaredTopic, warnOfDefinition } from '../typed/typed-topic.ts';
 import { abortable, type Deferred, deferred, LinkedAbortController, throwIfAborted } from '../waiting.ts';
 import { BufferPool } from './buffer-pool.ts';
+import { DeliveryClock } from './delivery-clock.ts';
 import { PartitionQueue } from './partition-queue.ts';
 import { partitionOfKey, StickyPartition } from './partitioner.ts';
 import { PendingRecords, type Unplaced } from './pending-records.ts';
@@ -105,6 +106,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   /** Topics whose definitions were checked. */
   readonly #declared = new WeakSet<DeclaredTopic>();
   readonly #pool: BufferPool;
+  readonly #deliveryClock: DeliveryClock;
   readonly #sender: Sender;
   readonly #transactions: Transactions<K, V> | undefined;
   readonly #topics = new Map<string, TopicQueues>();
@@ -127,6 +129,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     this.#context = context;
     this.#limits = producerLimits(options);
     this.#pool = new BufferPool(this.#limits);
+    this.#deliveryClock = new DeliveryClock(context.ports.clock);
     this.#missingMs = options.topicTimeoutMs;
     this.#codecs = { key: codecOrBytes(options.key), value: codecOrBytes(options.value) };
     this.#onDelivery = options.onDelivery;
@@ -159,6 +162,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     this.#sender = new Sender({
       ...context,
       limits: this.#limits,
+      deliveryClock: this.#deliveryClock,
       transactions: this.#transactions,
       onClosed: (queue) => this.#topics.get(queue.topic)?.sticky.batchClosed(queue.partition),
     });
@@ -454,7 +458,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
   }
 
   #acceptLater(topic: string, record: EncodedRecord, settlement: RecordSettlement): void {
-    const deadlineMs = this.#context.ports.clock.nowMs() + this.#limits.deliveryTimeoutMs;
+    const deadlineMs = this.#deliveryClock.nowMs() + this.#limits.deliveryTimeoutMs;
     const room = this.#roomFor(record.bytesMax, deadlineMs, () => this.#accept(topic, record, settlement));
     room.catch((error: unknown) => settlement?.reject(error));
   }
@@ -471,9 +475,9 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     const first = this.#waiting.find((each) => each.deadlineMs < Infinity);
     if (this.#waitTimer !== undefined || first === undefined) return;
     const { clock, timers } = this.#context.ports;
-    this.#waitTimer = timers.after(Math.max(first.deadlineMs - clock.nowMs(), 0), () => {
+    this.#waitTimer = timers.after(Math.max(this.#deliveryClock.realMs(first.deadlineMs) - clock.nowMs(), 0), () => {
       this.#waitTimer = undefined;
-      const nowMs = clock.nowMs();
+      const nowMs = this.#deliveryClock.nowMs();
       const late = this.#waiting.filter((each) => each.deadlineMs <= nowMs);
       for (const each of late) this.#waiting.splice(this.#waiting.indexOf(each), 1);
       const message = `the buffer had no free space within ${this.#limits.deliveryTimeoutMs} ms, because its records cannot be delivered`;
@@ -592,7 +596,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
 
   #newBatch(queue: PartitionQueue): ProducerBatch {
     const createdMs = this.#context.ports.clock.nowMs();
-    const deadlineMs = createdMs + this.#limits.deliveryTimeoutMs;
+    const deadlineMs = this.#deliveryClock.nowMs() + this.#limits.deliveryTimeoutMs;
     const times = { createdMs, deadlineMs, isTransactional: this.#transactions !== undefined };
     return new ProducerBatch(queue.partition, times, this.#pool, (batch, baseOffset, error) => {
       const { topic, partition } = queue;

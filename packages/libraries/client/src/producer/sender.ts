@@ -7,6 +7,7 @@ import { MoldauError } from '../errors.ts';
 import type { ClientPorts } from '../ports.ts';
 import { backoffMs } from '../waiting.ts';
 import { attemptEnd, rejectedRecords } from './attempt-outcome.ts';
+import type { DeliveryClock } from './delivery-clock.ts';
 import type { AttemptOutcome, BatchVerdict } from './in-flight-batches.ts';
 import type { PartitionQueue } from './partition-queue.ts';
 import { type ProduceAttempt, ProduceStream } from './produce-stream.ts';
@@ -31,6 +32,8 @@ export interface SenderContext {
   readonly calls: BrokerCalls;
   readonly metadata: ClusterMetadata;
   readonly limits: ProducerLimits;
+  /** The clock of the batches' deadlines. */
+  readonly deliveryClock: DeliveryClock;
   /** Transactions that the records belong to; undefined without a transactional id. */
   readonly transactions: SenderTransactions | undefined;
   /** Called when a batch was closed: the sticky partition may then change. */
@@ -108,9 +111,10 @@ export class Sender {
 
   #drain(): void {
     const nowMs = this.#context.ports.clock.nowMs();
+    const deliveryMs = this.#context.deliveryClock.nowMs();
     const outgoing = new Map<string, ProduceAttempt[]>();
     for (const queue of this.#busy) {
-      this.#expire(queue, nowMs);
+      this.#expire(queue, deliveryMs);
       if (queue.isEmpty) {
         this.#busy.delete(queue);
         continue;
@@ -129,7 +133,7 @@ export class Sender {
     const { sent } = queue;
     const topic = metadata.topic(queue.topic);
     const leader = metadata.leader(queue.topic, queue.partition);
-    this.#wake(queue.firstDeadlineMs);
+    this.#wake(this.#context.deliveryClock.realMs(queue.firstDeadlineMs));
     const gone = topic === undefined ? metadata.gone(queue.topic, limits.topicTimeoutMs) : undefined;
     if (gone !== undefined) {
       this.#dropAll(queue, gone);
@@ -411,11 +415,13 @@ export class Sender {
   #stream(address: string): ProduceStream {
     const open = this.#streams.get(address);
     if (open !== undefined) return open;
-    const { ports, connections, limits, metadata } = this.#context;
+    const { ports, connections, limits, metadata, deliveryClock } = this.#context;
     const stream = new ProduceStream(ports, connections.channel(address), limits.requestTimeoutMs, {
       onReady: () => this.drainSoon(),
       onSlow: () => metadata.refreshSoon(),
+      onThrottle: (leftMs) => deliveryClock.throttled(address, limits.waitsForQuota ? leftMs : 0),
       onClose: () => {
+        deliveryClock.throttled(address, 0);
         if (this.#streams.get(address) === stream) this.#streams.delete(address);
         this.drainSoon();
       },

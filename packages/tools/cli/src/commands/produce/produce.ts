@@ -7,6 +7,7 @@ import { LINE_BYTES_MAX } from '../../input/cells.ts';
 import { Deliveries } from '../../output/deliveries.ts';
 import type { JsonError } from '../../output/json.ts';
 import { checkPartitions, findTopic } from '../../partitions/topic-lookup.ts';
+import { InputProgress } from './input-progress.ts';
 import { type RecordMaker, type RecordOptions, recordMaker } from './record-maker.ts';
 
 export interface ProduceOptions extends RecordOptions {
@@ -32,6 +33,7 @@ export async function produce(context: Context, topic: string, options: ProduceO
   if (context.options.dryRun === true) return await checkLines(context, found, maker, options);
   const client = await context.client();
   const deliveries = new Deliveries();
+  const progress = new InputProgress(context);
   // The next line of `tail -f` may come hours later, so a failure must end the wait, as Ctrl-C does.
   const failed = new AbortController();
   const producer = client.producer({
@@ -39,8 +41,10 @@ export async function produce(context: Context, topic: string, options: ProduceO
     compression: options.compression,
     lingerMs: 5,
     deliveryTimeoutMs: Math.max(timeoutMs, DELIVERY_TIMEOUT_MS_MIN),
+    waitsForQuota: true,
     onDelivery: (report) => {
       deliveries.settled(report);
+      progress.delivered(deliveries.records);
       if (report.error !== undefined) failed.abort();
     },
   });
@@ -50,7 +54,7 @@ export async function produce(context: Context, topic: string, options: ProduceO
     options,
     ended: AbortSignal.any([signal, failed.signal]),
     maker,
-    doneCount: () => deliveries.records,
+    progress,
     ready: (ended) => producer.ready({ signal: ended }),
     enqueue: (record) => {
       const { timestamp = -1 } = record;
@@ -58,9 +62,11 @@ export async function produce(context: Context, topic: string, options: ProduceO
       return producer.enqueue(topic, record);
     },
   });
-  await producer.flush().catch((error: unknown) => {
+  await producer.flush({ signal }).catch(async (error: unknown) => {
+    // Under a quota the buffer may hold the records of hours, and Ctrl-C does not wait for these.
+    if (signal.aborted) await producer.close({ timeoutMs });
     // `onDelivery` has counted the failures of records that were in a batch.
-    if (deliveries.failures.length === 0) deliveries.failed(error, 0);
+    else if (deliveries.failures.length === 0) deliveries.failed(error, 0);
   });
   if (Number.isFinite(oldestMs) && deliveries.records > 0 && !signal.aborted)
     await (await import('./retention-note.ts')).noteRetention(context, topic, oldestMs);
@@ -75,17 +81,18 @@ async function checkLines(
   options: ProduceOptions,
 ): Promise<number> {
   const { signal } = context.call;
+  const progress = new InputProgress(context);
   let count = 0;
   const badInput = await sendLines({
     context,
     options,
     ended: signal,
     maker,
-    doneCount: () => count,
+    progress,
     ready: () => Promise.resolve(),
     enqueue: ({ partition }) => {
       if (partition !== undefined) checkPartitions(topic, [partition]);
-      count++;
+      progress.delivered(++count);
       return true;
     },
   });
@@ -93,24 +100,6 @@ async function checkLines(
   if (badInput !== undefined) throw new CliError(badInput.code, badInput.message, badInput);
   await context.showNothing('ProducedList');
   return signal.aborted ? EXIT.interrupted : EXIT.done;
-}
-
-/** Counts the bytes of the input before its conversion to UTF-8, so that they compare with the size of the file. */
-class MeasuredInput implements AsyncIterable<Uint8Array> {
-  readBytes = 0;
-  readonly #input: AsyncIterable<Uint8Array | string>;
-
-  constructor(input: AsyncIterable<Uint8Array | string>) {
-    this.#input = input;
-  }
-
-  async *[Symbol.asyncIterator](): AsyncIterator<Uint8Array> {
-    for await (const chunk of this.#input) {
-      const bytes = typeof chunk === 'string' ? Buffer.from(chunk) : chunk;
-      this.readBytes += bytes.length;
-      yield bytes;
-    }
-  }
 }
 
 interface SendContext {
@@ -123,32 +112,26 @@ interface SendContext {
   enqueue(record: ProducerRecord): boolean;
   /** Waits for room in that buffer. */
   ready(ended: AbortSignal): Promise<void>;
-  /** Number of records for the progress. */
-  doneCount(): number;
+  readonly progress: InputProgress;
 }
 
 /** Enqueues each line. A bad line ends the input and is returned; the lines before it are still sent. */
 async function sendLines(sending: SendContext): Promise<Explanation | undefined> {
-  const { context, options, ended, maker, enqueue, ready, doneCount } = sending;
-  const { stdin, inputBytes } = context.io;
-  const input = new MeasuredInput(stdin);
+  const { context, options, ended, maker, enqueue, ready, progress } = sending;
+  const { stdin } = context.io;
   const lineBytesMax = options.input === 'jsonl' ? JSON_LINE_BYTES_MAX : LINE_BYTES_MAX;
-  const advance = context.progress('record', { isDrawn: stdin.isTTY !== true });
-  const totalBytes = inputBytes?.();
   const stop = (): void => void stdin.destroy();
   if (ended.aborted) stop();
   ended.addEventListener('abort', stop, { once: true });
   let lineNumber = 0;
   const where = (): string => `line ${lineNumber}`;
   try {
-    for await (const line of lines(inUtf8(input, options.encoding), lineBytesMax)) {
+    for await (const line of lines(inUtf8(progress.measured(stdin), options.encoding), lineBytesMax)) {
       lineNumber++;
       const record = atLine(where, () => maker.recordOf(line));
       while (record && !ended.aborted && !atLine(where, () => enqueue(record))) await ready(ended);
       if (ended.aborted) return undefined;
-      const share =
-        totalBytes === undefined || totalBytes === 0 ? undefined : Math.min(input.readBytes / totalBytes, 1);
-      advance({ count: doneCount(), share });
+      if (record) progress.accepted();
     }
     maker.end();
   } catch (error) {
