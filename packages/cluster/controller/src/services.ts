@@ -9,7 +9,7 @@ import { alterClientQuotas } from './managers/client-quotas.ts';
 import { alterConfigs } from './managers/configs.ts';
 import type { Decision, DecisionContext } from './managers/decision.ts';
 import { createDelegationToken, setDelegationTokenExpiry } from './managers/delegation-tokens.ts';
-import { updateFeatures } from './managers/features.ts';
+import { describeFeatures, updateFeatures } from './managers/features.ts';
 import { allocateProducerIds } from './managers/producer-ids.ts';
 import { alterPartitionReassignments } from './managers/reassignments.ts';
 import { alterPartition, electLeaders, reportReplicas } from './managers/replication.ts';
@@ -61,6 +61,11 @@ export function controllerHandlers(
     decided(service.electLeaders, electLeaders, ({ unclean }) =>
       requested(unclean ? 'an unclean election' : 'the preferred leader'),
     ),
+    unaryHandler(service.describeFeatures, async () => {
+      requireLeading(controller);
+      const voters = await quorum.voterFeatures();
+      return controller.submit((image) => ({ records: [], respond: () => describeFeatures(image, voters) }));
+    }),
     unaryHandler(service.updateFeatures, async (request) => {
       requireLeading(controller);
       const voters = await quorum.voterFeatures();

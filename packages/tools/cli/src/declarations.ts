@@ -66,6 +66,8 @@ export const DECLARATIONS: Readonly<Record<string, CommandDeclaration>> = {
   'cluster config unset': PREVIEWS,
   'cluster health': READS,
   'cluster info': READS,
+  'cluster metadata-version': READS,
+  'cluster metadata-version raise': PREVIEWS,
   'cluster quorum': READS,
   'cluster quorum add': PREVIEWS,
   'cluster quorum remove': PREVIEWS,

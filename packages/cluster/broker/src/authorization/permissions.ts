@@ -71,6 +71,7 @@ export const PERMISSIONS = {
   verifyBackup: { operation: 'alter', on: 'cluster' },
   restoreBackup: { operation: 'alter', on: 'cluster' },
   retireStore: { operation: 'alter', on: 'cluster' },
+  describeFeatures: { operation: 'describe', on: 'cluster' },
   updateFeatures: { operation: 'alter', on: 'cluster' },
   unregisterBroker: { operation: 'alter', on: 'cluster' },
   reserveStop: { operation: 'alter', on: 'cluster' },

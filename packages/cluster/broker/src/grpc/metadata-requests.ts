@@ -54,6 +54,10 @@ export function metadataHandlers(services: Services): RpcHandler[] {
       enforce(authorizer.admit(call).clusterRejection('describeQuorum'));
       return askController(services, ControllerService.describeQuorum, request, FORWARD_TIMEOUT_MS);
     }),
+    unaryHandler(ApiService.describeFeatures, (request, call) => {
+      enforce(authorizer.admit(call).clusterRejection('describeFeatures'));
+      return askController(services, ControllerService.describeFeatures, request, FORWARD_TIMEOUT_MS);
+    }),
     unaryHandler(ApiService.describeAcls, (filter, call) =>
       Promise.resolve({ acls: listAcls(services, call, filter) }),
     ),

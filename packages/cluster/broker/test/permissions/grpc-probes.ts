@@ -439,6 +439,7 @@ export const GRPC_PROBES: readonly Probe[] = [
     { gets: 'BROKER_ID_NOT_REGISTERED' },
   ],
   ['MayStop', ({ world }) => world.call(ApiService.mayStop, { nodeId: 1, validateOnly: true })],
+  ['DescribeFeatures', ({ world }) => world.call(ApiService.describeFeatures, {})],
   ['DescribeQuorum', ({ world }) => world.call(ApiService.describeQuorum, {})],
   [
     'AddVoter',

@@ -7,7 +7,12 @@ import {
   METADATA_VERSION_DEFAULT,
   supportsFeature,
 } from '@moldau/metadata';
-import type { MetadataRecord, UpdateFeaturesRequest, UpdateFeaturesResponse } from '@moldau/proto';
+import type {
+  DescribeFeaturesResponse,
+  MetadataRecord,
+  UpdateFeaturesRequest,
+  UpdateFeaturesResponse,
+} from '@moldau/proto';
 import { configProblem } from '@moldau/settings';
 import type { VoterFeatures } from '../quorum-node.ts';
 import type { Decision } from './decision.ts';
@@ -32,6 +37,21 @@ export function checkInitialConfigs(configs: ReadonlyMap<string, string>): void 
     const problem = configProblem('cluster', name, value);
     if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
   }
+}
+
+/** Returns the levels in force, and those that each node supports. */
+export function describeFeatures(image: ClusterImage, voters: readonly VoterFeatures[]): DescribeFeaturesResponse {
+  return {
+    levels: [...image.features].map(([name, level]) => ({ name, level })),
+    nodes: [
+      ...voters.map(({ nodeId, features = [] }) => ({ nodeId, isController: true, supported: features })),
+      ...[...image.brokers.values()].map((each) => ({
+        nodeId: each.brokerId,
+        isController: false,
+        supported: each.features,
+      })),
+    ],
+  };
 }
 
 /**

@@ -234,3 +234,16 @@ export interface StopAnswer {
   /** The node must stop within this time in ms, or ask again; 0 if nothing is reserved. */
   readonly reservedMs: number;
 }
+
+/** Result of `describeFeatures`. */
+export interface FeaturesDescription {
+  /** The levels in force. */
+  readonly levels: readonly { readonly name: string; readonly level: number }[];
+  /** The voters, then the registered brokers. A node with both roles is listed twice. */
+  readonly nodes: readonly {
+    readonly nodeId: number;
+    readonly isController: boolean;
+    /** Of a broker: what it supported when it last registered. Empty for a controller that does not answer. */
+    readonly supported: readonly { readonly name: string; readonly minLevel: number; readonly maxLevel: number }[];
+  }[];
+}

@@ -55,6 +55,7 @@ import type {
   ConfigDescription,
   ConfigTarget,
   CreatedTopicInfo,
+  FeaturesDescription,
   LogDirDescription,
   NewTopicSpec,
   OffsetSpec,
@@ -112,6 +113,7 @@ import { pageOf, wireEventFilter } from './timeline-admin.ts';
 import type { EventFilter, EventPage } from './timeline-types.ts';
 import { abortTransaction, describeTransaction, listTransactions } from './transaction-admin.ts';
 import type { OpenTransaction, TransactionDescription, TransactionListing } from './transaction-types.ts';
+import { askUpgradedBroker } from './upgraded-broker.ts';
 import { describeStorage, describeTraffic, describeUsage, logDirOf } from './usage-admin.ts';
 import type { ClusterTraffic, StorageDescription, TopicUsage } from './usage-types.ts';
 import { checkNewPassword, type NewPassword, passwordChange, type UserDescription, userOf } from './user-admin.ts';
@@ -902,14 +904,25 @@ export class Admin {
     );
   }
 
+  /** Returns the levels of features that are in force, and those that each node supports. Needs gRPC addresses. */
+  async describeFeatures(options: AdminOptions = {}): Promise<FeaturesDescription> {
+    this.#warn('describeFeatures', options, CALL_OPTIONS);
+    const question = { method: ApiService.describeFeatures, request: {}, what: 'which levels the nodes support' };
+    return await askUpgradedBroker(this.#source, question, callOptions(options));
+  }
+
   /**
    * Finalizes the level of a feature. From then on, nodes may write data of that level.
    *
    * @throws MoldauError INVALID_UPDATE_VERSION, FEATURE_UPDATE_FAILED
    */
-  async updateFeatures(name: string, level: number, options: AdminOptions = {}): Promise<void> {
-    this.#checkChange('updateFeatures', options, CALL_OPTIONS);
-    await this.#change(ApiService.updateFeatures, { name, level, validateOnly: false }, options);
+  async updateFeatures(name: string, level: number, options: ChangeOptions = {}): Promise<void> {
+    this.#checkChange('updateFeatures', options, CHANGE_OPTIONS);
+    await this.#change(
+      ApiService.updateFeatures,
+      { name, level, validateOnly: options.validateOnly ?? false },
+      options,
+    );
   }
 
   /** Creates ACLs. One that exists is no error. @throws MoldauError SECURITY_DISABLED, INVALID_REQUEST */

@@ -1,10 +1,10 @@
-import { RpcError } from '@moldau/base';
 import { ApiService, type MayStopRequest } from '@moldau/proto';
 import type { CallOptions } from '../cluster/broker-calls.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import { MoldauError } from '../errors.ts';
 import { delay } from '../waiting.ts';
 import type { StopAnswer } from './admin-types.ts';
+import { askUpgradedBroker } from './upgraded-broker.ts';
 
 /** Pause between two questions. Each costs the active controller a visit of all partitions. */
 const RECHECK_MS = 500;
@@ -31,33 +31,7 @@ export async function waitUntilMayStop(
   return response;
 }
 
-/** Asks once. During an upgrade only some brokers know the question, so it goes to one after the other. */
-export async function askMayStop(
-  source: ClientParts,
-  request: MayStopRequest,
-  options: CallOptions,
-): Promise<StopAnswer> {
-  const oldBrokers = new Set<string>();
-  for (;;) {
-    let address = '';
-    try {
-      return await source.calls.any((channel, limits) => {
-        address = channel.address;
-        return channel.call(ApiService.mayStop, request, limits);
-      }, options);
-    } catch (error) {
-      if (!isUnknownCall(error)) throw error;
-      if (oldBrokers.has(address)) {
-        const message =
-          'the brokers run an older version, which cannot tell whether a node may stop: upgrade them first';
-        throw new MoldauError('UNSUPPORTED_VERSION', message, { cause: error });
-      }
-      oldBrokers.add(address);
-      source.calls.passOn();
-    }
-  }
-}
-
-function isUnknownCall(error: unknown): boolean {
-  return error instanceof MoldauError && error.cause instanceof RpcError && error.cause.code === 'unimplemented';
+/** Asks once. */
+export function askMayStop(source: ClientParts, request: MayStopRequest, options: CallOptions): Promise<StopAnswer> {
+  return askUpgradedBroker(source, { method: ApiService.mayStop, request, what: 'whether a node may stop' }, options);
 }

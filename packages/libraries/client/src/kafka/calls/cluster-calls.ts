@@ -205,10 +205,11 @@ export const CLUSTER_CALLS: readonly KafkaCall[] = [
     return {};
   }),
 
-  kafkaCall(ApiService.updateFeatures, async ({ name, level }, context) => {
+  kafkaCall(ApiService.updateFeatures, async ({ name, level, validateOnly }, context) => {
     const response = await context.ask(updateFeatures, () => ({
       timeoutMs: brokerWaitMs(context),
       featureUpdates: [{ feature: name, maxVersionLevel: level }],
+      validateOnly,
     }));
     throwRejection(response.errorCode, response.errorMessage);
     for (const each of response.results) throwRejection(each.errorCode, each.errorMessage);

@@ -63,6 +63,18 @@ export function addCluster(program: Command, act: Act): void {
       act(command, async (context) => (await import('./replace-voter.ts')).replaceVoter(context, options)),
     );
   cluster
+    .command('metadata-version')
+    .description('show the level of metadata.version, what each node supports, and what the next levels enable')
+    .action((_, command: Command) =>
+      act(command, async (context) => (await import('./metadata-version.ts')).showLevels(context)),
+    )
+    .command('raise')
+    .description('raise the level after an upgrade; it cannot be lowered, so it asks first')
+    .argument('[level]', 'default: the highest that all nodes support', integer(1))
+    .action((level: number | undefined, _, command: Command) =>
+      act(command, async (context) => (await import('./metadata-version.ts')).raiseLevel(context, level)),
+    );
+  cluster
     .command('balance')
     .description('even out replicas, leaders, bytes and traffic over all brokers: shows the plan, asks, and waits')
     .addOption(rateOption())

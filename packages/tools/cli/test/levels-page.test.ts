@@ -1,0 +1,26 @@
+import { readFileSync } from 'node:fs';
+import { RAISE_LEVEL_COMMAND } from '@moldau/base';
+import { METADATA_VERSION_DEFAULT } from '@moldau/metadata';
+import { expect, test } from 'vitest';
+import { LEVELS } from '../src/commands/cluster/levels.ts';
+import { allCommands } from './all-commands.ts';
+
+const pageOf = (name: string): string => readFileSync(new URL(`../../../../${name}`, import.meta.url), 'utf8');
+
+test.each(['docs/guide/operate.md', 'CHANGELOG.md'])('levels: the steps in %s name the highest one', (name) => {
+  const page = pageOf(name);
+  const named = [...page.matchAll(/(?:raise `metadata\.version` to |metadata\.version=)(\d+)/gi)];
+  expect(new Set(named.map(([, level]) => Number(level)))).toEqual(new Set([METADATA_VERSION_DEFAULT]));
+  expect(page).toContain(RAISE_LEVEL_COMMAND);
+});
+
+test('levels: the command and the guide describe each one', () => {
+  const all = Array.from({ length: METADATA_VERSION_DEFAULT - 1 }, (_, index) => index + 2);
+  const [, section = ''] = pageOf('docs/guide/operate.md').split('\n## Upgrades\n');
+  expect([...LEVELS.keys()]).toEqual(all);
+  expect([...section.matchAll(/^\| (\d+) \|/gm)].map(([, level]) => Number(level))).toEqual(all);
+});
+
+test('levels: the command that messages name exists', () => {
+  expect(allCommands().map((words) => `npx moldau ${words}`)).toContain(RAISE_LEVEL_COMMAND);
+});
