@@ -12,6 +12,8 @@ export interface RunOptions {
   /** A stream may stay open. */
   readonly stdin?: string | Readable;
   readonly inputBytes?: number;
+  /** The working directory. */
+  readonly directory?: string;
   readonly nowMs?: () => number;
   readonly env?: Record<string, string>;
   /** Whether stdin is a terminal. */
@@ -36,7 +38,7 @@ export async function runCommand(
     stdout: out,
     stderr: err,
     env: options.env ?? {},
-    directory: '/nowhere',
+    directory: options.directory ?? '/nowhere',
     inputBytes: () => options.inputBytes,
     nowMs: options.nowMs ?? (() => performance.now()),
     interrupted: () => options.signal ?? new AbortController().signal,
