@@ -1155,6 +1155,9 @@ importers:
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../../cluster/metadata
+      '@moldau/mirror':
+        specifier: workspace:*
+        version: link:../../services/mirror
       '@moldau/proto':
         specifier: workspace:*
         version: link:../../foundation/proto
@@ -1170,6 +1173,9 @@ importers:
       '@moldau/sim-host':
         specifier: workspace:*
         version: link:../sim-host
+      '@moldau/streams':
+        specifier: workspace:*
+        version: link:../../libraries/streams
       '@moldau/tier':
         specifier: workspace:*
         version: link:../../cluster/tier

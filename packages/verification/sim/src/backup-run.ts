@@ -126,7 +126,7 @@ export class BackupRun {
     const healing = world.scheduler.after(world.options.faultPhaseMs, () => driver.end());
     const point = await runErrand(world, 'restorer', (errand) => beginRestore(errand, first.ghost));
     if (this.#plan.ending === 'drill') await runErrand(first, 'eraser', eraseCluster);
-    await runErrand(world, 'inspector', (errand) => finishRestore(errand, point));
+    await runErrand(world, 'inspector', (errand) => finishRestore(errand, first.ghost, point));
     healing.cancel();
     driver.end();
     if (world.met.size > 0) first.ghost.tierCoverage.restoresUnderFaults++;

@@ -1,7 +1,7 @@
 /** `npm run sim`: runs simulation seeds on all cores, and prints how to reproduce a failure. */
 import process from 'node:process';
 import { type Command, parseCommand, UsageError } from './command/arguments.ts';
-import type { Job, JobResult } from './command/job.ts';
+import { type Job, type JobResult, optionsOf } from './command/job.ts';
 import { catchPlanted, writeTable } from './command/planted.ts';
 import { runJobs } from './command/pool.ts';
 import {
@@ -15,7 +15,8 @@ import { sendRequests } from './command/requests.ts';
 import { runJob } from './command/run-job.ts';
 import { serveJobs } from './command/worker.ts';
 import { addCoverage, type Coverage, emptyCoverage, shortfalls, sumsBelow } from './coverage.ts';
-import { drawOptions, FAULT_KINDS, TIERED_FAULT_KINDS } from './options.ts';
+import { Pairs } from './mixed/pairs.ts';
+import { FAULT_KINDS, TIERED_FAULT_KINDS } from './options.ts';
 import { Places } from './places.ts';
 import type { PartitionCounts } from './run-seed.ts';
 import { emptyTierCoverage, TIER_SUMS_MIN } from './tiering.ts';
@@ -27,24 +28,36 @@ const SEEDS_PER_POWER_LOSS_MAX = 10;
 const SEEDS_PER_REPORT = 100;
 /** Part of the time of a nightly run that generated requests may take. */
 const REQUESTS_SHARE = 0.2;
-/** One of this many nightly seeds is tiered. It shares no factor with the twelve seeds that take turns at the loops. */
+/** One of this many nightly seeds is tiered, and one is mixed. It shares no factor with the twelve seeds that take turns at the loops. */
 const SEEDS_PER_TIERED = 5;
 const CI_TIERED_SEEDS = 12;
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
-function* seedsOf({ seedStart, seedEnd, minutes, only, planted, kind, isTiered }: Command): Generator<Job> {
+function* seedsOf({
+  seedStart,
+  seedEnd,
+  minutes,
+  only,
+  planted,
+  kind,
+  isTiered,
+  isMixed,
+  mix,
+}: Command): Generator<Job> {
   const endMs = performance.now() + minutes * 60_000;
   if (kind === 'minutes') {
     let seed = seedStart;
-    do yield { seed: seed++, only, planted, isTiered };
+    do yield { seed: seed++, only, planted, isTiered, isMixed, mix };
     while (performance.now() < endMs);
     return;
   }
   const isTimed = kind === 'nightly';
-  for (let seed = seedStart; seed < seedEnd && !(isTimed && performance.now() >= endMs); seed++)
-    yield { seed, only, planted, isTiered: isTiered || (isTimed && seed % SEEDS_PER_TIERED === 0) };
-  if (kind === 'ci' && !isTiered)
+  for (let seed = seedStart; seed < seedEnd && !(isTimed && performance.now() >= endMs); seed++) {
+    const turn = isTimed && !isTiered && !isMixed ? seed % SEEDS_PER_TIERED : undefined;
+    yield { seed, only, planted, mix, isTiered: isTiered || turn === 0, isMixed: isMixed || turn === 1 };
+  }
+  if (kind === 'ci' && !isTiered && !isMixed)
     for (let seed = 1; seed <= CI_TIERED_SEEDS; seed++) yield { seed, only, planted, isTiered: true };
 }
 
@@ -64,6 +77,7 @@ async function runOne(job: Job, trace: boolean): Promise<boolean> {
 async function runMany(command: Command): Promise<boolean> {
   const total = emptyCoverage();
   const tiered = { total: emptyTierCoverage(), count: 0 };
+  const pairs = new Pairs();
   const hasTiered = command.isTiered || command.kind === 'nightly';
   const places = new Places(command.only ?? (hasTiered ? TIERED_FAULT_KINDS : FAULT_KINDS));
   const partitions: PartitionCounts = { all: 0, exempt: 0, exemptOnce: 0 };
@@ -74,14 +88,18 @@ async function runMany(command: Command): Promise<boolean> {
   const seedCount = command.seedEnd - command.seedStart;
   await runJobs(import.meta.filename, seedsOf(command), {
     planted: command.planted,
+    workers: command.workers,
     onResult: (done) => {
       const { failure, coverage, tierCoverage, isThin } = done.result;
       if (tierCoverage !== undefined) {
         addCoverage(tiered.total, tierCoverage);
         tiered.count++;
       }
-      addCoverage(total, coverage);
-      places.add(drawOptions(done.job.seed, done.job.only, done.job.isTiered), done.result.struck, coverage);
+      if (done.job.isMixed) pairs.add(failure === undefined ? (done.result.mixed ?? []) : []);
+      else {
+        addCoverage(total, coverage);
+        places.add(optionsOf(done.job), done.result.struck, coverage);
+      }
       addPartitions(partitions, done.result.partitions);
       if (failure !== undefined) failed++;
       else if (isThin) thin++;
@@ -93,19 +111,23 @@ async function runMany(command: Command): Promise<boolean> {
   });
   const count = passed + failed + thin;
   if (isNightly) say(`${count} of ${seedCount} seeds, starting at ${command.seedStart}`);
-  say(`met: ${describeCoverage(total)}`);
-  if (tiered.count > 0) say(`${tiered.count} tiered seeds met: ${describeCoverage(tiered.total)}`);
-  say(`seeds that met what they drew: ${places.describe()}`);
-  const unvisited = places.unvisited();
-  if (unvisited.length > 0) say(`met by no seed: ${unvisited.join(', ')}`);
+  if (count > pairs.seedCount) {
+    say(`met: ${describeCoverage(total)}`);
+    if (tiered.count > 0) say(`${tiered.count} tiered seeds met: ${describeCoverage(tiered.total)}`);
+    say(`seeds that met what they drew: ${places.describe()}`);
+    const unvisited = places.unvisited();
+    if (unvisited.length > 0) say(`met by no seed: ${unvisited.join(', ')}`);
+  }
+  if (pairs.seedCount > 0) say(pairs.describe());
   say(describePartitions(partitions));
   if (thin > 0) say(`${thin} seeds met too little to count`);
   // With chosen kinds of faults or a planted bug, the coverage is not representative. Tiered seeds draw fewer faults.
   const missing =
-    command.only || command.planted
+    command.only || command.planted || command.mix
       ? []
       : [
-          ...missed(total, places, count - tiered.count, isNightly),
+          ...missed(total, places, count - tiered.count - pairs.seedCount, isNightly),
+          ...pairs.shortfalls(),
           ...sumsBelow(TIER_SUMS_MIN, tiered.total, tiered.count),
         ];
   for (const each of missing) say(`FAILED coverage: ${each}`);
@@ -124,10 +146,10 @@ function missed(total: Coverage, places: Places, seedCount: number, isNightly: b
 
 async function main(args: readonly string[]): Promise<boolean> {
   const command = parseCommand(args, Date.now() % FRESH_SEED_END);
-  const { only, planted, seedStart, isTiered } = command;
+  const { only, planted, seedStart, isTiered, isMixed, mix } = command;
   switch (command.kind) {
     case 'seed':
-      return runOne({ seed: seedStart, only, planted, isTiered }, command.trace);
+      return runOne({ seed: seedStart, only, planted, isTiered, isMixed, mix }, command.trace);
     case 'planted':
       return planted !== undefined && (await catchPlanted(import.meta.filename, planted, command, say));
     case 'table':

@@ -2,6 +2,7 @@ import type { NodeId, StorageTuning } from '@moldau/base';
 import { SimRandom } from '@moldau/sim-host';
 import { drawEnds, type End } from './ends.ts';
 import { drawJump } from './faults/clock-jump.ts';
+import type { Mix } from './mixed/mix.ts';
 import { pick } from './pick.ts';
 import { smaller } from './small-seeds.ts';
 import { type BackupPlan, drawBackups, drawTuning } from './tiering.ts';
@@ -16,7 +17,7 @@ type GroupProtocol = 'range' | 'cooperative-sticky';
 export const LONG_TOMBSTONES_MS = 3_600_000;
 
 /** Kinds of faults that only tiered seeds draw. */
-const BUCKET_FAULT_KINDS = [
+export const BUCKET_FAULT_KINDS = [
   'bucket-outage',
   'bucket-throttle',
   'slow-bucket',
@@ -225,6 +226,8 @@ export interface SimOptions extends KafkaClientOptions, LoopOptions {
   /** Sizes and intervals of the object store. Only tiered seeds have one. */
   readonly tiering?: StorageTuning;
   readonly backups?: BackupPlan;
+  /** Features and operator actions. Only mixed seeds have them. */
+  readonly mix?: Mix;
   /** The brokers with their racks, instead of the usual ones. No seed draws it. */
   readonly racks?: ReadonlyMap<NodeId, string>;
   /** Brokers save the timeline and exchange it, as in production. No seed draws it. */
@@ -380,11 +383,12 @@ function drawCompaction(seed: number): number {
 }
 
 export function describeOptions(options: SimOptions): string {
-  const { faultEveryMs, racks, ends, tiering, backups, ...rest } = options;
+  const { faultEveryMs, racks, ends, tiering, backups, mix, ...rest } = options;
   const faults = [...faultEveryMs].map(([kind, everyMs]) => `${kind}/${everyMs}ms`).join(' ') || 'none';
   const text = (value: number | boolean | string): string =>
     String(typeof value === 'number' ? Math.round(value * 1000) / 1000 : value);
   const others = Object.entries({ ...rest, ...tiering, ...backups }).map(([name, value]) => `${name}=${text(value)}`);
   if (racks !== undefined) others.push(`racks=${[...racks].map(([id, rack]) => `${id}:${rack}`).join()}`);
+  if (mix !== undefined) others.push(`mix=${mix.join()}`);
   return `${others.join(' ')} ends: ${ends.join(', ') || 'none'}; faults: ${faults}`;
 }

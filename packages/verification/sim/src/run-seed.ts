@@ -14,6 +14,9 @@ import { type Coverage, emptyCoverage, isEnough } from './coverage.ts';
 import type { End } from './ends.ts';
 import { FaultDriver } from './faults/driver.ts';
 import { History, readRecords } from './history/history.ts';
+import type { Mix } from './mixed/mix.ts';
+import { runMixed } from './mixed/run-mixed.ts';
+import { Stage } from './mixed/stage.ts';
 import { type FaultKind, LONG_TOMBSTONES_MS, type SimOptions } from './options.ts';
 import type { TierCoverage } from './tiering.ts';
 import { AdministratorWorkload } from './workloads/administrator.ts';
@@ -82,6 +85,8 @@ export interface SeedResult {
   readonly coverage: Coverage;
   /** Only of a tiered seed. */
   readonly tierCoverage?: TierCoverage;
+  /** Only of a mixed seed: the features and actions that had an effect. */
+  readonly mixed?: Mix;
   /** Kinds of faults that struck, and ends that were crossed. */
   readonly struck: readonly (FaultKind | End)[];
   /** Whether the seed met too little to count. */
@@ -98,8 +103,9 @@ export async function runSeed(options: SimOptions, surroundings: SeedHooks = {})
   const world = new World(options, surroundings.hasPlantedBug);
   surroundings.onWorld?.(world);
   let failure: SeedFailure | undefined;
+  const stage = options.mix && new Stage(world, options.mix);
   try {
-    await runWorld(world);
+    await (stage === undefined ? runWorld(world) : runMixed(stage));
     await surroundings.beforeVerdict?.();
     world.check();
   } catch (error) {
@@ -109,9 +115,11 @@ export async function runSeed(options: SimOptions, surroundings: SeedHooks = {})
     seed: options.seed,
     failure,
     coverage: world.coverage,
-    ...(options.tiering && { tierCoverage: world.ghost.tierCoverage }),
+    ...(stage ? { mixed: stage.met() } : options.tiering && { tierCoverage: world.ghost.tierCoverage }),
     struck: [...world.met],
-    isThin: !(options.tiering ? isEnoughForTiering(world) : isEnough(world.coverage, options)),
+    isThin: stage
+      ? stage.met().length < 2
+      : !(options.tiering ? isEnoughForTiering(world) : isEnough(world.coverage, options)),
     traceHash: world.scheduler.traceHash,
     eventCount: world.scheduler.eventCount,
     virtualMs: Math.round(world.nowMs),

@@ -1,6 +1,7 @@
 import { heirMatchesOrigin } from './backup/heir-matches-origin.ts';
 import { noGroupIsAhead } from './backup/no-group-is-ahead.ts';
 import { pointMatchesHistory } from './backup/point-matches-history.ts';
+import { pointsKeepComing } from './backup/points-keep-coming.ts';
 import { restoreMatchesPoint } from './backup/restore-matches-point.ts';
 import { transactionsAreWhole } from './backup/transactions-are-whole.ts';
 import type { Invariant } from './checker.ts';
@@ -29,6 +30,11 @@ import { isrIsActive } from './metadata/isr-is-active.ts';
 import { leaderWasEligible } from './metadata/leader-was-eligible.ts';
 import { reassignmentKeepsCopies } from './metadata/reassignment-keeps-copies.ts';
 import { uncleanIsExcluded } from './metadata/unclean-is-excluded.ts';
+import { deniedStaysUnread } from './mixed/denied-stays-unread.ts';
+import { jobsMatchInput } from './mixed/jobs-match-input.ts';
+import { readsMatchHistory } from './mixed/reads-match-history.ts';
+import { resultsMatchInput } from './mixed/results-match-input.ts';
+import { wholeInAllTopics } from './mixed/whole-in-all-topics.ts';
 import { commitOnMajority } from './quorum/commit-on-majority.ts';
 import { commitOwnTerm } from './quorum/commit-own-term.ts';
 import { electionSafety } from './quorum/election-safety.ts';
@@ -51,6 +57,7 @@ import { offsetsInOrder } from './replication/offsets-in-order.ts';
 import { oneFetcher } from './replication/one-fetcher.ts';
 import { replicationQuorumSuperset } from './replication/replication-quorum-superset.ts';
 import { trueHighWatermark } from './replication/true-high-watermark.ts';
+import { disksKeepTheirCopies } from './tier/disks-keep-their-copies.ts';
 import { evictedIsUploaded } from './tier/evicted-is-uploaded.ts';
 import { headMatchesHistory } from './tier/head-matches-history.ts';
 import { keysAreWrittenOnce } from './tier/keys-are-written-once.ts';
@@ -95,6 +102,7 @@ export const TIER_INVARIANTS: readonly Invariant[] = [
   headMatchesHistory,
   startIsJustified,
   evictedIsUploaded,
+  disksKeepTheirCopies,
   lastValuesSurvive,
   uploadsCatchUp,
   noGarbageRemains,
@@ -102,6 +110,16 @@ export const TIER_INVARIANTS: readonly Invariant[] = [
   transactionsAreWhole,
   noGroupIsAhead,
   restoreMatchesPoint,
+  pointsKeepComing,
+];
+
+/** Invariants that only a mixed seed can violate. */
+export const MIXED_INVARIANTS: readonly Invariant[] = [
+  readsMatchHistory,
+  resultsMatchInput,
+  jobsMatchInput,
+  wholeInAllTopics,
+  deniedStaysUnread,
 ];
 
 /**
@@ -164,5 +182,6 @@ export const INVARIANTS: readonly Invariant[] = [
   atMostOneResult,
   completeDeadLetters,
   neverSilent,
+  ...MIXED_INVARIANTS,
   deposedLeaderIsSilent,
 ];

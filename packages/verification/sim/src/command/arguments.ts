@@ -1,6 +1,7 @@
 // biome-ignore lint/style/noRestrictedImports: the command line is read by its entry alone
 import { parseArgs } from 'node:util';
 import { SEEDS_JUDGED } from '../coverage.ts';
+import { MIX_ITEMS, type Mix } from '../mixed/mix.ts';
 import { FAULT_KINDS, type FaultKind, TIERED_FAULT_KINDS } from '../options.ts';
 import { PLANTED_CASES } from '../planted/table.ts';
 
@@ -14,7 +15,11 @@ export interface Command {
   readonly only: readonly FaultKind[] | undefined;
   readonly planted: string | undefined;
   readonly isTiered: boolean;
+  readonly isMixed: boolean;
+  readonly mix: Mix | undefined;
   readonly trace: boolean;
+  /** Number of processes; undefined for one per core. */
+  readonly workers: number | undefined;
   /** Number of generated requests to send; 0 for none. */
   readonly requests: number;
 }
@@ -35,7 +40,10 @@ const USAGE = `usage: npm run sim -- one of
   --requests COUNT [--seed N] [--trace]  send generated requests with boundary values, in new seeds or from seed N on
 and  --only KIND[,KIND]  inject only these kinds of faults: ${TIERED_FAULT_KINDS.join(', ')}
      --planted BUG       with --seed or --seeds: enable this bug
-     --tiered            give the cluster a bucket, tier its topics, and restore it at the end`;
+     --tiered            give the cluster a bucket, tier its topics, and restore it at the end
+     --mixed             let random features and operator actions meet on one topic, and count the pairs
+     --with ITEM[,ITEM]  with --mixed: exactly these, actions in this order: ${MIX_ITEMS.join(', ')}
+     --workers N         run N seeds at a time, instead of one per core`;
 
 const SEEDS_MAX_PLANTED = 1_000;
 const MINUTES_DEFAULT = 1;
@@ -54,9 +62,16 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
   const range = seeds === undefined ? undefined : /^(\d+)\.\.(\d+)$/.exec(seeds);
   if (seeds !== undefined && range == null) throw new UsageError(`--seeds takes A..B, not ${seeds}`);
   const isTiered = values.tiered ?? false;
+  const isMixed = values.mixed ?? false;
+  if (isMixed && isTiered) throw new UsageError('a seed is either --tiered or --mixed');
+  if (values.with !== undefined && !isMixed) throw new UsageError('--with needs --mixed');
   const common = {
     isTiered,
-    only: only === undefined ? undefined : faultKinds(only, isTiered),
+    isMixed,
+    mix: values.with === undefined ? undefined : mixItems(values.with),
+    workers:
+      values.workers === undefined ? undefined : positive('workers', String(wholeNumber('workers', values.workers))),
+    only: only === undefined ? undefined : faultKinds(only, isTiered || isMixed),
     planted: bug(planted),
     trace,
   };
@@ -74,7 +89,11 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
     ...common,
   });
   if (values.requests !== undefined) {
-    if ([seeds, minutes, planted, only, values.table, values.ci, values.nightly].some((each) => each !== undefined))
+    if (
+      [seeds, minutes, planted, only, values.table, values.ci, values.nightly, values.mixed].some(
+        (each) => each !== undefined,
+      )
+    )
       throw new UsageError('--requests goes only with --seed, --trace and --tiered');
     const start = seed === undefined ? freshSeed : wholeNumber('seed', seed);
     const requests = positive('requests', String(wholeNumber('requests', values.requests)));
@@ -97,8 +116,8 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
 
 type Values = Readonly<
   Partial<
-    Record<'seed' | 'seeds' | 'minutes' | 'planted' | 'only' | 'requests', string> &
-      Record<'table' | 'ci' | 'trace' | 'nightly' | 'tiered', boolean>
+    Record<'seed' | 'seeds' | 'minutes' | 'planted' | 'only' | 'requests' | 'with' | 'workers', string> &
+      Record<'table' | 'ci' | 'trace' | 'nightly' | 'tiered' | 'mixed', boolean>
   >
 >;
 
@@ -117,6 +136,9 @@ function parse(args: readonly string[]): { readonly values: Values } {
     trace: flag,
     nightly: flag,
     tiered: flag,
+    mixed: flag,
+    with: text,
+    workers: text,
   };
   try {
     return parseArgs({ args: [...args], options });
@@ -140,6 +162,15 @@ function bug(name: string | undefined): string | undefined {
   const known = PLANTED_CASES.find((planted) => planted.bug === name);
   if (known !== undefined) return known.bug;
   throw new UsageError(`unknown bug ${name}; known bugs: ${PLANTED_CASES.map((planted) => planted.bug).join(', ')}`);
+}
+
+function mixItems(names: string): Mix {
+  return [...new Set(names.split(','))].map((name) => {
+    const known = MIX_ITEMS.find((item) => item === name);
+    if (known === undefined)
+      throw new UsageError(`unknown feature or action ${name}; known ones: ${MIX_ITEMS.join(', ')}`);
+    return known;
+  });
 }
 
 function faultKinds(names: string, isTiered: boolean): FaultKind[] {

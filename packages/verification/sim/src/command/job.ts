@@ -1,5 +1,6 @@
 import { emptyCoverage } from '../coverage.ts';
-import type { FaultKind } from '../options.ts';
+import { type Mix, mixedOptions } from '../mixed/mix.ts';
+import { drawOptions, type FaultKind, type SimOptions } from '../options.ts';
 import type { SeedResult } from '../run-seed.ts';
 
 /** One seed to run, with everything that determines its run. */
@@ -8,6 +9,9 @@ export interface Job {
   readonly only: readonly FaultKind[] | undefined;
   readonly planted: string | undefined;
   readonly isTiered?: boolean;
+  readonly isMixed?: boolean;
+  /** Of a mixed seed, instead of the features and actions that it draws. */
+  readonly mix?: Mix | undefined;
 }
 
 export interface JobResult {
@@ -16,11 +20,16 @@ export interface JobResult {
   readonly durationMs: number;
 }
 
+export function optionsOf({ seed, only, isTiered, isMixed, mix }: Job): SimOptions {
+  return isMixed ? mixedOptions(seed, only, mix) : drawOptions(seed, only, isTiered);
+}
+
 /** Returns the command that repeats this job. */
-export function replayCommand({ seed, only, planted, isTiered }: Job): string {
+export function replayCommand({ seed, only, planted, isTiered, isMixed, mix }: Job): string {
+  const kind = isMixed ? ` --mixed${mix === undefined ? '' : ` --with ${mix.join(',')}`}` : isTiered ? ' --tiered' : '';
   const restricted = only === undefined ? '' : ` --only ${only.join(',')}`;
   const bug = planted === undefined ? '' : ` --planted ${planted}`;
-  return `npm run sim -- --seed ${seed}${isTiered ? ' --tiered' : ''}${restricted}${bug}`;
+  return `npm run sim -- --seed ${seed}${kind}${restricted}${bug}`;
 }
 
 /** Result of a job without a verdict. Its observations are lost with its process. */

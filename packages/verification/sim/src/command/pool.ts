@@ -16,7 +16,7 @@ export interface PoolOptions<Result = JobResult> {
   /** The bug to plant in the processes. */
   readonly planted?: string | undefined;
   /** Number of processes. Default: one per core. */
-  readonly workers?: number;
+  readonly workers?: number | undefined;
   /** Limit of real time for one job, in ms. */
   readonly jobMsMax?: number;
 }

@@ -1,10 +1,10 @@
 // biome-ignore lint/style/noRestrictedImports: asks git which commit this is
 import { execFileSync } from 'node:child_process';
 import type { Coverage } from '../coverage.ts';
-import { describeOptions, drawOptions } from '../options.ts';
+import { describeOptions } from '../options.ts';
 import type { PartitionCounts } from '../run-seed.ts';
 import type { TierCoverage } from '../tiering.ts';
-import { type JobResult, replayCommand } from './job.ts';
+import { type JobResult, optionsOf, replayCommand } from './job.ts';
 
 /** Number of last events that a failure prints. */
 const EVENTS_PRINTED = 60;
@@ -30,6 +30,8 @@ export function describeResult({ job, result, durationMs }: JobResult): string {
   const verdict = failure ? `FAILED ${failure.check}` : isThin ? 'passed, met too little' : 'passed';
   const run = `${eventCount} events, ${(virtualMs / 1000).toFixed(1)} virtual s, ${(durationMs / 1000).toFixed(1)} s`;
   const exempt = partitions.exempt > 0 ? `, ${partitions.exempt} partitions exempt` : '';
+  if (result.mixed !== undefined)
+    return `mixed seed ${job.seed}: ${verdict} (${run}, trace ${traceHash.toString(16)}; met ${result.mixed.join(', ') || 'nothing'})`;
   return `${job.isTiered ? 'tiered ' : ''}seed ${job.seed}: ${verdict} (${run}, trace ${traceHash.toString(16)}; ${describeCoverage({ ...coverage, ...result.tierCoverage })}${exempt})`;
 }
 
@@ -61,7 +63,7 @@ export function describeFailure({ job, result }: JobResult): string {
     '',
     // One complete line: the summary of a long test run repeats only lines that begin so.
     `FAILED ${replayCommand(job)}: ${failure.check}: ${failure.message}`,
-    `options: ${describeOptions(drawOptions(job.seed, job.only, job.isTiered))}`,
+    `options: ${describeOptions(optionsOf(job))}`,
     `commit:  ${commitHash()}`,
     `replay:  ${replayCommand(job)}`,
     '',

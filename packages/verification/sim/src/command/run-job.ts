@@ -4,10 +4,9 @@ import { performance } from 'node:perf_hooks';
 import process from 'node:process';
 // biome-ignore lint/style/noRestrictedImports: the process reports them in a real pass of the event loop
 import { setImmediate } from 'node:timers/promises';
-import { drawOptions } from '../options.ts';
 import { runRequests } from '../requests/run-requests.ts';
 import { runSeed } from '../run-seed.ts';
-import type { Job, JobResult } from './job.ts';
+import { type Job, type JobResult, optionsOf } from './job.ts';
 import { assertPlanted } from './plant.ts';
 import type { RequestsJob, RequestsJobResult } from './requests.ts';
 
@@ -18,10 +17,10 @@ class UnhandledRejection extends Error {
 
 /** Runs a seed in this process, which must have the planted bug of the job. */
 export async function runJob(job: Job): Promise<JobResult> {
-  const { seed, only, planted, isTiered } = job;
+  const { planted } = job;
   assertPlanted(planted);
   const timed = await measureRun((onStart) =>
-    runSeed(drawOptions(seed, only, isTiered), {
+    runSeed(optionsOf(job), {
       hasPlantedBug: planted !== undefined,
       onWorld: (world) => onStart((error) => world.fail(error)),
       beforeVerdict: () => setImmediate(),

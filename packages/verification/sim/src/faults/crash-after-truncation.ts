@@ -54,7 +54,8 @@ function isRefilled({ ghost, watch }: World, key: string): boolean {
   });
 }
 
-function holdDown(world: World, brokerIds: readonly NodeId[]): void {
+/** Kills these brokers, and keeps them down until {@link release}. */
+export function holdDown(world: World, brokerIds: readonly NodeId[]): void {
   for (const [brokerId, machine] of world.brokers) {
     if (!brokerIds.includes(brokerId)) continue;
     machine.held = true;
@@ -64,7 +65,7 @@ function holdDown(world: World, brokerIds: readonly NodeId[]): void {
   }
 }
 
-function release(world: World, brokerIds: readonly NodeId[]): void {
+export function release(world: World, brokerIds: readonly NodeId[]): void {
   for (const [brokerId, machine] of world.brokers) {
     if (!brokerIds.includes(brokerId)) continue;
     machine.held = false;

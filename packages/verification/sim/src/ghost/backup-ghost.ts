@@ -58,6 +58,8 @@ interface Restored {
   readonly image: ClusterImage;
   /** As its coordinators answer. */
   readonly positions: readonly GroupPosition[];
+  /** Topics that the original had at the time of the point, and deleted before the point got its metadata. */
+  readonly deleted: readonly string[];
 }
 
 /** What is known of restore points, and of the topics that are made from heads. */
@@ -76,6 +78,8 @@ export class BackupGhost {
   readonly origins: Map<string, Origin> = new Map();
   /** New partitions that are adopting their heads. No checker of replicas knows them yet. */
   readonly unborn: Map<string, PartitionGhost> = new Map();
+  /** Set while a topic or transaction is unhealthy, and nothing else is. `healthy` has keys of partitions. */
+  outage: { readonly sinceMs: number; readonly what: string; readonly healthy: readonly string[] } | undefined;
   readonly heirs: Heir[] = [];
   readonly restores: Restored[] = [];
 }

@@ -1,3 +1,4 @@
+import type { Offset } from '@moldau/base';
 import type { TierEntry, TierHead } from '@moldau/proto';
 import type { ReplicaLog } from './replica-log.ts';
 
@@ -14,6 +15,16 @@ export interface BucketCopy {
   readonly faults: readonly string[];
 }
 
+/** A replica of a tiered partition has raised the start of its log. */
+export interface Eviction {
+  readonly key: string;
+  readonly directory: string;
+  readonly startOffset: Offset;
+  readonly endOffset: Offset;
+  /** The latest time that the clock of any broker has shown. */
+  readonly wallMs: number;
+}
+
 /** What is known of the bucket as a whole. The ghost of a partition has its copies. */
 export class BucketGhost {
   readonly keys: Set<string> = new Set();
@@ -25,5 +36,6 @@ export class BucketGhost {
   /** Its heads that wait for their cut, or that a note keeps. */
   kept: readonly BucketCopy[] = [];
   /** What the healed cluster has not done in its time. */
-  readonly overdue: Record<'uploads' | 'garbage', string[]> = { uploads: [], garbage: [] };
+  readonly overdue: Record<'uploads' | 'garbage' | 'copies', string[]> = { uploads: [], garbage: [], copies: [] };
+  readonly evictions: Eviction[] = [];
 }

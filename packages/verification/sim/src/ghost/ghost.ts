@@ -9,6 +9,7 @@ import type {
   TopicId,
 } from '@moldau/base';
 import { emptyTierCoverage, type TierCoverage } from '../tiering.ts';
+import type { Audit } from './audits.ts';
 import { BackupGhost } from './backup-ghost.ts';
 import { BucketGhost } from './bucket-ghost.ts';
 import { type GroupEvent, GroupHistory } from './group-history.ts';
@@ -37,10 +38,12 @@ export class Ghost {
   readonly afterCrash: Set<DirectoryId> = new Set();
   /** Maps `broker path` of a data directory to the id of the directory that was last there. */
   readonly #directories = new Map<string, DirectoryId>();
-  /** Maps topic names to topic ids. No world uses a name twice. */
+  /** Maps topic names to the ids of their newest topics. */
   readonly topicIds: Map<string, TopicId> = new Map();
   /** Names of topics that a client has asked to delete. */
   readonly condemned: Set<string> = new Set();
+  /** Ids of deleted topics whose names are free again. */
+  readonly #deletedIds = new Set<TopicId | undefined>();
   /** Maps `topicId:partition` to each broker's copies of it. */
   readonly #copies = new Map<string, Map<NodeId, ReplicaCopies>>();
   /** Partitions that have changed here since the last check. */
@@ -70,6 +73,8 @@ export class Ghost {
   readonly groups: GroupHistory = new GroupHistory();
   readonly transactions: TransactionHistory = new TransactionHistory();
   readonly loops: LoopEvent[] = [];
+  /** What the clients of a mixed seed have found. */
+  readonly audits: Audit[] = [];
   readonly bucket: BucketGhost = new BucketGhost();
   readonly backup: BackupGhost = new BackupGhost();
   readonly tierCoverage: TierCoverage = emptyTierCoverage();
@@ -168,8 +173,15 @@ export class Ghost {
     for (const key of this.partitions.keys()) if (key.startsWith(`${topicId}:`)) this.partitions.delete(key);
   }
 
+  /** Records that the topic is gone, and that a new one may get its name. */
+  markDeleted(topic: string): void {
+    this.#deletedIds.add(this.topicIds.get(topic));
+    this.condemned.delete(topic);
+  }
+
   isCondemned(key: string): boolean {
-    return [...this.condemned].some((topic) => key.startsWith(`${this.topicIds.get(topic)}:`));
+    const topicIds = [...this.#deletedIds, ...[...this.condemned].map((topic) => this.topicIds.get(topic))];
+    return topicIds.some((topicId) => key.startsWith(`${topicId}:`));
   }
 
   voteSeen(term: ControllerEpoch, voter: string, candidate: string): void {
@@ -205,6 +217,11 @@ export class Ghost {
 
   loopSeen(event: LoopEvent): void {
     this.loops.push(event);
+    this.isAlarmed = true;
+  }
+
+  audited(audit: Audit): void {
+    this.audits.push(audit);
     this.isAlarmed = true;
   }
 

@@ -6,6 +6,8 @@ interface Outcomes<Known> {
   readonly visible: readonly Known[];
   /** Producers whose transactions have no marker. */
   readonly open: readonly ProducerId[];
+  /** The records of these transactions. */
+  readonly undecided: readonly Known[];
 }
 
 /** @param records of one partition, in order */
@@ -26,5 +28,5 @@ export function outcomesOf<Known extends GhostRecord>(records: Iterable<Known>):
     open.delete(transaction.producerId);
   }
   for (const producerId of open.keys()) hide(producerId);
-  return { visible: [...visible], open: [...open.keys()] };
+  return { visible: [...visible], open: [...open.keys()], undecided: [...open.values()].flat() };
 }

@@ -1,5 +1,6 @@
 import type { LeaderEpoch, NodeId, Offset, ProducerId } from '@moldau/base';
 import type { BucketCopy } from './bucket-ghost.ts';
+import { outcomesOf } from './outcomes.ts';
 import type { GhostRecord, PlacedRecord, ReplicaLog } from './replica-log.ts';
 
 /** One record that a client was told is safe, or was shown. */
@@ -75,6 +76,11 @@ export class PartitionGhost {
   uncleanEpoch: LeaderEpoch = 0;
   /** Brokers that have not been in the ISR since the last unclean election: they may have records that it lost. */
   readonly outdated: Set<NodeId> = new Set();
+  /**
+   * Values of records that an unclean election has left without the marker of their transaction. The next marker of their
+   * producer decides them, whatever their outcome was.
+   */
+  readonly torn: Set<string> = new Set();
   /** Empty while the topic is not tiered. */
   tierId = '';
   /** The copies in the bucket, by the last committed head and by the saved catalog. */
@@ -82,6 +88,10 @@ export class PartitionGhost {
   saved: BucketCopy | undefined;
   /** The highest start of any log while the topic was tiered. */
   evictedEnd: Offset = 0;
+  /** The same, also for logs that began there. */
+  shortEnd: Offset = 0;
+  /** The lowest `local.retention.*` that the topic ever had: some brokers may learn late of a higher one. */
+  readonly localRetention: { ms: number; bytes: number } = { ms: Infinity, bytes: Infinity };
   /** Log of the uncleanly elected leader, as its epoch started. */
   #elected: ReplicaLog | undefined;
   /** Records that this log lacked. */
@@ -183,8 +193,16 @@ export class PartitionGhost {
    * a loss.
    */
   retained(startOffset: Offset): void {
-    const isAllowed = this.hasRetention || this.#deletions.some(({ beforeOffset }) => beforeOffset >= startOffset);
-    if (isAllowed && startOffset > this.#movedStart) this.#movedStart = startOffset;
+    if (this.#isDeletable(startOffset) && startOffset > this.#movedStart) this.#movedStart = startOffset;
+  }
+
+  /** Returns whether the records below this offset are gone, or may go, also from the bucket. */
+  mayDeleteBelow(offset: Offset): boolean {
+    return offset <= Math.max(this.legalStart, this.firstOffset) || this.#isDeletable(offset);
+  }
+
+  #isDeletable(startOffset: Offset): boolean {
+    return this.hasRetention || this.#deletions.some(({ beforeOffset }) => beforeOffset >= startOffset);
   }
 
   /** An uncleanly elected leader starts its epoch. Only the records that its log lacks are lost. */
@@ -201,7 +219,9 @@ export class PartitionGhost {
     this.trueHighWatermark = 0;
     for (const offset of known) {
       const value = this.valueAt(offset);
-      if (value !== undefined && this.#elected.at(offset)?.value === value) {
+      const found = this.#elected.at(offset)?.value;
+      const isCompacted = this.compaction !== undefined && found === undefined && offset < elected.endOffset;
+      if (value !== undefined && (found === value || isCompacted || offset < this.legalStart)) {
         this.witnessed.push(offset);
         this.trueHighWatermark = Math.max(this.trueHighWatermark, offset + 1);
         continue;
@@ -210,12 +230,23 @@ export class PartitionGhost {
       for (const kind of ['acknowledged', 'consumed', 'committed', 'past'] as const) this[kind].delete(offset);
     }
     this.committedEnd = Math.min(this.committedEnd, this.trueHighWatermark);
+    this.#recountKeys();
+    for (const { value } of outcomesOf(this.#elected.records()).undecided) this.torn.add(value);
     this.outdated.clear();
     for (const [brokerId, log] of others) {
       if (log === elected) continue;
       this.outdated.add(brokerId);
       for (const record of log.records()) this.appended(record);
     }
+  }
+
+  /** Lost records replace no earlier ones of their keys, and a lost marker ends no transaction. */
+  #recountKeys(): void {
+    if (this.compaction === undefined) return;
+    this.#lastOfKey.clear();
+    this.#open.clear();
+    for (const offset of this.#keyed.keys()) if (offset >= this.committedEnd) this.#keyed.delete(offset);
+    for (const record of this.past.values()) this.#noteKey(record.offset, record, record.atMs);
   }
 
   /**
@@ -260,9 +291,13 @@ export class PartitionGhost {
 
   /** Records that a record is replicated. Only then may compaction remove earlier ones of its key. */
   replicated(offset: Offset, record: GhostRecord, nowMs: number): void {
-    const { value, transaction } = record;
-    this.witness('committed', { offset, value });
+    this.witness('committed', { offset, value: record.value });
     this.past.set(offset, { ...record, offset, atMs: nowMs });
+    this.#noteKey(offset, record, nowMs);
+  }
+
+  #noteKey(offset: Offset, record: GhostRecord, nowMs: number): void {
+    const { transaction } = record;
     if (this.compaction === undefined) return;
     if (transaction === undefined) this.#keep(offset, record, nowMs);
     else if (transaction.outcome === undefined) {

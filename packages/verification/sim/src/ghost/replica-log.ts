@@ -38,6 +38,10 @@ export function keyText(key: Uint8Array): string {
   return byteDecoder.decode(key);
 }
 
+export function valueText(value: Uint8Array | null): string {
+  return value === null ? '' : decoder.decode(value);
+}
+
 /** Returns the records of a batch. No workload compresses, but a broker uses gzip for a large dead letter. */
 function recordsOf(bytes: Uint8Array, header: BatchHeader, position: number): readonly BatchRecord[] {
   if (compressionCodec(header) === 0) return readBatchRecords(bytes, header, position);
@@ -52,7 +56,7 @@ function remembered(header: BatchHeader, record: BatchRecord): PlacedRecord {
     offset: record.offset,
     epoch: leaderEpoch,
     batchMs: header.maxTimestamp,
-    value: value === null ? '' : decoder.decode(value),
+    value: valueText(value),
     key: key === null ? undefined : keyText(key),
     ...(isTransactional(header) && { transaction: { producerId, outcome } }),
   };

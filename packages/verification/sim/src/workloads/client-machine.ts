@@ -1,6 +1,7 @@
 import { InvariantError, type Ports } from '@moldau/base';
 import { Client, type ClientErrorCode, MoldauError, type Tracing } from '@moldau/client';
 import { SimDisk } from '@moldau/sim-host';
+import { loginOf } from '../world/logins.ts';
 import { Machine } from '../world/machine.ts';
 import { bootstrapBrokers } from '../world/nodes.ts';
 import { NodeFailure, type World } from '../world/world.ts';
@@ -30,6 +31,7 @@ export function clientMachine(
           bootstrap,
           clientId: host,
           attemptTimeoutMs: ATTEMPT_TIMEOUT_MS,
+          ...loginOf(world.options),
         },
       );
       run(client, ports, machine.lifeNumber);

@@ -5,6 +5,7 @@ import { type Controller, start as startController } from '@moldau/controller';
 import type { GroupSettings, ShareSettings } from '@moldau/coordinators';
 import type { LogObserver } from '@moldau/log';
 import type { SimOptions } from '../options.ts';
+import { accessConfig } from './logins.ts';
 import { BROKER_IDS, brokerAddress, CONTROLLER_IDS, controllerAddress, kafkaAddress } from './names.ts';
 
 export const CONTROLLER_DIRECTORY = '/controller';
@@ -72,7 +73,6 @@ export function bootBroker(
     logDirectories: logDirectories(options),
     metadataDirectory: BROKER_METADATA_DIRECTORY,
     listenAddress: brokerAddress(nodeId),
-    kafka: { listeners: [{ name: 'KAFKA', listenAddress: kafkaAddress(nodeId) }] },
     ...(options.quickGroups && { groups: quickGroups(options) }),
     // As many coordinators as for groups.
     transactions: { topicPartitions: options.groups },
@@ -83,8 +83,7 @@ export function bootBroker(
     keepsTimeline: options.keepsTimeline ?? false,
     seriesStepMs: options.seriesStepMs,
     objectStorage,
-    // Only a cluster with an authorizer takes ACLs.
-    authorizer: options.backups && { superUsers: new Set(['User:ANONYMOUS']), allowsIfNoAclFound: true },
+    ...accessConfig(ports, options, kafkaAddress(nodeId)),
     retentionCheckMs: options.tiering?.roundMs ?? 2_000,
     controlledShutdownMs: 3_000,
     log: {

@@ -1,22 +1,34 @@
 import { isGroupsTopic, topicConfig } from '@moldau/metadata';
 import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
+import type { BucketGhost } from '../ghost/bucket-ghost.ts';
 import type { World } from './world.ts';
 
 /** Time for rounds, saves and several sweeps, after the longest back-off. */
 const TIERING_MS_MAX = 40_000;
 /** Members of groups may commit without a pause. Their commits of this last part of the time need not be saved. */
-const GROUPS_LAG_MS_MAX = 10_000;
+const GROUPS_LAG_MS_MAX = 5_000;
 const LOOK_MS = 100;
 
 /** Runs until everything is saved, and evicted where the disks are to keep nothing. @throws InvariantViolation */
 export function awaitUploads(world: World): Promise<void> {
+  const dueEndOf = dueEnds(world.nowMs + TIERING_MS_MAX);
+  return awaitNone(world, 'uploads', () => [...lateUploads(world, dueEndOf)]);
+}
+
+type DueEnd = (partition: { topic: string; key: string; committedEnd: number; nowMs: number }) => number;
+
+/** Returns the function that says, look after look, up to where a partition must be saved by the deadline. */
+export function dueEnds(deadlineMs: number): DueEnd {
   const earlierEnds = new Map<string, number>();
-  const lastMs = world.nowMs + TIERING_MS_MAX - GROUPS_LAG_MS_MAX;
-  const groupsEnd = (key: string, end: number): number => {
-    if (world.nowMs <= lastMs) earlierEnds.set(key, end);
-    return earlierEnds.get(key) ?? end;
+  return ({ topic, key, committedEnd, nowMs }) => {
+    if (!isGroupsTopic(topic) || nowMs <= deadlineMs - GROUPS_LAG_MS_MAX) earlierEnds.set(key, committedEnd);
+    return earlierEnds.get(key) ?? committedEnd;
   };
-  return awaitNone(world, 'uploads', () => [...lateUploads(world, groupsEnd)]);
+}
+
+/** Runs until the disks have all records of the topics without a local retention. @throws InvariantViolation */
+export function awaitCopies(world: World): Promise<void> {
+  return awaitNone(world, 'copies', () => [...shortReplicas(world)]);
 }
 
 /** Runs until these objects are deleted or in use. @throws InvariantViolation */
@@ -36,7 +48,7 @@ export function unusedObjects({ ghost, watch }: World): string[] {
   return [...ghost.bucket.keys].filter((key) => !used.has(key) && !isSpare(key) && !key.startsWith('probes/'));
 }
 
-function* lateUploads({ ghost, watch }: World, groupsEnd: (key: string, end: number) => number): Iterable<string> {
+function* lateUploads({ ghost, watch, nowMs }: World, dueEndOf: DueEnd): Iterable<string> {
   const image = newestImage(watch.observation);
   if (image === undefined) return;
   for (const { key, topicId, state } of partitionsOf(image)) {
@@ -45,7 +57,7 @@ function* lateUploads({ ghost, watch }: World, groupsEnd: (key: string, end: num
     const { committedEnd, saved, safeEnd } = known;
     const topic = image.topics.get(topicId)?.name ?? '';
     const name = `${topic}/${state.partition}`;
-    const dueEnd = isGroupsTopic(topic) ? groupsEnd(key, committedEnd) : committedEnd;
+    const dueEnd = dueEndOf({ topic, key, committedEnd, nowMs });
     if ((saved?.head.end ?? 0) < dueEnd) yield `${name} is saved up to ${saved?.head.end} of ${dueEnd}`;
     if (topicConfig(image, topic).localRetentionBytes !== 0 || safeEnd < committedEnd) continue;
     for (const brokerId of state.isr) {
@@ -55,7 +67,24 @@ function* lateUploads({ ghost, watch }: World, groupsEnd: (key: string, end: num
   }
 }
 
-async function awaitNone(world: World, kind: 'uploads' | 'garbage', complain: () => string[]): Promise<void> {
+function* shortReplicas({ ghost, watch }: World): Iterable<string> {
+  const image = newestImage(watch.observation);
+  if (image === undefined) return;
+  for (const { key, topicId, state } of partitionsOf(image)) {
+    const known = ghost.promised(key);
+    const topic = image.topics.get(topicId)?.name ?? '';
+    const { retentionMs, retentionBytes, localRetentionMs, localRetentionBytes } = topicConfig(image, topic);
+    if (!known?.tierId || localRetentionMs !== retentionMs || localRetentionBytes !== retentionBytes) continue;
+    const start = Math.max(known.legalStart, known.firstOffset);
+    for (const brokerId of state.isr) {
+      const { startOffset } = ghost.log(brokerId, key);
+      if (startOffset > start)
+        yield `broker ${brokerId} lacks ${topic}/${state.partition} from ${start} to ${startOffset}`;
+    }
+  }
+}
+
+async function awaitNone(world: World, kind: keyof BucketGhost['overdue'], complain: () => string[]): Promise<void> {
   if (world.bucket === undefined) return;
   const untilMs = world.nowMs + TIERING_MS_MAX;
   while (complain().length > 0 && world.nowMs < untilMs) await world.runFor(LOOK_MS);

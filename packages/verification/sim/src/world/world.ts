@@ -149,7 +149,9 @@ export class World {
       });
       this.controllers.set(nodeId, machine);
     }
-    const spares = options.reassignEveryMs > 0 ? SPARE_BROKER_IDS : [];
+    const spareCount =
+      options.reassignEveryMs > 0 ? Infinity : Number(!first && options.mix?.includes('move-replica') === true);
+    const spares = SPARE_BROKER_IDS.slice(0, spareCount);
     for (const nodeId of options.racks?.keys() ?? [...BROKER_IDS, ...spares])
       this.brokers.set(nodeId, this.#brokerMachine(nodeId));
     this.ring.onEvent('registered', (host) => {
@@ -261,7 +263,7 @@ export class World {
         const observer: LogObserver = {
           ...ghosts,
           changed: (log, frame) => {
-            this.bucket?.ghosts.logChanged(log, frame, ports.clock.wallMs() - this.nowMs);
+            this.bucket?.ghosts.logChanged(log, frame, { wallMs: ports.clock.wallMs(), nowMs: this.nowMs });
             ghosts.changed(log, frame);
           },
           opened: (directory) => {

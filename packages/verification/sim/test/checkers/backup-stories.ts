@@ -9,7 +9,7 @@ import { PartitionGhost } from '../../src/ghost/partition-ghost.ts';
 import { ReplicaLog } from '../../src/ghost/replica-log.ts';
 import { image, KEY, observation, partition, type Story } from './states.ts';
 
-/** Words are records of one key, and their offsets are their times. `open` is one of a transaction, and `-` a gap. */
+/** Words are records of one key, and their offsets are their times. `open` is one of a transaction, and `-` a gap. After `|` the epoch is higher. */
 const DATA = 'a b open commit c';
 const OFFSETS = 'x y open commit z';
 const OFFSETS_KEY = 'O:0';
@@ -35,9 +35,12 @@ function batchOf(word: string, timeMs: number): Uint8Array {
 
 function copyOf(words: string, start = 0): BucketCopy {
   const log = new ReplicaLog();
-  for (const [baseOffset, word] of words.split(' ').entries()) {
+  let leaderEpoch = 5;
+  for (const [baseOffset, marked] of words.split(' ').entries()) {
+    const word = marked.replace('|', '');
+    if (word !== marked) leaderEpoch++;
     const batch = batchOf(word, baseOffset);
-    assignBatch(batch, 0, { baseOffset, leaderEpoch: 5 });
+    assignBatch(batch, 0, { baseOffset, leaderEpoch });
     if (word !== '-') log.append(batch);
   }
   return {
@@ -71,6 +74,11 @@ type Harm = (ghost: Ghost, data: PartitionGhost) => unknown;
 
 /** The first step has a point, an heir and a restore that are right. */
 function story(complaint: RegExp, ...harms: readonly Harm[]): Story {
+  return exception(complaint, [made(), heir('a b open abort reset'), restored()], harms);
+}
+
+/** The first step is a case that a checker excuses, and the second a close one that it must still report. */
+function exception(complaint: RegExp, excused: readonly Harm[], harms: readonly Harm[]): Story {
   const step = (changes: readonly Harm[]): ReturnType<typeof observation> => {
     const ghost = new Ghost();
     const data = replicate(ghost, KEY, DATA);
@@ -79,7 +87,7 @@ function story(complaint: RegExp, ...harms: readonly Harm[]): Story {
     for (const change of changes) change(ghost, data);
     return observation({ ghost });
   };
-  return { complaint, steps: () => [step([made(), heir('a b open abort reset'), restored()]), step(harms)] };
+  return { complaint, steps: () => [step(excused), step(harms)] };
 }
 
 function made(own?: Partial<PointGhost>, cut?: Partial<PointCut>): Harm {
@@ -94,7 +102,35 @@ function heir(words: string, cut: Origin['cut'] = { kind: 'point', point: point(
 }
 
 function restored(own: Partial<ClusterImage> = {}, positions = [POSITION]): Harm {
-  return ({ backup }) => backup.restores.push({ point: point(), image: { ...IMAGE, ...own }, positions });
+  return ({ backup }) => backup.restores.push({ point: point(), image: { ...IMAGE, ...own }, positions, deleted: [] });
+}
+
+/** The point has an offset of a topic that it lacks. */
+function outlasted(answered: Partial<GroupPosition>, deleted: readonly string[]): Harm {
+  const gone = { ...POSITION, topic: 'gone' };
+  const restore = { point: point({ positions: [POSITION, gone] }), image: IMAGE, deleted };
+  return ({ backup }) => backup.restores.push({ ...restore, positions: [POSITION, { ...gone, ...answered }] });
+}
+
+/** The source is a fork that adopted these records during the point. */
+function adopting(words: string): Harm {
+  return (ghost) => {
+    const known = replicate(ghost, KEY, words);
+    [known.bornMs, known.inheritedEnd] = [9, known.past.size];
+  };
+}
+
+/** An unclean election has lost the marker of these records. */
+function torn(key: string, value: string): Harm {
+  return ({ everKnown }) => everKnown.get(key)?.torn.add(value);
+}
+
+/** A point has been saved this long after an outage began, with these topics. */
+function outage(nowMs: number, saved: Partial<PointGhost>): ReturnType<typeof observation> {
+  const ghost = new Ghost();
+  ghost.backup.outage = { sinceMs: 0, what: 'a topic has no leader', healthy: [KEY] };
+  ghost.backup.saved = [point(saved)];
+  return observation({ ghost, nowMs });
 }
 
 const compacted: Harm = (_, data) => Object.assign(data, { compaction: { tombstoneMs: 1 } });
@@ -111,6 +147,11 @@ export const BACKUP_STORIES: Readonly<Record<string, readonly Story[]>> = {
   ],
   'backup/transactions-are-whole': [
     story(/splits a transaction/, made({}, { end: 4 })),
+    exception(
+      /splits a transaction/,
+      [made({}, { end: 4 }), torn(KEY, 'open')],
+      [made({}, { end: 4 }), torn(KEY, 'b')],
+    ),
     story(/was told so before/, made(), ({ backup }) => backup.commitsTold.set('open', 1)),
   ],
   'backup/no-group-is-ahead': [
@@ -124,10 +165,24 @@ export const BACKUP_STORIES: Readonly<Record<string, readonly Story[]>> = {
     story(/offset 1 is later than 0/, heir('a b reset', { kind: 'time', timeMs: 0, askedMs: 9 })),
     story(/lacks the records up to 2/, heir('a reset', { kind: 'time', timeMs: 1, askedMs: 9 })),
     story(/lacks the records up to 5/, heir('a b reset', { kind: 'deletion' })),
+    exception(
+      /lacks the records up to 4/,
+      [adopting('a b open |abort reset'), heir('a b open |abort reset')],
+      [adopting('a b abort abort |reset'), heir('a b |reset')],
+    ),
+  ],
+  'backup/points-keep-coming': [
+    {
+      complaint: /since 5000 ms/,
+      steps: () => [outage(80_000, { beganMs: 5_000 }), outage(200_000, { beganMs: 5_000 })],
+    },
+    { complaint: /since 0 ms/, steps: () => [outage(200_000, { beganMs: 199_000, cuts: new Map() })] },
   ],
   'backup/restore-matches-point': [
     story(/lacks topic partitions/, restored(imageOf('other'))),
     story(/lacks topic offset of g/, restored({}, [])),
+    exception(/has gone offset of g in 0=2/, [outlasted({}, ['gone'])], [outlasted({}, [])]),
+    exception(/has gone offset of g in 0=3/, [outlasted({}, ['gone'])], [outlasted({ offset: 3 }, ['gone'])]),
     story(/producer ids begin at 0/, restored({ nextProducerId: 0 })),
     story(/has not adopted/, restored(), (ghost) => ghost.everKnown.delete(KEY)),
   ],

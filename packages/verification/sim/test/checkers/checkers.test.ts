@@ -7,6 +7,7 @@ import { BACKUP_STORIES } from './backup-stories.ts';
 import { GROUP_STORIES } from './group-stories.ts';
 import { LOOP_STORIES } from './loop-stories.ts';
 import { METADATA_STORIES } from './metadata-stories.ts';
+import { MIXED_STORIES } from './mixed-stories.ts';
 import { MODERN_GROUP_STORIES } from './modern-group-stories.ts';
 import { PARTITION_STORIES } from './partition-stories.ts';
 import { QUORUM_STORIES } from './quorum-stories.ts';
@@ -24,6 +25,7 @@ const STORIES: Readonly<Record<string, readonly Story[]>> = {
   ...LOOP_STORIES,
   ...TIER_STORIES,
   ...BACKUP_STORIES,
+  ...MIXED_STORIES,
 };
 
 const CHECKERS = path.join(import.meta.dirname, '../../src/checkers');

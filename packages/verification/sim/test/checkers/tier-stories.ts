@@ -54,6 +54,19 @@ function having(facts: Partial<PartitionGhost>): Harm {
   return (known) => Object.assign(known, facts);
 }
 
+/** The first record is evicted a second after its time: with the first local retention, and then with the second. */
+function eviction(complaint: RegExp, ...limits: readonly Partial<PartitionGhost['localRetention']>[]): Story {
+  const step = (limit: (typeof limits)[number], index: number): Observation =>
+    tiered((known, { bucket, everKnown }) => {
+      Object.assign(known.localRetention, limit);
+      everKnown.set(KEY, known);
+      const wallMs = (known.past.get(0)?.batchMs ?? 0) + 1_000;
+      for (let count = 0; count <= index; count++)
+        bucket.evictions.push({ key: KEY, directory: '/log', startOffset: 1, endOffset: 3, wallMs });
+    });
+  return { complaint, steps: () => limits.map(step) };
+}
+
 export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
   'tier/keys-are-written-once': [story(/pack got other bytes/, (_, { bucket }) => bucket.overwritten.push('pack'))],
   'tier/referenced-objects-exist': [
@@ -75,6 +88,12 @@ export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
     story(/after a deletion below 1/, having({ deletedStart: 1 })),
   ],
   'tier/evicted-is-uploaded': [story(/starts at 1; it is saved below 0/, having({ saved: undefined }))],
+  'tier/disks-keep-their-copies': [
+    eviction(/below 1, which its configs/, { ms: 10 }, {}),
+    eviction(/below 1, which its configs/, { ms: 10 }, { ms: 60_000 }),
+    eviction(/below 1, which its configs/, { bytes: 200 }, { bytes: 300 }),
+    story(/broker 2 lacks t\/0/, (_, { bucket }) => bucket.overdue.copies.push('broker 2 lacks t/0')),
+  ],
   'tier/last-values-survive': [
     story(/is gone there/, having({ uploaded: copy(['a', 'b'], { end: 3 }) })),
     story(/is gone on broker 1/, (_, ghost) => ghost.log(1, KEY).compact(0, 3, [])),

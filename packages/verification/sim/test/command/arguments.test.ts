@@ -16,6 +16,13 @@ test('sim --nightly: runs new seeds for 10 hours, or the given seeds for the giv
   });
 });
 
+test('sim --mixed: --with chooses features and actions, and needs it', () => {
+  const args = ['--seed', '1', '--with', 'mirror,fork'];
+  expect(parseCommand([...args, '--mixed'], 7)).toMatchObject({ isMixed: true, mix: ['mirror', 'fork'] });
+  expect(() => parseCommand(args, 7)).toThrow('--with needs --mixed');
+  expect(() => parseCommand(['--ci', '--mixed', '--with', 'spoon'], 7)).toThrow('unknown feature or action spoon');
+});
+
 test('sim --tiered: goes with other options, and the faults of the bucket need it', () => {
   const args = ['--seeds', '1..3', '--only', 'late-put,kill'];
   expect(parseCommand([...args, '--tiered'], 7)).toMatchObject({ isTiered: true, only: ['late-put', 'kill'] });

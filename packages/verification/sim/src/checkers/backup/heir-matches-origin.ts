@@ -44,7 +44,7 @@ function heirFault({ partition, copy }: Heir, origin: Origin | undefined): strin
   const { timeMs, askedMs } = cut.kind === 'time' ? cut : { timeMs: Infinity, askedMs: Infinity };
   const later = source.pastWithin({ start: head.start }).find(({ batchMs = 0 }) => batchMs > timeMs);
   // A source that was still adopting passes its own cut on.
-  const sourceEnd = cut.kind === 'point' ? endBeforeAborts(source) : source.endAt(askedMs);
+  const sourceEnd = cut.kind === 'point' ? cutEndOf(source) : source.endAt(askedMs);
   const endMin = Math.max(head.start, Math.min(later?.offset ?? Infinity, sourceEnd));
   // The copy does not say which of its last aborts are new. The highest possible cut is the one that counts.
   let end = Math.max(head.start, head.end - 1);
@@ -54,9 +54,11 @@ function heirFault({ partition, copy }: Heir, origin: Origin | undefined): strin
   return late === undefined ? cutFault(copy, end, source) : `offset ${late.offset} is later than ${timeMs}`;
 }
 
-function endBeforeAborts({ inheritedEnd, past }: PartitionGhost): Offset {
+/** Returns where the markers of its own cut begin. They have a higher epoch than the aborts that it has inherited. */
+function cutEndOf({ inheritedEnd, past }: PartitionGhost): Offset {
+  const epoch = past.get(inheritedEnd - 1)?.epoch;
   let end = inheritedEnd;
-  while (past.get(end - 1)?.transaction?.outcome === 'abort') end--;
+  while (past.get(end - 1)?.transaction?.outcome === 'abort' && past.get(end - 1)?.epoch === epoch) end--;
   return end;
 }
 

@@ -15,15 +15,20 @@ export const restoreMatchesPoint: Invariant = {
     const check = violationReporter(restoreMatchesPoint.name);
     return eachOnce(
       ({ restores }) => restores,
-      ({ point, image, positions }, { everKnown }) => {
+      ({ point, image, positions, deleted }, { everKnown }) => {
         const included = new Set([...point.cuts.values()].map(({ topic }) => topic));
         const counts = ({ topic, name }: Setting): boolean =>
           !CHANGED.test(name) && (included.has(topic) || !(isInternalTopic(topic) || name === 'id'));
         const kept = point.positions.filter(({ topic, isShared }) => included.has(topic) && !isShared);
         // The offsets of a topic that was deleted during the point may outlast it, as after any change of coordinator.
-        const answered = positions.filter(({ topic }) => image.topicIds.has(topic));
+        const outlasting = point.positions.filter(({ topic }) => deleted.includes(topic)).map(asSetting);
+        const answered = positions
+          .map(asSetting)
+          .filter(
+            (found) => !outlasting.some((each) => differences({ found: [found], expected: [each] }).length === 0),
+          );
         const wrong = differences({
-          found: [...settingsOf(image).filter(counts), ...answered.map(asSetting)],
+          found: [...settingsOf(image).filter(counts), ...answered],
           expected: [...settingsOf(point.image).filter(counts), ...kept.map(asSetting)],
         });
         check(wrong.length === 0, () => `the cluster ${wrong.join(', ')}`);

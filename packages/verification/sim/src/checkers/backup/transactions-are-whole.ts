@@ -21,7 +21,7 @@ export const transactionsAreWhole: Invariant = {
           const lastOf = new Map(past.map((record) => [record.value, record]));
           for (const record of past) {
             const { transaction, atMs, offset, value } = record;
-            if (transaction === undefined || transaction.outcome !== undefined) continue;
+            if (transaction === undefined || transaction.outcome !== undefined || source?.torn.has(value)) continue;
             const isCommitted = visible.has(record);
             const what = `offset ${offset} of ${topic} (${key}) is ${isCommitted ? '' : 'not '}committed`;
             // With the old protocol, the transactions of a producer share its epoch.

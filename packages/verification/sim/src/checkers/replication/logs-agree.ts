@@ -50,7 +50,7 @@ export const logsAgree: Invariant = {
               const a = partition?.recordAt(leftLog, offset) ?? leftLog.at(offset);
               const b = partition?.recordAt(rightLog, offset) ?? rightLog.at(offset);
               // Each replica compacts its own log.
-              if ((a === undefined || b === undefined) && partition?.mayLack(offset, nowMs)) continue;
+              if ((a === undefined || b === undefined) && ghost.everKnown.get(key)?.mayLack(offset, nowMs)) continue;
               check(
                 a?.value === b?.value && a?.epoch === b?.epoch,
                 () =>

@@ -21,7 +21,7 @@ const BACK_MS_MAX = 1_500;
  * The source is gone, not tiered, not uploaded or compacted beyond the time; the point has expired; brokers are missing;
  * or the response to an earlier attempt was lost.
  */
-const FORK_CODES: readonly ClientErrorCode[] = [
+export const FORK_CODES: readonly ClientErrorCode[] = [
   'UNKNOWN_TOPIC_OR_PARTITION',
   'INVALID_REQUEST',
   'RESOURCE_NOT_FOUND',
@@ -86,7 +86,7 @@ async function forkAtPoint({ world: { ghost }, admin, random }: Forker, name: st
   ghost.tierCoverage.forksAtPoints++;
 }
 
-/** A producer goes on during the deletion. The topic returns under a new name, because no world uses a name twice. */
+/** A producer goes on during the deletion. The topic returns under a new name, so other clients do not find it. */
 async function undelete({ world, topics, client, admin, ports, random }: Forker, newName: string): Promise<void> {
   const { ghost } = world;
   const name = topics.names().find((each) => each.startsWith('passing-'));

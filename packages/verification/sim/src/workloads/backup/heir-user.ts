@@ -1,5 +1,5 @@
 import { type Offset, present } from '@moldau/base';
-import { string } from '@moldau/client';
+import { bytes, string } from '@moldau/client';
 import { isInternalTopic } from '@moldau/metadata';
 import { heirMatchesOrigin } from '../../checkers/backup/heir-matches-origin.ts';
 import { wrongLastValue } from '../../checkers/backup/prefix.ts';
@@ -8,6 +8,7 @@ import type { Heir } from '../../ghost/backup-ghost.ts';
 import { outcomesOf } from '../../ghost/outcomes.ts';
 import type { PartitionGhost } from '../../ghost/partition-ghost.ts';
 import { partitionKey } from '../../ghost/partition-key.ts';
+import { valueText } from '../../ghost/replica-log.ts';
 import { LEDGER_TOPIC } from '../../world/observe/transaction-ghosts.ts';
 import type { World } from '../../world/world.ts';
 import { transactionalIdOf } from '../kafka/transaction-workload.ts';
@@ -61,10 +62,11 @@ async function read({ world, client }: Errand, { topic, partition, key, known }:
     assignments: [{ topic, partition, from: 'earliest' }],
     until: [{ topic, partition, offset: BigInt(end) }],
     isolation: 'read-committed',
-    value: string(),
+    // The state of streams is no text.
+    value: bytes(),
   });
   const found: { offset: Offset; value: string }[] = [];
-  for await (const { offset, value } of consumer) found.push({ offset: Number(offset), value: value ?? '' });
+  for await (const { offset, value } of consumer) found.push({ offset: Number(offset), value: valueText(value) });
   for (const record of found) world.ghost.witness('consumed', key, record);
   const past = known.pastWithin({ start: Math.min(known.legalStart, found[0]?.offset ?? Infinity) });
   const [got, expected] = [found, outcomesOf(past).visible].map((all) => all.map(({ offset }) => offset).join());

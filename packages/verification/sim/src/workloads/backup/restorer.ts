@@ -85,7 +85,11 @@ export function beginRestore({ world, client, insist }: Errand, original: Ghost)
 }
 
 /** Waits for the end of the restore, and shows the checkers what the cluster has then. */
-export async function finishRestore({ world, client, insist }: Errand, point: PointGhost): Promise<void> {
+export async function finishRestore(
+  { world, client, insist }: Errand,
+  original: Ghost,
+  point: PointGhost,
+): Promise<void> {
   const admin = client.admin();
   await insist(async () => (await admin.describeRestore(CALL))?.isDone || undefined);
   const positions: GroupPosition[] = [];
@@ -94,7 +98,16 @@ export async function finishRestore({ world, client, insist }: Errand, point: Po
       if (offset !== undefined) positions.push({ group, isShared: false, topic, partition, offset: Number(offset) });
   }
   const { ghost, watch } = world;
-  ghost.backup.restores.push({ point, positions, image: present(newestImage(watch.observation), 'the metadata') });
+  const atStart = original.backup.images.findLast(({ atMs }) => atMs <= point.beganMs)?.image;
+  const deleted = [...(atStart?.topics.values() ?? [])].flatMap(({ name }) =>
+    point.image.topicIds.has(name) ? [] : name,
+  );
+  ghost.backup.restores.push({
+    point,
+    positions,
+    deleted,
+    image: present(newestImage(watch.observation), 'the metadata'),
+  });
   ghost.tierCoverage.restoredOffsets += positions.length;
   ghost.isAlarmed = true;
 }

@@ -32,6 +32,7 @@ export class TierGhosts {
   /** Records of the keeper's logs, by `offset epoch`, with the wall clock of their author at true time 0. */
   readonly #appended = new Map<string, BatchRecord & { readonly wallOriginMs: number }>();
   #replicatedEnd: Offset = 0;
+  #wallMs = 0;
   #image: ClusterImage | undefined;
 
   constructor(ghost: Ghost, reader: BucketReader) {
@@ -54,7 +55,15 @@ export class TierGhosts {
     bucket.keys.add(key);
   }
 
-  logChanged({ name }: SeenLog, frame: PartitionFrame, wallOriginMs: number): void {
+  logChanged(
+    log: SeenLog,
+    frame: PartitionFrame,
+    { wallMs, nowMs }: Readonly<Record<'wallMs' | 'nowMs', number>>,
+  ): void {
+    const { name } = log;
+    const wallOriginMs = wallMs - nowMs;
+    this.#wallMs = Math.max(this.#wallMs, wallMs);
+    if (frame.kind === 'start' || frame.kind === 'reset') this.#noteStart(log, frame);
     const isAdopting = this.#image && partitionOf(this.#image, name.topicId, name.partition)?.isAdopting;
     if (
       frame.kind === 'reset' &&
@@ -76,6 +85,7 @@ export class TierGhosts {
     for (const { before, after } of this.#images.next(observation)) {
       this.#image = after;
       this.#noteTiers(before ?? after, after);
+      if (before?.storeId && after.storeId !== before.storeId) this.#noteReset();
       if (after.catalog !== '' && after.catalog !== before?.catalog) this.#noteCatalog(after);
       this.#ghost.backup.images.push({ atMs: observation.nowMs, image: after });
       noteHeirs(this.#ghost, after, observation.nowMs);
@@ -97,6 +107,16 @@ export class TierGhosts {
     }
   }
 
+  #noteStart({ name, directory, endOffset }: SeenLog, frame: PartitionFrame & { kind: 'start' | 'reset' }): void {
+    const key = partitionKey(name.topicId, name.partition);
+    const known = this.#ghost.everKnown.get(key);
+    if (known === undefined || known.tierId === '') return;
+    const startOffset = frame.kind === 'start' ? frame.startOffset : frame.offset;
+    known.shortEnd = Math.max(known.shortEnd, startOffset);
+    if (frame.kind === 'start')
+      this.#ghost.bucket.evictions.push({ key, directory, startOffset, endOffset, wallMs: this.#wallMs });
+  }
+
   #noteNote({ kind, id, value }: KeeperNote, wallOriginMs: number, { nowMs }: Observation): void {
     if (kind !== 'point' || this.#ghost.backup.points.some((point) => point.id === id)) return;
     const note = PointNote.decode(value);
@@ -115,9 +135,18 @@ export class TierGhosts {
         tierCoverage.adoptions++;
       if (known === undefined || known.tierId === tierId) continue;
       if (tierId === '') tierCoverage.switchesOff++;
-      known.giveUpBelow(known.safeEnd);
+      // A reset of the store costs only what the disks lack, or may still evict.
+      const { ms, bytes } = known.localRetention;
+      const keepsRest = after.storeId !== before.storeId && Math.min(ms, bytes) === Infinity;
+      known.giveUpBelow(keepsRest ? Math.min(known.safeEnd, known.shortEnd) : known.safeEnd);
       [known.tierId, known.uploaded, known.saved] = [tierId, undefined, undefined];
     }
+  }
+
+  /** The cluster has given up its store, with all points and deleted topics. */
+  #noteReset(): void {
+    const { bucket, backup } = this.#ghost;
+    [bucket.catalog, bucket.kept, backup.saved] = [undefined, [], []];
   }
 
   #noteCatalog({ storeId, catalog }: ClusterImage): void {

@@ -25,10 +25,8 @@ export function topicGhosts(ghost: Ghost, onImage: (image: ClusterImage) => void
     for (const { key, topicId, state } of partitionsOf(image)) {
       const topic = image.topics.get(topicId);
       if (topic === undefined) continue;
-      const { durability, retentionBytes, retentionMs, isCompacted, deleteRetentionMs } = topicConfig(
-        image,
-        topic.name,
-      );
+      const config = topicConfig(image, topic.name);
+      const { durability, retentionBytes, retentionMs, isCompacted, deleteRetentionMs } = config;
       const compaction = isCompacted ? { tombstoneMs: deleteRetentionMs } : undefined;
       const flushed = durability === 'flushed';
       const hasRetention = retentionBytes >= 0 || (retentionMs >= 0 && retentionMs < RUN_MS_MAX);
@@ -41,6 +39,10 @@ export function topicGhosts(ghost: Ghost, onImage: (image: ClusterImage) => void
       });
       known.flushed = flushed;
       known.hasRetention ||= hasRetention;
+      const local = known.localRetention;
+      if (config.localRetentionMs !== retentionMs) local.ms = Math.min(local.ms, config.localRetentionMs);
+      if (config.localRetentionBytes !== retentionBytes)
+        local.bytes = Math.min(local.bytes, config.localRetentionBytes);
     }
     onImage(image);
   };

@@ -2,8 +2,9 @@ import type { NodeId } from '@moldau/base';
 import type { Broker } from '@moldau/broker';
 import type { Controller } from '@moldau/controller';
 import type { ClusterImage } from '@moldau/metadata';
-import { INVARIANTS, QUORUM_INVARIANTS, TIER_INVARIANTS } from '../../checkers/index.ts';
+import { INVARIANTS, MIXED_INVARIANTS, QUORUM_INVARIANTS, TIER_INVARIANTS } from '../../checkers/index.ts';
 import { newestImage } from '../../checkers/partition-state.ts';
+import { disksKeepTheirCopies } from '../../checkers/tier/disks-keep-their-copies.ts';
 import { coverageWatcher } from '../../coverage.ts';
 import type { BrokerView, Observation } from '../../observation.ts';
 import type { Machine } from '../machine.ts';
@@ -54,9 +55,14 @@ export class Watch {
     this.#brokers = watchedOf(world.brokers);
     const { bucket } = world;
     const noteTiers: Check = (observation) => bucket?.ghosts.look(observation);
-    const all = INVARIANTS.filter((invariant) => bucket !== undefined || !TIER_INVARIANTS.includes(invariant)).map(
-      (invariant) => ({ invariant, check: invariant.create() }),
-    );
+    const idle = [
+      ...(bucket ? [] : TIER_INVARIANTS),
+      ...(world.options.mix ? [] : [...MIXED_INVARIANTS, disksKeepTheirCopies]),
+    ];
+    const all = INVARIANTS.filter((invariant) => !idle.includes(invariant)).map((invariant) => ({
+      invariant,
+      check: invariant.create(),
+    }));
     const tell = (image: ClusterImage): void => {
       for (const listener of this.imageListeners) listener(image);
     };

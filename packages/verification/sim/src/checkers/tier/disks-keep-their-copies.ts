@@ -1,0 +1,39 @@
+import type { Eviction } from '../../ghost/bucket-ghost.ts';
+import type { PartitionGhost } from '../../ghost/partition-ghost.ts';
+import { type Invariant, violationReporter } from '../checker.ts';
+
+/** More than the header of a batch and the frame of its record. */
+const OVERHEAD_BYTES = 100;
+
+export const disksKeepTheirCopies: Invariant = {
+  name: 'tier/disks-keep-their-copies',
+  sentence:
+    'The start of a log rises only over records that retention, local retention or a request lets go. Without a local retention, every member of the ISR comes to hold all records, also a new, moved or repaired one.',
+  create() {
+    const check = violationReporter(disksKeepTheirCopies.name);
+    let next = 0;
+    return ({ ghost: { bucket, everKnown } }) => {
+      for (const eviction of next < bucket.evictions.length ? bucket.evictions.slice(next) : []) {
+        const { key, startOffset, directory } = eviction;
+        const known = everKnown.get(key);
+        check(
+          known === undefined || isAllowed(eviction, known),
+          () => `${directory} gives up ${key} below ${startOffset}, which its configs tell it to keep`,
+        );
+      }
+      next = bucket.evictions.length;
+      check(bucket.overdue.copies.length === 0, () => bucket.overdue.copies.join('; '));
+    };
+  },
+};
+
+function isAllowed({ startOffset, endOffset, wallMs }: Eviction, known: PartitionGhost): boolean {
+  if (known.mayDeleteBelow(startOffset)) return true;
+  const { ms, bytes } = known.localRetention;
+  const last = known.pastWithin({ start: 0, end: startOffset }).at(-1);
+  if (last === undefined || (last.batchMs ?? 0) + ms <= wallMs) return true;
+  // The size of a record that is not replicated yet is unknown.
+  if (endOffset > known.committedEnd) return bytes < Infinity;
+  const sizes = known.pastWithin({ start: startOffset }).map(({ key = '', value }) => key.length + value.length);
+  return sizes.reduce((sum, size) => sum + size + OVERHEAD_BYTES, 0) >= bytes;
+}

@@ -1,0 +1,114 @@
+/** What a mixed seed draws: a subset of the features, and a sequence of operator actions, which all meet on one topic. */
+import { SimRandom } from '@moldau/sim-host';
+import { BUCKET_FAULT_KINDS, drawOptions, type FaultKind, type SimOptions } from '../options.ts';
+import { pick, shuffled } from '../pick.ts';
+
+export const FEATURES = [
+  'tiering',
+  'backups',
+  'compaction',
+  'transactions',
+  'share-groups',
+  'acls',
+  'mirror',
+  'streams',
+] as const;
+
+export const ACTIONS = [
+  'move-replica',
+  'replace-disk',
+  'add-partitions',
+  'change-config',
+  'undelete',
+  'fork',
+  'lose-bucket',
+  'unclean-election',
+] as const;
+
+export type Action = (typeof ACTIONS)[number];
+export type MixItem = (typeof FEATURES)[number] | Action;
+export const MIX_ITEMS: readonly MixItem[] = [...FEATURES, ...ACTIONS];
+
+/** The features of a seed, and then its actions in their order. */
+export type Mix = readonly MixItem[];
+
+/** These need a bucket. Without `tiering`, the disks keep all records all the same. */
+const BUCKET_ITEMS: Mix = ['tiering', 'backups', 'undelete', 'fork', 'lose-bucket'];
+const FEATURE_SHARE = 0.45;
+const ACTION_SHARE = 0.3;
+
+/**
+ * Faults that harm no disk, and leave the clocks right. So only `replace-disk` and `unclean-election` cost copies, and no
+ * partition is ever exempt.
+ */
+const NODE_FAULT_KINDS: readonly FaultKind[] = [
+  'kill',
+  'power-loss',
+  'power-loss-of-all',
+  'clean-restart',
+  'pause',
+  'stall',
+  'partition',
+  'one-way-partition',
+  'slow-link',
+  'reset',
+  'lossy-link',
+  'slow-disk',
+  'metadata-lag',
+  'late-markers',
+];
+const BUCKET_FAULT_SHARE = 0.5;
+/** That of small tiered seeds. */
+const PACE = 5;
+/** A time of the disaster that no run reaches. */
+const NEVER = 1_000;
+
+/** @param chosen replaces the drawn features and actions */
+export function mixedOptions(seed: number, only?: readonly FaultKind[], chosen?: Mix): SimOptions {
+  const random = new SimRandom(seed).fork('mix');
+  const drawn = [
+    ...FEATURES.filter(() => random.chance(FEATURE_SHARE)),
+    ...shuffled(random, ACTIONS).filter(() => random.chance(ACTION_SHARE)),
+  ];
+  const mix = chosen ?? drawn;
+  const { tiering, backups, ...usual } = drawOptions(seed, [], true);
+  const hasBucket = mix.some((item) => BUCKET_ITEMS.includes(item));
+  const kinds = [pick(random, NODE_FAULT_KINDS), pick(random, NODE_FAULT_KINDS)];
+  if (random.chance(BUCKET_FAULT_SHARE) && hasBucket) kinds.push(pick(random, BUCKET_FAULT_KINDS));
+  return {
+    ...usual,
+    mix,
+    faultEveryMs: new Map(
+      (only ?? kinds.filter((kind) => kind !== undefined)).map((kind) => [
+        kind,
+        Math.round(random.between(1_000, 3_000)),
+      ]),
+    ),
+    faultPhaseMs: Math.round(random.between(2_000, 4_000)),
+    faultMsMax: Math.round(random.between(200, 1_200)),
+    pace: PACE,
+    controllers: 1,
+    networkDelayMsMax: Math.min(usual.networkDelayMsMax, 5),
+    wrongClockMs: 0,
+    metadataSnapshotEntries: 100,
+    groups: 1,
+    logDirectories: 1,
+    reassignEveryMs: 0,
+    uncleanEveryMs: 0,
+    ends: [],
+    ...(hasBucket && tiering && { tiering }),
+    // The run ends with the disaster, since only the last store of the bucket has points.
+    ...(mix.includes('backups') &&
+      backups && {
+        backups: {
+          ...backups,
+          forks: 0,
+          purges: false,
+          pauses: false,
+          heals: true,
+          ending: 'disaster',
+          disasterAt: NEVER,
+        },
+      }),
+  };
+}

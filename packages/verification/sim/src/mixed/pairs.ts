@@ -1,0 +1,48 @@
+import { MIX_ITEMS, type Mix, type MixItem } from './mix.ts';
+
+/** From this many mixed seeds on, every pair must have met. The rarest meets in about one seed of twenty. */
+export const PAIR_SEEDS_MIN = 300;
+
+/** Counts the seeds in which two features or actions both had an effect. */
+export class Pairs {
+  seedCount = 0;
+  readonly #counts = new Map<string, number>();
+
+  add(met: Mix): void {
+    this.seedCount++;
+    for (const row of met) for (const column of met) this.#counts.set(`${row} ${column}`, this.#count(row, column) + 1);
+  }
+
+  /** Returns the table. Its columns have the numbers of its rows, and its diagonal counts each item alone. */
+  describe(): string {
+    const nameWidth = Math.max(...MIX_ITEMS.map(({ length }) => length));
+    const cells = (numbers: readonly number[]): string =>
+      numbers.map((each) => String(each).padStart(Math.max(3, String(this.seedCount).length + 1))).join('');
+    const rows = MIX_ITEMS.map((row, index) => {
+      const counts = MIX_ITEMS.slice(0, index + 1).map((column) => this.#count(row, column));
+      return `${String(index + 1).padStart(2)} ${row.padEnd(nameWidth)}${cells(counts)}`;
+    });
+    const pairCount = (MIX_ITEMS.length * (MIX_ITEMS.length - 1)) / 2;
+    return [
+      `${pairCount - this.#empty().length} of ${pairCount} pairs met in ${this.seedCount} mixed seeds:`,
+      `   ${''.padEnd(nameWidth)}${cells(MIX_ITEMS.map((_, index) => index + 1))}`,
+      ...rows,
+    ].join('\n');
+  }
+
+  /** Returns the pairs that never met; none if there are too few seeds to judge. */
+  shortfalls(): string[] {
+    if (this.seedCount < PAIR_SEEDS_MIN) return [];
+    return this.#empty().map((pair) => `${pair} met in none of ${this.seedCount} mixed seeds`);
+  }
+
+  #empty(): string[] {
+    return MIX_ITEMS.flatMap((row, index) =>
+      MIX_ITEMS.slice(0, index).flatMap((column) => (this.#count(row, column) === 0 ? `${column} and ${row}` : [])),
+    );
+  }
+
+  #count(row: MixItem, column: MixItem): number {
+    return this.#counts.get(`${row} ${column}`) ?? 0;
+  }
+}

@@ -1,0 +1,73 @@
+import type { PartitionId, TopicId } from '@moldau/base';
+import type { SimRandom } from '@moldau/sim-host';
+import type { PartitionGhost } from '../ghost/partition-ghost.ts';
+import { partitionKey } from '../ghost/partition-key.ts';
+import { type Errand, runErrand } from '../workloads/backup/errand.ts';
+import type { World } from '../world/world.ts';
+import { MIX_ITEMS, type Mix, type MixItem } from './mix.ts';
+
+/** The topic on which all features and actions of a mixed seed meet. */
+export const SHARED_TOPIC = 'orders';
+
+/** State that all clients of a mixed seed share. */
+export class Stage {
+  readonly world: World;
+  readonly mix: Mix;
+  readonly random: SimRandom;
+  /** The features and actions that have had an effect on the shared topic. */
+  readonly effects: Set<MixItem> = new Set();
+  /** Ids of the shared topic before its deletions, the oldest first. */
+  readonly formerIds: TopicId[] = [];
+  /** Names of the records of each transaction. */
+  readonly transactions: (readonly string[])[] = [];
+  /** Names of replicated records that an unclean election has lost. */
+  readonly lost: string[] = [];
+  /** Names of records whose marker an unclean election may have lost. Their outcome may have changed. */
+  readonly torn: Set<string> = new Set();
+  /** Hosts that may still write to the shared topic, or make topics from it. */
+  readonly busy: Set<string> = new Set();
+  /** Of the shared topic, as far as their creation was confirmed. */
+  partitionCount = 2;
+  /** Clients start nothing new after this becomes false. */
+  loading = true;
+  #errandCount = 0;
+
+  constructor(world: World, mix: Mix) {
+    this.world = world;
+    this.mix = mix;
+    this.random = world.random.fork('stage');
+  }
+
+  has(item: MixItem): boolean {
+    return this.mix.includes(item);
+  }
+
+  /** Returns the drawn items that have had an effect. */
+  met(): Mix {
+    return MIX_ITEMS.filter((item) => this.has(item) && this.effects.has(item));
+  }
+
+  partitions(): PartitionId[] {
+    return Array.from({ length: this.partitionCount }, (_, partition) => partition);
+  }
+
+  key(partition: PartitionId): string {
+    return partitionKey(this.world.ghost.topicIds.get(SHARED_TOPIC) ?? '', partition);
+  }
+
+  /** Returns what is known of a partition of the shared topic under each of its ids, the oldest first. */
+  lives(partition: PartitionId): PartitionGhost[] {
+    const keys = [...this.formerIds.map((topicId) => partitionKey(topicId, partition)), this.key(partition)];
+    return [...new Set(keys)].flatMap((key) => this.world.ghost.everKnown.get(key) ?? []);
+  }
+
+  /** Runs the world until a program of the operator has ended. @throws GuaranteeViolation */
+  errand<T>(name: string, program: (errand: Errand) => Promise<T>): Promise<T> {
+    return runErrand(this.world, `${name}-${++this.#errandCount}`, program);
+  }
+}
+
+/** Returns the name of a record. The rest of its value is padding. */
+export function nameOf(value: string): string {
+  return value.split(' ', 1)[0] ?? '';
+}

@@ -1,0 +1,34 @@
+import { expect, test } from 'vitest';
+import { MIX_ITEMS, mixedOptions } from '../src/mixed/mix.ts';
+import { PAIR_SEEDS_MIN, Pairs } from '../src/mixed/pairs.ts';
+
+const without = (left: string) => MIX_ITEMS.filter((item) => item !== left);
+
+test('pairs: a long run fails for a pair that never met, although each of the two met all others', () => {
+  const pairs = new Pairs();
+  for (let seed = 1; seed < PAIR_SEEDS_MIN; seed++) pairs.add(without(seed % 2 === 0 ? 'mirror' : 'fork'));
+  expect(pairs.shortfalls()).toEqual([]);
+  pairs.add([]);
+  expect(pairs.shortfalls()).toEqual([`mirror and fork met in none of ${PAIR_SEEDS_MIN} mixed seeds`]);
+  pairs.add(['mirror', 'fork']);
+  expect(pairs.shortfalls()).toEqual([]);
+});
+
+test('pairs: the table counts each pair, and each item alone', () => {
+  const pairs = new Pairs();
+  pairs.add(['tiering', 'backups']);
+  pairs.add(['backups', 'compaction']);
+  const [title, , ...rows] = pairs.describe().split('\n');
+  expect(title).toBe('2 of 120 pairs met in 2 mixed seeds:');
+  expect(rows.slice(0, 3).map((row) => row.trim().replace(/ +/g, ' '))).toEqual([
+    '1 tiering 1',
+    '2 backups 1 2',
+    '3 compaction 0 1 1',
+  ]);
+});
+
+test('pairs: the seeds of a long run draw every pair', () => {
+  const pairs = new Pairs();
+  for (let seed = 1; seed <= PAIR_SEEDS_MIN; seed++) pairs.add(mixedOptions(seed).mix ?? []);
+  expect(pairs.shortfalls()).toEqual([]);
+});
