@@ -360,7 +360,7 @@ function shapesCode(declared: readonly protobuf.ReflectionObject[]): string {
     '// Generated from proto/ by `npm run gen`. Not edited by hand.',
     "import type { Shape } from '../shape.ts';",
     '',
-    '/** The request of each gRPC method, by its path. A `oneof` is left out. */',
+    '/** The request of each gRPC method, by its path. A `oneof` is left out, and so is a message within itself. */',
     'export const GRPC_SHAPES: Readonly<Record<string, Shape>> = {',
     ...methods.map(({ parent, name, resolvedRequestType }) => {
       const shape = JSON.stringify(messageShape(resolvedRequestType as protobuf.Type));
@@ -371,12 +371,15 @@ function shapesCode(declared: readonly protobuf.ReflectionObject[]): string {
   ].join('\n');
 }
 
-function messageShape(type: protobuf.Type): object {
-  const fields = type.fieldsArray.filter(({ partOf }) => !partOf || partOf.name.startsWith('_'));
-  return { kind: 'struct', fields: Object.fromEntries(fields.map((field) => [field.name, fieldShape(field)])) };
+function messageShape(type: protobuf.Type, outer: readonly unknown[] = []): object {
+  const path = [...outer, type];
+  const fields = type.fieldsArray.filter(
+    ({ partOf, resolvedType }) => (!partOf || partOf.name.startsWith('_')) && !path.includes(resolvedType),
+  );
+  return { kind: 'struct', fields: Object.fromEntries(fields.map((field) => [field.name, fieldShape(field, path)])) };
 }
 
-function fieldShape(field: protobuf.Field): object {
+function fieldShape(field: protobuf.Field, path: readonly unknown[]): object {
   const { resolvedType: resolved, type } = field;
   const { kind } = fieldModel(field, ({ name }) => name);
   if (kind === 'map') return { kind };
@@ -384,7 +387,7 @@ function fieldShape(field: protobuf.Field): object {
     resolved instanceof protobuf.Enum
       ? { kind: 'choice', values: enumValues(resolved).map(([name]) => name) }
       : resolved
-        ? messageShape(resolved)
+        ? messageShape(resolved, path)
         : { kind: type };
   if (kind === 'repeated') return { kind: 'list', of: element };
   return kind === 'optional' ? { ...element, isOptional: true } : element;

@@ -267,7 +267,8 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     'disk-moves': ['service', 'authorization', 'partition', 'directories', 'timeline'],
   },
   coordinators: {
-    backup: ['runtime', 'tier', 'transactions'],
+    backup: ['runtime', 'scrub', 'tier', 'transactions'],
+    scrub: ['tier'],
     groups: ['runtime'],
     transactions: ['runtime'],
     share: ['runtime'],

@@ -136,6 +136,7 @@ const CASES: Readonly<Record<string, Case>> = {
   MoldauStorageNotSwept: found('sweep-stopped'),
   MoldauBackupBehind: found('backup-behind'),
   MoldauBackupPartial: found('backup-partial'),
+  MoldauBackupDamaged: found('backup-damaged'),
   MoldauProblemsUnchecked: threshold('moldau_problems_unchecked', { good: 0, bad: 1, minutes: 15 }),
   MoldauConsumerLagUnknown: threshold('moldau_consumergroup_lag_unknown_offsets', { good: 0, bad: 1, minutes: 15 }),
   MoldauDeadLettersWaiting: threshold('moldau_broker_share_dead_letters_waiting', { good: 0, bad: 1, minutes: 5 }),

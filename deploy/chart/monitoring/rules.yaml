@@ -270,6 +270,14 @@ groups:
         annotations:
           summary: "The newest restore point of {{ $labels.job }} lacks topics."
           description: "`moldau why` tells why, and what to do."
+      - alert: MoldauBackupDamaged
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="backup-damaged"}[3m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Restore points or a deleted topic of {{ $labels.job }} have records that cannot be read."
+          description: "`moldau why` tells why, and what to do."
       - alert: MoldauProblemsUnchecked
         expr: min by (namespace, job) (moldau_problems_unchecked) > 0
         for: 15m

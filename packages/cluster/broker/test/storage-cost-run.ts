@@ -34,7 +34,7 @@ world.storageOf = ({ timers, crypto }) => ({
   tuning: Object.fromEntries(sizes.map(([name, size]) => [name, size / divisor])),
 });
 await world.open(0);
-world.controller.setMetadataVersion(16);
+world.controller.setMetadataVersion(17);
 for (const id of BROKERS) await world.startBroker(id);
 await world.run(1000);
 const leaders = Array.from({ length: partitions }, (_, partition) => [1 + (partition % BROKERS.length)]);

@@ -22,6 +22,7 @@ import { InternalTopic } from './runtime/internal-topic.ts';
 import type { AnyShard } from './runtime/shard.ts';
 import type { Shards } from './runtime/shards.ts';
 import type { TransactionPartitions } from './runtime/transaction-partitions.ts';
+import { addScrub } from './scrub/scrub-handlers.ts';
 import { SHARE_SETTINGS_DEFAULT, type ShareSettings, shareStateTopic } from './share/share-settings.ts';
 import { ShareStateClient } from './share/share-state-client.ts';
 import { ShareStateCoordinator } from './share/share-state-coordinator.ts';
@@ -103,8 +104,10 @@ export class Coordinators {
       settings: { ...GROUP_SETTINGS_DEFAULT, ...config.groups },
     });
     this.keeper = new Keeper({ ...ownPorts, nodeId, metadata, storage: config.objectStorage }, channels);
-    this.#points = this.keeper.addTask((keeper) => new RestorePoints(keeper, channels));
+    const scrub = addScrub(this.keeper);
+    this.#points = this.keeper.addTask((keeper) => new RestorePoints(keeper, channels, scrub.of(keeper)));
     this.#backupHandlers = [
+      scrub.handler,
       ...restoreHandlers(this.keeper, broker.hasAuthorizer),
       ...forkHandlers(this.keeper, channels),
     ];

@@ -13,6 +13,7 @@ export { checkSetUp, DirectoryRejectedError } from './directory/meta.ts';
 export { sharedBatchesOf } from './directory/shared-contents.ts';
 export { isSharedFileName } from './directory/shared-file.ts';
 export type { DirectoryVerdict } from './directory/verdict.ts';
+export { WorkRate } from './directory/work-rate.ts';
 export { type EpochEntry, EpochHistory } from './epoch-history.ts';
 export type { Frame, FrameSequence } from './journal/frame.ts';
 export { FRAME_PAYLOAD_BYTES_MAX } from './journal/frame.ts';

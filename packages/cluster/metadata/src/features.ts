@@ -170,6 +170,11 @@ export function allowsBackups(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= BACKUP_LEVEL;
 }
 
+/** Whether the levels in force allow second copies in the bucket, and the notes of its scrub: every keeper then spares them. */
+export function allowsSecondCopies(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_2_LEVEL;
+}
+
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {
   return ranges.some((range) => range.name === name && range.minLevel <= level && level <= range.maxLevel);
 }

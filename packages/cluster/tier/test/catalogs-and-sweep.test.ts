@@ -1,4 +1,4 @@
-import { ObjectStoreError, pureChecksum, sleep, storageSecret } from '@moldau/base';
+import { ObjectStoreError, present, pureChecksum, sleep, storageSecret } from '@moldau/base';
 import { CatalogPart, HeadItem, KeeperNote, PointNote, PointPart, TierEntry, TierPage, TierRoot } from '@moldau/proto';
 import { Scheduler, SimObjectStore, SimProcess, SimRandom, SimTimers, simCrypto } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
@@ -34,7 +34,12 @@ function setUp(seed = 1) {
   const access = { store: 'own', bucket: new Bucket(ports, { store: store.connect(timers), secrets: [secret] }) };
   const settle = <T>(promise: Promise<T>) => scheduler.settle(promise, { eventsMax: 1_000_000 });
   const write = async <T>(work: (out: BlobWriter) => Promise<T>, terms = { store: 'own', generation: 1 }) => {
-    const out = new BlobWriter(ports, access.bucket, { ...terms, secretId: secret.id }, TIER_LIMITS_DEFAULT);
+    const out = new BlobWriter(
+      ports,
+      access.bucket,
+      { ...terms, secretId: secret.id, hasCopies: false },
+      TIER_LIMITS_DEFAULT,
+    );
     const written = await settle(work(out));
     await settle(out.finish());
     return written;
@@ -199,6 +204,21 @@ test('pins: a damaged one stops the sweep until its owner is retired', async () 
   await sweepBy([]);
   expect([...store.objects.keys()].filter((key) => key.startsWith('own/'))).toEqual([]);
 });
+
+test.each([0, 1, 2, 3])(
+  'pins: one lost or damaged object neither frees what it holds nor stops the sweep; %s',
+  async (index) => {
+    const { access, settle, store, sweepBy, write, ...ports } = setUp();
+    await write(extent);
+    const held = [...store.objects.keys()];
+    await settle(putPin(ports, access, { owner: 'other', generation: 1, generationEnd: 1000 }));
+    const key = present([...store.objects.keys()].filter((each) => each.includes('/pins/'))[index % 2], 'a pin');
+    if (index < 2) store.objects.delete(key);
+    else store.objects.set(key, new Uint8Array(9));
+    await sweepBy([]);
+    expect([...store.objects.keys()]).toEqual(expect.arrayContaining(held));
+  },
+);
 
 test('stores: a point counts only if all newest catalogs list it', async () => {
   const { access, random, secretId, settle } = setUp();

@@ -9,6 +9,7 @@ test.for([
   ['extent', 11],
 ] as const)('cut: a damaged %s stops it, or becomes a lost entry that commits no open transaction', ([kind, base]) =>
   inWorld({}, async (world) => {
+    world.hasCopies = false;
     await world.fill(2);
     world.append(['open=1'], { producerId: 7 });
     await world.fill(12);

@@ -18,6 +18,7 @@ import {
   BlobCache,
   BlobWriter,
   Bucket,
+  type CompactionStep,
   compactionEnd,
   type DamagedRange,
   type Entry,
@@ -25,11 +26,15 @@ import {
   type Head,
   isRepackDue,
   NEW_HEAD,
+  type OffsetRange,
   objectKey,
+  Probe,
   performCut,
   RemoteCompaction,
   type RemoteConfig,
   RemoteLog,
+  type Repaired,
+  repair,
   TIER_LIMITS_DEFAULT,
   type TierLimits,
   upload,
@@ -96,6 +101,7 @@ export class TreeWorld {
   head: Head = emptyAt(NEW_HEAD, 0);
   config: RemoteConfig = { retentionMs: -1, retentionBytes: -1, compaction: undefined };
   nowMs: number;
+  hasCopies = true;
   readonly #sequences = new Map<number, number>();
   #compaction: RemoteCompaction | undefined;
 
@@ -151,13 +157,22 @@ export class TreeWorld {
   upload({ bytesMax = Infinity, sealsOnly = false } = {}): Promise<void> {
     const { log, config, nowMs: wallMs } = this;
     const repacks = isRepackDue(this.head, this.cache.limits, wallMs);
-    const job = { log, config, wallMs, repacks, bytesMax, sealsOnly, end: log.highWatermark };
+    const job = {
+      log,
+      config,
+      wallMs,
+      repacks,
+      bytesMax,
+      sealsOnly,
+      end: log.highWatermark,
+      evictedEnd: log.startOffset,
+    };
     return this.#commit((out) => upload(this.remote, { ...job, out, onDamage: (each) => this.damages.push(each) }));
   }
 
   /** Runs one step. Returns false if no compaction is due. */
-  async compact(bytes = Infinity): Promise<boolean> {
-    const { log, nowMs, remote } = this;
+  async compact(bytes = Infinity, log: CompactionStep['log'] = this.log): Promise<boolean> {
+    const { nowMs, remote } = this;
     const config = { ...this.config, compaction: this.config.compaction ?? COMPACTION };
     if (this.#compaction === undefined || this.#compaction.isDone) {
       const end = await compactionEnd(remote, config.compaction, nowMs);
@@ -165,7 +180,9 @@ export class TreeWorld {
       this.#compaction = new RemoteCompaction(this.ports, remote, end);
     }
     const compaction = this.#compaction;
-    await this.#commit((out) => compaction.step(remote, { out, log, config, nowMs, budget: { bytes } }));
+    await this.#commit((out) =>
+      compaction.step(remote, { out, log, config, nowMs, evictedEnd: log.startOffset, budget: { bytes } }),
+    );
     return true;
   }
 
@@ -173,6 +190,17 @@ export class TreeWorld {
   cut(at: Parameters<typeof withCut>[1], onLoss?: (lost: DamagedRange) => void): Promise<void> {
     this.head = { ...withCut(this.head, at), leaderEpoch: Math.max(this.head.leaderEpoch, this.log.epochs.latest) + 1 };
     return this.#commit((out) => performCut(this.remote, { out, checksum: pureChecksum, wallMs: this.nowMs, onLoss }));
+  }
+
+  async repair(suspects: readonly OffsetRange[]): Promise<Repaired | undefined> {
+    const probe = new Probe(this.ports, this.bucket, this.cache.limits);
+    const job = { log: this.log, probe, suspects, isCompacted: this.config.compaction !== undefined };
+    let repaired: Repaired | undefined;
+    await this.#commit(async (out) => {
+      repaired = await repair(this.remote, { ...job, out, budget: { bytes: Infinity } });
+      return repaired.head;
+    });
+    return repaired;
   }
 
   evict(): void {
@@ -223,7 +251,12 @@ export class TreeWorld {
   }
 
   async #commit(change: (out: BlobWriter) => Promise<Head>): Promise<void> {
-    const terms = { store: 'store', generation: 1, secretId: storageSecret(this.ports.crypto, 'secret').id };
+    const terms = {
+      store: 'store',
+      generation: 1,
+      secretId: storageSecret(this.ports.crypto, 'secret').id,
+      hasCopies: this.hasCopies,
+    };
     const out = new BlobWriter(this.ports, this.bucket, terms, this.cache.limits);
     const head = await change(out);
     await out.finish();

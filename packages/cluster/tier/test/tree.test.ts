@@ -66,6 +66,7 @@ describe('damage', () => {
 
   test.each(cases)('a $name $kind is reported, and is read once it is back', ({ kind, harm }) =>
     inWorld({}, async (world) => {
+      world.hasCopies = false;
       await world.fill(4);
       await uploadEach(world, ['a=1', 'b=2']);
       const [page, extent, loose] = (await world.remote.root()).entries.map(({ at }) => at);

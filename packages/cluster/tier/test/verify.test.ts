@@ -22,6 +22,7 @@ async function verify(world: TreeWorld, heads: readonly Head[]) {
 
 test('verify: short steps read each extent once, and name all damage before the cut', () =>
   inWorld({}, async (world) => {
+    world.hasCopies = false;
     await world.fill(2);
     const early = world.head;
     await world.fill(18);

@@ -57,6 +57,10 @@ export interface StorageTuning extends TierLimits {
   readonly saveMs: number;
   /** Interval between the sweeps. Default 6 h. */
   readonly sweepMs: number;
+  /** Interval between the beginnings of two scrubs. Default 7 days. */
+  readonly scrubMs: number;
+  /** Most that a scrub downloads. Default 8 MiB. */
+  readonly scrubBytesPerSecond: number;
 }
 
 /** Derives key and id from the operator's text. Stored objects depend on every byte of this. */

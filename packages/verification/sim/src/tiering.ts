@@ -101,6 +101,8 @@ export function drawTuning(seed: number): StorageTuning {
     mapBytes: between(200, 2_000),
     saveMs: between(200, 900),
     sweepMs: between(1_000, 3_000),
+    scrubMs: between(3_000, 20_000),
+    scrubBytesPerSecond: 8 * 1024 * 1024,
   };
 }
 

@@ -50,5 +50,6 @@ function storedOf(
     endOffset: log.highWatermark,
     bucketBytes: head.bytes,
     localBytes: log.sizeBytes,
+    damagedOffsets: head.damagedOffsets(),
   };
 }

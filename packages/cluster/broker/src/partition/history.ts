@@ -39,6 +39,10 @@ export interface OpenHead {
   readonly epochs: readonly EpochEntry[];
   /** Disks need no records below this offset, where a batch begins. 0 if they need all. */
   readonly safeEnd: Offset;
+  /** At most `safeEnd`. The copy of the disk's records below this offset was just read back, so they may be evicted. */
+  readonly evictableEnd: Offset;
+  /** Number of offsets whose copy is known to be missing or damaged. */
+  readonly damagedOffsets: () => number;
   /** The saved compacted end; 0 while unknown. */
   readonly cleanableEnd: Offset;
   /** Returns no batch only if none from `from` on ends at or below `limits.end`. `minOneBatch` is always set. */
@@ -112,7 +116,7 @@ export class History {
   /** Takes the newest head of the current leadership, or none. The log follows its start and its bounds. */
   setHead(head: OpenHead | undefined): void {
     this.#head = head;
-    this.#log.setBounds(head && { evictableEnd: head.safeEnd, cleanableEnd: head.cleanableEnd });
+    this.#log.setBounds(head && { evictableEnd: head.evictableEnd, cleanableEnd: head.cleanableEnd });
     this.followStart();
     this.#owner.historyChanged();
   }

@@ -6,9 +6,11 @@ import {
   emptyAt,
   type Head,
   NEW_HEAD,
+  type OffsetRange,
   type RemoteCompaction,
   type RemoteConfig,
   startingAt,
+  united,
 } from '@moldau/tier';
 import type { Partition } from '../partition/partition.ts';
 import type { PartitionLeader } from '../partition/partition-leader.ts';
@@ -57,6 +59,14 @@ export class LedHead {
   failure: Error | undefined;
   /** The latest damage that was found in the bucket. */
   damage: DamagedRange | undefined;
+  /** Where the next repair looks. */
+  suspects: readonly OffsetRange[] = [];
+  /** The damage that the last repair has left. */
+  unrepaired: readonly DamagedRange[] = [];
+  /** A keeper that recovers from its catalog could bring the damage back, so nothing is evicted. */
+  hasUnsavedRepair = false;
+  /** The copy of the disk's records below this offset was just read back. */
+  checkedEnd: Offset = 0;
   readonly #leader: PartitionLeader | undefined;
   #beginsAgain = false;
 
@@ -121,6 +131,25 @@ export class LedHead {
     return { safeEnd: isHeld ? 0 : saved.stableEnd, cleanableEnd: saved.compactedEnd };
   }
 
+  /** The disks may have given up the records below this offset before the next commit. */
+  get evictedEnd(): Offset {
+    return Math.max(this.partition.log.startOffset, this.checkedEnd);
+  }
+
+  get damagedOffsets(): number {
+    const ranges = this.damage === undefined ? this.unrepaired : [...this.unrepaired, this.damage];
+    let [count, counted] = [0, this.head.start];
+    for (const { base, end } of ranges.toSorted((left, right) => left.base - right.base)) {
+      count += Math.max(end - Math.max(base, counted), 0);
+      counted = Math.max(counted, end);
+    }
+    return count;
+  }
+
+  suspect(ranges: readonly OffsetRange[]): void {
+    this.suspects = united([...this.suspects, ...ranges]);
+  }
+
   /** The head to commit without a round, if there is one. */
   get wanted(): Head | undefined {
     if (!this.#mayCommit) return undefined;
@@ -137,7 +166,7 @@ export class LedHead {
     // Replicas may have compacted differently before tiering began. So a first copy must come from one of them.
     const mayBeForeign = this.head.end < 0 || this.#beginsAgain || head.end < this.head.end;
     const mayDiffer = mayBeForeign && head.root !== undefined && (config.isCompacted || log.compactedEnd > 0);
-    if (!hasSameRecords(head, this.head)) this.compaction = undefined;
+    if (!hasSameRecords(head, this.head)) [this.compaction, this.checkedEnd] = [undefined, 0];
     this.committed(head, saved);
     this.#beginsAgain = head.end < 0 || (head.end < head.firstCopyEnd && (mayDiffer || log.startOffset > head.end));
     this.isMismatched = !this.isAdopting && !continues(log, head);
@@ -151,7 +180,8 @@ export class LedHead {
     this.isOpen = true;
     this.#beginsAgain = false;
     this.wantedStart = Math.max(this.wantedStart, head.start);
-    if (this.damage !== undefined && this.damage.end <= head.start) this.damage = undefined;
+    if (this.damage !== undefined && this.damage.end <= head.start)
+      this.damage = this.unrepaired.find(({ end }) => end > head.start);
   }
 
   get #mayCommit(): boolean {

@@ -21,12 +21,17 @@ export function openHead(context: TieringContext, led: LedHead): OpenHead | unde
   return {
     ...head,
     ...led.bounds,
+    evictableEnd: Math.min(led.bounds.safeEnd, led.checkedEnd),
+    damagedOffsets: () => led.damagedOffsets,
     // The start and the epochs of another history must not apply to the log.
     ...(led.isMismatched && { start: Math.min(head.start, partition.log.startOffset), epochs: [] }),
     read: async (from, limits) => {
       const read = await ask((remote) => remote.read(from, limits));
       // The operator may have put the object back.
-      if (led.damage !== undefined && led.damage.base <= from && from < led.damage.end) led.damage = undefined;
+      if (led.damage !== undefined && led.damage.base <= from && from < led.damage.end) {
+        led.suspect([{ base: from, end: from + 1 }]);
+        led.damage = undefined;
+      }
       return read;
     },
     offsetForTimestamp: (timestampMs, from) => ask((remote) => remote.offsetForTimestamp(timestampMs, from)),

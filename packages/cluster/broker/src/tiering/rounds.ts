@@ -21,7 +21,7 @@ import { noteDamage, type TieringContext } from './tiering-context.ts';
 /** Partitions on which a round works at once. Each may hold a few extents in memory. */
 const LANES = 4;
 /** A round commits after this multiple of `roundBytes`, so that a failure undoes little. */
-const COMMIT_ROUNDS = 4;
+export const COMMIT_ROUNDS = 4;
 /** Time for which damage stops the cut of a restored or forked partition. */
 const CUT_DAMAGE_WAIT_MS = 60_000;
 
@@ -64,7 +64,11 @@ export async function uploadRound(
       if (repacks) repackBytes -= Math.min(led.head.bytes, limits.extentBytes);
       const end = Math.min(led.uploadEnd, led.partition.log.damagedAt ?? Infinity);
       const job = { out, log: logOf(led), config: led.config, end, bytesMax, wallMs, sealsOnly, repacks };
-      return upload(new RemoteLog(cache, led.head), { ...job, onDamage: (damage) => noteDamage(context, led, damage) });
+      return upload(new RemoteLog(cache, led.head), {
+        ...job,
+        evictedEnd: led.evictedEnd,
+        onDamage: (damage) => noteDamage(context, led, damage),
+      });
     };
     const { changes, outage } = await gather(context, left, () => out.bytes < commitBytes && !out.hasFailed, work);
     await out.finish();
@@ -103,10 +107,11 @@ function givesUpDamage({ failure, waiting, partition }: LedHead, nowMs: number):
 }
 
 /** Returns a writer of the current generation, once a catalog has proved that bucket and secret are the keeper's. */
-export async function newWriter({ ports, bucket, commits, heads, limits }: TieringContext): Promise<BlobWriter> {
+export async function newWriter(context: TieringContext): Promise<BlobWriter> {
+  const { ports, bucket, commits, heads, limits } = context;
   const answers = await commits.refresh();
   await heads.prove(answers);
-  return new BlobWriter(ports, bucket, answers, limits);
+  return new BlobWriter(ports, bucket, { ...answers, hasCopies: context.hasCopies() }, limits);
 }
 
 async function retain({ cache }: TieringContext, led: LedHead): Promise<Head> {
@@ -127,7 +132,7 @@ async function retain({ cache }: TieringContext, led: LedHead): Promise<Head> {
  * Takes partitions from the end of `left` while `goesOn`, and returns their changes. The failure of one partition does
  * not hold up the others. An outage ends the work, since each of them would wait for it.
  */
-async function gather(
+export async function gather(
   { failures }: TieringContext,
   left: LedHead[],
   goesOn: () => boolean,
@@ -157,7 +162,7 @@ async function gather(
 }
 
 /** Returns the log for one upload. Its reads end with the leadership, after which it may get other records. */
-function logOf(led: LedHead): LocalLog {
+export function logOf(led: LedHead): LocalLog {
   const { log } = led.partition;
   const read: LocalLog['read'] = async (from, limits) => {
     const result = await log.read(from, limits);

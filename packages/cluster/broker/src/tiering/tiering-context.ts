@@ -16,6 +16,10 @@ export interface TieringContext {
   readonly failures: Failures;
   /** Keeps the log starts in place while a restore point may need the records. */
   readonly freeze: Hold;
+  /** Whether the level of `metadata.version` allows second copies. */
+  readonly hasCopies: () => boolean;
+  /** Tells the partition what has changed besides the head. */
+  readonly publish: (led: LedHead) => void;
 }
 
 export function noteDamage({ failures }: TieringContext, led: LedHead, damage: DamagedRange): void {

@@ -102,7 +102,7 @@ function findingOf(led: LedHead, { waitedMs, behindMs }: { waitedMs: number; beh
       kind: 'storage-damaged',
       summary: `records of ${topic} are damaged in object storage`,
       cause: `in partition ${partition}, ${damage.message}`,
-      nextStep: `put back an earlier version of the object, or delete the records below offset ${damage.end}`,
+      nextStep: damageRemedy(led, damage),
     };
   }
   if (waitedMs < behindMs) return undefined;
@@ -114,6 +114,15 @@ function findingOf(led: LedHead, { waitedMs, behindMs }: { waitedMs: number; beh
     nextStep:
       'wait if tiering was just switched on; otherwise check the log of the broker and its network to the bucket',
   };
+}
+
+/** Never advises to delete what the disk has. */
+function damageRemedy({ head, partition: { log, config } }: LedHead, { base, end }: DamagedRange): string {
+  if (Math.max(base, head.start) < log.startOffset)
+    return `put back an earlier version of the object, or give up all records below offset ${Math.min(end, log.startOffset)} with \`moldau topic delete-records\``;
+  if (config.isCopyDisabled)
+    return 'the disks have these records; set remote.log.copy.disable=false to upload them again';
+  return 'wait: the disks have these records, and keep them until the broker has uploaded them again';
 }
 
 function adoptionRemedy({ failure, head, partition: { topic } }: LedHead): string {

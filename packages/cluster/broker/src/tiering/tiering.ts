@@ -1,17 +1,19 @@
 import type { Logger, MetricSample, NodeId, ObjectStorage, Ports, RpcHandler, Timer } from '@moldau/base';
 import { type Heads, Hold, type TransactionCoordinator } from '@moldau/coordinators';
-import type { ClusterImage } from '@moldau/metadata';
+import { allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
 import { type ClusterProblem, ControllerService, type PointStepRequest, PointStepResponse } from '@moldau/proto';
 import { BlobCache, Bucket, TIER_LIMITS_DEFAULT, type TierLimits } from '@moldau/tier';
 import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Partition } from '../partition/partition.ts';
 import { adopt, adoptKeeperLog, chooseWholeDownloads, prepareAdoptions } from './adoption.ts';
 import { Compactions } from './compactions.ts';
+import { Evictions } from './evictions.ts';
 import { expected, Failures } from './failures.ts';
 import { HeadCommits } from './head-commits.ts';
 import { LedHead } from './led-head.ts';
 import { openHead } from './open-head.ts';
 import { PointSteps, pointFailure } from './point-steps.ts';
+import { Repairs } from './repairs.ts';
 import { cutRound, retentionRound, uploadRound } from './rounds.ts';
 import type { TieringContext } from './tiering-context.ts';
 import { tieringSamples } from './tiering-metrics.ts';
@@ -35,7 +37,15 @@ interface TieringOptions {
 }
 
 /** These run side by side, so that none waits for what only another one needs. */
-type Task = 'sync' | 'round' | 'adoption' | 'keeper log';
+type Task = 'sync' | 'round' | 'read-back' | 'suspects' | 'adoption' | 'keeper log';
+
+/** What only a broker with object storage has. */
+interface Work {
+  readonly context: TieringContext;
+  readonly compactions: Compactions;
+  readonly evictions: Evictions;
+  readonly repairs: Repairs;
+}
 
 /** Keeps the bucket's copies of the partitions that this broker leads. Without such partitions it has no timer. */
 export class Tiering {
@@ -43,7 +53,7 @@ export class Tiering {
   readonly #options: TieringOptions;
   readonly #limits: TierLimits;
   readonly #failures: Failures;
-  readonly #work: { readonly context: TieringContext; readonly compactions: Compactions } | undefined;
+  readonly #work: Work | undefined;
   readonly #leds = new Map<Partition, LedHead>();
   readonly #running = new Set<Task>();
   #point: PointSteps | undefined;
@@ -71,8 +81,15 @@ export class Tiering {
       commits,
       failures,
       freeze: new Hold(ports),
+      hasCopies: () => allowsSecondCopies(options.image().features),
+      publish: (led: LedHead) => this.#publish(led),
     };
-    this.#work = { context, compactions: new Compactions(context) };
+    this.#work = {
+      context,
+      compactions: new Compactions(context),
+      evictions: new Evictions(context),
+      repairs: new Repairs(context),
+    };
   }
 
   /** Called after each change of the role, the state or the configs of a partition that is or was tiered. */
@@ -119,7 +136,8 @@ export class Tiering {
 
   samples(): Iterable<MetricSample> {
     if (this.#work === undefined) return [];
-    return tieringSamples(this.#work.context.bucket, this.#tiered(), this.#ports.clock.nowMs());
+    const { context, repairs } = this.#work;
+    return [...tieringSamples(context.bucket, this.#tiered(), this.#ports.clock.nowMs()), ...repairs.samples()];
   }
 
   close(): void {
@@ -162,7 +180,8 @@ export class Tiering {
     if (this.#leds.size === 0) current.clear();
     else this.#tickAfter(Math.min(TICK_MS_MAX, this.#limits.roundMs / RETRIES_PER_ROUND));
     if (this.#work === undefined) return;
-    const { context, compactions } = this.#work;
+    const work = this.#work;
+    const { context, evictions, repairs } = work;
     // A read that succeeds may come from the cache, and proves nothing.
     if (nowMs - (current.get('reads')?.lastMs ?? nowMs) > 2 * this.#limits.roundMs) current.delete('reads');
     const leds = this.#tiered();
@@ -171,7 +190,11 @@ export class Tiering {
     const adopting = leds.filter((led) => led.isAdopting && led.isOpen);
     if (adopting.length > 0) this.#run('adoption', () => this.#adoptions(context, adopting));
     const ready = leds.filter((led) => led.isReady);
-    if (ready.length > 0) this.#run('round', () => this.#round(context, compactions, ready));
+    evictions.review(leds);
+    if (ready.length === 0) return;
+    this.#run('read-back', () => evictions.readBack());
+    this.#run('suspects', () => repairs.exchange(ready));
+    this.#run('round', () => this.#round(work, [...ready]));
   }
 
   #run(task: Task, work: () => Promise<void>): void {
@@ -180,7 +203,8 @@ export class Tiering {
     work().then(() => this.#running.delete(task), this.#ports.stopProcess);
   }
 
-  async #round(context: TieringContext, compactions: Compactions, leds: LedHead[]): Promise<void> {
+  async #round({ context, compactions, evictions, repairs }: Work, leds: LedHead[]): Promise<void> {
+    await evictions.permit();
     const { clock } = this.#ports;
     const { roundMs, roundBytes, extentBytes } = this.#limits;
     const isDue = clock.nowMs() >= this.#roundDueMs;
@@ -209,6 +233,7 @@ export class Tiering {
         if (busy.reduce((sum, led) => sum + led.waitingBytes, 0) >= roundBytes)
           await uploadRound(context, busy.sort(byKey), true);
       }
+      await repairs.step(leds);
       await compactions.step();
       this.#failures.current.delete('uploads');
     } catch (error) {

@@ -53,12 +53,13 @@ test('damaged roots: the stopped sweep names a deleted topic, and goes on when t
   const key = objectKey(present(kept?.head?.root, 'a root'));
   world.bucket.objects.get(key)?.fill(0);
   const [{ expiresMs = 0 } = {}] = await world.settle(world.admin.listDeletedTopics());
-  await world.until(() => keeper.problems().length > 0);
+  await world.until(() => keeper.problems().length > 1);
   expect(keeper.problems()).toMatchObject([
     {
       cause: expect.stringContaining('partition 0 of the deleted topic t,'),
       nextStep: expect.stringContaining('wait until the topic expires'),
     },
+    { kind: 'backup-damaged' },
   ]);
   await world.run(expiresMs - world.nowMs + 5000);
   expect([keeper.problems(), world.objects]).toEqual([[], []]);

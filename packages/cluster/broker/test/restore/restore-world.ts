@@ -1,4 +1,4 @@
-import { present, storageSecret } from '@moldau/base';
+import { present, type StorageTuning, storageSecret } from '@moldau/base';
 import { type Admin, Client, type RestoreDescription, type RestoreSpec } from '@moldau/client';
 import type { GroupSettings } from '@moldau/coordinators';
 import { type ClusterImage, isActive, topicByName } from '@moldau/metadata';
@@ -11,6 +11,9 @@ interface Setup {
   /** Shares its time and its bucket. */
   readonly beside?: TieredWorld;
   readonly brokers?: number;
+  /** Default 16. */
+  readonly level?: number;
+  readonly tuning?: Partial<StorageTuning>;
   readonly secrets?: readonly string[];
 }
 
@@ -18,15 +21,18 @@ interface Setup {
 export class RestoreWorld extends TieredWorld {
   readonly admin: Admin = new Client(this.client, { bootstrap: ['broker-1:19100'] }).admin();
 
-  static async empty(seed: string, { beside, brokers = 1, secrets = ['secret'] }: Setup = {}): Promise<RestoreWorld> {
-    const world = new RestoreWorld(seed, { sweepMs: SWEEP_MS }, beside);
+  static async empty(
+    seed: string,
+    { beside, brokers = 1, secrets = ['secret'], level = 16, tuning }: Setup = {},
+  ): Promise<RestoreWorld> {
+    const world = new RestoreWorld(seed, { sweepMs: SWEEP_MS, ...tuning }, beside);
     const { storageOf, controller } = world;
     world.storageOf = (ports, id) => ({
       ...present(storageOf(ports, id), 'the storage'),
       secrets: secrets.map((text) => storageSecret(ports.crypto, text)),
     });
     await world.open(0);
-    controller.setMetadataVersion(16);
+    controller.setMetadataVersion(level);
     for (let id = 1; id <= brokers; id++) await world.start(id);
     return world;
   }

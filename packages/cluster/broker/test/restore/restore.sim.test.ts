@@ -183,7 +183,7 @@ describe('restore', () => {
       throw new RequestError('INVALID_REQUEST', 'lost');
     });
     await expect(fresh.restore(old)).rejects.toThrow('lost');
-    expect(old.keys('pins')).toHaveLength(1);
+    expect(old.keys('pins')).toHaveLength(2);
     await fresh.until(() => old.keys('pins').length === 0);
     await expect(fresh.settle(present(late, 'the request')())).rejects.toThrow('another catalog');
   });

@@ -28,15 +28,21 @@ export function expiredPoints(
   const kept = new Set([
     ...young.slice(-RECENT_POINTS_MAX),
     ...young.filter(({ isRequested }) => isRequested).slice(-REQUESTED_POINTS_MAX),
-    ...(isEnabled ? [points.at(-1), points.findLast(({ leftOut }) => leftOut.every(isChosen))] : []),
+    ...(isEnabled
+      ? [points.at(-1), points.findLast(({ leftOut, damaged }) => leftOut.every(isChosen) && damaged.length === 0)]
+      : []),
   ]);
   for (const { ageMs, periodMs } of THINNING) {
     const best = new Map<number, PointNote>();
     for (const point of young) {
       const period = Math.floor(point.sequence / periodMs);
-      if (point.leftOutCount < (best.get(period)?.leftOutCount ?? Infinity)) best.set(period, point);
+      if (gapsOf(point) < gapsOf(best.get(period))) best.set(period, point);
     }
     for (const point of best.values()) if (sequence - point.sequence < ageMs) kept.add(point);
   }
   return points.filter((point) => !kept.has(point));
+}
+
+function gapsOf(point: PointNote | undefined): number {
+  return point === undefined ? Infinity : point.leftOutCount + point.damaged.length;
 }

@@ -1,6 +1,7 @@
 import { gauge, type MetricSample, RequestError, sleep } from '@moldau/base';
 import {
   aboutBroker,
+  allowsSecondCopies,
   type BackupConfig,
   backupConfig,
   encodeSnapshot,
@@ -10,6 +11,7 @@ import {
 import type { ClusterProblem, PointNote } from '@moldau/proto';
 import { BlobWriter, POINT_NOTES, type Pointer, pointsOf, TIER_LIMITS_DEFAULT, writePoint } from '@moldau/tier';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
+import type { Scrub } from '../scrub/scrub.ts';
 import { Duty } from '../tier/duty.ts';
 import { chosenSecretId, storeAccess } from '../tier/keeper-context.ts';
 import { noteChange } from '../tier/keeper-records.ts';
@@ -32,6 +34,7 @@ const REQUEST_POLL_MS = 50;
 export class RestorePoints implements KeeperTask {
   readonly #keeper: ActiveKeeper;
   readonly #attempts: PointAttempts;
+  readonly #scrub: Scrub;
   readonly #making: Duty;
   readonly #expiring: Duty;
   readonly #roundMs: number;
@@ -47,13 +50,14 @@ export class RestorePoints implements KeeperTask {
   #wanted = 0;
   #made: { readonly attempt: number; readonly point: PointNote } | undefined;
 
-  constructor(keeper: ActiveKeeper, channels: BrokerChannels) {
+  constructor(keeper: ActiveKeeper, channels: BrokerChannels, scrub: Scrub) {
     const { context } = keeper;
     const { roundMs } = { ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning };
     const retry = { msMin: REST_MS, msMax: Math.max(roundMs / 2, 2 * HOLD_MS_MAX) };
     this.#keeper = keeper;
     this.#attempts = new PointAttempts(keeper, channels);
     this.#roundMs = roundMs;
+    this.#scrub = scrub;
     this.#making = new Duty(context, 'restore point', retry);
     this.#expiring = new Duty(context, 'expiry of restore points', retry);
   }
@@ -189,6 +193,7 @@ export class RestorePoints implements KeeperTask {
     const { timeMs, ...content } = await this.#attempts.run();
     const secretId = chosenSecretId(keeper.context);
     const parts = await this.#write(content, secretId);
+    const damaged = await this.#scrub.damageIn(content.image, content.heads);
     if (keeper.state.summary.recoveryId !== recoveryId) throw abandoned('the keeper has recovered');
     const id = Array.from(keeper.context.random.bytes(ID_BYTES), (byte) => byte.toString(16).padStart(2, '0')).join('');
     const point = {
@@ -196,6 +201,7 @@ export class RestorePoints implements KeeperTask {
       id,
       timeMs,
       parts,
+      damaged,
       isRequested,
       sequence: this.#sequence(this.#points.at(-1)),
     };
@@ -210,9 +216,11 @@ export class RestorePoints implements KeeperTask {
     const last = this.#last;
     const isSame = last?.secretId === secretId && isSameContent(last.content, content);
     const same = isSame ? state.notesOf(POINT_NOTES).get(last.id) : undefined;
-    if (same !== undefined) return same.parts;
+    // No sweep takes a catalog meanwhile, so the parts stay even if their point expires.
+    if (same !== undefined && (await this.#scrub.areSound(same.parts))) return same.parts;
     const { bucket } = storeAccess(context, state.summary.store);
-    const out = new BlobWriter(context, bucket, { ...state.summary, secretId }, TIER_LIMITS_DEFAULT);
+    const hasCopies = allowsSecondCopies(content.image.features);
+    const out = new BlobWriter(context, bucket, { ...state.summary, secretId, hasCopies }, TIER_LIMITS_DEFAULT);
     return await writePoint(out, { ...content, metadata: encodeSnapshot(content.image) });
   }
 }
@@ -221,7 +229,7 @@ function summaryOf({
   image,
   heads,
   leftOut,
-}: PointContent): Omit<PointNote, 'id' | 'timeMs' | 'parts' | 'sequence' | 'isRequested'> {
+}: PointContent): Omit<PointNote, 'id' | 'timeMs' | 'parts' | 'damaged' | 'sequence' | 'isRequested'> {
   const ofUsers = heads.filter(({ tierId }) => !isInternalTopic(tieredTopics(image).get(tierId)?.name ?? ''));
   return {
     clusterId: image.clusterId,

@@ -1,5 +1,14 @@
 import { type LeaderEpoch, type Offset, present, RequestError, RpcError, type UnaryMethod } from '@moldau/base';
-import { type HeadError, type HeadItem, type HeadsResponse, type SavedEnds, TierKeeperService } from '@moldau/proto';
+import {
+  type HeadError,
+  type HeadItem,
+  type HeadsResponse,
+  type SavedEnds,
+  type SuspectsResponse,
+  TierKeeperService,
+  TierScrubService,
+  type TierSuspect,
+} from '@moldau/proto';
 import { DamagedBlob, type Head, NEW_HEAD, readCatalogPart } from '@moldau/tier';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
 import type { InternalTopic } from '../runtime/internal-topic.ts';
@@ -70,6 +79,18 @@ export class Heads {
   /** Has a catalog saved now. The keeper may have changed, so only `savedAt` tells which heads it has. */
   async save(): Promise<HeadAnswers> {
     return toAnswers(await this.call(TierKeeperService.saveHeads, {}, SAVE_TIMEOUT_MS));
+  }
+
+  /** Reports damage, and returns where leaders should look for more; undefined if the keeper is of a version without a scrub. */
+  async exchangeSuspects(found: readonly TierSuspect[]): Promise<SuspectsResponse | undefined> {
+    const request = { metadataOffset: this.#topic.image.offset, found };
+    try {
+      return await this.call(TierScrubService.exchangeSuspects, request, CALL_TIMEOUT_MS);
+    } catch (error) {
+      const cause = error instanceof RequestError ? error.cause : undefined;
+      if (cause instanceof RpcError && cause.code === 'unimplemented') return undefined;
+      throw error;
+    }
   }
 
   /**

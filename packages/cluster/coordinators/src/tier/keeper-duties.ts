@@ -105,6 +105,10 @@ export class KeeperDuties implements ActiveKeeper {
     return this.#times.sweepMs;
   }
 
+  get sweepError(): Error | undefined {
+    return this.sweeping.lastError;
+  }
+
   get savedNotes(): readonly KeeperNote[] | undefined {
     return this.saved?.notes;
   }

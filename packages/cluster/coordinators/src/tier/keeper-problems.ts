@@ -90,7 +90,7 @@ function damagedLogProblem(nodeId: NodeId): ClusterProblem {
 function remedyOf(error: Error): string {
   if (error instanceof MissingSecret) return 'give all brokers the same secrets, including the earlier ones';
   if (error instanceof DamagedTree)
-    return 'put the object back, or delete the damaged records of the partition; restore points count until they expire';
+    return 'see the problem storage-damaged of the topic, unless its leader repairs it from the disk; restore points count until they expire';
   if (error instanceof DamagedPoint)
     return 'put the object back, or lower backup.retention.ms so that the next point ends this one';
   if (error instanceof UnreadablePin)

@@ -13,6 +13,8 @@ export interface ActiveKeeper {
   readonly leaderEpoch: LeaderEpoch;
   /** Time between two sweeps. */
   readonly sweepMs: number;
+  /** Why the last sweep has failed; undefined after a success. */
+  readonly sweepError: Error | undefined;
   /** Has all appended changes, also those that are not replicated yet. */
   readonly state: KeeperState;
   /** Those of this keeper's last catalog; undefined before its first. */

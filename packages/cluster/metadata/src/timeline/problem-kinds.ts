@@ -47,6 +47,7 @@ const WARNINGS = [
   'sweep-stopped',
   'backup-behind',
   'backup-partial',
+  'backup-damaged',
   'broker-flapping',
   'voter-silent',
   'overloaded',

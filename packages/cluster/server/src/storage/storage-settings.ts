@@ -45,6 +45,8 @@ export function storageConfig(settings: Settings): StorageConfig | undefined {
       saveMs: roundMs,
       cacheBytes: settings.integer('remote.log.storage.cache.bytes'),
       sweepMs: settings.integer('remote.log.storage.sweep.interval.ms'),
+      scrubMs: settings.integer('remote.log.storage.scrub.interval.ms'),
+      scrubBytesPerSecond: settings.integer('remote.log.storage.scrub.max.bytes.per.second'),
     },
   };
 }

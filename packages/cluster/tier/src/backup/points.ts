@@ -3,6 +3,7 @@ import { type KeeperNote, type PointNote, PointPart } from '@moldau/proto';
 import type { BlobWriter } from '../blobs/blob-writer.ts';
 import type { Bucket } from '../blobs/bucket.ts';
 import { objectKey, type Pointer } from '../blobs/object-key.ts';
+import { readEitherWay } from '../blobs/second-copy.ts';
 import { notesOf, POINT_NOTES } from '../catalog/notes.ts';
 
 /** Heads in one blob of a restore point, and as many topics that are left out. */
@@ -29,7 +30,7 @@ export async function writePoint(out: BlobWriter, { heads, metadata, leftOut }: 
       metadata: metadata.subarray(...range(POINT_METADATA_BYTES_MAX)),
       leftOut: leftOut.slice(...range(POINT_HEADS_MAX)),
     });
-    parts.push(await out.packed('point', plain));
+    parts.push(await out.twice('point', plain, 'packed'));
   }
   await out.finish();
   return parts;
@@ -38,12 +39,12 @@ export async function writePoint(out: BlobWriter, { heads, metadata, leftOut }: 
 /** Returns the whole content of a point. @throws DamagedBlob, MissingSecret, ObjectStoreError */
 export async function readPoint(bucket: Bucket, point: Pick<PointNote, 'parts'>): Promise<PointPart> {
   const parts: PointPart[] = [];
-  for (const at of point.parts) {
+  const read = async (at: Pointer): Promise<Uint8Array> => {
     const { position, bytes } = at;
     const key = objectKey(at);
-    const sealed = await bucket.get(key, { position, bytes });
-    parts.push(PointPart.decode(await bucket.open('point', sealed, { key, position })));
-  }
+    return await bucket.open('point', await bucket.get(key, { position, bytes }), { key, position });
+  };
+  for (const at of point.parts) parts.push(PointPart.decode(await readEitherWay(at, read)));
   return {
     heads: parts.flatMap(({ heads }) => heads),
     metadata: concatBytes(parts.map(({ metadata }) => metadata)),

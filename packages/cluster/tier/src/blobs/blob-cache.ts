@@ -1,9 +1,10 @@
-import { concatBytes, getOrCreate, JobQueue, type Ports, RecentlyUsed, type Timer } from '@moldau/base';
+import { concatBytes, getOrCreate, JobQueue, type Ports, RecentlyUsed, release, type Timer } from '@moldau/base';
 import type { MessageCodec } from '@moldau/proto';
 import type { TierLimits } from '../limits.ts';
 import type { BlobKind, Bucket } from './bucket.ts';
 import { type Loan, Loans } from './loans.ts';
-import { objectKey, type Pointer } from './object-key.ts';
+import { nameOf, objectKey, type Pointer } from './object-key.ts';
+import { readEitherWay } from './second-copy.ts';
 
 /** Most concurrent downloads from the bucket. */
 const DOWNLOADS_MAX = 24;
@@ -61,6 +62,11 @@ export class BlobCache {
     return (await this.#borrow(at, kind)).plain;
   }
 
+  /** Downloads exactly this blob, and keeps only the blocks of its pack. Throws as {@link get} does. */
+  async check(at: Pointer, kind: BlobKind): Promise<void> {
+    release(new Uint8Array((await this.#download(at, kind)).buffer));
+  }
+
   /** Decodes a root or page that {@link get} has returned. Each fetch passes through several. */
   decoded<Node extends object>(codec: MessageCodec<Node>, plain: Uint8Array): Node {
     const known = this.#decoded.get(plain) as Node | undefined;
@@ -112,7 +118,8 @@ export class BlobCache {
 
   async #borrow(at: Pointer, kind: BlobKind): Promise<Loan> {
     const cache = kind === 'extent' ? this.#recent : this.#nodes;
-    const plain = this.#peek(at) ?? (await this.#load(cache, nameOf(at), () => this.#download(at, kind)));
+    const load = (): Promise<Uint8Array> => readEitherWay(at, (each) => this.#download(each, kind));
+    const plain = this.#peek(at) ?? (await this.#load(cache, nameOf(at), load));
     return this.#loans.lend(plain) ?? this.#borrow(at, kind);
   }
 
@@ -174,9 +181,4 @@ export class BlobCache {
       return bytes;
     });
   }
-}
-
-/** The id alone is unique: it has 128 random bits. */
-function nameOf({ id, position }: Pointer): string {
-  return `${id}@${position}`;
 }

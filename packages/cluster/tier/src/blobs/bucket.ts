@@ -31,6 +31,7 @@ const KINDS = { extent: 1, page: 2, root: 3, catalog: 4, point: 5 } as const;
 export type BlobKind = keyof typeof KINDS;
 
 const VERSION = 1;
+const SECRET_ID_AT = 2;
 const SALT_AT = 6;
 const HEADER_BYTES = 22;
 export const BLOB_OVERHEAD_BYTES: number = HEADER_BYTES + ENCRYPTION_TAG_BYTES;
@@ -94,7 +95,12 @@ export class Bucket {
   /** Overwrites `sealed`. @throws DamagedBlob, MissingSecret */
   async open(kind: BlobKind, sealed: Uint8Array, place: BlobPlace): Promise<Uint8Array> {
     const header = sealed.subarray(0, HEADER_BYTES);
-    if (sealed.length >= BLOB_OVERHEAD_BYTES && header[0] === VERSION && header[1] === KINDS[kind]) {
+    if (
+      sealed.length >= BLOB_OVERHEAD_BYTES &&
+      header[0] === VERSION &&
+      header[1] === KINDS[kind] &&
+      !(await this.#hasDamagedSecretId(sealed, place))
+    ) {
       const { crypto } = this.#ports;
       const plain = await crypto.decrypt(this.#keyOf(header), sealed.subarray(HEADER_BYTES), contextOf(header, place));
       if (plain !== undefined) return plain;
@@ -158,12 +164,35 @@ export class Bucket {
     }
   }
 
+  /** Whether the header names an unknown secret, though the blob is valid under a known one. */
+  async #hasDamagedSecretId(sealed: Uint8Array, place: BlobPlace): Promise<boolean> {
+    const { secrets } = this.#storage;
+    if (secrets.some(({ id }) => id === secretIdOf(sealed))) return false;
+    for (const { id } of secrets) {
+      const mended = concatBytes([
+        sealed.subarray(0, SECRET_ID_AT),
+        new ByteWriter(4).uint32(id).finish(),
+        sealed.subarray(SALT_AT),
+      ]);
+      const header = mended.subarray(0, HEADER_BYTES);
+      if (
+        await this.#ports.crypto.decrypt(this.#keyOf(header), mended.subarray(HEADER_BYTES), contextOf(header, place))
+      )
+        return true;
+    }
+    return false;
+  }
+
   #keyOf(header: Uint8Array): Uint8Array {
-    const secretId = new ByteReader(header.subarray(2)).uint32();
+    const secretId = secretIdOf(header);
     const secret = this.#storage.secrets.find(({ id }) => id === secretId);
     if (secret === undefined) throw new MissingSecret(secretId);
     return this.#ports.crypto.hmac('sha-256', secret.key, header.subarray(SALT_AT));
   }
+}
+
+function secretIdOf(header: Uint8Array): number {
+  return new ByteReader(header.subarray(SECRET_ID_AT)).uint32();
 }
 
 function contextOf(header: Uint8Array, { key, position }: BlobPlace): Uint8Array {

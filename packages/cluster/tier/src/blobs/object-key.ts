@@ -16,3 +16,8 @@ export function generationOf(key: string): number | undefined {
   const digits = /\/objects\/(\d{10})-[\w-]{22}$/.exec(key)?.[1];
   return digits === undefined ? undefined : Number(digits);
 }
+
+/** Names a blob. The id alone is unique: it has 128 random bits. */
+export function nameOf({ id, position }: Pointer): string {
+  return `${id}@${position}`;
+}

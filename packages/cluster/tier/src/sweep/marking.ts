@@ -3,7 +3,8 @@ import type { HeadItem, PointNote } from '@moldau/proto';
 import { pointsOf, readPoint } from '../backup/points.ts';
 import { BlobCache } from '../blobs/blob-cache.ts';
 import { type Bucket, DamagedBlob } from '../blobs/bucket.ts';
-import type { Pointer } from '../blobs/object-key.ts';
+import { nameOf, type Pointer } from '../blobs/object-key.ts';
+import { withCopy } from '../blobs/second-copy.ts';
 import type { Catalog } from '../catalog/catalogs.ts';
 import { notesOf, RESTORE_NOTES } from '../catalog/notes.ts';
 import { TIER_LIMITS_DEFAULT } from '../limits.ts';
@@ -47,7 +48,7 @@ export async function mark(
   const restored = [...notesOf(RESTORE_NOTES, notes).values()].flatMap(({ point }) => point ?? []);
   const points = new Map([...pointsOf(notes).reverse(), ...restored].map((point) => [point.parts[0]?.id, point]));
   for (const point of points.values()) {
-    for (const at of point.parts) visit(at);
+    for (const at of point.parts.flatMap(withCopy)) visit(at);
     try {
       await walker.walk((await readPoint(bucket, point)).heads);
     } catch (error) {
@@ -93,8 +94,8 @@ class Walker {
     await Promise.all(Array.from({ length: WALKS_MAX }, walk));
   }
 
-  #enters({ id, position }: Pointer, from: Offset): boolean {
-    const name = `${id}@${position}`;
+  #enters(page: Pointer, from: Offset): boolean {
+    const name = nameOf(page);
     if ((this.#pages.get(name) ?? Infinity) <= from) return false;
     this.#pages.set(name, from);
     return true;

@@ -30,15 +30,16 @@ export class UnreadablePin extends StorageError {
   override readonly name = 'UnreadablePin';
 }
 
-/** @throws ObjectStoreError */
-export function putPin(
+/** Puts two objects, whose keys differ in their last letter. Either holds all. @throws ObjectStoreError */
+export async function putPin(
   { checksum, random }: Pick<Ports, 'checksum' | 'random'>,
   { store, bucket }: StoreAccess,
   { owner, generation, ...held }: PinName & Partial<TierPin>,
 ): Promise<void> {
-  const key = `${store}/pins/${owner}-${String(generation).padStart(10, '0')}-${randomUuid(random)}`;
+  const key = `${store}/pins/${owner}-${String(generation).padStart(10, '0')}-${randomUuid(random).slice(0, -1)}`;
   const body = TierPin.encode(TierPin.create(held));
-  return bucket.put(key, [new ByteWriter(4).uint32(checksum.crc32c(body)).finish(), body]);
+  const parts = [new ByteWriter(4).uint32(checksum.crc32c(body)).finish(), body];
+  for (const twin of ['A', 'Q']) await bucket.put(key + twin, parts);
 }
 
 /** @throws ObjectStoreError */
@@ -67,14 +68,18 @@ export async function readPins(ports: Pick<Ports, 'checksum'>, access: StoreAcce
       if (await isRetired({ ...access, store: owner })) await access.bucket.delete([key]);
       else {
         const pin = await readPin(ports, access, key);
-        if (pin !== undefined) read.set(key, holds(pin));
+        if (pin !== undefined) read.set(twinsOf(key), holds(pin));
       }
     }
-    unread = (await listPins(access)).filter(({ key }) => !read.has(key));
+    unread = (await listPins(access)).filter(({ key }) => !read.has(twinsOf(key)));
     const tests = [...read.values()];
     if (unread.length === 0) return (key) => tests.some((test) => test(key));
   }
   throw new UnreadablePin(`the pin ${unread[0]?.key} is damaged, or is replaced faster than it can be read`);
+}
+
+function twinsOf(key: string): string {
+  return key.slice(0, -1);
 }
 
 /** Returns undefined for a pin that is gone or damaged. The next list tells which. */

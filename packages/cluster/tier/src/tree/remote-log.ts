@@ -12,6 +12,7 @@ import { batchEndOffset, parseBatchHeader, splitBatches } from '@moldau/records'
 import type { Blobs } from '../blobs/blob-cache.ts';
 import { type BlobKind, DamagedBlob } from '../blobs/bucket.ts';
 import type { Pointer } from '../blobs/object-key.ts';
+import { withCopy } from '../blobs/second-copy.ts';
 import { isStorageError } from '../storage-error.ts';
 import { bytesOf, type Entry } from './entry.ts';
 import { indexOf } from './extent-index.ts';
@@ -56,7 +57,8 @@ export class RemoteLog {
     const end = Math.min(limits.end, this.head.end);
     for await (const entry of this.extents(from, ({ base }) => base < end)) {
       const wasCached = entry.at !== undefined && this.blobs.has(entry.at);
-      const { plain: extent, end: release } = await fromBucket(entry, (at) => this.blobs.hold(at));
+      const { plain, end: release } = await fromBucket(entry, (at) => this.blobs.hold(at));
+      const extent = within(entry, plain);
       const { start, stop, nextOffset } = slice(extent, from, limits);
       if (stop === extent.length && entry.at !== undefined) this.blobs.release(entry.at);
       if (start === extent.length) {
@@ -117,10 +119,10 @@ export class RemoteLog {
   async walk(visit: (at: Pointer) => void, enters?: (page: Pointer, from: Offset) => boolean): Promise<void> {
     const { root, start } = this.head;
     if (root === undefined) return;
-    visit(root);
+    for (const each of withCopy(root)) visit(each);
     await this.firstExtent(start, ({ at, height, base }) => {
       if (at === undefined) return false;
-      visit(at);
+      for (const each of withCopy(at)) visit(each);
       return height > 0 && enters?.(at, Math.max(base, start)) !== false;
     });
   }
@@ -173,8 +175,8 @@ export class RemoteLog {
     return this.blobs.decoded(TierPage, await this.#blob(page, 'page')).entries;
   }
 
-  batches(extent: Entry): Promise<Uint8Array> {
-    return this.#blob(extent, 'extent');
+  async batches(extent: Entry): Promise<Uint8Array> {
+    return within(extent, await this.#blob(extent, 'extent'));
   }
 
   #blob(entry: Pick<Entry, 'at' | 'base' | 'end'>, kind: BlobKind): Promise<Uint8Array> {
@@ -201,8 +203,14 @@ async function fromBucket<T>(entry: Pick<Entry, 'at' | 'base' | 'end'>, get: (at
   }
 }
 
+/** A repair may have ended the entry before its blob ends, and the operator may have put that blob back. */
+function within({ bytes, end }: Entry, blob: Uint8Array): Uint8Array {
+  if (blob.length === bytes) return blob;
+  return blob.subarray(0, splitBatches(blob).find(({ header }) => batchEndOffset(header) > end)?.position);
+}
+
 /** The reader meets the failure of a prefetch itself, if it lasts. */
-function leaveToReader(error: unknown): void {
+export function leaveToReader(error: unknown): void {
   if (!isStorageError(error)) throw error;
 }
 

@@ -1,8 +1,9 @@
-import { concatBytes } from '@moldau/base';
+import { concatBytes, type Offset } from '@moldau/base';
 import { TierPage, TierRoot } from '@moldau/proto';
 import type { Blobs } from '../blobs/blob-cache.ts';
 import type { BlobWriter } from '../blobs/blob-writer.ts';
 import type { Pointer } from '../blobs/object-key.ts';
+import { asDelta } from '../blobs/second-copy.ts';
 import { type Entry, joined, looseIndex } from './entry.ts';
 
 /** An extent in memory. It has no pointer if it is new or changed. */
@@ -23,20 +24,42 @@ export function grouped<T extends Entry>(entries: readonly T[], joins: (earlier:
   return groups.map(({ members }) => members);
 }
 
-/** Writes the pieces as one extent; none if there are no pieces. */
+/**
+ * Writes the pieces as one extent; none if there are no pieces.
+ *
+ * @param evictedEnd the disks may have given up the records below this offset, so a new copy of them is read back
+ */
 export async function writeExtent(
   out: BlobWriter,
   pieces: readonly Piece[],
   place: 'packed' | 'alone',
+  evictedEnd: Offset = 0,
 ): Promise<Entry[]> {
   const [first, second] = pieces;
   if (first === undefined) return [];
   const batches = second === undefined ? first.batches : concatBytes(pieces.map((piece) => piece.batches));
-  return [{ ...joined(pieces.map(({ batches: _, ...entry }) => entry)), at: await out[place]('extent', batches) }];
+  const at = await out[place]('extent', batches, { isSole: first.base < evictedEnd });
+  return [{ ...joined(pieces.map(({ batches: _, ...entry }) => entry)), at }];
 }
 
-/** Writes the root. A page replaces each full run of entries of one height before the loose extents. */
-export async function writeRoot(out: BlobWriter, blobs: Blobs, { entries, open }: TierRoot): Promise<Pointer> {
+export async function writePage(out: BlobWriter, blobs: Blobs, entries: readonly Entry[]): Promise<Pointer> {
+  const page = TierPage.encode({ entries });
+  const at = await out.twice('page', page, 'alone');
+  blobs.remember(at, page);
+  return at;
+}
+
+/**
+ * Writes the root. A page replaces each full run of entries of one height before the loose extents.
+ *
+ * @param earlier the root from which the entries were taken, if its pack may stay as long as the new one
+ */
+export async function writeRoot(
+  out: BlobWriter,
+  blobs: Blobs,
+  { entries, open }: TierRoot,
+  earlier?: { readonly at: Pointer; readonly root: TierRoot },
+): Promise<Pointer> {
   const { pageEntries } = blobs.limits;
   const loose = looseIndex(entries);
   const paged: Entry[] = [];
@@ -46,14 +69,14 @@ export async function writeRoot(out: BlobWriter, blobs: Blobs, { entries, open }
     paged.push(entry);
     for (let { height } = entry; isFull(height); height++) {
       const children = paged.splice(-pageEntries);
-      const page = TierPage.encode({ entries: children });
-      const at = await out.alone('page', page);
-      blobs.remember(at, page);
-      paged.push({ ...joined(children), at, height: height + 1 });
+      paged.push({ ...joined(children), at: await writePage(out, blobs, children), height: height + 1 });
     }
   }
-  const root = TierRoot.encode({ entries: [...paged, ...entries.slice(loose)], open });
-  const at = await out.packed('root', root);
-  blobs.remember(at, root);
+  const root = { entries: [...paged, ...entries.slice(loose)], open };
+  const plain = TierRoot.encode(root);
+  const delta = out.hasCopies ? asDelta(root, earlier) : undefined;
+  const at =
+    delta === undefined ? await out.twice('root', plain, 'packed') : { ...(await out.packed('root', plain)), ...delta };
+  blobs.remember(at, plain);
   return at;
 }

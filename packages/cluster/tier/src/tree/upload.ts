@@ -14,6 +14,8 @@ interface UploadJob {
   readonly config: RemoteConfig;
   /** At most the high watermark. */
   readonly end: Offset;
+  /** The disks may have given up the records below this offset by the time of the commit. */
+  readonly evictedEnd: Offset;
   /** No further extent is begun after this many new bytes. */
   readonly bytesMax: number;
   readonly wallMs: number;
@@ -56,10 +58,12 @@ export async function upload(remote: RemoteLog, job: UploadJob): Promise<Head> {
   if (scan.end === head.end && !job.repacks) return head;
   scan.agreeWith(log);
   entries.push(...(await merged(remote, loose, job, 'packed')));
+  // A repack must free the old packs.
+  const earlier = head.root === undefined || job.repacks ? undefined : { at: head.root, root };
   return {
     ...head,
     ...scan.facts,
-    root: await writeRoot(job.out, blobs, { entries, open: scan.open }),
+    root: await writeRoot(job.out, blobs, { entries, open: scan.open }, earlier),
     bytes: head.bytes + newBytes,
     // The reach of an unfinished compaction, or of another replica's, is unknown. Heads of level 15 have noted no gaps.
     wholeFrom: Math.max(head.wholeFrom, scan.hasGaps ? log.endOffset : log.compactedEnd),
@@ -87,10 +91,11 @@ async function merged(
     const pieces: Piece[] = [];
     for (const entry of group) {
       const piece = 'batches' in entry ? entry : (movesAll || group.length > 1) && (await loaded(remote, entry, job));
-      if (piece === false) entries.push(...(await writeExtent(job.out, pieces.splice(0), place)), entry);
+      if (piece === false)
+        entries.push(...(await writeExtent(job.out, pieces.splice(0), place, job.evictedEnd)), entry);
       else pieces.push(piece);
     }
-    entries.push(...(await writeExtent(job.out, pieces, place)));
+    entries.push(...(await writeExtent(job.out, pieces, place, job.evictedEnd)));
   }
   return entries;
 }

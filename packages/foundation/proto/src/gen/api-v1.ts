@@ -5668,9 +5668,11 @@ export interface StoredPartition {
   readonly endOffset: number;
   readonly bucketBytes: number;
   readonly localBytes: number;
+  /** Number of offsets whose copy in the bucket is known to be missing or damaged. */
+  readonly damagedOffsets: number;
 }
 export const StoredPartition: MessageCodec<StoredPartition> = messageCodec<StoredPartition>({
-  empty: () => ({ topic: '', partition: 0, leaderEpoch: 0, startOffset: 0, localStartOffset: 0, uploadedEndOffset: 0, endOffset: 0, bucketBytes: 0, localBytes: 0 }),
+  empty: () => ({ topic: '', partition: 0, leaderEpoch: 0, startOffset: 0, localStartOffset: 0, uploadedEndOffset: 0, endOffset: 0, bucketBytes: 0, localBytes: 0, damagedOffsets: 0 }),
   write(w, m) {
     if (m.topic !== '') w.uint32(10).string(m.topic);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -5681,6 +5683,7 @@ export const StoredPartition: MessageCodec<StoredPartition> = messageCodec<Store
     if (m.endOffset !== 0) int64Write(w.uint32(56), m.endOffset);
     if (m.bucketBytes !== 0) int64Write(w.uint32(64), m.bucketBytes);
     if (m.localBytes !== 0) int64Write(w.uint32(72), m.localBytes);
+    if (m.damagedOffsets !== 0) int64Write(w.uint32(160), m.damagedOffsets);
   },
   read(r, end) {
     let topic: string = '';
@@ -5692,6 +5695,7 @@ export const StoredPartition: MessageCodec<StoredPartition> = messageCodec<Store
     let endOffset: number = 0;
     let bucketBytes: number = 0;
     let localBytes: number = 0;
+    let damagedOffsets: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -5722,11 +5726,14 @@ export const StoredPartition: MessageCodec<StoredPartition> = messageCodec<Store
         case 72:
           localBytes = int64Read(r);
           break;
+        case 160:
+          damagedOffsets = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topic, partition, leaderEpoch, startOffset, localStartOffset, uploadedEndOffset, endOffset, bucketBytes, localBytes };
+    return { topic, partition, leaderEpoch, startOffset, localStartOffset, uploadedEndOffset, endOffset, bucketBytes, localBytes, damagedOffsets };
   },
 });
 

@@ -786,9 +786,13 @@ export interface TierPointer {
   readonly bytes: number;
   /** The object has blobs of many partitions. */
   readonly isPack: boolean;
+  /** A blob in another object that stands in for this root, page or part of a point. From level 17 of metadata.version on. */
+  readonly copy: TierPointer | undefined;
+  /** If present, the root is made from this, and `copy` is absent or an earlier root. */
+  readonly delta: TierRootDelta | undefined;
 }
 export const TierPointer: MessageCodec<TierPointer> = messageCodec<TierPointer>({
-  empty: () => ({ store: '', generation: 0, id: '', position: 0, bytes: 0, isPack: false }),
+  empty: () => ({ store: '', generation: 0, id: '', position: 0, bytes: 0, isPack: false, copy: undefined, delta: undefined }),
   write(w, m) {
     if (m.store !== '') w.uint32(10).string(m.store);
     if (m.generation !== 0) w.uint32(16).uint32(m.generation);
@@ -796,6 +800,8 @@ export const TierPointer: MessageCodec<TierPointer> = messageCodec<TierPointer>(
     if (m.position !== 0) w.uint32(32).uint32(m.position);
     if (m.bytes !== 0) w.uint32(40).uint32(m.bytes);
     if (m.isPack !== false) w.uint32(48).bool(m.isPack);
+    if (m.copy !== undefined) writeNested(w, 58, TierPointer, m.copy);
+    if (m.delta !== undefined) writeNested(w, 66, TierRootDelta, m.delta);
   },
   read(r, end) {
     let store: string = '';
@@ -804,6 +810,8 @@ export const TierPointer: MessageCodec<TierPointer> = messageCodec<TierPointer>(
     let position: number = 0;
     let bytes: number = 0;
     let isPack: boolean = false;
+    let copy: TierPointer | undefined = undefined;
+    let delta: TierRootDelta | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -825,11 +833,55 @@ export const TierPointer: MessageCodec<TierPointer> = messageCodec<TierPointer>(
         case 48:
           isPack = r.bool();
           break;
+        case 58:
+          copy = readNested(r, TierPointer);
+          break;
+        case 66:
+          delta = readNested(r, TierRootDelta);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { store, generation, id, position, bytes, isPack };
+    return { store, generation, id, position, bytes, isPack, copy, delta };
+  },
+});
+
+/** A root that has some entries of an earlier one, and then a few others. */
+export interface TierRootDelta {
+  /** The indexes of the entries that the roots share, in the earlier one. */
+  readonly sharedStart: number;
+  readonly sharedEnd: number;
+  readonly rest: TierRoot | undefined;
+}
+export const TierRootDelta: MessageCodec<TierRootDelta> = messageCodec<TierRootDelta>({
+  empty: () => ({ sharedStart: 0, sharedEnd: 0, rest: undefined }),
+  write(w, m) {
+    if (m.sharedStart !== 0) w.uint32(8).uint32(m.sharedStart);
+    if (m.sharedEnd !== 0) w.uint32(16).uint32(m.sharedEnd);
+    if (m.rest !== undefined) writeNested(w, 26, TierRoot, m.rest);
+  },
+  read(r, end) {
+    let sharedStart: number = 0;
+    let sharedEnd: number = 0;
+    let rest: TierRoot | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          sharedStart = r.uint32();
+          break;
+        case 16:
+          sharedEnd = r.uint32();
+          break;
+        case 26:
+          rest = readNested(r, TierRoot);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { sharedStart, sharedEnd, rest };
   },
 });
 
@@ -842,7 +894,7 @@ export interface TierEntry {
   /** The end of the entry before. */
   readonly base: number;
   readonly end: number;
-  /** Size of the batches. */
+  /** Size of the batches. From level 17 on, the blob of a repaired extent may have further ones after `end`, which do not count. */
   readonly bytes: number;
   readonly maxTimestamp: number;
   /** A batch's time is its highest timestamp, or the time of its upload if that is earlier or it has none. */
@@ -1462,9 +1514,11 @@ export interface PointNote {
   readonly leftOut: readonly PointOmission[];
   /** A user has asked for it, so it is not thinned out. */
   readonly isRequested: boolean;
+  /** The first few included topics with records that cannot be read. The scrub keeps it current, from level 17 on. */
+  readonly damaged: readonly PointOmission[];
 }
 export const PointNote: MessageCodec<PointNote> = messageCodec<PointNote>({
-  empty: () => ({ id: '', sequence: 0, timeMs: 0, clusterId: '', parts: [], topicCount: 0, partitionCount: 0, bytes: 0, leftOutCount: 0, leftOut: [], isRequested: false }),
+  empty: () => ({ id: '', sequence: 0, timeMs: 0, clusterId: '', parts: [], topicCount: 0, partitionCount: 0, bytes: 0, leftOutCount: 0, leftOut: [], isRequested: false, damaged: [] }),
   write(w, m) {
     if (m.id !== '') w.uint32(10).string(m.id);
     if (m.sequence !== 0) int64Write(w.uint32(16), m.sequence);
@@ -1477,6 +1531,7 @@ export const PointNote: MessageCodec<PointNote> = messageCodec<PointNote>({
     if (m.leftOutCount !== 0) w.uint32(72).uint32(m.leftOutCount);
     for (const item of m.leftOut) writeNested(w, 82, PointOmission, item);
     if (m.isRequested !== false) w.uint32(88).bool(m.isRequested);
+    for (const item of m.damaged) writeNested(w, 162, PointOmission, item);
   },
   read(r, end) {
     let id: string = '';
@@ -1490,6 +1545,7 @@ export const PointNote: MessageCodec<PointNote> = messageCodec<PointNote>({
     let leftOutCount: number = 0;
     const leftOut: PointOmission[] = [];
     let isRequested: boolean = false;
+    const damaged: PointOmission[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1526,11 +1582,14 @@ export const PointNote: MessageCodec<PointNote> = messageCodec<PointNote>({
         case 88:
           isRequested = r.bool();
           break;
+        case 162:
+          damaged.push(readNested(r, PointOmission));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { id, sequence, timeMs, clusterId, parts, topicCount, partitionCount, bytes, leftOutCount, leftOut, isRequested };
+    return { id, sequence, timeMs, clusterId, parts, topicCount, partitionCount, bytes, leftOutCount, leftOut, isRequested, damaged };
   },
 });
 
@@ -1734,6 +1793,201 @@ export const RestoreNote: MessageCodec<RestoreNote> = messageCodec<RestoreNote>(
   },
 });
 
+/** Offsets of a partition at which a blob could not be read. It may be sound again, or no longer in use. */
+export interface TierSuspect {
+  readonly tierId: string;
+  readonly partition: number;
+  readonly base: number;
+  readonly end: number;
+}
+export const TierSuspect: MessageCodec<TierSuspect> = messageCodec<TierSuspect>({
+  empty: () => ({ tierId: '', partition: 0, base: 0, end: 0 }),
+  write(w, m) {
+    if (m.tierId !== '') w.uint32(10).string(m.tierId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.base !== 0) int64Write(w.uint32(24), m.base);
+    if (m.end !== 0) int64Write(w.uint32(32), m.end);
+  },
+  read(r, messageEnd) {
+    let tierId: string = '';
+    let partition: number = 0;
+    let base: number = 0;
+    let end: number = 0;
+    while (r.pos < messageEnd) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          tierId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          base = int64Read(r);
+          break;
+        case 32:
+          end = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { tierId, partition, base, end };
+  },
+});
+
+export interface SuspectsRequest {
+  readonly metadataOffset: number;
+  readonly found: readonly TierSuspect[];
+}
+export const SuspectsRequest: MessageCodec<SuspectsRequest> = messageCodec<SuspectsRequest>({
+  empty: () => ({ metadataOffset: 0, found: [] }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    for (const item of m.found) writeNested(w, 18, TierSuspect, item);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    const found: TierSuspect[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          found.push(readNested(r, TierSuspect));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, found };
+  },
+});
+
+export interface SuspectsResponse {
+  /** Changes whenever the keeper has looked at the suspects again. */
+  readonly reviewId: number;
+  /** Those that the current heads reach. */
+  readonly suspects: readonly TierSuspect[];
+}
+export const SuspectsResponse: MessageCodec<SuspectsResponse> = messageCodec<SuspectsResponse>({
+  empty: () => ({ reviewId: 0, suspects: [] }),
+  write(w, m) {
+    if (m.reviewId !== 0) w.uint32(8).uint32(m.reviewId);
+    for (const item of m.suspects) writeNested(w, 18, TierSuspect, item);
+  },
+  read(r, end) {
+    let reviewId: number = 0;
+    const suspects: TierSuspect[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          reviewId = r.uint32();
+          break;
+        case 18:
+          suspects.push(readNested(r, TierSuspect));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { reviewId, suspects };
+  },
+});
+
+/** The keeper's note about its scrub. From level 17 of metadata.version on. */
+export interface ScrubNote {
+  /** When the last pass began. */
+  readonly beganMs: number;
+  /** Absent between two passes. */
+  readonly cursor: ScrubCursor | undefined;
+  /** When the last finished pass began. */
+  readonly coveredMs: number;
+  readonly suspects: readonly TierSuspect[];
+}
+export const ScrubNote: MessageCodec<ScrubNote> = messageCodec<ScrubNote>({
+  empty: () => ({ beganMs: 0, cursor: undefined, coveredMs: 0, suspects: [] }),
+  write(w, m) {
+    if (m.beganMs !== 0) int64Write(w.uint32(8), m.beganMs);
+    if (m.cursor !== undefined) writeNested(w, 18, ScrubCursor, m.cursor);
+    if (m.coveredMs !== 0) int64Write(w.uint32(24), m.coveredMs);
+    for (const item of m.suspects) writeNested(w, 34, TierSuspect, item);
+  },
+  read(r, end) {
+    let beganMs: number = 0;
+    let cursor: ScrubCursor | undefined = undefined;
+    let coveredMs: number = 0;
+    const suspects: TierSuspect[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          beganMs = int64Read(r);
+          break;
+        case 18:
+          cursor = readNested(r, ScrubCursor);
+          break;
+        case 24:
+          coveredMs = int64Read(r);
+          break;
+        case 34:
+          suspects.push(readNested(r, TierSuspect));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { beganMs, cursor, coveredMs, suspects };
+  },
+});
+
+/** A pass reads the current heads, and then the restore points from the newest to the oldest. */
+export interface ScrubCursor {
+  /** That of a point; absent for the current heads. */
+  readonly sequence: number | undefined;
+  readonly tierId: string;
+  readonly partition: number;
+  readonly offset: number;
+}
+export const ScrubCursor: MessageCodec<ScrubCursor> = messageCodec<ScrubCursor>({
+  empty: () => ({ sequence: undefined, tierId: '', partition: 0, offset: 0 }),
+  write(w, m) {
+    if (m.sequence !== undefined) int64Write(w.uint32(8), m.sequence);
+    if (m.tierId !== '') w.uint32(18).string(m.tierId);
+    if (m.partition !== 0) w.uint32(24).int32(m.partition);
+    if (m.offset !== 0) int64Write(w.uint32(32), m.offset);
+  },
+  read(r, end) {
+    let sequence: number | undefined = undefined;
+    let tierId: string = '';
+    let partition: number = 0;
+    let offset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          sequence = int64Read(r);
+          break;
+        case 18:
+          tierId = r.string();
+          break;
+        case 24:
+          partition = r.int32();
+          break;
+        case 32:
+          offset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { sequence, tierId, partition, offset };
+  },
+});
+
 export const BackupKeeperService: {
   readonly listBackups: UnaryMethod<ListBackupsRequest, ListBackupsResponse>;
   readonly createBackup: UnaryMethod<CreateBackupRequest, CreateBackupResponse>;
@@ -1793,4 +2047,12 @@ export const PointBrokerService: {
   readonly stepPoint: UnaryMethod<PointStepRequest, PointStepResponse>;
 } = {
   stepPoint: { kind: 'unary', path: '/moldau.tier.v1.PointBroker/StepPoint', request: PointStepRequest, response: PointStepResponse },
+};
+
+/** The keeper scrubs, and leaders repair. Only brokers call it. */
+export const TierScrubService: {
+  /** Tells the keeper what a leader has found, and returns what leaders should look at. */
+  readonly exchangeSuspects: UnaryMethod<SuspectsRequest, SuspectsResponse>;
+} = {
+  exchangeSuspects: { kind: 'unary', path: '/moldau.tier.v1.TierScrub/ExchangeSuspects', request: SuspectsRequest, response: SuspectsResponse },
 };

@@ -80,4 +80,16 @@ export const STORAGE_CONFIGS: readonly ConfigDefinition[] = [
     '21600000',
     'Interval at which objects that no topic needs are deleted.',
   ),
+  ofNode(
+    'remote.log.storage.scrub.interval.ms',
+    long(1000),
+    '604800000',
+    'How often the cluster reads all its records in the bucket again, to find missing and damaged objects.',
+  ),
+  ofNode(
+    'remote.log.storage.scrub.max.bytes.per.second',
+    long(65_536),
+    '8388608',
+    'Most that the scrub of the bucket downloads, in the whole cluster. A request counts as at least 256 KiB.',
+  ),
 ];

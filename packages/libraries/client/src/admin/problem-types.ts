@@ -16,6 +16,7 @@ export type ClusterProblemKind =
   | 'sweep-stopped'
   | 'backup-behind'
   | 'backup-partial'
+  | 'backup-damaged'
   | 'storage-settings-differ'
   | 'offline'
   | 'below-min-isr'

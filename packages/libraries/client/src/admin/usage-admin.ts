@@ -136,6 +136,7 @@ function storageOf({ partition, bucketBytes, localBytes, ...stored }: StoredPart
     endOffset: BigInt(stored.endOffset),
     bucketBytes,
     localBytes,
+    damagedOffsets: stored.damagedOffsets,
   };
 }
 

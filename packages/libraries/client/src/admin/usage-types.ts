@@ -70,6 +70,8 @@ export interface PartitionStorage {
   readonly bucketBytes: number;
   /** Size of the leader's replica. */
   readonly localBytes: number;
+  /** Number of offsets whose copy in the bucket is known to be missing or damaged. */
+  readonly damagedOffsets: number;
 }
 
 export interface TopicStorage {

@@ -16,6 +16,7 @@ const LABELS: Readonly<Record<string, string>> = {
   'sweep-stopped': 'Bucket not cleaned',
   'backup-behind': 'Backup overdue',
   'backup-partial': 'Topic not backed up',
+  'backup-damaged': 'Backup damaged',
   'storage-settings-differ': 'Storage differs',
   'below-min-isr': 'Writes rejected',
   'under-min-zones': 'Writes rejected',

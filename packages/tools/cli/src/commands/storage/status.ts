@@ -6,7 +6,9 @@ import type { Column } from '../../output/table.ts';
 
 /** A sum is null if a partition is unknown. */
 interface TopicRow
-  extends Readonly<Record<'bucketBytes' | 'localBytes' | 'evictedOffsets' | 'waitingOffsets', number | null>> {
+  extends Readonly<
+    Record<'bucketBytes' | 'localBytes' | 'evictedOffsets' | 'waitingOffsets' | 'damagedOffsets', number | null>
+  > {
   readonly topic: string;
   readonly partitions: number;
 }
@@ -22,6 +24,7 @@ export const TOPIC_COLUMNS: readonly Column<TopicRow>[] = [
   ...SIZE_COLUMNS,
   { header: 'EVICTED', value: (row) => row.evictedOffsets ?? '?', right: true },
   { header: 'WAITING', value: (row) => row.waitingOffsets ?? '?', right: true },
+  { header: 'DAMAGED', value: (row) => row.damagedOffsets ?? '?', right: true },
 ];
 
 /** Shows where the records of these tiered topics are, or of all. */
@@ -37,6 +40,9 @@ export async function showStorage(
     context.note(`the brokers have no bucket: they need remote.log.storage.url, and a start at ${requiredLevel(15)}`);
   else context.note(`${counted(topics.length, 'tiered topic')} in ${location}/${storeId}`);
   const tiered = new Set(topics.map(({ name }) => name));
+  for (const { name, partitions } of topics)
+    if (partitions.some(({ damagedOffsets }) => damagedOffsets > 0))
+      context.warn(`the bucket has damaged records of ${name}; \`npx moldau why topic ${name}\` says what to do`);
   const errors: JsonError[] = [
     ...named
       .filter(({ name }) => !tiered.has(name))
@@ -71,6 +77,7 @@ export async function showStorage(
       { header: 'LOCAL-START', value: (row) => row.localStartOffset, right: true },
       { header: 'UPLOADED-END', value: (row) => row.uploadedEndOffset, right: true },
       { header: 'END', value: (row) => row.endOffset, right: true },
+      { header: 'DAMAGED', value: (row) => row.damagedOffsets, right: true },
     ],
     errors,
   });
@@ -87,5 +94,6 @@ export function topicRow({ name, partitions, unknownPartitions }: TopicStorage):
     localBytes: sum((each) => each.localBytes),
     evictedOffsets: sum((each) => each.localStartOffset - each.startOffset),
     waitingOffsets: sum((each) => each.endOffset - each.uploadedEndOffset),
+    damagedOffsets: sum((each) => each.damagedOffsets),
   };
 }

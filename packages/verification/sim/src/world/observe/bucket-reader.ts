@@ -1,5 +1,5 @@
 /** Reads catalogs and trees as docs/design/object-storage.md describes them: at once, and without the product's reader. */
-import { concatBytes, getOrCreate, utf8Encode } from '@moldau/base';
+import { bytesEqual, concatBytes, getOrCreate, utf8Encode } from '@moldau/base';
 import { abortedBy } from '@moldau/log';
 import { CatalogPart, type TierEntry, type TierHead, TierPage, type TierPointer, TierRoot } from '@moldau/proto';
 import { batchEndOffset, splitBatches } from '@moldau/records';
@@ -32,6 +32,17 @@ export class BucketReader {
     return at && this.#blob(objectKey(at), at);
   }
 
+  /** Whether the pointer's second way, if it has one, leads to this content without the pointer's own object. */
+  hasTrueCopy({ id, copy, delta }: TierPointer, plain: Uint8Array): boolean {
+    if (copy === undefined && delta === undefined) return true;
+    const other = copy === undefined ? new Uint8Array() : this.blob(copy);
+    if (other === undefined || copy?.id === id) return false;
+    if (delta === undefined) return bytesEqual(other, plain);
+    const shared = TierRoot.decode(other).entries.slice(delta.sharedStart, delta.sharedEnd);
+    const { entries = [], open = [] } = delta.rest ?? {};
+    return bytesEqual(TierRoot.encode({ entries: [...shared, ...entries], open }), plain);
+  }
+
   copy(tierId: string, head: TierHead): BucketCopy {
     const [log, objects] = [new ReplicaLog(), new Set<string>()];
     const extents: TierEntry[] = [];
@@ -41,6 +52,9 @@ export class BucketReader {
       if (key !== undefined) objects.add(key);
       const plain = this.blob(at);
       if (plain === undefined) faults.push(key === undefined ? 'records are marked as lost' : `${key} is unreadable`);
+      if (at?.copy !== undefined) objects.add(objectKey(at.copy));
+      if (at !== undefined && plain !== undefined && !this.hasTrueCopy(at, plain))
+        faults.push(`the second way to ${key} is wrong`);
       return plain ?? new Uint8Array();
     };
     const descend = (entries: readonly TierEntry[], pages: readonly TierEntry[]): void => {

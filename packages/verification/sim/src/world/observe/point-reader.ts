@@ -15,7 +15,8 @@ import { OFFSETS_TOPIC } from './topic-ghosts.ts';
 /** No world has enough partitions for a second part. */
 export function readPointGhost(reader: BucketReader, { id, parts }: PointNote, beganMs: number): PointGhost {
   const content = reader.blob(parts[0]);
-  if (content === undefined) throw new InvariantViolation(referencedObjectsExist.name, `the point ${id} was not put`);
+  if (content === undefined || !parts.every((at) => reader.hasTrueCopy(at, content)))
+    throw new InvariantViolation(referencedObjectsExist.name, `the point ${id} was not put`);
   const { heads, metadata, leftOut } = PointPart.decode(content);
   const image = decodeSnapshot(metadata);
   const topics = new Map([...image.topics.values()].map((topic) => [topic.tierId, topic]));
@@ -33,7 +34,10 @@ export function readPointGhost(reader: BucketReader, { id, parts }: PointNote, b
     cuts,
     leftOut: leftOut.map(({ topic }) => topic),
     positions: all.filter(({ topic }) => isGroupsTopic(topic)).flatMap((cut) => positionsIn(reader, cut, image)),
-    objects: new Set([...parts.map(objectKey), ...all.flatMap(({ copy }) => [...copy.objects])]),
+    objects: new Set([
+      ...parts.flatMap((at) => [at, at.copy ?? at]).map(objectKey),
+      ...all.flatMap(({ copy }) => [...copy.objects]),
+    ]),
   };
 }
 

@@ -1,0 +1,135 @@
+/** A disk gives up records only after their copy in the bucket was read back. */
+import type { Offset } from '@moldau/base';
+import { type Head, inspect, nameOf, Probe, RemoteLog } from '@moldau/tier';
+import { expected } from './failures.ts';
+import { hasSameRecords, type LedHead } from './led-head.ts';
+import { COMMIT_ROUNDS } from './rounds.ts';
+import type { TieringContext } from './tiering-context.ts';
+
+/** Partitions whose copies are read back at once before an eviction. */
+const READ_BACK_LANES = 4;
+/** Further extents of a partition that are read back at once. */
+const READ_BACK_AHEAD = 3;
+/** After a failed request, the next read-back waits for this share of a round. */
+const RETRY_SHARE = 1 / 4;
+
+/** The sound blobs that have a range of the disk's records. */
+interface ReadBack {
+  readonly head: Head;
+  readonly base: Offset;
+  readonly end: Offset;
+  readonly blobs: ReadonlySet<string>;
+}
+
+/**
+ *     local retention would delete segments ──review──> queued ──readBack──> read ──permit──> `checkedEnd` is raised
+ *
+ * The log's next check of its retention then deletes them. Nothing is remembered beyond that, or beyond the leadership.
+ */
+export class Evictions {
+  readonly #context: TieringContext;
+  readonly #queue = new Set<LedHead>();
+  readonly #read = new Map<LedHead, ReadBack>();
+  /** Damage has stopped these. They are read again when the head changes, and once in a round. */
+  readonly #stopped = new WeakMap<LedHead, { readonly head: Head; readonly untilMs: number }>();
+  #retryMs = 0;
+
+  constructor(context: TieringContext) {
+    this.#context = context;
+  }
+
+  /** Queues the partitions with segments to evict, and ends the permissions that are used up or no longer needed. */
+  review(leds: readonly LedHead[]): void {
+    const nowMs = this.#context.ports.clock.nowMs();
+    for (const led of this.#queue) if (!led.isCurrent) this.#queue.delete(led);
+    for (const led of this.#read.keys()) if (!led.isCurrent) this.#read.delete(led);
+    for (const led of leds) {
+      const { startOffset } = led.partition.log;
+      const end = expiredEnd(led);
+      if (led.checkedEnd > 0 && (led.checkedEnd <= startOffset || led.checkedEnd > end))
+        forbidEviction(this.#context, led);
+      const stop = this.#stopped.get(led);
+      const isStopped = stop !== undefined && nowMs < stop.untilMs && hasSameRecords(stop.head, led.head);
+      if (end > led.evictedEnd && !isStopped && !led.hasUnsavedRepair && !this.#read.has(led)) this.#queue.add(led);
+    }
+  }
+
+  /** Reads some of the queued partitions. They share the blocks of their packs. */
+  async readBack(): Promise<void> {
+    const { ports, bucket, limits, failures } = this.#context;
+    if (this.#queue.size === 0 || ports.clock.nowMs() < this.#retryMs) return;
+    const probe = new Probe(ports, bucket, limits);
+    const budget = { bytes: COMMIT_ROUNDS * limits.roundBytes };
+    const left = [...this.#queue].reverse();
+    const lane = async (): Promise<void> => {
+      for (let led = left.pop(); led !== undefined && budget.bytes > 0; led = left.pop()) {
+        try {
+          if (led.isReady) await this.#readOne(probe, led, budget);
+        } catch (error) {
+          failures.note('reads', error);
+          budget.bytes = 0;
+          this.#retryMs = ports.clock.nowMs() + RETRY_SHARE * limits.roundMs;
+        }
+        this.#queue.delete(led);
+      }
+    };
+    await Promise.all(Array.from({ length: READ_BACK_LANES }, lane));
+  }
+
+  /** Must not run beside a round, which may be about to replace the blobs that were read. */
+  async permit(): Promise<void> {
+    for (const [led, read] of this.#read) {
+      const { head } = led;
+      const end = await this.#unchangedEnd(head, read).catch((error: unknown) => {
+        this.#context.failures.log('records are not evicted yet', led.partition, expected(error).message);
+        return read.base;
+      });
+      this.#read.delete(led);
+      if (!led.isReady || led.hasUnsavedRepair || !hasSameRecords(head, led.head) || read.base > led.evictedEnd)
+        continue;
+      led.checkedEnd = Math.max(led.checkedEnd, expiredEnd(led, end));
+      this.#context.publish(led);
+    }
+  }
+
+  async #readOne(probe: Probe, led: LedHead, budget: { bytes: number }): Promise<void> {
+    const { ports, limits } = this.#context;
+    const { head, evictedEnd: base } = led;
+    const range = { base, end: expiredEnd(led) };
+    const blobs = new Set<string>();
+    let [end, isSound] = [base, true];
+    for await (const { at, next, loss, suspect } of inspect(probe, head, { range, ahead: READ_BACK_AHEAD })) {
+      if (suspect !== undefined) led.suspect([suspect]);
+      isSound &&= loss === undefined;
+      if (isSound && at !== undefined) blobs.add(nameOf(at));
+      if (isSound) end = Math.max(end, next);
+      budget.bytes -= at?.bytes ?? 0;
+      // Less than a segment would permit nothing.
+      if (!led.isReady || (budget.bytes <= 0 && (!isSound || expiredEnd(led, end) > base))) break;
+    }
+    if (!isSound) this.#stopped.set(led, { head, untilMs: ports.clock.nowMs() + limits.roundMs });
+    this.#read.set(led, { head, base, end: Math.min(end, range.end), blobs });
+  }
+
+  /** A merge or a compaction may have replaced some of the blobs meanwhile. */
+  async #unchangedEnd(head: Head, read: ReadBack): Promise<Offset> {
+    if (hasSameRecords(head, read.head) || read.end <= read.base) return read.end;
+    for await (const { at, base } of new RemoteLog(this.#context.cache, head).extents(
+      read.base,
+      ({ base }) => base < read.end,
+    ))
+      if (at === undefined || !read.blobs.has(nameOf(at))) return base;
+    return Math.min(read.end, head.end);
+  }
+}
+
+export function forbidEviction({ publish }: TieringContext, led: LedHead): void {
+  led.checkedEnd = 0;
+  publish(led);
+}
+
+/** Returns the local start that the local retention asks for, as far as saved heads allow it. */
+function expiredEnd({ bounds, partition: { log } }: LedHead, end: Offset = Infinity): Offset {
+  const endMax = Math.min(bounds.safeEnd, end);
+  return endMax <= log.startOffset ? log.startOffset : log.retainedFrom(log.config, endMax);
+}
