@@ -1,7 +1,7 @@
 /** A map that drops its least recently used entries when they are too many or too large together. */
 export class RecentlyUsed<K, V> {
   readonly #limits: { readonly entriesMax: number; readonly sizeMax?: number };
-  readonly #entries = new Map<K, { readonly value: V; readonly size: number }>();
+  readonly #entries = new Map<K, { readonly value: V; readonly size: number; isUsed: boolean }>();
   readonly #onEvicted: ((value: V) => void) | undefined;
   #size = 0;
   #newest: K | undefined;
@@ -17,7 +17,9 @@ export class RecentlyUsed<K, V> {
 
   get(key: K): V | undefined {
     const entry = this.#entries.get(key);
-    if (entry === undefined || key === this.#newest) return entry?.value;
+    if (entry === undefined) return undefined;
+    entry.isUsed = true;
+    if (key === this.#newest) return entry.value;
     this.#entries.delete(key);
     this.#entries.set(key, entry);
     this.#newest = key;
@@ -33,7 +35,7 @@ export class RecentlyUsed<K, V> {
       this.delete(oldest);
       this.#onEvicted?.(evicted.value);
     }
-    this.#entries.set(key, { value, size });
+    this.#entries.set(key, { value, size, isUsed: true });
     this.#size += size;
     this.#newest = key;
   }
@@ -41,6 +43,17 @@ export class RecentlyUsed<K, V> {
   delete(key: K): void {
     this.#size -= this.#entries.get(key)?.size ?? 0;
     this.#entries.delete(key);
+  }
+
+  /** Evicts the entries that were neither set nor read since the last call. */
+  evictUnused(): void {
+    for (const [key, entry] of this.#entries) {
+      if (entry.isUsed) entry.isUsed = false;
+      else {
+        this.delete(key);
+        this.#onEvicted?.(entry.value);
+      }
+    }
   }
 
   clear(): void {

@@ -21,3 +21,14 @@ test('recently used: sizes add up, and a replaced or cleared entry no longer cou
   for (const key of 'ad') map.set(key, 1, 5);
   expect(kept(map)).toBe('ad');
 });
+
+test('recently used: evictUnused drops what was not used since its last call', () => {
+  const evicted: number[] = [];
+  const cache = new RecentlyUsed<string, number>({ entriesMax: 10 }, (value) => evicted.push(value));
+  cache.set('a', 1);
+  cache.set('b', 2);
+  cache.evictUnused();
+  cache.get('b');
+  cache.evictUnused();
+  expect([evicted, cache.count]).toEqual([[1], 1]);
+});

@@ -182,6 +182,7 @@ export class Tiering {
     if (this.#work === undefined) return;
     const work = this.#work;
     const { context, evictions, repairs } = work;
+    context.cache.evictIdle(nowMs);
     // A read that succeeds may come from the cache, and proves nothing.
     if (nowMs - (current.get('reads')?.lastMs ?? nowMs) > 2 * this.#limits.roundMs) current.delete('reads');
     const leds = this.#tiered();

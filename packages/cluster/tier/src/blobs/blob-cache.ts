@@ -12,6 +12,8 @@ const DOWNLOADS_MAX = 24;
 const SLOT_BYTES = 400;
 /** Roots and pages that are kept decoded, by their encoded size. They take several times as much. */
 const DECODED = { entriesMax: 256, sizeMax: 1024 * 1024 };
+/** A blob that nobody has read for between one and two times this long leaves the cache. Most are replaced roots. */
+const IDLE_MS = 30 * 60_000;
 /** Shares of the cache. Reading ahead takes only a part of what is held, so that other readers need not wait for it. */
 const SHARES = { nodes: 1 / 8, recent: 1 / 2, held: 3 / 8, ahead: 1 / 4 };
 
@@ -41,6 +43,7 @@ export class BlobCache {
   readonly #holding = new Map<string, Promise<Uint8Array>>();
   readonly #waiting: { readonly bytes: number; readonly admit: () => void }[] = [];
   #heldBytes = 0;
+  #evictedMs = Number.NEGATIVE_INFINITY;
   #isClosed = false;
 
   constructor(ports: Pick<Ports, 'timers'>, bucket: Bucket, limits: TierLimits) {
@@ -102,6 +105,13 @@ export class BlobCache {
     held.end();
     this.#held.delete(nameOf(at));
     this.#admit(at.bytes);
+  }
+
+  /** Must be called periodically. Otherwise even a quiet broker fills its cache within days. */
+  evictIdle(nowMs: number): void {
+    if (nowMs - this.#evictedMs < IDLE_MS) return;
+    this.#evictedMs = nowMs;
+    for (const cache of [this.#nodes, this.#recent, this.#decoded]) cache.evictUnused();
   }
 
   /** Cancels the timers. Waiting consumers get no answer. */
