@@ -267,7 +267,7 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     'disk-moves': ['service', 'authorization', 'partition', 'directories', 'timeline'],
   },
   coordinators: {
-    backup: ['runtime', 'scrub', 'tier', 'transactions'],
+    backup: ['groups', 'runtime', 'scrub', 'share', 'tier', 'transactions'],
     scrub: ['tier'],
     groups: ['runtime'],
     transactions: ['runtime'],

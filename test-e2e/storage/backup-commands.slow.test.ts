@@ -53,7 +53,7 @@ test('topic: a fork ends at its time and is writable, and a deleted topic comes 
   await expectRefused(cluster, 'topic fork nope', 'UNKNOWN_TOPIC_OR_PARTITION');
 
   await producer.send('orders', { value: 'last' });
-  await done(cluster, 'topic delete orders -y');
+  expect((await run(cluster, 'topic delete orders -y')).err).toMatch(/can be undone.*kept for (1 d|24 h)/);
   expect(await done(cluster, 'topic list --deleted')).toMatchObject([{ name: 'orders', partitions: 1 }]);
   expect(await done(cluster, 'topic undelete orders --dry-run')).toEqual([]);
   expect(await done(cluster, 'topic undelete orders')).toMatchObject([{ name: 'orders' }]);
@@ -66,6 +66,30 @@ test('topic: a fork ends at its time and is writable, and a deleted topic comes 
     .alterQuotas([{ entity: { clientId: 'moldau-cli' }, values: { controller_mutation_rate: 0.2 } }]);
   await done(cluster, 'topic fork wide');
   await expectRefused(cluster, 'topic fork wide second --timeout 1s', 'controller_mutation_rate');
+});
+
+test('topic: a deletion says whether it can be undone, and among deleted topics of one name the user chooses', async () => {
+  await using cluster = await startCluster({ topics: ['plain'] });
+  expect((await run(cluster, 'topic delete plain -q')).err).toContain('deleting plain cannot be undone');
+  await expectRefused(cluster, 'topic fork plain --dry-run', 'not tiered');
+  for (const value of ['first', 'second']) {
+    await done(cluster, 'topic create orders -p 1 -c remote.storage.enable=true -c undelete.retention.ms=7200000');
+    await run(cluster, 'produce orders', `${value}\n`);
+    await done(cluster, 'topic config set orders remote.log.copy.disable=true -y');
+    expect((await run(cluster, 'topic delete orders -y')).err).toMatch(/can be undone.*kept for 2/);
+  }
+  const ids = (await done(cluster, 'topic list --deleted')).map((topic) => String(topic['topicId']));
+  for (const id of ids) await expectRefused(cluster, 'topic undelete orders -y', id);
+  await expectRefused(cluster, `topic undelete orders plain --id=${ids[1]} --dry-run`, 'TOPIC_ALREADY_EXISTS');
+  await expectRefused(cluster, 'topic undelete nope --dry-run', 'no deleted topic nope');
+  const lacking = { code: 4, err: expect.stringContaining('lacks the records') };
+  expect(await run(cluster, `topic undelete orders old --id=${ids[1]}`)).toMatchObject(lacking);
+  expect(await run(cluster, `topic undelete orders --id=${ids[1]} --partial`)).toMatchObject({ code: 0 });
+
+  await expectRefused(cluster, 'topic purge orders', 'cannot be undone');
+  expect(await done(cluster, 'topic purge orders --dry-run')).toEqual([]);
+  expect(await done(cluster, 'topic purge orders -y')).toMatchObject([{ topicId: ids[0] }]);
+  await expectRefused(cluster, 'topic purge orders -y', 'no deleted topic orders');
 });
 
 test('backup: another cluster restores a point, forks a later one, finds damage, and retires the store', async () => {

@@ -12,6 +12,7 @@ import { createDelegationToken, setDelegationTokenExpiry } from './managers/dele
 import { describeFeatures, updateFeatures } from './managers/features.ts';
 import { allocateProducerIds } from './managers/producer-ids.ts';
 import { alterPartitionReassignments } from './managers/reassignments.ts';
+import { renewLeaders } from './managers/renewals.ts';
 import { alterPartition, electLeaders, reportReplicas } from './managers/replication.ts';
 import { beginRestore, continueRestore, createFromHeads, openStore } from './managers/restores.ts';
 import { alterScramCredentials } from './managers/scram-credentials.ts';
@@ -75,6 +76,7 @@ export function controllerHandlers(
     unaryHandler(service.mayStop, (request) => answerMayStop(controller, quorum, request)),
     decided(service.beginAdoption, beginAdoption, () => requested("the adoption of the bucket's history")),
     decided(service.finishAdoption, finishAdoption),
+    decided(service.renewLeaders, renewLeaders, () => ({ text: 'a deletion of its topic was not completed' })),
     decided(service.resetStore, resetStore),
     decided(service.confirmKeeper, confirmKeeper),
     decided(service.openStore, (image, _request, context) => openStore(image, context)),

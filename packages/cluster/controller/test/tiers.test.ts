@@ -123,6 +123,15 @@ describe('configs of tiering', () => {
     expect(topicConfig(each.image, 't')).toMatchObject(typed);
   });
 
+  test('a higher default of the local retention blocks no topic, but a higher value of the topic does', () => {
+    const each = new Cluster();
+    each.alter({ 'log.local.retention.ms': '100' }, { resourceName: '' });
+    expect(each.create({ ...ON, 'retention.ms': '50' })).toBe('');
+    expect(each.alter({ 'retention.ms': '40' })).toBe('');
+    expect(topicConfig(each.image, 't').localRetentionMs).toBe(40);
+    expect(each.alter({ 'local.retention.ms': '41' })).toContain('more than retention.ms=40');
+  });
+
   test('a lower default of the total limits the local retention, and blocks no other change', () => {
     const each = new Cluster();
     each.create({ ...ON, 'local.retention.ms': '100' });

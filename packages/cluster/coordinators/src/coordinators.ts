@@ -10,6 +10,7 @@ import {
 } from '@moldau/base';
 import type { ClusterDelta } from '@moldau/metadata';
 import { BackupKeeperService } from '@moldau/proto';
+import { coordinationHandlers } from './backup/coordination-handlers.ts';
 import { forkHandlers } from './backup/fork-handlers.ts';
 import { restoreHandlers } from './backup/restore-handlers.ts';
 import { RestorePoints } from './backup/restore-points.ts';
@@ -97,19 +98,22 @@ export class Coordinators {
     const shareTimeoutMs = this.shareSettings.writeTimeoutMs + SHARE_STATE_GRACE_MS;
     this.shareStateClient = new ShareStateClient(channels, shareTopic, shareTimeoutMs);
     this.shareStates = new ShareStateCoordinator(ownPorts, shareTopic, this.shareSettings);
+    const groupSettings = { ...GROUP_SETTINGS_DEFAULT, ...config.groups };
     this.groups = new GroupCoordinator(ownPorts, {
       ...broker,
       transactionPartitions: this.transactionPartitions,
       shareStates: this.shareStateClient,
-      settings: { ...GROUP_SETTINGS_DEFAULT, ...config.groups },
+      settings: groupSettings,
     });
     this.keeper = new Keeper({ ...ownPorts, nodeId, metadata, storage: config.objectStorage }, channels);
     const scrub = addScrub(this.keeper);
     this.#points = this.keeper.addTask((keeper) => new RestorePoints(keeper, channels, scrub.of(keeper)));
+    const { transactions, groups, shareStates } = this;
     this.#backupHandlers = [
       scrub.handler,
       ...restoreHandlers(this.keeper, broker.hasAuthorizer),
       ...forkHandlers(this.keeper, channels),
+      ...coordinationHandlers({ ...ports, metadata, transactions, groups, groupSettings, shareStates }),
     ];
     this.heads = this.keeper.heads;
     this.#shards = [this.groups.shards, this.transactions.shards, this.shareStates.shards, this.keeper.shards];

@@ -1,3 +1,5 @@
+export { notKept } from './backup/deleted-topics.ts';
+export { changesValidation } from './backup/topic-template.ts';
 export { Coordinators, type CoordinatorsConfig } from './coordinators.ts';
 export type { MemberInGeneration } from './groups/group.ts';
 export type { ActiveMember, GroupActivity } from './groups/group-activity.ts';

@@ -175,6 +175,11 @@ export function allowsSecondCopies(features: ReadonlyMap<string, number>): boole
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_2_LEVEL;
 }
 
+/** Whether the levels in force let a deleted topic keep the offsets of its groups: every coordinator then hands them over. */
+export function allowsKeptPositions(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_2_LEVEL;
+}
+
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {
   return ranges.some((range) => range.name === name && range.minLevel <= level && level <= range.maxLevel);
 }

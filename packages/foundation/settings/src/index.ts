@@ -23,6 +23,7 @@ export {
   REGISTRY_CONFIGS,
   SCHEMA_CONFIGS,
   schemaRulesOf,
+  VALIDATION_CONFIGS,
 } from './configs/validation-configs.ts';
 export { CLUSTER_DEFAULT_NAMES, GREATER_UNITS, SETTING_DEFINITIONS } from './node/definitions.ts';
 export { literalDoubt } from './node/literal-values.ts';

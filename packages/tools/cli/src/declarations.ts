@@ -158,6 +158,7 @@ export const DECLARATIONS: Readonly<Record<string, CommandDeclaration>> = {
   'topic describe': READS,
   'topic fork': PREVIEWS,
   'topic list': READS,
+  'topic purge': PREVIEWS,
   'topic undelete': PREVIEWS,
   'txn abort': PREVIEWS,
   'txn describe': READS,

@@ -124,6 +124,7 @@ export const EXAMPLES: Readonly<Record<string, Example>> = {
   'topic describe': 'orders',
   'topic fork': 'orders',
   'topic list': '',
+  'topic purge': 'deleted',
   'topic undelete': 'deleted',
   'txn abort': 'open',
   'txn describe': 'open',

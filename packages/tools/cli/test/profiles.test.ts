@@ -101,6 +101,7 @@ test('profiles: a file that is damaged, or that others can change, is not used',
 
 test('profiles: a confirmation names the profile', async () => {
   cluster.addTopic('a', 1);
+  cluster.configs = [];
   await moldau('profile use prod');
   expect((await moldau('topic delete a', { terminal: true, stdin: 'n\n' })).err).toContain(
     'profile prod: this deletes',

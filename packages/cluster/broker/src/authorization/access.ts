@@ -74,6 +74,10 @@ export class Access {
     return this.#context.isEnabled;
   }
 
+  get policy(): Policy {
+    return this.#context.policy;
+  }
+
   get subject(): Subject {
     this.#subject ??= subjectOf({ principal: this.#principal, peer: this.#peer });
     return this.#subject;
@@ -123,6 +127,14 @@ export class Access {
   unconfirmedRejection(): Denial | undefined {
     if (!this.isRestricted || this.#context.metadataState() === 'current') return undefined;
     return { code: 'NOT_CONTROLLER', message: 'no active controller has confirmed the ACLs of this broker; try again' };
+  }
+
+  /** Audits that the ACLs of an earlier time deny an action on a topic of that time. */
+  pastDenial(action: NamedAction, name: string, reason: string): Denial {
+    const [principal, resource] = [this.#principal, `topic ${name}`];
+    this.#context.audit.record({ principal, peer: this.#peer, action, resource, outcome: 'denied', reason });
+    const message = `${principal} ${reason} on the earlier ${resource.slice(0, SHOWN_LENGTH_MAX)}; ask an administrator with the permission alter on the cluster to do this`;
+    return { code: DENIAL_CODES.topic, message };
   }
 
   /** Audits a change that the caller was allowed to try. Error messages are left out, since they may quote a secret. */

@@ -24,6 +24,7 @@ export const PERMISSIONS = {
   forkTopic: { operation: 'create', on: 'topic', orOnCluster: 'create' },
   undeleteTopic: { operation: 'create', on: 'topic', orOnCluster: 'create' },
   deleteTopic: { operation: 'delete', on: 'topic', orOnCluster: 'delete' },
+  purgeTopic: { operation: 'delete', on: 'topic', orOnCluster: 'delete' },
   createPartitions: { operation: 'alter', on: 'topic' },
   describeTopicConfigs: { operation: 'describe-configs', on: 'topic' },
   alterTopicConfigs: { operation: 'alter-configs', on: 'topic' },

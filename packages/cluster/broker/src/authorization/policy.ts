@@ -1,12 +1,12 @@
 import {
   ACL_WILDCARD,
   type AccessQuestion,
-  type AclSet,
+  AclSet,
   CLUSTER_RESOURCE,
   decidingAcl,
   hasWriteAcl,
 } from '@moldau/metadata';
-import type { CheckAccessResponse } from '@moldau/proto';
+import type { Acl, CheckAccessResponse } from '@moldau/proto';
 import type { Permission } from './permissions.ts';
 
 /** Decisions that are remembered. All are forgotten when there are more. */
@@ -43,6 +43,13 @@ export class Policy {
   constructor(settings: AuthorizerSettings | undefined, acls: AclSet) {
     this.#settings = settings;
     this.acls = acls;
+  }
+
+  /** Returns the policy that other ACLs would make. They must differ from each other. */
+  withAcls(acls: readonly Acl[]): Policy {
+    const edit = AclSet.EMPTY.edit();
+    for (const acl of acls) edit.add(acl);
+    return new Policy(this.#settings, edit.finish());
   }
 
   verdict(question: AccessQuestion): Verdict {

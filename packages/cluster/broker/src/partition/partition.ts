@@ -76,8 +76,8 @@ const CLOSED: AppendResult = {
 
 export class Partition implements TurnTask {
   queued = false;
-  /** While its topic is being deleted, the partition rejects batches: an undelete would lack them. Monotonic time. */
-  closure: { readonly id: number; readonly endMs: number } | undefined;
+  /** While its topic is being deleted, the partition rejects batches: an undelete would lack them. */
+  closure: { readonly id: number } | undefined;
   readonly topicId: TopicId;
   readonly partition: PartitionId;
   readonly topic: string;
@@ -570,7 +570,7 @@ export class Partition implements TurnTask {
   }
 
   get #isClosed(): boolean {
-    return this.closure !== undefined && this.#context.clock.nowMs() < this.closure.endMs;
+    return this.closure !== undefined;
   }
 
   get #isEnough(): (isr: readonly NodeId[]) => boolean {

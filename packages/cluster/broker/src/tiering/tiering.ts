@@ -6,6 +6,7 @@ import { BlobCache, Bucket, TIER_LIMITS_DEFAULT, type TierLimits } from '@moldau
 import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Partition } from '../partition/partition.ts';
 import { adopt, adoptKeeperLog, chooseWholeDownloads, prepareAdoptions } from './adoption.ts';
+import { Closures } from './closures.ts';
 import { Compactions } from './compactions.ts';
 import { Evictions } from './evictions.ts';
 import { expected, Failures } from './failures.ts';
@@ -53,6 +54,7 @@ export class Tiering {
   readonly #options: TieringOptions;
   readonly #limits: TierLimits;
   readonly #failures: Failures;
+  readonly #closures: Closures;
   readonly #work: Work | undefined;
   readonly #leds = new Map<Partition, LedHead>();
   readonly #running = new Set<Task>();
@@ -69,6 +71,7 @@ export class Tiering {
     this.#options = options;
     this.#limits = limits;
     this.#failures = failures;
+    this.#closures = new Closures({ ...ports, logger }, options);
     if (storage === undefined) return;
     const bucket = new Bucket(ports, storage);
     const commits = new HeadCommits(heads, { all: () => this.#tiered(), changed: (led) => this.#publish(led) });
@@ -125,7 +128,12 @@ export class Tiering {
       for (const led of leds) led.isHurried = true;
       if (leds.length > 0) this.#tickAfter(0);
     };
-    return uploadHandlers(this.#ports, { failures: this.#failures, all: () => this.#tiered(), hurry });
+    return uploadHandlers(this.#ports, {
+      failures: this.#failures,
+      closures: this.#closures,
+      all: () => this.#tiered(),
+      hurry,
+    });
   }
 
   problems(): ClusterProblem[] {
@@ -147,6 +155,7 @@ export class Tiering {
     this.#timer?.cancel();
     this.#work?.context.cache.close();
     this.#failures.close();
+    this.#closures.stop();
   }
 
   #tiered(): LedHead[] {

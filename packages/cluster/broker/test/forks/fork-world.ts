@@ -1,6 +1,6 @@
 import { present, type StorageTuning, utf8Decode, utf8Encode } from '@moldau/base';
 import type { ForkSpec, MadeTopic } from '@moldau/client';
-import { topicByName } from '@moldau/metadata';
+import { METADATA_VERSION_DEFAULT, topicByName } from '@moldau/metadata';
 import { PointWorld } from '../points/point-world.ts';
 
 /** No round comes by itself. */
@@ -21,6 +21,20 @@ export class ForkWorld extends PointWorld {
     await world.configure({ 'remote.storage.enable': 'true' });
     await world.uploaded();
     return world;
+  }
+
+  /** At the newest level, and with a second topic `other`, which is not tiered. */
+  static async newest(seed: string, tuning: Partial<StorageTuning> = {}): Promise<ForkWorld> {
+    const world = await ForkWorld.tiered(seed, {}, tuning);
+    world.controller.setMetadataVersion(METADATA_VERSION_DEFAULT);
+    await world.settle(world.admin.createTopics([{ name: 'other', partitions: 1 }]));
+    return world;
+  }
+
+  /** Gives each partition of an internal topic another leader. */
+  moveCoordinators(topic: string): void {
+    for (const { topicId, partition, leader } of topicByName(this.controller.image, topic)?.partitions ?? [])
+      this.controller.moveLeader(topicId, partition, (leader % 3) + 1);
   }
 
   get nowMs(): number {

@@ -1,7 +1,8 @@
-import { errorNumber, sleep } from '@moldau/base';
+import { errorNumber, present, sleep } from '@moldau/base';
 import { deleteTopics } from '@moldau/kafka-protocol';
-import { TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
-import { ControllerService } from '@moldau/proto';
+import { TIER_STATE_TOPIC, topicByName, topicConfig } from '@moldau/metadata';
+import { ControllerService, DeletedNote, KeeperNote, TopicTemplate } from '@moldau/proto';
+import { DELETED_NOTES } from '@moldau/tier';
 import { describe, expect, test } from 'vitest';
 import { EVICTING, numbered } from '../support/tiered-world.ts';
 import { ForkWorld, HOUR_MS, RARE_ROUNDS, record, THREE_SWEEPS_MS } from './fork-world.ts';
@@ -89,6 +90,74 @@ describe('undelete', () => {
     await world.moveLeader(1);
     await world.write(['c=3']);
     expect([await world.pairs('t'), await world.deleted()]).toEqual([['b=2', 'c=3'], []]);
+  });
+
+  test('a deletion that reaches the controller after its closure loses no acknowledged record', async () => {
+    const world = await ForkWorld.tiered('late', {}, RARE_ROUNDS);
+    world.controller.intercept(ControllerService.deleteKeptTopics, (_, handle) =>
+      sleep(world.client.timers, 40_000).then(handle),
+    );
+    world.kafka(world.keeperId).send(deleteTopics, 6, { topics: [{ name: 't' }], timeoutMs: 5000 });
+    await world.run(35_000);
+    await world.write(['a=1']);
+    await world.run(20_000);
+    if (!world.has('t')) await world.settle(world.admin.undeleteTopic({ name: 't' }));
+    expect(await world.pairs('t')).toEqual(['a=1']);
+  });
+
+  test('partitions stay closed while no controller can cancel their deletion', async () => {
+    const world = await ForkWorld.tiered('unknown', {}, RARE_ROUNDS);
+    const never = () => new Promise<never>(() => undefined);
+    world.controller.intercept(ControllerService.deleteKeptTopics, never);
+    world.controller.intercept(ControllerService.renewLeaders, never);
+    await expect(world.delete('t')).rejects.toThrow();
+    await world.run(30_000);
+    await expect(world.write(['a=1'])).rejects.toThrow('is being deleted');
+    world.controller.intercept(ControllerService.renewLeaders, undefined);
+    await world.run(12_000);
+    await world.write(['b=2']);
+  });
+
+  test('a purge makes room when too many partitions are kept, and frees their objects', async () => {
+    const world = await ForkWorld.tiered('full');
+    const template = TopicTemplate.create({ name: 'wide', partitionCount: 100_000 });
+    const value = DELETED_NOTES.codec.encode(DeletedNote.create({ template, expiresMs: world.nowMs + HOUR_MS }));
+    const key = { kind: DELETED_NOTES.name, id: 'wide' };
+    const keeper = present(world.broker(world.keeperId).keeper.shards.get(0), 'the keeper');
+    await world.settle(keeper.duties.store([{ ...key, note: KeeperNote.create({ ...key, value }) }]));
+    await expect(world.delete('t')).rejects.toThrow(/at most 100000 partitions.*moldau topic purge/);
+    await world.write(['a=1']);
+    await world.settle(world.admin.purgeDeletedTopic({ name: 'wide', topicId: 'wide' }));
+    await world.delete('t');
+    await world.settle(world.admin.purgeDeletedTopic({ name: 't', topicId: world.topicId }));
+    await expect(world.settle(world.admin.undeleteTopic({ name: 't' }))).rejects.toThrow('No deleted topic');
+    await world.until(() => world.objects.length === 0);
+  });
+
+  test('a local retention above the retention prevents no change, fork or undelete', async () => {
+    const world = await ForkWorld.tiered('local');
+    await world.set({ 'log.local.retention.ms': String(48 * HOUR_MS) });
+    await world.configure({ 'retention.ms': String(4 * HOUR_MS) });
+    await world.fork();
+    await world.configure({ 'local.retention.ms': String(3 * HOUR_MS) });
+    await world.configure({ 'retention.ms': String(2 * HOUR_MS) });
+    await world.delete('t');
+    await world.settle(world.admin.undeleteTopic({ name: 't' }));
+    const limits = ['f', 't'].map((name) => topicConfig(world.controller.image, name).localRetentionMs);
+    expect(limits).toEqual([4 * HOUR_MS, 2 * HOUR_MS]);
+  });
+
+  test('a read-only topic of a mirror stays read-only under its own name', async () => {
+    const world = await ForkWorld.tiered('mirror');
+    await world.write(['a=1']);
+    await world.configure({ 'mirror.state': 'stopped' });
+    await world.delete('t');
+    await world.settle(world.admin.undeleteTopic({ name: 't', newName: 'copy' }));
+    await world.settle(world.user.producer().send('copy', record(2)));
+    expect((await world.settle(world.admin.undeleteTopic({ name: 't' }))).warnings.join()).toContain('read-only');
+    await world.turnTo('t');
+    await expect(world.write(['b=2'])).rejects.toThrow('read-only');
+    expect(await world.pairs('t')).toEqual(['a=1']);
   });
 
   test('partitions open by themselves when the keeper dies during a deletion', async () => {

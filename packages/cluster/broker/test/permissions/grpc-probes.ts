@@ -427,6 +427,17 @@ export const GRPC_PROBES: readonly Probe[] = [
     ({ world, topic }) => world.call(BackupApiService.undeleteTopic, { name: topic }),
     { after: deleteTiered },
   ],
+  [
+    'UndeleteTopic, with configs',
+    ({ world, topic }) =>
+      world.call(BackupApiService.undeleteTopic, { name: topic, configs: new Map([['retention.ms', '-1']]) }),
+    { after: deleteTiered },
+  ],
+  [
+    'PurgeDeletedTopic',
+    ({ world, topic, topicId }) => world.call(BackupApiService.purgeDeletedTopic, { name: topic, topicId }),
+    { after: deleteTiered },
+  ],
   ['ListDeletedTopics', ({ world }) => world.call(BackupApiService.listDeletedTopics, {}), { after: deleteTiered }],
   ['ElectLeaders', ({ world }) => world.call(ApiService.electLeaders, {})],
   [

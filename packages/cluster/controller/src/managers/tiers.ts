@@ -27,11 +27,16 @@ import { TIERING } from '@moldau/settings';
 import { adoptionEnd } from './adoptions.ts';
 import { type Decision, type DecisionContext, partitionChanges } from './decision.ts';
 
-/** Returns why a topic, which may be new, cannot get the configs that `after` returns. */
+/**
+ * Returns why a topic, which may be new, cannot get the configs that `after` returns.
+ *
+ * @param hasHistory it is a fork or an undeleted topic, whose retention was in force before
+ */
 export function tieringProblem(
   image: ClusterImage,
   topic: string,
   after: (config: string) => string,
+  { hasHistory = false }: { readonly hasHistory?: boolean } = {},
 ): RequestError | undefined {
   const invalid = (message: string): RequestError => new RequestError('INVALID_CONFIG', message);
   const before = (config: string): string => topicConfigValue(image, topic, config);
@@ -50,9 +55,12 @@ export function tieringProblem(
     if (mismatch !== undefined)
       return invalid(`Topic ${topic} cannot be tiered: ${mismatch}. Restart the brokers with the same object store.`);
   }
-  const problem = localRetentionProblem(after);
+  if (hasHistory) return undefined;
+  const isChosen = (config: string): boolean =>
+    ![before(config), topicConfigValue(image, '', config)].includes(after(config));
+  const problem = localRetentionProblem(after, isChosen);
   // A default of the cluster may have caused it since. The lower limit then applies, and other configs can still change.
-  return problem === undefined || problem === localRetentionProblem(before) ? undefined : invalid(problem);
+  return problem === undefined || problem === localRetentionProblem(before, () => false) ? undefined : invalid(problem);
 }
 
 /** Returns why an internal topic cannot be tiered with these configs. */

@@ -209,7 +209,7 @@ function planTopic(
   }
   const inForce = (config: string): string =>
     values.find(({ name }) => name === config)?.value ?? topicConfigValue(image, topic.name, config);
-  const ofTiering = tieringProblem(image, topic.name, inForce);
+  const ofTiering = tieringProblem(image, topic.name, inForce, { hasHistory: Boolean(topic.tierId) });
   if (isChecked && ofTiering !== undefined) throw ofTiering;
   if (!topic.configs.has(TIERING) && isTieredForBackups(image, topic.name, inForce))
     values.push({ name: TIERING, value: 'true' });

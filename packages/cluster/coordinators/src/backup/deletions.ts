@@ -1,115 +1,53 @@
 /**
- * Deletes topics so that they can be brought back: upload, close, upload the rest, save a note that keeps the heads, delete.
- * The first upload comes before the closure, so an outage of the bucket does not stop the producers.
+ * Deletes topics so that they can be brought back: upload, close, end their transactions, upload the rest, take the offsets
+ * of their groups, save a note that keeps all that, delete. The first upload comes before the closure, so an outage of the
+ * bucket does not stop the producers.
  */
-import { errorNumber, NO_ERROR, present, quoted, RequestError, sleep, type TopicId, withTimeout } from '@moldau/base';
-import {
-  type ClusterImage,
-  isKeptAfterDeletion,
-  type TopicImage,
-  topicById,
-  topicsToKeep,
-  topicUndeleteMs,
-  unkeptText,
-} from '@moldau/metadata';
+import { errorNumber, NO_ERROR, RequestError, sleep, type TopicId, withTimeout } from '@moldau/base';
+import { allowsKeptPositions, type ClusterImage, type TopicImage, topicsToKeep, unkeptText } from '@moldau/metadata';
 import {
   ControllerService,
-  type DeletedNote,
-  type DeletedTopicInfo,
   type DeleteTopicsRequest,
   type DeleteTopicsResponse,
+  type GroupPositions,
   type KeptTopic,
-  type TopicTemplate,
 } from '@moldau/proto';
-import { DELETED_NOTES, isStorageError } from '@moldau/tier';
-import { Duty } from '../tier/duty.ts';
-import { headName, noteChange } from '../tier/keeper-records.ts';
-import type { ActiveKeeper, KeeperTask } from '../tier/keeper-task.ts';
+import { isStorageError } from '@moldau/tier';
+import type { ActiveKeeper } from '../tier/keeper-task.ts';
+import type { DeletedTopics } from './deleted-topics.ts';
+import type { Closure, Positions } from './group-positions.ts';
 import { LAST_UPLOAD_MS_MAX, type LastUploads } from './last-uploads.ts';
-import { templateOf } from './topic-template.ts';
+import type { OpenTransactions } from './open-transactions.ts';
 
-/** Time for which a deletion closes the partitions. It outlasts the uploads, the save and the call to the controller. */
+/** Time after which the leaders cancel a deletion of which they have heard no more. It outlasts all its steps. */
 const CLOSURE_MS = 30_000;
-/** Time after which a deletion no longer waits for uploads and its catalog. */
-const KEEPING_MS_MAX = 12_000;
-/** Partitions of deleted topics whose heads the keeper has in memory. */
-const DELETED_PARTITIONS_MAX = 100_000;
+/**
+ * Times for the steps after the first upload. Each has its own, so one topic that is late leaves time for the others. And the
+ * reason of a failure mostly reaches the client before it repeats its request.
+ */
+const CLOSING_MS_MAX = 6000;
+const POSITIONS_MS_MAX = 4000;
+const SAVING_MS_MAX = 5000;
 const BUSY_POLL_MS = 50;
-const LAST_DATE_MS = 8.64e15;
 
-type Deleted = DeletedNote & { readonly topicId: TopicId; readonly template: TopicTemplate };
+interface DeletionParts {
+  readonly deleted: DeletedTopics;
+  readonly uploads: LastUploads;
+  readonly transactions: OpenTransactions;
+  readonly positions: Positions;
+}
 
-export class Deletions implements KeeperTask {
+export class Deletions {
   readonly #keeper: ActiveKeeper;
-  readonly #uploads: LastUploads;
-  readonly #expiring: Duty;
-  /** Tier ids. A deletion that fails must not open what another has closed. */
-  readonly #busy = new Set<string>();
-  readonly #returned = new Set<TopicId>();
+  readonly #parts: DeletionParts;
 
-  constructor(keeper: ActiveKeeper, uploads: LastUploads) {
+  constructor(keeper: ActiveKeeper, parts: DeletionParts) {
     this.#keeper = keeper;
-    this.#uploads = uploads;
-    this.#expiring = new Duty(keeper.context, 'forget deleted topics', { msMin: 100, msMax: 5000 });
+    this.#parts = parts;
   }
 
   get #image(): ClusterImage {
     return this.#keeper.context.metadata.image();
-  }
-
-  runDue(): void {
-    const [image, wallMs] = [this.#image, this.#keeper.context.clock.wallMs()];
-    const ended: TopicId[] = [];
-    for (const [topicId, { tierId, expiresMs, expiresAgeMs }] of this.#keeper.state.notesOf(DELETED_NOTES)) {
-      // After a deletion with an unknown outcome, the owner may have decided to erase the topic.
-      const living = topicById(image, topicId);
-      const isVoid = living !== undefined && (living.tierId !== tierId || !isKeptAfterDeletion(image, living));
-      const isOld = expiresMs <= wallMs && expiresAgeMs <= this.#keeper.ageMs;
-      if ((isVoid || this.#returned.has(topicId) || isOld) && !this.#busy.has(tierId)) ended.push(topicId);
-    }
-    if (ended.length > 0) this.#expiring.run(() => this.#forget(ended));
-  }
-
-  /** The oldest first. */
-  list(): DeletedTopicInfo[] {
-    return this.#deleted().map(({ topicId, tierId, deletedMs, expiresMs, template: { name, partitionCount } }) => {
-      let bytes = 0;
-      for (let partition = 0; partition < partitionCount; partition++)
-        bytes += this.#keeper.state.heads.get(headName({ tierId, partition }))?.head?.bytes ?? 0;
-      return { name, topicId, deletedMs, expiresMs, partitions: partitionCount, bytes };
-    });
-  }
-
-  /** Without an id, it is the last topic of that name. @throws RequestError */
-  find({ name, topicId }: { readonly name: string; readonly topicId: string }): Deleted {
-    const found = this.#deleted().findLast(
-      (each) => each.template.name === name && ['', each.topicId].includes(topicId),
-    );
-    if (found !== undefined) return found;
-    const message = `No deleted topic ${quoted(name)}${topicId && ' with that id'} is kept. Only tiered topics are, for their undelete.retention.ms. A restore point may still have it.`;
-    throw new RequestError('UNKNOWN_TOPIC_OR_PARTITION', message);
-  }
-
-  /** Ends the keeping of a topic that exists again. */
-  returned(topicId: TopicId): void {
-    this.#returned.add(topicId);
-    this.runDue();
-  }
-
-  #deleted(): Deleted[] {
-    this.#keeper.checkReady();
-    return [...this.#keeper.state.notesOf(DELETED_NOTES)]
-      .filter(([topicId]) => topicById(this.#image, topicId) === undefined && !this.#returned.has(topicId))
-      .map(([topicId, note]) => ({ ...note, topicId, template: present(note.template, 'the template of a note') }))
-      .sort((left, right) => left.deletedMs - right.deletedMs);
-  }
-
-  /** The next save drops the heads. */
-  async #forget(topicIds: readonly TopicId[]): Promise<void> {
-    const noted = topicIds.filter((topicId) => this.#keeper.state.notesOf(DELETED_NOTES).has(topicId));
-    if (noted.length > 0)
-      await this.#keeper.store(noted.map((topicId) => noteChange(DELETED_NOTES, topicId, undefined)));
-    for (const topicId of topicIds) this.#returned.delete(topicId);
   }
 
   /** @throws RequestError */
@@ -117,16 +55,18 @@ export class Deletions implements KeeperTask {
     const { clock, timers } = this.#keeper.context;
     const startMs = clock.nowMs();
     const topics = topicsToKeep(this.#image, request);
-    while (topics.some(({ tierId }) => this.#busy.has(tierId))) {
+    // A deletion that fails must not open what another has closed.
+    const { busy } = this.#parts.deleted;
+    while (topics.some(({ tierId }) => busy.has(tierId))) {
       if (clock.nowMs() >= startMs + LAST_UPLOAD_MS_MAX)
         throw new RequestError('REQUEST_TIMED_OUT', 'another request is deleting the topic; check whether it is gone');
       await sleep(timers, BUSY_POLL_MS);
     }
-    for (const { tierId } of topics) this.#busy.add(tierId);
+    for (const { tierId } of topics) busy.add(tierId);
     try {
       return await this.#delete(request, topics, startMs);
     } finally {
-      for (const { tierId } of topics) this.#busy.delete(tierId);
+      for (const { tierId } of topics) busy.delete(tierId);
     }
   }
 
@@ -136,9 +76,10 @@ export class Deletions implements KeeperTask {
     startMs: number,
   ): Promise<DeleteTopicsResponse> {
     const { logger, metadata, random } = this.#keeper.context;
+    const { deleted, uploads, positions } = this.#parts;
     const closureId = random.uint32();
     // An earlier deletion of a topic with a note may still reach the controller. It needs the note and a closure.
-    let toUndo = topics.filter(({ topicId }) => !this.#keeper.state.notesOf(DELETED_NOTES).has(topicId));
+    let toUndo = topics.filter(({ topicId }) => !deleted.hasNote(topicId));
     try {
       const { kept, reasonOf } = await this.#prepare(topics, { closureId, startMs });
       const response = await metadata
@@ -157,9 +98,10 @@ export class Deletions implements KeeperTask {
       toUndo = toUndo.filter(({ topicId }) => refused.has(topicId));
       return { ...response, outcomes };
     } finally {
-      await this.#uploads.reopen(tierIdsOf(toUndo), closureId);
+      const topicIds = toUndo.map(({ topicId }) => topicId);
+      await Promise.all([uploads.reopen(tierIdsOf(toUndo), closureId), positions.reopen(topicIds, closureId)]);
       // A note of a living topic does no harm, and the response may report other topics as deleted.
-      await this.#forget(toUndo.map(({ topicId }) => topicId)).catch((err: unknown) => {
+      await deleted.forget(topicIds).catch((err: unknown) => {
         if (!(err instanceof RequestError)) throw err;
         logger.warn('the note of a failed deletion stays until it expires', { err });
       });
@@ -172,43 +114,55 @@ export class Deletions implements KeeperTask {
     { closureId, startMs }: { readonly closureId: number; readonly startMs: number },
   ): Promise<{ kept: KeptTopic[]; reasonOf: (tierId: string) => string }> {
     const { recoveryId } = this.#keeper.state.summary;
-    const open = await this.#uploads.reach({ tierIds: tierIdsOf(topics) }, startMs + LAST_UPLOAD_MS_MAX);
-    const closure = { tierIds: tierIdsOf(open.whole), closureId, closureMs: CLOSURE_MS, awaitsMarkers: true };
-    const closed = await this.#uploads.reach(closure, startMs + KEEPING_MS_MAX);
-    const unkept = await this.#keep(closed.whole, startMs + KEEPING_MS_MAX);
+    const { uploads, transactions } = this.#parts;
+    const open = await uploads.reach({ tierIds: tierIdsOf(topics) }, startMs + LAST_UPLOAD_MS_MAX);
+    const [closure, deadlineMs] = [
+      { closureId, closureMs: CLOSURE_MS },
+      this.#keeper.context.clock.nowMs() + CLOSING_MS_MAX,
+    ];
+    const closed = await transactions.settle(
+      () => uploads.reach({ ...closure, tierIds: tierIdsOf(open.whole), awaitsMarkers: true }, deadlineMs),
+      { topics: open.whole.map(({ name }) => name), deadlineMs },
+    );
+    const isUndecided = (tierId: string): boolean => !closed.isSettled && closed.undecided.has(tierId);
+    const ready = closed.whole.filter(({ tierId }) => !isUndecided(tierId));
+    const unkept = await this.#keep(ready, closure);
     if (this.#keeper.state.summary.recoveryId !== recoveryId)
-      throw new RequestError('NOT_COORDINATOR', 'the keeper has changed; nothing was deleted');
+      throw new RequestError('NOT_COORDINATOR', 'the storage coordinator has changed; nothing was deleted');
     return {
-      kept: (unkept === undefined ? closed.whole : []).map(({ tierId, partitions }) => ({
+      kept: (unkept === undefined ? ready : []).map(({ tierId, partitions }) => ({
         tierId,
         leaderEpochs: partitions.map(({ leaderEpoch }) => leaderEpoch),
       })),
-      reasonOf: (tierId) => open.lacks.get(tierId) ?? closed.lacks.get(tierId) ?? unkept ?? 'a leader has changed',
+      reasonOf: (tierId) =>
+        isUndecided(tierId)
+          ? 'a transaction in it has not ended (see moldau txn list)'
+          : (open.lacks.get(tierId) ?? closed.lacks.get(tierId) ?? unkept ?? 'a leader has changed'),
     };
   }
 
   /** Returns why the notes are not in a catalog. */
-  async #keep(topics: readonly TopicImage[], deadlineMs: number): Promise<string | undefined> {
+  async #keep(topics: readonly TopicImage[], closure: Closure): Promise<string | undefined> {
     if (topics.length === 0) return undefined;
     const { clock, timers } = this.#keeper.context;
-    const [image, deletedMs] = [this.#image, Math.floor(clock.wallMs())];
-    const earlier = [...this.#keeper.state.notesOf(DELETED_NOTES).values()];
-    if (earlier.reduce((sum, { template }) => sum + (template?.partitionCount ?? 0), 0) >= DELETED_PARTITIONS_MAX)
-      return `the cluster already keeps ${DELETED_PARTITIONS_MAX} partitions of deleted topics`;
-    const notes = topics.map((topic) => {
-      const expiresMs = Math.min(deletedMs + topicUndeleteMs(image, topic.name), LAST_DATE_MS);
-      const expiresAgeMs = this.#keeper.ageMs + (expiresMs - deletedMs);
-      const note = { tierId: topic.tierId, template: templateOf(image, topic), deletedMs, expiresMs, expiresAgeMs };
-      return noteChange(DELETED_NOTES, topic.topicId, note);
-    });
+    let positions: GroupPositions[] | undefined;
     try {
-      await this.#keeper.store(notes);
+      const topicIds = topics.map(({ topicId }) => topicId);
+      if (allowsKeptPositions(this.#image.features))
+        positions = await this.#parts.positions.close(topicIds, closure, clock.nowMs() + POSITIONS_MS_MAX);
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
+      return `the offsets of its groups cannot be read (${error.message})`;
+    }
+    try {
+      await this.#parts.deleted.keep(topics, positions);
       const late = (): Error => new RequestError('REQUEST_TIMED_OUT', 'the bucket does not answer');
-      await withTimeout(timers, this.#keeper.save(), { timeoutMs: deadlineMs - clock.nowMs(), late });
+      await withTimeout(timers, this.#keeper.save(), { timeoutMs: SAVING_MS_MAX, late });
       return undefined;
     } catch (error) {
       if (!isStorageError(error) && !(error instanceof RequestError)) throw error;
-      return `the keeper cannot save a catalog (${error.message})`;
+      if (error instanceof RequestError && error.code === 'POLICY_VIOLATION') return error.message;
+      return `the storage coordinator cannot write to the bucket (${error.message})`;
     }
   }
 }

@@ -32,9 +32,17 @@ export function forkHandlers(keeper: Keeper, channels: BrokerChannels): RpcHandl
     unaryHandler(BackupKeeperService.verifyBackup, (request) =>
       reading(request, async () => verifyPoint((await keeper.active(request.metadataOffset)).context, request)),
     ),
-    unaryHandler(BackupKeeperService.listDeletedTopics, async ({ metadataOffset }) => ({
-      topics: (await current(metadataOffset)).deletions.list(),
-    })),
+    unaryHandler(BackupKeeperService.listDeletedTopics, async ({ metadataOffset, name }) =>
+      (await current(metadataOffset)).deleted.list(name),
+    ),
+    unaryHandler(BackupKeeperService.purgeDeletedTopic, async (request) => {
+      const forks = await current(request.metadataOffset);
+      await answering(() => forks.purge(request));
+      return {};
+    }),
+    unaryHandler(BackupKeeperService.describePointSource, (request) =>
+      reading(request, (forks) => forks.describePointSource(request)),
+    ),
     unaryHandler(TierForksService.deleteTopics, async (request) =>
       (await current(request.metadataOffset)).deletions.delete(request),
     ),

@@ -1,5 +1,5 @@
 /** Makes a topic from the history of a living topic, of a deleted one, or of one in a restore point. */
-import { quoted, RequestError } from '@moldau/base';
+import { quoted, RequestError, randomUuid, type TopicId } from '@moldau/base';
 import {
   type ClusterImage,
   isCordoned,
@@ -8,17 +8,34 @@ import {
   topicByName,
   topicConfig,
 } from '@moldau/metadata';
-import { ForkTopicRequest, type MadeTopicResponse, type TopicTemplate, type UndeleteTopicRequest } from '@moldau/proto';
+import {
+  ForkTopicRequest,
+  type GroupPositions,
+  type MadeTopicResponse,
+  type PointSource,
+  type PurgeDeletedTopicRequest,
+  type TopicTemplate,
+  type UndeleteTopicRequest,
+} from '@moldau/proto';
 import { type Head, pointsOf, withCut } from '@moldau/tier';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
 import { headName } from '../tier/keeper-records.ts';
 import type { ActiveKeeper, KeeperTask } from '../tier/keeper-task.ts';
+import { DeletedTopics } from './deleted-topics.ts';
 import { Deletions } from './deletions.ts';
 import { compactionReach, type Finding, survey } from './fork-survey.ts';
+import { Positions, positionsWithin } from './group-positions.ts';
 import { LAST_UPLOAD_MS_MAX, LastUploads } from './last-uploads.ts';
+import { OpenTransactions } from './open-transactions.ts';
 import { findPoint, holdPoint, openPoint } from './point-access.ts';
 import { TopicMaker } from './topic-maker.ts';
-import { checkGivenConfigs, configsFrom, retentionAfterReturn, templateOf } from './topic-template.ts';
+import {
+  changesValidation,
+  checkGivenConfigs,
+  configsFrom,
+  retentionAfterReturn,
+  templateOf,
+} from './topic-template.ts';
 
 interface Source {
   readonly template: TopicTemplate;
@@ -29,11 +46,17 @@ interface Source {
   /** Returns heads that the sweep spares in this tick. @throws RequestError */
   readonly heads: () => readonly Head[];
   readonly warnings: readonly string[];
+  /** Warnings about what was asked for and is missing. */
+  readonly omissions?: readonly string[];
+  /** Those that the groups get in the new topic. */
+  readonly positions?: GroupPositions | undefined;
 }
 
 /** Methods throw RequestError, and errors of the storage. */
 export class Forks implements KeeperTask {
+  readonly deleted: DeletedTopics;
   readonly deletions: Deletions;
+  readonly #positions: Positions;
   readonly #keeper: ActiveKeeper;
   readonly #uploads: LastUploads;
   readonly #maker: TopicMaker;
@@ -42,7 +65,11 @@ export class Forks implements KeeperTask {
     this.#keeper = keeper;
     this.#uploads = new LastUploads(keeper, channels);
     this.#maker = new TopicMaker(keeper, 'fork');
-    this.deletions = new Deletions(keeper, this.#uploads);
+    this.deleted = new DeletedTopics(keeper);
+    const transactions = new OpenTransactions(keeper, channels);
+    this.#positions = new Positions(keeper, channels, transactions);
+    const parts = { deleted: this.deleted, uploads: this.#uploads, transactions, positions: this.#positions };
+    this.deletions = new Deletions(keeper, parts);
   }
 
   get #image(): ClusterImage {
@@ -51,7 +78,7 @@ export class Forks implements KeeperTask {
 
   runDue(): void {
     this.#maker.runDue();
-    this.deletions.runDue();
+    this.deleted.runDue();
   }
 
   async fork(request: ForkTopicRequest): Promise<MadeTopicResponse> {
@@ -63,17 +90,46 @@ export class Forks implements KeeperTask {
   async undelete({ name, topicId, newName, configs }: UndeleteTopicRequest): Promise<MadeTopicResponse> {
     const request = ForkTopicRequest.create({ source: name, name: newName || name, configs });
     this.#check(request);
-    const found = this.deletions.find({ name, topicId });
+    const found = this.deleted.find({ name, topicId });
     const { template, deletedMs: asOfMs } = found;
-    const heads = (): Head[] => this.#headsOf(this.deletions.find({ name, topicId: found.topicId }).tierId, template);
-    const warnings =
-      template.configs.get('remote.log.copy.disable') === 'true'
-        ? ['It lacks the records since remote.log.copy.disable was set.']
-        : [];
-    const made = await this.#make({ template, asOfMs, isWhole: true, heads, warnings }, request);
-    // A copy under another name needs only the right to read. That must not take the undelete from the owner.
-    if (request.name === name) this.deletions.returned(found.topicId);
+    const heads = (): Head[] => this.#headsOf(this.deleted.find({ name, topicId: found.topicId }).tierId, template);
+    // Under another name it is a copy. Its maker must neither commit for other people's groups, nor end the keeping.
+    const isReturn = request.name === name;
+    const positions = isReturn ? this.deleted.positionsOf(found) : undefined;
+    const omissions: string[] = [];
+    if (template.configs.get('remote.log.copy.disable') === 'true')
+      omissions.push('It lacks the records since remote.log.copy.disable was set.');
+    if (isReturn && positions === undefined && found.positionsParts !== undefined)
+      omissions.push('The offsets of its groups are lost.');
+    const source = { template, asOfMs, isWhole: true, heads, warnings: [], omissions, positions };
+    const made = await this.#make(source, request);
+    if (isReturn) this.deleted.returned(found.topicId);
     return made;
+  }
+
+  /** Resolves when no recovery can bring the note back. */
+  async purge(request: PurgeDeletedTopicRequest): Promise<void> {
+    await this.deleted.forget([this.deleted.find(request).topicId]);
+    await this.#keeper.save();
+  }
+
+  async describePointSource({ source, storeId, pointId }: ForkTopicRequest): Promise<PointSource> {
+    const { context } = this.#keeper;
+    const { note } = await findPoint(context, { store: storeId, point: pointId });
+    const point = await openPoint(context, note);
+    const [then, now] = [topicByName(point.image, source), topicByName(this.#image, source)];
+    const stored = then !== undefined && then.tierId === now?.tierId ? point.heads.get(then.tierId) : undefined;
+    const isIntact = (old: Head, partition: number): boolean => {
+      const head = this.#keeper.state.heads.get(headName({ tierId: now?.tierId ?? '', partition }))?.head;
+      return head !== undefined && head.start <= old.start && compactionReach(head) <= compactionReach(old);
+    };
+    return {
+      acls: { acls: point.image.acls.matching('topic', source) },
+      isCurrent: stored?.every(isIntact) === true,
+      isSuperseded: this.deleted
+        .named(source)
+        .some(({ topicId, deletedMs }) => topicId !== then?.topicId && deletedMs > note.timeMs),
+    };
   }
 
   /** Comes before any upload or pin. */
@@ -132,7 +188,7 @@ export class Forks implements KeeperTask {
     );
   }
 
-  async #inPoint({ source, storeId, pointId, timeMs = 0 }: ForkTopicRequest): Promise<Source> {
+  async #inPoint({ source, storeId, pointId, timeMs = 0, hidesBackups }: ForkTopicRequest): Promise<Source> {
     const { context } = this.#keeper;
     const found = await findPoint(context, { store: storeId, point: pointId });
     const { id, timeMs: asOfMs } = found.note;
@@ -152,12 +208,15 @@ export class Forks implements KeeperTask {
       return stored;
     };
     const warnings = timeMs > asOfMs ? [`It ends at the restore point ${id}, which is before the time.`] : [];
+    const damage = hidesBackups ? found.warnings.map(() => 'Its restore point may be damaged.') : found.warnings;
+    const template = templateOf(point.image, topic);
     return {
-      template: templateOf(point.image, topic),
+      // The mirrors of another cluster do not concern this one.
+      template: { ...template, isReadOnly: template.isReadOnly && found.store === this.#image.storeId },
       asOfMs,
       isWhole: true,
       heads,
-      warnings: [...found.warnings, ...warnings],
+      warnings: [...damage, ...warnings],
     };
   }
 
@@ -178,9 +237,19 @@ export class Forks implements KeeperTask {
     const cutHeads = (): Head[] => source.heads().map((head) => withCut(head, { timeMs }));
     const surveyed = cutHeads();
     const findings = await survey(context, surveyed, isChosen ? retention : { ...retention, retentionBytes: -1 });
+    const [warnings, omissions] = [[...source.warnings], [...(source.omissions ?? [])]];
+    const topic = { name, topicId: randomUuid(context.random) };
+    const ends = surveyed.map(({ end }) => end);
+    const positions = source.positions && positionsWithin(source.positions, ends);
+    // They come before the topic. A running consumer would otherwise find no offset, and begin at either end.
+    if (positions !== undefined && !(await this.#restorePositions(topic, positions)))
+      omissions.push('Some groups have no offsets in it: they have reached a limit, or have become share groups.');
     const heads = cutHeads();
-    const warnings = [...source.warnings];
-    if (timeMs !== undefined) warnings.push(...this.#checkTime({ ...request, timeMs }, heads, findings));
+    if (timeMs !== undefined) {
+      const found = this.#checkTime({ ...request, timeMs }, heads, findings);
+      warnings.push(...found.warnings);
+      omissions.push(...found.omissions);
+    }
     const isPassed = (head: Head, partition: number): boolean =>
       compactionReach(head) > (timeMs === undefined ? head.stableEnd : compactionReach(surveyed[partition] ?? head));
     if (!source.isWhole && heads.some(isPassed)) throw tryAgain(request.source, 'its compaction is ahead of the fork');
@@ -201,21 +270,58 @@ export class Forks implements KeeperTask {
     const { replicationFactor = Math.min(source.template.replicationFactor, brokers) } = request;
     if (replicationFactor < (request.replicationFactor ?? source.template.replicationFactor))
       warnings.push(`Its replication factor is ${replicationFactor}, because this cluster has no more brokers.`);
-    const [topicId = ''] = await this.#maker.make([{ name, configs, replicationFactor, heads }]);
-    if (topicConfig(this.#image, name).schemaRules !== undefined && name !== request.source)
+    if (source.template.isReadOnly && name === request.source) {
+      configs.set('mirror.state', 'stopped');
       warnings.push(
-        'It validates schemas. Subjects that are named after the topic must be registered for the new name.',
+        `It is read-only, as it was in its mirror. To write to it: moldau topic config unset ${name} mirror.state`,
       );
-    return { metadataOffset: this.#image.offset, topicId, partitions: heads.length, warnings };
+    }
+    await this.#maker.make([{ ...topic, configs, replicationFactor, heads }]);
+    if (positions !== undefined) await this.#confirmOffsets(topic, positions);
+    if (topicConfig(this.#image, name).schemaRules !== undefined) {
+      if (name !== request.source)
+        warnings.push(
+          'It validates schemas. Subjects that are named after the topic must be registered for the new name.',
+        );
+      if (changesValidation(request.configs))
+        warnings.push('The records of its source were not validated with the given configs.');
+    }
+    return {
+      metadataOffset: this.#image.offset,
+      topicId: topic.topicId,
+      partitions: heads.length,
+      warnings: [...omissions, ...warnings],
+      hasGroupOffsets: positions !== undefined,
+      isPartial: omissions.length > 0,
+    };
   }
 
-  /** Returns warnings. @throws RequestError if the history no longer shows the topic as it was */
+  async #restorePositions(topic: { name: string; topicId: TopicId }, positions: GroupPositions): Promise<boolean> {
+    return await this.#positions.restore(topic, positions).catch((error: unknown) => {
+      if (!(error instanceof RequestError) || error.code !== 'COORDINATOR_NOT_AVAILABLE') throw error;
+      const message = `topic ${topic.name} cannot get the offsets of its groups now: ${error.message}; try again, or undelete it without them under another name`;
+      throw new RequestError(error.code, message, { cause: error });
+    });
+  }
+
+  /** Another attempt may have replaced the offsets by those for its own id. Now that the topic exists, none can. */
+  async #confirmOffsets(topic: { name: string; topicId: TopicId }, { offsets }: GroupPositions): Promise<void> {
+    await this.#positions.restore(topic, { offsets, shareStates: [] }).catch((err: unknown) => {
+      if (!(err instanceof RequestError)) throw err;
+      this.#keeper.context.logger.warn('the restored offsets of groups could not be checked', {
+        topic: topic.name,
+        err,
+      });
+    });
+  }
+
+  /** @throws RequestError if the history no longer shows the topic as it was */
   #checkTime(
-    { source, storeId, timeMs }: ForkTopicRequest & { timeMs: number },
+    { source, storeId, timeMs, hidesBackups }: ForkTopicRequest & { timeMs: number },
     heads: readonly Head[],
     findings: readonly Finding[],
-  ): string[] {
-    const point = pointsOf(storeId === '' ? (this.#keeper.savedNotes ?? []) : []).findLast(
+  ): { readonly warnings: string[]; readonly omissions: string[] } {
+    const point = pointsOf(storeId === '' && !hidesBackups ? (this.#keeper.savedNotes ?? []) : []).findLast(
       (each) => each.timeMs <= timeMs,
     );
     const remedy = `Choose a later time, or a restore point${point === undefined ? '' : `: the last one before is ${point.id}`}.`;
@@ -240,7 +346,7 @@ export class Forks implements KeeperTask {
       );
     const isLost = ({ isEmpty, dropsEarlier, partition }: Finding): boolean =>
       isEmpty && !dropsEarlier && heads[partition]?.start !== 0;
-    return [...disorder, ...inSome(isLost, 'all records from before that time are already deleted')];
+    return { omissions: disorder, warnings: inSome(isLost, 'all records from before that time are already deleted') };
   }
 }
 

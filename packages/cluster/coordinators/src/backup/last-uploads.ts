@@ -5,6 +5,7 @@ import type { BrokerChannels } from '../runtime/broker-channels.ts';
 import { headName } from '../tier/keeper-records.ts';
 import { tieredTopics } from '../tier/keeper-state.ts';
 import type { ActiveKeeper } from '../tier/keeper-task.ts';
+import type { Look } from './open-transactions.ts';
 
 /** Time for which a fork or a deletion waits for the last records to reach the bucket. */
 export const LAST_UPLOAD_MS_MAX = 7000;
@@ -12,11 +13,13 @@ export const LAST_UPLOAD_MS_MAX = 7000;
 const LEADER_TIMEOUT_MS = 2000;
 const POLL = { msMin: 20, msMax: 500 };
 
-interface Uploaded {
+export interface Uploaded extends Look {
   /** With the leaders that have answered. */
   readonly whole: readonly TopicImage[];
   /** Why the bucket lacks records of the others, by tier id. */
   readonly lacks: ReadonlyMap<string, string>;
+  /** The tier ids of the whole topics in which a transaction is open. */
+  readonly undecided: ReadonlySet<string>;
 }
 
 /** The keeper's calls to the leaders of topics that are forked or deleted. */
@@ -41,7 +44,7 @@ export class LastUploads {
           const known = targets.get(headName(answer));
           if (known === undefined || known.leaderEpoch < answer.leaderEpoch) targets.set(headName(answer), answer);
           else if (known.leaderEpoch === answer.leaderEpoch)
-            targets.set(headName(answer), { ...answer, end: known.end ?? answer.end });
+            targets.set(headName(answer), known.end === undefined ? answer : { ...known, obstacle: answer.obstacle });
         }
       }
       if (this.#compare(first.tierIds, targets).lacks.size > 0) await sleep(timers, backoff.next());
@@ -50,7 +53,7 @@ export class LastUploads {
     }
   }
 
-  /** A leader that this does not reach opens when its closure expires. */
+  /** A leader that this does not reach asks for a new epoch when its closure expires. */
   async reopen(tierIds: readonly string[], closureId: number): Promise<void> {
     await this.#callLeaders(TierUploadsService.reopen, { tierIds, closureId });
   }
@@ -68,7 +71,18 @@ export class LastUploads {
           lacks.set(tierId, `the bucket lacks the last records of partition ${partition} (${target.obstacle})`);
       }
     }
-    return { whole: topics.filter(({ tierId }) => !lacks.has(tierId)), lacks };
+    const ends = [...targets.values()].filter(
+      ({ tierId, openProducerIds }) => !lacks.has(tierId) && openProducerIds.length > 0,
+    );
+    const open = ends.flatMap((end) =>
+      end.openProducerIds.map((id) => [`${headName(end)}/${end.leaderEpoch}/${id}`, id] as const),
+    );
+    return {
+      whole: topics.filter(({ tierId }) => !lacks.has(tierId)),
+      lacks,
+      undecided: new Set(ends.map(({ tierId }) => tierId)),
+      open: new Map(open),
+    };
   }
 
   async #callLeaders<Request extends { readonly tierIds: readonly string[] }, Response>(

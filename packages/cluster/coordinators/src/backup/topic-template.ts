@@ -6,10 +6,11 @@ import {
   type TopicConfig,
   type TopicImage,
   targetReplicas,
+  topicConfig,
   topicConfigValue,
 } from '@moldau/metadata';
 import type { TopicTemplate } from '@moldau/proto';
-import { configProblem, integerValue, listValue, TIERING } from '@moldau/settings';
+import { configProblem, integerValue, listValue, TIERING, VALIDATION_CONFIGS } from '@moldau/settings';
 import { portableConfigs } from './topic-maker.ts';
 
 /** Time for which retention spares what was brought back, at least. */
@@ -25,6 +26,7 @@ export function templateOf(image: ClusterImage, { name, partitions }: TopicImage
     replicationFactor: partitions[0] === undefined ? 0 : targetReplicas(partitions[0]).length,
     configs: portableConfigs(image.configs.get(configResourceKey({ type: 'topic', name }))?.values),
     cleanup: new Map(CLEANUP.map((config) => [config, topicConfigValue(image, name, config)])),
+    isReadOnly: topicConfig(image, name).mirrorState !== 'none',
   };
 }
 
@@ -38,6 +40,11 @@ export function checkGivenConfigs(given: ReadonlyMap<string, string>): void {
       (fits ? undefined : `A topic with the history of another cannot begin with this ${name}.`);
     if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
   }
+}
+
+/** Whether the new topic would claim another validation than its records have passed. */
+export function changesValidation(given: ReadonlyMap<string, string>): boolean {
+  return VALIDATION_CONFIGS.some(({ name }) => given.has(name));
 }
 
 /** Returns the configs for a new topic of this cluster, and the retention that follows from them. */

@@ -20,6 +20,7 @@ import {
 } from '@moldau/metadata';
 import type { Coverage } from '@moldau/proto';
 import type { MetadataAccess } from '../runtime/broker-access.ts';
+import { ClosedTopics } from '../runtime/closed-topics.ts';
 import type { CoordinatorFault, CoordinatorPorts, TransactionProducer } from '../runtime/coordinator-log.ts';
 import { InternalTopic } from '../runtime/internal-topic.ts';
 import { STRING_BYTES_MAX } from '../runtime/record-fields.ts';
@@ -156,6 +157,7 @@ export interface GroupCoordinatorOptions extends OtherCoordinators, Pick<GroupCo
  */
 export class GroupCoordinator {
   readonly shards: Shards<GroupShard>;
+  readonly closedTopics: ClosedTopics;
   readonly #random: Random;
   readonly #others: OtherCoordinators;
   readonly #context: GroupContext;
@@ -170,6 +172,7 @@ export class GroupCoordinator {
       metadata,
       offsetsTopic(settings, () => metadata.image().features),
     );
+    this.closedTopics = new ClosedTopics(ports.clock);
     this.#random = ports.random;
     this.#others = options;
     this.#settings = settings;
@@ -509,6 +512,8 @@ export class GroupCoordinator {
     const outcomes = offsets.map((each): ErrorCode | undefined => {
       const topic = this.#topicOf(each);
       if (topic?.partitions[each.partition] === undefined) return unknownTopic(each, topic);
+      // Every client tries again after this code. The deletion may still fail.
+      if (this.closedTopics.has(topic.topicId)) return 'COORDINATOR_LOAD_IN_PROGRESS';
       if (utf8LengthAtMost(each.metadata) > metadataBytesMax) return 'OFFSET_METADATA_TOO_LARGE';
       const isNew = shard.offsets.get(groupId)?.has(topic.name, each.partition) !== true;
       if (isNew && --room < 0) return 'INVALID_COMMIT_OFFSET_SIZE';

@@ -74,6 +74,11 @@ export class GroupOffsets {
     return this.#topics.get(topic)?.get(partition)?.pending !== undefined;
   }
 
+  /** Returns the producers whose open transactions have offsets in the topic. */
+  *pendingProducers(topic: string): Iterable<ProducerId> {
+    for (const { pending } of this.#topics.get(topic)?.values() ?? []) yield* pending?.keys() ?? [];
+  }
+
   has(topic: string, partition: number): boolean {
     return this.#topics.get(topic)?.has(partition) ?? false;
   }

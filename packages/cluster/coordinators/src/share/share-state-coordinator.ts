@@ -7,6 +7,7 @@ import {
   type ShareStateBatch,
   type ShareStateSummary,
 } from '@moldau/proto';
+import { ClosedTopics } from '../runtime/closed-topics.ts';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
 import type { InternalTopic } from '../runtime/internal-topic.ts';
 import type { ShardPartition } from '../runtime/shard.ts';
@@ -27,9 +28,11 @@ export const GROUP_ID_LENGTH_MAX = 4096;
 /** Coordinates the share states whose partition of `__share_group_state` this broker leads. */
 export class ShareStateCoordinator {
   readonly shards: Shards<ShareStateShard>;
+  readonly closedTopics: ClosedTopics;
   readonly #topic: InternalTopic;
 
   constructor(ports: CoordinatorPorts, topic: InternalTopic, settings: ShareSettings) {
+    this.closedTopics = new ClosedTopics(ports.clock);
     this.#topic = topic;
     const context: ShareStateContext = {
       ...ports,
@@ -82,6 +85,13 @@ export class ShareStateCoordinator {
     ];
   }
 
+  /** Stores the state of an undeleted topic, unless there is one. Returns false if there is no room for it. */
+  async restore(key: SharePartitionKey, sent: SentRecords): Promise<ErrorCode | boolean> {
+    const [shard, records] = [this.#shardOf(key), decodeRecords(sent)];
+    if (typeof shard === 'string') return shard;
+    return records === undefined ? 'INVALID_REQUEST' : await shard.restore(key, records);
+  }
+
   #list(groupId: string): ListShareStatesResponse {
     const states: ShareStateSummary[] = [];
     for (const shard of this.shards) {
@@ -98,6 +108,7 @@ export class ShareStateCoordinator {
   #shardOf(key: SharePartitionKey): ShareStateShard | ErrorCode {
     if (isLevelTooLow(this.#topic.image, allowsShareGroups)) return 'UNSUPPORTED_VERSION';
     if (key.groupId.length > GROUP_ID_LENGTH_MAX) return 'INVALID_GROUP_ID';
+    if (this.closedTopics.has(key.topicId)) return 'COORDINATOR_LOAD_IN_PROGRESS';
     // The topic itself may be missing here, since its leader can have newer metadata.
     return isUuid(key.topicId) ? this.shards.of(coordinatorKey(key)) : 'UNKNOWN_TOPIC_ID';
   }

@@ -75,6 +75,13 @@ export class ShareStateShard extends Shard<ShareRecord> {
     return await this.#write(key, { kind: 'snapshot', value: this.#created(startOffset, before?.leaderEpoch ?? -1) });
   }
 
+  /** Creates the state with these records, unless it exists. Returns false if there is no room for it. */
+  async restore(key: SharePartitionKey, records: StoredRecords): Promise<ErrorCode | boolean> {
+    if (this.#states.has(coordinatorKey(key))) return true;
+    if (!this.#context.hasRoom()) return false;
+    return (await this.#write(key, { kind: 'snapshot', value: { ...this.#created(-1, -1), ...records } })) ?? true;
+  }
+
   *list(groupId: string): Iterable<{ readonly key: SharePartitionKey; readonly value: ShareStateValue }> {
     for (const { key, state } of this.#states.values()) if (key.groupId === groupId) yield { key, value: state.value };
   }

@@ -94,6 +94,33 @@ export class TransactionShard extends Shard<TransactionRecord> {
   }
 
   /**
+   * Aborts the open transactions that match, and fences their producers. Returns true if none was open or lacked a marker,
+   * once it is certain that no successor has a later state.
+   */
+  async abortAll(matches: (transaction: Transaction) => boolean): Promise<boolean> {
+    // A transaction has partitions from its beginning until it is complete.
+    const isUnfinished = (each: Transaction | undefined): each is Transaction =>
+      each !== undefined && each.partitions.size > 0 && matches(each);
+    const unfinished = [...this.#entries].filter(([, { appended }]) => isUnfinished(appended));
+    if (unfinished.length === 0) {
+      const none = 'TRANSACTIONAL_ID_NOT_FOUND';
+      return (await this.#confirm({ error: none })).error === none;
+    }
+    const abort = async (transactionalId: string): Promise<void> => {
+      // It may have waited for a restore point, behind a commit.
+      const { error } = await this.request(transactionalId, (transaction, context) =>
+        isUnfinished(transaction) && transaction.state === 'Ongoing'
+          ? fence(transaction, context)
+          : { kind: 'rejected', error: 'CONCURRENT_TRANSACTIONS' },
+      );
+      if (error === undefined)
+        this.#context.logger.info('a transaction is aborted, because its topic is being deleted', { transactionalId });
+    };
+    await Promise.all(unfinished.map(([transactionalId]) => abort(transactionalId)));
+    return false;
+  }
+
+  /**
    * Carries out a request. Answers with the state after it when that is replicated.
    *
    * @throws RequestError when there is no producer id now

@@ -2,7 +2,7 @@
  * The ACLs of a cluster, immutable and indexed. A check looks up the name, the wildcard and each length of prefix that
  * is in use, for the principal and for all users. A change copies only the shards that it touches.
  */
-import { assert, canonicalIp } from '@moldau/base';
+import { assert, canonicalIp, groupBy } from '@moldau/base';
 import type { Acl, AclResourceType } from '@moldau/proto';
 import { ShardedMap, type ShardedMapEdit } from '../sharded-map.ts';
 import { ACL_TEXT_LENGTH_MAX, ACL_WILDCARD } from './acl.ts';
@@ -33,6 +33,7 @@ export class AclSet {
 
   readonly size: number;
   readonly #indexes: Indexes;
+  #byPattern: ReadonlyMap<string, readonly Acl[]> | undefined;
 
   private constructor(indexes: Indexes) {
     this.size = indexes.size;
@@ -60,6 +61,12 @@ export class AclSet {
     }
     if (name !== ACL_WILDCARD) candidates.push({ resourceType, patternType: 'literal', resourceName: ACL_WILDCARD });
     return candidates.filter((pattern) => this.#indexes.patterns.has(patternKey(pattern)));
+  }
+
+  /** Returns the ACLs of all principals that match a resource. The first call visits all ACLs. */
+  matching(resourceType: AclResourceType, name: string): Acl[] {
+    this.#byPattern ??= groupBy(this.values(), patternKey);
+    return this.patternsOf(resourceType, name).flatMap((pattern) => this.#byPattern?.get(patternKey(pattern)) ?? []);
   }
 
   /** Whether an ACL with exactly this principal and host allows writing to a topic. */

@@ -6,15 +6,22 @@ import type { ClusterImage } from '../image/cluster-image.ts';
 /** The value of `local.retention.*` that stands for the total retention. */
 const AS_TOTAL = -2;
 
-/** Returns why the retention of a tiered topic is not valid, by Kafka's rules. */
-export function localRetentionProblem(inForce: (config: string) => string): string | undefined {
+/**
+ * Returns why the retention of a tiered topic is not valid, by Kafka's rules.
+ *
+ * @param isChosen whether a request sets this local retention. Any other may exceed the total: the lower limit applies.
+ */
+export function localRetentionProblem(
+  inForce: (config: string) => string,
+  isChosen: (config: string) => boolean,
+): string | undefined {
   if (inForce(TIERING) !== 'true') return undefined;
   const deletes = listValue(inForce('cleanup.policy')).includes('delete');
   for (const name of ['retention.bytes', 'retention.ms']) {
     const local = integerValue(inForce(`local.${name}`));
     const total = deletes ? integerValue(inForce(name)) : -1;
     if (local === AS_TOTAL || local === total) continue;
-    if (total >= 0 && (local < 0 || local > total))
+    if (total >= 0 && (local < 0 || local > total) && isChosen(`local.${name}`))
       return `local.${name}=${local} would keep more than ${name}=${total}, which covers disks and bucket. Give 0 to ${total}, or -2 for the same.`;
     if (inForce('remote.log.copy.disable') === 'true')
       return `With remote.log.copy.disable=true the disks keep all new records, so local.${name}=${local} cannot apply. Set it to -2.`;

@@ -7040,9 +7040,11 @@ export interface ForkTopicRequest {
   readonly configs: ReadonlyMap<string, string>;
   /** Absent: that of the source. */
   readonly replicationFactor: number | undefined;
+  /** Messages name no other point, and no store. The broker sets it for a caller that may not list them. */
+  readonly hidesBackups: boolean;
 }
 export const ForkTopicRequest: MessageCodec<ForkTopicRequest> = messageCodec<ForkTopicRequest>({
-  empty: () => ({ metadataOffset: 0, source: '', name: '', timeMs: undefined, pointId: '', storeId: '', configs: new Map(), replicationFactor: undefined }),
+  empty: () => ({ metadataOffset: 0, source: '', name: '', timeMs: undefined, pointId: '', storeId: '', configs: new Map(), replicationFactor: undefined, hidesBackups: false }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
     if (m.source !== '') w.uint32(18).string(m.source);
@@ -7052,6 +7054,7 @@ export const ForkTopicRequest: MessageCodec<ForkTopicRequest> = messageCodec<For
     if (m.storeId !== '') w.uint32(50).string(m.storeId);
     for (const [key, value] of m.configs) w.uint32(58).fork().uint32(10).string(key).uint32(18).string(value).ldelim();
     if (m.replicationFactor !== undefined) w.uint32(64).int32(m.replicationFactor);
+    if (m.hidesBackups !== false) w.uint32(72).bool(m.hidesBackups);
   },
   read(r, end) {
     let metadataOffset: number = 0;
@@ -7062,6 +7065,7 @@ export const ForkTopicRequest: MessageCodec<ForkTopicRequest> = messageCodec<For
     let storeId: string = '';
     const configs: Map<string, string> = new Map();
     let replicationFactor: number | undefined = undefined;
+    let hidesBackups: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -7089,11 +7093,14 @@ export const ForkTopicRequest: MessageCodec<ForkTopicRequest> = messageCodec<For
         case 64:
           replicationFactor = r.int32();
           break;
+        case 72:
+          hidesBackups = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { metadataOffset, source, name, timeMs, pointId, storeId, configs, replicationFactor };
+    return { metadataOffset, source, name, timeMs, pointId, storeId, configs, replicationFactor, hidesBackups };
   },
 });
 
@@ -7152,20 +7159,28 @@ export interface MadeTopicResponse {
   readonly topicId: string;
   readonly partitions: number;
   readonly warnings: readonly string[];
+  /** Groups and share groups continue where they were in the deleted topic. */
+  readonly hasGroupOffsets: boolean;
+  /** It lacks records or offsets that were asked for. A warning says which. */
+  readonly isPartial: boolean;
 }
 export const MadeTopicResponse: MessageCodec<MadeTopicResponse> = messageCodec<MadeTopicResponse>({
-  empty: () => ({ metadataOffset: 0, topicId: '', partitions: 0, warnings: [] }),
+  empty: () => ({ metadataOffset: 0, topicId: '', partitions: 0, warnings: [], hasGroupOffsets: false, isPartial: false }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
     if (m.partitions !== 0) w.uint32(24).int32(m.partitions);
     for (const item of m.warnings) w.uint32(34).string(item);
+    if (m.hasGroupOffsets !== false) w.uint32(40).bool(m.hasGroupOffsets);
+    if (m.isPartial !== false) w.uint32(48).bool(m.isPartial);
   },
   read(r, end) {
     let metadataOffset: number = 0;
     let topicId: string = '';
     let partitions: number = 0;
     const warnings: string[] = [];
+    let hasGroupOffsets: boolean = false;
+    let isPartial: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -7181,35 +7196,48 @@ export const MadeTopicResponse: MessageCodec<MadeTopicResponse> = messageCodec<M
         case 34:
           warnings.push(r.string());
           break;
+        case 40:
+          hasGroupOffsets = r.bool();
+          break;
+        case 48:
+          isPartial = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { metadataOffset, topicId, partitions, warnings };
+    return { metadataOffset, topicId, partitions, warnings, hasGroupOffsets, isPartial };
   },
 });
 
 export interface ListDeletedTopicsRequest {
   readonly metadataOffset: number;
+  /** Empty: all. */
+  readonly name: string;
 }
 export const ListDeletedTopicsRequest: MessageCodec<ListDeletedTopicsRequest> = messageCodec<ListDeletedTopicsRequest>({
-  empty: () => ({ metadataOffset: 0 }),
+  empty: () => ({ metadataOffset: 0, name: '' }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.name !== '') w.uint32(18).string(m.name);
   },
   read(r, end) {
     let metadataOffset: number = 0;
+    let name: string = '';
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 8:
           metadataOffset = int64Read(r);
           break;
+        case 18:
+          name = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { metadataOffset };
+    return { metadataOffset, name };
   },
 });
 
@@ -7244,9 +7272,11 @@ export interface DeletedTopicInfo {
   readonly expiresMs: number;
   readonly partitions: number;
   readonly bytes: number;
+  /** The offsets of its groups are kept too. */
+  readonly hasGroupOffsets: boolean;
 }
 export const DeletedTopicInfo: MessageCodec<DeletedTopicInfo> = messageCodec<DeletedTopicInfo>({
-  empty: () => ({ name: '', topicId: '', deletedMs: 0, expiresMs: 0, partitions: 0, bytes: 0 }),
+  empty: () => ({ name: '', topicId: '', deletedMs: 0, expiresMs: 0, partitions: 0, bytes: 0, hasGroupOffsets: false }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -7254,6 +7284,7 @@ export const DeletedTopicInfo: MessageCodec<DeletedTopicInfo> = messageCodec<Del
     if (m.expiresMs !== 0) int64Write(w.uint32(32), m.expiresMs);
     if (m.partitions !== 0) w.uint32(40).int32(m.partitions);
     if (m.bytes !== 0) int64Write(w.uint32(48), m.bytes);
+    if (m.hasGroupOffsets !== false) w.uint32(56).bool(m.hasGroupOffsets);
   },
   read(r, end) {
     let name: string = '';
@@ -7262,6 +7293,7 @@ export const DeletedTopicInfo: MessageCodec<DeletedTopicInfo> = messageCodec<Del
     let expiresMs: number = 0;
     let partitions: number = 0;
     let bytes: number = 0;
+    let hasGroupOffsets: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -7283,11 +7315,68 @@ export const DeletedTopicInfo: MessageCodec<DeletedTopicInfo> = messageCodec<Del
         case 48:
           bytes = int64Read(r);
           break;
+        case 56:
+          hasGroupOffsets = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, topicId, deletedMs, expiresMs, partitions, bytes };
+    return { name, topicId, deletedMs, expiresMs, partitions, bytes, hasGroupOffsets };
+  },
+});
+
+export interface PurgeDeletedTopicRequest {
+  readonly metadataOffset: number;
+  readonly name: string;
+  readonly topicId: string;
+}
+export const PurgeDeletedTopicRequest: MessageCodec<PurgeDeletedTopicRequest> = messageCodec<PurgeDeletedTopicRequest>({
+  empty: () => ({ metadataOffset: 0, name: '', topicId: '' }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.name !== '') w.uint32(18).string(m.name);
+    if (m.topicId !== '') w.uint32(26).string(m.topicId);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let name: string = '';
+    let topicId: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          name = r.string();
+          break;
+        case 26:
+          topicId = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, name, topicId };
+  },
+});
+
+export interface PurgeDeletedTopicResponse {
+}
+export const PurgeDeletedTopicResponse: MessageCodec<PurgeDeletedTopicResponse> = messageCodec<PurgeDeletedTopicResponse>({
+  empty: () => ({  }),
+  write() {
+  },
+  read(r, end) {
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return {  };
   },
 });
 
@@ -8528,6 +8617,8 @@ export const BackupApiService: {
   readonly forkTopic: UnaryMethod<ForkTopicRequest, MadeTopicResponse>;
   readonly undeleteTopic: UnaryMethod<UndeleteTopicRequest, MadeTopicResponse>;
   readonly listDeletedTopics: UnaryMethod<ListDeletedTopicsRequest, ListDeletedTopicsResponse>;
+  /** Ends the keeping of a deleted topic now. */
+  readonly purgeDeletedTopic: UnaryMethod<PurgeDeletedTopicRequest, PurgeDeletedTopicResponse>;
 } = {
   listBackups: { kind: 'unary', path: '/moldau.api.v1.BackupApi/ListBackups', request: ListBackupsRequest, response: ListBackupsResponse },
   createBackup: { kind: 'unary', path: '/moldau.api.v1.BackupApi/CreateBackup', request: CreateBackupRequest, response: CreateBackupResponse },
@@ -8538,6 +8629,7 @@ export const BackupApiService: {
   forkTopic: { kind: 'unary', path: '/moldau.api.v1.BackupApi/ForkTopic', request: ForkTopicRequest, response: MadeTopicResponse },
   undeleteTopic: { kind: 'unary', path: '/moldau.api.v1.BackupApi/UndeleteTopic', request: UndeleteTopicRequest, response: MadeTopicResponse },
   listDeletedTopics: { kind: 'unary', path: '/moldau.api.v1.BackupApi/ListDeletedTopics', request: ListDeletedTopicsRequest, response: ListDeletedTopicsResponse },
+  purgeDeletedTopic: { kind: 'unary', path: '/moldau.api.v1.BackupApi/PurgeDeletedTopic', request: PurgeDeletedTopicRequest, response: PurgeDeletedTopicResponse },
 };
 
 export const MirrorApiService: {

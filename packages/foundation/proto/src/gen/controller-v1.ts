@@ -1674,6 +1674,30 @@ export const FinishAdoptionRequest: MessageCodec<FinishAdoptionRequest> = messag
   },
 });
 
+export interface RenewLeadersRequest {
+  readonly partitions: readonly AdoptedPartition[];
+}
+export const RenewLeadersRequest: MessageCodec<RenewLeadersRequest> = messageCodec<RenewLeadersRequest>({
+  empty: () => ({ partitions: [] }),
+  write(w, m) {
+    for (const item of m.partitions) writeNested(w, 10, AdoptedPartition, item);
+  },
+  read(r, end) {
+    const partitions: AdoptedPartition[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          partitions.push(readNested(r, AdoptedPartition));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { partitions };
+  },
+});
+
 export interface AdoptedPartition {
   readonly topicId: string;
   readonly partition: number;
@@ -3979,6 +4003,8 @@ export const ControllerService: {
   readonly beginAdoption: UnaryMethod<BeginAdoptionRequest, AdoptionResponse>;
   /** A leader reports that its flushed logs agree with the bucket. */
   readonly finishAdoption: UnaryMethod<FinishAdoptionRequest, AdoptionResponse>;
+  /** Gives the leaders a new epoch, in which no deletion that was prepared in the named one can succeed. */
+  readonly renewLeaders: UnaryMethod<RenewLeadersRequest, AdoptionResponse>;
   /** Draws new ids for the store and all tiered topics. Records that are only in the bucket are given up. */
   readonly resetStore: UnaryMethod<ResetStoreRequest, ResetStoreResponse>;
   /** Confirms that the sender still leads `__tier_state`, and may record its new catalog. */
@@ -4019,6 +4045,7 @@ export const ControllerService: {
   deleteAcls: { kind: 'unary', path: '/moldau.controller.v1.Controller/DeleteAcls', request: DeleteAclsRequest, response: DeleteAclsResponse },
   beginAdoption: { kind: 'unary', path: '/moldau.controller.v1.Controller/BeginAdoption', request: BeginAdoptionRequest, response: AdoptionResponse },
   finishAdoption: { kind: 'unary', path: '/moldau.controller.v1.Controller/FinishAdoption', request: FinishAdoptionRequest, response: AdoptionResponse },
+  renewLeaders: { kind: 'unary', path: '/moldau.controller.v1.Controller/RenewLeaders', request: RenewLeadersRequest, response: AdoptionResponse },
   resetStore: { kind: 'unary', path: '/moldau.controller.v1.Controller/ResetStore', request: ResetStoreRequest, response: ResetStoreResponse },
   confirmKeeper: { kind: 'unary', path: '/moldau.controller.v1.Controller/ConfirmKeeper', request: ConfirmKeeperRequest, response: ConfirmKeeperResponse },
   openStore: { kind: 'unary', path: '/moldau.controller.v1.Controller/OpenStore', request: OpenStoreRequest, response: KeeperChangeResponse },

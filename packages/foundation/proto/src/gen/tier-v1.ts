@@ -3,8 +3,10 @@ import type { UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, readMapEntry, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { CreateBackupRequest, CreateBackupResponse, DescribeRestoreRequest, ForkTopicRequest, ListBackupsRequest, ListBackupsResponse, ListDeletedTopicsRequest, ListDeletedTopicsResponse, MadeTopicResponse, RestoreBackupRequest, RestoreResponse, RetireStoreRequest, RetireStoreResponse, UndeleteTopicRequest, VerifyBackupRequest, VerifyBackupResponse } from './api-v1.ts';
+import { CreateBackupRequest, CreateBackupResponse, DeletedTopicInfo, DescribeRestoreRequest, ForkTopicRequest, ListBackupsRequest, ListBackupsResponse, ListDeletedTopicsRequest, MadeTopicResponse, PurgeDeletedTopicRequest, PurgeDeletedTopicResponse, RestoreBackupRequest, RestoreResponse, RetireStoreRequest, RetireStoreResponse, UndeleteTopicRequest, VerifyBackupRequest, VerifyBackupResponse } from './api-v1.ts';
 import { DeleteTopicsResponse } from './controller-v1.ts';
+import { ShareStateBatch, ShareTotals } from './coordination-v1.ts';
+import { Acl } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -13,6 +15,107 @@ export const headErrorCodec: EnumCodec<HeadError> = enumCodec([[0, 'unspecified'
 
 export type PointStep = 'unspecified' | 'prepare' | 'hold' | 'mark' | 'release' | 'collect' | 'end';
 export const pointStepCodec: EnumCodec<PointStep> = enumCodec([[0, 'unspecified'], [1, 'prepare'], [2, 'hold'], [3, 'mark'], [4, 'release'], [5, 'collect'], [6, 'end']]);
+
+export interface DeletedTopicList {
+  /** The oldest first. */
+  readonly topics: readonly DeletedTopicInfo[];
+  readonly acls: readonly DeletedTopicAcls[];
+}
+export const DeletedTopicList: MessageCodec<DeletedTopicList> = messageCodec<DeletedTopicList>({
+  empty: () => ({ topics: [], acls: [] }),
+  write(w, m) {
+    for (const item of m.topics) writeNested(w, 10, DeletedTopicInfo, item);
+    for (const item of m.acls) writeNested(w, 18, DeletedTopicAcls, item);
+  },
+  read(r, end) {
+    const topics: DeletedTopicInfo[] = [];
+    const acls: DeletedTopicAcls[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topics.push(readNested(r, DeletedTopicInfo));
+          break;
+        case 18:
+          acls.push(readNested(r, DeletedTopicAcls));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topics, acls };
+  },
+});
+
+export interface DeletedTopicAcls {
+  readonly topicId: string;
+  /** Absent if they are unknown. */
+  readonly acls: TopicAcls | undefined;
+}
+export const DeletedTopicAcls: MessageCodec<DeletedTopicAcls> = messageCodec<DeletedTopicAcls>({
+  empty: () => ({ topicId: '', acls: undefined }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.acls !== undefined) writeNested(w, 18, TopicAcls, m.acls);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let acls: TopicAcls | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 18:
+          acls = readNested(r, TopicAcls);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, acls };
+  },
+});
+
+export interface PointSource {
+  /** Those of the name, also if the point has no such topic. */
+  readonly acls: TopicAcls | undefined;
+  /** The living topic still has all its records. */
+  readonly isCurrent: boolean;
+  /** Another topic of that name was deleted after the point, and is kept. */
+  readonly isSuperseded: boolean;
+}
+export const PointSource: MessageCodec<PointSource> = messageCodec<PointSource>({
+  empty: () => ({ acls: undefined, isCurrent: false, isSuperseded: false }),
+  write(w, m) {
+    if (m.acls !== undefined) writeNested(w, 10, TopicAcls, m.acls);
+    if (m.isCurrent !== false) w.uint32(16).bool(m.isCurrent);
+    if (m.isSuperseded !== false) w.uint32(24).bool(m.isSuperseded);
+  },
+  read(r, end) {
+    let acls: TopicAcls | undefined = undefined;
+    let isCurrent: boolean = false;
+    let isSuperseded: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          acls = readNested(r, TopicAcls);
+          break;
+        case 16:
+          isCurrent = r.bool();
+          break;
+        case 24:
+          isSuperseded = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { acls, isCurrent, isSuperseded };
+  },
+});
 
 export interface KeeperDeleteRequest {
   readonly metadataOffset: number;
@@ -54,7 +157,7 @@ export interface UploadNowRequest {
   readonly tierIds: readonly string[];
   /** Gives the open transactions a moment to end. A producer learns of its commit before the markers are written. */
   readonly awaitsMarkers: boolean;
-  /** Unless it is 0, the partitions first close: they reject batches for this time. */
+  /** Unless it is 0, the partitions first close: they reject batches for this time, and then until their next leader epoch. */
   readonly closureMs: number;
   readonly closureId: number;
 }
@@ -126,15 +229,22 @@ export interface LeaderEnd {
   readonly end: number | undefined;
   /** Why the bucket may not get the records; a clause for users. */
   readonly obstacle: string;
+  /** The producers whose transactions are open at `end`. */
+  readonly openProducerIds: readonly number[];
 }
 export const LeaderEnd: MessageCodec<LeaderEnd> = messageCodec<LeaderEnd>({
-  empty: () => ({ tierId: '', partition: 0, leaderEpoch: 0, end: undefined, obstacle: '' }),
+  empty: () => ({ tierId: '', partition: 0, leaderEpoch: 0, end: undefined, obstacle: '', openProducerIds: [] }),
   write(w, m) {
     if (m.tierId !== '') w.uint32(10).string(m.tierId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
     if (m.leaderEpoch !== 0) w.uint32(24).int32(m.leaderEpoch);
     if (m.end !== undefined) int64Write(w.uint32(32), m.end);
     if (m.obstacle !== '') w.uint32(42).string(m.obstacle);
+    if (m.openProducerIds.length > 0) {
+      w.uint32(50).fork();
+      for (const item of m.openProducerIds) int64Write(w, item);
+      w.ldelim();
+    }
   },
   read(r, messageEnd) {
     let tierId: string = '';
@@ -142,6 +252,7 @@ export const LeaderEnd: MessageCodec<LeaderEnd> = messageCodec<LeaderEnd>({
     let leaderEpoch: number = 0;
     let end: number | undefined = undefined;
     let obstacle: string = '';
+    const openProducerIds: number[] = [];
     while (r.pos < messageEnd) {
       const tag = r.uint32();
       switch (tag) {
@@ -160,11 +271,17 @@ export const LeaderEnd: MessageCodec<LeaderEnd> = messageCodec<LeaderEnd>({
         case 42:
           obstacle = r.string();
           break;
+        case 48:
+          openProducerIds.push(int64Read(r));
+          break;
+        case 50:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) openProducerIds.push(int64Read(r));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { tierId, partition, leaderEpoch, end, obstacle };
+    return { tierId, partition, leaderEpoch, end, obstacle, openProducerIds };
   },
 });
 
@@ -216,6 +333,472 @@ export const ReopenResponse: MessageCodec<ReopenResponse> = messageCodec<ReopenR
   },
 });
 
+/** Concerns the transactions of these producers that have a partition of one of these topics. */
+export interface AbortTransactionsRequest {
+  readonly metadataOffset: number;
+  /** Of `__transaction_state`. */
+  readonly partitions: readonly number[];
+  readonly producerIds: readonly number[];
+  readonly topics: readonly string[];
+}
+export const AbortTransactionsRequest: MessageCodec<AbortTransactionsRequest> = messageCodec<AbortTransactionsRequest>({
+  empty: () => ({ metadataOffset: 0, partitions: [], producerIds: [], topics: [] }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.partitions.length > 0) {
+      w.uint32(18).fork();
+      for (const item of m.partitions) w.int32(item);
+      w.ldelim();
+    }
+    if (m.producerIds.length > 0) {
+      w.uint32(26).fork();
+      for (const item of m.producerIds) int64Write(w, item);
+      w.ldelim();
+    }
+    for (const item of m.topics) w.uint32(34).string(item);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    const partitions: number[] = [];
+    const producerIds: number[] = [];
+    const topics: string[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 16:
+          partitions.push(r.int32());
+          break;
+        case 18:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) partitions.push(r.int32());
+          break;
+        case 24:
+          producerIds.push(int64Read(r));
+          break;
+        case 26:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) producerIds.push(int64Read(r));
+          break;
+        case 34:
+          topics.push(r.string());
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, partitions, producerIds, topics };
+  },
+});
+
+export interface AbortTransactionsResponse {
+  /** None of them was open, or lacked a marker. */
+  readonly isFinished: boolean;
+}
+export const AbortTransactionsResponse: MessageCodec<AbortTransactionsResponse> = messageCodec<AbortTransactionsResponse>({
+  empty: () => ({ isFinished: false }),
+  write(w, m) {
+    if (m.isFinished !== false) w.uint32(8).bool(m.isFinished);
+  },
+  read(r, end) {
+    let isFinished: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          isFinished = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { isFinished };
+  },
+});
+
+export interface ClosePositionsRequest {
+  readonly metadataOffset: number;
+  /** Of `__consumer_offsets`. */
+  readonly offsetsPartitions: readonly number[];
+  /** Of `__share_group_state`. */
+  readonly sharePartitions: readonly number[];
+  readonly topicIds: readonly string[];
+  readonly closureId: number;
+  readonly closureMs: number;
+}
+export const ClosePositionsRequest: MessageCodec<ClosePositionsRequest> = messageCodec<ClosePositionsRequest>({
+  empty: () => ({ metadataOffset: 0, offsetsPartitions: [], sharePartitions: [], topicIds: [], closureId: 0, closureMs: 0 }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.offsetsPartitions.length > 0) {
+      w.uint32(18).fork();
+      for (const item of m.offsetsPartitions) w.int32(item);
+      w.ldelim();
+    }
+    if (m.sharePartitions.length > 0) {
+      w.uint32(26).fork();
+      for (const item of m.sharePartitions) w.int32(item);
+      w.ldelim();
+    }
+    for (const item of m.topicIds) w.uint32(34).string(item);
+    if (m.closureId !== 0) w.uint32(40).uint32(m.closureId);
+    if (m.closureMs !== 0) w.uint32(48).uint32(m.closureMs);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    const offsetsPartitions: number[] = [];
+    const sharePartitions: number[] = [];
+    const topicIds: string[] = [];
+    let closureId: number = 0;
+    let closureMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 16:
+          offsetsPartitions.push(r.int32());
+          break;
+        case 18:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) offsetsPartitions.push(r.int32());
+          break;
+        case 24:
+          sharePartitions.push(r.int32());
+          break;
+        case 26:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) sharePartitions.push(r.int32());
+          break;
+        case 34:
+          topicIds.push(r.string());
+          break;
+        case 40:
+          closureId = r.uint32();
+          break;
+        case 48:
+          closureMs = r.uint32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, offsetsPartitions, sharePartitions, topicIds, closureId, closureMs };
+  },
+});
+
+export interface ClosePositionsResponse {
+  /** In the order of the topics. */
+  readonly positions: readonly GroupPositions[];
+  /** The producers whose open transactions have offsets in the topics. */
+  readonly openProducerIds: readonly number[];
+}
+export const ClosePositionsResponse: MessageCodec<ClosePositionsResponse> = messageCodec<ClosePositionsResponse>({
+  empty: () => ({ positions: [], openProducerIds: [] }),
+  write(w, m) {
+    for (const item of m.positions) writeNested(w, 10, GroupPositions, item);
+    if (m.openProducerIds.length > 0) {
+      w.uint32(18).fork();
+      for (const item of m.openProducerIds) int64Write(w, item);
+      w.ldelim();
+    }
+  },
+  read(r, end) {
+    const positions: GroupPositions[] = [];
+    const openProducerIds: number[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          positions.push(readNested(r, GroupPositions));
+          break;
+        case 16:
+          openProducerIds.push(int64Read(r));
+          break;
+        case 18:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) openProducerIds.push(int64Read(r));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { positions, openProducerIds };
+  },
+});
+
+export interface ReopenPositionsRequest {
+  readonly topicIds: readonly string[];
+  readonly closureId: number;
+}
+export const ReopenPositionsRequest: MessageCodec<ReopenPositionsRequest> = messageCodec<ReopenPositionsRequest>({
+  empty: () => ({ topicIds: [], closureId: 0 }),
+  write(w, m) {
+    for (const item of m.topicIds) w.uint32(10).string(item);
+    if (m.closureId !== 0) w.uint32(16).uint32(m.closureId);
+  },
+  read(r, end) {
+    const topicIds: string[] = [];
+    let closureId: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicIds.push(r.string());
+          break;
+        case 16:
+          closureId = r.uint32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicIds, closureId };
+  },
+});
+
+export interface RestorePositionsRequest {
+  readonly metadataOffset: number;
+  readonly name: string;
+  readonly topicId: string;
+  readonly positions: GroupPositions | undefined;
+}
+export const RestorePositionsRequest: MessageCodec<RestorePositionsRequest> = messageCodec<RestorePositionsRequest>({
+  empty: () => ({ metadataOffset: 0, name: '', topicId: '', positions: undefined }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+    if (m.name !== '') w.uint32(18).string(m.name);
+    if (m.topicId !== '') w.uint32(26).string(m.topicId);
+    if (m.positions !== undefined) writeNested(w, 34, GroupPositions, m.positions);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    let name: string = '';
+    let topicId: string = '';
+    let positions: GroupPositions | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        case 18:
+          name = r.string();
+          break;
+        case 26:
+          topicId = r.string();
+          break;
+        case 34:
+          positions = readNested(r, GroupPositions);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset, name, topicId, positions };
+  },
+});
+
+export interface RestorePositionsResponse {
+  /** A limit of the coordinator has left some out, or their group has become a share group. */
+  readonly isPartial: boolean;
+}
+export const RestorePositionsResponse: MessageCodec<RestorePositionsResponse> = messageCodec<RestorePositionsResponse>({
+  empty: () => ({ isPartial: false }),
+  write(w, m) {
+    if (m.isPartial !== false) w.uint32(8).bool(m.isPartial);
+  },
+  read(r, end) {
+    let isPartial: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          isPartial = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { isPartial };
+  },
+});
+
+/** Where the groups are in one topic. */
+export interface GroupPositions {
+  readonly offsets: readonly KeptOffset[];
+  readonly shareStates: readonly KeptShareState[];
+}
+export const GroupPositions: MessageCodec<GroupPositions> = messageCodec<GroupPositions>({
+  empty: () => ({ offsets: [], shareStates: [] }),
+  write(w, m) {
+    for (const item of m.offsets) writeNested(w, 10, KeptOffset, item);
+    for (const item of m.shareStates) writeNested(w, 18, KeptShareState, item);
+  },
+  read(r, end) {
+    const offsets: KeptOffset[] = [];
+    const shareStates: KeptShareState[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          offsets.push(readNested(r, KeptOffset));
+          break;
+        case 18:
+          shareStates.push(readNested(r, KeptShareState));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { offsets, shareStates };
+  },
+});
+
+export interface KeptOffset {
+  readonly groupId: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly leaderEpoch: number;
+  readonly metadata: string;
+}
+export const KeptOffset: MessageCodec<KeptOffset> = messageCodec<KeptOffset>({
+  empty: () => ({ groupId: '', partition: 0, offset: 0, leaderEpoch: 0, metadata: '' }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.offset !== 0) int64Write(w.uint32(24), m.offset);
+    if (m.leaderEpoch !== 0) w.uint32(32).int32(m.leaderEpoch);
+    if (m.metadata !== '') w.uint32(42).string(m.metadata);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let partition: number = 0;
+    let offset: number = 0;
+    let leaderEpoch: number = 0;
+    let metadata: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          offset = int64Read(r);
+          break;
+        case 32:
+          leaderEpoch = r.int32();
+          break;
+        case 42:
+          metadata = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, partition, offset, leaderEpoch, metadata };
+  },
+});
+
+export interface KeptShareState {
+  readonly groupId: string;
+  readonly partition: number;
+  readonly startOffset: number;
+  readonly batches: readonly ShareStateBatch[];
+  readonly totals: ShareTotals | undefined;
+}
+export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptShareState>({
+  empty: () => ({ groupId: '', partition: 0, startOffset: 0, batches: [], totals: undefined }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.startOffset !== 0) int64Write(w.uint32(24), m.startOffset);
+    for (const item of m.batches) writeNested(w, 34, ShareStateBatch, item);
+    if (m.totals !== undefined) writeNested(w, 42, ShareTotals, m.totals);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let partition: number = 0;
+    let startOffset: number = 0;
+    const batches: ShareStateBatch[] = [];
+    let totals: ShareTotals | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          startOffset = int64Read(r);
+          break;
+        case 34:
+          batches.push(readNested(r, ShareStateBatch));
+          break;
+        case 42:
+          totals = readNested(r, ShareTotals);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, partition, startOffset, batches, totals };
+  },
+});
+
+/** A note of the keeper, under `TOPIC_ID/INDEX`. The parts of a deleted topic add up to its `GroupPositions`. */
+export interface PositionsNote {
+  readonly part: Uint8Array;
+}
+export const PositionsNote: MessageCodec<PositionsNote> = messageCodec<PositionsNote>({
+  empty: () => ({ part: NO_BYTES }),
+  write(w, m) {
+    if (m.part.length > 0) w.uint32(10).bytes(m.part);
+  },
+  read(r, end) {
+    let part: Uint8Array = NO_BYTES;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          part = r.ownBytes();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { part };
+  },
+});
+
+/** The ACLs that matched the name of a topic at some time. */
+export interface TopicAcls {
+  readonly acls: readonly Acl[];
+}
+export const TopicAcls: MessageCodec<TopicAcls> = messageCodec<TopicAcls>({
+  empty: () => ({ acls: [] }),
+  write(w, m) {
+    for (const item of m.acls) writeNested(w, 10, Acl, item);
+  },
+  read(r, end) {
+    const acls: Acl[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          acls.push(readNested(r, Acl));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { acls };
+  },
+});
+
 /** What a new topic takes over from the one whose history it continues. */
 export interface TopicTemplate {
   readonly name: string;
@@ -224,15 +807,18 @@ export interface TopicTemplate {
   readonly configs: ReadonlyMap<string, string>;
   /** The values that were in force for the configs which delete records. Another default must not replace them. */
   readonly cleanup: ReadonlyMap<string, string>;
+  /** A mirror had closed it to producers. */
+  readonly isReadOnly: boolean;
 }
 export const TopicTemplate: MessageCodec<TopicTemplate> = messageCodec<TopicTemplate>({
-  empty: () => ({ name: '', partitionCount: 0, replicationFactor: 0, configs: new Map(), cleanup: new Map() }),
+  empty: () => ({ name: '', partitionCount: 0, replicationFactor: 0, configs: new Map(), cleanup: new Map(), isReadOnly: false }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.partitionCount !== 0) w.uint32(16).int32(m.partitionCount);
     if (m.replicationFactor !== 0) w.uint32(24).int32(m.replicationFactor);
     for (const [key, value] of m.configs) w.uint32(34).fork().uint32(10).string(key).uint32(18).string(value).ldelim();
     for (const [key, value] of m.cleanup) w.uint32(42).fork().uint32(10).string(key).uint32(18).string(value).ldelim();
+    if (m.isReadOnly !== false) w.uint32(48).bool(m.isReadOnly);
   },
   read(r, end) {
     let name: string = '';
@@ -240,6 +826,7 @@ export const TopicTemplate: MessageCodec<TopicTemplate> = messageCodec<TopicTemp
     let replicationFactor: number = 0;
     const configs: Map<string, string> = new Map();
     const cleanup: Map<string, string> = new Map();
+    let isReadOnly: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -258,11 +845,14 @@ export const TopicTemplate: MessageCodec<TopicTemplate> = messageCodec<TopicTemp
         case 42:
           readMapEntry(r, cleanup);
           break;
+        case 48:
+          isReadOnly = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, partitionCount, replicationFactor, configs, cleanup };
+    return { name, partitionCount, replicationFactor, configs, cleanup, isReadOnly };
   },
 });
 
@@ -274,15 +864,21 @@ export interface DeletedNote {
   readonly expiresMs: number;
   /** The same on the age clock of the keeper's log. Both times must pass. */
   readonly expiresAgeMs: number;
+  /** Absent if an older version has deleted the topic, or if they were too many. */
+  readonly acls: TopicAcls | undefined;
+  /** The number of its `PositionsNote`s. Absent below level 17 of `metadata.version`. */
+  readonly positionsParts: number | undefined;
 }
 export const DeletedNote: MessageCodec<DeletedNote> = messageCodec<DeletedNote>({
-  empty: () => ({ tierId: '', template: undefined, deletedMs: 0, expiresMs: 0, expiresAgeMs: 0 }),
+  empty: () => ({ tierId: '', template: undefined, deletedMs: 0, expiresMs: 0, expiresAgeMs: 0, acls: undefined, positionsParts: undefined }),
   write(w, m) {
     if (m.tierId !== '') w.uint32(10).string(m.tierId);
     if (m.template !== undefined) writeNested(w, 18, TopicTemplate, m.template);
     if (m.deletedMs !== 0) int64Write(w.uint32(24), m.deletedMs);
     if (m.expiresMs !== 0) int64Write(w.uint32(32), m.expiresMs);
     if (m.expiresAgeMs !== 0) int64Write(w.uint32(40), m.expiresAgeMs);
+    if (m.acls !== undefined) writeNested(w, 50, TopicAcls, m.acls);
+    if (m.positionsParts !== undefined) w.uint32(56).uint32(m.positionsParts);
   },
   read(r, end) {
     let tierId: string = '';
@@ -290,6 +886,8 @@ export const DeletedNote: MessageCodec<DeletedNote> = messageCodec<DeletedNote>(
     let deletedMs: number = 0;
     let expiresMs: number = 0;
     let expiresAgeMs: number = 0;
+    let acls: TopicAcls | undefined = undefined;
+    let positionsParts: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -308,11 +906,17 @@ export const DeletedNote: MessageCodec<DeletedNote> = messageCodec<DeletedNote>(
         case 40:
           expiresAgeMs = int64Read(r);
           break;
+        case 50:
+          acls = readNested(r, TopicAcls);
+          break;
+        case 56:
+          positionsParts = r.uint32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { tierId, template, deletedMs, expiresMs, expiresAgeMs };
+    return { tierId, template, deletedMs, expiresMs, expiresAgeMs, acls, positionsParts };
   },
 });
 
@@ -1997,7 +2601,10 @@ export const BackupKeeperService: {
   readonly retireStore: UnaryMethod<RetireStoreRequest, RetireStoreResponse>;
   readonly forkTopic: UnaryMethod<ForkTopicRequest, MadeTopicResponse>;
   readonly undeleteTopic: UnaryMethod<UndeleteTopicRequest, MadeTopicResponse>;
-  readonly listDeletedTopics: UnaryMethod<ListDeletedTopicsRequest, ListDeletedTopicsResponse>;
+  readonly listDeletedTopics: UnaryMethod<ListDeletedTopicsRequest, DeletedTopicList>;
+  readonly purgeDeletedTopic: UnaryMethod<PurgeDeletedTopicRequest, PurgeDeletedTopicResponse>;
+  /** Returns what the broker needs to authorize this fork of a restore point. */
+  readonly describePointSource: UnaryMethod<ForkTopicRequest, PointSource>;
 } = {
   listBackups: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/ListBackups', request: ListBackupsRequest, response: ListBackupsResponse },
   createBackup: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/CreateBackup', request: CreateBackupRequest, response: CreateBackupResponse },
@@ -2007,7 +2614,9 @@ export const BackupKeeperService: {
   retireStore: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/RetireStore', request: RetireStoreRequest, response: RetireStoreResponse },
   forkTopic: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/ForkTopic', request: ForkTopicRequest, response: MadeTopicResponse },
   undeleteTopic: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/UndeleteTopic', request: UndeleteTopicRequest, response: MadeTopicResponse },
-  listDeletedTopics: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/ListDeletedTopics', request: ListDeletedTopicsRequest, response: ListDeletedTopicsResponse },
+  listDeletedTopics: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/ListDeletedTopics', request: ListDeletedTopicsRequest, response: DeletedTopicList },
+  purgeDeletedTopic: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/PurgeDeletedTopic', request: PurgeDeletedTopicRequest, response: PurgeDeletedTopicResponse },
+  describePointSource: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/DescribePointSource', request: ForkTopicRequest, response: PointSource },
 };
 
 /** Served by the keeper. The broker that calls has authorized the client. */
@@ -2027,6 +2636,21 @@ export const TierUploadsService: {
 } = {
   uploadNow: { kind: 'unary', path: '/moldau.tier.v1.TierUploads/UploadNow', request: UploadNowRequest, response: UploadNowResponse },
   reopen: { kind: 'unary', path: '/moldau.tier.v1.TierUploads/Reopen', request: ReopenRequest, response: ReopenResponse },
+};
+
+/** Served by the coordinators of every broker. A call fails if the broker cannot answer for one of its partitions or groups. */
+export const TierCoordinationService: {
+  readonly abortTransactions: UnaryMethod<AbortTransactionsRequest, AbortTransactionsResponse>;
+  /** Rejects the commits of groups and share groups for the topics, and returns their positions. */
+  readonly closePositions: UnaryMethod<ClosePositionsRequest, ClosePositionsResponse>;
+  readonly reopenPositions: UnaryMethod<ReopenPositionsRequest, ReopenResponse>;
+  /** Stores positions for a topic that may not exist yet. Those that groups already have in it stay. */
+  readonly restorePositions: UnaryMethod<RestorePositionsRequest, RestorePositionsResponse>;
+} = {
+  abortTransactions: { kind: 'unary', path: '/moldau.tier.v1.TierCoordination/AbortTransactions', request: AbortTransactionsRequest, response: AbortTransactionsResponse },
+  closePositions: { kind: 'unary', path: '/moldau.tier.v1.TierCoordination/ClosePositions', request: ClosePositionsRequest, response: ClosePositionsResponse },
+  reopenPositions: { kind: 'unary', path: '/moldau.tier.v1.TierCoordination/ReopenPositions', request: ReopenPositionsRequest, response: ReopenResponse },
+  restorePositions: { kind: 'unary', path: '/moldau.tier.v1.TierCoordination/RestorePositions', request: RestorePositionsRequest, response: RestorePositionsResponse },
 };
 
 export const TierKeeperService: {

@@ -79,6 +79,7 @@ import {
   type Unversioned,
   verifyBackup,
   wireFork,
+  wirePurge,
   wireRestore,
   wireUndelete,
 } from './backup-admin.ts';
@@ -172,6 +173,7 @@ const NOT_REPEATABLE: ReadonlySet<string> = new Set(
     ApiService.removeVoter,
     BackupApiService.forkTopic,
     BackupApiService.undeleteTopic,
+    BackupApiService.purgeDeletedTopic,
   ].map(({ path }) => path),
 );
 
@@ -588,7 +590,7 @@ export class Admin {
     return { name: request.name, ...this.#seen(await this.#askKeeper(BackupApiService.forkTopic, request, options)) };
   }
 
-  /** Brings a deleted tiered topic back, with a new id and without the offsets of groups. @throws MoldauError TOPIC_ALREADY_EXISTS */
+  /** Brings a deleted tiered topic back, with a new id. Under its old name it has the offsets of its groups. @throws MoldauError TOPIC_ALREADY_EXISTS */
   async undeleteTopic(spec: UndeleteSpec, options: AdminOptions = {}): Promise<MadeTopic> {
     this.#checkChange('undeleteTopic', options, CALL_OPTIONS);
     const request = wireUndelete(spec);
@@ -601,8 +603,14 @@ export class Admin {
   /** Returns the deleted topics that can come back, the last deleted first. */
   async listDeletedTopics(options: AdminOptions = {}): Promise<readonly DeletedTopic[]> {
     this.#warn('listDeletedTopics', options, CALL_OPTIONS);
-    const { topics } = await this.#askKeeper(BackupApiService.listDeletedTopics, {}, options);
+    const { topics } = await this.#askKeeper(BackupApiService.listDeletedTopics, { name: '' }, options);
     return [...topics].sort((left, right) => right.deletedMs - left.deletedMs);
+  }
+
+  /** Ends the keeping of a topic of {@link listDeletedTopics}. It cannot come back then. @throws MoldauError UNKNOWN_TOPIC_OR_PARTITION */
+  async purgeDeletedTopic(topic: Pick<DeletedTopic, 'name' | 'topicId'>, options: AdminOptions = {}): Promise<void> {
+    this.#checkChange('purgeDeletedTopic', options, CALL_OPTIONS);
+    await this.#askKeeper(BackupApiService.purgeDeletedTopic, wirePurge(topic), options);
   }
 
   /** Returns how much each broker has received and sent. Needs gRPC addresses. @throws MoldauError UNSUPPORTED_VERSION */

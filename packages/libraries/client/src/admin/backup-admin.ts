@@ -2,6 +2,7 @@
 import { findUnknownOption, type KnownOptions, type OptionName, present, RequestError } from '@moldau/base';
 import type {
   ForkTopicRequest,
+  PurgeDeletedTopicRequest,
   RestoreBackupRequest,
   RestoreProgress,
   UndeleteTopicRequest,
@@ -13,6 +14,7 @@ import { checkTopicName } from '../cluster/topic-name.ts';
 import { MoldauError } from '../errors.ts';
 import type {
   BackupVerification,
+  DeletedTopic,
   ForkSpec,
   PointChoice,
   RestoreDescription,
@@ -86,7 +88,15 @@ export function wireFork(spec: ForkSpec): Unversioned<ForkTopicRequest> {
   checkNumber('replicationFactor', replicationFactor);
   if (timeMs !== undefined && !(Number.isSafeInteger(timeMs) && timeMs >= 0))
     throw new MoldauError('INVALID_ARGUMENT', `timeMs must be a Unix time in whole milliseconds, not ${timeMs}`);
-  return { ...wirePoint(spec), source, name, timeMs, replicationFactor, configs: wireConfigs(spec.configs) };
+  return {
+    ...wirePoint(spec),
+    source,
+    name,
+    timeMs,
+    replicationFactor,
+    configs: wireConfigs(spec.configs),
+    hidesBackups: false,
+  };
 }
 
 export function wireUndelete(spec: UndeleteSpec): Unversioned<UndeleteTopicRequest> {
@@ -96,6 +106,14 @@ export function wireUndelete(spec: UndeleteSpec): Unversioned<UndeleteTopicReque
   checkTopicName(newName);
   checkText('topicId', topicId);
   return { name, topicId, newName, configs: wireConfigs(spec.configs) };
+}
+
+export function wirePurge(topic: Pick<DeletedTopic, 'name' | 'topicId'>): Unversioned<PurgeDeletedTopicRequest> {
+  checkObject('the argument of purgeDeletedTopic', topic);
+  const { name, topicId } = topic;
+  checkTopicName(name);
+  checkText('topicId', topicId);
+  return { name, topicId };
 }
 
 /** The keeper has applied all changes of this client before it answers. So a topic that it lacks is not worth a retry. */

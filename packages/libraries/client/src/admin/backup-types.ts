@@ -91,7 +91,7 @@ export interface ForkSpec {
 
 export interface UndeleteSpec {
   readonly name: string;
-  /** Chooses among the deleted topics of that name. Default: the last. */
+  /** Chooses among the deleted topics of that name. Default: the last, with a warning if there are others. */
   readonly topicId?: string | undefined;
   /** Default: the old name. */
   readonly newName?: string | undefined;
@@ -106,6 +106,10 @@ export interface MadeTopic {
   readonly partitions: number;
   /** What differs from its source. */
   readonly warnings: readonly string[];
+  /** Whether groups and share groups continue where they were. Only after an undelete under the old name. */
+  readonly hasGroupOffsets: boolean;
+  /** Whether it lacks records or offsets that were asked for. A warning says which. */
+  readonly isPartial: boolean;
 }
 
 export interface DeletedTopic {
@@ -116,4 +120,6 @@ export interface DeletedTopic {
   readonly expiresMs: number;
   readonly partitions: number;
   readonly bytes: number;
+  /** Whether the offsets of its groups are kept too. That needs level 17 of `metadata.version` at the deletion. */
+  readonly hasGroupOffsets: boolean;
 }

@@ -36,13 +36,22 @@ export function DeletedTopics() {
               title: 'Actions',
               kind: 'actions',
               cell: (topic) => (
-                <ChangeButton
-                  look="quiet"
-                  label={`Undelete ${topic.topic_name}`}
-                  dialog={(close) => <Undelete topic={topic} onClose={close} />}
-                >
-                  Undelete
-                </ChangeButton>
+                <>
+                  <ChangeButton
+                    look="quiet"
+                    label={`Undelete ${topic.topic_name}`}
+                    dialog={(close) => <Undelete topic={topic} onClose={close} />}
+                  >
+                    Undelete
+                  </ChangeButton>
+                  <ChangeButton
+                    look="quiet"
+                    label={`Purge ${topic.topic_name}`}
+                    dialog={(close) => <Purge topic={topic} onClose={close} />}
+                  >
+                    Purge
+                  </ChangeButton>
+                </>
               ),
             },
           ]}
@@ -68,9 +77,35 @@ function Undelete({ topic, onClose }: { readonly topic: DeletedTopicData; readon
       onClose={onClose}
     >
       <p>
-        Its records and configs come back. The offsets of groups do not, so a running consumer may read it all again.
+        Its records and configs come back.{' '}
+        {topic.has_group_offsets && name === topic.topic_name
+          ? 'Groups continue at the offsets that they had.'
+          : 'The offsets of groups do not, so a running consumer may read it all again.'}
       </p>
       <TextField label="Name" required value={name} onChange={setName} />
+    </FormDialog>
+  );
+}
+
+function Purge({ topic, onClose }: { readonly topic: DeletedTopicData; readonly onClose: () => void }) {
+  const { topic_name: name, topic_id: id } = topic;
+  const purge = async (): Promise<string> => {
+    await send('DELETE', `${CLUSTER}/deleted-topics/${encodeURIComponent(name)}?topic_id=${encodeURIComponent(id)}`);
+    return `Purged the deleted topic ${name}.`;
+  };
+  return (
+    <FormDialog
+      title={`Purge the deleted topic ${name}?`}
+      submit="Purge"
+      danger
+      confirmName={name}
+      onSubmit={purge}
+      onClose={onClose}
+    >
+      <p>
+        It was deleted {formatTime(topic.deleted_ms)}, and can then no longer come back. This cannot be undone. The
+        bucket frees its records within two days, unless restore points or forks have them.
+      </p>
     </FormDialog>
   );
 }

@@ -34,7 +34,8 @@ export function DeleteTopic({ topic, onClose }: { readonly topic: string; readon
 }
 
 function undoText(undeleteMs: number | null = 0): string {
-  if (undeleteMs === null) return 'There may be no way back.';
+  if (undeleteMs === null)
+    return 'There may be no way back: only a tiered topic is kept, for its undelete.retention.ms.';
   if (undeleteMs === 0) return 'This cannot be undone.';
-  return `For ${formatDuration(undeleteMs)}, the page Backups can bring back its records and configs.`;
+  return `For ${formatDuration(undeleteMs)}, the page Backups can bring back its records and configs. They are kept that long, and longer in restore points and forks.`;
 }

@@ -393,6 +393,8 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
     const { topic_id } = (await api.get('/deleted-topics')).data[0];
     await api.ok('POST', '/deleted-topics/at-point/undelete', { topic_id, topic_name: 'back' });
     await soon('/topics/back/summary').toMatchObject({ records_count: expect.toSatisfy((count) => count >= 10) });
+    await api.ok('DELETE', `/deleted-topics/at-point?topic_id=${topic_id}`);
+    expect((await api.get('/deleted-topics')).data).toEqual([]);
     await api.ok('DELETE', '/broker-configs/backup.enable');
   });
 
@@ -411,6 +413,7 @@ describe.each(['grpc', 'kafka'] as const)('admin routes over %s', (protocol) => 
             'forkTopic',
             'listDeletedTopics',
             'undeleteTopic',
+            'purgeDeletedTopic',
           ],
     );
   });

@@ -744,7 +744,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
     { file: 'cluster/tier/src/tree/cut.ts', find: 'header.maxTimestamp > timeMs', replace: 'false' },
   ],
   'deletion-without-closure': [
-    { file: 'cluster/broker/src/partition/partition.ts', find: 'this.closure !== undefined &&', replace: 'false &&' },
+    { file: 'cluster/broker/src/partition/partition.ts', find: 'this.closure !== undefined', replace: 'false' },
   ],
   'groups-are-not-downloaded': [
     {

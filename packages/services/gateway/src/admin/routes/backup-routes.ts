@@ -10,6 +10,7 @@ import {
   DeletedTopicData,
   ForkTopicRequest,
   MadeTopicData,
+  PurgeTopicQuery,
   RestorePointData,
   UndeleteTopicRequest,
 } from '../shapes/backup.ts';
@@ -75,6 +76,7 @@ export function backupRoutes(): Route[] {
             expires_ms: topic.expiresMs,
             partitions_count: topic.partitions,
             size_bytes: topic.bytes,
+            has_group_offsets: topic.hasGroupOffsets,
           })),
         ),
     ),
@@ -95,6 +97,17 @@ export function backupRoutes(): Route[] {
         return madeData(await admin.undeleteTopic(spec, SLOW_CALL).finally(() => forgetPolicies(client)));
       },
     ),
+    adminRoute(
+      {
+        method: 'delete',
+        path: '/deleted-topics/{topic_name}',
+        id: 'purgeDeletedTopic',
+        summary: 'Stop keeping a deleted topic',
+        query: PurgeTopicQuery,
+      },
+      ({ admin, path, query }) =>
+        admin.purgeDeletedTopic({ name: path.topic_name, topicId: query.topic_id }, SLOW_CALL),
+    ),
   ];
 }
 
@@ -110,6 +123,13 @@ function configsOf({ configs = [] }: Pick<ForkTopicRequest, 'configs'>): Record<
   return Object.fromEntries(configs.map(({ name, value }) => [name, value]));
 }
 
-function madeData({ name, topicId, partitions, warnings }: MadeTopic): MadeTopicData {
-  return { topic_name: name, topic_id: topicId, partitions_count: partitions, warnings: [...warnings] };
+function madeData({ name, topicId, partitions, warnings, hasGroupOffsets, isPartial }: MadeTopic): MadeTopicData {
+  return {
+    topic_name: name,
+    topic_id: topicId,
+    partitions_count: partitions,
+    warnings: [...warnings],
+    has_group_offsets: hasGroupOffsets,
+    is_partial: isPartial,
+  };
 }

@@ -48,6 +48,7 @@ export const DeletedTopicData = z
     expires_ms: Long,
     partitions_count: z.int(),
     size_bytes: Long,
+    has_group_offsets: z.boolean().openapi({ description: 'An undelete under the old name brings them back.' }),
   })
   .openapi('DeletedTopic');
 export type DeletedTopicData = z.infer<typeof DeletedTopicData>;
@@ -72,14 +73,28 @@ export type ForkTopicRequest = z.infer<typeof ForkTopicRequest>;
 /** `POST ~/deleted-topics/{topic_name}/undelete` */
 export const UndeleteTopicRequest = z
   .strictObject({
-    topic_id: z.string().min(1).optional().openapi({ description: 'Default: the last topic of that name.' }),
+    topic_id: z
+      .string()
+      .min(1)
+      .optional()
+      .openapi({ description: 'Default: the last topic of that name, with a warning if there are others.' }),
     topic_name: z.string().optional().openapi({ description: 'Default: the old name.' }),
     configs,
   })
   .openapi('UndeleteTopicRequest');
 export type UndeleteTopicRequest = z.infer<typeof UndeleteTopicRequest>;
 
+/** `DELETE ~/deleted-topics/{topic_name}` */
+export const PurgeTopicQuery = z.object({ topic_id: z.string().min(1) });
+
 export const MadeTopicData = z
-  .object({ topic_name: z.string(), topic_id: z.string(), partitions_count: z.int(), warnings: z.array(z.string()) })
+  .object({
+    topic_name: z.string(),
+    topic_id: z.string(),
+    partitions_count: z.int(),
+    warnings: z.array(z.string()),
+    has_group_offsets: z.boolean(),
+    is_partial: z.boolean().openapi({ description: 'It lacks records or offsets. A warning says which.' }),
+  })
   .openapi('MadeTopic');
 export type MadeTopicData = z.infer<typeof MadeTopicData>;

@@ -9,6 +9,7 @@ import { addConfig } from '../config/command.ts';
 export function addTopic(program: Command, act: Act): void {
   const load = () => import('./topic.ts');
   const loadFork = () => import('./fork.ts');
+  const loadDeleted = () => import('./deleted.ts');
   const topic = program.command('topic').alias('topics').description('topics and their settings');
   topic
     .command('create <names...>')
@@ -25,7 +26,7 @@ export function addTopic(program: Command, act: Act): void {
     .option('--deleted', 'instead, the deleted topics that can come back')
     .action(({ deleted }: { deleted?: true }, command: Command) =>
       act(command, async (context) =>
-        deleted ? (await loadFork()).listDeletedTopics(context) : (await load()).listTopics(context),
+        deleted ? (await loadDeleted()).listDeletedTopics(context) : (await load()).listTopics(context),
       ),
     );
   topic
@@ -59,10 +60,18 @@ export function addTopic(program: Command, act: Act): void {
   topic
     .command('undelete <name> [new-name]')
     .description('bring a deleted tiered topic back, within its undelete.retention.ms')
-    .option('--id <id>', 'from topic list --deleted; default: the last topic of that name', nonEmpty)
+    .option('--id <id>', 'from topic list --deleted; needed if several deleted topics have the name', nonEmpty)
+    .option('--partial', 'exit with 0 also if it lacks records, or offsets of groups')
     .option('-c, --config <name=value>', 'replaces a setting of the topic; repeatable', collect)
     .action((name: string, newName: string | undefined, options, command: Command) =>
       act(command, async (context) => (await loadFork()).undeleteTopic(context, { ...options, name, newName })),
+    );
+  topic
+    .command('purge <names...>')
+    .description('stop keeping deleted topics, so that they cannot come back')
+    .option('--id <id>', 'from topic list --deleted; default: all deleted topics with these names', nonEmpty)
+    .action((names: string[], { id }: { id?: string }, command: Command) =>
+      act(command, async (context) => (await loadDeleted()).purgeTopics(context, names, id)),
     );
   topic
     .command('fork <source> [name]')
@@ -70,6 +79,7 @@ export function addTopic(program: Command, act: Act): void {
     .option('--at <time>', `records up to: 10:42 by this machine's clock; -15m; ${TIME_HELP}. Default: all`)
     .option('--point <id>', 'records of this restore point, which keeps transactions whole', nonEmpty)
     .option('--store <id>', 'take the source from another cluster of backup list --all', nonEmpty)
+    .option('--partial', 'exit with 0 also if it lacks records from before the time')
     .option('-r, --replication-factor <count>', "default: the source's", integer(1))
     .option('-c, --config <name=value>', 'replaces a setting of the source; repeatable', collect)
     .action((source: string, name: string | undefined, options, command: Command) =>

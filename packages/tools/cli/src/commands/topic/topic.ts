@@ -1,4 +1,4 @@
-import { counted } from '@moldau/base';
+import { counted, printable } from '@moldau/base';
 import type { Admin, TopicDescription } from '@moldau/client';
 import { idleTopicConfigs } from '@moldau/settings';
 import { type Context, itemErrors, type PartialOutcome } from '../../context.ts';
@@ -6,6 +6,7 @@ import { settings } from '../../input/settings.ts';
 import type { JsonError } from '../../output/json.ts';
 import type { Column } from '../../output/table.ts';
 import { partitionOffsets } from '../../partitions/partition-offsets.ts';
+import { undoLines } from './deleted.ts';
 
 export interface CreateOptions {
   readonly partitions?: number;
@@ -134,6 +135,12 @@ export async function deleteTopics(context: Context, names: readonly string[]): 
   const found = topics.map(({ name }) => name);
   if (found.length === 0) return await context.show({ kind, items: [], columns: [NAME], errors });
   const what = `this deletes ${found.join(', ')} and all their records (${await amountIn(context, admin, topics)})`;
+  const isAsked = context.options.yes !== true && context.options.dryRun !== true;
+  for (const line of await undoLines(context, admin, found)) {
+    // It belongs to the question, which -q does not hide.
+    if (isAsked) context.io.stderr.write(`${printable(line)}\n`);
+    else context.note(line);
+  }
   if (context.options.dryRun === true) {
     context.note(`${what}: --dry-run, nothing was deleted`);
     return await context.show({ kind, items: [], columns: [NAME], errors });

@@ -1,0 +1,98 @@
+import { type MetadataOffset, RequestError, type RpcContext, type UnaryMethod } from '@moldau/base';
+import type { Heads } from '@moldau/coordinators';
+import { allowsBackups, type ClusterImage, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
+import { ControllerService, type MadeTopicResponse } from '@moldau/proto';
+import { type Access, enforce } from '../authorization/access.ts';
+import type { Action, ClusterAction } from '../authorization/permissions.ts';
+import { changeMetadata } from '../controller-link/controller-requests.ts';
+import { withAudit } from '../service/forwarding/forward.ts';
+import { checkCurrent } from '../service/leadership.ts';
+import type { Services } from '../service/services.ts';
+import { chargeMutations } from './forwarded-requests.ts';
+
+/** Longest wait for the keeper. A restore point may have to wait for a round of uploads. */
+const KEEPER_TIMEOUT_MS_MAX = 600_000;
+
+export interface Versioned {
+  readonly metadataOffset: MetadataOffset;
+}
+
+/** One call of a client. All methods throw RequestError. */
+export class BackupCall {
+  readonly access: Access;
+  readonly #requests: Services['requests'];
+  readonly #services: Services;
+  readonly #heads: Heads;
+  readonly #context: RpcContext;
+
+  constructor(services: Services, heads: Heads, context: RpcContext) {
+    this.access = services.authorizer.admit(context);
+    this.#requests = services.requests;
+    this.#services = services;
+    this.#heads = heads;
+    this.#context = context;
+  }
+
+  get image(): ClusterImage {
+    return this.#requests.image();
+  }
+
+  needs(action: ClusterAction): ClusterAction {
+    enforce(this.access.clusterRejection(action));
+    return action;
+  }
+
+  /** Asking the keeper would create its topic, which a mere look at a cluster without backups must not do. */
+  hasKeeper(): boolean {
+    checkCurrent(this.#requests.isCurrent);
+    const image = this.#requests.image();
+    return allowsBackups(image.features) && image.storeId !== '' && topicByName(image, TIER_STATE_TOPIC) !== undefined;
+  }
+
+  /** Nor must a call that is sure to fail. */
+  needsStore(consequence: string): void {
+    checkCurrent(this.#requests.isCurrent);
+    if (this.#requests.image().storeId === '')
+      throw new RequestError('INVALID_REQUEST', `This cluster has no tiered topics. ${consequence}`);
+  }
+
+  async ask<Request extends Versioned, Response>(
+    method: UnaryMethod<Request, Response>,
+    request: Request,
+  ): Promise<Response> {
+    const metadataOffset = this.hasKeeper()
+      ? this.#requests.image().offset
+      : (await changeMetadata(this.#services, ControllerService.openStore, {})).metadataOffset;
+    const timeoutMs = Math.min(
+      Math.max(this.#context.deadlineMs - this.#requests.clock.nowMs(), 1),
+      KEEPER_TIMEOUT_MS_MAX,
+    );
+    return await this.#heads.call(method, { ...request, metadataOffset }, timeoutMs);
+  }
+
+  /** Only the keeper knows the number of partitions. So the quota is charged with one before, and with the rest after. */
+  async makeTopic<Request extends Versioned>(
+    action: Action,
+    resource: string,
+    method: UnaryMethod<Request, MadeTopicResponse>,
+    request: Request,
+  ): Promise<MadeTopicResponse> {
+    chargeMutations(this.#services, this.#context, 1);
+    const made = await this.change(action, resource, method, request);
+    this.#services.quotas.charge('controller_mutation_rate', this.#context, made.partitions - 1);
+    return made;
+  }
+
+  change<Request extends Versioned, Response>(
+    action: Action,
+    resource: string,
+    method: UnaryMethod<Request, Response>,
+    request: Request,
+  ): Promise<Response> {
+    return withAudit(
+      this.access,
+      () => this.ask(method, request),
+      () => [{ action, resource }],
+    );
+  }
+}
