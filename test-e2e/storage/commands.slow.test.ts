@@ -29,10 +29,10 @@ test('storage: status shows evicted records, adopt keeps them, and reset gives t
   await run(cluster, 'produce orders', 'a\nb\n');
   await untilEvicted(cluster, 2);
   expect((await run(cluster, 'storage status')).out).toMatch(
-    /^TOPIC.*WAITING +DAMAGED\norders +1 +[1-9]\d+ B +0 B +2 +0 +0\n$/,
+    /^TOPIC.*WAITING +DAMAGED +SHORT\norders +1 +[1-9]\d+ B +0 B +2 +0 +0 +0\n$/,
   );
   expect((await run(cluster, 'storage status --partitions')).out).toMatch(
-    /END +DAMAGED\norders +0 .*B +0 +2 +2 +2 +0\n$/,
+    /END +DAMAGED +SHORT-ON\norders +0 .*B +0 +2 +2 +2 +0 +-\n$/,
   );
   expect((await ask(cluster, 'storage status plain')).errors).toMatchObject([{ message: 'topic plain is not tiered' }]);
   expect((await ask(cluster, 'storage status nope')).errors).toMatchObject([{ code: 'UNKNOWN_TOPIC_OR_PARTITION' }]);

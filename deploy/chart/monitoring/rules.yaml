@@ -239,7 +239,7 @@ groups:
           summary: "Tiered records of {{ $labels.subject }} {{ $labels.name }} cannot be served."
           description: "`moldau why` tells why, and what to do."
       - alert: MoldauStorageBehind
-        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind=~"storage-unavailable|storage-behind|catalog-not-saved|storage-settings-differ"}[3m]))
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind=~"storage-unavailable|storage-behind|storage-short|catalog-not-saved|storage-settings-differ"}[3m]))
         for: 5m
         labels:
           severity: warning

@@ -213,13 +213,18 @@ export class Broker {
     const moves: DiskMoves = new DiskMoves(opened.ledger.unfinished, () => parts, isServing);
     const cordons: Cordons = new Cordons(() => parts);
     const { heads, transactions } = coordinators;
-    const tiering = new Tiering(ports, logger, {
+    const tiering: Tiering = new Tiering(ports, logger, {
       nodeId,
       storage: config.objectStorage,
       heads,
       transactions,
       image,
       controllers,
+      replica,
+      directoryOf: (partition) => directories.online.find((each) => each === replicas.directoryOf(partition)),
+      channelTo: (id) => coordinators.channels.to(id),
+      bytesPerSecondMax: () => brokerDynamicConfig(image(), nodeId).refillBytesPerSecondMax,
+      refilled: (partition) => client.refilled(partition),
     });
     const replicas: ReplicaManager = new ReplicaManager(ports, logger, nodeId, partitions, directories, {
       placesFor: (replica) => cordons.placesFor(replica),

@@ -38,6 +38,7 @@ export {
 } from './partition/producer-state.ts';
 export type { ReadLimits } from './partition/tail.ts';
 export { type FoundByTimestamp, firstOf, foundInBatch, type TimestampedOffset } from './partition/timestamps.ts';
+export type { RefillOutcome, RefillPart, RefillSource } from './refill/refill-types.ts';
 export { type AbortedTransaction, abortedBy, addTouching } from './segment/aborted-transactions.ts';
 export { type DumpedBatch, dumpSegment, type SegmentFault } from './segment/dump-segment.ts';
 export { segmentName } from './segment/segment.ts';

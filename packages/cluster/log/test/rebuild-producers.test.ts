@@ -46,3 +46,36 @@ test.each([0, 60_000])('truncation: they are also remembered after crashes %i ms
   const send = (producerId: number): string => again.appendAsLeader(recordBatches(batch(producerId)), 1).kind;
   expect([1, 2, 3].map(send)).toEqual(['duplicate', 'duplicate', 'appended']);
 });
+
+test.each(['deletion', 'truncation'])(
+  'producers: they outlast a crash at any step of the checkpoint after a %s',
+  async (change) => {
+    for (let [events, isDone] = [1, false]; !isDone; events++) {
+      const world = new LogWorld(3);
+      world.isPooling = true;
+      world.config = { ...world.config, checkpointBytes: 1e6, tailBytesMax: 0, sharedLogBytesMax: 100 };
+      const directory = await world.open();
+      const log = await createLog(world, directory, SMALL_LOG);
+      const batch = (producerId: number): Uint8Array => batchOf(['x'.repeat(1_000)], { producerId });
+      for (let producerId = 1; producerId < 30; producerId++) appended(log, batch(producerId));
+      log.setHighWatermark(2);
+      await world.settle(directory.checkpoint());
+      log.advanceStartOffset(1);
+      if (change === 'truncation') {
+        await world.settle(directory.checkpoint());
+        log.truncateTo(28).catch(() => undefined);
+        await world.scheduler.run({ until: () => log.endOffset === 28 });
+      }
+      directory.checkpoint().then(
+        () => {
+          isDone = true;
+        },
+        () => undefined,
+      );
+      await world.scheduler.run({ eventsMax: events, until: () => isDone });
+      world.kill();
+      const [, again] = await reopen(world, SMALL_LOG);
+      expect([events, again.appendAsLeader(recordBatches(batch(1)), 1).kind]).toEqual([events, 'duplicate']);
+    }
+  },
+);

@@ -2,7 +2,7 @@ import { present, randomInteger } from '@moldau/base';
 import { splitBatches } from '@moldau/records';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
-import { continues, cutKeeps, RemoteLog, retained, startingAt, withCut } from '../src/index.ts';
+import { continues, cutKeeps, RemoteLog, retainedExtents, startingAt, withCut } from '../src/index.ts';
 import { COMPACTION, inWorld, type Row, type TreeWorld } from './tree-world.ts';
 
 const SEEDS = Array.from({ length: 8 }, (_, seed) => seed);
@@ -77,7 +77,9 @@ async function retain(world: TreeWorld): Promise<void> {
       (config.retentionBytes < 0 || bytesFrom(index + 1) + 100 < config.retentionBytes),
   );
   const start = Math.max(world.head.start, extents[first]?.base ?? world.head.end);
-  world.head = (await retained(world.remote, { config, nowMs, laterBytes: 100 })).head;
+  const kept = await retainedExtents(world.remote, { config, nowMs, wallMs: nowMs, laterBytes: 100 });
+  world.head = startingAt(world.head, kept.start);
+  world.head = { ...world.head, bytes: await world.remote.bytesFrom(kept.start) };
   expect(world.head).toMatchObject({ start, bytes: first < 0 ? 0 : bytesFrom(first) });
 }
 

@@ -1,8 +1,16 @@
 import { present, sleep, storageSecret } from '@moldau/base';
-import { NO_PRODUCERS } from '@moldau/log';
+import { LOG_CONFIG_DEFAULT, NO_PRODUCERS } from '@moldau/log';
 import { TierPage, TierRoot } from '@moldau/proto';
 import { describe, expect, test, vi } from 'vitest';
-import { Bucket, continues, DamagedRange, objectKey, type Pointer, retained, startingAt } from '../src/index.ts';
+import {
+  Bucket,
+  continues,
+  DamagedRange,
+  evictedRetainedFrom,
+  objectKey,
+  type Pointer,
+  startingAt,
+} from '../src/index.ts';
 import { COMPACTION, inWorld, type TreeWorld } from './tree-world.ts';
 
 const HOUR_MS = 3_600_000;
@@ -229,14 +237,17 @@ describe('reads', () => {
 });
 
 describe('retention', () => {
+  async function startAt({ remote, head }: TreeWorld, retentionMs: number, nowMs: number): Promise<number> {
+    const job = { config: { ...LOG_CONFIG_DEFAULT, retentionMs }, nowMs, wallMs: nowMs, laterBytes: 0 };
+    return (await evictedRetainedFrom(remote, head.end, job)).start;
+  }
+
   test('a record that was uploaded with a clock that is behind expires by its timestamp', () =>
     inWorld({}, async (world) => {
       const timestampMs = Math.floor(world.ports.clock.wallMs()) + 1000 * HOUR_MS;
       world.append(['a=1'], { timestampMs });
       await world.upload();
-      const job = { config: { ...world.config, retentionMs: HOUR_MS }, laterBytes: 0 };
-      const startAfter = async (ms: number) =>
-        (await retained(world.remote, { ...job, nowMs: timestampMs + ms })).head.start;
+      const startAfter = (ms: number) => startAt(world, HOUR_MS, timestampMs + ms);
       expect([await startAfter(-HOUR_MS), await startAfter(HOUR_MS), await startAfter(HOUR_MS + 1)]).toEqual([0, 0, 1]);
     }));
 
@@ -246,9 +257,7 @@ describe('retention', () => {
       inWorld({}, async (world) => {
         world.append(['a=1'], { timestampMs });
         await world.upload();
-        const job = { config: { ...world.config, retentionMs: 1000 }, laterBytes: 0 };
-        const startAfter = async (ms: number) =>
-          (await retained(world.remote, { ...job, nowMs: world.nowMs + ms })).head.start;
+        const startAfter = (ms: number) => startAt(world, 1000, world.nowMs + ms);
         expect([await startAfter(1000), await startAfter(1001)]).toEqual([0, 1]);
       }),
   );

@@ -15,7 +15,7 @@ export { MIRROR_CONFIGS, type MirrorState, mirrorStateOf } from './configs/mirro
 export { NODE_CONFIGS } from './configs/node-configs.ts';
 export { SSE_ALGORITHMS, STORAGE_CONFIGS } from './configs/storage-configs.ts';
 export { isThrottled, type ThrottledReplicas, throttledReplicas } from './configs/throttled-replicas.ts';
-export { TIERING, TIERING_CONFIGS } from './configs/tiering-configs.ts';
+export { REFILL_RATE, TIERING, TIERING_CONFIGS } from './configs/tiering-configs.ts';
 export { TOPIC_CONFIGS } from './configs/topic-configs.ts';
 export {
   BATCH_VALIDATION,

@@ -41,7 +41,8 @@ function storedOf(
 ): StoredPartition | undefined {
   const head = replica?.history.head;
   if (!isLedHere(replica) || head === undefined) return undefined;
-  const { log, history } = replica;
+  const { log, history, leader, nodeId } = replica;
+  const starts = [{ brokerId: nodeId, startOffset: log.startOffset }, ...leader.reportedStarts()];
   return {
     ...name,
     startOffset: history.knownStart(),
@@ -51,5 +52,10 @@ function storedOf(
     bucketBytes: head.bytes,
     localBytes: log.sizeBytes,
     damagedOffsets: head.damagedOffsets(),
+    replicas: starts.map(({ brokerId, startOffset }) => ({
+      brokerId,
+      localStartOffset: startOffset,
+      isShort: startOffset > (history.keepFrom ?? Infinity),
+    })),
   };
 }

@@ -8,6 +8,7 @@ import {
   type ReadLimits,
   type ReadResult,
 } from '@moldau/log';
+import type { Push } from '@moldau/proto';
 import type { ReadBudgets } from './disk-reads.ts';
 
 // The records of a partition as clients see them: the bucket's copy below the local start, and the log from there on.
@@ -43,6 +44,12 @@ export interface OpenHead {
   readonly evictableEnd: Offset;
   /** Number of offsets whose copy is known to be missing or damaged. */
   readonly damagedOffsets: () => number;
+  /** No record below `end` has a higher timestamp. */
+  readonly evictedTimes?: { readonly end: Offset; readonly maxTimestamp: number } | undefined;
+  /** A replica that starts above this offset lacks records that its disk should keep. Undefined while that is unknown. */
+  readonly keepFrom: Offset | undefined;
+  /** The leader is known to lack none. */
+  readonly isWhole: boolean;
   /** The saved compacted end; 0 while unknown. */
   readonly cleanableEnd: Offset;
   /** Returns no batch only if none from `from` on ends at or below `limits.end`. `minOneBatch` is always set. */
@@ -67,6 +74,8 @@ export class History {
   readonly #clock: Clock;
   readonly #owner: { historyChanged(): void };
   #head: OpenHead | undefined;
+  /** What a follower has last heard from its leader. */
+  #told: Pick<Push, 'logStart' | 'keepFrom'> | undefined;
   /** The fetch that began a download may have ended. The next one must learn of the damage without another. */
   #damage: { readonly from: Offset; readonly endMs: number; readonly error: RequestError } | undefined;
   #deletionCount = 0;
@@ -97,6 +106,35 @@ export class History {
     return startOffset === 0 || !this.isTiered ? startOffset : undefined;
   }
 
+  /**
+   * The offset below which no disk of the partition needs records. A leader's log may start later than retention asks for,
+   * and its followers must not follow it there.
+   */
+  get deletedBelow(): Offset {
+    const { startOffset } = this.#log;
+    if (this.#told !== undefined) return this.#told.logStart;
+    return this.#head?.isWhole ? startOffset : (this.startOffset ?? 0);
+  }
+
+  /** See {@link OpenHead.keepFrom}. */
+  get keepFrom(): Offset | undefined {
+    const { keepFrom } = this.#told ?? this.#head ?? {};
+    return keepFrom === undefined ? undefined : Math.max(keepFrom, this.deletedBelow);
+  }
+
+  /** Whether this replica is known to lack records that its disk should keep. */
+  get isShort(): boolean {
+    return this.#log.startOffset > (this.keepFrom ?? Infinity);
+  }
+
+  /** The epochs with which the leader compares the log of a follower, which may begin before its own. */
+  get epochs(): LogEpochs {
+    const { epochs, startOffset, endOffset } = this.#log;
+    if (this.#head === undefined || this.#head.end < startOffset) return epochs;
+    const all = this.#allEpochs();
+    return { latest: all.latest, entries: all.entries, endOffsetFor: (epoch) => all.endOffsetFor(epoch, endOffset) };
+  }
+
   get memoryStart(): Offset {
     return this.#log.memoryStart;
   }
@@ -119,6 +157,13 @@ export class History {
     this.#log.setBounds(head && { evictableEnd: head.evictableEnd, cleanableEnd: head.cleanableEnd });
     this.followStart();
     this.#owner.historyChanged();
+  }
+
+  /** Takes the offsets of a follower's leader. Undefined when it no longer follows that one. */
+  setTold(told: Pick<Push, 'logStart' | 'keepFrom'> | undefined): void {
+    const isSame = told?.logStart === this.#told?.logStart && told?.keepFrom === this.#told?.keepFrom;
+    // A copy, since a push holds records.
+    if (!isSame) this.#told = told && { logStart: told.logStart, keepFrom: told.keepFrom };
   }
 
   /** Raises the local start to the head's, as far as the high watermark allows. */
@@ -184,7 +229,7 @@ export class History {
     fromOffset: Offset,
   ): Promise<FoundByTimestamp | undefined> {
     for (let from = fromOffset; ; ) {
-      from = Math.max(from, this.knownStart());
+      from = Math.max(from, timestampMs > this.#evictedTimestampMax ? this.#log.startOffset : this.knownStart());
       if (this.isEvicted(from)) {
         const head = this.#headWith(from);
         const found = await bucketReads.run(() => this.#ask(() => head.offsetForTimestamp(timestampMs, from)));
@@ -202,7 +247,7 @@ export class History {
   /** See {@link PartitionLog.maxTimestamp}. @throws RequestError */
   async maxTimestamp(): Promise<number> {
     const { maxTimestamp, startOffset } = this.#log;
-    if (!this.isEvicted(startOffset - 1)) return maxTimestamp;
+    if (!this.isEvicted(startOffset - 1) || maxTimestamp > this.#evictedTimestampMax) return maxTimestamp;
     const head = this.#openHead();
     return Math.max(maxTimestamp, await this.#ask(() => head.maxTimestamp()));
   }
@@ -223,6 +268,12 @@ export class History {
     if (!this.isTiered) return undefined;
     const { start, end } = this.#openHead();
     return end > start ? end : undefined;
+  }
+
+  /** No evicted record has a higher timestamp. */
+  get #evictedTimestampMax(): number {
+    const times = this.#head?.evictedTimes;
+    return times !== undefined && times.end >= this.#log.startOffset ? times.maxTimestamp : Infinity;
   }
 
   #allEpochs(): EpochHistory {

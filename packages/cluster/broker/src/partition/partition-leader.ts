@@ -273,6 +273,13 @@ export class PartitionLeader {
     if (follower?.source === source) follower.startOffset = startOffset;
   }
 
+  /** Returns the log start offsets that the followers have reported. */
+  reportedStarts(): { readonly brokerId: NodeId; readonly startOffset: Offset }[] {
+    return [...this.#followers].flatMap(([brokerId, { startOffset }]) =>
+      startOffset === undefined ? [] : { brokerId, startOffset },
+    );
+  }
+
   /**
    * Returns the lowest flushed log start offset of all replicas on live brokers; undefined when one has not reported.
    * Records below it are deleted for good on all of them.

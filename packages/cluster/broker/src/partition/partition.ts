@@ -22,6 +22,7 @@ import type { RecordBatches } from '@moldau/records';
 import type { TopicCounters } from '../counters.ts';
 import type { TurnTask } from '../turn.ts';
 import { AckQueue, type WaitingAck } from './ack-queue.ts';
+import type { FollowerLog } from './divergence.ts';
 import { FirstBatch } from './first-batch.ts';
 import { History } from './history.ts';
 import type { PartitionContext } from './partition-context.ts';
@@ -66,6 +67,8 @@ export type PartitionRole =
 /** The replicas that a consumer may read from. */
 export type ReadFrom = 'leader' | 'any replica';
 
+/** Time in which a new leader usually opens its head, and so learns the epochs before its log. */
+const OPENING_MS = 2000;
 const IDLE: PartitionRole = { kind: 'idle' };
 /** Every client sends the batch again after this error. The deletion may still fail. */
 const CLOSED: AppendResult = {
@@ -94,6 +97,7 @@ export class Partition implements TurnTask {
   #state: PartitionState;
   #config: TopicConfig;
   #role: PartitionRole = IDLE;
+  #ledSinceMs = 0;
   #tierId = '';
   #isAdopting = false;
   #broadcastEnd: Offset = 0;
@@ -232,11 +236,18 @@ export class Partition implements TurnTask {
     return [isr, elr, this.leader?.maximalIsr() ?? []].some((members) => members.includes(brokerId));
   }
 
-  /** Returns the offset from which that broker copies if it starts over, when the bucket spares it a part of the log. */
-  shortcutFor(brokerId: NodeId): Offset | undefined {
-    const safeEnd = this.history.head?.safeEnd ?? 0;
-    const isShorter = safeEnd > this.log.startOffset && safeEnd <= this.highWatermark;
-    return isShorter && !this.mayBeElected(brokerId) ? safeEnd : undefined;
+  /**
+   * Whether a follower that cannot continue this leader's log must wait, and not start over: it has older records that the
+   * disks should keep, and this leader is still getting them back. New records come first, so it does not wait while the ISR
+   * needs it.
+   */
+  sparesLogOf(brokerId: NodeId, { startOffset, endOffset }: FollowerLog): boolean {
+    const { history, log, leader } = this;
+    if (!history.isTiered || history.head?.isWhole || this.mayBeElected(brokerId)) return false;
+    const hasOlder = startOffset < Math.min(endOffset, log.startOffset);
+    if (!hasOlder || endOffset <= (history.keepFrom ?? history.deletedBelow)) return false;
+    const isOpening = history.head === undefined && this.#context.clock.nowMs() < this.#ledSinceMs + OPENING_MS;
+    return isOpening || (leader?.hasMinIsr === true && this.isr.length > 1);
   }
 
   /** Applies a change of the metadata or of the topic's configs. */
@@ -291,6 +302,7 @@ export class Partition implements TurnTask {
       nowMs: this.#context.clock.nowMs(),
     });
     this.#role = { kind: 'leader', state };
+    this.#ledSinceMs = this.#context.clock.nowMs();
     this.#context.turn.settle(this);
   }
 
@@ -307,6 +319,7 @@ export class Partition implements TurnTask {
     this.#isAdopting = false;
     if (this.#role.kind === 'idle') return;
     this.#role = IDLE;
+    this.history.setTold(undefined);
     if (this.history.isTiered) this.history.setHead(undefined);
     this.acks.drain((wait) => wait.answerTo.produced(wait, this, 'NOT_LEADER_OR_FOLLOWER'));
     this.deletions.drain((wait) => wait.failed('NOT_LEADER_OR_FOLLOWER'));
@@ -399,7 +412,9 @@ export class Partition implements TurnTask {
   }
 
   /** Applies the offsets of the leader, limited to this log's end. Only a leader evicts. */
-  applyLeaderOffsets({ highWatermark, logStart, cleanableEnd }: Accepted | Push): void {
+  applyLeaderOffsets(told: Accepted | Push): void {
+    const { highWatermark, logStart, cleanableEnd } = told;
+    this.history.setTold(told);
     this.log.setBounds(cleanableEnd === undefined ? undefined : { evictableEnd: 0, cleanableEnd });
     const applied = Math.min(highWatermark, this.log.endOffset);
     const isNews = applied > this.log.highWatermark;

@@ -155,7 +155,7 @@ export class FollowerStream implements TurnTask {
     const countedEnd = this.#context.countedEnd(replica);
     const creditBytes = this.#takeCredit(replica);
     const { flushedStart: logStart } = replica.partition.log;
-    const isNews = countedEnd > replica.reportedEnd || logStart > replica.reportedStart;
+    const isNews = countedEnd > replica.reportedEnd || logStart !== replica.reportedStart;
     if (!isNews && creditBytes === 0) return undefined;
     replica.reportedEnd = Math.max(replica.reportedEnd, countedEnd);
     replica.reportedStart = logStart;

@@ -232,21 +232,21 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
       return;
     }
     const follower = { startOffset: request.logStart, endOffset: request.logEnd, lastEpoch: request.lastEpoch };
-    const { startOffset, endOffset, epochs } = log;
+    const { startOffset, endOffset } = log;
+    const { epochs } = partition.history;
     const { brokerId } = this;
-    // A replica that has started over is empty too. It must not chase the safe end.
-    const isNew = follower.endOffset === 0 && partition.shortcutFor(brokerId) !== undefined;
-    if (isNew || (isBeyondComparison(epochs.entries, follower) && !partition.mayBeElected(brokerId))) {
-      this.#answers.startOver(request.subscription, { partition, leader, brokerId });
-      return;
-    }
-    const response = compareLogs({ firstBatch: firstBatch.offset, startOffset, endOffset, epochs }, follower);
-    if (response.kind === 'agrees') {
+    const response =
+      isBeyondComparison(epochs.entries, follower) && !partition.mayBeElected(brokerId)
+        ? undefined
+        : compareLogs({ firstBatch: firstBatch.offset, startOffset, endOffset, epochs }, follower);
+    if (response?.kind === 'agrees') {
       this.#accept(request, partition, leader);
-    } else if (response.kind === 'diverges') {
+    } else if (response?.kind === 'diverges') {
       this.#answers.diverge(request.subscription, response);
+    } else if (partition.sparesLogOf(brokerId, follower)) {
+      this.#reject(request.subscription, 'OFFSET_NOT_AVAILABLE', 'the leader lacks older records yet', leader);
     } else {
-      this.#answers.startOver(request.subscription, { partition, leader, brokerId });
+      this.#answers.startOver(request.subscription, { partition, leader });
     }
   }
 
@@ -382,13 +382,14 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
   #pushOf(subscription: LeaderSubscription, records: Uint8Array, handOver: boolean): Push {
     const { leader, partition, number } = subscription;
     subscription.sentHighWatermark = leader.highWatermark;
-    const logStart = partition.log.startOffset;
+    const { deletedBelow: logStart, keepFrom } = partition.history;
     const cleanableEnd = partition.log.bounds?.cleanableEnd;
     subscription.sentStart = logStart;
+    subscription.sentKeepFrom = keepFrom;
     subscription.sentCleanableEnd = cleanableEnd;
     this.#behind.delete(subscription);
     const { leaderEpoch, highWatermark } = leader;
-    return { subscription: number, leaderEpoch, highWatermark, logStart, records, handOver, cleanableEnd };
+    return { subscription: number, leaderEpoch, highWatermark, logStart, records, handOver, cleanableEnd, keepFrom };
   }
 
   #sendToCatchUp(subscription: LeaderSubscription): void {

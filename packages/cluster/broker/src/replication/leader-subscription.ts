@@ -26,6 +26,7 @@ export class LeaderSubscription implements PartitionReader {
   /** Log start offset that was sent last. */
   sentStart: Offset;
   sentCleanableEnd: Offset | undefined;
+  sentKeepFrom: Offset | undefined;
   readonly #owner: SubscriptionOwner;
 
   constructor(
@@ -44,7 +45,8 @@ export class LeaderSubscription implements PartitionReader {
     this.leader = of.leader;
     this.creditBytes = of.creditBytes;
     this.sentHighWatermark = of.leader.highWatermark;
-    this.sentStart = of.partition.log.startOffset;
+    this.sentStart = of.partition.history.deletedBelow;
+    this.sentKeepFrom = of.partition.history.keepFrom;
     this.sentCleanableEnd = of.partition.log.bounds?.cleanableEnd;
     const on = { read: () => owner.dirty(this), fault: (fault: unknown) => owner.lost(this, { fault }) };
     this.cursor = new LogCursor(of.partition.log, of.position, on);
@@ -52,11 +54,12 @@ export class LeaderSubscription implements PartitionReader {
     of.partition.addFollower(this);
   }
 
-  /** Whether the follower does not know the latest high watermark, log start offset or cleanable end. */
+  /** Whether the follower does not know the latest high watermark, or what it is to keep. */
   get isBehind(): boolean {
     if (this.leader.highWatermark > this.sentHighWatermark) return true;
-    const { startOffset, bounds } = this.partition.log;
-    return startOffset > this.sentStart || bounds?.cleanableEnd !== this.sentCleanableEnd;
+    const { history, log } = this.partition;
+    if (history.deletedBelow !== this.sentStart || history.keepFrom !== this.sentKeepFrom) return true;
+    return log.bounds?.cleanableEnd !== this.sentCleanableEnd;
   }
 
   moved(): void {

@@ -1,5 +1,5 @@
-import { type ErrorCode, errorNumber, type NodeId } from '@moldau/base';
-import { Accepted, Diverging, type LeaderMessage, Rejected, StartAt } from '@moldau/proto';
+import { type ErrorCode, errorNumber } from '@moldau/base';
+import { type Accepted, Diverging, type LeaderMessage, Rejected, StartAt } from '@moldau/proto';
 import type { Partition } from '../partition/partition.ts';
 import type { PartitionLeader } from '../partition/partition-leader.ts';
 
@@ -17,7 +17,6 @@ const START_OVER_BYTES_MAX = 1024 * 1024;
 interface StartOver {
   readonly partition: Partition;
   readonly leader: PartitionLeader;
-  readonly brokerId: NodeId;
 }
 
 type Responses = Omit<LeaderMessage, 'push'>;
@@ -46,10 +45,10 @@ export class PendingResponses {
     of: { readonly partition: Partition; readonly leader: PartitionLeader; readonly catchUp: boolean },
   ): void {
     const { highWatermark } = of.leader;
-    const logStart = of.partition.log.startOffset;
+    const { deletedBelow: logStart, keepFrom } = of.partition.history;
     const cleanableEnd = of.partition.log.bounds?.cleanableEnd;
     const { catchUp } = of;
-    this.#accepted.set(subscription, Accepted.create({ subscription, highWatermark, logStart, catchUp, cleanableEnd }));
+    this.#accepted.set(subscription, { subscription, highWatermark, logStart, catchUp, cleanableEnd, keepFrom });
   }
 
   diverge(subscription: number, at: { readonly epoch: number; readonly endOffset: number }): void {
@@ -90,7 +89,7 @@ export class PendingResponses {
   #takeStartOvers(): StartAt[] {
     const taken: StartAt[] = [];
     let bytes = 0;
-    for (const [subscription, { partition, leader, brokerId }] of this.#startOver) {
+    for (const [subscription, { partition, leader }] of this.#startOver) {
       if (bytes >= START_OVER_BYTES_MAX || taken.length === RESPONSES_PER_MESSAGE_MAX) break;
       this.#startOver.delete(subscription);
       if (partition.leader !== leader) {
@@ -102,7 +101,7 @@ export class PendingResponses {
         continue;
       }
       const { log } = partition;
-      const offset = partition.shortcutFor(brokerId) ?? partition.firstBatch.offset;
+      const { offset } = partition.firstBatch;
       const producerState = log.producerSnapshot(offset);
       bytes += producerState.length;
       taken.push(

@@ -99,6 +99,12 @@ export class ReplicationClient {
     this.#streamOf(replica)?.progressed(replica);
   }
 
+  /** Called when a refill has lowered the start of the log. */
+  refilled(partition: Partition): void {
+    const replica = this.#replicas.get(partition);
+    if (replica !== undefined) this.#streamOf(replica)?.progressed(replica);
+  }
+
   /** Whether the replica receives the appends of its current leader. */
   isFed(partition: Partition): boolean {
     return this.#replicas.get(partition)?.stage === 'following';

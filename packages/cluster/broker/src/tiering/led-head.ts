@@ -14,6 +14,7 @@ import {
 } from '@moldau/tier';
 import type { Partition } from '../partition/partition.ts';
 import type { PartitionLeader } from '../partition/partition-leader.ts';
+import { KeptRecords } from './kept-records.ts';
 
 type SavedEnds = Pick<Head, 'stableEnd' | 'compactedEnd'>;
 
@@ -31,6 +32,7 @@ export class LedHead {
   readonly partition: Partition;
   readonly key: HeadKey;
   readonly leaderEpoch: LeaderEpoch;
+  readonly kept: KeptRecords;
   /** Whether the partition had never had a record when this leadership began. */
   readonly beganEmpty: boolean;
   head: Head = NEW_HEAD;
@@ -42,8 +44,8 @@ export class LedHead {
   unsavedAt: Offset | undefined;
   /** The next commit raises the start to this. It also restores a start that the keeper has lost. */
   wantedStart: Offset = 0;
-  /** The start for which retention has found the size, and the time of the first extent. */
-  measured: { readonly start: Offset; readonly firstMs: number } | undefined;
+  /** The start for which retention has found the size, and the time of the first evicted segment. */
+  measured: { readonly start: Offset; readonly firstMs: number | undefined } | undefined;
   /** When, and at which size, a compaction was last considered. */
   considered: { readonly wallMs: number; readonly bytes: number } | undefined;
   compaction: RemoteCompaction | undefined;
@@ -74,6 +76,7 @@ export class LedHead {
     this.partition = partition;
     this.key = { tierId: partition.tierId, partition: partition.partition };
     this.leaderEpoch = partition.state.leaderEpoch;
+    this.kept = new KeptRecords(partition);
     this.waiting = { end: partition.highWatermark, sinceMs: nowMs };
     this.#leader = partition.leader;
     this.beganEmpty = !this.isAdopting && partition.log.endOffset === 0;
@@ -128,7 +131,7 @@ export class LedHead {
     const isUncompacted = isCompacted && Math.max(saved.compactedEnd, head.start) < head.firstCopyEnd;
     // The start may lie within a batch, where no replica can begin.
     const isHeld = isResident || isCopyDisabled || isUncompacted || saved.stableEnd <= head.start;
-    return { safeEnd: isHeld ? 0 : saved.stableEnd, cleanableEnd: saved.compactedEnd };
+    return { safeEnd: isHeld || !this.kept.isWhole ? 0 : saved.stableEnd, cleanableEnd: saved.compactedEnd };
   }
 
   /** The disks may have given up the records below this offset before the next commit. */

@@ -23,6 +23,8 @@ export function openHead(context: TieringContext, led: LedHead): OpenHead | unde
     ...led.bounds,
     evictableEnd: Math.min(led.bounds.safeEnd, led.checkedEnd),
     damagedOffsets: () => led.damagedOffsets,
+    keepFrom: led.isMismatched ? undefined : led.kept.of(head)?.keepFrom,
+    isWhole: led.kept.isWhole,
     // The start and the epochs of another history must not apply to the log.
     ...(led.isMismatched && { start: Math.min(head.start, partition.log.startOffset), epochs: [] }),
     read: async (from, limits) => {

@@ -9,13 +9,12 @@ import {
   MissingSecret,
   performCut,
   RemoteLog,
-  retained,
-  startingAt,
   upload,
 } from '@moldau/tier';
 import { expected } from './failures.ts';
 import type { HeadChange } from './head-commits.ts';
 import type { LedHead } from './led-head.ts';
+import { retained, retainedOnDisk } from './retention.ts';
 import { noteDamage, type TieringContext } from './tiering-context.ts';
 
 /** Partitions on which a round works at once. Each may hold a few extents in memory. */
@@ -27,14 +26,21 @@ const CUT_DAMAGE_WAIT_MS = 60_000;
 
 /** Commits the higher starts that retention demands. Puts nothing, so it also works while puts fail. */
 export async function retentionRound(context: TieringContext, leds: readonly LedHead[]): Promise<void> {
+  const { commits, freeze } = context;
   for (const led of leds) led.failure = undefined;
+  // These need no bucket.
+  const onDisk = leds
+    .filter((led) => led.isReady)
+    .map((led) => ({ led, base: led.head, next: retainedOnDisk(led, led.head) }))
+    .filter(({ base, next }) => next.start > base.start);
+  if (!freeze.isOn && onDisk.length > 0) await commits.commit(onDisk);
   const { changes, outage } = await gather(
     context,
     leds.toReversed(),
     () => true,
-    (led) => retain(context, led),
+    (led) => retained(context, led),
   );
-  if (!context.freeze.isOn) await context.commits.commit(changes);
+  if (!freeze.isOn) await commits.commit(changes);
   if (outage !== undefined) throw outage;
 }
 
@@ -89,7 +95,8 @@ export async function cutRound(context: TieringContext, leds: readonly LedHead[]
       const onLoss = givesUpDamage(led, ports.clock.nowMs())
         ? (lost: DamagedRange) => noteDamage(context, led, lost)
         : undefined;
-      return performCut(new RemoteLog(cache, led.head), { ...job, onLoss });
+      // Other records will get the offsets after the cut.
+      return performCut(new RemoteLog(cache, { ...led.head, evictedTimes: undefined }), { ...job, onLoss });
     });
     await out.finish();
     await commits.commit(changes, out.generation);
@@ -112,20 +119,6 @@ export async function newWriter(context: TieringContext): Promise<BlobWriter> {
   const answers = await commits.refresh();
   await heads.prove(answers);
   return new BlobWriter(ports, bucket, { ...answers, hasCopies: context.hasCopies() }, limits);
-}
-
-async function retain({ cache }: TieringContext, led: LedHead): Promise<Head> {
-  const { head: base, config, measured } = led;
-  const { log } = led.partition;
-  const job = { config, nowMs: log.ageNowMs, laterBytes: log.bytesFrom(base.end) };
-  const isSmall = config.retentionBytes < 0 || base.bytes + job.laterBytes < config.retentionBytes;
-  const isYoung = config.retentionMs < 0 || (measured?.firstMs ?? 0) >= job.nowMs - config.retentionMs;
-  if (base.root !== undefined && measured?.start === base.start && isSmall && isYoung) return base;
-  const { head, firstMs } = await retained(new RemoteLog(cache, base), job);
-  led.measured = firstMs === undefined ? undefined : { start: head.start, firstMs };
-  // After the last extent come the segments that were not uploaded.
-  const next = head.root === undefined ? startingAt(head, log.retainedFrom(config)) : head;
-  return next.start === base.start && next.bytes === base.bytes ? base : next;
 }
 
 /**

@@ -1,4 +1,4 @@
-import type { Logger, MetricSample, NodeId, ObjectStorage, Ports, RpcHandler, Timer } from '@moldau/base';
+import type { Logger, MetricSample, ObjectStorage, PartitionId, Ports, RpcHandler, Timer, TopicId } from '@moldau/base';
 import { type Heads, Hold, type TransactionCoordinator } from '@moldau/coordinators';
 import { allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
 import { type ClusterProblem, ControllerService, type PointStepRequest, PointStepResponse } from '@moldau/proto';
@@ -14,6 +14,8 @@ import { HeadCommits } from './head-commits.ts';
 import { LedHead } from './led-head.ts';
 import { openHead } from './open-head.ts';
 import { PointSteps, pointFailure } from './point-steps.ts';
+import { RefillPlans } from './refill-plans.ts';
+import { type RefillOptions, Refills } from './refills.ts';
 import { Repairs } from './repairs.ts';
 import { cutRound, retentionRound, uploadRound } from './rounds.ts';
 import type { TieringContext } from './tiering-context.ts';
@@ -28,8 +30,8 @@ const RETRIES_PER_ROUND = 4;
 /** Partitions that adopt at once, and that one request to the controller names. */
 const ADOPTIONS_MAX = 64;
 
-interface TieringOptions {
-  readonly nodeId: NodeId;
+interface TieringOptions extends RefillOptions {
+  readonly replica: (topicId: TopicId, partition: PartitionId) => Partition | undefined;
   readonly storage: ObjectStorage | undefined;
   readonly heads: Heads;
   readonly transactions: TransactionCoordinator;
@@ -38,7 +40,7 @@ interface TieringOptions {
 }
 
 /** These run side by side, so that none waits for what only another one needs. */
-type Task = 'sync' | 'round' | 'read-back' | 'suspects' | 'adoption' | 'keeper log';
+type Task = 'sync' | 'round' | 'read-back' | 'suspects' | 'kept' | 'adoption' | 'keeper log';
 
 /** What only a broker with object storage has. */
 interface Work {
@@ -46,6 +48,8 @@ interface Work {
   readonly compactions: Compactions;
   readonly evictions: Evictions;
   readonly repairs: Repairs;
+  readonly plans: RefillPlans;
+  readonly refills: Refills;
 }
 
 /** Keeps the bucket's copies of the partitions that this broker leads. Without such partitions it has no timer. */
@@ -87,16 +91,27 @@ export class Tiering {
       hasCopies: () => allowsSecondCopies(options.image().features),
       publish: (led: LedHead) => this.#publish(led),
     };
+    const plans = new RefillPlans(context, ({ topicId, partition }) => {
+      const replica = options.replica(topicId, partition);
+      return replica && this.#leds.get(replica);
+    });
+    const refilled = (partition: Partition): void => {
+      this.update(partition);
+      options.refilled(partition);
+    };
     this.#work = {
       context,
       compactions: new Compactions(context),
       evictions: new Evictions(context),
       repairs: new Repairs(context),
+      plans,
+      refills: new Refills(context, { ...options, refilled }, plans),
     };
   }
 
   /** Called after each change of the role, the state or the configs of a partition that is or was tiered. */
   update(partition: Partition): void {
+    this.#work?.refills.update(partition);
     const known = this.#leds.get(partition);
     if (known?.isCurrent) {
       this.#publish(known);
@@ -128,30 +143,37 @@ export class Tiering {
       for (const led of leds) led.isHurried = true;
       if (leds.length > 0) this.#tickAfter(0);
     };
-    return uploadHandlers(this.#ports, {
+    const handlers = uploadHandlers(this.#ports, {
       failures: this.#failures,
       closures: this.#closures,
       all: () => this.#tiered(),
       hurry,
     });
+    return this.#work === undefined ? handlers : [...handlers, this.#work.plans.handler()];
   }
 
   problems(): ClusterProblem[] {
     const { nodeId, storage } = this.#options;
     const facts = { nodeId, hasStorage: storage !== undefined, roundMs: this.#limits.roundMs };
-    return tieringProblems(this.#ports.clock, this.#tiered(), { ...facts, failures: this.#failures });
+    const problems = tieringProblems(this.#ports.clock, this.#tiered(), { ...facts, failures: this.#failures });
+    return [...problems, ...(this.#work?.refills.problems() ?? [])];
   }
 
   samples(): Iterable<MetricSample> {
     if (this.#work === undefined) return [];
-    const { context, repairs } = this.#work;
-    return [...tieringSamples(context.bucket, this.#tiered(), this.#ports.clock.nowMs()), ...repairs.samples()];
+    const { context, repairs, refills } = this.#work;
+    return [
+      ...tieringSamples(context.bucket, this.#tiered(), this.#ports.clock.nowMs()),
+      ...repairs.samples(),
+      ...refills.samples(),
+    ];
   }
 
   close(): void {
     this.#isClosed = true;
     this.#point?.end();
     this.#leds.clear();
+    this.#work?.refills.close();
     this.#timer?.cancel();
     this.#work?.context.cache.close();
     this.#failures.close();
@@ -166,6 +188,7 @@ export class Tiering {
     this.#point?.uploads.changed(led);
     if (this.#work === undefined || this.#isClosed || led.isAdopting) return;
     const { partition } = led;
+    led.kept.update(led.head);
     partition.history.setHead(openHead(this.#work.context, led));
     if (led.isMismatched)
       this.#failures.log('a log differs from its copy in object storage', partition, mismatchOf(led));
@@ -205,6 +228,7 @@ export class Tiering {
     this.#run('read-back', () => evictions.readBack());
     this.#run('suspects', () => repairs.exchange(ready));
     this.#run('round', () => this.#round(work, [...ready]));
+    this.#run('kept', () => work.plans.measureDoubted(ready));
   }
 
   #run(task: Task, work: () => Promise<void>): void {

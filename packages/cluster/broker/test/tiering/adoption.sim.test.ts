@@ -141,3 +141,18 @@ test('adoption: a damaged sole replica gets its records back', async () => {
   await world.write(['a=1']);
   expect(await world.read()).toEqual([...numbered(30), 'a=1']);
 });
+
+test('adoption: a leader that fails right after it leads again by itself, and its loss costs no record', async () => {
+  const world = await tieredWorld('right after', PAIR);
+  await lose(world, 2);
+  await world.write(numbered(7));
+  await world.uploaded();
+  await failOver(world, 2);
+  await world.served();
+  await world.restart(2);
+  expect([world.leaderId, await world.read()]).toEqual([2, numbered(7)]);
+  world.node(1).disk.wipe();
+  await failOver(world, 1);
+  await world.served();
+  expect(await world.read()).toEqual(numbered(7));
+});

@@ -237,6 +237,8 @@ describe('fetch of evicted records', () => {
     const world = await EvictedWorld.open('gap', { 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0' });
     await world.send(range(0, 30).map((offset) => recordAt(offset, { key: offset === 10 ? 'once' : 'again' })));
     await world.evictedBelow(30);
+    // Too little for a refill.
+    for (const id of [1, 2]) world.node(id).disk.capacityBytes = 280 * 1024 * 1024;
     world.controller.setConfig('t', 'local.retention.bytes', '1000000');
     await world.send(range(30, 50).map((offset) => recordAt(offset, { key: offset === 30 ? 'again' : `${offset}` })));
     await world.until(() => (world.broker(2).replica(world.topicId, 0)?.log.bounds?.cleanableEnd ?? 0) > 30);
@@ -421,12 +423,14 @@ describe('a new replica of a tiered partition', () => {
     return world.replica(3, world.topicId)?.startOffset;
   }
 
-  test('copies from the oldest open transaction on, and leads with all records and producers', async () => {
-    const world = await EvictedWorld.open('new', { 'local.retention.bytes': '1000000' });
+  test('copies what the leader has kept, and leads with all records and producers', async () => {
+    const world = await EvictedWorld.open('new');
     const sent = (producerId: number, baseSequence: number, transactional = false): Uint8Array =>
       recordAt(baseSequence, { transactional, producer: { producerId, producerEpoch: 0, baseSequence } });
     await world.send([...range(0, 20).map((sequence) => sent(5, sequence)), sent(7, 0, true), recordAt(21)]);
-    expect([await addReplica(world), world.replica(1, world.topicId)?.startOffset]).toEqual([20, 0]);
+    const start = await addReplica(world);
+    expect(start).toBe(world.replica(1, world.topicId)?.startOffset);
+    expect(start).toBeGreaterThan(0);
     world.controller.moveLeader(world.topicId, 0, 3);
     await world.run(2_000);
     await world.send([sent(5, 19), sent(5, 20)]);

@@ -52,11 +52,12 @@ test('uploads: nothing is evicted before a catalog has the head, or while copyin
   await world.write(numbered(5));
   await world.uploaded();
   await world.run(2000);
+  expect(world.led.log.startOffset).toBe(5);
   await world.configure({ 'remote.log.copy.disable': 'true', 'local.retention.bytes': '-2' });
   world.bucket.heal();
   await world.write(numbered(5));
   await world.run(3000);
-  expect(world.led).toMatchObject({ log: { startOffset: 5 }, history: { head: { end: 10, safeEnd: 0 } } });
+  expect(world.led.history.head).toMatchObject({ end: 10, safeEnd: 0 });
   await world.configure({ 'remote.log.copy.disable': 'false', 'local.retention.bytes': '0' });
   await world.evicted();
   expect(await world.read()).toHaveLength(15);
@@ -149,9 +150,9 @@ test('uploads: the requests for quiet partitions do not grow with their number, 
 });
 
 test('retention: bytes on both disk and bucket count once, whatever failed and whoever leads', async () => {
-  const world = await tieredWorld('size', { configs: { 'retention.bytes': '6000', 'segment.bytes': '1400' } });
+  const world = await tieredWorld('size', { configs: { 'retention.bytes': '6000', 'segment.bytes': '1000' } });
   world.bucket.inject({ kind: 'lost-response', operation: 'put', keyPart: 'objects' });
-  await world.write(numbered(30));
+  for (const pair of numbered(30)) await world.write([pair]);
   await world.run(2000);
   world.bucket.heal();
   await world.uploaded();

@@ -6,7 +6,7 @@ import {
   cutKeeps,
   type Head,
   RemoteLog,
-  retained,
+  retainedExtents,
   TIER_LIMITS_DEFAULT,
 } from '@moldau/tier';
 import { type KeeperContext, storeAccess } from '../tier/keeper-context.ts';
@@ -34,7 +34,8 @@ export interface Finding {
 export async function survey(context: KeeperContext, heads: readonly Head[], retention: Retention): Promise<Finding[]> {
   const [blobs, queue] = [emptyCache(context), new JobQueue(SURVEYS_MAX)];
   const job = {
-    config: { ...retention, compaction: undefined },
+    config: retention,
+    wallMs: context.clock.wallMs(),
     nowMs: context.clock.wallMs() + RETURN_GRACE_MS,
     laterBytes: 0,
   };
@@ -51,7 +52,7 @@ export async function survey(context: KeeperContext, heads: readonly Head[], ret
         lacksKeys,
         dropsEarlier,
         isEmpty,
-        expires: !isEmpty && (await retained(remote, job)).head.start > head.start,
+        expires: !isEmpty && (await retainedExtents(remote, job)).start > head.start,
       },
     ];
   };

@@ -10,7 +10,7 @@ const WRITE_BYTES = MIB;
 /** Bytes after which the file is synced. One sync of the whole file would delay other users of the disk for seconds. */
 const SYNC_BYTES = 16 * MIB;
 
-/** Writes the batches that a compaction keeps to the file of a new segment. */
+/** Writes the batches that a compaction keeps, or a refill brings back, to the file of a new segment. */
 export class CompactedSegment {
   readonly #ports: { readonly disk: Disk; readonly checksum: Checksum };
   readonly #directory: string;
@@ -37,7 +37,7 @@ export class CompactedSegment {
   }
 
   /** @param source the segment that the batch comes from */
-  async add(batch: Uint8Array, source: Segment): Promise<void> {
+  async add(batch: Uint8Array, source: Pick<Segment, 'createdMs' | 'newestMs'>): Promise<void> {
     const header = parseBatchHeader(batch);
     this.#segment ??= this.#begin(header, source);
     const segment = this.#segment;
@@ -96,7 +96,7 @@ export class CompactedSegment {
     }
   }
 
-  #begin({ baseOffset }: BatchHeader, { createdMs }: Segment): Segment {
+  #begin({ baseOffset }: BatchHeader, { createdMs }: Pick<Segment, 'createdMs'>): Segment {
     const facts = {
       baseOffset,
       generation: this.#generation,

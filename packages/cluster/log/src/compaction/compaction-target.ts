@@ -22,6 +22,11 @@ export interface CompactionTarget {
    * before ends. With a later end it would, as a leader, let other replicas keep records that were never committed.
    */
   readonly beginsEpoch: (header: BatchHeader) => boolean;
+  /**
+   * Whether the batch ends a transaction that began below the start of a tiered log. It must stay: a refill may bring the
+   * records back, and the transaction would look open.
+   */
+  readonly endsEvicted: (batch: Uint8Array, header: BatchHeader) => boolean;
   /** Returns the aborted transactions that may have records in the segment. */
   readonly abortedIn: (segment: Segment) => Promise<readonly AbortedTransaction[]>;
   /** Reports damage that the compaction has found, as a read does. */

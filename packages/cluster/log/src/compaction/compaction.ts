@@ -171,7 +171,8 @@ export class Compaction {
       const isFromLeader = source.generation === 0;
       const sourceRules = { ...rules, isFromLeader, isAborted: (header: BatchHeader) => aborted.has(header) };
       await this.#scan(source, 0, async (batch, header) => {
-        const kept = await cleanedBatch(this.#ports, batch, header, sourceRules);
+        const isKept = this.#log.endsEvicted(batch, header);
+        const kept = isKept ? batch : await cleanedBatch(this.#ports, batch, header, sourceRules);
         isChanged ||= kept !== batch;
         if (kept === undefined) return true;
         transactions.keep(header);

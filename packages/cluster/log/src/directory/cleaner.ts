@@ -56,6 +56,8 @@ export class Cleaner {
   #running: Promise<void> = Promise.resolve();
   /** The log that is being compacted, and the end of this work. */
   #current: { readonly log: PartitionLog; readonly done: Promise<unknown> } | undefined;
+  /** Logs whose next compaction must wait. */
+  readonly #held = new Set<PartitionLog>();
   #timer: Timer | undefined;
   #wake: () => void = () => undefined;
   #isStopped = false;
@@ -93,6 +95,13 @@ export class Cleaner {
     await this.#current.done.catch(() => undefined);
   }
 
+  /** Runs the work, and begins no compaction of the log meanwhile. Returns undefined if one is running. */
+  without<T>(log: PartitionLog, work: () => Promise<T>): Promise<T> | undefined {
+    if (this.#current?.log === log) return undefined;
+    this.#held.add(log);
+    return work().finally(() => this.#held.delete(log));
+  }
+
   /** Highest share of new bytes in a log. */
   get dirtyRatioMax(): number {
     return this.#plans().reduce((max, { plan }) => Math.max(max, plan.dirtyRatio), 0);
@@ -120,7 +129,7 @@ export class Cleaner {
     const cancelled = new Set<PartitionLog>();
     while (!this.#isOver) {
       const [job] = this.#plans()
-        .filter(({ log, plan }) => plan.isDue && !cancelled.has(log))
+        .filter(({ log, plan }) => plan.isDue && !cancelled.has(log) && !this.#held.has(log))
         .sort((left, right) => compareUrgency(left.plan, right.plan));
       if (job === undefined || this.#core.isFull) {
         cancelled.clear();

@@ -1,4 +1,13 @@
-import { assert, type Checksum, DiskError, type Logger, type Ports, randomFraction, type Timer } from '@moldau/base';
+import {
+  assert,
+  type Checksum,
+  DiskError,
+  type Logger,
+  type Offset,
+  type Ports,
+  randomFraction,
+  type Timer,
+} from '@moldau/base';
 import { AgeClock } from '../age-clock.ts';
 import { writeCheckedFile } from '../checked-file.ts';
 import type { FrameLog, WorkBeside } from '../journal/frame-log.ts';
@@ -30,6 +39,8 @@ export interface LogObserver {
   changed(log: PartitionLog, frame: PartitionFrame): void;
   /** Called when compacted segments have replaced others, before their files are removed. */
   compacted(log: PartitionLog): void;
+  /** Called when a refill has lowered the start. The segments below `end` may be new. */
+  refilled(log: PartitionLog, end: Offset): void;
   /** Called when the copy in `directory` has all changes so far, before the log switches to it, and when a move has failed. */
   moves(log: PartitionLog, step: 'copied' | 'switched' | 'failed', directory: string): void;
 }
@@ -75,6 +86,8 @@ export class DirectoryCore implements LogHost {
   readonly space: FreeSpace;
   readonly census: LogCensus;
   readonly reads: Set<Promise<unknown>> = new Set();
+  /** Size of all appends so far. */
+  appendedBytes = 0;
   readonly #events: LogDirectoryEvents;
   readonly #segmentWrites: SegmentWrites;
   readonly #overdue = new Set<PartitionLog>();
@@ -277,6 +290,11 @@ export class DirectoryCore implements LogHost {
   put(frame: JournalFrame, beside?: WorkBeside): void {
     const { type, parts } = encodeJournalFrame(frame);
     this.frames.append(type, parts, beside);
+    this.checkpointLater();
+  }
+
+  /** Makes sure that a checkpoint comes within its interval. */
+  checkpointLater(): void {
     this.#checkpointTimer ??= this.ports.timers.after(this.#checkpointDelayMs(), () => this.#onCheckpointDue());
   }
 
@@ -295,6 +313,7 @@ export class DirectoryCore implements LogHost {
     this.#unflushed.add(log);
     this.#holds(log, bytes);
     this.space.take(bytes);
+    this.appendedBytes += bytes;
     if (this.#isCheckpointDue()) this.#onCheckpointDue();
     if (log.config.durability === 'replicated') this.#lazyBytes += bytes;
     if (log.config.durability === 'flushed' || this.#lazyBytes >= LAZY_FLUSH_BYTES) this.#askFlush();

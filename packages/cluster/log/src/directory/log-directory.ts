@@ -18,6 +18,7 @@ import type { LogConfig, LogDirectoryConfig } from '../log-config.ts';
 import { PartitionLog } from '../partition/partition-log.ts';
 import { StateFiles } from '../partition/state-files.ts';
 import { replaceRedundantFile } from '../redundant-file.ts';
+import type { RefillOutcome, RefillSource } from '../refill/refill-types.ts';
 import { SegmentStore } from '../segment/segment-store.ts';
 import { CHECKPOINT_FILE_NAME, encodeCheckpoint } from './checkpoint-file.ts';
 import { Checkpointer } from './checkpointer.ts';
@@ -32,6 +33,7 @@ import {
 } from './directory-recovery.ts';
 import { directorySamples } from './directory-samples.ts';
 import { LogMove, type MoveEnd, type MoveOwner } from './log-move.ts';
+import { LogRefill } from './log-refill.ts';
 import { checkSetUp, type DirectoryMeta, holdsLogs, JOURNAL_NAME, openMeta, repairMeta } from './meta.ts';
 import { replicaDirectoryName } from './replica-directory.ts';
 import { Scrubber } from './scrubber.ts';
@@ -83,10 +85,12 @@ export class LogDirectory {
   readonly #strays: Strays;
   /** The last move from or to this directory. */
   #move: LogMove | undefined;
+  #refill: LogRefill | undefined;
   #hourEndsMs = Number.NEGATIVE_INFINITY;
   #strayWork: Promise<void> = Promise.resolve();
   #nextLogNumber: number;
   #isReported: boolean;
+  #isClosing = false;
   #isClosed = false;
 
   private constructor(core: DirectoryCore, lock: DiskLock, opened: Opened) {
@@ -196,11 +200,30 @@ export class LogDirectory {
     return this.#move;
   }
 
+  /** Puts one part of earlier records before a log. The next checkpoint makes that durable. One refill runs at a time. */
+  async refill(log: PartitionLog, source: RefillSource): Promise<RefillOutcome> {
+    assert(this.#refill === undefined, 'one refill runs at a time');
+    const target = log.isIn(this.#core) && !this.#isClosing && !this.isOffline ? log.openForRefill() : undefined;
+    if (target === undefined) return { kind: 'busy' };
+    const outcome = this.#cleaner.without(log, () => {
+      this.#refill = new LogRefill({ core: this.#core, checkpoints: this.#checkpoints }, { log, target }, source);
+      return this.#refill.ended.finally(() => {
+        this.#refill = undefined;
+      });
+    });
+    return (await outcome) ?? { kind: 'busy' };
+  }
+
+  /** Resolves when no compaction or refill uses the files of this log, which must be closed or moving. */
+  #leave(log: PartitionLog): Promise<void> {
+    return this.#refill?.log === log ? this.#refill.cancel() : this.#cleaner.leave(log);
+  }
+
   #moveEnd(): MoveEnd {
     return {
       core: this.#core,
       checkpoints: this.#checkpoints,
-      cleaner: this.#cleaner,
+      leave: (log) => this.#leave(log),
       logs: this.#logs,
       leaving: this.#leaving,
       takeLogNumber: () => this.#takeLogNumber(),
@@ -324,12 +347,13 @@ export class LogDirectory {
    */
   async close(options: { readonly clean: boolean }): Promise<void> {
     if (this.#isClosed) return;
+    this.#isClosing = true;
     if (this.#move !== undefined) {
       this.#move.cancel(this.#core.ended()?.message ?? `${this.path} is being closed`);
       await this.#move.ended;
     }
     try {
-      await Promise.all([this.#scrubber.stop(), this.#cleaner.stop()]);
+      await Promise.all([this.#scrubber.stop(), this.#cleaner.stop(), this.#refill?.cancel()]);
       await Promise.all(this.#leaving.values());
       if (options.clean && !this.#core.isOffline) await this.#core.drain();
       this.#isClosed = true;
@@ -407,8 +431,7 @@ export class LogDirectory {
 
   /** Removes the files of a log. A failure takes the directory offline. */
   #remove(log: PartitionLog, remove: () => Promise<void>): Promise<void> {
-    const done = this.#cleaner
-      .leave(log)
+    const done = this.#leave(log)
       .then(() =>
         this.#checkpoints.withoutCheckpoint(async () => {
           await log.closeFiles();

@@ -5,7 +5,6 @@ import { FileCopy, MOVING_NAME } from '../move/file-copy.ts';
 import type { PartitionLog } from '../partition/partition-log.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
 import type { Checkpointer } from './checkpointer.ts';
-import type { Cleaner } from './cleaner.ts';
 import type { DirectoryCore } from './directory-core.ts';
 import { replicaDirectoryName } from './replica-directory.ts';
 import { WorkRate } from './work-rate.ts';
@@ -19,10 +18,11 @@ const FREEZE_MS_MAX = 10_000;
 export interface MoveEnd {
   readonly core: DirectoryCore;
   readonly checkpoints: Checkpointer;
-  readonly cleaner: Cleaner;
   readonly logs: Map<string, PartitionLog>;
   /** Removals of directories that are in progress, by path. */
   readonly leaving: ReadonlyMap<string, Promise<void>>;
+  /** Resolves when no compaction or refill uses the files of the log. */
+  leave(log: PartitionLog): Promise<void>;
   takeLogNumber(): LogNumber;
 }
 
@@ -98,7 +98,7 @@ export class LogMove {
 
   async #run(): Promise<string | undefined> {
     await this.#orFail(async () => {
-      await this.#source.cleaner.leave(this.log);
+      await this.#source.leave(this.log);
       await this.#target.leaving.get(this.#paths.to);
       this.#check();
       await this.#remove(this.#paths.moving);

@@ -70,6 +70,7 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Fin
     const { startOffset, base } = redo;
     const cut = { startOffset, cutTo: base, chunks: [], aborted: [], endOffset: base };
     await segments.apply({ ...cut, limits: LOG_CONFIG_DEFAULT, nowMs: ports.host.ageClock.nowMs() });
+    await segments.trim(cut);
   }
   const stateFiles = new StateFiles(ports, directory, names);
   stateFiles.truncateTo(redo.reset === undefined ? redo.base : -1);

@@ -53,6 +53,14 @@ export class LogOffsets {
     this.highWatermark = offset;
   }
 
+  /** Lowers the start for a refill. The flushed start says what is deleted for good, so it follows at once. */
+  lowerStart(offset: Offset): void {
+    assert(offset < this.start, 'a refill lowers the start', { offset, start: this.start });
+    this.start = offset;
+    this.flushedStart = Math.min(this.flushedStart, offset);
+    this.flushingStart = Math.min(this.flushingStart, offset);
+  }
+
   /** Lowers all ends to the boundary in one step, so that callers never see inconsistent offsets. */
   cut(boundary: Offset): void {
     assert(boundary >= this.start, 'a log is cut at or above its start', { boundary, start: this.start });

@@ -24,6 +24,7 @@ import { type EpochEntry, EpochHistory } from '../epoch-history.ts';
 import type { LogNumber, PartitionFrame, ReplicaName } from '../journal/partition-frames.ts';
 import type { LogConfig } from '../log-config.ts';
 import type { Departure, Freeze } from '../move/departure.ts';
+import type { LogPrefix, RefillTarget } from '../refill/refill-types.ts';
 import { type AbortedTransaction, abortedBy } from '../segment/aborted-transactions.ts';
 import type { Chunk } from '../segment/chunk.ts';
 import type { OpenSegments } from '../segment/open-segments.ts';
@@ -108,6 +109,8 @@ export class PartitionLog {
   #isCutting = false;
   /** Producer state of the last reset. The batches in this log do not contain it. */
   #resetState: ReplicaState | undefined;
+  /** Producer state at the log start, after a truncation has left no other file that knows the deleted batches. */
+  #startState: ReplicaState | undefined;
   /** The next checkpoint must visit the files, even if it has no batches for them. */
   #areFilesBehind: boolean;
   /** The tail holds these batches too, since reads do not use the shared file. */
@@ -122,7 +125,7 @@ export class PartitionLog {
   #bytesSinceState: number;
   /** Number of truncations and resets. A read that spans one must be repeated. */
   #generation = 0;
-  /** Number of replacements of segments by compaction. */
+  /** Number of replacements of segments by compaction or a refill. */
   #replacedCount = 0;
   #isClosed = false;
   readonly #tally = new RecordTally();
@@ -470,6 +473,7 @@ export class PartitionLog {
       const durable = this.#host.durable();
       if (this.#producers.reachesBeyond(boundary)) {
         this.#stableMax = stableMax;
+        this.#keepStartState();
         await Promise.all([this.#rebuildUnlessDamaged(), durable]);
         this.#stableMax = Number.POSITIVE_INFINITY;
         this.#host.changed(this);
@@ -513,6 +517,7 @@ export class PartitionLog {
     this.#stateFiles.truncateTo(-1);
     this.#isWiped = true;
     this.#resetState = { offset, producers: this.#producers.encode() };
+    this.#startState = undefined;
     this.#cutTo = undefined;
     this.#bytesSinceState = Infinity;
     this.#damagedAt = undefined;
@@ -742,6 +747,8 @@ export class PartitionLog {
       },
       beginsEpoch: ({ baseOffset }) =>
         this.#epochs.epochAt(baseOffset) > Math.max(0, this.#epochs.epochAt(baseOffset - 1)),
+      endsEvicted: (batch, header) =>
+        this.bounds !== undefined && (markerIn(batch, header)?.transaction?.firstOffset ?? Infinity) < this.#at.start,
       abortedIn: (segment) => this.#abortedIn(segment),
       damaged: (offset) => this.#noteDamage(offset),
       replace: (sources, compacted) => this.#replace(sources, compacted),
@@ -749,6 +756,23 @@ export class PartitionLog {
         this.#compactedEnd = endOffset;
         this.#filesFallBehind();
       },
+    };
+  }
+
+  /** Opens the log for one refill; undefined until a checkpoint has cut its segments, and removed those below its start. */
+  openForRefill(): RefillTarget | undefined {
+    const [generation, segments, { start, written }] = [this.#generation, this.#segments, this.#at];
+    const [first, second] = segments.segments;
+    const isTrimmed = first === undefined ? start <= written : start < (second?.baseOffset ?? written);
+    const isCurrent = (): boolean =>
+      generation === this.#generation && start === this.#at.start && this.#damagedAt === undefined && !this.#departure;
+    if (this.#isWiped || this.#isCutting || this.#cutTo !== undefined || this.#isTruncating) return undefined;
+    if (!isTrimmed || this.#isClosed || !isCurrent()) return undefined;
+    return {
+      segments,
+      writtenEnd: written,
+      isCurrent: () => isCurrent() && !this.#isTruncating,
+      prepend: (prefix) => this.#prepend(prefix),
     };
   }
 
@@ -998,6 +1022,7 @@ export class PartitionLog {
     // Other objects may keep a reference to the log for some time, and this state can take megabytes.
     this.#producers.clear();
     this.#resetState = undefined;
+    this.#startState = undefined;
     this.#host.changed(this);
   }
 
@@ -1028,10 +1053,24 @@ export class PartitionLog {
     if (capture.job.cutTo !== undefined) this.#departure?.cut(capture.job.cutTo);
     this.#noteDamage(this.#segments.takeDamage());
     for (const state of capture.states) await this.#stateFiles.save(state);
+    for (let state = this.#startState; state !== undefined; state = this.#startState) {
+      this.#startState = undefined;
+      await this.#stateFiles.save(state);
+    }
     // After a truncation or a reset in the meantime, some of the saved states no longer belong to the history of this
     // log.
     this.#stateFiles.truncateTo(capture.resetState === this.#resetState ? this.#at.captured : -1);
     await this.#stateFiles.tidy();
+    // Only now does a file know the producers of the deleted batches.
+    await this.#segments.trim(capture.job);
+  }
+
+  /** A checkpoint during the rebuild saves no state, and removes those after the cut. */
+  #keepStartState(): void {
+    const { start: startOffset, end: endOffset } = this.#at;
+    if (Math.max(this.#stateFiles.newestOffset, this.#resetState?.offset ?? 0) >= startOffset) return;
+    this.#producers.rewind({ startOffset, endOffset });
+    this.#startState = { offset: startOffset, producers: this.#producers.encode() };
   }
 
   /**
@@ -1110,13 +1149,27 @@ export class PartitionLog {
     const last = sources.at(-1);
     const end = last === undefined ? 0 : (this.#segments.next(last)?.baseOffset ?? 0);
     const replaced = this.#segments.replace(sources, compacted);
+    this.#replacedBelow(end);
+    return replaced;
+  }
+
+  #prepend(prefix: LogPrefix): void {
+    this.#segments.prepend(prefix.segments, prefix.replaced, prefix.end);
+    this.#at.lowerStart(prefix.start);
+    this.#epochs.replaceWith(prefix.epochs);
+    this.#epochs.advanceStart(prefix.start);
+    // The next compaction must know all keys. It would otherwise remove tombstones, and keep their earlier values.
+    this.#compactedEnd = 0;
+    this.#replacedBelow(prefix.end);
+  }
+
+  #replacedBelow(end: Offset): void {
     this.#replacedCount++;
     this.#tally.forget(this.#at.start, this.#at.end);
     // Readers of the memory would still get the removed records.
     this.#dropBelow(end);
     // The next checkpoint saves the state of producers, which some of the removed batches contained.
     this.#stateFallsBehind();
-    return replaced;
   }
 
   #journal(frame: Exclude<PartitionFrame, AppendFrame>): void {

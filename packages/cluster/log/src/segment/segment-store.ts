@@ -126,7 +126,7 @@ export class SegmentStore {
     return this.#segments[this.#segments.indexOf(segment) + 1];
   }
 
-  /** Performs the job. All changes are synced when this resolves. */
+  /** Performs the job, except for {@link trim}. All changes are synced when this resolves. */
   async apply(job: SegmentJob): Promise<void> {
     let namesChanged = false;
     if (job.cutTo !== undefined) namesChanged = await this.#cut(job.cutTo, job.startOffset);
@@ -140,8 +140,12 @@ export class SegmentStore {
       assert(rest.length < count, 'a segment takes at least one chunk');
     }
     if (await this.#saveAborted(job.aborted)) namesChanged = true;
-    if (await this.#removeBelow(job.startOffset, job.endOffset)) namesChanged = true;
     if (namesChanged) await this.#disk.syncDirectory(this.#directory);
+  }
+
+  /** Removes the segments that end at or below the start of the job. Synced when this resolves. */
+  async trim({ startOffset, endOffset }: Pick<SegmentJob, 'startOffset' | 'endOffset'>): Promise<void> {
+    if (await this.#removeBelow(startOffset, endOffset)) await this.#disk.syncDirectory(this.#directory);
   }
 
   /** Returns the last segment if it has room for all of these chunks. */
@@ -204,6 +208,17 @@ export class SegmentStore {
     assert(isInOrder && at + left.length < this.#segments.length, 'compaction replaces segments before the last one');
     this.#segments.splice(at, left.length, ...replacement);
     return left;
+  }
+
+  /** Puts segments with durable files before the others. Must not run during a checkpoint. */
+  prepend(segments: readonly SegmentFacts[], replaced: Segment | undefined, end: Offset): void {
+    assert(replaced === undefined || replaced === this.#segments[0], 'a refill replaces the first segment');
+    this.#segments.splice(
+      0,
+      Number(replaced !== undefined),
+      ...segments.map((each) => segmentAt(this.#directory, each)),
+    );
+    if (this.#segments.length === segments.length) this.#endOffset = end;
   }
 
   /** Removes the files of segments that are no longer part of the log. */

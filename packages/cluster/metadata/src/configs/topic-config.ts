@@ -7,6 +7,7 @@ import {
   mirrorStateOf,
   RACK_AWARE_SELECTOR,
   REASSIGNMENT_RATE,
+  REFILL_RATE,
   schemaRulesOf,
   type ThrottledReplicas,
   TIERING,
@@ -168,6 +169,7 @@ export interface BrokerDynamicConfig {
   readonly cleanerDedupeBytesMax: number;
   readonly cleanerBackoffMs: number;
   readonly diskMoveBytesPerSecondMax: number;
+  readonly refillBytesPerSecondMax: number;
 }
 
 /** The last result for each image. A leader asks for it with every report of a follower. */
@@ -198,6 +200,7 @@ function resolveBrokerConfig(image: ClusterImage, brokerId: NodeId): BrokerDynam
     cleanerDedupeBytesMax: number('log.cleaner.dedupe.buffer.size'),
     cleanerBackoffMs: number('log.cleaner.backoff.ms'),
     diskMoveBytesPerSecondMax: number('replica.alter.log.dirs.io.max.bytes.per.second'),
+    refillBytesPerSecondMax: number(REFILL_RATE),
     replicaSelector: selector === RACK_AWARE_SELECTOR ? 'rack-aware' : 'leader',
   };
 }

@@ -36,6 +36,7 @@ const ERRORS = [
 const WARNINGS = [
   'storage-unavailable',
   'storage-behind',
+  'storage-short',
   'disk-filling',
   'task-waiting',
   'group-behind',

@@ -147,7 +147,11 @@ export class RemoteCompaction {
       // A consumer may read a value from the disk, and look for its tombstone here after an eviction.
       cleanableEnd: Math.max(log.startOffset, log.compactedEnd),
       // A history must not end in a gap, and an adopting log continues at the stable end.
-      isNeeded: (header: BatchHeader) => batchEndOffset(header) >= this.#end || isProducerReset(header),
+      // The followers of a refilled log learn where an epoch begins from its first batch.
+      isNeeded: (header: BatchHeader) =>
+        batchEndOffset(header) >= this.#end ||
+        isProducerReset(header) ||
+        remote.head.epochs.slice(1).some(({ startOffset }) => startOffset === header.baseOffset),
       isAborted: (header: BatchHeader) => aborted.has(header),
       isSwept: (marker: BatchHeader) => this.#transactions.isSwept(marker),
     };

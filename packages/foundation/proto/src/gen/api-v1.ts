@@ -5670,9 +5670,11 @@ export interface StoredPartition {
   readonly localBytes: number;
   /** Number of offsets whose copy in the bucket is known to be missing or damaged. */
   readonly damagedOffsets: number;
+  /** The leader, and the followers that have reported to it. */
+  readonly replicas: readonly StoredReplica[];
 }
 export const StoredPartition: MessageCodec<StoredPartition> = messageCodec<StoredPartition>({
-  empty: () => ({ topic: '', partition: 0, leaderEpoch: 0, startOffset: 0, localStartOffset: 0, uploadedEndOffset: 0, endOffset: 0, bucketBytes: 0, localBytes: 0, damagedOffsets: 0 }),
+  empty: () => ({ topic: '', partition: 0, leaderEpoch: 0, startOffset: 0, localStartOffset: 0, uploadedEndOffset: 0, endOffset: 0, bucketBytes: 0, localBytes: 0, damagedOffsets: 0, replicas: [] }),
   write(w, m) {
     if (m.topic !== '') w.uint32(10).string(m.topic);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -5684,6 +5686,7 @@ export const StoredPartition: MessageCodec<StoredPartition> = messageCodec<Store
     if (m.bucketBytes !== 0) int64Write(w.uint32(64), m.bucketBytes);
     if (m.localBytes !== 0) int64Write(w.uint32(72), m.localBytes);
     if (m.damagedOffsets !== 0) int64Write(w.uint32(160), m.damagedOffsets);
+    for (const item of m.replicas) writeNested(w, 82, StoredReplica, item);
   },
   read(r, end) {
     let topic: string = '';
@@ -5696,6 +5699,7 @@ export const StoredPartition: MessageCodec<StoredPartition> = messageCodec<Store
     let bucketBytes: number = 0;
     let localBytes: number = 0;
     let damagedOffsets: number = 0;
+    const replicas: StoredReplica[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -5729,11 +5733,51 @@ export const StoredPartition: MessageCodec<StoredPartition> = messageCodec<Store
         case 160:
           damagedOffsets = int64Read(r);
           break;
+        case 82:
+          replicas.push(readNested(r, StoredReplica));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topic, partition, leaderEpoch, startOffset, localStartOffset, uploadedEndOffset, endOffset, bucketBytes, localBytes, damagedOffsets };
+    return { topic, partition, leaderEpoch, startOffset, localStartOffset, uploadedEndOffset, endOffset, bucketBytes, localBytes, damagedOffsets, replicas };
+  },
+});
+
+export interface StoredReplica {
+  readonly brokerId: number;
+  readonly localStartOffset: number;
+  /** It lacks older records that its disk should keep. */
+  readonly isShort: boolean;
+}
+export const StoredReplica: MessageCodec<StoredReplica> = messageCodec<StoredReplica>({
+  empty: () => ({ brokerId: 0, localStartOffset: 0, isShort: false }),
+  write(w, m) {
+    if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
+    if (m.localStartOffset !== 0) int64Write(w.uint32(16), m.localStartOffset);
+    if (m.isShort !== false) w.uint32(24).bool(m.isShort);
+  },
+  read(r, end) {
+    let brokerId: number = 0;
+    let localStartOffset: number = 0;
+    let isShort: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          brokerId = r.int32();
+          break;
+        case 16:
+          localStartOffset = int64Read(r);
+          break;
+        case 24:
+          isShort = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { brokerId, localStartOffset, isShort };
   },
 });
 

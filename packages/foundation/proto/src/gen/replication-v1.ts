@@ -335,15 +335,17 @@ export interface Accepted {
   readonly catchUp: boolean;
   /** As in Push. */
   readonly cleanableEnd: number | undefined;
+  readonly keepFrom: number | undefined;
 }
 export const Accepted: MessageCodec<Accepted> = messageCodec<Accepted>({
-  empty: () => ({ subscription: 0, highWatermark: 0, logStart: 0, catchUp: false, cleanableEnd: undefined }),
+  empty: () => ({ subscription: 0, highWatermark: 0, logStart: 0, catchUp: false, cleanableEnd: undefined, keepFrom: undefined }),
   write(w, m) {
     if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
     if (m.highWatermark !== 0) int64Write(w.uint32(16), m.highWatermark);
     if (m.logStart !== 0) int64Write(w.uint32(24), m.logStart);
     if (m.catchUp !== false) w.uint32(32).bool(m.catchUp);
     if (m.cleanableEnd !== undefined) int64Write(w.uint32(40), m.cleanableEnd);
+    if (m.keepFrom !== undefined) int64Write(w.uint32(48), m.keepFrom);
   },
   read(r, end) {
     let subscription: number = 0;
@@ -351,6 +353,7 @@ export const Accepted: MessageCodec<Accepted> = messageCodec<Accepted>({
     let logStart: number = 0;
     let catchUp: boolean = false;
     let cleanableEnd: number | undefined = undefined;
+    let keepFrom: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -369,11 +372,14 @@ export const Accepted: MessageCodec<Accepted> = messageCodec<Accepted>({
         case 40:
           cleanableEnd = int64Read(r);
           break;
+        case 48:
+          keepFrom = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscription, highWatermark, logStart, catchUp, cleanableEnd };
+    return { subscription, highWatermark, logStart, catchUp, cleanableEnd, keepFrom };
   },
 });
 
@@ -551,6 +557,10 @@ export interface Push {
   readonly subscription: number;
   readonly leaderEpoch: number;
   readonly highWatermark: number;
+  /**
+   * The follower gives up the records below it. A tiered leader that lacks records which the disks should keep names a
+   * lower offset than its own start.
+   */
   readonly logStart: number;
   /** Whole record batches (v2); empty if only the high watermark or the log start has changed. */
   readonly records: Uint8Array;
@@ -561,9 +571,11 @@ export interface Push {
    * follower acts as tiered, even if its metadata is behind.
    */
   readonly cleanableEnd: number | undefined;
+  /** Only in a tiered partition, once the leader knows it: a follower that starts above this offset refills its log. */
+  readonly keepFrom: number | undefined;
 }
 export const Push: MessageCodec<Push> = messageCodec<Push>({
-  empty: () => ({ subscription: 0, leaderEpoch: 0, highWatermark: 0, logStart: 0, records: NO_BYTES, handOver: false, cleanableEnd: undefined }),
+  empty: () => ({ subscription: 0, leaderEpoch: 0, highWatermark: 0, logStart: 0, records: NO_BYTES, handOver: false, cleanableEnd: undefined, keepFrom: undefined }),
   write(w, m) {
     if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
     if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
@@ -572,6 +584,7 @@ export const Push: MessageCodec<Push> = messageCodec<Push>({
     if (m.records.length > 0) w.uint32(42).bytes(m.records);
     if (m.handOver !== false) w.uint32(48).bool(m.handOver);
     if (m.cleanableEnd !== undefined) int64Write(w.uint32(56), m.cleanableEnd);
+    if (m.keepFrom !== undefined) int64Write(w.uint32(64), m.keepFrom);
   },
   read(r, end) {
     let subscription: number = 0;
@@ -581,6 +594,7 @@ export const Push: MessageCodec<Push> = messageCodec<Push>({
     let records: Uint8Array = NO_BYTES;
     let handOver: boolean = false;
     let cleanableEnd: number | undefined = undefined;
+    let keepFrom: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -605,11 +619,14 @@ export const Push: MessageCodec<Push> = messageCodec<Push>({
         case 56:
           cleanableEnd = int64Read(r);
           break;
+        case 64:
+          keepFrom = int64Read(r);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscription, leaderEpoch, highWatermark, logStart, records, handOver, cleanableEnd };
+    return { subscription, leaderEpoch, highWatermark, logStart, records, handOver, cleanableEnd, keepFrom };
   },
 });
 

@@ -1728,9 +1728,11 @@ export interface TierHead {
   readonly cut: TierCut | undefined;
   /** What the cut of this partition has given up because of damage. */
   readonly lostAtCut: TierRange | undefined;
+  /** Lets a lookup by time skip the evicted records without the bucket. Older versions drop it, and the next round adds it. */
+  readonly evictedTimes: TierTimes | undefined;
 }
 export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
-  empty: () => ({ version: 0, leaderEpoch: 0, root: undefined, start: 0, end: 0, stableEnd: 0, compactedEnd: 0, wholeFrom: 0, firstCopyEnd: 0, bytes: 0, newestMs: 0, packedMs: 0, epochs: [], producerIdMax: 0, cut: undefined, lostAtCut: undefined }),
+  empty: () => ({ version: 0, leaderEpoch: 0, root: undefined, start: 0, end: 0, stableEnd: 0, compactedEnd: 0, wholeFrom: 0, firstCopyEnd: 0, bytes: 0, newestMs: 0, packedMs: 0, epochs: [], producerIdMax: 0, cut: undefined, lostAtCut: undefined, evictedTimes: undefined }),
   write(w, m) {
     if (m.version !== 0) int64Write(w.uint32(8), m.version);
     if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
@@ -1748,6 +1750,7 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
     if (m.producerIdMax !== 0) int64Write(w.uint32(104), m.producerIdMax);
     if (m.cut !== undefined) writeNested(w, 122, TierCut, m.cut);
     if (m.lostAtCut !== undefined) writeNested(w, 138, TierRange, m.lostAtCut);
+    if (m.evictedTimes !== undefined) writeNested(w, 146, TierTimes, m.evictedTimes);
   },
   read(r, messageEnd) {
     let version: number = 0;
@@ -1766,6 +1769,7 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
     let producerIdMax: number = 0;
     let cut: TierCut | undefined = undefined;
     let lostAtCut: TierRange | undefined = undefined;
+    let evictedTimes: TierTimes | undefined = undefined;
     while (r.pos < messageEnd) {
       const tag = r.uint32();
       switch (tag) {
@@ -1817,11 +1821,45 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
         case 138:
           lostAtCut = readNested(r, TierRange);
           break;
+        case 146:
+          evictedTimes = readNested(r, TierTimes);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { version, leaderEpoch, root, start, end, stableEnd, compactedEnd, wholeFrom, firstCopyEnd, bytes, newestMs, packedMs, epochs, producerIdMax, cut, lostAtCut };
+    return { version, leaderEpoch, root, start, end, stableEnd, compactedEnd, wholeFrom, firstCopyEnd, bytes, newestMs, packedMs, epochs, producerIdMax, cut, lostAtCut, evictedTimes };
+  },
+});
+
+/** No record below `end` has a higher timestamp. */
+export interface TierTimes {
+  readonly end: number;
+  readonly maxTimestamp: number;
+}
+export const TierTimes: MessageCodec<TierTimes> = messageCodec<TierTimes>({
+  empty: () => ({ end: 0, maxTimestamp: 0 }),
+  write(w, m) {
+    if (m.end !== 0) int64Write(w.uint32(8), m.end);
+    if (m.maxTimestamp !== 0) int64Write(w.uint32(16), m.maxTimestamp);
+  },
+  read(r, messageEnd) {
+    let end: number = 0;
+    let maxTimestamp: number = 0;
+    while (r.pos < messageEnd) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          end = int64Read(r);
+          break;
+        case 16:
+          maxTimestamp = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { end, maxTimestamp };
   },
 });
 
@@ -2268,6 +2306,85 @@ export const PointOmission: MessageCodec<PointOmission> = messageCodec<PointOmis
   },
 });
 
+export interface PlanRefillRequest {
+  readonly topicId: string;
+  readonly partition: number;
+  readonly leaderEpoch: number;
+  readonly tierId: string;
+}
+export const PlanRefillRequest: MessageCodec<PlanRefillRequest> = messageCodec<PlanRefillRequest>({
+  empty: () => ({ topicId: '', partition: 0, leaderEpoch: 0, tierId: '' }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.leaderEpoch !== 0) w.uint32(24).int32(m.leaderEpoch);
+    if (m.tierId !== '') w.uint32(34).string(m.tierId);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let partition: number = 0;
+    let leaderEpoch: number = 0;
+    let tierId: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          leaderEpoch = r.int32();
+          break;
+        case 34:
+          tierId = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, partition, leaderEpoch, tierId };
+  },
+});
+
+export interface RefillPlan {
+  readonly head: TierHead | undefined;
+  /** The replica copies the records from this offset on, unless it starts at `keep_from` or below. */
+  readonly start: number;
+  readonly keepFrom: number;
+}
+export const RefillPlan: MessageCodec<RefillPlan> = messageCodec<RefillPlan>({
+  empty: () => ({ head: undefined, start: 0, keepFrom: 0 }),
+  write(w, m) {
+    if (m.head !== undefined) writeNested(w, 10, TierHead, m.head);
+    if (m.start !== 0) int64Write(w.uint32(16), m.start);
+    if (m.keepFrom !== 0) int64Write(w.uint32(24), m.keepFrom);
+  },
+  read(r, end) {
+    let head: TierHead | undefined = undefined;
+    let start: number = 0;
+    let keepFrom: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          head = readNested(r, TierHead);
+          break;
+        case 16:
+          start = int64Read(r);
+          break;
+        case 24:
+          keepFrom = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { head, start, keepFrom };
+  },
+});
+
 /** The object STORE/pins/OWNER-GENERATION-RANDOM, after a CRC-32C. It holds objects of STORE for the store OWNER. */
 export interface TierPin {
   /** It holds the objects of all lower generations, */
@@ -2671,6 +2788,13 @@ export const PointBrokerService: {
   readonly stepPoint: UnaryMethod<PointStepRequest, PointStepResponse>;
 } = {
   stepPoint: { kind: 'unary', path: '/moldau.tier.v1.PointBroker/StepPoint', request: PointStepRequest, response: PointStepResponse },
+};
+
+/** Served by every broker. */
+export const TierRefillsService: {
+  readonly planRefill: UnaryMethod<PlanRefillRequest, RefillPlan>;
+} = {
+  planRefill: { kind: 'unary', path: '/moldau.tier.v1.TierRefills/PlanRefill', request: PlanRefillRequest, response: RefillPlan },
 };
 
 /** The keeper scrubs, and leaders repair. Only brokers call it. */

@@ -1,6 +1,16 @@
 import { type ConfigDefinition, long } from './config-definition.ts';
 
 export const TIERING = 'remote.storage.enable';
+export const REFILL_RATE = 'remote.log.refill.max.bytes.per.second';
+
+export const REFILL_CONFIG: ConfigDefinition = {
+  name: REFILL_RATE,
+  defaultName: REFILL_RATE,
+  type: long(1),
+  defaultValue: String(32 * 1024 * 1024),
+  scopes: ['broker', 'cluster'],
+  doc: 'Bytes per second with which a broker downloads older records that its disks should keep and lack. New records on the same disk lower it, down to an eighth.',
+};
 
 /** Which records of a topic are in the object store, and which on the disks (KIP-405, KIP-950). */
 export const TIERING_CONFIGS: readonly ConfigDefinition[] = [

@@ -25,6 +25,7 @@ export type ClusterProblemKind =
   | 'under-replicated'
   | 'storage-unavailable'
   | 'storage-behind'
+  | 'storage-short'
   | 'storage-damaged'
   | 'storage-mismatch'
   | 'storage-adopting'

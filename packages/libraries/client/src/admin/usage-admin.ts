@@ -137,6 +137,7 @@ function storageOf({ partition, bucketBytes, localBytes, ...stored }: StoredPart
     bucketBytes,
     localBytes,
     damagedOffsets: stored.damagedOffsets,
+    replicas: stored.replicas.map((each) => ({ ...each, localStartOffset: BigInt(each.localStartOffset) })),
   };
 }
 

@@ -72,6 +72,13 @@ export interface PartitionStorage {
   readonly localBytes: number;
   /** Number of offsets whose copy in the bucket is known to be missing or damaged. */
   readonly damagedOffsets: number;
+  /** The leader, and the followers that have reported to it. Empty if the leader runs version 0.1. */
+  readonly replicas: readonly {
+    readonly brokerId: number;
+    readonly localStartOffset: bigint;
+    /** It lacks older records that its disk should keep, and downloads them. */
+    readonly isShort: boolean;
+  }[];
 }
 
 export interface TopicStorage {

@@ -150,6 +150,17 @@ export class ReplicaLog {
     this.rewrites++;
   }
 
+  /** Lowers the start. These batches have the records from there up to `end`. */
+  refill(startOffset: Offset, end: Offset, batches: readonly Uint8Array[]): void {
+    const later = [...this.#records.values()].filter(({ offset }) => offset >= end);
+    this.#records.clear();
+    for (const bytes of batches) this.complete(bytes);
+    for (const offset of this.#records.keys()) if (offset < startOffset || offset >= end) this.#records.delete(offset);
+    for (const record of later) this.#records.set(record.offset, record);
+    this.#startOffset = startOffset;
+    this.rewrites++;
+  }
+
   copy(): ReplicaLog {
     const copy = new ReplicaLog();
     copy.recall(this, this.#startOffset, this.#endOffset);

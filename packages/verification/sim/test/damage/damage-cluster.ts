@@ -75,6 +75,7 @@ export class DamageCluster {
       opened: () => undefined,
       changed: () => undefined,
       compacted: () => undefined,
+      refilled: () => undefined,
       moves: () => undefined,
     };
     for (const nodeId of CONTROLLER_IDS) {

@@ -1,8 +1,10 @@
 import { counted } from '@moldau/base';
-import { MoldauError } from '@moldau/client';
+import { MoldauError, type TopicStorage } from '@moldau/client';
 import { type Context, itemErrors } from '../../context.ts';
 import { confirmLoss, keyOf, partitionsOf, topicOf } from '../../partitions/partition-arguments.ts';
 import { TOPIC_COLUMNS, topicRow } from './status.ts';
+
+const WARNINGS_MAX = 20;
 
 /** Makes the leaders of partitions continue from the bucket's copy. */
 export async function adopt(context: Context, names: readonly string[]): Promise<number> {
@@ -39,6 +41,7 @@ export async function reset(context: Context): Promise<number> {
   const admin = await context.admin();
   const { location, storeId, topics } = await admin.describeStorage([], context.call);
   if (storeId === '') throw new MoldauError('INVALID_REQUEST', 'there is nothing to reset: no topic was ever tiered');
+  for (const warning of topics.flatMap(betterLeaders).slice(0, WARNINGS_MAX)) context.warn(warning);
   if (context.options.dryRun === true) context.note('nothing was changed: --dry-run');
   else {
     const loss = `this loses the evicted records of ${counted(topics.length, 'topic')} in store ${storeId} for good`;
@@ -53,5 +56,16 @@ export async function reset(context: Context): Promise<number> {
     items: topics.map(topicRow),
     columns: TOPIC_COLUMNS,
     errors: [],
+  });
+}
+
+/** A reset keeps what the leaders have, so it names the followers that have more. */
+function betterLeaders({ name, partitions }: TopicStorage): string[] {
+  return partitions.flatMap(({ partition, localStartOffset, replicas }) => {
+    const [best] = replicas.toSorted((left, right) => Number(left.localStartOffset - right.localStartOffset));
+    const isLeaderShort = replicas.some((each) => each.isShort && each.localStartOffset === localStartOffset);
+    if (!isLeaderShort || best === undefined || best.localStartOffset >= localStartOffset) return [];
+    const offsets = `offsets ${best.localStartOffset} to ${localStartOffset - 1n}`;
+    return `a reset also loses ${offsets} of ${name}/${partition}, which broker ${best.brokerId} has and the leader lacks; make that broker the leader first, with npx moldau reassign`;
   });
 }

@@ -7,7 +7,10 @@ import type { Column } from '../../output/table.ts';
 /** A sum is null if a partition is unknown. */
 interface TopicRow
   extends Readonly<
-    Record<'bucketBytes' | 'localBytes' | 'evictedOffsets' | 'waitingOffsets' | 'damagedOffsets', number | null>
+    Record<
+      'bucketBytes' | 'localBytes' | 'evictedOffsets' | 'waitingOffsets' | 'damagedOffsets' | 'shortReplicas',
+      number | null
+    >
   > {
   readonly topic: string;
   readonly partitions: number;
@@ -25,6 +28,7 @@ export const TOPIC_COLUMNS: readonly Column<TopicRow>[] = [
   { header: 'EVICTED', value: (row) => row.evictedOffsets ?? '?', right: true },
   { header: 'WAITING', value: (row) => row.waitingOffsets ?? '?', right: true },
   { header: 'DAMAGED', value: (row) => row.damagedOffsets ?? '?', right: true },
+  { header: 'SHORT', value: (row) => row.shortReplicas ?? '?', right: true },
 ];
 
 /** Shows where the records of these tiered topics are, or of all. */
@@ -78,6 +82,7 @@ export async function showStorage(
       { header: 'UPLOADED-END', value: (row) => row.uploadedEndOffset, right: true },
       { header: 'END', value: (row) => row.endOffset, right: true },
       { header: 'DAMAGED', value: (row) => row.damagedOffsets, right: true },
+      { header: 'SHORT-ON', value: (row) => shortBrokers(row).join(',') || '-' },
     ],
     errors,
   });
@@ -95,5 +100,10 @@ export function topicRow({ name, partitions, unknownPartitions }: TopicStorage):
     evictedOffsets: sum((each) => each.localStartOffset - each.startOffset),
     waitingOffsets: sum((each) => each.endOffset - each.uploadedEndOffset),
     damagedOffsets: sum((each) => each.damagedOffsets),
+    shortReplicas: sum((each) => shortBrokers(each).length),
   };
+}
+
+function shortBrokers({ replicas }: PartitionStorage): number[] {
+  return replicas.flatMap(({ brokerId, isShort }) => (isShort ? brokerId : []));
 }

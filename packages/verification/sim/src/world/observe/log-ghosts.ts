@@ -56,6 +56,7 @@ export interface SeenLogObserver {
   opened(directory: SeenDirectory): void;
   changed(log: SeenLog, frame: PartitionFrame): void;
   compacted(log: SeenLog): void;
+  refilled(log: SeenLog, end: Offset): void;
   moves(log: SeenLog, step: 'copied' | 'switched' | 'failed', directory: string): void;
 }
 
@@ -100,6 +101,15 @@ export function logGhosts(world: LogContext, brokerId: NodeId): SeenLogObserver 
         const rotten = world.brokers.get(brokerId)?.rottenPaths;
         for (const path of [...(rotten ?? [])]) rotten?.add(path.replace(log.directory, directory));
       }
+    },
+    refilled(log, end) {
+      world.ghost.touched.add(partitionKey(log.name.topicId, log.name.partition));
+      const paths = log
+        .segmentFacts()
+        .flatMap((segment) => (segment.baseOffset < end ? `${log.directory}/${segmentName(segment)}.log` : []));
+      const { disk } = world.brokers.get(brokerId) ?? {};
+      const batches = paths.map((path) => intactPrefix(disk?.contents(path) ?? new Uint8Array(0)));
+      copiesOf(log).at(log.directory).refill(log.startOffset, end, batches);
     },
     compacted(log) {
       world.ghost.touched.add(partitionKey(log.name.topicId, log.name.partition));

@@ -1,0 +1,227 @@
+import { bytesText, DiskError, deferred, isMissing, type Offset } from '@moldau/base';
+import { batchEndOffset, splitBatches } from '@moldau/records';
+import { CompactedSegment } from '../compaction/compacted-segment.ts';
+import type { PartitionLog } from '../partition/partition-log.ts';
+import { EarlierEpochs } from '../refill/earlier-epochs.ts';
+import type { RefillOutcome, RefillPart, RefillSource, RefillTarget } from '../refill/refill-types.ts';
+import type { OffsetRange } from '../segment/aborted-transactions.ts';
+import type { Segment, SegmentFacts } from '../segment/segment.ts';
+import { scanSegment } from '../segment/segment-scan.ts';
+import type { Checkpointer } from './checkpointer.ts';
+import type { DirectoryCore } from './directory-core.ts';
+import { WorkRate } from './work-rate.ts';
+
+/** Share of the disk that a refill leaves free, beyond the reserve at which appends are rejected. */
+const FREE_SHARE_MIN = 0.1;
+/** Appends count towards the rate of a refill, but leave it this share. Otherwise it would never end on a busy broker. */
+const RATE_SHARE_MIN = 1 / 8;
+
+const BUSY: RefillOutcome = { kind: 'busy' };
+
+/** Ends a refill from within its steps. */
+class Ended extends Error {
+  readonly outcome: RefillOutcome;
+
+  constructor(outcome: RefillOutcome) {
+    super(outcome.kind);
+    this.outcome = outcome;
+  }
+}
+
+/**
+ * Puts one part of earlier records before a log, and lowers its start. No compaction of the log may run meanwhile.
+ *
+ * The new segments are complete and synced before a checkpoint names them with the new start. After a crash before that,
+ * the log is as it was, and recovery removes their files. They have a generation, as compacted ones do, so they never grow.
+ *
+ * The first segment may begin below the start. If it is as it was appended, its batches count again. A damaged one is
+ * replaced, and so is a compacted one: below the start, compaction may have removed a tombstone and kept the value.
+ */
+export class LogRefill {
+  readonly log: PartitionLog;
+  /** Rejects with the errors of the source. A disk error takes the directory offline. */
+  readonly ended: Promise<RefillOutcome>;
+  readonly #core: DirectoryCore;
+  readonly #checkpoints: Checkpointer;
+  readonly #target: RefillTarget;
+  readonly #source: RefillSource;
+  readonly #rate: WorkRate;
+  readonly #cancelled = deferred<undefined>();
+  #epochs = new EarlierEpochs();
+  /** The segments that the log does not have yet. */
+  #written: CompactedSegment[] = [];
+  #appendedBytes: number;
+  #isCancelled = false;
+
+  constructor(
+    directory: { readonly core: DirectoryCore; readonly checkpoints: Checkpointer },
+    { log, target }: { readonly log: PartitionLog; readonly target: RefillTarget },
+    source: RefillSource,
+  ) {
+    this.log = log;
+    this.#core = directory.core;
+    this.#checkpoints = directory.checkpoints;
+    this.#target = target;
+    this.#source = source;
+    this.#rate = new WorkRate(this.#core.ports, () => source.bytesPerSecondMax());
+    this.#appendedBytes = this.#core.appendedBytes;
+    this.ended = this.#run();
+  }
+
+  /** Resolves when the refill no longer uses the files. It does not wait for the source. */
+  async cancel(): Promise<void> {
+    this.#isCancelled = true;
+    this.#cancelled.resolve(undefined);
+    this.#rate.endPause();
+    // The caller of the refill handles a failure.
+    await this.ended.catch(() => undefined);
+  }
+
+  async #run(): Promise<RefillOutcome> {
+    try {
+      return await this.#refill({ trustsFirst: true }).finally(() => this.#discard());
+    } catch (error) {
+      if (error instanceof Ended) return error.outcome;
+      if (!(error instanceof DiskError)) throw error;
+      this.#core.fail(error);
+      return BUSY;
+    }
+  }
+
+  async #refill({ trustsFirst }: { readonly trustsFirst: boolean }): Promise<RefillOutcome> {
+    const { segments, writtenEnd } = this.#target;
+    const { startOffset: start } = this.log;
+    const [first, second] = segments.segments;
+    const straddling = first !== undefined && first.baseOffset < start ? first : undefined;
+    const replaced = trustsFirst && straddling?.generation === 0 ? undefined : straddling;
+    const end = replaced === undefined ? (straddling?.baseOffset ?? start) : (second?.baseOffset ?? writtenEnd);
+    const part = await this.#unlessCancelled(this.#source.open({ start, end }));
+    if (part === undefined) return BUSY;
+    const facts = await this.#write(part, end);
+    const uncovered = replaced === undefined ? straddling : undefined;
+    if (uncovered !== undefined && !(await this.#isSound(uncovered, { from: part.start, to: start }))) {
+      // The last segment may grow, so it cannot be replaced.
+      if (second === undefined)
+        return { kind: 'stopped', reason: 'segment', message: `${uncovered.path} is damaged below offset ${start}` };
+      await this.#discard();
+      return await this.#refill({ trustsFirst: false });
+    }
+    await this.#checkpoints.withoutCheckpoint(async () => {
+      const epochs = this.#epochs.joined({ source: part.epochs, own: this.log.epochs.entries, ownStart: start });
+      const from = Math.max(part.start, this.#source.deletedBelow() ?? start);
+      if (!this.#isCurrent || from >= start || epochs === undefined) return;
+      this.#target.prepend({ start: from, end, segments: facts, replaced, epochs });
+      this.#written = [];
+      this.#core.observer?.refilled(this.log, Math.max(start, end));
+      this.#core.checkpointLater();
+    });
+    if (this.log.startOffset >= start) return this.#whyNot(part, start);
+    if (replaced !== undefined) {
+      await this.#checkpoints.run();
+      if (!this.#core.isOffline) await segments.discard([replaced]);
+    }
+    return { kind: 'refilled', bytes: facts.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) };
+  }
+
+  #whyNot({ epochs: source }: RefillPart, ownStart: Offset): RefillOutcome {
+    if (!this.#isCurrent || this.#epochs.joined({ source, own: this.log.epochs.entries, ownStart }) !== undefined)
+      return BUSY;
+    return mismatch(`the leader epochs below offset ${ownStart} do not lead to those of the log`);
+  }
+
+  async #write(part: RefillPart, end: Offset): Promise<SegmentFacts[]> {
+    const { segments } = this.#target;
+    const generation = segments.nextGeneration;
+    const finished: (SegmentFacts | undefined)[] = [];
+    let leftBytes = part.bytes;
+    for (const { read, writtenMs } of part.pieces) {
+      await this.#checkSpace(leftBytes);
+      const bytes = await this.#unlessCancelled(read());
+      leftBytes -= bytes.length;
+      await segments.makeDirectory();
+      const timeMs = Math.min(writtenMs, this.log.ageNowMs);
+      for (const { header, position } of splitBatches(bytes)) {
+        if (batchEndOffset(header) <= part.start || header.baseOffset >= end) continue;
+        if (batchEndOffset(header) > end) throw new Ended(mismatch(`no batch of the copy ends at offset ${end}`));
+        let segment = this.#written.at(-1);
+        if (segment === undefined || segment.sizeBytes + header.sizeBytes > this.log.config.segmentBytesMax) {
+          finished.push(await segment?.finish());
+          segment = new CompactedSegment(this.#core.ports, this.log.directory, generation);
+          this.#written.push(segment);
+        }
+        this.#epochs.note(header);
+        const batch = bytes.subarray(position, position + header.sizeBytes);
+        await segment.add(batch, { createdMs: timeMs, newestMs: timeMs });
+        await this.#throttle(batch.length);
+      }
+    }
+    finished.push(await this.#written.at(-1)?.finish());
+    return finished.filter((each) => each !== undefined);
+  }
+
+  /** Notes the epochs of the segment's batches in the range. Returns false if one is damaged: no scrub reads them. */
+  async #isSound(segment: Segment, { from, to }: OffsetRange): Promise<boolean> {
+    const { segments } = this.#target;
+    this.#check();
+    try {
+      const { fault } = await segments.use(segment, ({ file, index }) => {
+        const range = segments.rangeFrom(index.positionBelow(from), index, segment);
+        return scanSegment(file, range, this.#core.checksum, async (batch, header) => {
+          if (header.baseOffset >= to) return false;
+          if (batchEndOffset(header) > from) this.#epochs.note(header);
+          await this.#throttle(batch.length);
+          return true;
+        });
+      });
+      this.#check();
+      return fault === undefined;
+    } catch (error) {
+      if (isMissing(error)) this.#check();
+      throw error;
+    }
+  }
+
+  async #discard(): Promise<void> {
+    this.#epochs = new EarlierEpochs();
+    for (const segment of this.#written.splice(0)) await segment.abandon();
+  }
+
+  async #checkSpace(neededBytes: number): Promise<void> {
+    const { space, path } = this.#core;
+    await space.measure();
+    const { totalBytes = 0, freeBytes = 0 } = space.measured ?? {};
+    const lackingBytes = Math.ceil(neededBytes + totalBytes * FREE_SHARE_MIN - space.leftBytes);
+    if (lackingBytes <= 0) return;
+    const message = `${path} has ${bytesText(freeBytes)} free, and needs ${bytesText(lackingBytes)} more to keep a tenth of the disk for new records`;
+    throw new Ended({ kind: 'stopped', reason: 'space', message });
+  }
+
+  async #throttle(bytes: number): Promise<void> {
+    const { appendedBytes } = this.#core;
+    const yielded = Math.min(appendedBytes - this.#appendedBytes, bytes / RATE_SHARE_MIN - bytes);
+    // Appends come in bursts. What this batch has not made up for counts for the next ones, for up to a second.
+    this.#appendedBytes = Math.max(this.#appendedBytes + yielded, appendedBytes - this.#source.bytesPerSecondMax());
+    this.#check();
+    await this.#rate.throttle(bytes + yielded);
+    this.#check();
+  }
+
+  async #unlessCancelled<T>(work: Promise<T>): Promise<T> {
+    const done = await Promise.race([work.then((value) => ({ value })), this.#cancelled.promise]);
+    if (done === undefined) throw new Ended(BUSY);
+    this.#check();
+    return done.value;
+  }
+
+  get #isCurrent(): boolean {
+    return !this.#isCancelled && this.#core.ended() === undefined && this.#target.isCurrent();
+  }
+
+  #check(): void {
+    if (!this.#isCurrent) throw new Ended(BUSY);
+  }
+}
+
+function mismatch(message: string): RefillOutcome {
+  return { kind: 'stopped', reason: 'mismatch', message };
+}
