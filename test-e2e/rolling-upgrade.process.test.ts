@@ -1,5 +1,7 @@
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { pathToFileURL } from 'node:url';
 import { createClient, string } from '@moldau/client';
 import { startRegistry } from '@moldau/registry';
 import { RegistryClient } from '@moldau/registry-client';
@@ -8,7 +10,14 @@ import { openClient, whyMissing } from './interop/clients.ts';
 import { installClients } from './interop/install.ts';
 import { type CommandProcess, moldau } from './support/command.ts';
 import { freePort, LoneNodes } from './support/lone-nodes.ts';
-import { folderOf, installOld, LEVEL_9_COMMIT, OLD_COMMIT, OLD_VERSION } from './support/old-version.ts';
+import {
+  folderOf,
+  installOld,
+  LEVEL_9_COMMIT,
+  LEVEL_16_COMMIT,
+  OLD_COMMIT,
+  OLD_VERSION,
+} from './support/old-version.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 
 /*
@@ -22,7 +31,7 @@ const CLIENT = 'confluent-kafka';
 const TOPIC = 'kept';
 const GROUP = { group: 'readers', topic: TOPIC, sessionMs: 10_000, heartbeatMs: 1000 };
 const SEND_EVERY_MS = 20;
-const LEVEL = 16;
+const LEVEL = 17;
 
 // Nodes of the old version take these variables of the command line for unknown settings.
 for (const name of ['MOLDAU_CONFIG_DIR', 'MOLDAU_PROFILE']) vi.stubEnv(name, undefined);
@@ -56,15 +65,31 @@ function propertiesOf(id: number, ports: Ports, root: string): Readonly<Record<s
   };
 }
 
+function bucketIn(root: string): Readonly<Record<string, string>> {
+  mkdirSync(path.join(root, 'bucket'));
+  return {
+    'remote.log.storage.system.enable': 'true',
+    'remote.log.storage.url': pathToFileURL(path.join(root, 'bucket')).href,
+    'remote.log.storage.secrets': 'the-public-secret-of-the-upgrade-test',
+    'remote.log.manager.task.interval.ms': '300',
+    'remote.log.storage.sweep.interval.ms': '2000',
+    'log.retention.check.interval.ms': '200',
+    'offsets.topic.num.partitions': '1',
+    'transaction.state.log.num.partitions': '1',
+  };
+}
+
 /** Starts a cluster of an old version, with one topic. */
-async function startOld(oldVersion: string) {
+async function startOld(oldVersion: string, { hasBucket = false } = {}) {
   const nodes = new LoneNodes();
   onTestFinished(() => nodes.close());
   const running = new Map<number, CommandProcess>();
   const ports = new Ports(await freePort(9));
   const grpc = BROKERS.map((id) => `127.0.0.1:${ports.grpc(id)}`);
+  const bucket = hasBucket ? bucketIn(nodes.root) : {};
   const start = (id: number, version: string): void => {
-    running.set(id, nodes.start(String(id), propertiesOf(id, ports, nodes.root), [], version));
+    const properties = { ...propertiesOf(id, ports, nodes.root), ...(BROKERS.includes(id) && bucket) };
+    running.set(id, nodes.start(String(id), properties, [], version));
   };
   const untilHealthy = async (): Promise<void> => {
     for (const [id, command] of running) await nodes.untilReady(String(id), command);
@@ -125,7 +150,7 @@ test('upgrade: a cluster of the old version is upgraded node by node, and loses 
     return /broker 1 registered again.*broker 2 may be missing: its version records no events/s.test(out);
   });
   expect((await admin.describeGroups('all')).groups.map(({ groupId }) => groupId)).toEqual([GROUP.group]);
-  for (const id of [2, 3]) expect(await change(id, THIS_VERSION)).toMatch(/may stop within .*below level 8/s);
+  for (const id of [2, 3]) expect(await change(id, THIS_VERSION)).toMatch(/may stop within .*needs level 8/s);
   for (const id of [CONTROLLERS[0], BROKERS[0]]) {
     if (id === undefined) continue;
     await change(id, OLD_VERSION);
@@ -215,3 +240,58 @@ test('upgrade: a cluster of level 9 goes forward and back under transactions, an
   }
   expect(stored.toSorted()).toEqual(committed.toSorted());
 });
+
+test('upgrade: a cluster of level 16 goes forward and back with its bucket, its points and a deleted topic', async (context) => {
+  const old = await installOld(LEVEL_16_COMMIT);
+  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_16_COMMIT} cannot be installed: ${old.missing}`);
+  const oldVersion = folderOf(LEVEL_16_COMMIT);
+  const { grpc, client, admin, change, untilHealthy } = await startOld(oldVersion, { hasBucket: true });
+  const run = async (line: string): Promise<string> => {
+    const { code, out, err } = await moldau(['-b', grpc.join(), ...line.split(' ')]);
+    expect(code, `${line}: ${out}${err}`).toBe(0);
+    return out;
+  };
+  await run('cluster config set backup.enable=true');
+  await run('topic create evicted -p 1 -r 3 -c retention.ms=-1 -c local.retention.ms=1');
+  await run('topic create deleted -p 1 -r 3');
+  await client.producer({ value: string() }).send('deleted', { value: 'comes back' });
+
+  const producer = client.producer({ value: string(), transactionalId: 'upgrade' });
+  const committed: string[] = [];
+  /** Writes a transaction, waits until the disks have given it up, and checks the topic and a new restore point. */
+  const exercise = async (value: string): Promise<void> => {
+    await producer.transaction((transaction) =>
+      Promise.all([transaction.send('evicted', { value }), transaction.send(TOPIC, { value, partition: 0 })]),
+    );
+    committed.push(`${value}\n`);
+    await until(`${value} is evicted`, async () => {
+      const stored = (await admin.describeStorage(['evicted'])).topics[0]?.partitions[0];
+      return stored !== undefined && stored.localStartOffset >= 2 * committed.length - 1;
+    });
+    expect(await run('consume evicted --until-end')).toBe(committed.join(''));
+    await run('backup create');
+    await run('backup verify');
+  };
+  await exercise('old');
+
+  for (const id of [...CONTROLLERS, 1]) await change(id, THIS_VERSION);
+  await exercise('mixed');
+  for (const id of [2, 3]) await change(id, THIS_VERSION);
+  await untilHealthy();
+  await exercise('new');
+  await run('topic delete deleted --yes');
+
+  // All brokers go back, so the storage coordinator is an old one too.
+  for (const id of [...BROKERS, 11]) await change(id, oldVersion);
+  await untilHealthy();
+  await exercise('back');
+  await run('topic undelete deleted');
+  await expect(admin.updateFeatures('metadata.version', LEVEL), 'four nodes have only level 16').rejects.toThrow();
+
+  for (const id of [11, ...BROKERS]) await change(id, THIS_VERSION);
+  await untilHealthy();
+  await run('cluster metadata-version raise --yes');
+  expect((await admin.describeFeatures()).levels).toEqual([{ name: 'metadata.version', level: LEVEL }]);
+  await exercise('raised');
+  expect(await run('consume deleted --until-end')).toBe('comes back\n');
+}, 360_000);

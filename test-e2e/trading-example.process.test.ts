@@ -9,7 +9,7 @@ import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { loadMarketData } from '../packages/tools/example/src/market-data.ts';
 import { CommandProcess, moldau } from './support/command.ts';
-import { installOld, OLD_COMMAND, OLD_COMMIT, OLD_VERSION } from './support/old-version.ts';
+import { commandIn, installOld, OLD_COMMIT, OLD_VERSION } from './support/old-version.ts';
 import { until } from './support/until.ts';
 
 const EARLIER_PRICES = 300;
@@ -95,7 +95,7 @@ test(`trading example: it runs on the folder of commit ${OLD_COMMIT}, which has 
   for (const name of ['MOLDAU_CONFIG_DIR', 'MOLDAU_PROFILE', 'MOLDAU_BOOTSTRAP_SERVER']) vi.stubEnv(name, undefined);
   const data = mkdtempSync(path.join(tmpdir(), 'moldau-example-'));
   const argv = ['dev', 'up', '--data', data, '--port', '0', '--brokers', '1', '--controllers', '1'];
-  let command = new CommandProcess(argv, { file: path.join(OLD_VERSION, OLD_COMMAND) });
+  let command = new CommandProcess(argv, { file: commandIn(OLD_VERSION) });
   const stop = (): Promise<number | null> => {
     command.child.kill('SIGTERM');
     return command.ended;

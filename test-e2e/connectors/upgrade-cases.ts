@@ -7,10 +7,10 @@ import { startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
 import { CommandProcess } from '../support/command.ts';
 import { type DatabaseServer, PASSWORD, USER } from '../support/databases.ts';
-import { folderOf, installOld, LEVEL_9_COMMIT, OLD_COMMAND } from '../support/old-version.ts';
+import { commandIn, folderOf, installOld, LEVEL_9_COMMIT } from '../support/old-version.ts';
 import { BY_BOTH, range } from './sql-cases.ts';
 
-const OLD = { file: path.join(folderOf(LEVEL_9_COMMIT), OLD_COMMAND) };
+const OLD = { file: commandIn(folderOf(LEVEL_9_COMMIT)) };
 const PATIENTLY = { timeout: 60_000, interval: 200 };
 /** The topic of each source, and the number in one of its values. */
 const SOURCES: Readonly<Record<string, (text: string) => number>> = {

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { OLD_COMMAND } from '../support/old-version.ts';
+import { commandIn } from '../support/old-version.ts';
 import { addressOf, CLIENTS } from './namespace-nodes.ts';
 import type { Sandbox } from './sandbox.ts';
 import { NODES, ROOT, type Site } from './site.ts';
@@ -16,7 +16,7 @@ export async function namespaceSite(sandbox: Sandbox, oldVersion: string): Promi
   const step = async (...argv: readonly string[]): Promise<void> => {
     await sandbox.run([process.execPath, path.join(import.meta.dirname, 'namespace-steps.ts'), directory, ...argv]);
   };
-  await step('start', path.join(oldVersion, OLD_COMMAND));
+  await step('start', commandIn(oldVersion));
   return {
     bootstrap: { outside: OUTSIDE, inside: BROKERS.map((address) => `${address}:19100`).join() },
     spawnInside: (argv) => sandbox.spawn(['ip', 'netns', 'exec', CLIENTS, process.execPath, ...argv]),

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { findFreePorts } from '@moldau/local-cluster';
 import { type NodeInfo, readNodeInfo } from '@moldau/server';
 import { CommandProcess } from './command.ts';
-import { OLD_COMMAND } from './old-version.ts';
+import { commandIn } from './old-version.ts';
 import { until } from './until.ts';
 
 /** Runs single nodes in one temporary directory. `close` ends all processes and deletes the directory. */
@@ -33,7 +33,7 @@ export class LoneNodes {
 
   /** Runs any command in its own process, which `close` ends. */
   run(argv: readonly string[], checkout = ''): CommandProcess {
-    const command = new CommandProcess(argv, checkout === '' ? {} : { file: path.join(checkout, OLD_COMMAND) });
+    const command = new CommandProcess(argv, checkout === '' ? {} : { file: commandIn(checkout) });
     this.#commands.push(command);
     return command;
   }

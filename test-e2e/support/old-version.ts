@@ -10,9 +10,16 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 export const OLD_COMMIT = '375fce7';
 export const OLD_VERSION: string = folderOf(OLD_COMMIT);
 export const LEVEL_9_COMMIT = '5398f3a8';
+export const LEVEL_16_COMMIT = '723931fd';
 
-/** The entry file of the command within an old version. */
-export const OLD_COMMAND = 'packages/cli/src/main.ts';
+/** Returns the entry file of the command within an old version. */
+export function commandIn(checkout: string): string {
+  return path.join(
+    checkout,
+    checkout === folderOf(LEVEL_16_COMMIT) ? 'packages/tools/cli' : 'packages/cli',
+    'src/main.ts',
+  );
+}
 
 /** Relative to the checkout. Not in node_modules, where Node runs no TypeScript. */
 export function folderOf(commit: string): string {
