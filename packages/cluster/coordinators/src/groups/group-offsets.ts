@@ -34,7 +34,7 @@ interface Place extends NamedPartition {
 
 /** The rule by which the offsets of a group expire, see {@link GroupOffsets.expired}. */
 export type ExpiryRule =
-  /** Counted from the time at which the group became empty. */
+  /** Counted from the time at which the group became empty, or from a later commit. */
   | { readonly kind: 'since'; readonly sinceMs: number }
   /** Counted from the commit. Topics that the members read do not expire. */
   | { readonly kind: 'unread'; readonly topics: ReadonlySet<string> }
@@ -170,8 +170,7 @@ export class GroupOffsets {
       if (rule.kind === 'unread' && rule.topics.has(topic)) continue;
       for (const [partition, { committed, appended, pending }] of partitions) {
         if (committed === undefined || appended !== undefined || pending !== undefined) continue;
-        const sinceMs =
-          rule.kind === 'since' ? Math.max(rule.sinceMs, 0) || committed.committedMs : committed.committedMs;
+        const sinceMs = Math.max(committed.committedMs, rule.kind === 'since' ? rule.sinceMs : 0);
         const endsMs = committed.expiresMs ?? sinceMs + of.retentionMs;
         if (of.nowMs >= endsMs) found.push({ topic, partition });
       }
