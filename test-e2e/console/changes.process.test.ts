@@ -73,7 +73,7 @@ describe('console changes', () => {
     await shown(page, 'the largest number is 9007199254740991');
     await fill(dialog, { 'Move to': 'The end' });
     await press(dialog, 'Preview');
-    await shown(page, 'Reads 9,007,199,254,740,981 records again');
+    await shown(page, 'Reads at most 9,007,199,254,740,981 records again');
     await send('events', 3);
     await confirm(dialog, 'Reset');
     await page.getByRole('row', { name: /^events 0 3 .* 10 13 / }).waitFor();

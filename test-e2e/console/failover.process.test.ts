@@ -37,7 +37,7 @@ const NAMES: Readonly<Record<string, string>> = {
  * Nothing is written or read meanwhile. Only the tables of nodes and members may change.
  */
 const WATCH = `{
-  const STEADY = /^(Lag|Lag in records|Records|Waiting|Delayed|Failed|Committed|End offset|Offsets held back|Subjects)$/;
+  const STEADY = /^(Lag|Lag in records|Lag in offsets|Records|Waiting|Delayed|Failed|Committed|End offset|Offsets held back|Subjects)$/;
   const all = (selector, within = document) => [...within.querySelectorAll(selector)];
   const text = (node) => (node.querySelector('.name, a') ?? node.firstChild ?? node).textContent.replace('≤ ', '');
   const facts = () => [

@@ -243,7 +243,7 @@ describe('console pages', () => {
       return await page.getByRole('row', { name: /^charted.*Falling.*catches up in about \d/ }).isVisible();
     });
     await visit(page, '/groups/charted');
-    const chart = page.getByRole('slider', { name: 'Records behind over time' });
+    const chart = page.getByRole('slider', { name: 'Offsets behind over time' });
     const box = chart.locator('.chart-box');
     const position = { x: 1, y: 20 };
     for (const pointAtStart of [

@@ -163,22 +163,25 @@ test('server-side assignment: offsets need the current member epoch', async () =
   expect(await fetch('x', 1)).toBe('UNKNOWN_MEMBER_ID');
 });
 
-test.each(['classic', 'consumer'])('offset expiry: an offset that is set for an empty %s group is kept in full', async (type) => {
-  const world = new World('late commit', { offsetsRetentionMs: 60_000, offsetsRetentionCheckMs: 5000 });
-  await world.start(1);
-  const groups = await world.coordinator('g');
-  if (type === 'classic') groups.leave('g', [{ ...(await world.stable(groups, 'g')), instanceId: null }]);
-  else {
-    await world.joins('a');
-    await world.beat({ memberEpoch: -1 });
-  }
-  await world.run(45_000);
-  expect(await world.settle(world.commit(groups, 'g', 7))).toBeUndefined();
-  await world.run(55_000);
-  expect(world.committed(groups, 'g')).toBe(7);
-  await world.run(11_000);
-  expect(world.committed(groups, 'g')).toBeUndefined();
-});
+test.each(['classic', 'consumer'])(
+  'offset expiry: an offset that is set for an empty %s group is kept in full',
+  async (type) => {
+    const world = new World('late commit', { offsetsRetentionMs: 60_000, offsetsRetentionCheckMs: 5000 });
+    await world.start(1);
+    const groups = await world.coordinator('g');
+    if (type === 'classic') groups.leave('g', [{ ...(await world.stable(groups, 'g')), instanceId: null }]);
+    else {
+      await world.joins('a');
+      await world.beat({ memberEpoch: -1 });
+    }
+    await world.run(45_000);
+    expect(await world.settle(world.commit(groups, 'g', 7))).toBeUndefined();
+    await world.run(55_000);
+    expect(world.committed(groups, 'g')).toBe(7);
+    await world.run(11_000);
+    expect(world.committed(groups, 'g')).toBeUndefined();
+  },
+);
 
 test('server-side assignment: subscriptions with regular expressions follow the topics', async () => {
   const world = new World('pattern');

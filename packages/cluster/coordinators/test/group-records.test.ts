@@ -223,7 +223,12 @@ test.each([
     entry: { committedMs: 900 },
     gone: true,
   },
-  { name: 'set after the group became empty', rule: { kind: 'since', sinceMs: 100 }, entry: { committedMs: 901 }, gone: false },
+  {
+    name: 'set after the group became empty',
+    rule: { kind: 'since', sinceMs: 100 },
+    entry: { committedMs: 901 },
+    gone: false,
+  },
   { name: 'committed long ago', rule: { kind: 'since-commit' }, entry: { committedMs: 900 }, gone: true },
   { name: 'committed just now', rule: { kind: 'since-commit' }, entry: { committedMs: 950 }, gone: false },
   { name: 'subscribed', rule: { kind: 'unread', topics: new Set(['t']) }, entry: {}, gone: false },

@@ -72,6 +72,7 @@ export async function diagnose(client: Client, filter: ProblemFilter, call: Call
   const further = found.length > PROBLEMS_MAX ? [{ part: 'further problems', reason: 'there are too many' }] : [];
   const own = diagnosisOf({
     problems: found.slice(0, PROBLEMS_MAX),
+    notes: [],
     unchecked: [NO_RULES, ...metadata.unchecked, ...lag.unchecked, ...further],
     checked: [{ kind: 'group', count: lag.count }],
   });
@@ -163,18 +164,19 @@ function groupProblem(
     .sort((left, right) => right.ageMs - left.ageMs);
   const [worst] = late;
   if (worst === undefined || (members.length === 0 && worst.ageMs > ABANDONED_MS)) return [];
-  const { topic, partition, committedOffset, ageMs } = worst;
+  const { ageMs } = worst;
   const count = late.reduce((sum, { lag = 0n }) => sum + lag, 0n);
+  // The lag counts offsets. Each of these partitions is known to have one record.
+  const bound = count > late.length ? 'at most ' : '';
   return [
     problemOf('group-behind', {
       ...named(late),
       subject: { kind: 'group', name: groupId },
-      summary: `group ${shortened(groupId)} has ${counted(count, 'record')} waiting, the oldest with a timestamp of ${durationText(ageMs)} ago`,
+      summary: `group ${shortened(groupId)} has ${bound}${counted(count, 'record')} waiting, the oldest with a timestamp of ${durationText(ageMs)} ago`,
       cause:
         members.length === 0 ? 'it has no consumers' : 'its consumers hang, are slow, or read old records on purpose',
       nextStep: members.length === 0 ? 'start its consumers, or delete the group' : 'watch whether its lag falls',
       sinceMs: Math.round(wallMs - ageMs),
-      record: { topic, partition, offset: Number(committedOffset) },
     }),
   ];
 }

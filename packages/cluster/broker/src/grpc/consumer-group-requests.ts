@@ -24,7 +24,9 @@ export function consumerGroupHandlers(groups: GroupsOf): RpcHandler[] {
         assignor: orNull(request.assignor),
         owned: owned === undefined ? null : toAssignment(owned.topics),
       };
-      const response = await groups(call).modernHeartbeat('consumer', groupId, heartbeat, { needsMemberId: true });
+      const own = groups(call);
+      const response = await own.modernHeartbeat('consumer', groupId, heartbeat, { needsMemberId: true });
+      if (response.error === undefined) own.reportStuck(groupId, memberId, request.stuckAt);
       const { heartbeatIntervalMs } = response;
       if (response.error !== undefined) {
         const errorCode = errorNumber(response.error);

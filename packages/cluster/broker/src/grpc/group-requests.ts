@@ -86,8 +86,10 @@ function memberHandlers(groups: GroupsOf): RpcHandler[] {
       });
       return SyncGroupResponse.create({ errorCode: toErrorNumber(error), assignment });
     }),
-    unaryHandler(ApiService.groupHeartbeat, ({ groupId, memberId, instanceId, generation }, call) => {
-      const error = groups(call).heartbeat(groupId, { memberId, instanceId: orNull(instanceId), generation });
+    unaryHandler(ApiService.groupHeartbeat, ({ groupId, memberId, instanceId, generation, stuckAt }, call) => {
+      const own = groups(call);
+      const error = own.heartbeat(groupId, { memberId, instanceId: orNull(instanceId), generation });
+      if (error === undefined || error === 'REBALANCE_IN_PROGRESS') own.reportStuck(groupId, memberId, stuckAt);
       return Promise.resolve({ errorCode: toErrorNumber(error) });
     }),
     unaryHandler(ApiService.leaveGroup, ({ groupId, members }, call) => {

@@ -1,6 +1,7 @@
 import { getOrCreate, type NodeId, type Offset, type Ports, type TopicId, yieldToIo } from '@moldau/base';
 import { BrokerChannels, type GroupProgress } from '@moldau/coordinators';
 import { type ClusterImage, type PartitionState, topicByName } from '@moldau/metadata';
+import type { Backlog, LagPosition } from '@moldau/proto';
 import { NO_RECORD, TIME_UNKNOWN } from '../service/record-times.ts';
 import type { GroupPositions, Position } from './lag-metrics.ts';
 import { LeaderSurvey } from './leader-survey.ts';
@@ -86,6 +87,14 @@ export class GroupLag {
     const unknown = (await Promise.all(surveys)).reduce((sum, count) => sum + count, skipped);
     this.#last = positions;
     return { groups, unknown, skipped, wallMs: clock.wallMs() };
+  }
+
+  /** Has a leader count the records at the first of these positions. An older or silent one counts none. */
+  async backlogs(leader: NodeId, positions: readonly LagPosition[]): Promise<readonly Backlog[]> {
+    const { clock } = this.#ports;
+    const channel = this.#channels.to(leader);
+    if (channel === undefined) return [];
+    return await new LeaderSurvey(clock, channel, clock.nowMs() + SURVEY_MS_MAX).backlogs(positions);
   }
 
   close(): void {

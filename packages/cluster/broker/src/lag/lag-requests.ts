@@ -1,19 +1,23 @@
-import { RequestError, type RpcHandler, type Timers, type TopicId, unaryHandler, yieldToIo } from '@moldau/base';
+import { type Ports, RequestError, type RpcHandler, type Timers, unaryHandler, yieldToIo } from '@moldau/base';
 import { ApiService, type LagPosition, LagService } from '@moldau/proto';
+import type { Access } from '../authorization/access.ts';
+import { BACKLOG_UNKNOWN, countBacklog } from '../service/backlog.ts';
 import { isLedHere } from '../service/leadership.ts';
 import { nextRecordTime, TIME_UNKNOWN } from '../service/record-times.ts';
-import type { RequestContext } from '../service/request-context.ts';
 import type { Services } from '../service/services.ts';
 
 /** Maximum number of partitions or positions in one request. */
 export const LAG_ITEMS_MAX = 1_000;
-/** Time after which a leader answers with the timestamps that it has found. */
+/** Time after which a leader answers with what it has found. */
 const SEARCH_MS_MAX = 250;
 /** Time after which other work gets a turn. Records in memory are found in microtasks alone. */
 const TURN_MS = 2;
 
 /** Answers the coordinators of groups, and clients, about the partitions that this broker leads. */
 export function lagHandlers({ requests: context, authorizer }: Services, timers: Timers): RpcHandler[] {
+  const ports = { clock: context.clock, timers };
+  const time = (position: LagPosition) => nextRecordTime(context, position);
+  const count = (position: LagPosition) => countBacklog(context, timers, position);
   return [
     unaryHandler(LagService.listHighWatermarks, ({ partitions }) => {
       checkCount(partitions);
@@ -23,38 +27,46 @@ export function lagHandlers({ requests: context, authorizer }: Services, timers:
       });
       return Promise.resolve({ offsets });
     }),
-    unaryHandler(LagService.findRecordTimes, ({ positions }) => recordTimes(context, timers, positions, () => true)),
-    unaryHandler(ApiService.listRecordTimes, async ({ positions }, call) => {
-      const access = authorizer.admit(call);
-      return await recordTimes(
-        context,
-        timers,
-        positions,
-        (topicId) => access.topicIdRejection('listOffsets', topicId) === undefined,
-      );
-    }),
+    unaryHandler(LagService.findRecordTimes, async ({ positions }) => ({
+      timestamps: await whileInTime(ports, positions, time),
+    })),
+    unaryHandler(ApiService.listRecordTimes, async ({ positions }, call) => ({
+      timestamps: await whileInTime(ports, positions, ifAllowed(authorizer.admit(call), time, TIME_UNKNOWN)),
+    })),
+    unaryHandler(LagService.countBacklogs, async ({ positions }) => ({
+      backlogs: await whileInTime(ports, positions, count),
+    })),
+    unaryHandler(ApiService.countBacklogs, async ({ positions }, call) => ({
+      backlogs: await whileInTime(ports, positions, ifAllowed(authorizer.admit(call), count, BACKLOG_UNKNOWN)),
+    })),
   ];
 }
 
-async function recordTimes(
-  context: RequestContext,
-  timers: Timers,
+type Search<Result> = (position: LagPosition) => Promise<Result>;
+
+function ifAllowed<Result>(access: Access, search: Search<Result>, unknown: Result): Search<Result> {
+  return async (position) =>
+    access.topicIdRejection('listOffsets', position.topicId) === undefined ? await search(position) : unknown;
+}
+
+/** Returns the results for the first positions, at least for one. */
+async function whileInTime<Result>(
+  { clock, timers }: Pick<Ports, 'clock' | 'timers'>,
   positions: readonly LagPosition[],
-  isAllowed: (topicId: TopicId) => boolean,
-): Promise<{ readonly timestamps: readonly number[] }> {
+  search: Search<Result>,
+): Promise<Result[]> {
   checkCount(positions);
-  const { clock } = context;
   const startedMs = clock.nowMs();
   let turnMs = startedMs;
-  const timestamps: number[] = [];
+  const results: Result[] = [];
   for (const position of positions) {
-    timestamps.push(isAllowed(position.topicId) ? await nextRecordTime(context, position) : TIME_UNKNOWN);
+    results.push(await search(position));
     if (clock.nowMs() - startedMs >= SEARCH_MS_MAX) break;
     if (clock.nowMs() - turnMs < TURN_MS) continue;
     await yieldToIo(timers);
     turnMs = clock.nowMs();
   }
-  return { timestamps };
+  return results;
 }
 
 function checkCount({ length }: readonly unknown[]): void {

@@ -1,5 +1,5 @@
 import { type Clock, NO_ERROR, type Offset, type RpcChannel, RpcError } from '@moldau/base';
-import { ApiService, type LagPartition, type LagPosition, LagService } from '@moldau/proto';
+import { ApiService, type Backlog, type LagPartition, type LagPosition, LagService } from '@moldau/proto';
 import { LAG_ITEMS_MAX } from './lag-requests.ts';
 
 /** Timeout of one request: the time for which a silent leader delays a scrape. */
@@ -48,6 +48,17 @@ export class LeaderSurvey {
     return this.#inParts(all, async (positions, options) => {
       return (await this.#channel.call(LagService.findRecordTimes, { positions }, options)).timestamps;
     });
+  }
+
+  /** Makes one call, so that the counts take a small share of the leader's time. */
+  async backlogs(all: readonly LagPosition[]): Promise<readonly Backlog[]> {
+    try {
+      const request = { positions: all.slice(0, LAG_ITEMS_MAX) };
+      return (await this.#channel.call(LagService.countBacklogs, request, { timeoutMs: CALL_TIMEOUT_MS })).backlogs;
+    } catch (error) {
+      if (!(error instanceof RpcError)) throw error;
+      return [];
+    }
   }
 
   async #inParts<T>(

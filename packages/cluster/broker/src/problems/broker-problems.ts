@@ -29,11 +29,13 @@ import { isResting, stoppedWork } from './work-rules.ts';
 
 /** Problems in one response. */
 const PROBLEMS_MAX = 500;
+const NOTES_MAX = 100;
 const SUBJECT_KINDS = ['group', 'queue', 'transaction', ...WORK_KINDS, 'topic', 'broker'];
 const EVERYTHING = { includesTopic: () => true, includesPartition: () => true };
 
 interface Collected {
   readonly problems: ClusterProblem[];
+  readonly notes: readonly ClusterProblem[];
   readonly unchecked: UncheckedPart[];
   readonly reports: readonly MergedReport[];
   readonly groupCount: number;
@@ -99,7 +101,7 @@ export class BrokerProblems {
     const { config, observer, ports, timeline } = this.#parts;
     const { survey } = timeline;
     const { access, filter } = subject;
-    const [{ starts, silence }, reported, controllers, { problems, unchecked, reports, groupCount }] =
+    const [{ starts, silence }, reported, controllers, { problems, notes, unchecked, reports, groupCount }] =
       await Promise.all([
         survey.problemStarts(),
         timeline.reportedProblems(),
@@ -141,7 +143,8 @@ export class BrokerProblems {
         ),
       ),
     ];
-    return { problems: selected.slice(0, PROBLEMS_MAX), unchecked, checked };
+    const ownNotes = selectProblems({ problems: notes, reports: [] }, subject, about).slice(0, NOTES_MAX);
+    return { problems: selected.slice(0, PROBLEMS_MAX), notes: ownNotes, unchecked, checked };
   }
 
   async #collect(groupId: string): Promise<Collected> {
@@ -171,7 +174,9 @@ export class BrokerProblems {
       unchecked.push({ part: 'connectors, applications and mirrors', reason: workReports.gap });
     if (!this.#isLed(OFFSETS_TOPIC) || !this.#isLed(SHARE_STATE_TOPIC))
       unchecked.push({ part: 'some groups and queues', reason: 'no broker serves the partitions that store them' });
-    return { problems, unchecked, reports, groupCount: findings.reduce((sum, each) => sum + each.groupCount, 0) };
+    const notes = findings.flatMap((each) => each.notes);
+    const groupCount = findings.reduce((sum, each) => sum + each.groupCount, 0);
+    return { problems, notes, unchecked, reports, groupCount };
   }
 
   #seriesFindings(): { readonly queues: QueueFindings; readonly work: readonly ClusterProblem[] } {

@@ -1,57 +1,43 @@
 import { counted, durationText, getOrCreate, shortened } from '@moldau/base';
-import type { ActiveMember, GroupActivity } from '@moldau/coordinators';
-import { ABANDONED_MS, isThrowawayGroup, problemOf } from '@moldau/metadata';
+import { ABANDONED_MS, isThrowawayGroup, NORMAL_WAIT_MS, problemOf } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
-import type { Position } from '../lag/lag-metrics.ts';
 import { NO_RECORD, TIME_UNKNOWN } from '../service/record-times.ts';
-import { PartitionProgress, type Sighting, type Verdict } from './partition-progress.ts';
+import { IF_NORMAL, restlessness, whyStalled } from './group-causes.ts';
+import type { GroupFacts, Late, WatchedPosition } from './group-facts.ts';
+import { PartitionProgress, type Sighting } from './partition-progress.ts';
 
 /** So many offsets in a row may be markers of transactions. */
-export const MARKERS_MAX = 16;
-/** A group is restless after so many rebalances in this time, without progress. */
-const REBALANCES_MIN = 3;
-export const REBALANCE_WINDOW_MS = 1_200_000;
-export const IF_NORMAL = 'if this is normal, raise its config `normal.wait.ms`';
+const MARKERS_MAX = 16;
+/** A group whose whole life was shorter has been tried out, and is no reader that has stopped. */
+const TRIAL_MS_MAX = NORMAL_WAIT_MS;
 
-/** A group in one step. */
-export interface GroupFacts {
-  readonly groupId: string;
-  readonly nowMs: number;
-  readonly wallMs: number;
-  readonly normalMs: number;
-  readonly activity: GroupActivity;
-  readonly topics: ReadonlyMap<string, readonly WatchedPosition[]>;
-  /** The oldest first. */
-  readonly rebalances: readonly { readonly timeMs: number; readonly cause: string }[];
-  hasLeader(topic: string, partition: number): boolean;
-  isMirrored(topic: string): boolean;
-}
-
-export interface WatchedPosition extends Position {
-  /** The group has committed nothing. The offset is where the log ended when the broker first saw a member hold it. */
-  readonly isAssumed?: boolean;
-}
-
-interface Late {
-  readonly topic: string;
-  readonly position: WatchedPosition;
-  readonly seen: Sighting;
-  readonly verdict: Extract<Verdict, { forMs: number }>;
-}
-
-type Explanation = Pick<ClusterProblem, 'cause' | 'nextStep'> & Partial<ClusterProblem>;
-
-/** The rules for one consumer group. It has at most one problem for each topic. */
+/** The rules for one consumer group. It has at most one problem of its own for each topic. */
 export class GroupRules {
   problems: readonly ClusterProblem[] = [];
+  /** In place of the problems of a group that was only tried out. */
+  notes: readonly ClusterProblem[] = [];
   /** Whether a lag is unknown, or looks old and has not been watched for long enough. */
   isUndecided = false;
   #progress = new Map<string, Map<number, PartitionProgress>>();
   /** The topics that its members held when it was last stable. A group keeps the offsets of topics that it has left. */
   #read: ReadonlySet<string> | undefined;
 
+  /** The generation with which it ended as a trial. The timeline may lose its events later. */
+  #trialGeneration: number | undefined;
+
+  /** Whether the next step needs the count of the records that wait at this position. */
+  needsCount(topic: string, { partition, offset, lag = 0, timestampMs }: WatchedPosition, normalMs: number): boolean {
+    const progress = this.#progress.get(topic)?.get(partition);
+    if (progress === undefined || lag === 0 || timestampMs === NO_RECORD) return false;
+    // A count has shown that it has read all that it can. The offsets alone would make it look late again.
+    const wasCounted = progress.last.isCounted === true && progress.last.offset === offset;
+    return wasCounted || progress.needsCount(normalMs);
+  }
+
   step(facts: GroupFacts): void {
-    const { members, isRebalancing } = facts.activity;
+    const { members, isRebalancing, generation } = facts.activity;
+    if (isTrial(facts)) this.#trialGeneration = generation;
+    const wasTrial = members.length === 0 && this.#trialGeneration === generation;
     if (members.length > 0 && !isRebalancing) {
       const isKnown = members.every(({ topics }) => topics !== undefined);
       this.#read = isKnown
@@ -61,7 +47,7 @@ export class GroupRules {
     const before = this.#progress;
     this.#progress = new Map();
     this.isUndecided = false;
-    this.problems = (isInUse(facts) ? [...facts.topics] : []).flatMap(([topic, positions]) => {
+    const found = (isInUse(facts) ? [...facts.topics] : []).flatMap(([topic, positions]) => {
       // A mirror copies the offsets of groups that run on its source.
       if (this.#read?.has(topic) === false || (members.length === 0 && facts.isMirrored(topic))) return [];
       // It may have skipped the earlier records, or hang at the first of them.
@@ -70,8 +56,12 @@ export class GroupRules {
       const late = positions.flatMap((each) =>
         this.#follow(facts, topic, each, before.get(topic)?.get(each.partition)),
       );
-      return topicProblem(facts, late);
+      const own = late.filter(({ verdict }) => verdict.kind !== 'blocked');
+      const blocked = late.filter(({ verdict }) => verdict.kind === 'blocked');
+      return wasTrial ? trialNote(facts, own) : [...lateProblem(facts, own), ...blockedProblem(facts, blocked)];
     });
+    [this.problems, this.notes] = wasTrial ? [[], found] : [found, []];
+    if (wasTrial) this.isUndecided = false;
   }
 
   #follow(facts: GroupFacts, topic: string, position: WatchedPosition, known: PartitionProgress | undefined): Late[] {
@@ -86,6 +76,7 @@ export class GroupRules {
     known?.see(seen, facts.normalMs);
     const progress = known ?? new PartitionProgress(seen, facts.activity.commitAgeMs(topic, partition));
     getOrCreate(this.#progress, topic, () => new Map()).set(partition, progress);
+    if (position.backlog?.isPending === true) return [];
     const verdict = progress.verdict(facts.normalMs);
     if (verdict.kind === 'undecided') this.isUndecided = true;
     return 'forMs' in verdict ? [{ topic, position, seen, verdict }] : [];
@@ -101,38 +92,70 @@ function isInUse({ groupId, activity, topics, normalMs }: GroupFacts): boolean {
   );
 }
 
-function sightingOf({ nowMs, wallMs }: GroupFacts, { offset, lag, timestampMs }: Position): Sighting | undefined {
-  if (lag === undefined || (timestampMs === TIME_UNKNOWN && lag <= MARKERS_MAX)) return undefined;
-  const recordAgeMs = timestampMs < 0 ? 0 : Math.max(0, wallMs - timestampMs);
-  return { nowMs, offset, lag: timestampMs === NO_RECORD ? 0 : lag, recordAgeMs };
+/** Whether the timeline has all rebalances of an empty group, and the first was shortly before its end. */
+function isTrial({ activity: { emptyMs, generation }, rebalances, wallMs }: GroupFacts): boolean {
+  const first = generation > 0 ? rebalances.at(-generation) : undefined;
+  return first !== undefined && emptyMs !== undefined && wallMs - emptyMs - first.timeMs < TRIAL_MS_MAX;
 }
 
-function topicProblem(facts: GroupFacts, all: readonly Late[]): ClusterProblem[] {
+/** Returns undefined if it is not known whether records wait. */
+function sightingOf({ nowMs, wallMs }: GroupFacts, position: WatchedPosition): Sighting | undefined {
+  const { offset, lag, timestampMs, backlog } = position;
+  if (lag === undefined) return undefined;
+  const none = {
+    nowMs,
+    offset,
+    lag: 0,
+    recordAgeMs: 0,
+    waiting: { count: 0, isExact: true },
+    isCounted: backlog !== undefined,
+  };
+  if (timestampMs === NO_RECORD) return none;
+  // A group that is past the start of an open transaction reads uncommitted records.
+  if (backlog?.records === 0 && offset <= backlog.stableEnd) {
+    const { countedEnd, stableEnd, end, isPending } = backlog;
+    if (isPending || end < offset + lag) return undefined;
+    if (countedEnd >= stableEnd) return stableEnd < end ? { ...none, blockedAt: stableEnd } : none;
+  }
+  if (timestampMs === TIME_UNKNOWN && lag <= MARKERS_MAX && !backlog?.records) return undefined;
+  const recordAgeMs = timestampMs < 0 ? 0 : Math.max(0, wallMs - timestampMs);
+  const uncounted = Math.max(0, offset + lag - (backlog?.countedEnd ?? offset));
+  const waiting = { count: (backlog?.records ?? 0) + uncounted, isExact: uncounted === 0 };
+  return { nowMs, offset, lag, recordAgeMs, waiting };
+}
+
+/** The group is not to blame. `one-cause.ts` turns this into a problem of the transaction or of the topic. */
+function blockedProblem(facts: GroupFacts, blocked: readonly Late[]): ClusterProblem[] {
+  const [first] = blocked;
+  if (first === undefined || facts.activity.members.length === 0) return [];
+  return [
+    problemOf('transaction-hanging', {
+      ...aboutGroup(facts, first, blocked),
+      summary: 'a transaction stays open, and readers of committed records wait behind it',
+      cause: 'its producer has neither committed nor aborted it',
+      nextStep: `wait for its timeout, or have someone who may describe transactions run \`moldau why topic ${first.topic}\``,
+    }),
+  ];
+}
+
+function lateProblem(facts: GroupFacts, all: readonly Late[]): ClusterProblem[] {
   const stalled = all.filter(({ verdict }) => verdict.kind === 'stalled');
   const late = [...(stalled.length > 0 ? stalled : all)];
   const isAssumed = ({ position }: Late): number => Number(position.isAssumed === true);
-  // A consumer that hangs at one record leaves its other partitions at later ones.
-  const [worst] = late.sort(
+  const [worst, ...others] = late.sort(
     (left, right) =>
       isAssumed(left) - isAssumed(right) ||
       right.verdict.forMs - left.verdict.forMs ||
       right.seen.recordAgeMs - left.seen.recordAgeMs,
   );
   if (worst === undefined) return [];
-  const { topic, verdict } = worst;
+  const { verdict } = worst;
   const name = shortened(facts.groupId);
-  const backlog = `${counted(
-    late.reduce((sum, { seen }) => sum + seen.lag, 0),
-    'record',
-  )} of ${topic} waiting`;
-  const about = {
-    subject: { kind: 'group', name: facts.groupId },
-    sinceMs: Math.round(facts.wallMs - verdict.forMs),
-    topics: [{ topic, partitions: late.map(({ position }) => position.partition).sort((left, right) => left - right) }],
-  };
-  if (verdict.kind === 'stalled') {
+  const backlog = backlogText(worst.topic, late);
+  const about = aboutGroup(facts, worst, late);
+  if (verdict.kind !== 'behind') {
     const summary = `group ${name} stands still, with ${backlog}`;
-    return [problemOf('group-stalled', { ...about, summary, ...whyStalled(facts, worst) })];
+    return [problemOf('group-stalled', { ...about, summary, ...whyStalled(facts, [worst, ...others]) })];
   }
   const { catchUpSeconds, direction } = verdict.trend;
   const summary = `group ${name} is at least ${durationText(verdict.waitMs)} behind, with ${backlog}`;
@@ -144,55 +167,31 @@ function topicProblem(facts: GroupFacts, all: readonly Late[]): ClusterProblem[]
   return [problemOf('group-behind', { ...about, summary, cause, nextStep, ...restlessness(facts, worst) })];
 }
 
-function whyStalled(facts: GroupFacts, late: Late): Explanation {
-  const { members, emptyMs, isRebalancing } = facts.activity;
-  const { topic, position } = late;
-  const { partition, offset } = position;
-  const place = `${topic}/${partition}`;
-  const record = { topic, partition, offset };
-  if (!facts.hasLeader(topic, partition))
-    return { cause: `no broker serves ${place}`, nextStep: 'start the brokers that have its copies', record };
-  const restless = restlessness(facts, late);
-  if (restless !== undefined) return { ...restless, record };
-  if (members.length === 0) {
-    const cause =
-      emptyMs === undefined
-        ? 'no consumer has joined it, and none commits new offsets'
-        : `no consumer runs: the last one left ${durationText(emptyMs)} ago`;
-    return { cause, nextStep: `start its consumers, or delete the group if it is no longer used; ${IF_NORMAL}` };
-  }
-  const holder = members.find(({ topics }) =>
-    topics?.some((each) => each.topic === topic && each.partitions.includes(partition)),
-  );
-  if (holder === undefined) {
-    const cause = isRebalancing
-      ? 'its consumers are still dividing the partitions'
-      : `no consumer is known to hold ${place}`;
-    return { cause, nextStep: 'look in the logs of its consumers, and restart the one that hangs' };
-  }
-  if (position.isAssumed === true) {
-    const cause = `${memberText(holder)} holds ${place}, and has never committed an offset there`;
-    const nextStep =
-      "look in that consumer's log; if it commits nothing on purpose, set the group's config `normal.wait.ms` to -1";
-    return { cause, nextStep, isWarning: true };
-  }
-  const cause = `${memberText(holder)} holds ${place}, and does not get past offset ${offset}`;
-  const nextStep = `look at that record and in the consumer's log, then mend the consumer or move the group past the record; ${IF_NORMAL}`;
-  return { cause, nextStep, record };
+function trialNote(facts: GroupFacts, late: readonly Late[]): ClusterProblem[] {
+  const [first] = late;
+  if (first === undefined) return [];
+  return [
+    problemOf('group-unused', {
+      ...aboutGroup(facts, first, late),
+      summary: `group ${shortened(facts.groupId)} was used only briefly and left, with ${backlogText(first.topic, late)}`,
+      nextStep: 'start its consumers if it is needed, or else delete it with `moldau group delete`',
+    }),
+  ];
 }
 
-function restlessness({ rebalances, wallMs, activity }: GroupFacts, { verdict }: Late): Explanation | undefined {
-  const during = rebalances.filter(({ timeMs }) => timeMs >= wallMs - verdict.forMs);
-  const [first, last] = [during[0], during.at(-1)];
-  if (first === undefined || last === undefined || during.length < REBALANCES_MIN) return undefined;
-  // Consumers that start or stop together cause a burst, which is then over.
-  if (Math.max(wallMs - last.timeMs, activity.emptyMs ?? 0) > last.timeMs - first.timeMs) return undefined;
+function aboutGroup({ groupId, wallMs }: GroupFacts, worst: Late, all: readonly Late[]): Partial<ClusterProblem> {
+  const partitions = all.map(({ position }) => position.partition).sort((left, right) => left - right);
   return {
-    cause: `its consumers keep joining and leaving, ${during.length} times lately; the last time, ${last.cause}`,
-    nextStep: 'look in their logs for crashes, and for records that take longer than their timeouts allow',
+    subject: { kind: 'group', name: groupId },
+    sinceMs: Math.round(wallMs - worst.verdict.forMs),
+    topics: [{ topic: worst.topic, partitions }],
   };
 }
 
-function memberText({ clientId, clientHost }: ActiveMember): string {
-  return `consumer ${shortened(clientId)} on ${clientHost.replace(/^\//, '')}`;
+function backlogText(topic: string, late: readonly Late[]): string {
+  const count = late.reduce((sum, { seen }) => sum + seen.waiting.count, 0);
+  // Without a commit, earlier records may wait too.
+  const isPart = late.some(({ position }) => position.isAssumed === true && position.offset > 0);
+  const bound = late.every(({ seen }) => seen.waiting.isExact) ? '' : 'at most ';
+  return `${bound}${counted(count, isPart ? 'recent record' : 'record')} of ${topic} waiting`;
 }

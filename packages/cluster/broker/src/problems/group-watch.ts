@@ -4,7 +4,9 @@ import { type ClusterImage, normalWaitMs, type Timeline, topicByName, topicConfi
 import type { ClusterEvent } from '@moldau/proto';
 import { GroupLag, type MeasuredLag } from '../lag/group-lag.ts';
 import type { GroupPositions } from '../lag/lag-metrics.ts';
-import { GroupRules, REBALANCE_WINDOW_MS, type WatchedPosition } from './group-rules.ts';
+import { BacklogCounts, type StandingPlace } from './backlog-counts.ts';
+import type { WatchedPosition } from './group-facts.ts';
+import { GroupRules } from './group-rules.ts';
 
 /** Partitions that are looked at in one turn of the event loop: a few ms. */
 const PARTITIONS_PER_TURN = 2_000;
@@ -23,6 +25,7 @@ export class GroupWatch {
   readonly #parts: GroupParts;
   /** Measures the partitions that are held and have no committed offset. A consumer may hang at its first record. */
   readonly #uncommitted: GroupLag;
+  readonly #backlogs: BacklogCounts;
   /** Where their logs ended at first sight. */
   #firstEnds = new Map<string, Offset>();
 
@@ -30,21 +33,33 @@ export class GroupWatch {
     this.#ports = ports;
     this.#parts = parts;
     this.#uncommitted = new GroupLag(ports, parts.nodeId, parts.image);
+    this.#backlogs = new BacklogCounts(ports.clock, this.#uncommitted);
   }
 
   async step({ groups, wallMs }: MeasuredLag): Promise<void> {
     const image = this.#parts.image();
     const nowMs = this.#ports.clock.nowMs();
     const assumed = await this.#assumedPositions(groups);
-    const rebalances = new Map<string, ClusterEvent[]>();
-    for (const { event } of this.#parts.timeline.events(['group-rebalanced']))
-      if (wallMs - event.timeMs < REBALANCE_WINDOW_MS) getOrCreate(rebalances, event.groupId, () => []).push(event);
-    const next = new Map<string, GroupRules>();
-    await this.#forEach(groups, ({ groupId, topics: committed }, activity) => {
+    const positionsOf = ({ groupId, topics: committed }: GroupPositions): Map<string, readonly WatchedPosition[]> => {
       const topics = new Map<string, readonly WatchedPosition[]>(committed);
       for (const [topic, more] of assumed.get(groupId) ?? [])
         topics.set(topic, [...(topics.get(topic) ?? []), ...more]);
+      return topics;
+    };
+    await this.#backlogs.step(await this.#placesToCount(groups, positionsOf), image);
+    const rebalances = new Map<string, ClusterEvent[]>();
+    for (const { event } of this.#parts.timeline.events(['group-rebalanced']))
+      getOrCreate(rebalances, event.groupId, () => []).push(event);
+    const next = new Map<string, GroupRules>();
+    await this.#forEach(groups, (group, activity) => {
+      const { groupId } = group;
+      const topics = positionsOf(group);
       if (topics.size === 0) return;
+      for (const [topic, all] of topics)
+        topics.set(
+          topic,
+          all.map((each) => this.#withBacklog(topic, each)),
+        );
       const rules = this.rules.get(groupId) ?? new GroupRules();
       next.set(groupId, rules);
       rules.step({
@@ -64,6 +79,29 @@ export class GroupWatch {
 
   close(): void {
     this.#uncommitted.close();
+  }
+
+  async #placesToCount(
+    groups: readonly GroupPositions[],
+    positionsOf: (group: GroupPositions) => ReadonlyMap<string, readonly WatchedPosition[]>,
+  ): Promise<StandingPlace[]> {
+    const places: StandingPlace[] = [];
+    await this.#forEach(groups, (group) => {
+      const rules = this.rules.get(group.groupId);
+      const normalMs = normalWaitMs(this.#parts.image(), group.groupId);
+      for (const [topic, all] of positionsOf(group))
+        for (const position of all) {
+          const { partition, offset, lag = 0 } = position;
+          if (rules?.needsCount(topic, position, normalMs))
+            places.push({ topic, partition, offset, end: offset + lag });
+        }
+    });
+    return places;
+  }
+
+  #withBacklog(topic: string, position: WatchedPosition): WatchedPosition {
+    const backlog = position.lag ? this.#backlogs.at({ topic, ...position }) : undefined;
+    return backlog === undefined ? position : { ...position, backlog };
   }
 
   async #assumedPositions(groups: readonly GroupPositions[]): Promise<Map<string, Map<string, WatchedPosition[]>>> {

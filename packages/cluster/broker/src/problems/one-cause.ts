@@ -2,7 +2,6 @@
 import { getOrCreate } from '@moldau/base';
 import { bySeverity, firstPartitions } from '@moldau/metadata';
 import type { ClusterProblem, MergedReport, ProblemSubject } from '@moldau/proto';
-import { MARKERS_MAX } from './group-rules.ts';
 
 const AFFECTED_MAX = 100;
 const STOPPED: readonly string[] = ['task-failed', 'worker-silent', 'task-waiting'];
@@ -21,17 +20,19 @@ export function withoutEffects(
     problems.filter(({ kind }) => STOPPED.includes(kind)).map((each) => [keyOf(each.subject), each]),
   );
   const blocks = new Map<string, ClusterProblem>();
-  for (const each of problems.filter(({ kind }) => kind === 'offline' || kind === 'transaction-hanging'))
-    for (const { topic, partitions } of each.topics)
-      for (const number of partitions) blocks.set(`${topic}/${number}`, each);
+  for (const each of problems) {
+    if (each.kind !== 'offline' && each.subject?.kind !== 'transaction') continue;
+    for (const place of placesOf(each)) blocks.set(`${each.kind} ${place}`, each);
+  }
   const causeOf = (problem: ClusterProblem): ClusterProblem | undefined => {
     const { kind, subject, record } = problem;
     if (kind === 'mirror-behind') return stopped.get(keyOf(subject));
     if (subject?.kind !== 'group') return undefined;
-    const block = record && blocks.get(`${record.topic}/${record.partition}`);
-    // A group that is past the start of a transaction, or far before it, stands for a reason of its own.
-    const distance = block?.record && record ? block.record.offset - record.offset : 0;
-    return stopped.get(keyOf(ownerOf(problem))) ?? (distance >= 0 && distance <= MARKERS_MAX ? block : undefined);
+    // A group that is known to hang at a record stands for a reason of its own.
+    const places = record === undefined && kind !== 'group-behind' ? placesOf(problem) : [];
+    const blockKind = kind === 'transaction-hanging' ? kind : 'offline';
+    const block = places.map((place) => blocks.get(`${blockKind} ${place}`)).find((each) => each !== undefined);
+    return stopped.get(keyOf(ownerOf(problem))) ?? block ?? (kind === blockKind ? ofTopic(problem) : undefined);
   };
   const affected = new Map<ClusterProblem, ProblemSubject[]>();
   for (const problem of problems) {
@@ -46,6 +47,15 @@ export function withoutEffects(
   });
 }
 
+/** A group waits behind a transaction that the caller may not see, or that is not yet a problem for the cluster. */
+function ofTopic(problem: ClusterProblem): ClusterProblem {
+  return { ...problem, subject: { kind: 'topic', name: problem.topics[0]?.topic ?? '' } };
+}
+
+function placesOf({ topics }: ClusterProblem): string[] {
+  return topics.flatMap(({ topic, partitions }) => partitions.map((partition) => `${topic}/${partition}`));
+}
+
 /** Joins the problems that a group, a transaction or a topic has in several places. The words are those of the worst. */
 export function joined(problems: readonly ClusterProblem[]): ClusterProblem[] {
   const alike = new Map<unknown, { readonly worst: ClusterProblem; readonly all: ClusterProblem[] }>();
@@ -58,13 +68,14 @@ export function joined(problems: readonly ClusterProblem[]): ClusterProblem[] {
   const whole = [...alike.values()].map(({ worst, all }): ClusterProblem => {
     const numbers = new Map<string, readonly number[]>();
     for (const { topic, partitions } of all.flatMap((each) => each.topics))
-      numbers.set(topic, [...(numbers.get(topic) ?? []), ...partitions]);
+      numbers.set(topic, [...new Set([...(numbers.get(topic) ?? []), ...partitions])]);
     const topics = [...numbers].map(([topic, partitions]) => ({ topic, partitions }));
     const first = firstPartitions(topics);
     const affected = new Map(all.flatMap((each) => each.affected).map((each) => [keyOf(each), each]));
     const [only, other] = topics;
     return {
-      ...worst,
+      // A consumer that hangs at one record stands still in its other topics too.
+      ...(all.find(({ kind, record }) => kind === worst.kind && record !== undefined) ?? worst),
       // Queues and dead letters name whole topics.
       ...(first.partitionCount > 0 && first),
       subject: worst.subject ?? (only && !other ? { kind: 'topic', name: only.topic } : undefined),

@@ -112,6 +112,7 @@ export class OwnFindings {
         ...problems.slice(0, FINDINGS_MAX),
       ],
       unchecked: unchecked.filter((each) => each !== false),
+      notes: groups.flatMap((each) => each.notes).slice(0, FINDINGS_MAX),
       groupCount: groups.length,
       blocked: blocked.slice(0, FINDINGS_MAX),
     };

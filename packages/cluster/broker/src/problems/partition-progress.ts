@@ -15,15 +15,21 @@ const SETTLE_MS = 20_000;
 export interface Sighting {
   readonly nowMs: number;
   readonly offset: Offset;
-  /** 0 if only markers and aborted records follow. */
+  /** In offsets; 0 if no committed record can be read. */
   readonly lag: number;
+  /** In records. Unless the number is exact, it is an upper bound. */
+  readonly waiting: { readonly count: number; readonly isExact: boolean };
+  /** Whether only a count of the records has shown that none waits. */
+  readonly isCounted?: boolean;
+  /** The start of the open transaction, if the group has read all before it. */
+  readonly blockedAt?: Offset | undefined;
   /** By the timestamp of the next record; 0 if it is unknown. */
   readonly recordAgeMs: number;
 }
 
 export type Verdict =
   | { readonly kind: 'well' | 'undecided' }
-  | { readonly kind: 'stalled'; readonly forMs: number }
+  | { readonly kind: 'stalled' | 'blocked'; readonly forMs: number }
   | { readonly kind: 'behind'; readonly forMs: number; readonly waitMs: number; readonly trend: LagTrend };
 
 export class PartitionProgress {
@@ -33,6 +39,8 @@ export class PartitionProgress {
   #stillMs: number;
   /** Since when the group has not caught up with the step before. */
   #behindMs: number;
+  /** Since when it has stood before the same open transaction. */
+  #blockedMs: number;
   /** Whether its backlog comes from a start or a reset, and not from falling behind. */
   #isReplay = true;
   /** Ends of the log that the group has not reached, the oldest first. */
@@ -44,6 +52,7 @@ export class PartitionProgress {
     this.#last = first;
     this.#firstMs = first.nowMs;
     this.#behindMs = first.nowMs;
+    this.#blockedMs = first.nowMs;
     this.#stillMs = first.nowMs - Math.min(commitAgeMs, first.recordAgeMs);
     if (first.lag > 0) this.#marks.push(first);
   }
@@ -52,11 +61,19 @@ export class PartitionProgress {
     return this.#last;
   }
 
+  /** Whether a verdict is near, so that the records at its offset should be counted. */
+  needsCount(normalMs: number): boolean {
+    const { nowMs, lag } = this.#last;
+    return lag > 0 && (nowMs - this.#stillMs >= normalMs / 2 || this.verdict(normalMs).kind === 'behind');
+  }
+
   see(seen: Sighting, normalMs: number): void {
     const { nowMs, offset, lag } = seen;
     const before = this.#last;
     const isReset = offset < before.offset;
     this.#last = seen;
+    if (seen.blockedAt !== before.blockedAt)
+      this.#blockedMs = offset === before.offset && before.lag > 0 ? this.#stillMs : nowMs;
     if (offset !== before.offset || before.lag === 0) this.#stillMs = nowMs;
     this.#marks = isReset || lag === 0 ? [] : this.#marks.filter((mark) => mark.offset + mark.lag > offset);
     if (isReset || lag === 0 || offset >= before.offset + before.lag) {
@@ -69,7 +86,9 @@ export class PartitionProgress {
   }
 
   verdict(normalMs: number): Verdict {
-    const { nowMs, lag, recordAgeMs } = this.#last;
+    const { nowMs, lag, recordAgeMs, blockedAt } = this.#last;
+    if (blockedAt !== undefined && nowMs - this.#blockedMs >= normalMs)
+      return { kind: 'blocked', forMs: nowMs - this.#blockedMs };
     if (lag === 0) return { kind: 'well' };
     if (nowMs - this.#stillMs >= normalMs && nowMs - this.#firstMs >= Math.min(normalMs, SETTLE_MS))
       return { kind: 'stalled', forMs: nowMs - this.#stillMs };

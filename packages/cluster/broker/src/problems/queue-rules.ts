@@ -1,7 +1,7 @@
 import { counted, durationText, lagTrend, type SeriesSet, shortened, TREND_STEPS } from '@moldau/base';
 import { ABANDONED_MS, isThrowawayGroup, problemOf, type ShareGroupConfig } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
-import { IF_NORMAL } from './group-rules.ts';
+import { IF_NORMAL } from './group-causes.ts';
 import { growthOf, type Values } from './growth.ts';
 
 /** Queues exist to take bursts. One that is worked off within this time is no problem. */
@@ -14,6 +14,8 @@ export interface QueueFacts extends Pick<SeriesSet, 'stepMs' | 'endMs'> {
   readonly normalMs: number;
   readonly config: Pick<ShareGroupConfig, 'deadLetterTopic'>;
   readonly waiting: Values;
+  /** Whether the latest number of waiting jobs is only a lower bound. */
+  readonly isPartlyCounted?: boolean;
   readonly running: Values;
   readonly oldestSeconds: Values;
   readonly done: Values;
@@ -40,7 +42,7 @@ function aging({ name, normalMs, stepMs, endMs, ...series }: QueueFacts): Cluste
   const isAncient = oldestMs > normalMs + ABANDONED_MS;
   const found = (cause: string, nextStep: string): ClusterProblem[] => [
     problemOf('queue-aging', {
-      summary: `queue ${shortened(name)} has ${counted(count, 'job')} waiting, the oldest for ${durationText(oldestMs)}`,
+      summary: `queue ${shortened(name)} has ${series.isPartlyCounted ? 'at least ' : ''}${counted(count, 'job')} waiting, the oldest for ${durationText(oldestMs)}`,
       cause,
       nextStep: `${nextStep}; ${IF_NORMAL}`,
       sinceMs: Math.round(endMs - oldestMs),

@@ -47,6 +47,7 @@ export function queueFindings(view: SeriesView, image: ClusterImage): QueueFindi
       normalMs: normalWaitMs(image, name),
       config: shareGroupConfig(image, name),
       waiting,
+      isPartlyCounted: values[waiting.findLastIndex((each) => each !== undefined)] === undefined,
       running: of('running'),
       oldestSeconds: of('oldestSeconds'),
       done: of('done'),

@@ -99,7 +99,7 @@ function laggingMirror({ work, normalMs, wallMs }: WorkFacts, series: WorkSeries
   // Records with old timestamps pass quickly.
   if (series.lag.slice(-TREND_STEPS).includes(0) || lag < copied / 2) return undefined;
   return problemOf('mirror-behind', {
-    summary: `mirror ${shortened(name)} is ${durationText(lagSeconds * 1000)} behind its source, with ${counted(lag, 'record')} waiting`,
+    summary: `mirror ${shortened(name)} is ${durationText(lagSeconds * 1000)} behind its source, with at most ${counted(lag, 'record')} waiting`,
     cause: copied === 0 ? 'it copies nothing' : 'it copies no faster than records arrive',
     nextStep: 'check its throttle and the network to the source; `moldau mirror status` shows each topic',
     sinceMs: Math.round(wallMs - lagSeconds * 1000),

@@ -20,6 +20,7 @@ import {
   type TransactionCommitRequest,
 } from '@moldau/coordinators';
 import type { BrokerState } from '@moldau/metadata';
+import type { StuckRecord } from '@moldau/proto';
 import { type Access, type Denial, enforce } from '../authorization/access.ts';
 import type { NamedAction } from '../authorization/permissions.ts';
 import { Screening } from '../authorization/screening.ts';
@@ -33,7 +34,7 @@ const REBALANCE_TIMEOUT_MS_MAX = INT32_MAX;
 const MEMBER_ID_LENGTH_MAX = 4096;
 
 type Outcomes = readonly (ErrorCode | undefined)[];
-type Response<Method extends Exclude<keyof GroupCoordinator, 'shards' | 'closedTopics'>> = ReturnType<
+type Response<Method extends Exclude<keyof GroupCoordinator, 'shards' | 'closedTopics' | 'stuckRecords'>> = ReturnType<
   GroupCoordinator[Method]
 >;
 
@@ -68,6 +69,11 @@ export class ClientGroups {
 
   heartbeat(groupId: string, from: MemberInGeneration): ErrorCode | undefined {
     return this.#denied('joinGroup', groupId) ?? this.#groups.heartbeat(groupId, from);
+  }
+
+  /** Must follow a heartbeat that was accepted. */
+  reportStuck(groupId: string, memberId: string, record: StuckRecord | undefined): void {
+    this.#groups.stuckRecords.report(groupId, memberId, record);
   }
 
   leave(groupId: string, members: readonly MemberIdentity[]): Response<'leave'> {

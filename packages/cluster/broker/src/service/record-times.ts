@@ -46,10 +46,14 @@ export async function nextRecordTime(context: RequestContext, position: LagPosit
     }
   } catch (error) {
     // The log reports damage and failed disks itself. The coordinator counts the unknown times.
-    const isExpected = [DiskError, RequestError, MalformedBytesError].some((kind) => error instanceof kind);
-    if (!isExpected) throw error;
+    if (!isReadFault(error)) throw error;
   }
   return firstMs ?? TIME_UNKNOWN;
+}
+
+/** Whether a read has failed for a reason that is no bug. */
+export function isReadFault(error: unknown): boolean {
+  return [DiskError, RequestError, MalformedBytesError].some((kind) => error instanceof kind);
 }
 
 /** Downloads records only near the end of the log, where markers may be all that follows. */

@@ -343,6 +343,15 @@ export const GRPC_PROBES: readonly Probe[] = [
     { after: produce },
   ],
   [
+    'CountBacklogs',
+    async ({ world, topicId }) => {
+      const positions = [{ topicId, partition: 0, offset: 0 }];
+      const { backlogs } = await world.call(ApiService.countBacklogs, { positions });
+      return backlogs[0]?.end === -1 ? { errorCode: errorNumber('TOPIC_AUTHORIZATION_FAILED') } : backlogs;
+    },
+    { after: produce },
+  ],
+  [
     'DescribeQueues',
     ({ world, groupId }) => world.call(ShareApiService.describeQueues, { groupIds: [groupId] }),
     { after: setShareOffset },

@@ -1,6 +1,8 @@
 import type { GroupActivity } from '@moldau/coordinators';
 import { expect, test } from 'vitest';
-import { type GroupFacts, GroupRules } from '../../src/problems/group-rules.ts';
+import type { CountedBacklog } from '../../src/problems/backlog-counts.ts';
+import type { GroupFacts } from '../../src/problems/group-facts.ts';
+import { GroupRules } from '../../src/problems/group-rules.ts';
 import { NO_RECORD } from '../../src/service/record-times.ts';
 
 const START_MS = 1_800_000_000_000;
@@ -10,6 +12,7 @@ const memberOf = (topic: string) => ({
   clientHost: '/10.0.0.7',
   topics: [{ topic, partitions: [0, 1] }],
 });
+const AT_41 = { topic: 't', partition: 0, offset: 41 };
 const GONE = { members: [], emptyMs: 300_000 };
 
 /** Partition 0 of `t` at one second. The group keeps up in partition 1. */
@@ -19,6 +22,7 @@ interface Moment extends Partial<Omit<GroupFacts, 'activity'>>, Partial<GroupAct
   readonly ageSeconds?: number;
   readonly timestampMs?: number;
   readonly isAssumed?: boolean;
+  readonly backlog?: CountedBacklog;
 }
 
 type Story = (second: number) => Moment;
@@ -31,7 +35,14 @@ function watch(story: Story, seconds: number) {
     const wallMs = START_MS + second * 1000;
     const { timestampMs = end === offset ? NO_RECORD : wallMs - ageSeconds * 1000, isAssumed = false } = given;
     const positions = [
-      { partition: 0, offset, lag: end === undefined ? undefined : end - offset, timestampMs, isAssumed },
+      {
+        partition: 0,
+        offset,
+        lag: end === undefined ? undefined : end - offset,
+        timestampMs,
+        isAssumed,
+        backlog: given.backlog,
+      },
       { partition: 1, offset: second, lag: 0, timestampMs: NO_RECORD },
     ];
     rules.step({
@@ -43,7 +54,14 @@ function watch(story: Story, seconds: number) {
       rebalances: [],
       hasLeader: () => true,
       isMirrored: () => false,
-      activity: { members: [memberOf('t')], isRebalancing: false, emptyMs: undefined, commitAgeMs: () => 0, ...given },
+      activity: {
+        members: [memberOf('t')],
+        isRebalancing: false,
+        generation: 9,
+        emptyMs: undefined,
+        commitAgeMs: () => 0,
+        ...given,
+      },
       ...given,
     });
     if (rules.problems.length > 0) alarms.push(second);
@@ -59,6 +77,12 @@ test.each<[string, Story, string, string]>([
   [
     'one partition stands while nothing is written',
     () => ({ offset: 41, end: 50 }),
+    'stalled',
+    'consumer app on 10.0.0.7 holds t/0, and commits nothing there',
+  ],
+  [
+    'its consumer tells the record at which it hangs',
+    (s) => ({ offset: 40, end: 50, members: [{ ...memberOf('t'), stuckAt: { ...AT_41, forMs: s * 1000 } }] }),
     'stalled',
     'consumer app on 10.0.0.7 holds t/0, and does not get past offset 41',
   ],
@@ -124,6 +148,28 @@ test.each<[string, Story]>([
 ])('group rules: raise no alarm for %s', (_, story) => {
   const { alarms, rules } = watch(story, 1_800);
   expect([alarms, rules.isUndecided]).toEqual([[], false]);
+});
+
+const counted = (records: number, countedEnd: number, more: Partial<CountedBacklog> = {}): CountedBacklog => {
+  return { records, firstOffset: 41, countedEnd, stableEnd: 50, end: 50, isPending: false, ...more };
+};
+
+test.each<[string, Partial<Moment>, string, typeof AT_41 | undefined]>([
+  ['the leader does not count', {}, 'with at most 10 records', undefined],
+  ['the count has stopped early', { backlog: counted(2, 46) }, 'with at most 6 records', undefined],
+  ['several records wait', { backlog: counted(4, 50) }, 'with 4 records', undefined],
+  ['one record waits', { backlog: counted(1, 50) }, 'with 1 record', AT_41],
+])('group rules: claim only what is known, and advise no skipping, when %s', (_, moment, count, record) => {
+  const [problem] = watch(() => ({ offset: 40, end: 50, ...moment }), 180).rules.problems;
+  expect(problem).toMatchObject({ summary: expect.stringContaining(count), record });
+  expect(problem?.nextStep).not.toContain('past the record');
+});
+
+test('group rules: the wait for a transaction does not count against the consumer after its commit', () => {
+  const open = counted(0, 41, { stableEnd: 41, end: 49 });
+  const story: Story = (s) => ({ offset: 40, ...(s <= 300 ? { end: 49, backlog: open } : { end: 50 }) });
+  expect(watch(story, 300).rules.problems).toMatchObject([{ kind: 'transaction-hanging', record: undefined }]);
+  expect(watch(story, 400).rules.problems).toEqual([]);
 });
 
 test('group rules: a new coordinator is undecided at first, and then knows that a nightly job was missed', () => {

@@ -19,7 +19,7 @@ const REPORTS = [
 const PROBLEMS = [
   stalled('connect-sink', 'a'),
   problemOf('task-failed', { subject: { kind: 'connector', name: 'sink' } }),
-  stalled('blocked', 'a', 99),
+  problemOf('transaction-hanging', { subject: { kind: 'group', name: 'blocked' }, topics: at('a').topics }),
   stalled('past', 'a', 101),
   stalled('past', 'secret'),
   problemOf('transaction-hanging', { subject: { kind: 'transaction', name: 'shop' }, ...at('a', 100) }),
@@ -70,14 +70,14 @@ test('problems: a caller sees the effects of hidden causes, and no hidden name',
     ['topic', 'a'],
     ['cluster', 'kafka-cluster'],
   ]);
-  expect(names(found)).toEqual(['connect-sink', 'blocked', 'past', '1']);
+  expect(names(found)).toEqual(['a > blocked', 'connect-sink', 'past', '1']);
   expect(JSON.stringify(found)).not.toMatch(/secret|shop|"sink/);
   expect(select(PROBLEMS, {}, [['topic', 'a']])).toEqual([]);
 });
 
 test('problems: an offline partition explains 10,000 groups, and the topics of users come first', () => {
   const internal = { topic: '__consumer_offsets', partitions: Array.from({ length: 200 }, (_, index) => index) };
-  const groups = Array.from({ length: 10_000 }, (_, index) => stalled(`g${index}`, 'a'));
+  const groups = Array.from({ length: 10_000 }, (_, index) => ({ ...stalled(`g${index}`, 'a'), record: undefined }));
   const found = select([...groups, problemOf('offline', { topics: [internal, ...at('a').topics] })], {});
   expect(found).toMatchObject([{ partitionCount: 201, topics: [{ topic: 'a' }, {}], affected: { length: 100 } }]);
 });

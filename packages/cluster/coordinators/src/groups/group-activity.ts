@@ -1,14 +1,17 @@
 import { MalformedBytesError } from '@moldau/base';
 import { decodeConsumerAssignment } from '@moldau/kafka-protocol';
-import type { AffectedTopic } from '@moldau/proto';
+import type { AffectedTopic, StuckRecord } from '@moldau/proto';
 import type { GroupShard } from './group-shard.ts';
 import type { ClusterTopics } from './modern/group-draft.ts';
 import { describeModern } from './modern/modern-description.ts';
+import type { StuckRecords } from './stuck-records.ts';
 
 /** Who reads for a consumer group. */
 export interface GroupActivity {
   readonly members: readonly ActiveMember[];
   readonly isRebalancing: boolean;
+  /** Its generation or epoch. Each one began with a rebalance. */
+  readonly generation: number;
   /** Time since the last member left; undefined if the group has members, or never had any. */
   readonly emptyMs: number | undefined;
   /** Returns the time since the last commit for the partition; 0 without one. */
@@ -20,31 +23,40 @@ export interface ActiveMember {
   readonly clientHost: string;
   /** Undefined if its assignment has another format than that of consumers. */
   readonly topics: readonly AffectedTopic[] | undefined;
+  readonly stuckAt?: StuckRecord | undefined;
 }
 
 /** An assignment is read in every step, and changes rarely. */
 const decoded = new WeakMap<Uint8Array, ActiveMember['topics']>();
 
-export function groupActivity(shard: GroupShard, groupId: string, names: ClusterTopics): GroupActivity {
+export function groupActivity(
+  shard: GroupShard,
+  groupId: string,
+  names: ClusterTopics,
+  stuck: StuckRecords,
+): GroupActivity {
   const { ageMs } = shard;
   const offsets = shard.offsets.get(groupId);
   const commitAgeMs = (topic: string, partition: number): number =>
     Math.max(0, ageMs - (offsets?.committed(topic, partition)?.committedMs ?? ageMs));
   const modern = shard.modern.groups.get(groupId);
   if (modern !== undefined) {
-    const members = describeModern(modern, names).members.map(({ clientId, clientHost, assigned }) => {
+    const members = describeModern(modern, names).members.map(({ memberId, clientId, clientHost, assigned }) => {
       return {
+        stuckAt: stuck.of(groupId, memberId),
         clientId,
         clientHost,
         topics: assigned.map(({ topicName: topic, partitions }) => ({ topic, partitions })),
       };
     });
     const emptyMs = modern.emptySinceMs === undefined ? undefined : ageMs - modern.emptySinceMs;
-    return { members, isRebalancing: members.length > 0 && modern.state !== 'Stable', emptyMs, commitAgeMs };
+    const isRebalancing = members.length > 0 && modern.state !== 'Stable';
+    return { members, isRebalancing, generation: modern.stored.epoch, emptyMs, commitAgeMs };
   }
   const group = shard.groups.get(groupId);
-  const members = [...(group?.members ?? [])].map(({ clientId, clientHost, assignment }) => {
+  const members = [...(group?.members ?? [])].map(({ memberId, clientId, clientHost, assignment }) => {
     return {
+      stuckAt: stuck.of(groupId, memberId),
       clientId,
       clientHost,
       topics: group?.protocolType === 'consumer' ? assignedTopics(assignment) : undefined,
@@ -52,7 +64,8 @@ export function groupActivity(shard: GroupShard, groupId: string, names: Cluster
   });
   const hasEmptied = group?.state === 'Empty' && group.protocolType !== null && group.stateSinceMs >= 0;
   const emptyMs = hasEmptied ? ageMs - group.stateSinceMs : undefined;
-  return { members, isRebalancing: members.length > 0 && group?.state !== 'Stable', emptyMs, commitAgeMs };
+  const isRebalancing = members.length > 0 && group?.state !== 'Stable';
+  return { members, isRebalancing, generation: group?.generation ?? 0, emptyMs, commitAgeMs };
 }
 
 function assignedTopics(assignment: Uint8Array): ActiveMember['topics'] {

@@ -54,6 +54,7 @@ import type { ModernGroupType } from './modern/modern-records.ts';
 import { TopicPatterns } from './modern/topic-patterns.ts';
 import { offsetsTopic } from './offsets-topic.ts';
 import type { OffsetEntry } from './records.ts';
+import { StuckRecords } from './stuck-records.ts';
 
 /** A record key must hold a group id and a topic name. In UTF-8 one UTF-16 unit takes up to three bytes. */
 const GROUP_ID_LENGTH_MAX = 4096;
@@ -158,6 +159,7 @@ export interface GroupCoordinatorOptions extends OtherCoordinators, Pick<GroupCo
 export class GroupCoordinator {
   readonly shards: Shards<GroupShard>;
   readonly closedTopics: ClosedTopics;
+  readonly stuckRecords: StuckRecords = new StuckRecords();
   readonly #random: Random;
   readonly #others: OtherCoordinators;
   readonly #context: GroupContext;
@@ -223,7 +225,7 @@ export class GroupCoordinator {
   /** Returns undefined if this broker does not coordinate the group now. */
   activity(groupId: string): GroupActivity | undefined {
     const shard = this.shards.of(groupId);
-    return typeof shard === 'string' ? undefined : groupActivity(shard, groupId, this.#patterns);
+    return typeof shard === 'string' ? undefined : groupActivity(shard, groupId, this.#patterns, this.stuckRecords);
   }
 
   /** For the checkers of the simulation: the partitions whose groups this broker coordinates. */

@@ -54,6 +54,7 @@ const WARNINGS = [
   'overloaded',
   'under-replicated',
   'in-too-few-zones',
+  'group-unused',
 ] as const;
 const ORDER: readonly string[] = [...ERRORS, ...WARNINGS];
 

@@ -2795,20 +2795,23 @@ export interface GroupHeartbeatRequest {
   readonly memberId: string;
   readonly instanceId: string;
   readonly generation: number;
+  readonly stuckAt: StuckRecord | undefined;
 }
 export const GroupHeartbeatRequest: MessageCodec<GroupHeartbeatRequest> = messageCodec<GroupHeartbeatRequest>({
-  empty: () => ({ groupId: '', memberId: '', instanceId: '', generation: 0 }),
+  empty: () => ({ groupId: '', memberId: '', instanceId: '', generation: 0, stuckAt: undefined }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.memberId !== '') w.uint32(18).string(m.memberId);
     if (m.instanceId !== '') w.uint32(26).string(m.instanceId);
     if (m.generation !== 0) w.uint32(32).int32(m.generation);
+    if (m.stuckAt !== undefined) writeNested(w, 42, StuckRecord, m.stuckAt);
   },
   read(r, end) {
     let groupId: string = '';
     let memberId: string = '';
     let instanceId: string = '';
     let generation: number = 0;
+    let stuckAt: StuckRecord | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -2824,11 +2827,57 @@ export const GroupHeartbeatRequest: MessageCodec<GroupHeartbeatRequest> = messag
         case 32:
           generation = r.int32();
           break;
+        case 42:
+          stuckAt = readNested(r, StuckRecord);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, memberId, instanceId, generation };
+    return { groupId, memberId, instanceId, generation, stuckAt };
+  },
+});
+
+/** The record that a member has been handling since an earlier heartbeat, with its retries. The diagnosis names it. */
+export interface StuckRecord {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly forMs: number;
+}
+export const StuckRecord: MessageCodec<StuckRecord> = messageCodec<StuckRecord>({
+  empty: () => ({ topic: '', partition: 0, offset: 0, forMs: 0 }),
+  write(w, m) {
+    if (m.topic !== '') w.uint32(10).string(m.topic);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.offset !== 0) int64Write(w.uint32(24), m.offset);
+    if (m.forMs !== 0) int64Write(w.uint32(32), m.forMs);
+  },
+  read(r, end) {
+    let topic: string = '';
+    let partition: number = 0;
+    let offset: number = 0;
+    let forMs: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topic = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          offset = int64Read(r);
+          break;
+        case 32:
+          forMs = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topic, partition, offset, forMs };
   },
 });
 
@@ -3770,9 +3819,10 @@ export interface ConsumerGroupHeartbeatRequest {
   readonly assignor: string;
   /** The partitions that the member has. Absent if they are unchanged. */
   readonly owned: GroupAssignment | undefined;
+  readonly stuckAt: StuckRecord | undefined;
 }
 export const ConsumerGroupHeartbeatRequest: MessageCodec<ConsumerGroupHeartbeatRequest> = messageCodec<ConsumerGroupHeartbeatRequest>({
-  empty: () => ({ groupId: '', memberId: '', memberEpoch: 0, instanceId: '', rackId: '', rebalanceTimeoutMs: 0, subscription: undefined, assignor: '', owned: undefined }),
+  empty: () => ({ groupId: '', memberId: '', memberEpoch: 0, instanceId: '', rackId: '', rebalanceTimeoutMs: 0, subscription: undefined, assignor: '', owned: undefined, stuckAt: undefined }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.memberId !== '') w.uint32(18).string(m.memberId);
@@ -3783,6 +3833,7 @@ export const ConsumerGroupHeartbeatRequest: MessageCodec<ConsumerGroupHeartbeatR
     if (m.subscription !== undefined) writeNested(w, 58, GroupSubscription, m.subscription);
     if (m.assignor !== '') w.uint32(66).string(m.assignor);
     if (m.owned !== undefined) writeNested(w, 74, GroupAssignment, m.owned);
+    if (m.stuckAt !== undefined) writeNested(w, 82, StuckRecord, m.stuckAt);
   },
   read(r, end) {
     let groupId: string = '';
@@ -3794,6 +3845,7 @@ export const ConsumerGroupHeartbeatRequest: MessageCodec<ConsumerGroupHeartbeatR
     let subscription: GroupSubscription | undefined = undefined;
     let assignor: string = '';
     let owned: GroupAssignment | undefined = undefined;
+    let stuckAt: StuckRecord | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -3824,11 +3876,14 @@ export const ConsumerGroupHeartbeatRequest: MessageCodec<ConsumerGroupHeartbeatR
         case 74:
           owned = readNested(r, GroupAssignment);
           break;
+        case 82:
+          stuckAt = readNested(r, StuckRecord);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, memberId, memberEpoch, instanceId, rackId, rebalanceTimeoutMs, subscription, assignor, owned };
+    return { groupId, memberId, memberEpoch, instanceId, rackId, rebalanceTimeoutMs, subscription, assignor, owned, stuckAt };
   },
 });
 
@@ -4329,18 +4384,22 @@ export interface DescribeProblemsResponse {
   readonly unchecked: readonly UncheckedPart[];
   /** One entry for each kind of reader. Empty from an older broker, which checks only nodes and partitions. */
   readonly checked: readonly CheckedCount[];
+  /** What looks like a problem and is probably none. The first 100. */
+  readonly notes: readonly ClusterProblem[];
 }
 export const DescribeProblemsResponse: MessageCodec<DescribeProblemsResponse> = messageCodec<DescribeProblemsResponse>({
-  empty: () => ({ problems: [], unchecked: [], checked: [] }),
+  empty: () => ({ problems: [], unchecked: [], checked: [], notes: [] }),
   write(w, m) {
     for (const item of m.problems) writeNested(w, 10, ClusterProblem, item);
     for (const item of m.unchecked) writeNested(w, 18, UncheckedPart, item);
     for (const item of m.checked) writeNested(w, 26, CheckedCount, item);
+    for (const item of m.notes) writeNested(w, 34, ClusterProblem, item);
   },
   read(r, end) {
     const problems: ClusterProblem[] = [];
     const unchecked: UncheckedPart[] = [];
     const checked: CheckedCount[] = [];
+    const notes: ClusterProblem[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -4353,11 +4412,14 @@ export const DescribeProblemsResponse: MessageCodec<DescribeProblemsResponse> = 
         case 26:
           checked.push(readNested(r, CheckedCount));
           break;
+        case 34:
+          notes.push(readNested(r, ClusterProblem));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { problems, unchecked, checked };
+    return { problems, unchecked, checked, notes };
   },
 });
 
@@ -4509,7 +4571,7 @@ export interface ClusterProblem {
   readonly subject: ProblemSubject | undefined;
   /** What suffers from it and has no problem of its own for that, such as the group of a failed sink. The first 100. */
   readonly affected: readonly ProblemSubject[];
-  /** The record at which the flow stops. */
+  /** The record at which the flow stops; absent unless that is known. */
   readonly record: ProblemRecord | undefined;
 }
 export const ClusterProblem: MessageCodec<ClusterProblem> = messageCodec<ClusterProblem>({
@@ -4831,6 +4893,109 @@ export const RecordCount: MessageCodec<RecordCount> = messageCodec<RecordCount>(
       }
     }
     return { errorCode, records, isExact };
+  },
+});
+
+export interface CountBacklogsRequest {
+  /** At most 1000. */
+  readonly positions: readonly RecordPosition[];
+}
+export const CountBacklogsRequest: MessageCodec<CountBacklogsRequest> = messageCodec<CountBacklogsRequest>({
+  empty: () => ({ positions: [] }),
+  write(w, m) {
+    for (const item of m.positions) writeNested(w, 10, RecordPosition, item);
+  },
+  read(r, end) {
+    const positions: RecordPosition[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          positions.push(readNested(r, RecordPosition));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { positions };
+  },
+});
+
+export interface CountBacklogsResponse {
+  /** In the order of the positions. A leader that runs out of time answers only for the first ones, at least for one. */
+  readonly backlogs: readonly Backlog[];
+}
+export const CountBacklogsResponse: MessageCodec<CountBacklogsResponse> = messageCodec<CountBacklogsResponse>({
+  empty: () => ({ backlogs: [] }),
+  write(w, m) {
+    for (const item of m.backlogs) writeNested(w, 10, Backlog, item);
+  },
+  read(r, end) {
+    const backlogs: Backlog[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          backlogs.push(readNested(r, Backlog));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { backlogs };
+  },
+});
+
+/** What follows a position. All offsets are -1 if the broker does not lead the partition, or the client may not know. */
+export interface Backlog {
+  /** Records below `counted_end`, without markers of transactions and aborted records. */
+  readonly records: number;
+  /** Of the first of them; -1 if there is none. */
+  readonly firstOffset: number;
+  /** The count ends before an open transaction, or where it would need too long a read. */
+  readonly countedEnd: number;
+  /** The last stable offset and the high watermark. */
+  readonly stableEnd: number;
+  readonly end: number;
+}
+export const Backlog: MessageCodec<Backlog> = messageCodec<Backlog>({
+  empty: () => ({ records: 0, firstOffset: 0, countedEnd: 0, stableEnd: 0, end: 0 }),
+  write(w, m) {
+    if (m.records !== 0) int64Write(w.uint32(8), m.records);
+    if (m.firstOffset !== 0) int64Write(w.uint32(16), m.firstOffset);
+    if (m.countedEnd !== 0) int64Write(w.uint32(24), m.countedEnd);
+    if (m.stableEnd !== 0) int64Write(w.uint32(32), m.stableEnd);
+    if (m.end !== 0) int64Write(w.uint32(40), m.end);
+  },
+  read(r, messageEnd) {
+    let records: number = 0;
+    let firstOffset: number = 0;
+    let countedEnd: number = 0;
+    let stableEnd: number = 0;
+    let end: number = 0;
+    while (r.pos < messageEnd) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          records = int64Read(r);
+          break;
+        case 16:
+          firstOffset = int64Read(r);
+          break;
+        case 24:
+          countedEnd = int64Read(r);
+          break;
+        case 32:
+          stableEnd = int64Read(r);
+          break;
+        case 40:
+          end = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { records, firstOffset, countedEnd, stableEnd, end };
   },
 });
 
@@ -8531,6 +8696,7 @@ export const ApiService: {
   readonly describeSeries: UnaryMethod<DescribeSeriesRequest, DescribeSeriesResponse>;
   /** Sent to the leaders of the partitions. */
   readonly listRecordTimes: UnaryMethod<ListRecordTimesRequest, ListRecordTimesResponse>;
+  readonly countBacklogs: UnaryMethod<CountBacklogsRequest, CountBacklogsResponse>;
   readonly countRecords: UnaryMethod<CountRecordsRequest, CountRecordsResponse>;
   /** Any broker takes reports, and passes them on to the others. */
   readonly sendReports: UnaryMethod<SendReportsRequest, SendReportsResponse>;
@@ -8604,6 +8770,7 @@ export const ApiService: {
   describeStorage: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeStorage', request: DescribeStorageRequest, response: DescribeStorageResponse },
   describeSeries: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeSeries', request: DescribeSeriesRequest, response: DescribeSeriesResponse },
   listRecordTimes: { kind: 'unary', path: '/moldau.api.v1.Api/ListRecordTimes', request: ListRecordTimesRequest, response: ListRecordTimesResponse },
+  countBacklogs: { kind: 'unary', path: '/moldau.api.v1.Api/CountBacklogs', request: CountBacklogsRequest, response: CountBacklogsResponse },
   countRecords: { kind: 'unary', path: '/moldau.api.v1.Api/CountRecords', request: CountRecordsRequest, response: CountRecordsResponse },
   sendReports: { kind: 'unary', path: '/moldau.api.v1.Api/SendReports', request: SendReportsRequest, response: SendReportsResponse },
   describeReports: { kind: 'unary', path: '/moldau.api.v1.Api/DescribeReports', request: DescribeReportsRequest, response: DescribeReportsResponse },

@@ -3,7 +3,7 @@ import type { UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { AffectedTopic, ClusterEvent, ClusterProblem, DescribeReportsRequest, MissingBroker, QueueCounts, SendReportsRequest, SendReportsResponse, UncheckedPart } from './api-v1.ts';
+import { AffectedTopic, ClusterEvent, ClusterProblem, CountBacklogsRequest, CountBacklogsResponse, DescribeReportsRequest, MissingBroker, QueueCounts, SendReportsRequest, SendReportsResponse, UncheckedPart } from './api-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -1878,20 +1878,23 @@ export interface Findings {
   readonly unchecked: readonly UncheckedPart[];
   readonly groupCount: number;
   readonly blocked: readonly BlockedPartition[];
+  readonly notes: readonly ClusterProblem[];
 }
 export const Findings: MessageCodec<Findings> = messageCodec<Findings>({
-  empty: () => ({ problems: [], unchecked: [], groupCount: 0, blocked: [] }),
+  empty: () => ({ problems: [], unchecked: [], groupCount: 0, blocked: [], notes: [] }),
   write(w, m) {
     for (const item of m.problems) writeNested(w, 10, ClusterProblem, item);
     for (const item of m.unchecked) writeNested(w, 18, UncheckedPart, item);
     if (m.groupCount !== 0) w.uint32(24).uint32(m.groupCount);
     for (const item of m.blocked) writeNested(w, 34, BlockedPartition, item);
+    for (const item of m.notes) writeNested(w, 42, ClusterProblem, item);
   },
   read(r, end) {
     const problems: ClusterProblem[] = [];
     const unchecked: UncheckedPart[] = [];
     let groupCount: number = 0;
     const blocked: BlockedPartition[] = [];
+    const notes: ClusterProblem[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1907,11 +1910,14 @@ export const Findings: MessageCodec<Findings> = messageCodec<Findings>({
         case 34:
           blocked.push(readNested(r, BlockedPartition));
           break;
+        case 42:
+          notes.push(readNested(r, ClusterProblem));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { problems, unchecked, groupCount, blocked };
+    return { problems, unchecked, groupCount, blocked, notes };
   },
 });
 
@@ -2096,9 +2102,11 @@ export const CoordinationService: {
 export const LagService: {
   readonly listHighWatermarks: UnaryMethod<ListHighWatermarksRequest, ListHighWatermarksResponse>;
   readonly findRecordTimes: UnaryMethod<FindRecordTimesRequest, FindRecordTimesResponse>;
+  readonly countBacklogs: UnaryMethod<CountBacklogsRequest, CountBacklogsResponse>;
 } = {
   listHighWatermarks: { kind: 'unary', path: '/moldau.coordination.v1.Lag/ListHighWatermarks', request: ListHighWatermarksRequest, response: ListHighWatermarksResponse },
   findRecordTimes: { kind: 'unary', path: '/moldau.coordination.v1.Lag/FindRecordTimes', request: FindRecordTimesRequest, response: FindRecordTimesResponse },
+  countBacklogs: { kind: 'unary', path: '/moldau.coordination.v1.Lag/CountBacklogs', request: CountBacklogsRequest, response: CountBacklogsResponse },
 };
 
 export const ReportsService: {

@@ -135,6 +135,8 @@ export interface ChangeOptions extends AdminOptions {
 export interface GroupDescriptionOptions extends AdminOptions {
   /** Also finds the lag in seconds. The leaders read one batch for each partition that lags. Default false. */
   readonly lagSeconds?: boolean | undefined;
+  /** Also counts the records that wait. The leaders read up to 4 MiB for each partition that lags. Default false. */
+  readonly lagRecords?: boolean | undefined;
 }
 
 /** Options of the lists that several brokers make together. */
@@ -150,7 +152,7 @@ const CHANGE_OPTIONS: KnownOptions<keyof ChangeOptions> = {
   advice: { waitForLeaders: 'producers and consumers wait for the leaders by themselves' },
 };
 const GROUP_OPTIONS: KnownOptions<keyof GroupDescriptionOptions> = {
-  names: { ...CALL_OPTIONS.names, lagSeconds: true },
+  names: { ...CALL_OPTIONS.names, lagSeconds: true, lagRecords: true },
 };
 
 const TIMEOUT_MS = 30_000;
@@ -1036,7 +1038,11 @@ export class Admin {
   }
 
   #lagOptions(options: GroupDescriptionOptions): LagOptions {
-    return { ...this.#listingOptions(options), lagSeconds: options.lagSeconds ?? false };
+    return {
+      ...this.#listingOptions(options),
+      lagSeconds: options.lagSeconds ?? false,
+      lagRecords: options.lagRecords ?? false,
+    };
   }
 
   #listingOptions(options: ListOptions): ListingOptions {

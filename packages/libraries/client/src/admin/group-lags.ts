@@ -14,6 +14,7 @@ export interface FoundGroup extends Omit<GroupDescription, 'partitions'> {
 
 export interface LagOptions extends ListingOptions {
   readonly lagSeconds: boolean;
+  readonly lagRecords: boolean;
 }
 
 /** The timestamp with which a leader says that no record follows an offset. */
@@ -37,7 +38,8 @@ export async function withLags(
     ...group,
     partitions: rows.map((row) => withEnd(row, endOffsets.get(partitionKey(row)))),
   }));
-  return options.lagSeconds ? await withSeconds(source, described, survey) : described;
+  const timed = options.lagSeconds ? await withSeconds(source, described, survey) : described;
+  return options.lagRecords ? await withRecords(timed, survey) : timed;
 }
 
 /** Returns the partitions that are committed or assigned, sorted. */
@@ -63,19 +65,49 @@ function withEnd(row: GroupLag, endOffset: bigint | undefined): GroupLag {
   return { ...row, endOffset, lag: endOffset > committedOffset ? endOffset - committedOffset : 0n };
 }
 
-/** Asks for the largest lags first, because the time may not be enough for all. */
-async function withSeconds(
-  { ports: { clock } }: ClientParts,
-  groups: readonly GroupDescription[],
-  survey: LeaderSurvey,
-): Promise<readonly GroupDescription[]> {
-  const keyOf = (row: GroupLag): string => `${partitionKey(row)}/${row.committedOffset}`;
+function keyOf(row: GroupLag): string {
+  return `${partitionKey(row)}/${row.committedOffset}`;
+}
+
+/** Returns the offsets that lag, by {@link keyOf}. */
+function laggingPositions(groups: readonly GroupDescription[]) {
   const positions = new Map<string, PartitionName & { readonly offset: number; readonly lag: number }>();
   for (const row of groups.flatMap(({ partitions }) => partitions)) {
     const { topic, partition, committedOffset, lag = 0n } = row;
     if (lag === 0n) continue;
     getOrCreate(positions, keyOf(row), () => ({ topic, partition, offset: Number(committedOffset), lag: Number(lag) }));
   }
+  return positions;
+}
+
+/** Asks for the smallest lags first, because their counts are cheap and matter most. */
+async function withRecords(
+  groups: readonly GroupDescription[],
+  survey: LeaderSurvey,
+): Promise<readonly GroupDescription[]> {
+  const positions = laggingPositions(groups);
+  const backlogs = await survey.backlogs([...positions.values()].sort((left, right) => left.lag - right.lag));
+  const counted = (row: GroupLag): GroupLag => {
+    if (row.lag === undefined) return row;
+    const position = positions.get(keyOf(row));
+    const backlog = position && backlogs.get(position);
+    if (backlog === undefined) return { ...row, lagRecords: { count: row.lag, isExact: row.lag === 0n } };
+    const uncounted = Math.max(0, backlog.stableEnd - backlog.countedEnd);
+    const count = BigInt(backlog.records + uncounted);
+    // All that follows may be aborted, beyond what the search for a timestamp reads.
+    const age = count === 0n && row.lagSeconds !== undefined && { lagSeconds: 0 };
+    return { ...row, ...age, lagRecords: { count, isExact: uncounted === 0 } };
+  };
+  return groups.map((group) => ({ ...group, partitions: group.partitions.map(counted) }));
+}
+
+/** Asks for the largest lags first, because the time may not be enough for all. */
+async function withSeconds(
+  { ports: { clock } }: ClientParts,
+  groups: readonly GroupDescription[],
+  survey: LeaderSurvey,
+): Promise<readonly GroupDescription[]> {
+  const positions = laggingPositions(groups);
   const times = await survey.recordTimes([...positions.values()].sort((left, right) => right.lag - left.lag));
   const wallMs = clock.wallMs();
   const timed = (row: GroupLag): GroupLag => {

@@ -40,7 +40,7 @@ export interface GroupLag extends PartitionName {
   /** undefined if the partition does not exist, or if its leader did not answer. */
   readonly endOffset: bigint | undefined;
   /**
-   * Number of records after the committed offset; undefined if either offset is unknown. With the option `lagSeconds` it
+   * Number of offsets after the committed one; undefined if either offset is unknown. With the option `lagSeconds` it
    * is 0 if only markers of transactions and aborted records follow.
    */
   readonly lag: bigint | undefined;
@@ -49,6 +49,11 @@ export interface GroupLag extends PartitionName {
    * always with the Kafka protocol.
    */
   readonly lagSeconds?: number;
+  /**
+   * Committed records that wait, without markers of transactions, aborted records and the gaps of compaction. It is only an
+   * upper bound if the count would need a long read, and with the Kafka protocol. Only with the option `lagRecords`.
+   */
+  readonly lagRecords?: { readonly count: bigint; readonly isExact: boolean };
   /** Member that reads the partition; empty if there is none. */
   readonly memberId: string;
 }

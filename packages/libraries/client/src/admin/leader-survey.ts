@@ -1,10 +1,12 @@
 import { errorCodeFromNumber, getOrCreate, isRetriable, NO_ERROR, type RpcChannel } from '@moldau/base';
 import {
   ApiService,
+  type Backlog,
   type DescribeProducersResponse,
   type MetadataResponse,
   type PartitionInfo,
   type RecordCount,
+  type RecordPosition,
 } from '@moldau/proto';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { CoordinatorOptions } from '../coordinator/coordinator.ts';
@@ -18,7 +20,7 @@ const SURVEY_MS_MAX = 5_000;
 const CALL_TIMEOUT_MS = 3_000;
 /** Number of items in one request: the most that a broker accepts. */
 const OFFSETS_PER_CALL = 10_000;
-const TIMES_PER_CALL = 1_000;
+const POSITIONS_PER_CALL = 1_000;
 /** Calls for one partition each that a broker gets at the same time. */
 const SINGLE_CALLS_MAX = 32;
 
@@ -83,11 +85,18 @@ export class LeaderSurvey {
     questions: readonly Question[],
   ): Promise<ReadonlyMap<Question, number>> {
     return this.#survey(questions, async (channel, placed, limits) => {
-      const positions = placed.slice(0, TIMES_PER_CALL).map(({ question: { partition, offset }, topicId }) => {
-        return { topicId, partition, offset };
-      });
-      const { timestamps } = await channel.call(ApiService.listRecordTimes, { positions }, limits);
+      const { timestamps } = await channel.call(ApiService.listRecordTimes, { positions: positionsOf(placed) }, limits);
       return timestamps.map((timestamp) => (timestamp === -1 ? undefined : timestamp));
+    });
+  }
+
+  /** Counts the records after positions. Kafka and older brokers do not. @throws MoldauError without metadata */
+  backlogs<Question extends PartitionName & { readonly offset: number }>(
+    questions: readonly Question[],
+  ): Promise<ReadonlyMap<Question, Backlog>> {
+    return this.#survey<Question, Backlog>(questions, async (channel, placed, limits) => {
+      const { backlogs } = await channel.call(ApiService.countBacklogs, { positions: positionsOf(placed) }, limits);
+      return backlogs.map((backlog) => (backlog.end < 0 ? undefined : backlog));
     });
   }
 
@@ -179,6 +188,12 @@ export class LeaderSurvey {
       return failure.retriable ? [...again, ...rest.map(({ question }) => question)] : again;
     }
   }
+}
+
+function positionsOf(placed: readonly Placed<PartitionName & { readonly offset: number }>[]): RecordPosition[] {
+  return placed.slice(0, POSITIONS_PER_CALL).map(({ question: { partition, offset }, topicId }) => {
+    return { topicId, partition, offset };
+  });
 }
 
 function byLeader<Question extends PartitionName>(

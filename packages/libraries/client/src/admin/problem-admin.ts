@@ -1,6 +1,6 @@
 import type { DescribeProblemsRequest, DescribeProblemsResponse } from '@moldau/proto';
 import { checkObject, checkText } from '../checks.ts';
-import type { ClusterProblemKind, Diagnosis, ProblemFilter, ProblemSubject } from './problem-types.ts';
+import type { ClusterProblem, ClusterProblemKind, Diagnosis, ProblemFilter, ProblemSubject } from './problem-types.ts';
 import { wireSubject } from './timeline-admin.ts';
 
 /** An older broker does not mark its warnings. */
@@ -22,18 +22,23 @@ export function wireProblemFilter(filter: ProblemFilter): DescribeProblemsReques
   return { subject, about };
 }
 
-export function diagnosisOf({ problems, unchecked, checked }: DescribeProblemsResponse): Diagnosis {
+export function diagnosisOf({ problems, notes, unchecked, checked }: DescribeProblemsResponse): Diagnosis {
   return {
-    problems: problems.map(({ isWarning, record, ...each }) => ({
-      ...each,
-      kind: each.kind as ClusterProblemKind,
-      sinceMs: each.sinceMs,
-      severity: isWarning || OLD_WARNINGS.includes(each.kind) ? 'warning' : 'error',
-      subject: each.subject as ProblemSubject | undefined,
-      affected: each.affected as readonly ProblemSubject[],
-      record: record && { ...record, offset: BigInt(record.offset) },
-    })),
+    problems: problems.map(fromWire),
+    notes: notes.map(fromWire),
     unchecked: checked.length === 0 ? [OLD_UNCHECKED] : unchecked,
     checked: checked as Diagnosis['checked'],
+  };
+}
+
+function fromWire({ isWarning, record, ...each }: DescribeProblemsResponse['problems'][number]): ClusterProblem {
+  return {
+    ...each,
+    kind: each.kind as ClusterProblemKind,
+    sinceMs: each.sinceMs,
+    severity: isWarning || OLD_WARNINGS.includes(each.kind) ? 'warning' : 'error',
+    subject: each.subject as ProblemSubject | undefined,
+    affected: each.affected as readonly ProblemSubject[],
+    record: record && { ...record, offset: BigInt(record.offset) },
   };
 }

@@ -31,6 +31,7 @@ export type ClusterProblemKind =
   | 'storage-adopting'
   | 'group-stalled'
   | 'group-behind'
+  | 'group-unused'
   | 'queue-aging'
   | 'dead-letters-waiting'
   | 'dead-letters-growing'
@@ -72,7 +73,7 @@ export interface ClusterProblem {
   readonly subject: ProblemSubject | undefined;
   /** What suffers from it and has no problem of its own for that, such as the group of a failed sink. The first 100. */
   readonly affected: readonly ProblemSubject[];
-  /** The record at which the flow stops. */
+  /** The record at which the flow stops; undefined unless that is known. */
   readonly record: { readonly topic: string; readonly partition: number; readonly offset: bigint } | undefined;
 }
 
@@ -85,6 +86,8 @@ export interface ProblemFilter extends SubjectFilter {
 export interface Diagnosis {
   /** The most severe first. */
   readonly problems: readonly ClusterProblem[];
+  /** What looks like a problem and is probably none, such as a group that was tried out once. The first 100. */
+  readonly notes: readonly ClusterProblem[];
   /** What may have problems that are not listed. */
   readonly unchecked: readonly { readonly part: string; readonly reason: string }[];
   /** How many groups, queues, connectors, applications and mirrors were checked. Empty from an older broker. */

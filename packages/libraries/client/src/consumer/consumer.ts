@@ -8,7 +8,7 @@ import type { CommittedOffset, OffsetAndMetadata } from '../coordinator/committe
 import { errorText, MoldauError } from '../errors.ts';
 import { Fetcher } from '../fetch/fetcher.ts';
 import type { OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
-import { ReaderSet } from '../fetch/reader-set.ts';
+import { type HandledRecord, ReaderSet } from '../fetch/reader-set.ts';
 import { checkStart, type StartFrom } from '../fetch/start-position.ts';
 import { frameWarning } from '../frames.ts';
 import { GroupMembership } from '../group/group-membership.ts';
@@ -552,7 +552,7 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
     this.#isLoopWaiting = false;
     // Only group members commit, so only they need the position of processed records.
     if (this.#membership !== undefined) {
-      this.#readers.handOut(current, position, positionEpoch);
+      this.#readers.handOut(current, position, positionEpoch, isOneRecord(value) ? value : undefined);
       this.#membership.handedOut();
     }
     return value;
@@ -709,4 +709,9 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
       if (reader.failure !== undefined && !reader.hasWaiting && !reader.isHeld) throw reader.failure;
     }
   }
+}
+
+/** A loop gets messages or batches. */
+function isOneRecord(value: unknown): value is HandledRecord {
+  return typeof value === 'object' && value !== null && 'offset' in value;
 }

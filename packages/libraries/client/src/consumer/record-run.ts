@@ -238,6 +238,7 @@ export class RecordRun<K, V> {
     const { ports, readers, membership, wake } = this.#parts;
     // A transaction is repeated as a whole.
     const retries = this.#held === undefined ? this.#settings.retries : 0;
+    readers.handled.add(message);
     for (let attempts = 1; this.#mayHandle(record); attempts++) {
       record.isBusy = true;
       this.#busy.set(record, ports.clock.nowMs());
@@ -267,6 +268,7 @@ export class RecordRun<K, V> {
       membership?.polled(this.#busySinceMs);
       await delay(ports.timers, waitMs, this.#aborter).catch(() => undefined);
     }
+    readers.handled.delete(message);
     readers.settled(record.reader);
     this.#lanes.ended(lane);
     membership?.polled(this.#busySinceMs);

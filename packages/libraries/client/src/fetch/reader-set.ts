@@ -5,12 +5,17 @@ import type { PartitionReader, Place } from './partition-reader.ts';
 import { type TakenRecord, TakenRecords } from './taken-records.ts';
 import { UncommittedRecords } from './uncommitted-records.ts';
 
+/** One record that the application handles. */
+export type HandledRecord = PartitionName & { readonly offset: bigint };
+
 /**
  * Assigned partitions of a consumer. Selects the partition to deliver from, and remembers which records the application
  * processes.
  */
 export class ReaderSet {
   readonly uncommitted: UncommittedRecords = new UncommittedRecords();
+  /** The records in the handlers of a run, or between their retries. The oldest one is first. */
+  readonly handled: Set<HandledRecord> = new Set();
   readonly #fetcher: Fetcher;
   readonly #prepare: (reader: PartitionReader) => void;
   #readers: readonly PartitionReader[] = [];
@@ -19,6 +24,8 @@ export class ReaderSet {
   #processing: PartitionReader | undefined;
   #processingOffset: Offset = 0;
   #processingEpoch: LeaderEpoch = -1;
+  /** What a loop processes, if that is a single record. */
+  #processingRecord: HandledRecord | undefined;
   /** Records that a run has taken, by partition. */
   readonly #taken = new Map<PartitionReader, TakenRecords>();
   /** Taken records of partitions that were removed or have another position, as long as handlers need them. */
@@ -44,6 +51,12 @@ export class ReaderSet {
   /** Whether all partitions are read to their ends. Only a consumer with `until` has ends. */
   get isAtEnd(): boolean {
     return this.#readers.length > 0 && this.#readers.every((reader) => reader.isAtEnd);
+  }
+
+  /** The record that the application has been handling for the longest time. Unknown while it has a batch. */
+  get longestHandled(): HandledRecord | undefined {
+    const [oldest] = this.handled;
+    return oldest ?? (this.#processing && this.#processingRecord);
   }
 
   /** Whether the application processes records of this partition. */
@@ -143,8 +156,9 @@ export class ReaderSet {
    * Remembers that the application processes records of this partition. `offset` and `leaderEpoch` are the position
    * before them.
    */
-  handOut(reader: PartitionReader, offset: Offset, leaderEpoch: LeaderEpoch): void {
+  handOut(reader: PartitionReader, offset: Offset, leaderEpoch: LeaderEpoch, record?: HandledRecord): void {
     this.#processing = reader;
+    this.#processingRecord = record;
     this.#processingOffset = offset;
     this.#processingEpoch = leaderEpoch;
     this.uncommitted.handedOut(reader, offset, leaderEpoch);

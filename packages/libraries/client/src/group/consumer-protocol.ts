@@ -52,7 +52,7 @@ export class ConsumerProtocol implements MemberProtocol {
     const { groupId } = coordinator;
     try {
       const limits = { timeoutMs: HEARTBEAT_TIMEOUT_MS, signal };
-      const request = this.#request(isFull);
+      const request = { ...this.#request(isFull), stuckAt: this.#parts.stuckAt?.() };
       const response = await coordinator.ask(ApiService.consumerGroupHeartbeat, request, codeOf, limits);
       const { assignment, memberEpoch: epoch, heartbeatIntervalMs: intervalMs } = response;
       const error = errorOf(response.errorCode);

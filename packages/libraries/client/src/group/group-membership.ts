@@ -18,6 +18,7 @@ import type { MemberChange, MemberEffect } from './group-member.ts';
 import type { ClientGroupSettings } from './group-settings.ts';
 import type { Member, MemberProtocol, MemberRequest } from './member-protocol.ts';
 import { PartitionChanges } from './partition-changes.ts';
+import { watchStuckRecord } from './stuck-record.ts';
 import { SubscribedTopics } from './subscribed-topics.ts';
 
 /** Interface of a membership to its consumer. */
@@ -70,7 +71,15 @@ export class GroupMembership {
     this.#hooks = hooks;
     this.#coordinator = new Coordinator(source, settings.groupId);
     this.#topics = new SubscribedTopics(source, settings.topics);
-    const parts = { source, settings, coordinator: this.#coordinator, topics: this.#topics, signal: this.#aborter };
+    const stuckAt = watchStuckRecord(source.ports.clock, hooks.readers);
+    const parts = {
+      source,
+      settings,
+      coordinator: this.#coordinator,
+      topics: this.#topics,
+      stuckAt,
+      signal: this.#aborter,
+    };
     this.#protocol = settings.groupProtocol === 'consumer' ? new ConsumerProtocol(parts) : new ClassicProtocol(parts);
     this.#committer = new Committer(source, this.#coordinator, {
       readers: hooks.readers,

@@ -1,4 +1,5 @@
 import { type AbortSignalLike, type ErrorCode, errorCodeFromNumber, NO_ERROR } from '@moldau/base';
+import type { StuckRecord } from '@moldau/proto';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import type { Coordinator } from '../coordinator/coordinator.ts';
 import type { PartitionName } from '../partition-name.ts';
@@ -49,6 +50,8 @@ export interface ProtocolParts {
   readonly settings: ClientGroupSettings;
   readonly coordinator: Coordinator;
   readonly topics: SubscribedTopics;
+  /** Called for each heartbeat. */
+  readonly stuckAt?: () => StuckRecord | undefined;
   /** Ends all requests. */
   readonly signal: AbortSignalLike;
 }

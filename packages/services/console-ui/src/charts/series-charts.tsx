@@ -16,7 +16,7 @@ const MEASURES: Readonly<Record<string, readonly [label: string, unit: Unit]>> =
   records_out: ['Records out', 'rate'],
   bytes_in: ['Bytes in', 'byte-rate'],
   bytes_out: ['Bytes out', 'byte-rate'],
-  lag: ['Records behind', 'count'],
+  lag: ['Offsets behind', 'count'],
   lag_seconds: ['Time behind', 'seconds'],
   consumed: ['Records consumed', 'rate'],
   waiting: ['Jobs waiting', 'count'],

@@ -47,8 +47,8 @@ export function GroupPage({ name }: PageProps) {
         {(group) => (
           <>
             <Stats>
-              <Stat label="Lag in records" knownAtMs={knownAtMs(group, 'lag')}>
-                {formatCount(group.lag)}
+              <Stat label="Lag in records" knownAtMs={knownAtMs(group, 'lag_records')} detail={offsetsOf(group)}>
+                {recordsOf(group)}
               </Stat>
               <Stat label="Lag in time" knownAtMs={knownAtMs(group, 'lag_seconds')}>
                 {formatSeconds(group.lag_seconds)}
@@ -71,6 +71,18 @@ export function GroupPage({ name }: PageProps) {
       )}
     </Page>
   );
+}
+
+function recordsOf({
+  lag_records,
+  is_lag_records_exact,
+}: Pick<GroupDetail, 'lag_records' | 'is_lag_records_exact'>): string {
+  return `${is_lag_records_exact || lag_records === null ? '' : 'at most '}${formatCount(lag_records)}`;
+}
+
+/** Lists, charts and metrics count offsets, so a difference needs a word. */
+function offsetsOf({ lag, lag_records }: GroupDetail): string | undefined {
+  return lag === null || lag === lag_records ? undefined : `${pluralize(lag, 'offset')}, with markers and gaps`;
 }
 
 function Actions({ group }: { readonly group: GroupDetail }) {
@@ -109,7 +121,7 @@ function Offsets({ group }: { readonly group: GroupDetail }) {
           cell: ({ topic_name }) => <Name href={topicLink(topic_name)}>{topic_name}</Name>,
         },
         { title: 'Partition', kind: 'number', value: (row) => row.partition_id },
-        { title: 'Lag', kind: 'number', value: (row) => row.lag },
+        { title: 'Lag in records', kind: 'number', value: (row) => row.lag_records, cell: recordsOf },
         {
           title: 'Lag in time',
           kind: 'number',

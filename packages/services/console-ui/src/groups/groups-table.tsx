@@ -48,7 +48,7 @@ export function GroupsTable({ topic }: { readonly topic?: string }) {
                 cell: ({ state }) => <StateBadge state={state} />,
               },
               { title: 'Members', kind: 'number', value: (group) => group.members_count },
-              { title: 'Lag', kind: 'number', value: (group) => group.lag },
+              { title: 'Lag in offsets', kind: 'number', value: (group) => group.lag },
               {
                 title: 'Lag in time',
                 kind: 'number',

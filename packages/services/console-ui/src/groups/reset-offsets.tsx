@@ -136,8 +136,8 @@ function Effect({
     <span class="names">
       {moved === undefined && 'First commit'}
       {moved === 0n && <span class="muted">No change</span>}
-      {moved !== undefined && moved < 0 && `Reads ${pluralize(-moved, 'record')} again`}
-      {moved !== undefined && moved > 0 && <span class="bad">Skips {pluralize(moved, 'record')}</span>}
+      {moved !== undefined && moved < 0 && `Reads at most ${pluralize(-moved, 'record')} again`}
+      {moved !== undefined && moved > 0 && <span class="bad">Skips at most {pluralize(moved, 'record')}</span>}
       {is_clamped && <Badge tone="warn">Limited to the log</Badge>}
     </span>
   );

@@ -86,7 +86,7 @@ function MirrorSection({ mirror }: { readonly mirror: Mirror }) {
       ))}
       <ProblemsOf kind="mirror" name={name} />
       <Stats>
-        <Stat label="Lag in records">{bounded(mirror.lag, formatCount(mirror.lag))}</Stat>
+        <Stat label="Lag in offsets">{bounded(mirror.lag, formatCount(mirror.lag))}</Stat>
         <Stat label="Lag in time">{bounded(mirror.lag_seconds, formatSeconds(mirror.lag_seconds))}</Stat>
         <Stat label="Skipped records" tone={skipped_records > 0 ? 'bad' : undefined}>
           {formatCount(skipped_records)}

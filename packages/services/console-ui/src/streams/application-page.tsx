@@ -66,7 +66,7 @@ function Tables({ application: { topics, instances } }: { readonly application: 
           { title: 'Kind', value: (topic) => formatWord(topic.kind) },
           { title: 'Store', value: (topic) => topic.store, cell: (topic) => <Name>{topic.store ?? NONE}</Name> },
           { title: 'Partitions', kind: 'number', value: (topic) => topic.partitions_count },
-          { title: 'Lag', kind: 'number', value: (topic) => topic.lag },
+          { title: 'Lag in offsets', kind: 'number', value: (topic) => topic.lag },
         ]}
       />
       <Table

@@ -46,7 +46,7 @@ export function StreamsPage() {
                   cell: ({ state }) => <StateBadge state={state} />,
                 },
                 { title: 'Instances', kind: 'number', value: (application) => application.instances.length },
-                { title: 'Lag', kind: 'number', value: (application) => application.lag },
+                { title: 'Lag in offsets', kind: 'number', value: (application) => application.lag },
                 {
                   title: 'Stores',
                   kind: 'number',

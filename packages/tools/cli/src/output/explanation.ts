@@ -14,11 +14,12 @@ interface WhyResponse extends Omit<EventPage, 'next'>, Omit<Diagnosis, 'checked'
 const TOPICS_SHOWN_MAX = 3;
 const PARTITIONS_SHOWN_MAX = 8;
 
-export function problemsText({ problems, unchecked }: WhyResponse, nowMs: number): string {
+export function problemsText({ problems, notes, unchecked }: WhyResponse, nowMs: number): string {
   const none = unchecked.length === 0 ? 'Nothing is wrong now.' : 'It is not known whether all is well.';
   const lines = [
     problems.length === 0 ? none : 'Wrong now:',
     ...problems.flatMap((problem) => problemLines(problem, nowMs)),
+    ...notes.map(({ summary, nextStep }) => `Note: ${summary}; ${nextStep}.`),
     ...unchecked.map(({ part, reason }) => `Not checked: ${part}: ${reason}.`),
   ];
   return `${lines.map(printable).join('\n')}\n`;

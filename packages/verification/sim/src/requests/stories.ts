@@ -70,6 +70,7 @@ export const LAST_EPOCHS: readonly Step[] = [
 const OF_APPLICATIONS: readonly (readonly Step[])[] = [
   [INIT, PRODUCE, PRODUCE, PRODUCE, 'DescribeProducers|Api/DescribeProducers', INIT, PRODUCE],
   [PRODUCE, 'Fetch', 'Fetch', PRODUCE, 'Fetch', 'OffsetForLeaderEpoch', OFFSETS, 'Fetch', 'Api/ListRecordTimes'],
+  [OFFSETS, PRODUCE, 'Api/CountBacklogs', 'Lag/CountBacklogs'],
   [OFFSETS, 'Api/Fetch', PRODUCE, 'Api/Fetch', 'Api/Fetch', 'Lag/FindRecordTimes', 'DeleteRecords|Api/DeleteRecords'],
   [...CLASSIC_MEMBER, COMMITTED, DESCRIBE_GROUP, ...CLASSIC_MEMBER.slice(1), 'LeaveGroup|Api/LeaveGroup', DELETE_GROUP],
   [COMMIT, COMMITTED, DESCRIBE_GROUP, 'OffsetDelete|Api/DeleteOffsets', COMMIT, DELETE_GROUP],

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { GroupWorld } from '../../src/group-world.ts';
 import { clientMachine, sleep } from '../../src/workloads/client-machine.ts';
 import { livenessProblems } from '../../src/world/liveness.ts';
-import { bootstrapBrokers } from '../../src/world/nodes.ts';
+import { bootstrapBrokers, bootstrapKafka } from '../../src/world/nodes.ts';
 
 const CALM = {
   keepsTimeline: true,
@@ -37,10 +37,19 @@ class ProblemWorld extends GroupWorld {
     return present(this.world.brokers.get(id), 'a broker');
   }
 
-  start(host: string, program: (client: Client, ports: Ports) => Promise<unknown>): void {
-    clientMachine(this.world, host, (client, ports) => {
-      program(client, ports).catch((error: unknown) => this.world.fail(error));
-    }).start();
+  start(
+    host: string,
+    program: (client: Client, ports: Ports) => Promise<unknown>,
+    bootstrap?: readonly string[],
+  ): void {
+    clientMachine(
+      this.world,
+      host,
+      (client, ports) => {
+        program(client, ports).catch((error: unknown) => this.world.fail(error));
+      },
+      bootstrap,
+    ).start();
   }
 
   diagnose(filter: ProblemFilter = {}): Promise<Diagnosis> {
@@ -54,18 +63,33 @@ class ProblemWorld extends GroupWorld {
     );
   }
 
+  /** Sends each value in a transaction of its own. Those that begin with `aborted` are aborted. */
+  async transact(values: readonly (readonly [partition: number, value: string])[]): Promise<void> {
+    await this.asAdmin(async (client) => {
+      const producer = client.producer({ transactionalId: 'writer', value: string() });
+      const abort = new Error('abort');
+      for (const [partition, value] of values) {
+        const sent = producer.transaction(async (open) => {
+          await open.send('t', { partition, value });
+          if (value.startsWith('aborted')) throw abort;
+        });
+        await sent.catch((error: unknown) => expect(error).toBe(abort));
+      }
+    });
+  }
+
   leaveAtStart(groupIds: readonly string[]): Promise<unknown> {
     const offsets = [{ topic: 't', partition: 0, offset: 0n }];
     return this.asAdmin((client) => Promise.all(groupIds.map((id) => client.admin().alterGroupOffsets(id, offsets))));
   }
 }
 
-test('problems: two groups are eight minutes behind while nothing is written, also after their coordinator died', async () => {
+test('problems: two groups are six minutes behind while nothing is written, also after their coordinator died', async () => {
   const world = await ProblemWorld.open(1);
   const [stuck, gone] = [world.join('stuck'), world.join('gone', { group: 'h' })];
   await world.until(() => stuck.owned.size + gone.owned.size === 4, 'the assignments');
   await world.write('t', 'first');
-  await world.run(20_000);
+  await world.run(120_000);
   expect(await world.diagnose()).toMatchObject(ALL_WELL);
   await world.close(gone);
   stuck.workMs = HOUR_MS;
@@ -77,7 +101,7 @@ test('problems: two groups are eight minutes behind while nothing is written, al
       record: { topic: 't', partition: 0, offset: 1n },
     },
   ]);
-  await world.run(340_000);
+  await world.run(220_000);
   expect((await world.told()).sort()).toEqual(['group-stalled g', 'group-stalled h']);
   const [before] = (await world.diagnose({ groupId: 'h' })).problems;
   expect(before).toMatchObject({ severity: 'error', cause: expect.stringContaining('no consumer runs') });
@@ -109,6 +133,76 @@ test('problems: an open transaction is the one problem of the group that it bloc
   await world.run(8_000);
   expect(await world.diagnose()).toMatchObject(ALL_WELL);
 });
+
+test('problems: a record is named only if its consumer has told it, and markers and aborted records do not count', async () => {
+  const world = await ProblemWorld.open(10);
+  const groups = ['classic', 'consumer', 'kafka'] as const;
+  await world.leaveAtStart(groups);
+  await world.transact([
+    [0, 'fine'],
+    [1, 'fine'],
+  ]);
+  const kafka = bootstrapKafka().map((address) => `kafka://${address}`);
+  for (const group of groups) {
+    const groupProtocol = group === 'consumer' ? group : 'classic';
+    const handle = ({ value }: { readonly value: string | null }): void => {
+      if (value === 'poison') throw new Error('bad');
+    };
+    const options = { group, groupProtocol, topics: ['t'], value: string(), from: 'earliest' } as const;
+    world.start(
+      group,
+      (client) => client.consumer(options).run(handle, { retries: 1000 }),
+      group === 'kafka' ? kafka : undefined,
+    );
+  }
+  await world.run(10_000);
+  await world.transact([
+    [1, 'poison'],
+    [0, 'aborted'],
+    [0, 'fine'],
+    [0, 'fine'],
+  ]);
+  await world.run(24_000);
+  for (const groupId of groups) {
+    const { problems } = await world.diagnose({ groupId });
+    const record = groupId === 'kafka' ? undefined : { topic: 't', partition: 1, offset: 2n };
+    expect(problems).toMatchObject([{ summary: `group ${groupId} stands still, with 3 records of t waiting`, record }]);
+    expect(problems[0]?.nextStep.includes('past the record')).toBe(record !== undefined);
+  }
+  const { partitions } = await world.asAdmin((client) => client.admin().describeGroup('classic', { lagRecords: true }));
+  expect(partitions.map(({ lagRecords }) => lagRecords)).toEqual([2n, 1n].map((count) => ({ count, isExact: true })));
+});
+
+test('problems: a group before many aborted transactions has read everything', async () => {
+  const world = await ProblemWorld.open(10);
+  await world.leaveAtStart(['g']);
+  await world.transact(Array.from({ length: 20 }, () => [0, 'aborted'] as const));
+  await world.run(15_000);
+  expect(await world.diagnose()).toMatchObject(ALL_WELL);
+  await world.write('t', 'committed');
+  await world.run(6_000);
+  expect(await world.told()).toEqual([]);
+  await world.run(8_000);
+  expect((await world.diagnose()).problems).toMatchObject([{ summary: expect.stringContaining('with 1 record of t') }]);
+});
+
+test.each(['classic', 'consumer'] as const)(
+  'problems: a %s group that was used once and left is a note',
+  async (protocol) => {
+    const world = await ProblemWorld.open(10, protocol);
+    const reader = world.join('reader');
+    await world.shared([reader], 2);
+    await world.write('t', 'first');
+    await world.run(1_000);
+    await world.close(reader);
+    await world.write('t', 'second');
+    await world.run(15_000);
+    expect(await world.diagnose()).toMatchObject({
+      ...ALL_WELL,
+      notes: [{ kind: 'group-unused', subject: { name: 'g' } }],
+    });
+  },
+);
 
 test('problems: a consumer that hangs at its first record is found', async () => {
   const world = await ProblemWorld.open(10);

@@ -19,7 +19,14 @@ import {
 } from '../shapes/group.ts';
 import { gaps as gapsField, listOf } from '../shapes/resource.ts';
 import { Gaps } from '../views/gaps.ts';
-import { groupPartitions, groupSummary, lagSeconds, noteUnknownLag, unknownLag } from '../views/group-summaries.ts';
+import {
+  groupPartitions,
+  groupSummary,
+  lagSeconds,
+  noteUnknownLag,
+  unknownLag,
+  waitingRecords,
+} from '../views/group-summaries.ts';
 
 export const GROUP = '/consumer-groups/{consumer_group_id}';
 const CONSUMER = `${GROUP}/consumers/{consumer_id}` as const;
@@ -162,12 +169,17 @@ export function groupRoutes(): Route[] {
       async (request) => {
         const { client, admin, call, links, path } = request;
         const gaps = new Gaps(call);
-        const group = await admin.describeGroup(path.consumer_group_id, { ...call, lagSeconds: true });
+        const group = await admin.describeGroup(path.consumer_group_id, {
+          ...call,
+          lagSeconds: true,
+          lagRecords: true,
+        });
         await noteUnknownLag(request, [group], gaps);
         const secondsOf = await lagSeconds(client, [group], gaps);
         return {
           ...links.resource('ConsumerGroupSummary', 'consumer-groups', group.groupId, 'summary'),
           ...groupSummary(group, secondsOf),
+          ...waitingRecords(group.partitions),
           partition_assignor: group.protocol,
           generation: group.generation,
           members: group.members.map((each) => ({

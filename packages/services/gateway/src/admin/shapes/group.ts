@@ -60,6 +60,13 @@ export const LagSummaryData = z
 
 const LagSeconds = z.number().nullable().openapi({ description: 'The age of the oldest record that is not read yet.' });
 
+const lagRecords = {
+  lag_records: Long.nullable().openapi({
+    description: 'Committed records that wait. `lag` counts offsets, also those of markers and aborted records.',
+  }),
+  is_lag_records_exact: z.boolean().openapi({ description: 'False if `lag_records` is only an upper bound.' }),
+};
+
 /** `GET ~/consumer-group-summaries?topic_name=&lag_seconds=false` returns a `PartialList` of them. */
 export const GroupSummary = z
   .object({
@@ -78,6 +85,7 @@ export type GroupSummary = z.infer<typeof GroupSummary>;
 /** `GET ~/consumer-groups/{consumer_group_id}/summary` */
 export const GroupDetail = GroupSummary.extend({
   ...resource,
+  ...lagRecords,
   partition_assignor: z.string(),
   generation: z.int(),
   members: z.array(z.object({ ...consumer, host: z.string(), assignments: z.array(PartitionRef) })),
@@ -87,6 +95,7 @@ export const GroupDetail = GroupSummary.extend({
       log_end_offset: Long.nullable(),
       lag: Long.nullable(),
       lag_seconds: LagSeconds,
+      ...lagRecords,
       consumer_id: z.string().nullable(),
     }),
   ),

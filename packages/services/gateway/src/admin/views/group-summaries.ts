@@ -4,7 +4,7 @@ import { silentLeaders } from '@moldau/client/parts';
 import type { AdminScope } from '../admin-route.ts';
 import { toConstant } from '../constant-case.ts';
 import { partitionRef } from '../outcomes.ts';
-import { GroupState, type GroupSummary } from '../shapes/group.ts';
+import { type GroupDetail, GroupState, type GroupSummary } from '../shapes/group.ts';
 import type { Gaps } from './gaps.ts';
 
 /** Time to read records for their timestamps. */
@@ -71,7 +71,7 @@ export async function noteUnknownLag(
     scope,
     groups.flatMap(({ partitions }) => partitions),
   );
-  if (reason !== undefined) gaps.add('lag', reason, ['lag', 'lag_seconds', 'log_end_offset']);
+  if (reason !== undefined) gaps.add('lag', reason, ['lag', 'lag_records', 'lag_seconds', 'log_end_offset']);
 }
 
 /** Summarises a group. A partition without a committed offset has no lag yet, and is left out of the sums. */
@@ -97,8 +97,22 @@ export function groupPartitions({ partitions }: GroupDescription, secondsOf: Sec
     log_end_offset: numberOf(each.endOffset),
     lag: numberOf(each.lag),
     lag_seconds: secondsOf(each),
+    ...waitingRecords([each]),
     consumer_id: each.memberId || null,
   }));
+}
+
+/** A partition without a committed offset is left out. */
+export function waitingRecords(
+  partitions: readonly GroupLag[],
+): Pick<GroupDetail, 'lag_records' | 'is_lag_records_exact'> {
+  const counts = partitions
+    .filter(({ committedOffset }) => committedOffset !== undefined)
+    .map((each) => each.lagRecords);
+  return {
+    lag_records: counts.length === 0 ? null : sumOf(counts.map((each) => numberOf(each?.count))),
+    is_lag_records_exact: counts.every((each) => each?.isExact === true),
+  };
 }
 
 function largestOf(amounts: readonly (number | null)[]): number | null {

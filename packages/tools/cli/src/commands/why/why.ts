@@ -42,7 +42,7 @@ export async function why(
   const { about, ...ofEvents } = subject;
   const filter = { ...ofEvents, sinceMs, kinds: options.kind?.map(kindOf) };
   const admin = await context.admin();
-  const [{ problems, unchecked }, found] = await Promise.all([
+  const [{ problems, notes, unchecked }, found] = await Promise.all([
     diagnosisOf(context, subject),
     about === undefined
       ? latestEvents(context, admin, filter, options.limit).catch(unlessUnavailable(context))
@@ -53,6 +53,7 @@ export async function why(
   if (problems.length + page.events.length === 0) await checkExists(context, admin, subject);
   const explanation = {
     problems,
+    notes,
     unchecked,
     ...page,
     events: [...page.events].reverse(),
