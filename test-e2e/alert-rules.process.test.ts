@@ -146,6 +146,7 @@ const CASES: Readonly<Record<string, Case>> = {
   MoldauProblemsUnchecked: threshold('moldau_problems_unchecked', { good: 0, bad: 1, minutes: 15 }),
   MoldauConsumerLagUnknown: threshold('moldau_consumergroup_lag_unknown_offsets', { good: 0, bad: 1, minutes: 15 }),
   MoldauDeadLettersWaiting: threshold('moldau_broker_share_dead_letters_waiting', { good: 0, bad: 1, minutes: 5 }),
+  MoldauQueueFull: threshold('moldau_broker_share_full_partitions', { good: 0, bad: 1, minutes: 5 }),
   MoldauJobsOutliveRetention: increased('moldau_broker_share_delays_beyond_retention_total'),
   MoldauJobsDeleted: increased('moldau_broker_share_deleted_records_total'),
 };

@@ -302,6 +302,14 @@ groups:
         annotations:
           summary: "{{ $value }} records of share groups wait for their dead letters on {{ $labels.instance }}."
           description: "Their group stops when too many wait. The log of the broker says why its dead-letter topic takes none."
+      - alert: MoldauQueueFull
+        expr: moldau_broker_share_full_partitions > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $value }} partitions of queues on {{ $labels.instance }} deliver no newer jobs, because too many wait."
+          description: "`moldau why` names the queue and the limit."
       - alert: MoldauJobsOutliveRetention
         expr: increase(moldau_broker_share_delays_beyond_retention_total[15m]) > 0
         labels:

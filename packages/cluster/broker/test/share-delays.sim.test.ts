@@ -2,14 +2,15 @@ import { pureChecksum, utf8Encode } from '@moldau/base';
 import { type QueueCounts, type QueuePartition, ShareApiService } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { ShareMember, ShareWorld } from './support/share-world.ts';
+import type { BrokerConfig } from '../src/config.ts';
+import { ACCEPT, ShareMember, ShareWorld } from './support/share-world.ts';
 
 /** The value of a record, and its header `deliver-after`. */
 type Job = readonly [text: string, delay?: string];
 
 class DelayWorld extends ShareWorld {
-  static async open(seed: string, level: number): Promise<DelayWorld> {
-    const world = new DelayWorld(seed);
+  static async open(seed: string, level: number, share: BrokerConfig['share'] = {}): Promise<DelayWorld> {
+    const world = new DelayWorld(seed, share);
     await world.openWith(3, { 'share.auto.offset.reset': 'earliest' });
     world.controller.setMetadataVersion(level);
     await world.run(500);
@@ -138,4 +139,47 @@ test('delays: one beyond the retention is reported when it is read, and when ret
   await member.leave();
   await world.run(1000);
   expect(await world.counts()).toMatchObject({ delayed: 0, deleted: 2, members: 0 });
+});
+
+test('delays: a broker limits their memory over all groups, says so, and loses no job', async () => {
+  const bytesMax = 100_000;
+  const world = await DelayWorld.open('memory', 12, { delayedBytesMax: bytesMax });
+  const value = {
+    resourceType: 'group',
+    resourceName: 'h',
+    name: 'share.auto.offset.reset',
+    value: 'earliest',
+  } as const;
+  world.controller.commit([{ record: { kind: 'config', value } }]);
+  await world.send([...Array.from({ length: 10_000 }, (): Job => ['later', '15s']), ['now']]);
+  const members = ['g', 'h'].map((groupId) => ({ groupId, member: new ShareMember(world, groupId), count: 0 }));
+  // Reads of one batch each.
+  const limits = { maxWaitMs: 3000, maxBytes: 1, maxRecords: 2000 };
+  for (const { groupId, member } of members) expect(await member.fetch({ ...limits, groupId })).toEqual([]);
+  expect(world.metric('delayed_records')).toBeLessThanOrEqual(bytesMax / 16 + 2 * 1000);
+  expect(world.broker(world.leader).share.problems()).toMatchObject(
+    ['g', 'h'].map((name) => ({
+      kind: 'queue-full',
+      subject: { name },
+      cause: expect.stringContaining('delayed.max.bytes'),
+    })),
+  );
+  expect([world.metric('full_partitions'), world.logged('delayed records fill their memory').length]).toEqual([2, 2]);
+  await world.run(10_000);
+  for (const each of members) {
+    const { groupId, member } = each;
+    let acknowledgementBatches: { firstOffset: number; lastOffset: number; acknowledgeTypes: number[] }[] = [];
+    do {
+      const topics = [{ topicId: world.topicId, partitions: [{ partitionIndex: 0, acknowledgementBatches }] }];
+      const records = await member.fetch({ ...limits, groupId, topics });
+      each.count += records.length;
+      acknowledgementBatches = records.map(({ offset }) => ({
+        firstOffset: offset,
+        lastOffset: offset,
+        acknowledgeTypes: [ACCEPT],
+      }));
+    } while (acknowledgementBatches.length > 0);
+  }
+  expect(members.map(({ count }) => count)).toEqual([10_001, 10_001]);
+  expect([world.metric('delayed_bytes'), world.metric('full_partitions')]).toEqual([0, 0]);
 });

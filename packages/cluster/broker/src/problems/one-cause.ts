@@ -24,9 +24,11 @@ export function withoutEffects(
     if (each.kind !== 'offline' && each.subject?.kind !== 'transaction') continue;
     for (const place of placesOf(each)) blocks.set(`${each.kind} ${place}`, each);
   }
+  const fullQueues = new Map(problems.filter(({ kind }) => kind === 'queue-full').map((each) => [queueOf(each), each]));
   const causeOf = (problem: ClusterProblem): ClusterProblem | undefined => {
     const { kind, subject, record } = problem;
     if (kind === 'mirror-behind') return stopped.get(keyOf(subject));
+    if (kind === 'queue-aging') return fullQueues.get(queueOf(problem));
     if (subject?.kind !== 'group') return undefined;
     // A group that is known to hang at a record stands for a reason of its own.
     const places = record === undefined && kind !== 'group-behind' ? placesOf(problem) : [];
@@ -41,8 +43,10 @@ export function withoutEffects(
   }
   return [...affected].map(([problem, all]) => {
     const others = all.filter((each) => keyOf(each) !== keyOf(problem.subject));
-    // A transaction that has stopped a reader is more than a warning.
-    const isWarning = problem.isWarning && !(problem.kind === 'transaction-hanging' && others.length > 0);
+    // A transaction that has stopped a reader is more than a warning, and so is a full queue whose jobs are overdue.
+    const stops =
+      problem.kind === 'queue-full' ? all.length > 1 : problem.kind === 'transaction-hanging' && others.length > 0;
+    const isWarning = problem.isWarning && !stops;
     return { ...problem, affected: others, isWarning };
   });
 }
@@ -50,6 +54,10 @@ export function withoutEffects(
 /** A group waits behind a transaction that the caller may not see, or that is not yet a problem for the cluster. */
 function ofTopic(problem: ClusterProblem): ClusterProblem {
   return { ...problem, subject: { kind: 'topic', name: problem.topics[0]?.topic ?? '' } };
+}
+
+function queueOf({ subject, topics }: ClusterProblem): string {
+  return `${topics[0]?.topic} ${subject?.name}`;
 }
 
 function placesOf({ topics }: ClusterProblem): string[] {
@@ -61,8 +69,9 @@ export function joined(problems: readonly ClusterProblem[]): ClusterProblem[] {
   const alike = new Map<unknown, { readonly worst: ClusterProblem; readonly all: ClusterProblem[] }>();
   for (const each of [...problems].sort(bySeverity)) {
     const isJoined = each.subject?.kind === 'group' || each.subject?.kind === 'transaction';
-    // Each leader reports its own partitions of a topic.
-    const own = each.subject?.kind === 'topic' ? `${each.kind} ${each.subject.name}` : each;
+    // Each leader reports its own partitions of a topic, or of a full queue.
+    const own =
+      each.subject?.kind === 'topic' || each.kind === 'queue-full' ? `${each.kind} ${each.subject?.name}` : each;
     getOrCreate(alike, isJoined ? keyOf(each.subject) : own, () => ({ worst: each, all: [] })).all.push(each);
   }
   const whole = [...alike.values()].map(({ worst, all }): ClusterProblem => {

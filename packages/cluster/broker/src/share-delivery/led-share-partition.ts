@@ -2,6 +2,7 @@ import { Backoff, type Deferred, deferred, type ErrorCode, type Offset, RequestE
 import type { SharePartitionKey } from '@moldau/coordinators';
 import type { ReadResult } from '@moldau/log';
 import { type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
+import type { ShareEpochStart } from '@moldau/proto';
 import { type BatchAt, batchEndOffset, splitBatches } from '@moldau/records';
 import type { Denial } from '../authorization/access.ts';
 import { HistoryUnavailable } from '../partition/history.ts';
@@ -51,6 +52,8 @@ const PREDECESSOR_LEASE_MS = LEASE_MS * 1.1;
 const HEAD_START_MS_MAX = 500;
 /** Maximum number of dead letters in one batch, and so of those that a failover can double. */
 const DEAD_LETTERS_MAX = 500;
+/** A truncation is noticed if the group reads again within so many changes of the leader. */
+const EPOCHS_SENT_MAX = 1000;
 const RETRY_MS = { msMin: 50, msMax: 2000 };
 
 /** Time that a request waits for the state to be opened. The opening goes on after it. */
@@ -130,6 +133,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   /** Whether the last read found only records that wait, and whether it was one of restored records. */
   #isSkipping = false;
   #hasReadRestored = false;
+  /** Whether the memory for delayed records stopped its reading when it last looked. */
+  #wasStopped = false;
   #leaseEndMs = Number.NEGATIVE_INFINITY;
   #predecessorEndMs = Number.NEGATIVE_INFINITY;
   #isRenewing = false;
@@ -203,6 +208,13 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   get lastAttempt(): Offset | undefined {
     const offset = this.#ifReadable(this.#state?.nextLastAttempt(this.#now()));
     return offset !== undefined && offset < this.#readableEnd ? offset : undefined;
+  }
+
+  /** The limit that keeps newer records from the group: that of its runs, or the broker's memory for delayed records. */
+  get limitReached(): 'runs' | 'memory' | undefined {
+    if (this.#state === undefined || this.#state.endOffset >= this.#readableEnd) return undefined;
+    if (this.#state.isFull) return 'runs';
+    return this.#context.delayMemory.stops(this) ? 'memory' : undefined;
   }
 
   get #readableEnd(): Offset {
@@ -298,8 +310,17 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (this.#state.tick(now)) this.#context.requests.turn.send(this);
     this.#lastAttempts.review(this.lastAttempt !== undefined, this.#queue, this.config.lockMs);
     const unread = this.partition.highWatermark - this.#state.endOffset;
-    if (this.#state.isFull && unread > 0) this.#warnings.full(unread, this.#state.runs);
+    this.#noteMemory();
+    if (this.limitReached === 'runs') this.#warnings.full(unread, this.#state.runs);
+    if (this.limitReached === 'memory') this.#warnings.outOfMemory(unread);
     this.#warn();
+  }
+
+  #noteMemory(): void {
+    const wasStopped = this.#wasStopped;
+    this.#context.delayMemory.set(this, this.#hasEnded ? 0 : (this.#state?.delayBytes ?? 0));
+    this.#wasStopped = this.#context.delayMemory.stops(this);
+    if (wasStopped && !this.#wasStopped) this.#context.requests.turn.send(this);
   }
 
   #warn(): void {
@@ -323,6 +344,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     this.#hasEnded = true;
     this.#warn();
     this.#lastAttempts.end();
+    this.#noteMemory();
     this.partition.removeConsumer(this);
     this.#endOpening(reason);
     for (const { done } of this.#answers.splice(0)) done(reason.code);
@@ -372,7 +394,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       const end = this.#readableEnd;
       const now = this.#now();
       const [next, restored] = [
-        (isLast ? lastAttempt : this.#ifReadable(state.next(now))) ?? end,
+        (isLast ? lastAttempt : this.#ifReadable(this.#next(state, now))) ?? end,
         this.#ifReadable(state.nextRestored(now)) ?? end,
       ];
       // The two take turns, so that deliveries go on while the delayed records are read again.
@@ -399,6 +421,13 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       if (this.#queue.size > 0) this.#context.requests.turn.send(this);
       return;
     }
+  }
+
+  #next(state: SharePartition, now: ShareNow): Offset | undefined {
+    const next = state.next(now);
+    if (next !== state.endOffset || !this.#context.delayMemory.stops(this)) return next;
+    this.#wasStopped = true;
+    return undefined;
   }
 
   /** Returns the offset, unless its record must wait for the bucket. */
@@ -492,6 +521,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         this.#state?.read(header.baseOffset, times[index] ?? []);
         next = batchEndOffset(header);
       }
+      this.#noteMemory();
       return { from, read, batches };
     };
     return later.length === 0 ? noted() : Promise.all(later).then(noted);
@@ -543,7 +573,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     while (!this.#hasEnded) {
       try {
         const sentMs = this.#now().ms;
-        const opened = await states.open(this.key, leaderEpoch);
+        const opened = await states.open(this.key, leaderEpoch, this.#epochStarts());
         this.#stateEpoch = opened.stateEpoch;
         this.#sequence = opened.sequence;
         this.#leaseRenewed(sentMs);
@@ -570,6 +600,13 @@ export class LedSharePartition implements PartitionReader, TurnTask {
       }
       await sleep(this.#context.timers, backoff.next());
     }
+  }
+
+  /** After an unclean election the coordinator learns from them which offsets have other records now. */
+  #epochStarts(): ShareEpochStart[] {
+    const { leaderEpoch: epoch, epochStart: startOffset } = this.#leader;
+    const earlier = this.partition.log.epochs.entries.filter((each) => each.epoch < epoch);
+    return [...earlier.slice(-EPOCHS_SENT_MAX), { epoch, startOffset }];
   }
 
   #endOpening(failure: Denial | undefined): void {

@@ -1,4 +1,4 @@
-import { assert, type Offset, present } from '@moldau/base';
+import { assert, getOrCreate, type Offset, present } from '@moldau/base';
 
 /** Consecutive records `[first, end)` in the same state. */
 export interface Run<S> {
@@ -22,6 +22,8 @@ interface Block<S> {
   readonly end: Offset;
   /** The least value of its runs, for the measures that were searched. */
   readonly least: Map<Measure<S>, number>;
+  /** The same for sums. */
+  readonly sums: Map<Measure<S>, number>;
 }
 
 /**
@@ -76,6 +78,14 @@ export class RecordRuns<S> {
     for (const block of this.#blocks) {
       if (leastOf(block, measure) <= bound) yield* block.runs.filter(({ state }) => measure(state) <= bound);
     }
+  }
+
+  /** Returns the sum of a measure over all runs. */
+  sum(measure: Measure<S>): number {
+    let total = 0;
+    for (const { runs, sums } of this.#blocks)
+      total += getOrCreate(sums, measure, () => runs.reduce((sum, { state }) => sum + measure(state), 0));
+    return total;
   }
 
   /** Adds the records `[endOffset, end)`. */
@@ -162,7 +172,7 @@ function inBlocks<S>(all: readonly Run<S>[]): readonly Block<S>[] {
   const blocks: Block<S>[] = [];
   for (let at = 0; at < all.length; at += size) {
     const runs = all.slice(at, at + size);
-    blocks.push({ runs, end: present(runs.at(-1), 'a run of a block').end, least: new Map() });
+    blocks.push({ runs, end: present(runs.at(-1), 'a run of a block').end, least: new Map(), sums: new Map() });
   }
   return blocks;
 }

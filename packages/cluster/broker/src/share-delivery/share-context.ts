@@ -3,6 +3,7 @@ import type { BrokerChannels, ShareStateClient } from '@moldau/coordinators';
 import { allowsFoldedDelays, type ShareGroupConfig } from '@moldau/metadata';
 import type { ControllerAccess } from '../controller-link/controller-requests.ts';
 import type { RequestContext } from '../service/request-context.ts';
+import type { DelayMemory } from './delay-memory.ts';
 import type { MemberHoldings } from './member-holdings.ts';
 import type { ShareCounters } from './share-counters.ts';
 import type { ShareRules } from './share-partition.ts';
@@ -17,6 +18,7 @@ export interface ShareContext extends Pick<Ports, 'compression' | 'timers' | 'ra
   readonly newProducerId: () => Promise<ProducerId>;
   readonly counters: ShareCounters;
   readonly holdings: MemberHoldings;
+  readonly delayMemory: DelayMemory;
   /** The errors that workers have reported for records that wait for their dead letters. */
   readonly letterErrors: RecentlyUsed<string, string>;
 }

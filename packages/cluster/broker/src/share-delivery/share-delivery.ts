@@ -21,6 +21,8 @@ import type { CountsByName } from '../counters.ts';
 import { isLedHere, notLedHere } from '../service/leadership.ts';
 import { CountMemories } from './count-memory.ts';
 import { deadLetterProblems } from './dead-letter-problems.ts';
+import { DelayMemory } from './delay-memory.ts';
+import { fullQueueProblems } from './full-queue-problems.ts';
 import { LedSharePartition, type ShareStart } from './led-share-partition.ts';
 import { MemberHoldings } from './member-holdings.ts';
 import { queueCounts } from './queue-counts.ts';
@@ -53,7 +55,7 @@ export class ShareDelivery {
 
   constructor(
     ports: Pick<Ports, 'compression' | 'timers' | 'random'>,
-    of: Omit<ShareContext, keyof Ports | 'counters' | 'holdings' | 'letterErrors'> & {
+    of: Omit<ShareContext, keyof Ports | 'counters' | 'holdings' | 'delayMemory' | 'letterErrors'> & {
       readonly settings: ShareSettings;
     },
   ) {
@@ -63,7 +65,17 @@ export class ShareDelivery {
     this.#settings = settings;
     const letterErrors = new RecentlyUsed<string, string>({ entriesMax: LETTER_ERRORS_MAX });
     const holdings = new MemberHoldings();
-    this.#context = { compression, timers, random, ...parts, counters: this.#counters, holdings, letterErrors };
+    const delayMemory = new DelayMemory(settings.delayedBytesMax);
+    this.#context = {
+      compression,
+      timers,
+      random,
+      ...parts,
+      counters: this.#counters,
+      holdings,
+      delayMemory,
+      letterErrors,
+    };
     this.sessions = new ShareSessions(settings.sessionsMax, (groupId, memberId) => this.leave(groupId, memberId));
   }
 
@@ -175,11 +187,14 @@ export class ShareDelivery {
   /** What is wrong on this broker now, for `moldau why`. */
   problems(): ClusterProblem[] {
     const { nodeId, clock } = this.#context.requests;
-    return deadLetterProblems(this.#led.values(), { nodeId, wallMs: clock.wallMs() });
+    return [
+      ...deadLetterProblems(this.#led.values(), { nodeId, wallMs: clock.wallMs() }),
+      ...fullQueueProblems(this.#led.values(), nodeId),
+    ];
   }
 
   samples(): Iterable<MetricSample> {
-    return shareSamples(this.#led.values(), this.sessions.count, this.#counters, this.#context.requests.clock.wallMs());
+    return shareSamples(this.#led.values(), this.sessions.count, this.#context);
   }
 
   close(): void {

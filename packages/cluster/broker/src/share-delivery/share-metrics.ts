@@ -1,18 +1,18 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
 import type { LedSharePartition } from './led-share-partition.ts';
 import { QueueTally } from './queue-tally.ts';
-import type { ShareCounters } from './share-counters.ts';
+import type { ShareContext } from './share-context.ts';
 
 /** Metrics of the share groups that this broker delivers records to. Computed at each scrape. */
 export function* shareSamples(
   led: Iterable<LedSharePartition>,
   sessions: number,
-  counters: ShareCounters,
-  wallMs: number,
+  { counters, delayMemory, requests }: ShareContext,
 ): Iterable<MetricSample> {
-  let [partitions, locks, runs, waiting] = [0, 0, 0, 0];
-  const tally = new QueueTally(wallMs);
-  for (const { state } of led) {
+  let [partitions, locks, runs, waiting, full] = [0, 0, 0, 0, 0];
+  const tally = new QueueTally(requests.clock.wallMs());
+  for (const { state, limitReached } of led) {
+    if (limitReached !== undefined) full++;
     state?.count(tally);
     partitions++;
     locks += state?.locks ?? 0;
@@ -28,6 +28,9 @@ export function* shareSamples(
   yield gauge(`${metrics}_sessions`, 'Members of share groups that fetch with the Kafka API', sessions);
   yield gauge(`${metrics}_acquired_records`, 'Records that members have acquired', locks);
   yield gauge(`${metrics}_delayed_records`, 'Records that were read and wait for their time or a retry', tally.delayed);
+  yield gauge(`${metrics}_delayed_bytes`, 'Estimated memory of delayed records', delayMemory.bytes);
+  yield gauge(`${metrics}_delayed_max_bytes`, 'Limit of the memory of delayed records', delayMemory.bytesMax);
+  yield gauge(`${metrics}_full_partitions`, 'Partitions whose group gets no newer records because too many wait', full);
   yield gauge(`${metrics}_runs`, 'Runs of records with the same state, which the memory grows with', runs);
   yield counter(`${metrics}_deliveries_total`, 'Records delivered to members of share groups', counters.deliveries);
   yield counter(

@@ -1,6 +1,7 @@
 import { assert, type ErrorCode, type Offset, present } from '@moldau/base';
 import { DELIVERY_COUNT_MAX, type StateChanges, type StoredRecords } from '@moldau/coordinators';
 import type { ShareTotals } from '@moldau/proto';
+import { delayBytes } from './delay-memory.ts';
 import { firstDue, folded, fromOffset, joinedDelayed, type ReadRecords, readState, woken } from './delayed-runs.ts';
 import type { QueueTally } from './queue-tally.ts';
 import { hasOneAttemptLeft, type ReadyTimes, readyTimes } from './ready-times.ts';
@@ -181,6 +182,11 @@ export class SharePartition {
   /** Number of runs, which the memory of this object is proportional to. */
   get runs(): number {
     return this.#runs.count;
+  }
+
+  /** About the memory of the records that wait for their time or a retry. */
+  get delayBytes(): number {
+    return this.#runs.sum(delayBytes);
   }
 
   /** Number of records that wait for their dead letter. */

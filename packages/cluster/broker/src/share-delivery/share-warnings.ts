@@ -67,6 +67,13 @@ export class ShareWarnings {
     this.#note(event, records, { runs });
   }
 
+  outOfMemory(records: number): void {
+    const event = 'a share group gets no new records, because delayed records fill their memory on this broker';
+    if (this.#isQuiet(event)) return;
+    const { bytes, bytesMax } = this.#context.delayMemory;
+    this.#note(event, records, { bytes, bytesMax, toDo: 'raise group.share.delayed.max.bytes, or add brokers' });
+  }
+
   /** Logs what is due. Must be called periodically. @param isLast logs all that is left */
   flush(isLast = false): void {
     const { clock, logger } = this.#context.requests;

@@ -7,6 +7,8 @@ export const SHARE_STATE_TOPIC = '__share_group_state';
 export interface ShareSettings {
   /** Maximum number of members that fetch from this broker (`group.share.max.share.sessions`). Default 2000. */
   readonly sessionsMax: number;
+  /** `group.share.delayed.max.bytes`: memory of delayed records over all groups and partitions. Default 256 MiB. */
+  readonly delayedBytesMax: number;
   /** Maximum number of partitions whose state this broker coordinates, over all groups. Default 100,000. */
   readonly statesMax: number;
   /**
@@ -24,6 +26,7 @@ export interface ShareSettings {
 
 export const SHARE_SETTINGS_DEFAULT: ShareSettings = {
   sessionsMax: 2000,
+  delayedBytesMax: 256 * 1024 * 1024,
   statesMax: 100_000,
   writeTimeoutMs: 5000,
   topicPartitions: 12,

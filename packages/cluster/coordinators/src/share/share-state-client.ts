@@ -18,6 +18,7 @@ import {
   type QueueCounts,
   type ResetShareState,
   ShareCoordinationService,
+  type ShareEpochStart,
   type ShareStateSummary,
 } from '@moldau/proto';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
@@ -55,9 +56,13 @@ export class ShareStateClient {
   }
 
   /** @throws RequestError */
-  async open(key: SharePartitionKey, leaderEpoch: number): Promise<OpenedState> {
+  async open(
+    key: SharePartitionKey,
+    leaderEpoch: number,
+    epochs: readonly ShareEpochStart[] = [],
+  ): Promise<OpenedState> {
     const method = ShareCoordinationService.openShareState;
-    const response = await this.#call(await this.#coordinatorOf(key), method, { ...key, leaderEpoch });
+    const response = await this.#call(await this.#coordinatorOf(key), method, { ...key, leaderEpoch, epochs });
     check(response.errorCode);
     const { stateEpoch, sequence } = response;
     const records = decodeRecords(response);

@@ -51,9 +51,9 @@ export class ShareStateCoordinator {
 
   handlers(): RpcHandler[] {
     return [
-      unaryHandler(ShareCoordinationService.openShareState, async ({ leaderEpoch, ...key }) => {
+      unaryHandler(ShareCoordinationService.openShareState, async ({ leaderEpoch, epochs, ...key }) => {
         const shard = this.#shardOf(key);
-        const value = typeof shard === 'string' ? shard : await shard.open(key, leaderEpoch);
+        const value = typeof shard === 'string' ? shard : await shard.open(key, leaderEpoch, epochs);
         if (typeof value === 'string') return OpenShareStateResponse.create({ errorCode: errorNumber(value) });
         const { stateEpoch, sequence } = value;
         return { errorCode: NO_ERROR, stateEpoch, sequence, ...encodeRecords(value) };

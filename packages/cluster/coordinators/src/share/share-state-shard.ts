@@ -1,4 +1,5 @@
 import type { ErrorCode, LeaderEpoch, Offset } from '@moldau/base';
+import type { ShareEpochStart } from '@moldau/proto';
 import type { CoordinatorPorts } from '../runtime/coordinator-log.ts';
 import { Shard, type ShardPartition } from '../runtime/shard.ts';
 import { coordinatorKey, SHARE_RECORDS, type SharePartitionKey, type ShareRecord } from './share-records.ts';
@@ -45,7 +46,11 @@ export class ShareStateShard extends Shard<ShareRecord> {
   }
 
   /** Returns the state to a new leader, and rejects the writes of earlier ones. Creates it if there is none. */
-  async open(key: SharePartitionKey, leaderEpoch: LeaderEpoch): Promise<ShareStateValue | ErrorCode> {
+  async open(
+    key: SharePartitionKey,
+    leaderEpoch: LeaderEpoch,
+    epochs: readonly ShareEpochStart[],
+  ): Promise<ShareStateValue | ErrorCode> {
     const state = this.#states.get(coordinatorKey(key))?.state;
     if (state === undefined) {
       if (!this.#context.hasRoom()) return 'COORDINATOR_NOT_AVAILABLE';
@@ -55,6 +60,12 @@ export class ShareStateShard extends Shard<ShareRecord> {
     const { value } = state;
     if (leaderEpoch < value.leaderEpoch) return 'FENCED_LEADER_EPOCH';
     const sequence = leaderEpoch === value.leaderEpoch ? value.sequence + 1 : 1;
+    const cut = state.truncation({ stateEpoch: value.stateEpoch, leaderEpoch, sequence }, epochs);
+    if (cut !== undefined) {
+      const fields = { ...key, startOffsetBefore: value.startOffset, startOffset: cut.value.startOffset };
+      this.#context.logger.warn('the log has lost records of a share group, whose state is cut back to it', fields);
+      return (await this.#write(key, cut)) ?? cut.value;
+    }
     // Written although the state does not change: the next coordinator must reject the earlier leaders, too.
     const change = state.change({ stateEpoch: value.stateEpoch, leaderEpoch, sequence }, { ...value, batches: [] });
     return (await this.#write(key, change)) ?? { ...value, leaderEpoch, sequence };

@@ -1,4 +1,5 @@
 import type { ErrorCode, Offset } from '@moldau/base';
+import type { ShareEpochStart } from '@moldau/proto';
 import type { StateBatch, StoredRecords } from './state-batch.ts';
 
 // The stored state of one share partition, as its coordinator sees it. Pure. The log contains a snapshot of the whole
@@ -38,6 +39,7 @@ export class ShareState {
   #snapshot: ShareStateValue;
   /** All changes since the snapshot. */
   #update: ShareStateValue;
+  #hasUpdate = false;
 
   constructor(snapshot: ShareStateValue) {
     this.#snapshot = snapshot;
@@ -74,14 +76,34 @@ export class ShareState {
     };
   }
 
+  /**
+   * Returns the record that cuts the state where the epoch of its last leader ends in the log of a new one; undefined if
+   * it has nothing there. After an unclean election other records get those offsets, and must not count as done.
+   */
+  truncation(writer: Writer, epochs: readonly ShareEpochStart[]): ShareStateChange | undefined {
+    // A tool has set the offset, at an unknown epoch, and no leader has opened it since.
+    if (this.#snapshot.snapshotEpoch === 0 && !this.#hasUpdate) return undefined;
+    const { value } = this;
+    const end = epochs.find(({ epoch }) => epoch > value.leaderEpoch)?.startOffset ?? -1;
+    if (end < 0 || (value.batches.at(-1)?.end ?? value.startOffset) <= end) return undefined;
+    const batches = value.batches
+      .filter(({ first }) => first < end)
+      .map((batch) => ({ ...batch, end: Math.min(batch.end, end) }));
+    const snapshotEpoch = (value.snapshotEpoch + 1) % SNAPSHOT_EPOCH_END;
+    const startOffset = Math.min(value.startOffset, end);
+    return { kind: 'snapshot', value: { ...value, ...writer, snapshotEpoch, startOffset, batches } };
+  }
+
   /** Applies a record, from a change or from the log. An update of another snapshot is ignored. */
   apply({ kind, value }: ShareStateChange): void {
     if (kind === 'snapshot') {
       this.#snapshot = value;
+      this.#hasUpdate = false;
       this.#update = { ...value, batches: [] };
     } else if (value.snapshotEpoch === this.#snapshot.snapshotEpoch) {
       // The record of an update contains no state epoch, because a new one begins with a snapshot.
       this.#update = { ...value, stateEpoch: this.#snapshot.stateEpoch };
+      this.#hasUpdate = true;
     }
   }
 

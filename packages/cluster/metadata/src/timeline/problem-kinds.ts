@@ -38,6 +38,7 @@ const WARNINGS = [
   'storage-behind',
   'storage-short',
   'disk-filling',
+  'queue-full',
   'task-waiting',
   'group-behind',
   'mirror-behind',

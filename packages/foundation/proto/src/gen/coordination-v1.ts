@@ -925,20 +925,24 @@ export interface OpenShareStateRequest {
   readonly topicId: string;
   readonly partition: number;
   readonly leaderEpoch: number;
+  /** The latest epochs of the leader's log in order, with its own. The state is cut where the epoch of its last leader ends. */
+  readonly epochs: readonly ShareEpochStart[];
 }
 export const OpenShareStateRequest: MessageCodec<OpenShareStateRequest> = messageCodec<OpenShareStateRequest>({
-  empty: () => ({ groupId: '', topicId: '', partition: 0, leaderEpoch: 0 }),
+  empty: () => ({ groupId: '', topicId: '', partition: 0, leaderEpoch: 0, epochs: [] }),
   write(w, m) {
     if (m.groupId !== '') w.uint32(10).string(m.groupId);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
     if (m.partition !== 0) w.uint32(24).int32(m.partition);
     if (m.leaderEpoch !== 0) w.uint32(32).int32(m.leaderEpoch);
+    for (const item of m.epochs) writeNested(w, 42, ShareEpochStart, item);
   },
   read(r, end) {
     let groupId: string = '';
     let topicId: string = '';
     let partition: number = 0;
     let leaderEpoch: number = 0;
+    const epochs: ShareEpochStart[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -954,11 +958,44 @@ export const OpenShareStateRequest: MessageCodec<OpenShareStateRequest> = messag
         case 32:
           leaderEpoch = r.int32();
           break;
+        case 42:
+          epochs.push(readNested(r, ShareEpochStart));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { groupId, topicId, partition, leaderEpoch };
+    return { groupId, topicId, partition, leaderEpoch, epochs };
+  },
+});
+
+export interface ShareEpochStart {
+  readonly epoch: number;
+  readonly startOffset: number;
+}
+export const ShareEpochStart: MessageCodec<ShareEpochStart> = messageCodec<ShareEpochStart>({
+  empty: () => ({ epoch: 0, startOffset: 0 }),
+  write(w, m) {
+    if (m.epoch !== 0) w.uint32(8).int32(m.epoch);
+    if (m.startOffset !== 0) int64Write(w.uint32(16), m.startOffset);
+  },
+  read(r, end) {
+    let epoch: number = 0;
+    let startOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          epoch = r.int32();
+          break;
+        case 16:
+          startOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { epoch, startOffset };
   },
 });
 

@@ -327,6 +327,12 @@ const SHARE_GROUPS: readonly ConfigDefinition[] = [
     'Members of share groups that can fetch from this broker at the same time with the Kafka API.',
   ),
   ofNode(
+    'group.share.delayed.max.bytes',
+    int(65_536, 2_147_483_647),
+    '268435456',
+    'Memory of this broker for the jobs of all queues that wait for their time or a retry. At the limit, queues with many such jobs get no newer ones until some are done.',
+  ),
+  ofNode(
     'share.coordinator.write.timeout.ms',
     int(1, 60_000),
     '5000',

@@ -33,6 +33,7 @@ export type ClusterProblemKind =
   | 'group-behind'
   | 'group-unused'
   | 'queue-aging'
+  | 'queue-full'
   | 'dead-letters-waiting'
   | 'dead-letters-growing'
   | 'transaction-hanging'
