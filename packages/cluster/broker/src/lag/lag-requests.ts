@@ -1,6 +1,5 @@
 import { type Ports, RequestError, type RpcHandler, type Timers, unaryHandler, yieldToIo } from '@moldau/base';
 import { ApiService, type LagPosition, LagService } from '@moldau/proto';
-import type { Access } from '../authorization/access.ts';
 import { BACKLOG_UNKNOWN, countBacklog } from '../service/backlog.ts';
 import { isLedHere } from '../service/leadership.ts';
 import { nextRecordTime, TIME_UNKNOWN } from '../service/record-times.ts';
@@ -42,6 +41,7 @@ export function lagHandlers({ requests: context, authorizer }: Services, timers:
   ];
 }
 
+type Access = ReturnType<Services['authorizer']['admit']>;
 type Search<Result> = (position: LagPosition) => Promise<Result>;
 
 function ifAllowed<Result>(access: Access, search: Search<Result>, unknown: Result): Search<Result> {
