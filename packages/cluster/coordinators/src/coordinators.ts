@@ -112,7 +112,7 @@ export class Coordinators {
     this.#backupHandlers = [
       scrub.handler,
       ...restoreHandlers(this.keeper, broker.hasAuthorizer),
-      ...forkHandlers(this.keeper, channels),
+      ...forkHandlers(this.keeper, channels, scrub.of),
       ...coordinationHandlers({ ...ports, metadata, transactions, groups, groupSettings, shareStates }),
     ];
     this.heads = this.keeper.heads;

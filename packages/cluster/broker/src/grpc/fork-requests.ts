@@ -62,7 +62,7 @@ export async function undeleteTopic(call: BackupCall, request: UndeleteTopicRequ
   const { info, past } = choose(all, request);
   const warnings = needsThePast(call, copy, { past, isSuperseded: all.at(-1)?.info !== info });
   // This ends the keeping, and other configs may delete the only copy.
-  if (name === source && request.configs.size > 0 && !past.allows('deleteTopic'))
+  if (name === source && request.configs.size > 0 && !past.allows('deleteRecords'))
     enforce(past.rejection('alterTopicConfigs'));
   const others = all.filter((each) => each.info !== info && each.past.isVisible).length;
   if (request.topicId === '' && others > 0)

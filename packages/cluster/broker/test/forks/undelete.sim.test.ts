@@ -147,6 +147,17 @@ describe('undelete', () => {
     expect(limits).toEqual([4 * HOUR_MS, 2 * HOUR_MS]);
   });
 
+  test('it is partial if the scrub has found damaged records', async () => {
+    const world = await ForkWorld.tiered('damaged', {}, { scrubMs: 1000 });
+    await world.write(numbered(30));
+    await world.delete('t');
+    world.bucket.objects.get(present(world.extents[0], 'an extent'))?.fill(0);
+    const { keeper } = world.broker(world.keeperId);
+    await world.until(() => keeper.problems().some(({ kind }) => kind === 'backup-damaged'));
+    const made = await world.settle(world.admin.undeleteTopic({ name: 't' }));
+    expect(made).toMatchObject({ isPartial: true, warnings: [expect.stringContaining('damaged')] });
+  });
+
   test('a read-only topic of a mirror stays read-only under its own name', async () => {
     const world = await ForkWorld.tiered('mirror');
     await world.write(['a=1']);

@@ -1,7 +1,9 @@
 import { RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { BackupKeeperService, TierForksService } from '@moldau/proto';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
+import type { Scrub } from '../scrub/scrub.ts';
 import type { Keeper } from '../tier/keeper.ts';
+import type { ActiveKeeper } from '../tier/keeper-task.ts';
 import { Forks } from './forks.ts';
 import { answering } from './point-access.ts';
 import { verifyPoint } from './verify-point.ts';
@@ -10,8 +12,12 @@ import { verifyPoint } from './verify-point.ts';
 const READING_REQUESTS_MAX = 4;
 
 /** Gives the keeper its task, and returns the handlers for deletions, undeletes, forks and verifications. */
-export function forkHandlers(keeper: Keeper, channels: BrokerChannels): RpcHandler[] {
-  const current = keeper.addTask((active) => new Forks(active, channels));
+export function forkHandlers(
+  keeper: Keeper,
+  channels: BrokerChannels,
+  scrubOf: (active: ActiveKeeper) => Scrub,
+): RpcHandler[] {
+  const current = keeper.addTask((active) => new Forks(active, channels, scrubOf(active)));
   let running = 0;
   const reading = async <T>(
     { metadataOffset }: { metadataOffset: number },

@@ -19,6 +19,7 @@ import {
 } from '@moldau/proto';
 import { type Head, pointsOf, withCut } from '@moldau/tier';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
+import type { Scrub } from '../scrub/scrub.ts';
 import { headName } from '../tier/keeper-records.ts';
 import type { ActiveKeeper, KeeperTask } from '../tier/keeper-task.ts';
 import { DeletedTopics } from './deleted-topics.ts';
@@ -36,6 +37,8 @@ import {
   retentionAfterReturn,
   templateOf,
 } from './topic-template.ts';
+
+const DAMAGED = 'Some records of its source are damaged in the bucket. A consumer gets an error there. See moldau why.';
 
 interface Source {
   readonly template: TopicTemplate;
@@ -60,9 +63,11 @@ export class Forks implements KeeperTask {
   readonly #keeper: ActiveKeeper;
   readonly #uploads: LastUploads;
   readonly #maker: TopicMaker;
+  readonly #scrub: Scrub;
 
-  constructor(keeper: ActiveKeeper, channels: BrokerChannels) {
+  constructor(keeper: ActiveKeeper, channels: BrokerChannels, scrub: Scrub) {
     this.#keeper = keeper;
+    this.#scrub = scrub;
     this.#uploads = new LastUploads(keeper, channels);
     this.#maker = new TopicMaker(keeper, 'fork');
     this.deleted = new DeletedTopics(keeper);
@@ -96,7 +101,7 @@ export class Forks implements KeeperTask {
     // Under another name it is a copy. Its maker must neither commit for other people's groups, nor end the keeping.
     const isReturn = request.name === name;
     const positions = isReturn ? this.deleted.positionsOf(found) : undefined;
-    const omissions: string[] = [];
+    const omissions = this.#knownDamage(found.tierId);
     if (template.configs.get('remote.log.copy.disable') === 'true')
       omissions.push('It lacks the records since remote.log.copy.disable was set.');
     if (isReturn && positions === undefined && found.positionsParts !== undefined)
@@ -170,6 +175,7 @@ export class Forks implements KeeperTask {
       isWhole: false,
       heads,
       warnings: isAhead ? ['The time is in the future.'] : [],
+      omissions: this.#knownDamage(tierId),
     };
   }
 
@@ -217,7 +223,12 @@ export class Forks implements KeeperTask {
       isWhole: true,
       heads,
       warnings: [...damage, ...warnings],
+      omissions: found.note.damaged.some((each) => each.topic === source) ? [DAMAGED] : [],
     };
+  }
+
+  #knownDamage(tierId: string): string[] {
+    return this.#scrub.hasLossIn(tierId) ? [DAMAGED] : [];
   }
 
   #headsOf(tierId: string, { name, partitionCount }: TopicTemplate): Head[] {

@@ -101,6 +101,13 @@ export class Scrub implements KeeperTask {
     return damagedTopics(image, await lossesIn(this.#reads.newProbe(), heads, suspects));
   }
 
+  /** Whether the last review could not read some records of this history. */
+  hasLossIn(tierId: string): boolean {
+    return [...(this.#review?.ofHeads ?? [])].some(
+      ([suspect, loss]) => suspect.tierId === tierId && loss !== undefined,
+    );
+  }
+
   /** Whether another point may use these parts too. @throws ObjectStoreError */
   async areSound(parts: readonly Pointer[]): Promise<boolean> {
     const probe = this.#reads?.newProbe();
