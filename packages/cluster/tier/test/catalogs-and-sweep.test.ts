@@ -1,7 +1,7 @@
 import { ObjectStoreError, present, pureChecksum, sleep, storageSecret } from '@moldau/base';
 import { CatalogPart, HeadItem, KeeperNote, PointNote, PointPart, TierEntry, TierPage, TierRoot } from '@moldau/proto';
 import { Scheduler, SimObjectStore, SimProcess, SimRandom, SimTimers, simCrypto } from '@moldau/sim-host';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import {
   BlobWriter,
   Bucket,
@@ -31,7 +31,8 @@ function setUp(seed = 1) {
   const ports = { timers, random, crypto: simCrypto(timers), checksum: pureChecksum };
   const store = new SimObjectStore(scheduler, random.fork('bucket'));
   const secret = storageSecret(ports.crypto, 'secret');
-  const access = { store: 'own', bucket: new Bucket(ports, { store: store.connect(timers), secrets: [secret] }) };
+  const port = store.connect(timers);
+  const access = { store: 'own', bucket: new Bucket(ports, { store: port, secrets: [secret] }) };
   const settle = <T>(promise: Promise<T>) => scheduler.settle(promise, { eventsMax: 1_000_000 });
   const write = async <T>(work: (out: BlobWriter) => Promise<T>, terms = { store: 'own', generation: 1 }) => {
     const out = new BlobWriter(
@@ -49,7 +50,7 @@ function setUp(seed = 1) {
     const events = { check: () => undefined, deleted: () => undefined };
     return settle(sweep(ports, access, CatalogPart.create({ generation: 3, heads, notes }), events));
   };
-  return { ...ports, store, access, secretId: secret.id, settle, write, sweepBy };
+  return { ...ports, store, port, access, secretId: secret.id, settle, write, sweepBy };
 }
 
 const extent = (out: BlobWriter) => out.alone('extent', new Uint8Array(1));
@@ -140,7 +141,7 @@ test('sweep: 1,000 partitions take as many requests as 10', async () => {
     await sweepBy(await write(round));
     return store.requests;
   };
-  for (const count of [10, 1000]) expect(await requestsFor(count)).toEqual({ put: 2, list: 4, get: 1, delete: 1 });
+  for (const count of [10, 1000]) expect(await requestsFor(count)).toEqual({ put: 3, list: 4, get: 1, delete: 2 });
 });
 
 test('sweep: the filter has every marked key, and hardly any other', () => {
@@ -196,10 +197,10 @@ test('pins: one that passes to another owner during a list still holds', async (
 
 test('pins: a damaged one stops the sweep until its owner is retired', async () => {
   const { access, settle, store, sweepBy, write } = setUp();
-  await write(extent);
+  const kept = objectKey(await write(extent));
   store.objects.set(`own/pins/other-0000000001-${'x'.repeat(22)}`, new Uint8Array(9));
   await expect(sweepBy([])).rejects.toThrow('damaged');
-  expect(store.requests.delete).toBe(0);
+  expect(store.objects.has(kept)).toBe(true);
   await settle(putLastCatalog({ ...access, store: 'other' }));
   await sweepBy([]);
   expect([...store.objects.keys()].filter((key) => key.startsWith('own/'))).toEqual([]);
@@ -243,4 +244,45 @@ test('stores: the search takes a request for each folder, whatever its size', as
   expect([await settle(listStores(access.bucket)), store.requests.list]).toEqual([ids, 5]);
   for (let at = 0; at < STORES_MAX; at++) store.objects.set(`${at}/x`, new Uint8Array(1));
   expect(await settle(listStores(access.bucket))).toBeUndefined();
+});
+
+test.for([
+  ['empty', () => ({ keys: [], hasMore: false })],
+  ['cut short', (keys: readonly string[]) => ({ keys: keys.slice(0, 1), hasMore: false })],
+  ['empty, with more to come', () => ({ keys: [], hasMore: true })],
+  ['always the first page', (keys: readonly string[]) => ({ keys: keys.slice(0, 1), hasMore: true })],
+] as const)('pins: nothing is deleted after a list that is %s', async ([, falsify]) => {
+  const world = setUp();
+  const { access, port, settle, store, sweepBy, write } = world;
+  await write(extent);
+  await settle(putPin(world, access, { owner: 'a', generation: 1, generationEnd: 1 }));
+  await settle(putPin(world, access, { owner: 'b', generation: 1, generationEnd: 2 }));
+  const [before, { list }] = [[...store.objects.keys()], port];
+  vi.spyOn(port, 'list').mockImplementation(async (prefix, after) =>
+    prefix.endsWith('/pins/') ? falsify((await list(prefix)).keys) : await list(prefix, after),
+  );
+  await expect(sweepBy([])).rejects.toThrow(ObjectStoreError);
+  expect([...store.objects.keys()]).toEqual(before);
+});
+
+test('catalogs: that of another cluster survives a list that has missed it', async () => {
+  const { access, port, random, secretId, settle, write } = setUp();
+  await write(extent);
+  const [theirs, previous] = [nextCatalogName('', random), nextCatalogName('', random)];
+  await settle(putCatalog(access, CatalogPart.create({}), { previous: '', name: theirs, tried: [], secretId }));
+  vi.spyOn(port, 'list').mockResolvedValueOnce({ keys: [], hasMore: false });
+  const save = { previous, name: nextCatalogName(previous, random), tried: [], secretId };
+  await expect(settle(putCatalog(access, CatalogPart.create({}), save))).rejects.toThrow(ForeignStore);
+  await settle(checkSoleCatalog(access, theirs));
+});
+
+test('folder markers are neither stores nor objects', async () => {
+  const { access, port, random, secretId, settle, store } = setUp();
+  store.objects.set('own/objects/', new Uint8Array());
+  const previous = nextCatalogName('', random);
+  const save = { previous, name: nextCatalogName(previous, random), tried: [], secretId };
+  await expect(settle(putCatalog(access, CatalogPart.create({}), save))).rejects.toThrow('has nothing');
+  const list = vi.spyOn(port, 'list').mockRejectedValue(new Error('the list goes on'));
+  list.mockResolvedValueOnce({ keys: [''], hasMore: false });
+  expect(await settle(listStores(access.bucket))).toEqual([]);
 });

@@ -30,8 +30,12 @@ export function isStoreId(text: string): boolean {
 /** Returns undefined if the prefix has too many folders. @throws ObjectStoreError */
 export async function listStores(bucket: Bucket): Promise<string[] | undefined> {
   const folders = new Set<string>();
-  for (let after: string | undefined; folders.size <= STORES_MAX; ) {
-    const { value: keys = [] } = await bucket.keyPages('', after).next();
+  let after: string | undefined;
+  // Each request finds another folder or object, unless the store ignores where to begin.
+  for (let requests = 0; folders.size <= STORES_MAX && requests <= 2 * STORES_MAX; requests++) {
+    const { value: page = [] } = await bucket.keyPages('', after).next();
+    // Web consoles create a folder as an object with the name of the prefix. Its key is empty.
+    const keys = page.filter((key) => key !== '');
     const last = keys.at(-1);
     if (last === undefined) return [...folders].filter(isStoreId);
     for (const key of keys) folders.add(key.replace(/\/.*/s, ''));

@@ -9,7 +9,7 @@
 import { getOrCreate, OBJECT_KEYS_MAX, type Random, randomUuid, utf8Encode } from '@moldau/base';
 import { CatalogPart } from '@moldau/proto';
 import type { Bucket } from '../blobs/bucket.ts';
-import { objectsPrefix } from '../blobs/object-key.ts';
+import { generationOf, objectsPrefix } from '../blobs/object-key.ts';
 import { StorageError } from '../storage-error.ts';
 import { LENDER_NOTES, POINT_NOTES } from './notes.ts';
 
@@ -73,7 +73,9 @@ export async function putCatalog(access: StoreAccess, catalog: Catalog, save: Ca
     await access.bucket.put(key, sealed, { attemptsMax: 1 });
   }
   const after = await list(access);
-  const isRival = (other: string): boolean => sequenceOf(other) >= sequenceOf(name) && !before.has(other);
+  // Only the second list is known to be valid, because it has the new catalog. The first may have missed a foreign one.
+  const isRival = (other: string): boolean =>
+    !before.has(other) && (sequenceOf(other) >= sequenceOf(name) || isForeign(other, after, save));
   const isWhole = after.get(name)?.length === partCount;
   after.delete(name);
   if (isWhole && after.has(previous) === before.has(previous) && ![...after.keys()].some(isRival))
@@ -135,19 +137,33 @@ export async function deleteRetiredCatalogs(access: StoreAccess): Promise<void> 
 }
 
 /** Lists the catalogs. @throws ForeignStore unless this cluster may save the next one */
-async function listOwned(access: StoreAccess, { previous, name, tried }: CatalogSave): Promise<Map<string, string[]>> {
+async function listOwned(access: StoreAccess, save: CatalogSave): Promise<Map<string, string[]>> {
   const found = await list(access);
   if (found.has(LAST_CATALOG)) throw new ForeignStore(`another cluster has retired the store ${access.store}`);
-  const isGone = previous !== '' && !found.has(previous);
-  // Beside the saved catalog, one with the next sequence is a failed attempt, possibly of an earlier keeper.
-  const sequenceMax = isGone ? sequenceOf(previous) - 1 : sequenceOf(name);
-  const foreign = [...found.keys()].find((other) => sequenceOf(other) > sequenceMax && !tried.includes(other));
+  const foreign = [...found.keys()].find((other) => isForeign(other, found, save));
   if (foreign !== undefined)
     throw new ForeignStore(`the catalog ${foreign} is of a cluster with a copy, or a later state, of these disks`);
   // With objects this is the right bucket, and only the catalog was lost.
-  if (isGone && (await access.bucket.keyPages(objectsPrefix(access.store)).next()).value?.length === 0)
+  if (isGone(found, save) && !(await hasObjects(access)))
     throw new ForeignStore(`the bucket has nothing of the store ${access.store}: it is another one, or was emptied`);
   return found;
+}
+
+function isGone(found: ReadonlyMap<string, unknown>, { previous }: CatalogSave): boolean {
+  return previous !== '' && !found.has(previous);
+}
+
+function isForeign(other: string, found: ReadonlyMap<string, unknown>, save: CatalogSave): boolean {
+  // Beside the saved catalog, one with the next sequence is a failed attempt, possibly of an earlier keeper.
+  const sequenceMax = isGone(found, save) ? sequenceOf(save.previous) - 1 : sequenceOf(save.name);
+  return sequenceOf(other) > sequenceMax && !save.tried.includes(other);
+}
+
+/** The marker of a folder is no object of the store. */
+async function hasObjects({ store, bucket }: StoreAccess): Promise<boolean> {
+  for await (const keys of bucket.keyPages(objectsPrefix(store)))
+    if (keys.some((key) => generationOf(key) !== undefined)) return true;
+  return false;
 }
 
 /** Returns the keys of each catalog. */

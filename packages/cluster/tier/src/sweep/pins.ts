@@ -5,7 +5,15 @@
  *     0  u32  CRC-32C of the rest
  *     4       TierPin
  */
-import { ByteReader, ByteWriter, type Ports, randomUuid } from '@moldau/base';
+import {
+  ByteReader,
+  ByteWriter,
+  OBJECT_KEYS_MAX,
+  ObjectStoreError,
+  type Ports,
+  randomUuid,
+  utf8Encode,
+} from '@moldau/base';
 import { TierPin } from '@moldau/proto';
 import { DamagedBlob } from '../blobs/bucket.ts';
 import { generationOf } from '../blobs/object-key.ts';
@@ -15,6 +23,8 @@ import { KeyFilter } from './key-filter.ts';
 
 /** Lists of a store's pins after which a sweep gives up, if each has shown a new one. */
 const PIN_LISTS_MAX = 8;
+/** Sorts after the id of every store, which has 22 characters. */
+const LIST_END = `${'z'.repeat(23)}-end-`;
 const PIN_KEY = /\/pins\/([\w-]+)-(\d{10})-[\w-]{22}$/;
 
 interface PinName {
@@ -43,15 +53,50 @@ export async function putPin(
 }
 
 /** @throws ObjectStoreError */
-export async function listPins({ store, bucket }: StoreAccess): Promise<ListedPin[]> {
-  const pins: ListedPin[] = [];
-  for await (const keys of bucket.keyPages(`${store}/pins/`)) {
-    for (const key of keys) {
-      const [, owner, generation] = PIN_KEY.exec(key) ?? [];
-      if (owner !== undefined) pins.push({ key, owner, generation: Number(generation) });
-    }
+export async function listPins(access: StoreAccess): Promise<ListedPin[]> {
+  return pinsAmong(await listKeys(access));
+}
+
+async function listKeys({ store, bucket }: StoreAccess): Promise<string[]> {
+  const all: string[] = [];
+  for await (const keys of bucket.keyPages(`${store}/pins/`)) all.push(...keys);
+  return all;
+}
+
+function pinsAmong(keys: readonly string[]): ListedPin[] {
+  return keys.flatMap((key) => {
+    const [, owner, generation] = PIN_KEY.exec(key) ?? [];
+    return owner === undefined ? [] : { key, owner, generation: Number(generation) };
+  });
+}
+
+/**
+ * An empty or short list of pins would let a sweep delete what others use. So the work gets lists that must reach an
+ * object which was just put behind all pins.
+ *
+ * @throws ObjectStoreError
+ */
+async function withWholeLists<T>(
+  { random }: Pick<Ports, 'random'>,
+  access: StoreAccess,
+  work: (list: () => Promise<ListedPin[]>) => Promise<T>,
+): Promise<T> {
+  const ends = `${access.store}/pins/${LIST_END}`;
+  const own = ends + randomUuid(random);
+  // Those of sweeps that have failed go too. A sweep of another cluster that still runs then begins again.
+  const leftovers = new Set([own]);
+  await access.bucket.put(own, [utf8Encode('end of the pins\n')]);
+  try {
+    return await work(async () => {
+      const keys = await listKeys(access);
+      if (!keys.includes(own))
+        throw new ObjectStoreError('unavailable', `The list of the bucket lacks the new object ${own}.`);
+      for (const key of keys) if (key.startsWith(ends)) leftovers.add(key);
+      return pinsAmong(keys);
+    });
+  } finally {
+    await access.bucket.delete([...leftovers].slice(0, OBJECT_KEYS_MAX));
   }
-  return pins;
 }
 
 /**
@@ -60,9 +105,20 @@ export async function listPins({ store, bucket }: StoreAccess): Promise<ListedPi
  *
  * @throws UnreadablePin, ObjectStoreError
  */
-export async function readPins(ports: Pick<Ports, 'checksum'>, access: StoreAccess): Promise<(key: string) => boolean> {
+export function readPins(
+  ports: Pick<Ports, 'checksum' | 'random'>,
+  access: StoreAccess,
+): Promise<(key: string) => boolean> {
+  return withWholeLists(ports, access, (list) => readListed(ports, access, list));
+}
+
+async function readListed(
+  ports: Pick<Ports, 'checksum'>,
+  access: StoreAccess,
+  list: () => Promise<ListedPin[]>,
+): Promise<(key: string) => boolean> {
   const read = new Map<string, (key: string) => boolean>();
-  let unread = await listPins(access);
+  let unread = await list();
   for (let lists = 1; lists < PIN_LISTS_MAX; lists++) {
     for (const { key, owner } of unread) {
       if (await isRetired({ ...access, store: owner })) await access.bucket.delete([key]);
@@ -71,7 +127,7 @@ export async function readPins(ports: Pick<Ports, 'checksum'>, access: StoreAcce
         if (pin !== undefined) read.set(twinsOf(key), holds(pin));
       }
     }
-    unread = (await listPins(access)).filter(({ key }) => !read.has(twinsOf(key)));
+    unread = (await list()).filter(({ key }) => !read.has(twinsOf(key)));
     const tests = [...read.values()];
     if (unread.length === 0) return (key) => tests.some((test) => test(key));
   }
