@@ -1,6 +1,7 @@
 /**
  * Shares the table of sign-ins through a topic of sealed events. While the topic is unavailable nobody waits for it, and
  * the events are kept for later. The topic is not compacted, because a writer could then remove the end of a sign-in.
+ * A restore removes the ends after its point, so a sign-in from before a restore is over.
  */
 import { counter, gauge, type Logger, type MetricSample } from '@moldau/base';
 import { type Client, createClient, type Message, MoldauError, type NodeClientOptions } from '@moldau/client';
@@ -17,10 +18,13 @@ const UNWRITTEN_EVENTS_MAX = 30_000;
 /** Records are kept this much longer than they are valid, because clocks differ. */
 const SLACK_MS = 3_600_000;
 
+/** Older versions store no `restoreId`, as in a cluster that was never restored. */
+export type StoredEvent = SignInEvent & { readonly restoreId?: string | undefined };
+
 interface Options {
   /** With the console's own login, which only this file uses. */
   readonly client: NodeClientOptions;
-  readonly seal: Seal<SignInEvent>;
+  readonly seal: Seal<StoredEvent>;
   readonly logger: Logger;
   /** How long a record is valid. */
   readonly idleMsMax: number;
@@ -38,6 +42,7 @@ export class SignInLog {
   readonly #unwritten = new Map<string, SignInEvent>();
   readonly #prober = setInterval(() => this.#probe(), PROBE_MS).unref();
   #store: TopicStore | undefined;
+  #restoreId: string | undefined;
   #running: Promise<unknown> = Promise.resolve();
   #next: Promise<void> | undefined;
   #skippedCount = 0;
@@ -100,7 +105,7 @@ export class SignInLog {
   async #round(): Promise<void> {
     const store = this.#store?.isStopped === false ? this.#store : await this.#open();
     const writes = [...this.#unwritten].map(async ([key, event]) => {
-      await store.write({ value: Buffer.from(this.#options.seal.close(event)) });
+      await store.write({ value: Buffer.from(this.#options.seal.close({ ...event, restoreId: this.#restoreId })) });
       if (this.#unwritten.get(key) === event) this.#unwritten.delete(key);
     });
     await Promise.all(writes);
@@ -120,6 +125,7 @@ export class SignInLog {
     };
     const call = { timeoutMs: TOPIC_MS_MAX };
     await createTopicIfMissing(this.#client.admin(), { name: SIGN_IN_TOPIC, partitions: 1, configs }, call);
+    this.#restoreId = (await this.#client.admin().describeCluster(call)).restoreId;
     this.#store = new TopicStore(this.#client, {
       ...call,
       topic: SIGN_IN_TOPIC,
@@ -132,9 +138,11 @@ export class SignInLog {
   }
 
   #take({ value, offset }: Message): void {
-    const event = this.#options.seal.open(value && Buffer.from(value).toString());
-    if (event !== undefined) this.#apply(event);
-    else if (this.#skippedCount++ === 0)
+    const stored = this.#options.seal.open(value && Buffer.from(value).toString());
+    if (stored !== undefined) {
+      const { restoreId, ...event } = stored;
+      if (restoreId === this.#restoreId || event.kind === 'end') this.#apply(event);
+    } else if (this.#skippedCount++ === 0)
       this.#options.logger.warn('console.sso_record_of_another_key', { offset: Number(offset) });
   }
 
