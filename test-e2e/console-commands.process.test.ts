@@ -38,6 +38,15 @@ test("dev up: it serves console, registry and gateway after it is ready, with th
   });
 });
 
+test('dev up: in a new cluster any topic can be undeleted, without set-up', async () => {
+  const [, grpc = ''] = / grpc (\S+)/.exec(up.out) ?? [];
+  const run = (line: string, stdin = '') => moldau(['-b', grpc, ...line.split(' ')], { stdin });
+  for (const line of ['topic create greetings', 'produce greetings', 'topic delete greetings -y'])
+    expect(await run(line, 'hello\n'), line).toMatchObject({ code: 0 });
+  expect(await run('topic undelete greetings')).toMatchObject({ code: 0 });
+  expect((await run('consume greetings --until-end')).out).toBe('hello\n');
+});
+
 test('moldau console: it serves a Kafka cluster with its options, until SIGTERM', async () => {
   const [, kafka] = / kafka (\S+)/.exec(up.out) ?? [];
   const [, , registry = ''] = SERVERS.exec(up.out) ?? [];

@@ -31,7 +31,8 @@ export class InteropCluster {
   static async start(settings: readonly string[] = []): Promise<InteropCluster> {
     const data = mkdtempSync(path.join(tmpdir(), 'moldau-interop-'));
     const port = String(await freePort(PORTS));
-    const sets = settings.flatMap((each) => ['--set', each]);
+    // Foreign clients are tested against the defaults of a server.
+    const sets = ['backup.enable=false', ...settings].flatMap((each) => ['--set', each]);
     const up = new CommandProcess([
       'dev',
       'up',

@@ -6,7 +6,8 @@ import { HOST } from './cluster-plan.ts';
 import { type NodeStatus, runningSupervisor, serveControl, statusOf } from './control.ts';
 import { checkDataDirectory, DATA_DEFAULT, dataOption } from './data-directory.ts';
 import { DevError } from './dev-error.ts';
-import { withLocalBucket } from './local-bucket.ts';
+import { hasIdentity } from './identity-file.ts';
+import { localBackups, withLocalBucket } from './local-bucket.ts';
 import { LocalCluster } from './local-cluster.ts';
 import { endedText, Notices } from './notices.ts';
 
@@ -78,6 +79,7 @@ export async function devUp(options: DevUpOptions): Promise<void> {
       });
     }
     const restart = options.restart ?? false;
+    const initial = hasIdentity(data) ? new Map() : localBackups(options.settings);
     cluster = await LocalCluster.start(
       {
         data,
@@ -86,7 +88,7 @@ export async function devUp(options: DevUpOptions): Promise<void> {
         port: options.port,
         kafkaPorts: options.kafkaPorts,
         ...(options.settings && { settings: options.settings }),
-        settingsOf: ({ role }) => (role === 'broker' ? withLocalBucket(data, options.settings) : new Map()),
+        settingsOf: ({ role }) => (role === 'broker' ? withLocalBucket(data, options.settings) : initial),
         restart,
       },
       {

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { isError, uuidFromBytes } from '@moldau/base';
 import type { ZodType } from 'zod';
@@ -8,6 +8,11 @@ import { DevError } from './dev-error.ts';
 import { findFreePorts } from './free-ports.ts';
 
 const IDENTITY_FILE = 'cluster.json';
+
+/** Whether a cluster was ever started in the data directory. */
+export function hasIdentity(data: string): boolean {
+  return existsSync(path.join(data, IDENTITY_FILE));
+}
 
 /**
  * Returns the identity in the data directory. The first start creates it and keeps it, unless `check` rejects it.

@@ -4,6 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 const ENABLE = 'remote.log.storage.system.enable';
+const BACKUPS = 'backup.enable';
 const LOCATION = 'remote.log.storage.url';
 
 /**
@@ -26,6 +27,15 @@ export function withLocalBucket(
     ['remote.log.storage.secrets', secret],
     ...given,
   ]);
+}
+
+/**
+ * Returns the initial configs of a new cluster of `dev up`. With backups every topic is tiered, so it can be undeleted.
+ * Whoever chooses another bucket, or none, also chooses what goes there.
+ */
+export function localBackups(given: ReadonlyMap<string, string> = new Map()): ReadonlyMap<string, string> {
+  const isChosen = given.get(ENABLE) === 'false' || given.has(LOCATION) || given.has(BACKUPS);
+  return new Map(isChosen ? [] : [[BACKUPS, 'true']]);
 }
 
 function keptSecret(folder: string): string {
