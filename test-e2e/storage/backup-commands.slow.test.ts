@@ -1,5 +1,6 @@
 /** `moldau backup`, `topic fork` and `topic undelete`, with embedded clusters that share a directory as their bucket. */
 import { readdirSync, rmSync, statSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
 import { string } from '@moldau/client';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
@@ -12,8 +13,9 @@ const read = async (cluster: Cluster, topic: string) => (await run(cluster, `con
 
 /** Returns the items of a command that must succeed. */
 async function done(cluster: Cluster, line: string) {
-  const { items, errors } = envelopeOf(await run(cluster, `${line} -o json`));
-  expect(errors, line).toEqual([]);
+  const result = await run(cluster, `${line} -o json`);
+  const { items, errors } = envelopeOf(result);
+  expect({ code: result.code, errors }, line).toEqual({ code: 0, errors: [] });
   return items;
 }
 
@@ -117,13 +119,13 @@ test('backup: another cluster restores a point, forks a later one, finds damage,
   await using cluster = await start('new');
   const restore = `backup restore ${first?.['id']}`;
   await expectRefused(cluster, 'backup restore -y', 'several clusters');
-  await expectRefused(cluster, `${restore} -y`, 'lacks the records of cache');
+  await expectRefused(cluster, restore, 'lacks the records of cache');
   await expectRefused(cluster, `${restore} --partial`, 'needs a confirmation');
   await done(cluster, `backup restore --store ${store} --partial --dry-run`);
   await done(cluster, 'topic create early');
   await expectRefused(cluster, `${restore} --partial -y`, 'early');
   await done(cluster, 'topic delete early -y');
-  await done(cluster, `${restore} --partial -y`);
+  await done(cluster, `${restore} -y`);
   expect(await read(cluster, 'orders')).toBe('a\n');
   expect((await run(cluster, 'backup restore')).err).toContain('already; nothing was changed');
   await expectRefused(cluster, 'backup restore other', 'was restored from');
@@ -156,4 +158,48 @@ test('backup: a store without its catalog is listed and restored, and both say s
   for (const line of ['list --all', 'restore --dry-run', 'restore -y'])
     expect(await run(cluster, `backup ${line}`), line).toMatchObject(told);
   expect(await read(cluster, 'orders')).toBe('a\n');
+});
+
+test('backup: a point that lacks a topic exits with 4, unless --partial accepts that', async () => {
+  await using cluster = await startCluster({ brokers: 3, settings: { 'backup.enable': true } });
+  const admin = cluster.client().admin();
+  await admin.createTopics([{ name: 'lonely', assignments: [{ partition: 0, brokerIds: [3] }] }]);
+  await done(cluster, 'backup create');
+  await cluster.kill(3);
+  const attempt = () => admin.createBackup({ timeoutMs: 1000 });
+  await expect(attempt()).rejects.toThrow();
+  await expect
+    .poll(() => cluster.clock.advance(40_000).then(attempt), { timeout: 60_000 })
+    .toMatchObject({ leftOutCount: 1 });
+  for (const line of ['backup create', 'backup verify']) {
+    const told = expect.stringContaining('lacks the records of lonely: a partition has no leader');
+    expect(await run(cluster, line), line).toMatchObject({ code: 4, err: told });
+    await done(cluster, `${line} --partial`);
+  }
+});
+
+test('backup: a restore that drops ACLs is refused, and one that loses records exits with 4, unless flags accept that', async () => {
+  const { root, start } = sharedBucket();
+  await using old = await start('old', 's', {
+    'authorizer.class.name': 'StandardAuthorizer',
+    'super.users': 'User:ANONYMOUS',
+  });
+  const acl = { principal: 'User:ann', operation: 'read', resourceType: 'topic', resourceName: 'ledger' } as const;
+  await old.client().admin().createAcls([acl]);
+  await done(old, 'topic create ledger -p 1');
+  await done(old, 'cluster config set backup.enable=true -y');
+  await done(old, 'backup create');
+  await run(old, 'produce ledger', `${'x'.repeat(100_000)}\n`.repeat(5));
+  await done(old, 'backup create');
+  const objects = `${root}/bucket/${(await done(old, 'backup list'))[0]?.['storeId']}/objects`;
+  await old.close();
+  for (const name of readdirSync(objects)) if (statSync(`${objects}/${name}`).size > 1e5) rmSync(`${objects}/${name}`);
+
+  await using cluster = await start('new');
+  await expectRefused(cluster, 'backup restore -y', 'has no authorizer');
+  const restore = run(cluster, 'backup restore -y --ignore-acls');
+  // A restore waits a minute for a missing object.
+  while ((await Promise.race([restore, delay(1000)])) === undefined) await cluster.clock.advance(15_000);
+  expect(await restore).toMatchObject({ code: 4, err: expect.stringContaining('these records are lost') });
+  expect(await done(cluster, 'backup restore --accept-losses')).toMatchObject([{ hasLostRecords: true }]);
 });

@@ -56,7 +56,7 @@ test('storage: status shows evicted records, adopt keeps them, and reset gives t
   expect(await read(cluster)).toBe('a\nb\n');
   expect((await state()).epoch).toBeGreaterThan(before.epoch);
 
-  expect((await run(cluster, 'storage reset -y')).err).toContain(`/bucket/${before.storeId} yourself`);
+  expect((await run(cluster, 'storage reset -y')).err).toContain(`backup retire ${before.storeId} frees`);
   await expect(admin.resetStorage(before.storeId)).rejects.toMatchObject({ code: 'INVALID_REQUEST' });
   await run(cluster, 'produce orders', 'c\n');
   await untilEvicted(cluster, 1);

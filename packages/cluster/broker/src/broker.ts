@@ -177,6 +177,7 @@ export class Broker {
       },
       events,
       hasAuthorizer: authorizer.isEnabled,
+      directories: () => directories.online,
       newProducerId,
     });
 

@@ -35,7 +35,7 @@ test('outdated name: a channel of a coordinator is replaced only if it has reach
   const options = { purpose: 'coordination', clientId: 'test' };
   const channels = new BrokerChannels(world.client, options, (id) => `broker-${id}:19100`);
   const reached = async (): Promise<number | undefined> => {
-    const call = channels.to(1)?.call(CoordinationService.identify, {}, { timeoutMs: 1000 });
+    const call = channels.to(1)?.call(CoordinationService.identify, { asker: undefined }, { timeoutMs: 1000 });
     return call && (await world.settle(call)).brokerId;
   };
   const afterCheck = async (): Promise<void> => {

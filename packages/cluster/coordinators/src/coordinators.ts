@@ -9,7 +9,7 @@ import {
   unaryHandler,
 } from '@moldau/base';
 import type { ClusterDelta } from '@moldau/metadata';
-import { BackupKeeperService } from '@moldau/proto';
+import { BackupKeeperService, type DiskPlace } from '@moldau/proto';
 import { coordinationHandlers } from './backup/coordination-handlers.ts';
 import { forkHandlers } from './backup/fork-handlers.ts';
 import { restoreHandlers } from './backup/restore-handlers.ts';
@@ -27,6 +27,7 @@ import { addScrub } from './scrub/scrub-handlers.ts';
 import { SHARE_SETTINGS_DEFAULT, type ShareSettings, shareStateTopic } from './share/share-settings.ts';
 import { ShareStateClient } from './share/share-state-client.ts';
 import { ShareStateCoordinator } from './share/share-state-coordinator.ts';
+import { isOfCluster, placesOf } from './tier/disk-places.ts';
 import type { Heads } from './tier/heads.ts';
 import { Keeper } from './tier/keeper.ts';
 import { PartitionJoiner } from './transactions/partition-joiner.ts';
@@ -55,6 +56,8 @@ export interface CoordinatorsConfig {
 /** What the broker provides. */
 interface BrokerServices extends Pick<GroupCoordinatorOptions, 'events' | 'hasAuthorizer'> {
   readonly metadata: KeeperMetadata;
+  /** Returns the data directories that are online. */
+  readonly directories: () => Parameters<typeof placesOf>[2];
   /** Returns an unused producer id. @throws RequestError when there is none now */
   readonly newProducerId: () => Promise<ProducerId>;
 }
@@ -72,7 +75,7 @@ export class Coordinators {
   readonly channels: BrokerChannels;
   readonly #points: (metadataOffset: MetadataOffset) => Promise<RestorePoints>;
   readonly #backupHandlers: readonly RpcHandler[];
-  readonly #nodeId: NodeId;
+  readonly #identify: RpcHandler;
   readonly #shards: readonly Pick<Shards<AnyShard>, 'leads' | 'outages'>[];
 
   constructor(ports: Ports, logger: Logger, config: CoordinatorsConfig, broker: BrokerServices) {
@@ -84,7 +87,6 @@ export class Coordinators {
       { purpose: 'coordination', clientId: `broker-${nodeId}` },
       (id) => metadata.image().brokers.get(id)?.grpcAddress,
     );
-    this.#nodeId = nodeId;
     this.channels = channels;
     this.transactions = new TransactionCoordinator(ownPorts, {
       ...broker,
@@ -105,7 +107,14 @@ export class Coordinators {
       shareStates: this.shareStateClient,
       settings: groupSettings,
     });
-    this.keeper = new Keeper({ ...ownPorts, nodeId, metadata, storage: config.objectStorage }, channels);
+    const ownPlaces = async (): Promise<DiskPlace[]> => {
+      const address = metadata.image().brokers.get(nodeId)?.grpcAddress;
+      return address === undefined ? [] : await placesOf(ports, address, broker.directories());
+    };
+    this.#identify = identifyHandler(nodeId, async (asker) =>
+      isOfCluster(metadata.image(), asker) ? await ownPlaces() : [],
+    );
+    this.keeper = new Keeper({ ...ownPorts, nodeId, metadata, ownPlaces, storage: config.objectStorage }, channels);
     const scrub = addScrub(this.keeper);
     this.#points = this.keeper.addTask((keeper) => new RestorePoints(keeper, channels, scrub.of(keeper)));
     const { transactions, groups, shareStates } = this;
@@ -128,7 +137,7 @@ export class Coordinators {
       unaryHandler(BackupKeeperService.createBackup, async ({ metadataOffset }) => ({
         point: await (await this.#points(metadataOffset)).create(),
       })),
-      identifyHandler(this.#nodeId),
+      this.#identify,
     ];
   }
 

@@ -155,6 +155,11 @@ export function allowsFormatValidation(features: ReadonlyMap<string, number>): b
   return (features.get(METADATA_VERSION) ?? 0) >= FORMATS_LEVEL;
 }
 
+/** Whether the levels in force let the keeper store where the disks are: every keeper then keeps that up to date. */
+export function noticesCopiedDisks(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_2_LEVEL;
+}
+
 /** Whether the levels in force allow moves between data directories: every broker then knows which copy counts. */
 export function allowsDiskMoves(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= DISKS_LEVEL;

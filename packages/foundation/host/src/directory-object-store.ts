@@ -3,6 +3,7 @@ import {
   assert,
   type Disk,
   DiskError,
+  type FileIdentity,
   isMissing,
   OBJECT_KEYS_MAX,
   type ObjectPage,
@@ -100,6 +101,10 @@ export class DirectoryObjectStore implements ObjectStore {
       for (const path of paths) await this.#remove(path);
       for (const folder of new Set(paths.map(dirname))) await this.#ifThere(this.#disk.syncDirectory(folder));
     });
+  }
+
+  identify(): Promise<FileIdentity | undefined> {
+    return this.#call(async () => await this.#ifThere(Promise.resolve(this.#disk.identify?.(this.#root))));
   }
 
   /** Returns the path for an unfinished put. The first call removes what dead processes have left. */

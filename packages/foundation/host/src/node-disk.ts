@@ -7,7 +7,7 @@
  */
 import { constants, writev } from 'node:fs';
 import { type FileHandle, mkdir, open, readdir, rename, rm, stat, statfs, unlink } from 'node:fs/promises';
-import { dirname, relative, resolve, sep } from 'node:path';
+import { dirname, parse, relative, resolve, sep } from 'node:path';
 import {
   byteLength,
   type Disk,
@@ -18,6 +18,7 @@ import {
   type DiskLock,
   type DiskOpenMode,
   type DiskSpace,
+  type FileIdentity,
   JobQueue,
 } from '@moldau/base';
 import { Level } from 'level';
@@ -128,6 +129,14 @@ export class NodeDisk implements Disk {
   async space(path: string): Promise<DiskSpace> {
     const [space, { dev }] = await this.#names(path, 'space', () => Promise.all([statfs(path), stat(path)]));
     return { ...diskSpace(space), fileSystem: String(dev) };
+  }
+
+  async identify(path: string): Promise<FileIdentity> {
+    const both = () => Promise.all([stat(path, { bigint: true }), stat(parse(resolve(path)).root, { bigint: true })]);
+    const [own, root] = await this.#names(path, 'identify', both);
+    // A file system without times of creation returns 0. Where Node cannot ask for them, it returns the last change.
+    const isKnown = own.birthtimeNs !== 0n && [own, root].some(({ birthtimeNs, ctimeNs }) => birthtimeNs !== ctimeNs);
+    return { created: isKnown ? String(own.birthtimeNs) : '', inode: String(own.ino) };
   }
 
   #names<T>(path: string, what: string, job: () => Promise<T>): Promise<T> {

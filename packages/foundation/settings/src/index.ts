@@ -1,4 +1,10 @@
-export { BACKUP, BACKUP_CONFIGS, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './configs/backup-configs.ts';
+export {
+  BACKUP,
+  BACKUP_CONFIGS,
+  BACKUP_ORDER_CONFIG,
+  CLAIM_CONFIG,
+  UNDELETE_CONFIG,
+} from './configs/backup-configs.ts';
 export {
   AUTO_REPLICA_REBALANCE,
   BALANCE_CONFIGS_OF_LEVEL_8,

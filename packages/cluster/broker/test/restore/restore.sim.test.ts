@@ -286,6 +286,15 @@ describe('restore', () => {
     expect(await fresh.settle(fresh.admin.listGroupOffsets('h'))).toMatchObject([{ topic: 't', offset: 3n }]);
   });
 
+  test('a cluster without an authorizer can refuse a point with ACLs, and its own ACLs are named', async () => {
+    const { old, fresh } = await pair('protection');
+    addAcls(old, 1);
+    await old.point();
+    await expect(fresh.restore(old, { keepsProtection: true })).rejects.toThrow('has no authorizer');
+    addAcls(fresh, 2);
+    expect((await fresh.restore(old)).warnings).toContainEqual(expect.stringMatching(/ACLs of its own.*User:ann/));
+  });
+
   test('a point that expires before its pin arrives is refused', async () => {
     const { old, fresh } = await pair('expiring');
     const { reached, resume } = stall(fresh, beginRestore, 1);

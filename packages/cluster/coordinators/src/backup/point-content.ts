@@ -13,7 +13,15 @@ import {
   topicByName,
   topicConfig,
 } from '@moldau/metadata';
-import type { HeadItem, MetadataRecord, PointOmission, PointPartition, PointProducers } from '@moldau/proto';
+import type {
+  BackupPoint,
+  HeadItem,
+  MetadataRecord,
+  PointNote,
+  PointOmission,
+  PointPartition,
+  PointProducers,
+} from '@moldau/proto';
 import { TIERING } from '@moldau/settings';
 import { headName } from '../tier/keeper-records.ts';
 import { TRANSACTIONS_TOPIC } from '../transactions/transactions-topic.ts';
@@ -42,6 +50,11 @@ const CHOSEN = { untiered: 'it sets remote.storage.enable=false', stopped: 'it s
 
 export function isChosen({ reason }: PointOmission): boolean {
   return Object.values(CHOSEN).includes(reason);
+}
+
+/** Returns the point as the API shows it. */
+export function describePoint(note: PointNote): BackupPoint {
+  return { ...note, isLeftOutByChoice: note.leftOut.length > 0 && note.leftOut.every(isChosen) };
 }
 
 export function abandoned(reason: string): RequestError {

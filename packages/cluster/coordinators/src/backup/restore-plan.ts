@@ -81,6 +81,9 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
   for (const own of image.credentials.values())
     if (!bytesEqual(own.storedKey, old.credentials.get(scramKey(own))?.storedKey ?? new Uint8Array()))
       ownUsers.add(own.user);
+  for (const own of image.acls.values())
+    if (own.permission === 'allow' && !old.acls.has(own))
+      warn('This cluster has ACLs of its own, which also give access to what is restored. They are of', own.principal);
   const drop = (sentence: string, name: string): false => {
     warn(sentence, name);
     return false;

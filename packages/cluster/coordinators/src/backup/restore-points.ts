@@ -8,7 +8,7 @@ import {
   isInternalTopic,
   problemOf,
 } from '@moldau/metadata';
-import type { ClusterProblem, PointNote } from '@moldau/proto';
+import type { BackupPoint, ClusterProblem, PointNote } from '@moldau/proto';
 import { BlobWriter, POINT_NOTES, type Pointer, pointsOf, TIER_LIMITS_DEFAULT, writePoint } from '@moldau/tier';
 import type { BrokerChannels } from '../runtime/broker-channels.ts';
 import type { Scrub } from '../scrub/scrub.ts';
@@ -18,7 +18,7 @@ import { noteChange } from '../tier/keeper-records.ts';
 import { tieredTopics } from '../tier/keeper-state.ts';
 import type { ActiveKeeper, KeeperTask } from '../tier/keeper-task.ts';
 import { HOLD_MS_MAX, PointAttempts } from './point-attempts.ts';
-import { abandoned, isChosen, isSameContent, type PointContent } from './point-content.ts';
+import { abandoned, describePoint, isChosen, isSameContent, type PointContent } from './point-content.ts';
 import { expiredPoints } from './point-retention.ts';
 
 /** Topics that a catalog names as left out of a restore point. */
@@ -82,7 +82,7 @@ export class RestorePoints implements KeeperTask {
   }
 
   /** Resolves with a saved point that has all that was acknowledged before. @throws RequestError when an attempt fails */
-  async create(): Promise<PointNote> {
+  async create(): Promise<BackupPoint> {
     const [wanted, known] = [this.#begun + 1, this.#making.lastError];
     this.#wanted = wanted;
     while (this.#made === undefined || this.#made.attempt < wanted) {
@@ -93,7 +93,7 @@ export class RestorePoints implements KeeperTask {
       if (error !== undefined && error !== known) throw abandoned(`no restore point can be made now: ${error.message}`);
       await sleep(this.#keeper.context.timers, REQUEST_POLL_MS);
     }
-    return this.#made.point;
+    return describePoint(this.#made.point);
   }
 
   problems(): ClusterProblem[] {

@@ -28,6 +28,7 @@ import { noteChange } from '../tier/keeper-records.ts';
 import { tieredTopics } from '../tier/keeper-state.ts';
 import type { ActiveKeeper, KeeperTask } from '../tier/keeper-task.ts';
 import { findPoint, holdPoint, type OpenPoint, openPoint } from './point-access.ts';
+import { describePoint } from './point-content.ts';
 import { askAsKeeper, Proposals } from './proposals.ts';
 import { namesText, planRestore, type RestorePlan } from './restore-plan.ts';
 import { TopicMaker } from './topic-maker.ts';
@@ -38,6 +39,9 @@ const PARTITION_BYTES = 256;
 const WATCH_MS = 1000;
 /** Only the leaders know why an adoption fails. After this time without progress, the operator is sent to their problems. */
 const SLOW_MS = 30_000;
+
+/** Begins the warning by which a stored note tells of lost records. */
+const LOSS_WARNING = 'Objects were damaged, so these records are lost';
 
 type Note = RestoreNote & { readonly point: PointNote };
 
@@ -79,9 +83,11 @@ export class Restore implements KeeperTask {
     const progress = image.isRestoring
       ? { isDone: false, step: this.#step, problem: this.#duty.lastError?.message ?? '' }
       : this.#adoptions(note);
+    const warnings = this.#warnings(note);
+    const hasLostRecords = warnings.some((warning) => warning.startsWith(LOSS_WARNING));
     return {
       metadataOffset: image.offset,
-      restore: { ...note, warnings: this.#warnings(note), storeId: note.store, ...progress },
+      restore: { storeId: note.store, point: describePoint(note.point), warnings, hasLostRecords, ...progress },
     };
   }
 
@@ -110,7 +116,7 @@ export class Restore implements KeeperTask {
     return note && { ...note, point: present(note.point, 'the point of a restore') };
   }
 
-  async #begin({ storeId: store, pointId, partial }: RestoreBackupRequest): Promise<void> {
+  async #begin({ storeId: store, pointId, partial, keepsProtection }: RestoreBackupRequest): Promise<void> {
     const keeper = this.#keeper;
     const { context } = keeper;
     const found = await findPoint(context, { store, point: pointId });
@@ -125,6 +131,10 @@ export class Restore implements KeeperTask {
       const whole = found.points.findLast(({ leftOutCount }) => leftOutCount === 0);
       const other = whole === undefined ? '' : `, or restore the newest complete point, ${whole.id}`;
       const message = `The point has left out ${names}. These would start empty, and transactions with them would be split. Accept that with --partial${other}.`;
+      throw new RequestError('INVALID_REQUEST', message);
+    }
+    if (keepsProtection && point.image.acls.size > 0 && !this.#hasAuthorizer) {
+      const message = `The point has ${counted(point.image.acls.size, 'ACL')}, but this cluster has no authorizer, so every client could read and change all restored records. Start its nodes with authorizer.class.name, or accept that with --ignore-acls.`;
       throw new RequestError('INVALID_REQUEST', message);
     }
     const ageMs = Math.max(Math.floor(context.clock.wallMs()) - found.note.timeMs, 0);
@@ -175,10 +185,7 @@ export class Restore implements KeeperTask {
     });
     if (losses.length === 0) return warnings;
     const advice = `For all damage, run moldau backup verify ${point.id} --store ${store}`;
-    return [
-      ...warnings,
-      `Objects were damaged, so these records are lost, and consumers get an error there: ${namesText(losses)}. ${advice}.`,
-    ];
+    return [...warnings, `${LOSS_WARNING}, and consumers get an error there: ${namesText(losses)}. ${advice}.`];
   }
 
   #adoptions({ point }: Note): Pick<RestoreProgress, 'isDone' | 'step' | 'problem'> {

@@ -16,6 +16,7 @@ import {
 import { type KeeperContext, storeAccess } from '../tier/keeper-context.ts';
 import type { ActiveKeeper } from '../tier/keeper-task.ts';
 import { noteLenders, viewNamedStore } from './point-access.ts';
+import { describePoint } from './point-content.ts';
 
 /** Stores that a listing reads at a time. */
 const STORE_READS_MAX = 8;
@@ -28,7 +29,11 @@ export async function listBackups(
   const { context, savedNotes, state } = keeper;
   const storeId = state.summary.store;
   // A new keeper must answer during an outage too. Its newest point may not be saved yet.
-  const own = BackupStore.create({ storeId, isOwn: true, points: pointsOf(savedNotes ?? state.notes.values()) });
+  const own = BackupStore.create({
+    storeId,
+    isOwn: true,
+    points: pointsOf(savedNotes ?? state.notes.values()).map(describePoint),
+  });
   if (!allStores) return { stores: [own] };
   if (named !== '') return { stores: isStoreId(named) ? [await describeStore(context, named)] : [] };
   const ids = await listStores(storeAccess(context, storeId).bucket);
@@ -80,7 +85,8 @@ async function describeStore(context: KeeperContext, storeId: string): Promise<B
   const name = { storeId, isOwn: storeId === context.metadata.image().storeId };
   try {
     const usedBy = [...new Set((await listPins(access)).map(({ owner }) => owner))].filter((id) => id !== storeId);
-    return BackupStore.create({ ...name, usedBy, ...(await viewStore(access)) });
+    const view = await viewStore(access);
+    return BackupStore.create({ ...name, usedBy, ...view, points: view.points.map(describePoint) });
   } catch (error) {
     if (!isStorageError(error) || (error instanceof ObjectStoreError && error.mayPass)) throw error;
     return BackupStore.create({ ...name, problem: error.message });

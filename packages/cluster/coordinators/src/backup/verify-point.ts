@@ -4,6 +4,7 @@ import { verifyHeads } from '@moldau/tier';
 import type { KeeperContext } from '../tier/keeper-context.ts';
 import { emptyCache } from './fork-survey.ts';
 import { findPoint, openPoint } from './point-access.ts';
+import { describePoint } from './point-content.ts';
 
 /** One call of a verification begins no download after this time. */
 const VERIFY_STEP_MS = 2000;
@@ -29,6 +30,7 @@ export async function verifyPoint(context: KeeperContext, request: VerifyBackupR
   if (damages.length > 0) await findPoint(context, { store, point: note.id });
   return {
     pointId: note.id,
+    point: describePoint(note),
     cursor: next === undefined ? '' : `${next.index}:${next.offset}:${note.id}`,
     bytes,
     blobs: extents,

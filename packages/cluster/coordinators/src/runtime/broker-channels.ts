@@ -1,14 +1,20 @@
 import { type NodeId, type Ports, type RpcChannel, RpcError, type RpcHandler, unaryHandler } from '@moldau/base';
-import { CoordinationService } from '@moldau/proto';
+import { CoordinationService, type DiskPlace, type Registration } from '@moldau/proto';
 
 /** Interval between the checks of a channel in use, and the deadline of each. */
 const IDENTIFY_EVERY_MS = 5_000;
 
 type ChannelPorts = Pick<Ports, 'rpc' | 'clock' | 'logger' | 'stopProcess'>;
 
-/** Returns the handler that tells {@link BrokerChannels} of other brokers whom they have reached. */
-export function identifyHandler(brokerId: NodeId): RpcHandler {
-  return unaryHandler(CoordinationService.identify, async () => ({ brokerId }));
+/** Returns the handler that tells {@link BrokerChannels} of other brokers whom they have reached, and the keeper where its disks are. */
+export function identifyHandler(
+  brokerId: NodeId,
+  placesFor: (asker: Registration) => Promise<DiskPlace[]>,
+): RpcHandler {
+  return unaryHandler(CoordinationService.identify, async ({ asker }) => ({
+    brokerId,
+    places: asker === undefined ? [] : await placesFor(asker),
+  }));
 }
 
 /** Connections for the requests of coordinators and to them: one to each broker, this one included, opened on first use. */
@@ -64,7 +70,11 @@ export class BrokerChannels {
   async #identify(brokerId: NodeId, channel: RpcChannel): Promise<void> {
     const { logger } = this.#ports;
     try {
-      const reached = await channel.call(CoordinationService.identify, {}, { timeoutMs: IDENTIFY_EVERY_MS });
+      const reached = await channel.call(
+        CoordinationService.identify,
+        { asker: undefined },
+        { timeoutMs: IDENTIFY_EVERY_MS },
+      );
       if (reached.brokerId === brokerId || this.#channels.get(brokerId)?.channel !== channel) return;
       logger.warn('address of a broker leads to another one', { peerId: brokerId, reachedId: reached.brokerId });
       this.drop(brokerId);

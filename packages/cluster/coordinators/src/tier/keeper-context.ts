@@ -1,7 +1,9 @@
 import { type NodeId, type ObjectStorage, ObjectStoreError, type Ports } from '@moldau/base';
 import { sharedSecretId } from '@moldau/metadata';
+import type { DiskPlace } from '@moldau/proto';
 import type { Bucket, StoreAccess } from '@moldau/tier';
 import type { KeeperMetadata } from '../runtime/broker-access.ts';
+import type { BrokerChannels } from '../runtime/broker-channels.ts';
 
 /** Time for which a write of the keeper waits for its replication. */
 export const WRITE_TIMEOUT_MS = 5000;
@@ -11,6 +13,9 @@ export const METADATA_WAIT_MS = 1000;
 export interface KeeperContext extends Ports {
   readonly nodeId: NodeId;
   readonly metadata: KeeperMetadata;
+  readonly channels: BrokerChannels;
+  /** Returns where the data directories of this broker are. */
+  readonly ownPlaces: () => Promise<DiskPlace[]>;
   /** A broker without it may still come to lead `__tier_state`. It then serves heads, but cannot save them. */
   readonly storage: ObjectStorage | undefined;
   readonly bucket: Bucket | undefined;

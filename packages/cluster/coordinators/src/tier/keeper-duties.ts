@@ -24,6 +24,7 @@ import {
   type StoreAccess,
   sweep,
 } from '@moldau/tier';
+import { DiskPlaces } from './disk-places.ts';
 import { Duty } from './duty.ts';
 import { chosenSecretId, type KeeperContext, METADATA_WAIT_MS, storeAccess } from './keeper-context.ts';
 import { type HeadRecord, type KeeperChange, versioned } from './keeper-records.ts';
@@ -59,6 +60,7 @@ export class KeeperDuties implements ActiveKeeper {
   saved: Saved | undefined;
   readonly context: KeeperContext;
   readonly #log: KeeperLog;
+  readonly #places: DiskPlaces;
   readonly #times: typeof TIMES_DEFAULT;
   /** Saves and recoveries exclude each other. */
   readonly #turns = new JobQueue(1);
@@ -72,6 +74,7 @@ export class KeeperDuties implements ActiveKeeper {
   constructor(context: KeeperContext, log: KeeperLog) {
     this.context = context;
     this.#log = log;
+    this.#places = new DiskPlaces(this);
     this.#times = { ...TIMES_DEFAULT, ...context.storage?.tuning };
     const { saveMs, sweepMs } = this.#times;
     this.starting = new Duty(context, 'start', { msMin: 100, msMax: Math.min(saveMs, 5000) });
@@ -123,6 +126,7 @@ export class KeeperDuties implements ActiveKeeper {
       this.starting.run(() => this.#turns.run(() => this.#start()));
       return;
     }
+    this.#places.runDue();
     const { saved } = this;
     const { changes, summary } = this.#log.state;
     const isSaved =
@@ -198,6 +202,7 @@ export class KeeperDuties implements ActiveKeeper {
   async #save(): Promise<{ readonly access: StoreAccess; readonly name: string; readonly catalog: Catalog }> {
     const { counts, logger, random } = this.context;
     this.checkReady();
+    await this.#places.check();
     const { configs } = this.#image;
     await this.#dropUnusedHeads();
     this.checkReady();

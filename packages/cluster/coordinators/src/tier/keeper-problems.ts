@@ -8,6 +8,7 @@ import {
   TIER_STATE_TOPIC,
 } from '@moldau/metadata';
 import type { ClusterProblem, DeletedNote, HeadItem } from '@moldau/proto';
+import { CLAIM_CONFIG } from '@moldau/settings';
 import {
   DamagedBlob,
   DamagedPoint,
@@ -17,6 +18,7 @@ import {
   MissingSecret,
   UnreadablePin,
 } from '@moldau/tier';
+import { CopiedDisks } from './disk-places.ts';
 import type { Duty } from './duty.ts';
 import type { KeeperShard } from './keeper-shard.ts';
 import { tieredTopics } from './keeper-state.ts';
@@ -96,6 +98,8 @@ function remedyOf(error: Error): string {
   if (error instanceof UnreadablePin)
     return 'its owner replaces it within two sweeps; if that cluster is gone, retire its store';
   if (error instanceof DamagedBlob) return `check the broker's bucket, or put the object back; otherwise ${RESET}`;
+  if (error instanceof CopiedDisks)
+    return `if the disks were moved and the old ones will never run again, confirm that with \`moldau cluster config set ${CLAIM_CONFIG.name}=${error.claim}\`. In a copy never do that: there ${RESET}`;
   if (error instanceof ForeignStore)
     return `check the broker's bucket, and its right to delete; in a cluster that runs on copied disks, ${RESET}`;
   return "check the bucket, and the broker's credentials and network";

@@ -44,9 +44,9 @@ export class Keeper {
   readonly #context: KeeperContext;
   readonly #makers: KeeperTaskMaker[] = [];
 
-  constructor(given: Omit<KeeperContext, 'counts' | 'bucket'>, channels: BrokerChannels) {
+  constructor(given: Omit<KeeperContext, 'counts' | 'bucket' | 'channels'>, channels: BrokerChannels) {
     const counts = { saves: 0, recoveries: 0, sweeps: 0, deletedObjects: 0, failures: 0 };
-    const context = { ...given, counts, bucket: given.storage && new Bucket(given, given.storage) };
+    const context = { ...given, channels, counts, bucket: given.storage && new Bucket(given, given.storage) };
     const topic = new InternalTopic(context.metadata, TOPIC);
     this.#context = context;
     this.heads = new Heads(context, channels, topic);

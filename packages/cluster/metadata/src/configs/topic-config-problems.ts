@@ -4,6 +4,7 @@ import {
   BACKUP_CONFIGS,
   BACKUP_ORDER_CONFIG,
   BATCH_VALIDATION,
+  CLAIM_CONFIG,
   FORMAT_VALIDATION,
   MIRROR_CONFIGS,
   type MirrorState,
@@ -19,6 +20,7 @@ import {
   allowsSchemaValidation,
   allowsTiering,
   allowsTuningConfigs,
+  noticesCopiedDisks,
 } from '../features.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { isInternalTopic } from '../topic-name.ts';
@@ -49,6 +51,7 @@ export function validationConfigProblem(
   const needs = (level: number): string => `${name} needs ${requiredLevel(level)}`;
   if (name === BATCH_VALIDATION) return allowsTuningConfigs(features) ? undefined : needs(10);
   if (name === FORMAT_VALIDATION) return allowsFormatValidation(features) ? undefined : needs(13);
+  if (name === CLAIM_CONFIG.name) return noticesCopiedDisks(features) ? undefined : needs(17);
   const ofBackups = [...BACKUP_CONFIGS, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG].some(
     (each) => each.name === name || each.defaultName === name,
   );

@@ -27,6 +27,8 @@ import {
 } from '@moldau/base';
 import { StorageError } from '../storage-error.ts';
 
+type Operation = Exclude<keyof ObjectStore, 'identify'>;
+
 const KINDS = { extent: 1, page: 2, root: 3, catalog: 4, point: 5 } as const;
 export type BlobKind = keyof typeof KINDS;
 
@@ -70,7 +72,7 @@ export class MissingSecret extends StorageError {
 /** The object store with the secrets of its blobs. */
 export class Bucket {
   /** All attempts, the failed ones, and the bytes of the others. */
-  readonly counts: Record<keyof ObjectStore, { requests: number; errors: number; bytes: number }> = {
+  readonly counts: Record<Operation, { requests: number; errors: number; bytes: number }> = {
     put: { requests: 0, errors: 0, bytes: 0 },
     get: { requests: 0, errors: 0, bytes: 0 },
     list: { requests: 0, errors: 0, bytes: 0 },
@@ -126,13 +128,20 @@ export class Bucket {
     }
   }
 
-  /** Yields the keys with this prefix in order, in at least one page. @throws ObjectStoreError */
+  /**
+   * Yields the keys with this prefix in order, in at least one page. It ends only when the store has said that there are no more.
+   *
+   * @throws ObjectStoreError, also for a page from which the list cannot go on
+   */
   async *keyPages(prefix: string, above?: string): AsyncGenerator<readonly string[], undefined> {
     for (let after = above; ; ) {
       const { keys, hasMore } = await this.#request('list', () => this.#storage.store.list(prefix, after));
+      const last = keys.at(-1);
+      if (hasMore && (last === undefined || last === (after ?? '')))
+        throw new ObjectStoreError('unavailable', `The list of the objects in "${prefix}" does not advance.`);
       yield keys;
       if (!hasMore) return;
-      after = keys.at(-1);
+      after = last;
     }
   }
 
@@ -147,7 +156,7 @@ export class Bucket {
     if (keys.length > 0) await this.#request('delete', () => this.#storage.store.delete(left), { hasProgressed });
   }
 
-  async #request<T>(operation: keyof ObjectStore, send: () => Promise<T>, limit?: AttemptLimit): Promise<T> {
+  async #request<T>(operation: Operation, send: () => Promise<T>, limit?: AttemptLimit): Promise<T> {
     const { random, timers } = this.#ports;
     const [usual, throttled] = [new Backoff(random, RETRY), new Backoff(random, THROTTLED_RETRY)];
     for (let failures = 0; ; ) {

@@ -1,5 +1,5 @@
 import type { KeeperNote, MessageCodec } from '@moldau/proto';
-import { DeletedNote, LenderNote, PointNote, RestoreNote, ScrubNote } from '@moldau/proto';
+import { DeletedNote, LenderNote, PlacesNote, PointNote, RestoreNote, ScrubNote } from '@moldau/proto';
 
 /** A kind of record that the keeper stores besides heads, in its log and in its catalogs. */
 export interface NoteKind<Value> {
@@ -12,6 +12,7 @@ export interface NoteKind<Value> {
 
 export const POINT_NOTES: NoteKind<PointNote> = { name: 'point', codec: PointNote };
 export const LENDER_NOTES: NoteKind<LenderNote> = { name: 'lender', codec: LenderNote };
+export const PLACES_NOTES: NoteKind<PlacesNote> = { name: 'places', codec: PlacesNote };
 export const RESTORE_NOTES: NoteKind<RestoreNote> = { name: 'restore', codec: RestoreNote };
 export const SCRUB_NOTES: NoteKind<ScrubNote> = { name: 'scrub', codec: ScrubNote };
 export const DELETED_NOTES: NoteKind<DeletedNote> = {

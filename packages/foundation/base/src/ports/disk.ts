@@ -36,6 +36,15 @@ export interface Disk {
   lock(directory: string): Promise<DiskLock>;
   /** Space of the file system that holds this path. */
   space(path: string): Promise<DiskSpace>;
+  /** Absent, or without a result, on a disk whose files cannot be copied. */
+  identify?(path: string): Promise<FileIdentity | undefined>;
+}
+
+/** What a file or directory keeps for life, and a copy of it does not share. A snapshot of the whole device does. */
+export interface FileIdentity {
+  /** Time of its creation, in ns; empty if the file system does not tell. */
+  readonly created: string;
+  readonly inode: string;
 }
 
 export interface DiskSpace {

@@ -1,3 +1,5 @@
+import type { FileIdentity } from './disk.ts';
+
 /** Most keys in one page of a list, and in one deletion: the limit of S3. */
 export const OBJECT_KEYS_MAX = 1000;
 
@@ -28,6 +30,8 @@ export interface ObjectStore {
   list(prefix: string, after?: string): Promise<ObjectPage>;
   /** A missing key counts as deleted. Throws if any key was not deleted. */
   delete(keys: readonly string[]): Promise<void>;
+  /** Present if the store is a directory. */
+  readonly identify?: () => Promise<FileIdentity | undefined>;
 }
 
 /** `missing` is about an object. A missing bucket or a wrong region is `misconfigured`. */

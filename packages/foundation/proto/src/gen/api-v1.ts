@@ -6746,9 +6746,11 @@ export interface BackupPoint {
   readonly leftOutCount: number;
   /** The first few. */
   readonly leftOut: readonly LeftOutTopic[];
+  /** It has left out topics, but only those whose own configs exclude them. */
+  readonly isLeftOutByChoice: boolean;
 }
 export const BackupPoint: MessageCodec<BackupPoint> = messageCodec<BackupPoint>({
-  empty: () => ({ id: '', timeMs: 0, clusterId: '', topicCount: 0, partitionCount: 0, bytes: 0, leftOutCount: 0, leftOut: [] }),
+  empty: () => ({ id: '', timeMs: 0, clusterId: '', topicCount: 0, partitionCount: 0, bytes: 0, leftOutCount: 0, leftOut: [], isLeftOutByChoice: false }),
   write(w, m) {
     if (m.id !== '') w.uint32(10).string(m.id);
     if (m.timeMs !== 0) int64Write(w.uint32(16), m.timeMs);
@@ -6758,6 +6760,7 @@ export const BackupPoint: MessageCodec<BackupPoint> = messageCodec<BackupPoint>(
     if (m.bytes !== 0) int64Write(w.uint32(48), m.bytes);
     if (m.leftOutCount !== 0) w.uint32(56).uint32(m.leftOutCount);
     for (const item of m.leftOut) writeNested(w, 66, LeftOutTopic, item);
+    if (m.isLeftOutByChoice !== false) w.uint32(72).bool(m.isLeftOutByChoice);
   },
   read(r, end) {
     let id: string = '';
@@ -6768,6 +6771,7 @@ export const BackupPoint: MessageCodec<BackupPoint> = messageCodec<BackupPoint>(
     let bytes: number = 0;
     let leftOutCount: number = 0;
     const leftOut: LeftOutTopic[] = [];
+    let isLeftOutByChoice: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -6795,11 +6799,14 @@ export const BackupPoint: MessageCodec<BackupPoint> = messageCodec<BackupPoint>(
         case 66:
           leftOut.push(readNested(r, LeftOutTopic));
           break;
+        case 72:
+          isLeftOutByChoice = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { id, timeMs, clusterId, topicCount, partitionCount, bytes, leftOutCount, leftOut };
+    return { id, timeMs, clusterId, topicCount, partitionCount, bytes, leftOutCount, leftOut, isLeftOutByChoice };
   },
 });
 
@@ -6934,15 +6941,17 @@ export interface VerifyBackupResponse {
   readonly bytes: number;
   readonly blobs: number;
   readonly damages: readonly BackupDamage[];
+  readonly point: BackupPoint | undefined;
 }
 export const VerifyBackupResponse: MessageCodec<VerifyBackupResponse> = messageCodec<VerifyBackupResponse>({
-  empty: () => ({ pointId: '', cursor: '', bytes: 0, blobs: 0, damages: [] }),
+  empty: () => ({ pointId: '', cursor: '', bytes: 0, blobs: 0, damages: [], point: undefined }),
   write(w, m) {
     if (m.pointId !== '') w.uint32(10).string(m.pointId);
     if (m.cursor !== '') w.uint32(18).string(m.cursor);
     if (m.bytes !== 0) int64Write(w.uint32(24), m.bytes);
     if (m.blobs !== 0) w.uint32(32).uint32(m.blobs);
     for (const item of m.damages) writeNested(w, 42, BackupDamage, item);
+    if (m.point !== undefined) writeNested(w, 50, BackupPoint, m.point);
   },
   read(r, end) {
     let pointId: string = '';
@@ -6950,6 +6959,7 @@ export const VerifyBackupResponse: MessageCodec<VerifyBackupResponse> = messageC
     let bytes: number = 0;
     let blobs: number = 0;
     const damages: BackupDamage[] = [];
+    let point: BackupPoint | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -6968,11 +6978,14 @@ export const VerifyBackupResponse: MessageCodec<VerifyBackupResponse> = messageC
         case 42:
           damages.push(readNested(r, BackupDamage));
           break;
+        case 50:
+          point = readNested(r, BackupPoint);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { pointId, cursor, bytes, blobs, damages };
+    return { pointId, cursor, bytes, blobs, damages, point };
   },
 });
 
@@ -7031,20 +7044,24 @@ export interface RestoreBackupRequest {
   readonly pointId: string;
   /** Accepts a point that has left out topics. */
   readonly partial: boolean;
+  /** Rejects a point with ACLs if this cluster has no authorizer. */
+  readonly keepsProtection: boolean;
 }
 export const RestoreBackupRequest: MessageCodec<RestoreBackupRequest> = messageCodec<RestoreBackupRequest>({
-  empty: () => ({ metadataOffset: 0, storeId: '', pointId: '', partial: false }),
+  empty: () => ({ metadataOffset: 0, storeId: '', pointId: '', partial: false, keepsProtection: false }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
     if (m.storeId !== '') w.uint32(18).string(m.storeId);
     if (m.pointId !== '') w.uint32(26).string(m.pointId);
     if (m.partial !== false) w.uint32(32).bool(m.partial);
+    if (m.keepsProtection !== false) w.uint32(40).bool(m.keepsProtection);
   },
   read(r, end) {
     let metadataOffset: number = 0;
     let storeId: string = '';
     let pointId: string = '';
     let partial: boolean = false;
+    let keepsProtection: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -7060,11 +7077,14 @@ export const RestoreBackupRequest: MessageCodec<RestoreBackupRequest> = messageC
         case 32:
           partial = r.bool();
           break;
+        case 40:
+          keepsProtection = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { metadataOffset, storeId, pointId, partial };
+    return { metadataOffset, storeId, pointId, partial, keepsProtection };
   },
 });
 
@@ -7134,9 +7154,11 @@ export interface RestoreProgress {
   readonly problem: string;
   /** Sentences on what differs from the old cluster. */
   readonly warnings: readonly string[];
+  /** It has given up damaged records. A warning names them. */
+  readonly hasLostRecords: boolean;
 }
 export const RestoreProgress: MessageCodec<RestoreProgress> = messageCodec<RestoreProgress>({
-  empty: () => ({ storeId: '', point: undefined, isDone: false, step: '', problem: '', warnings: [] }),
+  empty: () => ({ storeId: '', point: undefined, isDone: false, step: '', problem: '', warnings: [], hasLostRecords: false }),
   write(w, m) {
     if (m.storeId !== '') w.uint32(10).string(m.storeId);
     if (m.point !== undefined) writeNested(w, 18, BackupPoint, m.point);
@@ -7144,6 +7166,7 @@ export const RestoreProgress: MessageCodec<RestoreProgress> = messageCodec<Resto
     if (m.step !== '') w.uint32(34).string(m.step);
     if (m.problem !== '') w.uint32(42).string(m.problem);
     for (const item of m.warnings) w.uint32(50).string(item);
+    if (m.hasLostRecords !== false) w.uint32(56).bool(m.hasLostRecords);
   },
   read(r, end) {
     let storeId: string = '';
@@ -7152,6 +7175,7 @@ export const RestoreProgress: MessageCodec<RestoreProgress> = messageCodec<Resto
     let step: string = '';
     let problem: string = '';
     const warnings: string[] = [];
+    let hasLostRecords: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -7173,11 +7197,14 @@ export const RestoreProgress: MessageCodec<RestoreProgress> = messageCodec<Resto
         case 50:
           warnings.push(r.string());
           break;
+        case 56:
+          hasLostRecords = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { storeId, point, isDone, step, problem, warnings };
+    return { storeId, point, isDone, step, problem, warnings, hasLostRecords };
   },
 });
 

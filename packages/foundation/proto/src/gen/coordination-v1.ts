@@ -11,44 +11,170 @@ export type DeliveryState = 'unspecified' | 'available' | 'acknowledged' | 'arch
 export const deliveryStateCodec: EnumCodec<DeliveryState> = enumCodec([[0, 'unspecified'], [1, 'available'], [2, 'acknowledged'], [3, 'archiving'], [4, 'archived'], [5, 'delayed']]);
 
 export interface IdentifyRequest {
+  /** Asks for the places of the disks. The sender's id and epoch show whether both are in the same copy of the cluster. */
+  readonly asker: Registration | undefined;
 }
 export const IdentifyRequest: MessageCodec<IdentifyRequest> = messageCodec<IdentifyRequest>({
-  empty: () => ({  }),
-  write() {
+  empty: () => ({ asker: undefined }),
+  write(w, m) {
+    if (m.asker !== undefined) writeNested(w, 10, Registration, m.asker);
   },
   read(r, end) {
+    let asker: Registration | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
+        case 10:
+          asker = readNested(r, Registration);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return {  };
+    return { asker };
   },
 });
 
-export interface IdentifyResponse {
+export interface Registration {
   readonly brokerId: number;
+  readonly brokerEpoch: number;
+  readonly grpcAddress: string;
 }
-export const IdentifyResponse: MessageCodec<IdentifyResponse> = messageCodec<IdentifyResponse>({
-  empty: () => ({ brokerId: 0 }),
+export const Registration: MessageCodec<Registration> = messageCodec<Registration>({
+  empty: () => ({ brokerId: 0, brokerEpoch: 0, grpcAddress: '' }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
+    if (m.brokerEpoch !== 0) int64Write(w.uint32(16), m.brokerEpoch);
+    if (m.grpcAddress !== '') w.uint32(26).string(m.grpcAddress);
   },
   read(r, end) {
     let brokerId: number = 0;
+    let brokerEpoch: number = 0;
+    let grpcAddress: string = '';
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 8:
           brokerId = r.int32();
           break;
+        case 16:
+          brokerEpoch = int64Read(r);
+          break;
+        case 26:
+          grpcAddress = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { brokerId };
+    return { brokerId, brokerEpoch, grpcAddress };
+  },
+});
+
+export interface IdentifyResponse {
+  readonly brokerId: number;
+  /** Empty unless the broker's metadata has the asker. */
+  readonly places: readonly DiskPlace[];
+}
+export const IdentifyResponse: MessageCodec<IdentifyResponse> = messageCodec<IdentifyResponse>({
+  empty: () => ({ brokerId: 0, places: [] }),
+  write(w, m) {
+    if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
+    for (const item of m.places) writeNested(w, 18, DiskPlace, item);
+  },
+  read(r, end) {
+    let brokerId: number = 0;
+    const places: DiskPlace[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          brokerId = r.int32();
+          break;
+        case 18:
+          places.push(readNested(r, DiskPlace));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { brokerId, places };
+  },
+});
+
+/** Where a data directory is. A copy has the same id, but is another directory or is reached at another host. */
+export interface DiskPlace {
+  readonly directoryId: string;
+  readonly host: string;
+  /** See FileIdentity. */
+  readonly created: string;
+  readonly inode: string;
+}
+export const DiskPlace: MessageCodec<DiskPlace> = messageCodec<DiskPlace>({
+  empty: () => ({ directoryId: '', host: '', created: '', inode: '' }),
+  write(w, m) {
+    if (m.directoryId !== '') w.uint32(10).string(m.directoryId);
+    if (m.host !== '') w.uint32(18).string(m.host);
+    if (m.created !== '') w.uint32(26).string(m.created);
+    if (m.inode !== '') w.uint32(34).string(m.inode);
+  },
+  read(r, end) {
+    let directoryId: string = '';
+    let host: string = '';
+    let created: string = '';
+    let inode: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          directoryId = r.string();
+          break;
+        case 18:
+          host = r.string();
+          break;
+        case 26:
+          created = r.string();
+          break;
+        case 34:
+          inode = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { directoryId, host, created, inode };
+  },
+});
+
+/** The keeper's note of where the disks were. From level 17 of metadata.version on. */
+export interface PlacesNote {
+  readonly places: readonly DiskPlace[];
+  /** If the bucket is a directory, the time of its creation; or empty. */
+  readonly bucketCreated: string;
+}
+export const PlacesNote: MessageCodec<PlacesNote> = messageCodec<PlacesNote>({
+  empty: () => ({ places: [], bucketCreated: '' }),
+  write(w, m) {
+    for (const item of m.places) writeNested(w, 10, DiskPlace, item);
+    if (m.bucketCreated !== '') w.uint32(18).string(m.bucketCreated);
+  },
+  read(r, end) {
+    const places: DiskPlace[] = [];
+    let bucketCreated: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          places.push(readNested(r, DiskPlace));
+          break;
+        case 18:
+          bucketCreated = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { places, bucketCreated };
   },
 });
 

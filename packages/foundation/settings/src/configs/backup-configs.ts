@@ -23,6 +23,12 @@ export const BACKUP_CONFIGS: readonly ConfigDefinition[] = [
   }),
 ];
 
+export const CLAIM_CONFIG: ConfigDefinition = ofCluster('remote.log.storage.claim', {
+  type: { kind: 'text' },
+  defaultValue: '',
+  doc: 'Confirms that the disks of all brokers were moved, not copied, so that the cluster goes on writing to its folder of the bucket. moldau why shows the value, which is valid only for the present disks and hosts. Needs level 17 of metadata.version.',
+});
+
 export const UNDELETE_CONFIG: ConfigDefinition = {
   name: 'undelete.retention.ms',
   defaultName: 'log.undelete.retention.ms',

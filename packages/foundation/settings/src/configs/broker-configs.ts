@@ -1,5 +1,5 @@
 import { INT32_MAX } from '@moldau/base';
-import { BACKUP_CONFIGS } from './backup-configs.ts';
+import { BACKUP_CONFIGS, CLAIM_CONFIG } from './backup-configs.ts';
 import { BALANCE_CONFIGS } from './balance-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
 import { REFILL_CONFIG } from './tiering-configs.ts';
@@ -55,6 +55,7 @@ export const BROKER_CONFIGS: readonly ConfigDefinition[] = [
   ...BALANCE_CONFIGS,
   REFILL_CONFIG,
   ...BACKUP_CONFIGS,
+  CLAIM_CONFIG,
   {
     name: 'log.cleaner.io.max.bytes.per.second',
     defaultName: 'log.cleaner.io.max.bytes.per.second',

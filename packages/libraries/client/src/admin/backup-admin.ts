@@ -32,7 +32,10 @@ const POINT: KnownOptions<keyof PointChoice> = {
   names: { storeId: true, pointId: true },
   renamed: { store: 'storeId', point: 'pointId' },
 };
-const RESTORE: KnownOptions<keyof RestoreSpec> = { ...POINT, names: { ...POINT.names, partial: true } };
+const RESTORE: KnownOptions<keyof RestoreSpec> = {
+  ...POINT,
+  names: { ...POINT.names, partial: true, keepsProtection: true },
+};
 const FORK: KnownOptions<keyof ForkSpec> = {
   names: { ...POINT.names, source: true, name: true, timeMs: true, configs: true, replicationFactor: true },
   renamed: { ...POINT.renamed, at: 'timeMs' },
@@ -59,6 +62,7 @@ export async function verifyBackup(
     }));
     sum = {
       pointId: part.pointId,
+      ...(part.point && { point: part.point }),
       bytes: sum.bytes + part.bytes,
       blobs: sum.blobs + part.blobs,
       damageCount: sum.damageCount + found.length,
@@ -73,7 +77,7 @@ export async function verifyBackup(
 export function wireRestore(spec: RestoreSpec): Unversioned<RestoreBackupRequest> {
   checkFields('restoreBackup', spec, RESTORE);
   checkText('storeId', spec.storeId);
-  return { ...wirePoint(spec), partial: spec.partial === true };
+  return { ...wirePoint(spec), partial: spec.partial === true, keepsProtection: spec.keepsProtection === true };
 }
 
 export function restoreOf(progress: RestoreProgress): RestoreDescription {

@@ -12,6 +12,8 @@ export interface RestorePoint {
   readonly leftOutCount: number;
   /** The first few of them. */
   readonly leftOut: readonly { readonly topic: string; readonly reason: string }[];
+  /** Whether it lacks topics, but only those whose own configs exclude them. Older brokers always say false. */
+  readonly isLeftOutByChoice: boolean;
 }
 
 /** What one cluster has in the bucket. */
@@ -36,6 +38,8 @@ export interface PointChoice {
 
 export interface BackupVerification {
   readonly pointId: string;
+  /** It names the topics that it lacks. Older brokers do not tell. */
+  readonly point?: RestorePoint;
   /** What has been read. */
   readonly bytes: number;
   readonly blobs: number;
@@ -57,6 +61,8 @@ export interface RestoreSpec extends PointChoice {
   readonly storeId: string;
   /** Accepts a point that has left out topics. They come back empty. Default false. */
   readonly partial?: boolean | undefined;
+  /** Rejects a point with ACLs if this cluster has no authorizer. Default false: that is only a warning. */
+  readonly keepsProtection?: boolean | undefined;
 }
 
 export interface RestoreDescription {
@@ -68,6 +74,8 @@ export interface RestoreDescription {
   readonly step: string;
   /** Why that step has failed and is repeated; or empty. */
   readonly problem: string;
+  /** Whether it has given up damaged records. A warning names them. */
+  readonly hasLostRecords: boolean;
   /** What differs from the old cluster. */
   readonly warnings: readonly string[];
 }

@@ -6,6 +6,7 @@ import type {
   DiskLock,
   DiskOpenMode,
   DiskSpace,
+  FileIdentity,
   KeyValueChange,
   KeyValueStore,
 } from '@moldau/base';
@@ -60,6 +61,10 @@ export class KillableDisk implements Disk {
         },
       };
     });
+  }
+
+  identify(path: string): Promise<FileIdentity | undefined> {
+    return this.#life.does(async () => await this.#disk.identify?.(path));
   }
 
   space(path: string): Promise<DiskSpace> {

@@ -14,7 +14,7 @@ import {
 import type { Scheduler } from './scheduler.ts';
 import type { SimRandom } from './sim-random.ts';
 
-export type ObjectOperation = keyof ObjectStore;
+export type ObjectOperation = Exclude<keyof ObjectStore, 'identify'>;
 
 export interface ObjectFault {
   /**

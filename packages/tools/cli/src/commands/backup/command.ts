@@ -2,6 +2,8 @@ import type { Command } from 'commander';
 import type { Act } from '../../context.ts';
 import { nonEmpty } from '../../input/option-values.ts';
 
+const PARTIAL_POINT = 'exit with 0 even if the point has left out topics that you have not excluded';
+
 /** Adds `moldau backup`. */
 export function addBackup(program: Command, act: Act): void {
   const points = () => import('./points.ts');
@@ -16,14 +18,18 @@ export function addBackup(program: Command, act: Act): void {
   backup
     .command('create')
     .description('make a restore point now, such as before a deployment')
-    .action((_options, command: Command) => act(command, async (context) => (await points()).createPoint(context)));
+    .option('--partial', PARTIAL_POINT)
+    .action((options, command: Command) =>
+      act(command, async (context) => (await points()).createPoint(context, options)),
+    );
   backup
     .command('verify')
     .description('read and check every byte of a restore point')
     .argument('[point]', 'default: the newest', nonEmpty)
     .option('--store <id>', 'of another cluster', nonEmpty)
-    .action((pointId: string | undefined, { store }: { store?: string }, command: Command) =>
-      act(command, async (context) => (await points()).verifyPoint(context, { pointId, storeId: store })),
+    .option('--partial', PARTIAL_POINT)
+    .action((pointId: string | undefined, { store, ...flags }: { store?: string }, command: Command) =>
+      act(command, async (context) => (await points()).verifyPoint(context, { pointId, storeId: store }, flags)),
     );
   backup
     .command('restore')
@@ -31,9 +37,11 @@ export function addBackup(program: Command, act: Act): void {
     .argument('[point]', 'default: the newest', nonEmpty)
     .option('--store <id>', 'needed if several clusters have points, and none is named', nonEmpty)
     .option('--partial', 'accept a point that has left out topics; they come back empty')
-    .action((pointId: string | undefined, { store, partial }: { store?: string; partial?: true }, command: Command) =>
+    .option('--accept-losses', 'exit with 0 even if the restore has to give up damaged records')
+    .option('--ignore-acls', 'restore a point with ACLs although this cluster has no authorizer')
+    .action((pointId: string | undefined, { store, ...flags }: { store?: string }, command: Command) =>
       act(command, async (context) =>
-        (await import('./restore.ts')).restore(context, { pointId, storeId: store, partial }),
+        (await import('./restore.ts')).restore(context, { pointId, storeId: store }, flags),
       ),
     );
   backup

@@ -1,6 +1,8 @@
 import { bytesText, counted, durationText } from '@moldau/base';
 import type { BackupVerification, PointChoice, RestorePoint, StoreDescription } from '@moldau/client';
+import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
+import type { JsonError } from '../../output/json.ts';
 import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
 
@@ -17,7 +19,7 @@ export async function listPoints(context: Context, { all = false }: { readonly a
   const stores = await (await context.admin()).listBackups({ ...context.call, allStores: all });
   const items = stores.flatMap(({ storeId, isOwn, points }) => points.map((point) => ({ storeId, isOwn, ...point })));
   const newest = items.at(-1);
-  if (all) for (const store of stores) context.note(storeText(store));
+  if (all) for (const store of stores) noteStore(context, store);
   else if (newest !== undefined) noteLeftOut(context, newest);
   else {
     context.note('this cluster has no restore point; --all shows those of other clusters');
@@ -33,21 +35,34 @@ export async function listPoints(context: Context, { all = false }: { readonly a
   });
 }
 
-export async function createPoint(context: Context): Promise<number> {
-  const admin = await context.admin();
-  const items = context.options.dryRun === true ? [] : [await admin.createBackup(context.call)];
-  if (items[0] === undefined) context.note('nothing was created: --dry-run');
-  else noteLeftOut(context, items[0]);
-  return await context.show({ kind: 'RestorePointList', items, columns: POINT_COLUMNS });
+interface PointFlags {
+  readonly partial?: true;
 }
 
-export async function verifyPoint(context: Context, choice: PointChoice): Promise<number> {
+export async function createPoint(context: Context, flags: PointFlags): Promise<number> {
+  const admin = await context.admin();
+  const point = context.options.dryRun === true ? undefined : await admin.createBackup(context.call);
+  if (point === undefined) context.note('nothing was created: --dry-run');
+  else noteLeftOut(context, point);
+  const errors = omissionErrors(point, flags);
+  await context.show({ kind: 'RestorePointList', items: point ? [point] : [], columns: POINT_COLUMNS, errors });
+  return errors.length > 0 ? EXIT.incomplete : EXIT.done;
+}
+
+export async function verifyPoint(context: Context, choice: PointChoice, flags: PointFlags): Promise<number> {
   const admin = await context.admin();
   const progress = context.progress('byte', { isDrawn: true });
   const onProgress = ({ bytes }: BackupVerification): void =>
     progress({ count: bytes, share: undefined, text: `${bytesText(bytes)} read` });
-  const { damages, ...result } = await admin.verifyBackup(choice, { ...context.call, onProgress });
-  return await context.show({
+  const { damages, point, ...result } = await admin.verifyBackup(choice, { ...context.call, onProgress });
+  if (point !== undefined) noteLeftOut(context, point);
+  const damaged = damages.map(({ topic, partition, startOffset, endOffset, reason }) => ({
+    code: 'CORRUPT_MESSAGE',
+    name: `${topic}/${partition}`,
+    message: `offsets ${startOffset} to ${endOffset - 1n} cannot be read: ${reason}`,
+  }));
+  const omitted = omissionErrors(point, flags);
+  const code = await context.show({
     kind: 'VerificationList',
     items: [result],
     columns: [
@@ -58,12 +73,27 @@ export async function verifyPoint(context: Context, choice: PointChoice): Promis
         value: (row) => (row.damageCount === 0 ? 'intact' : counted(row.damageCount, 'damaged range')),
       },
     ],
-    errors: damages.map(({ topic, partition, startOffset, endOffset, reason }) => ({
-      code: 'CORRUPT_MESSAGE',
-      name: `${topic}/${partition}`,
-      message: `offsets ${startOffset} to ${endOffset - 1n} cannot be read: ${reason}`,
-    })),
+    errors: [...damaged, ...omitted],
   });
+  return damaged.length === 0 && omitted.length > 0 ? EXIT.incomplete : code;
+}
+
+/** What the user has excluded is no omission. */
+export function hasOmissions({ leftOutCount, isLeftOutByChoice }: RestorePoint): boolean {
+  return leftOutCount > 0 && !isLeftOutByChoice;
+}
+
+function omissionErrors(point: RestorePoint | undefined, { partial }: PointFlags): JsonError[] {
+  if (point === undefined || partial === true || !hasOmissions(point)) return [];
+  const names = point.leftOut.map(({ topic }) => topic).join(', ');
+  const more = point.leftOutCount > point.leftOut.length ? ', and more' : '';
+  return [
+    {
+      code: 'FAILED',
+      message: `point ${point.id} is not complete: it lacks the records of ${names}${more}`,
+      hint: 'see npx moldau why, and make another point when the cause is gone; or accept this one with --partial',
+    },
+  ];
 }
 
 export function noteLeftOut(context: Context, { id, leftOut, leftOutCount }: RestorePoint): void {
@@ -73,6 +103,12 @@ export function noteLeftOut(context: Context, { id, leftOut, leftOutCount }: Res
 
 export function unreadableText({ storeId, problem, points }: StoreDescription): string {
   return `store ${storeId} ${points.length === 0 ? 'cannot be read' : 'is damaged'}: ${problem}`;
+}
+
+function noteStore(context: Context, store: StoreDescription): void {
+  context.note(storeText(store));
+  const newest = store.points.at(-1);
+  if (newest !== undefined) noteLeftOut(context, newest);
 }
 
 function storeText({ storeId, isOwn, isRetired, problem, points, usedBy }: StoreDescription): string {

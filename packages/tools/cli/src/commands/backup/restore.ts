@@ -4,21 +4,29 @@ import type { PointChoice, RestoreDescription, RestorePoint, StoreDescription } 
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { instantText } from '../../output/time-text.ts';
-import { noteLeftOut, POINT_COLUMNS, unreadableText } from './points.ts';
+import { hasOmissions, noteLeftOut, POINT_COLUMNS, unreadableText } from './points.ts';
 
 const POLL_MS = 200;
 const LISTING = { kind: 'RestoreList', columns: POINT_COLUMNS };
+const LOSS = {
+  code: 'CORRUPT_MESSAGE',
+  message: 'the restore is done, but has given up damaged records; the warning names them',
+  hint: 'restore another point into a new cluster, or accept the loss with --accept-losses',
+};
 
 interface Chosen {
   readonly storeId: string;
   readonly point: RestorePoint;
 }
 
+interface RestoreFlags {
+  readonly partial?: true;
+  readonly acceptLosses?: true;
+  readonly ignoreAcls?: true;
+}
+
 /** Begins a restore, or finds the one that has begun, and waits for its end. */
-export async function restore(
-  context: Context,
-  { partial, ...choice }: PointChoice & { readonly partial: boolean | undefined },
-): Promise<number> {
+export async function restore(context: Context, choice: PointChoice, flags: RestoreFlags): Promise<number> {
   const admin = await context.admin();
   const begun = await admin.describeRestore(context.call);
   if (begun !== undefined) {
@@ -27,23 +35,24 @@ export async function restore(
     if (storeId !== begun.storeId || pointId !== begun.point.id)
       throw usageError(fact, 'restore into a new cluster, or take single topics with npx moldau topic fork');
     context.note(`${fact} already; nothing was changed`);
-    return await follow(context, begun);
+    return await follow(context, begun, flags);
   }
   const stores = await admin.listBackups({ ...context.call, allStores: true, storeId: choice.storeId });
   const { storeId, point } = choosePoint(stores, choice);
   const store = stores.find((each) => each.storeId === storeId);
   if (store?.problem) context.note(unreadableText(store));
-  const whole = store?.points.findLast((each) => each.leftOutCount === 0);
+  const whole = store?.points.findLast((each) => !hasOmissions(each));
   context.note(`point ${point.id} has cluster ${point.clusterId} as of ${instantText(point.timeMs, Date.now())}`);
   noteLeftOut(context, point);
-  if (point.leftOutCount > 0 && partial !== true)
+  if (hasOmissions(point) && flags.partial !== true)
     throw usageError(
       `${counted(point.leftOutCount, 'topic')} would come back empty, which may split transactions`,
       `accept that with --partial${whole === undefined ? '' : `, or restore the newest complete point, ${whole.id} of ${instantText(whole.timeMs, Date.now())}`}`,
     );
-  const what = `this restores ${counted(point.topicCount, 'topic')} (${bytesText(point.bytes)}), with the users and ACLs of that time`;
+  const what = `this restores ${counted(point.topicCount, 'topic')} (${bytesText(point.bytes)}), with the users and ACLs of that time. It cannot be undone: a cluster is restored only once. The point and its store stay as they are`;
   if (!(await context.mayChange(what))) return await context.show({ ...LISTING, items: [{ storeId, ...point }] });
-  return await follow(context, await admin.restoreBackup({ storeId, pointId: point.id, partial }, context.call));
+  const spec = { storeId, pointId: point.id, partial: point.leftOutCount > 0, keepsProtection: !flags.ignoreAcls };
+  return await follow(context, await admin.restoreBackup(spec, context.call), flags);
 }
 
 /** Never guesses among clusters. A store that cannot be read may be the one that the user means. @throws CliError */
@@ -71,7 +80,7 @@ function choosePoint(stores: readonly StoreDescription[], { storeId, pointId }: 
   );
 }
 
-async function follow(context: Context, first: RestoreDescription): Promise<number> {
+async function follow(context: Context, first: RestoreDescription, flags: RestoreFlags): Promise<number> {
   const admin = await context.admin();
   if (!first.isDone)
     context.note('the restore goes on if this command ends. If it stands still, npx moldau why tells the cause');
@@ -91,11 +100,13 @@ async function follow(context: Context, first: RestoreDescription): Promise<numb
       });
     state = next;
   }
-  const { storeId, point, warnings } = state;
-  for (const warning of warnings) context.note(`warning: ${warning}`);
+  const { storeId, point, warnings, hasLostRecords } = state;
+  for (const warning of warnings) context.warn(warning);
   context.note(`the cluster serves. It reads its history from store ${storeId}: do not delete that folder`);
   context.note(
     'new records get the offsets of the lost ones: restart all clients, and set back offsets that other programs store',
   );
-  return await context.show({ ...LISTING, items: [{ storeId, ...point, warnings }] });
+  const errors = hasLostRecords && flags.acceptLosses !== true ? [LOSS] : [];
+  await context.show({ ...LISTING, items: [{ storeId, ...point, warnings, hasLostRecords }], errors });
+  return errors.length > 0 ? EXIT.incomplete : EXIT.done;
 }

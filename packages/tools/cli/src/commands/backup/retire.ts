@@ -17,10 +17,13 @@ export async function retire(context: Context, storeId: string, { force }: { rea
   if (context.options.dryRun === true) context.note('nothing was changed: --dry-run');
   else {
     const points = store.problem === '' ? counted(store.points.length, 'restore point') : 'all restore points';
-    const loss = `this deletes ${points} of store ${storeId} for good. If its cluster still runs, that loses its evicted records`;
+    const kept = store.usedBy.length === 0 ? '' : `, except for those that the stores ${store.usedBy.join(', ')} use`;
+    const loss = `this deletes ${points} of store ${storeId} for good, and cannot be undone. The deletion of its objects begins at once${kept}. If its cluster still runs, that loses its evicted records`;
     await context.confirm(loss, { text: storeId, what: 'the id of the store' });
     await admin.retireStore(storeId, { ...context.call, force });
-    context.note('the store is retired; sweeps now delete its objects, except those that other clusters use');
+    context.note(
+      'the store is retired; garbage collection now deletes its objects, except those that other clusters use',
+    );
   }
   return await context.show({ kind: 'RestorePointList', items: store.points, columns: POINT_COLUMNS });
 }

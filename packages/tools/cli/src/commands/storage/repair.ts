@@ -1,10 +1,12 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { counted } from '@moldau/base';
-import { MoldauError, type TopicStorage } from '@moldau/client';
+import { MoldauError, type PartitionName, type TopicStorage } from '@moldau/client';
 import { type Context, itemErrors } from '../../context.ts';
 import { confirmLoss, keyOf, partitionsOf, topicOf } from '../../partitions/partition-arguments.ts';
 import { TOPIC_COLUMNS, topicRow } from './status.ts';
 
 const WARNINGS_MAX = 20;
+const POLL_MS = 200;
 
 /** Makes the leaders of partitions continue from the bucket's copy. */
 export async function adopt(context: Context, names: readonly string[]): Promise<number> {
@@ -18,22 +20,47 @@ export async function adopt(context: Context, names: readonly string[]): Promise
     if (context.options.dryRun === true) context.note('nothing was changed: --dry-run');
     else {
       await admin.adoptPartitions(partitions, context.call);
-      context.note('the adoption has begun; npx moldau storage status shows each partition once it serves again');
+      context.note('the adoption has begun, and goes on if this command ends');
     }
   } catch (error) {
     partial = itemErrors(error);
     if (partial === undefined) throw error;
   }
   const failed = new Set(partial?.errors.map(({ name }) => name));
+  const begun = partitions.filter((each) => !failed.has(keyOf(each)));
+  const late = context.options.dryRun === true ? [] : await stillAdopting(context, begun);
+  const lateErrors = late.map((each) => ({
+    code: 'FAILED',
+    name: keyOf(each),
+    message: 'its adoption goes on, but it does not serve yet',
+    hint: 'npx moldau storage status shows it once it serves again; if that lasts, npx moldau why tells the cause',
+  }));
   return await context.show({
     kind: 'AdoptionList',
-    items: partitions.filter((each) => !failed.has(keyOf(each))),
+    items: begun,
     columns: [
       { header: 'TOPIC', value: (row) => row.topic },
       { header: 'PARTITION', value: (row) => row.partition, right: true },
     ],
-    errors: partial?.errors ?? [],
+    errors: [...(partial?.errors ?? []), ...lateErrors],
   });
+}
+
+/** Waits for `--timeout`, and returns the partitions that do not serve by then. */
+async function stillAdopting(
+  context: Context,
+  partitions: readonly PartitionName[],
+): Promise<readonly PartitionName[]> {
+  const admin = await context.admin();
+  const endMs = performance.now() + context.call.timeoutMs;
+  let waiting = partitions;
+  while (waiting.length > 0 && performance.now() < endMs) {
+    await delay(POLL_MS);
+    const { topics } = await admin.describeStorage([...new Set(waiting.map(({ topic }) => topic))], context.call);
+    const unknown = new Map(topics.map(({ name, unknownPartitions }) => [name, new Set(unknownPartitions)]));
+    waiting = waiting.filter(({ topic, partition }) => unknown.get(topic)?.has(partition));
+  }
+  return waiting;
 }
 
 /** Gives up the cluster's store, and shows what it had. */
@@ -44,11 +71,11 @@ export async function reset(context: Context): Promise<number> {
   for (const warning of topics.flatMap(betterLeaders).slice(0, WARNINGS_MAX)) context.warn(warning);
   if (context.options.dryRun === true) context.note('nothing was changed: --dry-run');
   else {
-    const loss = `this loses the evicted records of ${counted(topics.length, 'topic')} in store ${storeId} for good`;
+    const loss = `this loses the evicted records of ${counted(topics.length, 'topic')} in store ${storeId} for good, and its deleted topics. It cannot be undone. The old objects and restore points stay in the bucket until you retire that store`;
     await context.confirm(loss, { text: storeId, what: 'the id of the store' });
     const next = await admin.resetStorage(storeId, context.call);
     context.note(
-      `uploads now go to ${location}/${next}; delete ${location}/${storeId} yourself, unless another cluster uses it`,
+      `uploads now go to ${location}/${next}; npx moldau backup retire ${storeId} frees the old store. Never do that if these disks are a copy: it is the store of the original`,
     );
   }
   return await context.show({
