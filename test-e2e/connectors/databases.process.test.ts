@@ -22,6 +22,7 @@ import { type Product, type SqlFixture, sqlCases } from './sql-cases.ts';
 import { sqlServerCases } from './sql-server-cases.ts';
 import { sqlSinkCases } from './sql-sink-cases.ts';
 import { sqlSourceCases } from './sql-source-cases.ts';
+import { uncleanElectionCases } from './unclean-election-cases.ts';
 import { upgradeCases } from './upgrade-cases.ts';
 
 const [postgres, postgres18, pgBouncer, mariadb] = await Promise.all([
@@ -58,6 +59,7 @@ describe('PostgreSQL', () => {
   allSqlCases('postgresql', () => fixtureOf(server()));
   randomCopyCases('postgresql', server, [1, 2]);
   if (IS_NIGHTLY) sqlServerCases(server, pgBouncer);
+  uncleanElectionCases(server);
   postgresCdcCases(server);
 
   test('PostgresCdcSource: the topic has every row once after kills of worker, broker and database', async () => {

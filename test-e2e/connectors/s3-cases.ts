@@ -309,6 +309,16 @@ describe.skipIf((python.missing ?? seaweed.missing) !== undefined)('with Seaweed
     expect(await objects()).toEqual([[0], [1]]);
   });
 
+  test('S3Sink: does not take a new record for a lost one with the same offset and timestamp', async () => {
+    await using sink = driver({ 'flush.size': '3' });
+    sink.epoch = { topicId: 'id', leaderEpoch: 0 };
+    await sink.put(numbers(0, 3));
+    await sink.restart();
+    await sink.truncate({ topic: 't', partition: 0, offset: 2n });
+    sink.epoch = { topicId: 'id', leaderEpoch: 1 };
+    expect(await failureOf(sink.put(numbers(2, 3)))).toMatch(/^Error: .*0000000000 has other records/);
+  });
+
   test('S3Sink: lost server', async () => {
     await using relay = await startRelay(port);
     await using sink = driver({ 'flush.size': '2', 'store.url': `http://${relay.address}` });

@@ -145,6 +145,27 @@ export function sqlCases(product: Product, fixture: () => SqlFixture): void {
     expect(await text('SELECT * FROM moldau_connect_offsets')).toEqual(['test|once|0|12']);
   });
 
+  test('SqlSink: stores epochs in a table of an earlier version, and sets its offset back once', async () => {
+    await sql('CREATE TABLE rewound (id INT)');
+    const config = { 'exactly.once': 'true', 'offsets.table': 'rewound_offsets' };
+    const stored = () => text('SELECT * FROM rewound_offsets');
+    await using task = sink(config);
+    await task.put(numbered('rewound', [0, 1]));
+    expect(await stored()).toEqual(['test|rewound|0|2']);
+    task.epoch = { topicId: 'id', leaderEpoch: 3 };
+    await task.put(numbered('rewound', [2, 3]));
+    expect(await stored()).toEqual(['test|rewound|0|4|4 3 id']);
+    await using zombie = sink(config);
+    await zombie.put(numbered('rewound', [0, 1, 2, 3]));
+    const from = { topic: 'rewound', partition: 0, offset: 2n };
+    await task.truncate(from);
+    task.epoch = { topicId: 'id', leaderEpoch: 4 };
+    await task.put(numbered('rewound', [4, 5]));
+    await zombie.truncate(from);
+    expect(await stored()).toEqual(['test|rewound|0|4|4 4 id']);
+    expect(await text('SELECT id FROM rewound ORDER BY id')).toEqual(range(0, 6).map(String));
+  });
+
   test('SqlSink: skips no new record at an old offset after a restore of the cluster', async () => {
     await sql('CREATE TABLE restored (id INT)');
     const config = { 'exactly.once': 'true', 'offsets.table': 'restored_offsets' };

@@ -1,6 +1,6 @@
 import { pureChecksum, utf8Encode } from '@moldau/base';
 import { BatchBuilder } from '@moldau/records';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { type Message, MoldauError, string } from '../src/index.ts';
 import { describeBothWays, FakeCluster, holdTurn } from './fake-cluster.ts';
 import { codeOf, take, valuesOf } from './outcomes.ts';
@@ -134,6 +134,19 @@ describeBothWays('consumer', (way) => {
     const resumed = at({ from: 2n, leaderEpoch });
     const failure = await cluster.settle(valuesOf(resumed, 1).catch((error) => error));
     expect(failure).toMatchObject({ code: 'LOG_TRUNCATED', divergentOffset: 1n });
+    resumed.seek('t', 0, 2n, { leaderEpoch });
+    expect(await cluster.settle(codeOf(valuesOf(resumed, 1)))).toBe('LOG_TRUNCATED');
+    const until = [{ topic: 't', partition: 0, offset: 2n }];
+    const atEnd = (epoch: number) =>
+      client.consumer({ assignments: [{ topic: 't', partition: 0, from: 2n, leaderEpoch: epoch }], until });
+    expect(await cluster.settle(codeOf(atEnd(leaderEpoch).batches().next()))).toBe('LOG_TRUNCATED');
+    expect(
+      await cluster.settle(
+        atEnd(leaderEpoch + 1)
+          .batches()
+          .next(),
+      ),
+    ).toMatchObject({ done: true });
     resumed.seek('t', 0, 2n);
     expect(await cluster.settle(valuesOf(resumed, 1))).toEqual(['C']);
     expect(await cluster.settle(valuesOf(at({ leaderEpoch }), 1))).toEqual(['B']);
@@ -150,6 +163,22 @@ describeBothWays('consumer', (way) => {
       { leaderEpoch: 2 ** 31 },
     ])
       expect(() => at({ leaderEpoch, ...wrong })).toThrow('assignments[0].leaderEpoch');
+  });
+
+  test('a leader epoch that an old broker cannot check is reported', async () => {
+    const cluster = newCluster(14);
+    cluster.fetchVersionMax = 11;
+    append(cluster, 0, ['a']);
+    const { client, ports } = cluster.client();
+    const warn = vi.spyOn(ports.logger, 'warn');
+    const at = { topic: 't', partition: 0 };
+    const consumer = client.consumer({
+      assignments: [{ ...at, from: 1n, leaderEpoch: 0 }],
+      until: [{ ...at, offset: 1n }],
+    });
+    expect(await cluster.settle(consumer.batches().next())).toMatchObject({ done: true });
+    const reason = expect.stringMatching(way === 'Kafka' ? /Fetch version 11/ : /older than 0.2/);
+    expect(warn).toHaveBeenCalledWith('consumer.truncation_unchecked', expect.objectContaining({ reason }));
   });
 
   test('diverging log: an error, unless the leader only lacks such an old epoch', async () => {

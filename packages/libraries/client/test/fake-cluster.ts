@@ -164,6 +164,8 @@ interface ServerSide {
  * `simulated-cluster/`.
  */
 export class FakeCluster {
+  /** Of its Kafka listeners. */
+  fetchVersionMax: number = Number.POSITIVE_INFINITY;
   readonly scheduler: Scheduler;
   readonly random: SimRandom;
   readonly topics = new Map<string, FakeTopic>();

@@ -139,7 +139,14 @@ class FakeKafkaConnection implements ByteStream {
   async #answer(api: Api, read: <A extends Api>(of: A) => RequestOf<A>): Promise<unknown> {
     switch (api) {
       case apiVersions:
-        return { errorCode: NO_ERROR, apiKeys: TABLE.advertised };
+        return {
+          errorCode: NO_ERROR,
+          apiKeys: TABLE.advertised.map((each) =>
+            each.apiKey === fetch.key
+              ? { ...each, maxVersion: Math.min(each.maxVersion, this.#cluster.fetchVersionMax) }
+              : each,
+          ),
+        };
       case metadata:
         return await this.#metadata(read(metadata));
       case initProducerId:
@@ -251,6 +258,7 @@ class FakeKafkaConnection implements ByteStream {
         creditBytes: each.partitionMaxBytes,
         readCommitted: false,
         rack: '',
+        confirm: false,
       }));
       stream.send({ subscribe, unsubscribe: [], credit: [] });
     });

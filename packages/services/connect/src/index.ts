@@ -4,7 +4,7 @@ export { DataError } from './data/data-error.ts';
 export { type ExactNumber, isExactNumber } from './data/exact-number.ts';
 export { parseExactJson, parseJson } from './data/json.ts';
 export { stringifyJson, writeJson } from './data/json-writer.ts';
-export type { ConnectRecord, Header, Origin, SinkRecord } from './data/record.ts';
+export type { ConnectRecord, Header, Origin, RecordEpoch, SinkRecord, StoredOffset } from './data/record.ts';
 export { type Field, LOGICAL, type PrimitiveType, type Schema, type Struct, type Value } from './data/schema.ts';
 export { textOf } from './data/text.ts';
 export { TIME_UNITS } from './data/time.ts';

@@ -57,6 +57,8 @@ class FetchSubscription implements PartitionReader {
   readonly isCommittedOnly: boolean;
   readonly rack: string;
   creditBytes: number;
+  /** The client waits for a first push, also for one without records. */
+  awaitsPush: boolean;
   readonly #stream: FetchStream;
 
   constructor(stream: FetchStream, request: FetchSubscribe, partition: Partition) {
@@ -65,6 +67,7 @@ class FetchSubscription implements PartitionReader {
     this.partition = partition;
     this.rack = request.rack;
     this.creditBytes = request.creditBytes;
+    this.awaitsPush = request.confirm;
     const on = { read: () => stream.dirty(this), fault: (error: unknown) => stream.faulted(this, error) };
     this.isCommittedOnly = request.readCommitted;
     this.cursor = new LogCursor(partition.history, request.offset, on, request.readCommitted);
@@ -247,6 +250,12 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
     }
     if (subscription.rack !== '' && this.#redirect(subscription)) return 0;
     const end = readableEnd(partition, isCommittedOnly);
+    if (subscription.awaitsPush) {
+      subscription.awaitsPush = false;
+      const ends = { highWatermark: partition.highWatermark, ...(isCommittedOnly && { lastStableOffset: end }) };
+      const logStartOffset = partition.history.startOffset ?? -1;
+      pushes.push(FetchPush.create({ subscription: subscription.number, logStartOffset, ...ends }));
+    }
     const from = cursor.position;
     const read = this.#reads.take(subscription, partition, end, bytesMax);
     if (read === undefined || read === 'later' || read === 'held') return 0;

@@ -4,6 +4,7 @@ import { type Access, enforce } from '../authorization/access.ts';
 import { withBucketDeadline } from './bucket-deadline.ts';
 import { readableEnd } from './fetch.ts';
 import { epochFault, type LedPartition, ledPartition } from './leadership.ts';
+import { isrShortage } from './produce.ts';
 import { recordByTime } from './record-by-time.ts';
 import type { RequestContext } from './request-context.ts';
 
@@ -28,12 +29,16 @@ export interface FoundOffset {
   readonly timestamp: number;
   /** Epoch of the record at this offset; at the log end, the latest epoch. -1 when nothing was found. */
   readonly leaderEpoch: LeaderEpoch;
+  /** With the latest offset: why the records of producers do not reach consumers now; empty if they do. */
+  readonly obstacle?: string;
 }
 
 /** What all items of a request share. */
 export interface OffsetSearch {
   /** The latest offset is the last stable offset, and later records are not found. */
   readonly isCommittedOnly: boolean;
+  /** The latest offset is the end of the log, with the records that are not replicated yet. */
+  readonly isLogEnd?: boolean;
   readonly startedMs: number;
   /** Time for searches of the bucket. Not positive: the default. */
   readonly timeoutMs: number;
@@ -56,8 +61,8 @@ async function offsetOf(
   context: RequestContext,
   item: ListOffsetsItem,
   partition: LedPartition,
-  { isCommittedOnly, startedMs, timeoutMs }: OffsetSearch,
-): Promise<{ readonly offset: number; readonly timestamp?: number; readonly leaderEpoch?: number }> {
+  { isCommittedOnly, isLogEnd, startedMs, timeoutMs }: OffsetSearch,
+): Promise<Pick<FoundOffset, 'offset'> & Partial<FoundOffset>> {
   const { leader, log, history } = partition;
   const fault = epochFault(item.leaderEpoch, leader.leaderEpoch);
   if (fault !== undefined) throw new RequestError(fault.code, fault.message);
@@ -68,7 +73,9 @@ async function offsetOf(
     // The previous leader may have returned offsets above the high watermark that this leader knows.
     throw new RequestError('OFFSET_NOT_AVAILABLE', 'the new leader does not know the high watermark yet; try again');
   }
-  if (item.timestamp === LATEST) return { offset: readableEnd(partition, isCommittedOnly) };
+  if (item.timestamp === LATEST && isLogEnd) return { offset: log.endOffset };
+  if (item.timestamp === LATEST)
+    return { offset: readableEnd(partition, isCommittedOnly), obstacle: obstacleOf(partition) };
   if (item.timestamp === LATEST_TIERED) {
     const end = history.uploadedEnd();
     return end === undefined ? NOT_FOUND : at(end - 1);
@@ -88,4 +95,11 @@ async function offsetOf(
   });
   if (found === undefined || found.offset >= readableEnd(partition, isCommittedOnly)) return NOT_FOUND;
   return { offset: found.offset, timestamp: found.timestampMs, leaderEpoch: found.leaderEpoch };
+}
+
+function obstacleOf(partition: LedPartition): string {
+  const { leader, log, highWatermark } = partition;
+  if (!leader.hasMinIsr) return isrShortage(partition);
+  if (log.isFull) return 'the disk of its leader is full';
+  return log.endOffset > highWatermark ? 'its last records wait for a replica' : '';
 }

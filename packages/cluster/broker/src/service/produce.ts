@@ -14,7 +14,14 @@ import { type BatchHeader, isTransactional, type RecordBatches, withAppendTime }
 import type { Access } from '../authorization/access.ts';
 import type { Partition } from '../partition/partition.ts';
 import { isConverted } from './batch-preparation.ts';
-import { aheadOfDeposed, epochFault, isLedHere, notLedHere, replicationWaitMs } from './leadership.ts';
+import {
+  aheadOfDeposed,
+  epochFault,
+  isLedHere,
+  type LedPartition,
+  notLedHere,
+  replicationWaitMs,
+} from './leadership.ts';
 import { checkBatches, type ProduceRejection, produceError } from './record-rules.ts';
 import type { RequestContext } from './request-context.ts';
 import { joinBatch, startKey, type TransactionAsk, tryAgain } from './transaction-starts.ts';
@@ -216,12 +223,15 @@ function leaderRejection(context: RequestContext, ask: ProduceAsk, partition: Pa
   const fault = epochFault(ask.leaderEpoch, leader.leaderEpoch);
   if (fault !== undefined) return produceError(fault.code, fault.message);
   if (acks !== ACKS_ALL || leader.hasMinIsr) return undefined;
-  const shortage = zoneShortage(leader.isr, partition.minimum);
-  const reason =
-    shortage === undefined
-      ? `only ${leader.isr.length} replicas are in sync, fewer than min.insync.replicas`
-      : `the in-sync replicas are in ${shortage}`;
-  return produceError('NOT_ENOUGH_REPLICAS', `${reason}; nothing was appended`);
+  return produceError('NOT_ENOUGH_REPLICAS', `${isrShortage(partition)}; nothing was appended`);
+}
+
+/** Returns a clause that says which minimum the in-sync replicas miss. */
+export function isrShortage({ leader, minimum }: LedPartition): string {
+  const shortage = zoneShortage(leader.isr, minimum);
+  return shortage === undefined
+    ? `only ${leader.isr.length} replicas are in sync, fewer than min.insync.replicas`
+    : `the in-sync replicas are in ${shortage}`;
 }
 
 function readOnlyText({ topic, config }: Partition): string {

@@ -354,9 +354,14 @@ export interface FetchSubscribe {
    * `read_replica`. At most 255 characters.
    */
   readonly rack: string;
+  /**
+   * The broker answers at once, also without records, so that the client knows that its log does not diverge. Brokers
+   * before 0.2 ignore it.
+   */
+  readonly confirm: boolean;
 }
 export const FetchSubscribe: MessageCodec<FetchSubscribe> = messageCodec<FetchSubscribe>({
-  empty: () => ({ subscription: 0, topicId: '', partition: 0, offset: 0, leaderEpoch: 0, lastFetchedEpoch: 0, creditBytes: 0, readCommitted: false, rack: '' }),
+  empty: () => ({ subscription: 0, topicId: '', partition: 0, offset: 0, leaderEpoch: 0, lastFetchedEpoch: 0, creditBytes: 0, readCommitted: false, rack: '', confirm: false }),
   write(w, m) {
     if (m.subscription !== 0) w.uint32(8).uint32(m.subscription);
     if (m.topicId !== '') w.uint32(18).string(m.topicId);
@@ -367,6 +372,7 @@ export const FetchSubscribe: MessageCodec<FetchSubscribe> = messageCodec<FetchSu
     if (m.creditBytes !== 0) w.uint32(56).uint32(m.creditBytes);
     if (m.readCommitted !== false) w.uint32(64).bool(m.readCommitted);
     if (m.rack !== '') w.uint32(74).string(m.rack);
+    if (m.confirm !== false) w.uint32(80).bool(m.confirm);
   },
   read(r, end) {
     let subscription: number = 0;
@@ -378,6 +384,7 @@ export const FetchSubscribe: MessageCodec<FetchSubscribe> = messageCodec<FetchSu
     let creditBytes: number = 0;
     let readCommitted: boolean = false;
     let rack: string = '';
+    let confirm: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -408,11 +415,14 @@ export const FetchSubscribe: MessageCodec<FetchSubscribe> = messageCodec<FetchSu
         case 74:
           rack = r.string();
           break;
+        case 80:
+          confirm = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { subscription, topicId, partition, offset, leaderEpoch, lastFetchedEpoch, creditBytes, readCommitted, rack };
+    return { subscription, topicId, partition, offset, leaderEpoch, lastFetchedEpoch, creditBytes, readCommitted, rack, confirm };
   },
 });
 
@@ -764,9 +774,14 @@ export interface ListOffsetsResult {
   readonly timestamp: number;
   readonly leaderEpoch: number;
   readonly currentLeader: CurrentLeader | undefined;
+  /**
+   * With the latest offset: why the records of producers do not reach consumers now, or empty if they do. Brokers
+   * before 0.2 leave it out.
+   */
+  readonly obstacle: string | undefined;
 }
 export const ListOffsetsResult: MessageCodec<ListOffsetsResult> = messageCodec<ListOffsetsResult>({
-  empty: () => ({ errorCode: 0, message: '', offset: 0, timestamp: 0, leaderEpoch: 0, currentLeader: undefined }),
+  empty: () => ({ errorCode: 0, message: '', offset: 0, timestamp: 0, leaderEpoch: 0, currentLeader: undefined, obstacle: undefined }),
   write(w, m) {
     if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
     if (m.message !== '') w.uint32(18).string(m.message);
@@ -774,6 +789,7 @@ export const ListOffsetsResult: MessageCodec<ListOffsetsResult> = messageCodec<L
     if (m.timestamp !== 0) int64Write(w.uint32(32), m.timestamp);
     if (m.leaderEpoch !== 0) w.uint32(40).int32(m.leaderEpoch);
     if (m.currentLeader !== undefined) writeNested(w, 50, CurrentLeader, m.currentLeader);
+    if (m.obstacle !== undefined) w.uint32(58).string(m.obstacle);
   },
   read(r, end) {
     let errorCode: number = 0;
@@ -782,6 +798,7 @@ export const ListOffsetsResult: MessageCodec<ListOffsetsResult> = messageCodec<L
     let timestamp: number = 0;
     let leaderEpoch: number = 0;
     let currentLeader: CurrentLeader | undefined = undefined;
+    let obstacle: string | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -803,11 +820,14 @@ export const ListOffsetsResult: MessageCodec<ListOffsetsResult> = messageCodec<L
         case 50:
           currentLeader = readNested(r, CurrentLeader);
           break;
+        case 58:
+          obstacle = r.string();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { errorCode, message, offset, timestamp, leaderEpoch, currentLeader };
+    return { errorCode, message, offset, timestamp, leaderEpoch, currentLeader, obstacle };
   },
 });
 

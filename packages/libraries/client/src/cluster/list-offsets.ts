@@ -1,11 +1,14 @@
-import type { AbortSignalLike, Offset } from '@moldau/base';
-import { ApiService } from '@moldau/proto';
+import type { AbortSignalLike, Offset, UnaryMethod } from '@moldau/base';
+import { ApiService, type ListOffsetsRequest, type ListOffsetsResponse } from '@moldau/proto';
 import type { Isolation } from './isolation.ts';
 import { askLeaders, type LeaderSource } from './leader-calls.ts';
 
 /** Kafka's special timestamps. */
 export const LATEST = -1;
 export const EARLIEST = -2;
+
+/** ListOffsets that also finds records above the high watermark. Kafka's protocol needs a further request for them. */
+export const endsWithObstacles: UnaryMethod<ListOffsetsRequest, ListOffsetsResponse> = { ...ApiService.listOffsets };
 
 /** Query for an offset: the timestamp is Unix ms, {@link LATEST} or {@link EARLIEST}. */
 export interface OffsetQuery {
@@ -20,6 +23,8 @@ export interface FoundOffset {
   /** Unix ms of the record found; -1 for latest and earliest. */
   readonly timestamp: number;
   readonly leaderEpoch: number;
+  /** For the latest offset: why records do not reach consumers now, or empty. undefined if the leader does not say. */
+  readonly obstacle?: string | undefined;
 }
 
 /**
@@ -35,9 +40,11 @@ export async function listOffsets(
     readonly timeoutMs: number;
     readonly signal?: AbortSignalLike | undefined;
     readonly isolation?: Isolation;
+    readonly method?: typeof endsWithObstacles;
   },
 ): Promise<readonly FoundOffset[]> {
   const { metadata } = source;
+  const { method = ApiService.listOffsets } = options;
   const readCommitted = options.isolation !== 'read-uncommitted';
   const found = await askLeaders(source, queries, {
     ...options,
@@ -49,7 +56,7 @@ export async function listOffsets(
         leaderEpoch: metadata.leader(topic, partition)?.leaderEpoch ?? -1,
         timestamp,
       }));
-      return (await channel.call(ApiService.listOffsets, { items, readCommitted }, { timeoutMs })).results;
+      return (await channel.call(method, { items, readCommitted }, { timeoutMs })).results;
     },
   });
   return queries.map((query) => found.get(query) ?? { offset: -1, timestamp: -1, leaderEpoch: -1 });

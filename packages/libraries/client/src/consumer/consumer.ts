@@ -9,7 +9,7 @@ import { errorText, MoldauError } from '../errors.ts';
 import { Fetcher } from '../fetch/fetcher.ts';
 import type { OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import { type HandledRecord, ReaderSet } from '../fetch/reader-set.ts';
-import { checkStart, type StartFrom } from '../fetch/start-position.ts';
+import { checkStart, checkStartEpoch, type StartFrom } from '../fetch/start-position.ts';
 import { frameWarning } from '../frames.ts';
 import { GroupMembership } from '../group/group-membership.ts';
 import { groupSettings } from '../group/group-settings.ts';
@@ -287,14 +287,23 @@ export class Consumer<K = Uint8Array, V = Uint8Array> implements OffsetCommitter
   }
 
   /**
-   * Continues at another position. Prefetched records of the partition are dropped.
+   * Continues at another position. Prefetched records of the partition are dropped. With the `leaderEpoch` that was
+   * stored with an offset, reading throws a `LogTruncatedError` if the log has lost the records before it.
    *
    * @throws MoldauError INVALID_ARGUMENT
    */
-  seek(topic: string, partition: number, to: StartFrom): void {
+  seek(
+    topic: string,
+    partition: number,
+    to: StartFrom,
+    options: { readonly leaderEpoch?: number | undefined } = {},
+  ): void {
+    warnOfUnknownOptions(this.#source.ports.logger, 'consumer.seek', options, { names: { leaderEpoch: true } });
+    const { leaderEpoch } = options;
     checkStart(to);
+    if (leaderEpoch !== undefined) checkStartEpoch('leaderEpoch', leaderEpoch, to);
     const reader = this.#reader(topic, partition);
-    reader.seek(to);
+    reader.seek(to, leaderEpoch);
     this.#readers.restart(reader);
   }
 

@@ -1,10 +1,10 @@
-import { type AbortSignalLike, INT32_MAX } from '@moldau/base';
+import type { AbortSignalLike } from '@moldau/base';
 import { checkList, checkPartition } from '../checks.ts';
 import type { ClusterMetadata } from '../cluster/cluster-metadata.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { MoldauError } from '../errors.ts';
 import { type OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
-import { checkStart } from '../fetch/start-position.ts';
+import { checkStart, checkStartEpoch } from '../fetch/start-position.ts';
 import { partitionKey } from '../partition-name.ts';
 import type { Assignment } from './consumer-options.ts';
 
@@ -22,10 +22,9 @@ export function checkAssignments(assignments: readonly Assignment[]): void {
     checkStart(from);
     if (leaderEpoch === undefined) continue;
     const name = `assignments[${index}].leaderEpoch`;
-    if (!Number.isInteger(leaderEpoch) || leaderEpoch < -1 || leaderEpoch > INT32_MAX)
-      throw new MoldauError('INVALID_ARGUMENT', `${name} must be a whole number from -1 to ${INT32_MAX}`);
     if (partition === undefined || typeof from !== 'bigint')
       throw new MoldauError('INVALID_ARGUMENT', `${name} needs a partition, and an offset as from`);
+    checkStartEpoch(name, leaderEpoch, from);
   }
 }
 

@@ -229,6 +229,13 @@ export class Fetcher {
       return;
     }
     if (nowMs - state.heardMs >= SILENCE_MS) {
+      if (state.reader.awaitsCheck) {
+        const { topic, partition, position: offset } = state.reader;
+        const reason = 'the broker has not confirmed the leader epoch: it is older than 0.2, or does not answer';
+        this.#source.ports.logger.warn('consumer.truncation_unchecked', { topic, partition, offset, reason });
+        this.#endCheck(state);
+        return;
+      }
       if (state.reader.receiveOffset < state.expectedEnd) {
         this.#avoidFollower(state, 'it does not send the records that the leader has');
         return;
@@ -290,6 +297,7 @@ export class Fetcher {
       creditBytes: Math.max(this.#shareBytes - reader.waitingBytes, 0),
       readCommitted: this.#options.isolation === 'read-committed',
       rack: state.leaderOnlyUntilMs === undefined ? this.#options.rack : '',
+      confirm: reader.awaitsCheck,
     };
     state.creditBytes = wanted.creditBytes + reader.waitingBytes;
     state.phase = 'subscribed';
@@ -352,6 +360,11 @@ export class Fetcher {
       this.#events.onMoved();
     }
     reader.logStartOffset = Math.max(reader.logStartOffset, push.logStartOffset);
+    if (reader.awaitsCheck) {
+      this.#endCheck(state);
+      return;
+    }
+    reader.isUnchecked = false;
     if (push.records.length === 0) return;
     const waitingBefore = reader.waitingBytes;
     if (reader.receive(push.records, this.#source.ports.checksum, push.abortedTransactions) === 'corrupt') {
@@ -367,6 +380,12 @@ export class Fetcher {
     this.#events.onArrival();
   }
 
+  #endCheck(state: FetchState): void {
+    state.reader.isUnchecked = false;
+    this.#leave(state);
+    this.#events.onMoved();
+  }
+
   #onDiverging(state: FetchState, { epoch, endOffset }: DivergingEpoch): void {
     const { topic, partition, position } = state.reader;
     switch (state.reader.diverged(epoch, endOffset)) {
@@ -378,6 +397,7 @@ export class Fetcher {
       }
       case 'unchecked':
         this.#source.ports.logger.warn('consumer.truncation_unchecked', { topic, partition, offset: position });
+        this.#events.onMoved();
         break;
       case 'again':
         break;

@@ -15,6 +15,7 @@ import {
 } from '@moldau/records';
 import { MoldauError } from '../errors.ts';
 import { AbortedRecords } from './aborted-records.ts';
+import { PassedEpochs } from './passed-epochs.ts';
 import type { StartFrom } from './start-position.ts';
 
 type Content =
@@ -76,7 +77,10 @@ export class PartitionReader {
   topicId = '';
   /** Error that ended the fetching. It is thrown when all received records are delivered. A seek clears it. */
   failure: MoldauError | undefined;
+  /** Whether the broker has yet to compare the epoch of the start with its log. Even a reader at its end waits for that. */
+  isUnchecked = false;
   #positionEpoch: LeaderEpoch = -1;
+  readonly #passedEpochs = new PassedEpochs();
   #receiveOffset: Offset = 0;
   #receiveEpoch: LeaderEpoch = -1;
   #waiting: WaitingBatch[] = [];
@@ -100,6 +104,14 @@ export class PartitionReader {
     return this.#positionEpoch;
   }
 
+  /** Returns the leader epoch of the record before an offset up to {@link position}; -1 if it is unknown. */
+  epochBefore(offset: Offset): LeaderEpoch {
+    const { place } = this;
+    if (place?.offset === offset) return place.leaderEpoch;
+    if (!this.hasPosition || offset > this.position) return -1;
+    return this.#passedEpochs.before(offset) ?? this.#positionEpoch;
+  }
+
   get receiveOffset(): Offset {
     return this.#receiveOffset;
   }
@@ -116,12 +128,17 @@ export class PartitionReader {
 
   /** Whether all records before {@link end} are delivered. */
   get isAtEnd(): boolean {
-    return this.position >= this.end && this.hasPosition;
+    return this.position >= this.end && this.hasPosition && !this.isUnchecked;
   }
 
   /** Whether all records before {@link end} are received, so that nothing remains to be fetched. */
   get hasReceivedAll(): boolean {
-    return this.start === undefined && this.#receiveOffset >= this.end;
+    return this.start === undefined && this.#receiveOffset >= this.end && !this.isUnchecked;
+  }
+
+  /** Whether nothing is left to read, and only the check of the epoch keeps it from its end. */
+  get awaitsCheck(): boolean {
+    return this.isUnchecked && this.#receiveOffset >= this.end;
   }
 
   /** Position after all delivered records; undefined while it is unknown. */
@@ -149,9 +166,9 @@ export class PartitionReader {
   }
 
   /** Continues at another position. Received records are dropped. */
-  seek(to: StartFrom): void {
+  seek(to: StartFrom, leaderEpoch: LeaderEpoch = -1): void {
     this.start = to;
-    this.startEpoch = -1;
+    this.startEpoch = leaderEpoch;
     this.failure = undefined;
     this.#drop();
   }
@@ -164,6 +181,8 @@ export class PartitionReader {
     this.start = undefined;
     this.#receiveOffset = offset;
     this.#receiveEpoch = leaderEpoch;
+    this.isUnchecked = leaderEpoch >= 0;
+    this.#passedEpochs.restart(this.hasWaiting ? Math.max(offset, this.position) : offset);
     // Records received before a reset are delivered first, and the position follows them.
     if (this.hasWaiting) return;
     this.position = offset;
@@ -225,6 +244,8 @@ export class PartitionReader {
     // Retention removes epochs with their last record, so a missing epoch is no proof of a loss. The range of offsets decides.
     this.#positionEpoch = -1;
     this.#receiveEpoch = -1;
+    this.isUnchecked = false;
+    this.#passedEpochs.restart(this.position);
     return 'unchecked';
   }
 
@@ -264,8 +285,7 @@ export class PartitionReader {
       }
       this.#waiting.shift();
       this.#waitingBytes -= batch.header.sizeBytes;
-      this.position = Math.max(this.position, batchEndOffset(batch.header));
-      this.#positionEpoch = batch.header.leaderEpoch;
+      this.#advance(Math.max(this.position, batchEndOffset(batch.header)), batch.header.leaderEpoch);
       this.#passSkipped();
       // A batch without records ends no delivery, so the next one follows at once.
       if (batch.records.length > 0) return undefined;
@@ -277,8 +297,7 @@ export class PartitionReader {
     const batch = this.#waiting[0];
     assert(batch?.records?.[batch.recordNext] === record, 'the record that is passed is the next one');
     batch.recordNext++;
-    this.position = record.offset + 1;
-    this.#positionEpoch = batch.header.leaderEpoch;
+    this.#advance(record.offset + 1, batch.header.leaderEpoch);
   }
 
   /**
@@ -313,6 +332,13 @@ export class PartitionReader {
     if (this.hasWaiting || this.start !== undefined || this.#receiveOffset <= this.position) return;
     this.position = this.#receiveOffset;
     this.#positionEpoch = this.#receiveEpoch;
+    this.#passedEpochs.restart(this.position);
+  }
+
+  #advance(position: Offset, epoch: LeaderEpoch): void {
+    if (epoch !== this.#positionEpoch) this.#passedEpochs.pass(this.#positionEpoch, this.position);
+    this.position = position;
+    this.#positionEpoch = epoch;
   }
 
   #read(batch: WaitingBatch): readonly BatchRecord[] {

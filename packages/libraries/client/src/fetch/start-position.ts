@@ -1,3 +1,4 @@
+import { INT32_MAX } from '@moldau/base';
 import { MoldauError } from '../errors.ts';
 
 /**
@@ -32,4 +33,11 @@ export function checkStart(from: StartFrom): void {
       `a start position must be 'earliest', 'latest', an offset as bigint or {timestamp} in ms, not ${String(from)}`,
     );
   }
+}
+
+/** Checks the leader epoch that is given with a start. @throws MoldauError INVALID_ARGUMENT */
+export function checkStartEpoch(name: string, leaderEpoch: number, start: StartFrom): void {
+  if (!Number.isInteger(leaderEpoch) || leaderEpoch < -1 || leaderEpoch > INT32_MAX)
+    throw new MoldauError('INVALID_ARGUMENT', `${name} must be a whole number from -1 to ${INT32_MAX}`);
+  if (typeof start !== 'bigint') throw new MoldauError('INVALID_ARGUMENT', `${name} needs an offset as the start`);
 }

@@ -219,9 +219,7 @@ export class ApplicationCommits {
       throw new MoldauError('INVALID_ARGUMENT', `${topic}/${partition} is not assigned to this member`, details);
     if (offset < 0n || offset > BigInt(Number.MAX_SAFE_INTEGER))
       throw new MoldauError('INVALID_ARGUMENT', `${offset} is not a valid offset`, details);
-    const { place } = reader;
-    // The leader epoch is known only for the position after the last delivered record.
-    const leaderEpoch = place?.offset === Number(offset) ? place.leaderEpoch : -1;
+    const leaderEpoch = reader.epochBefore(Number(offset));
     return { reader, place: { offset: Number(offset), leaderEpoch }, metadata };
   }
 }

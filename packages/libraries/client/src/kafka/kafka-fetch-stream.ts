@@ -91,6 +91,7 @@ export class KafkaFetchStream implements RpcStream<FetchRequest> {
    */
   readonly #subscriptions = new Map<number, Subscription>();
   #isAsking = false;
+  #hasWarnedOfEpochs = false;
   #responseBytes = RESPONSE_BYTES_MIN;
   /** Number of partitions with records in the last response that had any. They share the size of the next one. */
   #busyCount = 1;
@@ -209,7 +210,7 @@ export class KafkaFetchStream implements RpcStream<FetchRequest> {
           partition,
           currentLeaderEpoch: leaderEpoch,
           fetchOffset: offset,
-          lastFetchedEpoch: version < DIVERGENCE_VERSION_MIN ? -1 : lastFetchedEpoch,
+          lastFetchedEpoch: this.#checkedEpoch(lastFetchedEpoch, version),
           partitionMaxBytes: Math.min(creditBytes, partitionBytes),
         })),
       })),
@@ -222,6 +223,17 @@ export class KafkaFetchStream implements RpcStream<FetchRequest> {
       (response) => this.#answered(asked, response, this.#ports.clock.nowMs() - askedMs),
       (error: unknown) => this.#failed(error),
     );
+  }
+
+  /** Returns the epoch for a request of this version. */
+  #checkedEpoch(epoch: number, version: number): number {
+    if (version >= DIVERGENCE_VERSION_MIN) return epoch;
+    if (epoch >= 0 && !this.#hasWarnedOfEpochs) {
+      this.#hasWarnedOfEpochs = true;
+      const reason = `the broker has Fetch version ${version}, and leader epochs need ${DIVERGENCE_VERSION_MIN} (Kafka 2.8): after a loss of records, new ones may be skipped`;
+      this.#ports.logger.warn('consumer.truncation_unchecked', { reason });
+    }
+    return -1;
   }
 
   #answered(asked: AskedTopics<Subscription>, response: ResponseOf<typeof fetch>, elapsedMs: number): void {

@@ -2,7 +2,7 @@ import { type Deferred, deferred, present } from '@moldau/base';
 import type { Client } from '../client.ts';
 import type { Isolation } from '../cluster/isolation.ts';
 import type { Consumer } from '../consumer/consumer.ts';
-import { MoldauError } from '../errors.ts';
+import { LogTruncatedError, MoldauError } from '../errors.ts';
 import type { Producer } from '../producer/producer.ts';
 import type { ProducerOptions } from '../producer/producer-options.ts';
 import type { Message, ProducerRecord } from '../record.ts';
@@ -68,8 +68,11 @@ export class TopicStore {
   async endOffset(isolation: Isolation): Promise<bigint> {
     const { topic, timeoutMs } = this.#options;
     const spec = { topic, partition: 0, at: 'latest' } as const;
+    const appliedEnd = this.#appliedEnd;
     const [end] = await this.#client.admin().listOffsets([spec], { timeoutMs, isolation });
-    return present(end, 'the end of the topic').offset;
+    const { offset } = present(end, 'the end of the topic');
+    if (isolation === 'read-uncommitted') this.#checkNotBefore(offset, appliedEnd);
+    return offset;
   }
 
   /**
@@ -111,7 +114,10 @@ export class TopicStore {
 
   /** Resolves with the offset of the record when it is acknowledged; -1 if the broker names none. @throws MoldauError */
   async write(record: ProducerRecord): Promise<bigint> {
-    return (await this.#producer.send(this.#options.topic, { ...record, partition: 0 })).offset;
+    const appliedEnd = this.#appliedEnd;
+    const { offset } = await this.#producer.send(this.#options.topic, { ...record, partition: 0 });
+    if (offset >= 0n) this.#checkNotBefore(offset, appliedEnd);
+    return offset;
   }
 
   /** Resolves when the record is written and applied. @throws MoldauError OUTCOME_UNKNOWN; like {@link readTo} */
@@ -136,6 +142,17 @@ export class TopicStore {
     }
     const message = `the topic ${topic} was not read to its end within ${timeoutMs} ms: the cluster does not respond, or a transaction is still open`;
     throw new MoldauError('TIMED_OUT', message, { topic });
+  }
+
+  /**
+   * The consumer notices a truncation only with its next fetch. Until then, an offset that was given out again would
+   * count as applied. @throws LogTruncatedError
+   */
+  #checkNotBefore(offset: bigint, appliedEnd: bigint): void {
+    if (offset >= appliedEnd) return;
+    const { topic } = this.#options;
+    const message = `the topic ${topic} has lost records that this process has read: it ends at ${offset}, not ${appliedEnd}; restart the process`;
+    throw new LogTruncatedError(message, { topic, partition: 0, divergentOffset: offset });
   }
 
   #notify(): void {

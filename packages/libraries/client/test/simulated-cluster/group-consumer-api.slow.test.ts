@@ -56,7 +56,9 @@ describe('group consumer: commits', () => {
       await consumer.commit();
       expect(await consumer.committed()).toMatchObject([{ offset: 4n, metadata: '' }]);
       await consumer.commit([{ topic, partition: 0, offset: 2n, metadata: 'why' }]);
-      expect(await consumer.committed()).toMatchObject([{ offset: 2n, metadata: 'why', leaderEpoch: -1 }]);
+      expect(await consumer.committed()).toMatchObject([{ offset: 2n, metadata: 'why', leaderEpoch: 0 }]);
+      await consumer.commit([{ topic, partition: 0, offset: 9n }]);
+      expect(await consumer.committed()).toMatchObject([{ offset: 9n, leaderEpoch: -1 }]);
       await take(consumer, 1);
       await consumer.commit();
       const [committed] = await consumer.committed();

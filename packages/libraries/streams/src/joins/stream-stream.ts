@@ -89,7 +89,12 @@ export function joinStreams<K, L, R, Out>(
   const outlet = graph.add<K | null, Out>({
     kind,
     inputs: [left.flow.outlet.step, right.flow.outlet.step],
-    stores: [left, right].map((side) => ({ name: side.name, layout: `${kind}:${spanMs}`, isOrdered: true })),
+    stores: [left, right].map((side) => ({
+      name: side.name,
+      layout: `${kind}:${spanMs}`,
+      isOrdered: true,
+      closesWindows: true,
+    })),
     time: isFollowing ? inputTime : undefined,
   });
   const streamTimeOf: (task: TaskContext) => StepTime = perTask((task) => new StepTime(task, left.name, inputTime));

@@ -130,7 +130,12 @@ export class Application implements HostedStores, MetricsSource {
 
   samples(): Iterable<MetricSample> {
     const { settings, counters } = this.#context;
-    return samplesOf(settings.applicationId, { counters, state: this.state, tasks: this.tasks() });
+    return samplesOf(settings.applicationId, {
+      counters,
+      state: this.state,
+      tasks: this.tasks(),
+      waits: this.#loop?.waits ?? [],
+    });
   }
 
   hosts(store: string, partition: number): PartitionHosts {

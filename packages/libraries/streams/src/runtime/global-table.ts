@@ -40,12 +40,12 @@ export class GlobalTable {
         partition,
       })),
       isChangelog: false,
-      apply: ({ name }, messages, offset) => {
+      apply: ({ cursor: { name }, messages, offset, leaderEpoch }) => {
         const task = present(this.#task, 'the task');
         for (const message of messages) task.process(source, message);
         task.flush();
         state.drain();
-        return state.commit(new Map([[name, offset]]));
+        return state.commit(new Map([[name, offset]]), new Map([[name, leaderEpoch]]));
       },
     });
   }

@@ -157,7 +157,8 @@ export class LocalTask {
       state,
       logs: stores.map(({ name }) => ({ name, topic: plan.names.changelog(name), partition })),
       isChangelog: true,
-      apply: ({ name }, messages, offset) => state.restore(name, messages.filter(hasKey), offset),
+      apply: ({ cursor: { name }, messages, offset, leaderEpoch }) =>
+        state.restore(name, messages.filter(hasKey), offset, leaderEpoch),
     });
     return { state, copy };
   }
@@ -188,13 +189,14 @@ async function startOf(
     ),
   ]);
   const sources = role.sources.map(({ topic, partition }, index) => {
-    const { offset, metadata = '' } = committed.find((each) => each.topic === topic) ?? {};
+    const { offset, leaderEpoch = -1, metadata = '' } = committed.find((each) => each.topic === topic) ?? {};
     const isInternal = role.subtopology.sources.some((source) => source.isInternal && plan.names.of(source) === topic);
     const first = (isInternal || settings.autoOffsetReset === 'earliest' ? starts : ends)[index]?.offset ?? 0n;
     return {
       topic,
       partition,
       offset: offset ?? first,
+      leaderEpoch: offset === undefined ? -1 : leaderEpoch,
       end: ends[index]?.offset ?? 0n,
       metadata: offset === undefined ? '' : metadata,
     };

@@ -1,5 +1,6 @@
 import { counter, gauge, getOrCreate, type MetricSample } from '@moldau/base';
 import type { BadRecord, DropReason } from '../task/task.ts';
+import type { Wait } from '../time/outages.ts';
 import type { ApplicationState, TaskStatus } from './status.ts';
 
 /** What has happened since the start of the instance. Work that is repeated after a failure counts again. */
@@ -14,6 +15,7 @@ export class Counters {
   commitMs = 0;
   recoveries = 0;
   rebalances = 0;
+  truncations = 0;
   readonly dropped: Map<string, Map<DropReason, number>> = new Map();
   readonly bad: Map<string, Map<BadRecord['stage'], number>> = new Map();
 }
@@ -27,7 +29,12 @@ export function countIn<Kind>(steps: Map<string, Map<Kind, number>>, step: strin
 /** Yields the metrics of an instance. */
 export function* samplesOf(
   application: string,
-  { counters, state, tasks }: { counters: Counters; state: ApplicationState; tasks: readonly TaskStatus[] },
+  {
+    counters,
+    state,
+    tasks,
+    waits,
+  }: { counters: Counters; state: ApplicationState; tasks: readonly TaskStatus[]; waits: readonly Wait[] },
 ): Iterable<MetricSample> {
   const total = (name: string, help: string, value: number, labels = {}): MetricSample =>
     counter(`moldau_streams_${name}_total`, help, value, { application, ...labels });
@@ -39,6 +46,14 @@ export function* samplesOf(
   yield total('commit_seconds', 'Duration of these commits.', counters.commitMs / 1000);
   yield total('recoveries', 'Times that uncommitted work was discarded.', counters.recoveries);
   yield total('rebalances', 'Assignments that were received.', counters.rebalances);
+  yield total(
+    'truncations',
+    'Times that a source or changelog had lost records that a task had seen.',
+    counters.truncations,
+  );
+  yield gauge('moldau_streams_awaited_partitions', 'Source partitions that hold event time back.', waits.length, {
+    application,
+  });
   for (const [step, counts] of counters.dropped)
     for (const [reason, count] of counts)
       yield total('dropped_records', 'Records that a step has dropped, such as late ones.', count, { step, reason });

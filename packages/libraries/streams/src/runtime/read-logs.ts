@@ -5,6 +5,8 @@ import { Notifier } from './notifier.ts';
 /** Position of a reader in a partition. `readLogs` advances it. */
 export interface Cursor extends PartitionName {
   offset: bigint;
+  /** Of the record before `offset`. With it, reading fails if the log has lost that record. */
+  leaderEpoch?: number;
   end: bigint;
 }
 
@@ -13,12 +15,14 @@ export interface Chunk<C> {
   readonly cursor: C;
   readonly messages: readonly Message[];
   readonly offset: bigint;
+  readonly leaderEpoch: number;
 }
 
 /** The next chunk of a partition, while it is collected. */
 interface Lane<C> extends Chunk<C> {
   readonly messages: Message[];
   offset: bigint;
+  leaderEpoch: number;
 }
 
 const PREFETCH_BYTES = 4 * 1024 * 1024;
@@ -57,22 +61,35 @@ export async function* readLogs<C extends Cursor>(
 ): AsyncGenerator<Chunk<C>> {
   const isDone = (): boolean => until === 'end' && lagOf(cursors) === 0;
   if (isDone()) return;
-  const assignments = cursors.map(({ topic, partition, offset }) => ({ topic, partition, from: offset }));
+  const assignments = cursors.map(({ topic, partition, offset, leaderEpoch = -1 }) => ({
+    topic,
+    partition,
+    from: offset,
+    leaderEpoch,
+  }));
   const consumer = client.consumer({ assignments, prefetchBytes: PREFETCH_BYTES, ...(signal && { signal }) });
   const notifier = new Notifier(client.ports.timers);
-  const lanes = cursors.map((cursor): Lane<C> => ({ cursor, messages: [], offset: cursor.offset }));
+  const lanes = cursors.map((cursor): Lane<C> => ({ cursor, messages: [], offset: cursor.offset, leaderEpoch: -1 }));
   let bytes = 0;
   let room = deferred<void>();
   let advanced = deferred<void>();
   let failure: { readonly error: unknown } | undefined;
   const collect = async (): Promise<never> => {
-    for await (const { topic, partition, messages, nextOffset, highWatermark } of consumer.progress()) {
+    for await (const {
+      topic,
+      partition,
+      messages,
+      nextOffset,
+      leaderEpoch = -1,
+      highWatermark,
+    } of consumer.progress()) {
       const found = lanes.find(({ cursor }) => cursor.topic === topic && cursor.partition === partition);
       const lane = present(found, 'an assigned partition');
       for (const message of messages) lane.messages.push(message);
       if (until === 'stop' && highWatermark > lane.cursor.end) lane.cursor.end = highWatermark;
       if (nextOffset > lane.offset) advanced.resolve();
       lane.offset = nextOffset;
+      lane.leaderEpoch = leaderEpoch;
       bytes += bytesOf(messages);
       if (bytes < CHUNK_BYTES) continue;
       notifier.notify();
@@ -86,8 +103,8 @@ export async function* readLogs<C extends Cursor>(
     room.resolve();
     room = deferred();
     advanced = deferred();
-    return lanes.flatMap(({ cursor, messages, offset }) =>
-      offset > cursor.offset ? [{ cursor, messages: messages.splice(0), offset }] : [],
+    return lanes.flatMap(({ cursor, messages, offset, leaderEpoch }) =>
+      offset > cursor.offset ? [{ cursor, messages: messages.splice(0), offset, leaderEpoch }] : [],
     );
   };
   try {
@@ -101,6 +118,7 @@ export async function* readLogs<C extends Cursor>(
       for (const chunk of await notifier.wait(COLLECT_MS[until], take)) {
         yield chunk;
         chunk.cursor.offset = chunk.offset;
+        chunk.cursor.leaderEpoch = chunk.leaderEpoch;
       }
     }
   } finally {

@@ -32,6 +32,8 @@ export interface Start {
   /** `end` is the end of the partition at that time. `metadata` is empty without a commit. */
   readonly sources: readonly (PartitionName & {
     readonly offset: bigint;
+    /** Of the record before `offset`; -1 if it is unknown. */
+    readonly leaderEpoch: number;
     readonly end: bigint;
     readonly metadata: string;
   })[];
@@ -101,7 +103,8 @@ export class RunningTask {
       onDropped: (record) => this.#dropped(record),
     });
     this.#time = new TaskTime(context, parts.watch, { subtopology, partition, task: this.#task, queues: this.#queues });
-    for (const { topic, offset } of this.#queues) parts.consumer.seek(topic, partition, offset);
+    for (const { topic, offset, leaderEpoch } of start.sources)
+      parts.consumer.seek(topic, partition, offset, { leaderEpoch });
     parts.consumer.resume(this.#queues);
   }
 
@@ -132,6 +135,12 @@ export class RunningTask {
     if (queue.bytes < QUEUE_BYTES_MAX) return;
     queue.isPaused = true;
     this.#parts.consumer.pause([queue]);
+  }
+
+  /** Forgets the records of a source from this offset on, which its log has lost. */
+  truncate(topic: string, offset: bigint): void {
+    this.#queues.find((each) => each.topic === topic)?.truncate(offset);
+    this.#isDirty = true;
   }
 
   /** Returns the offsets of its sources that it has not processed. */
@@ -216,14 +225,31 @@ export class RunningTask {
     // The offsets are committed even if they are unchanged, because only with them the group can reject a former owner.
     return {
       offsets: this.#queues.map(({ topic, position, metadata }) => ({ topic, partition, offset: position, metadata })),
-      confirm: async (ends) => {
-        const offsets = changes.flatMap(([store]): [string, bigint][] => {
-          const end = ends.get(names.changelog(store))?.get(partition);
-          return end === undefined ? [] : [[store, end]];
-        });
-        await this.#state?.commit(new Map(offsets));
-      },
+      confirm: (ends) =>
+        this.#keep(
+          changes.map(([store]) => store),
+          ends,
+        ),
     };
+  }
+
+  async #keep(stores: readonly string[], ends: Ends): Promise<void> {
+    const { plan, logger, counters } = this.#context;
+    const partition = this.#partition;
+    const [offsets, epochs] = [new Map<string, bigint>(), new Map<string, number>()];
+    for (const store of stores) {
+      const topic = plan.names.changelog(store);
+      const written = ends.get(topic)?.get(partition);
+      if (written === undefined) continue;
+      // The state is kept: it fits the committed offsets of the sources, and is now the only copy of the lost changes.
+      if (written.start < (this.#state?.checkpoint.get(store) ?? 0n)) {
+        counters.truncations++;
+        logger.error('streams.changelog_truncated', { topic, partition, offset: Number(written.start) });
+      }
+      offsets.set(store, written.end);
+      epochs.set(store, written.leaderEpoch);
+    }
+    await this.#state?.commit(offsets, epochs);
   }
 
   close(): void {

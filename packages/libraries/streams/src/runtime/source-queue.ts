@@ -75,6 +75,20 @@ export class SourceQueue implements PartitionName {
     this.#index = 0;
   }
 
+  /** Forgets the records from this offset on, which the log has lost. */
+  truncate(offset: bigint): void {
+    const kept = this.#batches
+      .flatMap(({ messages }) => messages)
+      .slice(this.#index)
+      .filter((each) => each.offset < offset);
+    this.#batches.length = 0;
+    this.#index = 0;
+    this.headTimeMs = undefined;
+    this.bytes = bytesOf(kept);
+    if (kept.length > 0) this.#batches.push({ messages: kept, bytes: this.bytes });
+    else this.offset = offset;
+  }
+
   /** Next offset to process. */
   get position(): bigint {
     return this.head?.offset ?? this.offset;

@@ -1,9 +1,9 @@
 import type { AbortSignalLike } from '@moldau/base';
-import type { Message, PartitionName } from '@moldau/client';
+import { LogTruncatedError, type PartitionName, type TopicDescription } from '@moldau/client';
 import type { TaskState } from '../state/task-state.ts';
 import { TopologyError } from '../topology-error.ts';
 import type { Context } from './context.ts';
-import { type Cursor, lagOf, readLogs } from './read-logs.ts';
+import { type Chunk, type Cursor, lagOf, readLogs } from './read-logs.ts';
 import type { TaskStatus } from './status.ts';
 
 const PROGRESS_INTERVAL_MS = 1_000;
@@ -23,7 +23,7 @@ export interface CopyParts {
   /** Whether the logs are changelogs, rather than the source of a global table. */
   readonly isChangelog: boolean;
   /** Stores records, and the offset after them. */
-  readonly apply: (log: CopiedLog, messages: readonly Message[], offset: bigint) => Promise<void>;
+  readonly apply: (chunk: Chunk<CopiedLog>) => Promise<void>;
 }
 
 /** Brings local state up to date with its changelogs, or with the source of a global table. */
@@ -80,13 +80,18 @@ export class StateCopy {
     const isOfOtherLogs = names.length > 0 && names.find((name) => name.startsWith(RESTORE_MARK)) !== mark;
     const reason = isOfOtherLogs
       ? 'the cluster was restored from a backup'
-      : whole.map((log) => this.#mismatchOf(log)).find((each) => each !== undefined);
+      : (whole.map((log) => this.#mismatchOf(log)).find((each) => each !== undefined) ??
+        (await this.#truncation(topics, signal)));
     if (reason !== undefined) {
       logger.warn('streams.state_discarded', { task: id, reason });
       await state.wipe();
     }
     if (mark !== undefined) await state.commit(new Map([[mark, 0n]]));
-    this.#cursors = whole.map((log) => ({ ...log, offset: state.checkpoint.get(log.name) ?? log.offset }));
+    this.#cursors = whole.map((log) => ({
+      ...log,
+      offset: state.checkpoint.get(log.name) ?? log.offset,
+      leaderEpoch: state.epochOf(log.name),
+    }));
   }
 
   /** Reads up to the ends that {@link locate} found, and reports the progress. */
@@ -114,14 +119,39 @@ export class StateCopy {
 
   async #copy(until: 'end' | 'stop', signal: AbortSignalLike, onChunk: () => unknown): Promise<void> {
     const { settings, counters } = this.#context;
-    for await (const { cursor, messages, offset } of readLogs(settings.client, this.#cursors ?? [], {
+    for await (const chunk of readLogs(settings.client, this.#cursors ?? [], {
       until,
       signal,
     })) {
-      await this.#parts.apply(cursor, messages, offset);
-      this.restoredCount += messages.length;
-      counters.restored += messages.length;
+      await this.#parts.apply(chunk);
+      this.restoredCount += chunk.messages.length;
+      counters.restored += chunk.messages.length;
       onChunk();
+    }
+  }
+
+  /** Returns why the state has records that a log has lost. The log may have grown to the checkpoint again. */
+  async #truncation(topics: readonly TopicDescription[], signal: AbortSignalLike): Promise<string | undefined> {
+    const { state, logs } = this.#parts;
+    const assignments = logs.flatMap(({ name, topic, partition }) => {
+      const [from, leaderEpoch] = [state.checkpoint.get(name), state.epochOf(name)];
+      // Only a new leader loses records.
+      const isSameLeader =
+        topics.find((each) => each.name === topic)?.partitions[partition]?.leaderEpoch === leaderEpoch;
+      return from === undefined || leaderEpoch < 0 || isSameLeader ? [] : { topic, partition, from, leaderEpoch };
+    });
+    if (assignments.length === 0) return undefined;
+    const until = assignments.map(({ topic, partition, from }) => ({ topic, partition, offset: from }));
+    const consumer = this.#context.settings.client.consumer({ assignments, until, signal, prefetchBytes: 1 });
+    try {
+      await consumer.batches().next();
+      return undefined;
+    } catch (error) {
+      if (!(error instanceof LogTruncatedError)) throw error;
+      this.#context.counters.truncations++;
+      return `${error.topic} has lost its records from offset ${error.divergentOffset} on, as in an unclean election`;
+    } finally {
+      await consumer.close();
     }
   }
 

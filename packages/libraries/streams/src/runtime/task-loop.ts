@@ -6,7 +6,8 @@
  * That is also right when the outcome is unknown, because offsets and changelogs are committed together.
  */
 import { type AbortSignalLike, sleep } from '@moldau/base';
-import { MoldauError } from '@moldau/client';
+import { LogTruncatedError, MoldauError } from '@moldau/client';
+import type { Wait } from '../time/outages.ts';
 import type { Context } from './context.ts';
 import { isCorruption, isTransient, retryMs } from './failures.ts';
 import type { GlobalTable } from './global-table.ts';
@@ -80,6 +81,10 @@ export class TaskLoop {
     stop.addEventListener('abort', notify);
   }
 
+  get waits(): readonly Wait[] {
+    return this.#parts.watch.waits;
+  }
+
   statuses(): readonly TaskStatus[] {
     const lagOf = this.#lags();
     return [...this.tasks.values()].map(({ id, phase: state, running, stored }) => {
@@ -120,12 +125,30 @@ export class TaskLoop {
 
   async #fetch(): Promise<void> {
     const { membership } = this;
-    for await (const batch of membership.consumer.batches()) {
-      // A task seeks when it begins to run, so a batch that arrives before can be dropped.
-      if (!membership.isLost) this.tasks.get(membership.taskOf(batch))?.running?.push(batch);
-      this.#notifier.notify();
+    for (let isOpen = true; isOpen; ) {
+      try {
+        for await (const batch of membership.consumer.batches()) {
+          // A task seeks when it begins to run, so a batch that arrives before can be dropped.
+          if (!membership.isLost) this.tasks.get(membership.taskOf(batch))?.running?.push(batch);
+          this.#notifier.notify();
+        }
+        isOpen = false;
+      } catch (error) {
+        if (!(error instanceof LogTruncatedError)) throw error;
+        this.#rewind(error);
+      }
     }
     if (!this.#stop.aborted) throw new MoldauError('CLOSED', 'the client was closed before the application');
+  }
+
+  /** Continues with the records that have replaced lost ones. The results of the lost ones stay. */
+  #rewind({ topic = '', partition = 0, divergentOffset }: LogTruncatedError): void {
+    const { membership } = this;
+    const { logger, counters } = this.#context;
+    counters.truncations++;
+    logger.warn('streams.source_truncated', { topic, partition, offset: Number(divergentOffset) });
+    membership.consumer.seek(topic, partition, divergentOffset);
+    this.tasks.get(membership.taskOf({ topic, partition }))?.running?.truncate(topic, divergentOffset);
   }
 
   async #step(): Promise<void> {

@@ -5,6 +5,7 @@ import { Lead } from '../time/lead.ts';
 import type { TimePlan } from '../topology/time-plan.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import type { Context } from './context.ts';
+import { mergesByTime } from './outage-watch.ts';
 import type { SourceQueue } from './source-queue.ts';
 import type { TimeWatch } from './time-watch.ts';
 
@@ -36,6 +37,7 @@ export class TaskTime {
   readonly #slowestMs: () => number;
   /** For the repartition topics that other sources wait for: the time up to which they need not. */
   readonly #clearThroughMs = new Map<SourceQueue, number>();
+  readonly #mergesByTime: boolean;
   #hasWarned = false;
 
   constructor(
@@ -51,6 +53,7 @@ export class TaskTime {
     this.#plan = plan;
     this.#task = task;
     this.#partition = partition;
+    this.#mergesByTime = mergesByTime(subtopology);
     this.#followed = queues.filter(({ source }) => plan.followed.has(source.name));
     const isFeeder = subtopology.sinks.some(({ name, isInternal }) => isInternal && plan.carried.has(name));
     this.#lead = isFeeder ? new Lead() : undefined;
@@ -84,8 +87,9 @@ export class TaskTime {
     return this.#task.advance();
   }
 
-  /** Whether the backlog of the feeders may still bring an empty source records before this time. */
+  /** Whether the end of an outage, or the backlog of the feeders, may still bring an empty source records before this time. */
   isAwaited(queue: SourceQueue, timeMs: number): boolean {
+    if (this.#mergesByTime && this.#watch.hasOutage(queue)) return true;
     return timeMs > (this.#clearThroughMs.get(queue) ?? Number.POSITIVE_INFINITY) && this.#watch.isFresh;
   }
 

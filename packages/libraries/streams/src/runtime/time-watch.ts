@@ -1,10 +1,12 @@
 import { type AbortSignalLike, sleep } from '@moldau/base';
-import { MoldauError, partitionKey } from '@moldau/client';
+import { MoldauError, type PartitionName, partitionKey } from '@moldau/client';
 import { FUTURE_MS_MAX } from '../task/progress.ts';
+import type { Wait } from '../time/outages.ts';
 import { type Sighting, TimeBoard } from '../time/time-board.ts';
 import type { Context } from './context.ts';
 import { retryMs } from './failures.ts';
 import { decodeMetadata } from './offset-metadata.ts';
+import { OutageWatch } from './outage-watch.ts';
 import { FETCH_WAIT_MS_MAX } from './source-queue.ts';
 
 /** Time between two looks, which follows the commit interval. Each partition costs a ms, if that is more. */
@@ -17,11 +19,20 @@ const CALL_TIMEOUT_MS = 5_000;
 const OUTAGE_MS_MIN = 2_000;
 /** A task has a backlog when it is so far behind, besides the time until its commit. */
 const BACKLOG_MS_MIN = 1_000;
+/** A partition with records whose commit stands for so long, besides the time until a commit, is reported. */
+const STALL_MS_MIN = 10_000;
+const STALL_REASON =
+  'its records are not processed: a transaction in it is open, or its task restores, waits or does not run';
+/** Time between two reports of waits, and the shortest outage that is reported. */
+const REPORT_MS = 1_000;
 
 /** Reads the commits of the group and the ends of its partitions again and again, and shows them to the board. */
 export class TimeWatch {
   readonly board: TimeBoard;
   readonly #context: Context;
+  readonly #outageWatch: OutageWatch;
+  /** The partitions with records after their commit, and since when that commit stands. */
+  readonly #unprocessed = new Map<string, Wait & { readonly committed: bigint | undefined }>();
   readonly #onChange: () => void;
   /** The names in the topology, by those in the cluster. */
   readonly #sources: ReadonlyMap<string, string>;
@@ -37,6 +48,7 @@ export class TimeWatch {
     const watched = subtopologies.filter(({ sources }) => sources.some(({ name }) => time.followed.has(name)));
     this.board = new TimeBoard(time, { ...settings, backlogAfterMs: BACKLOG_MS_MIN + 2 * settings.commitIntervalMs });
     this.#context = context;
+    this.#outageWatch = new OutageWatch(context);
     this.#onChange = onChange;
     this.#sources = new Map(watched.flatMap(({ sources }) => sources.map((each) => [plan.names.of(each), each.name])));
     const count = [...this.#sources.keys()].reduce((sum, topic) => sum + plan.topic(topic).partitionCount, 0);
@@ -49,7 +61,43 @@ export class TimeWatch {
     return this.#context.clock.nowMs() - this.#lookedAtMs < FETCH_WAIT_MS_MAX + this.#busyMs;
   }
 
+  /** The partitions that hold event time back, because they cannot take records or their records are not processed. */
+  get waits(): readonly Wait[] {
+    const { clock, settings } = this.#context;
+    const stalledAtMs = clock.nowMs() - STALL_MS_MIN - 2 * settings.commitIntervalMs;
+    const stalls = [...this.#unprocessed.values()].filter(({ sinceMs }) => sinceMs <= stalledAtMs);
+    const outages = this.#outageWatch.outages.waits.filter(({ sinceMs }) => sinceMs <= clock.nowMs() - REPORT_MS);
+    return [...new Map([...stalls, ...outages].map((each) => [partitionKey(each), each])).values()];
+  }
+
+  /** Whether the producers of a source may hold records that they could not deliver. */
+  hasOutage(source: PartitionName): boolean {
+    return this.#outageWatch.outages.isConfirmed(source);
+  }
+
   async run(stop: AbortSignalLike): Promise<void> {
+    await Promise.all([this.#keepLooking(stop), this.#outageWatch.run(stop), this.#keepReporting(stop)]);
+  }
+
+  async #keepReporting(stop: AbortSignalLike): Promise<void> {
+    const { timers, clock, throttle, logger } = this.#context;
+    for (; !stop.aborted; await sleep(timers, REPORT_MS, stop)) {
+      const { waits } = this;
+      const [first] = waits;
+      if (first === undefined) continue;
+      const { topic, partition, reason, sinceMs } = first;
+      const fields = {
+        topic,
+        partition,
+        reason,
+        waitedMs: Math.round(clock.nowMs() - sinceMs),
+        partitionCount: waits.length,
+      };
+      throttle.note('time waits', () => logger.warn('streams.time_waits', fields));
+    }
+  }
+
+  async #keepLooking(stop: AbortSignalLike): Promise<void> {
     const { timers, settings, plan } = this.#context;
     if (this.#sources.size === 0) return;
     const busyMs = this.#busyMs;
@@ -80,6 +128,7 @@ export class TimeWatch {
         (most, each) => (each.topic === topic ? Math.max(most, each.partition + 1) : most),
         plan.topic(topic).partitionCount,
       );
+      this.#outageWatch.notePartitionCount(topic, count);
       return Array.from({ length: count }, (_, partition) => ({ topic, partition, source, at: 'latest' as const }));
     });
     const ends = await admin.listOffsets(partitions, { ...call, isolation: 'read-uncommitted' });
@@ -89,7 +138,9 @@ export class TimeWatch {
       const { offset: committed, metadata = '' } = commitOf.get(partitionKey(name)) ?? {};
       const end = ends[index]?.offset ?? 0n;
       view += `${committed} ${end} ${metadata}\n`;
-      return { source, partition: name.partition, committed, end, report: decodeMetadata(metadata) };
+      this.#noteCommit(name, committed, end);
+      const isObstructed = this.#outageWatch.isDoubtful(name);
+      return { source, partition: name.partition, committed, end, isObstructed, report: decodeMetadata(metadata) };
     });
     this.#lookedAtMs = clock.nowMs();
     if (this.#lookedAtMs - nowMs >= OUTAGE_MS_MIN || this.#isInterrupted) this.board.interrupt(this.#lookedAtMs);
@@ -99,6 +150,20 @@ export class TimeWatch {
     const hasChanged = view !== this.#lastView;
     this.#lastView = view;
     return hasChanged;
+  }
+
+  #noteCommit({ topic, partition }: PartitionName, committed: bigint | undefined, end: bigint): void {
+    const key = partitionKey({ topic, partition });
+    const last = this.#unprocessed.get(key);
+    if ((committed ?? -1n) >= end) this.#unprocessed.delete(key);
+    else if (last === undefined || last.committed !== committed)
+      this.#unprocessed.set(key, {
+        topic,
+        partition,
+        committed,
+        reason: STALL_REASON,
+        sinceMs: this.#context.clock.nowMs(),
+      });
   }
 
   #failed({ code, message: reason }: MoldauError): void {

@@ -7,6 +7,7 @@ import type {
   ProducerRecord,
   Transaction,
 } from '@moldau/client';
+import { partsOf } from '@moldau/client/parts';
 import type { Context } from './context.ts';
 
 /** Memory of a record besides its key and value. */
@@ -16,8 +17,15 @@ const LINGER_MS = { 'exactly-once': 100, 'at-least-once': 5 };
 /** After this time without the cluster, the uncommitted work is discarded. It also bounds `close`. */
 const DELIVERY_TIMEOUT_MS = 30_000;
 
-/** The offsets after the committed records, by topic and partition. */
-export type Ends = ReadonlyMap<string, ReadonlyMap<number, bigint>>;
+/** The offsets of the records of one commit in a partition, and the epoch of the leader that has acknowledged the last. */
+interface Written {
+  readonly start: bigint;
+  readonly end: bigint;
+  readonly leaderEpoch: number;
+}
+
+/** By topic and partition. */
+export type Ends = ReadonlyMap<string, ReadonlyMap<number, Written>>;
 
 interface OpenTransaction {
   readonly transaction: Transaction;
@@ -37,7 +45,7 @@ export class Writer {
   #topics: string[] = [];
   #records: ProducerRecord[] = [];
   #backlogBytes = 0;
-  #ends = new Map<string, Map<number, bigint>>();
+  #ends = new Map<string, Map<number, Written>>();
 
   constructor(context: Context) {
     this.#context = context;
@@ -146,9 +154,11 @@ export class Writer {
   /** A batch without a known offset leaves the checkpoint behind. That is safe: a restore applies its records again. */
   #delivered({ topic, partition, baseOffset, recordCount, error }: DeliveryReport): void {
     if (error !== undefined || baseOffset < 0n) return;
-    const ends = getOrCreate(this.#ends, topic, () => new Map<number, bigint>());
+    const ends = getOrCreate(this.#ends, topic, () => new Map<number, Written>());
     const end = baseOffset + BigInt(recordCount);
-    if (end > (ends.get(partition) ?? 0n)) ends.set(partition, end);
+    const { start = baseOffset, end: lastEnd = 0n } = ends.get(partition) ?? {};
+    const { leaderEpoch = -1 } = partsOf(this.#context.settings.client).metadata.leader(topic, partition) ?? {};
+    if (end > lastEnd) ends.set(partition, { start, end, leaderEpoch });
   }
 }
 

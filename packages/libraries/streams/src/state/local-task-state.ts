@@ -25,6 +25,11 @@ export class LocalTaskState implements TaskState {
     return this.#head.checkpoint;
   }
 
+  epochOf(name: string): number {
+    const { checkpoint, epochs } = this.#head;
+    return epochs?.find(([each, offset]) => each === name && offset === `${checkpoint.get(name)}`)?.[2] ?? -1;
+  }
+
   get savedAtMs(): number {
     return this.#head.savedAtMs;
   }
@@ -53,13 +58,21 @@ export class LocalTaskState implements TaskState {
     return drained;
   }
 
-  async commit(offsets: Checkpoint): Promise<void> {
+  async commit(offsets: Checkpoint, epochs: ReadonlyMap<string, number> = new Map()): Promise<void> {
     this.#database.usable();
     const writes: Write[] = [];
     for (const store of this.#stores.values()) store.seal(writes);
     const { checkpoint } = this.#head;
     if (writes.length === 0 && [...offsets].every(([name, offset]) => checkpoint.get(name) === offset)) return;
-    this.#head = { ...this.#head, checkpoint: new Map([...checkpoint, ...offsets]), savedAtMs: this.#clock.wallMs() };
+    this.#head = {
+      ...this.#head,
+      checkpoint: new Map([...checkpoint, ...offsets]),
+      epochs: [
+        ...(this.#head.epochs ?? []).filter(([name]) => !offsets.has(name)),
+        ...[...epochs].map(([name, epoch]) => [name, `${offsets.get(name)}`, epoch] as const),
+      ],
+      savedAtMs: this.#clock.wallMs(),
+    };
     await this.#database.write(writes, this.#head);
     for (const store of this.#stores.values()) store.release();
   }
@@ -68,16 +81,16 @@ export class LocalTaskState implements TaskState {
     for (const store of this.#stores.values()) store.rollback();
   }
 
-  async restore(name: string, records: readonly Change[], offset: bigint): Promise<void> {
+  async restore(name: string, records: readonly Change[], offset: bigint, leaderEpoch = -1): Promise<void> {
     assert(this.bufferedBytes === 0, 'a task that restores has no writes of its own', { task: this.#head.task });
     const store = this.#store(name);
     for (const record of records) store.apply(record);
     store.drain();
-    await this.commit(new Map([[name, offset]]));
+    await this.commit(new Map([[name, offset]]), new Map([[name, leaderEpoch]]));
   }
 
   async wipe(): Promise<void> {
-    this.#head = { ...this.#head, checkpoint: new Map(), savedAtMs: this.#clock.wallMs() };
+    this.#head = { ...this.#head, checkpoint: new Map(), epochs: [], savedAtMs: this.#clock.wallMs() };
     await this.#database.wipe();
     this.rollback();
     for (const store of this.#stores.values()) store.release();

@@ -21,6 +21,11 @@ export interface Head {
   readonly task: string;
   readonly stores: readonly LocalStoreSpec[];
   readonly checkpoint: Checkpoint;
+  /**
+   * The leader epoch of the record before an offset, by changelog. Versions before 0.2 move the checkpoint and leave
+   * this as it is, so an epoch counts only while its offset is that of the checkpoint.
+   */
+  readonly epochs?: readonly (readonly [name: string, offset: string, leaderEpoch: number])[];
   readonly savedAtMs: number;
 }
 

@@ -42,6 +42,8 @@ export interface TaskState {
   committed(name: string): CommittedStore;
   /** Offsets of the last `commit` or `restore`. A changelog that is missing here is read from its start. */
   readonly checkpoint: Checkpoint;
+  /** Returns the leader epoch of the record before the checkpoint of a changelog; -1 if it is unknown. */
+  epochOf(name: string): number;
   /**
    * Unix time of the last `commit` or `restore` that changed something, in ms. State that is behind its changelog and
    * older than `delete.retention.ms` may have missed tombstones: `wipe` it.
@@ -57,16 +59,18 @@ export interface TaskState {
    * before the next `commit`.
    *
    * @param offsets for each changelog that got records, the offset after the last one
+   * @param epochs the leader epochs of these last records
    */
-  commit(offsets: Checkpoint): Promise<void>;
+  commit(offsets: Checkpoint, epochs?: ReadonlyMap<string, number>): Promise<void>;
   /** Forgets all writes that were not passed to `commit`. */
   rollback(): void;
   /**
    * Applies committed records of a changelog. No writes may be buffered. The promise is like that of `commit`.
    *
    * @param offset the next offset to read
+   * @param leaderEpoch of the record before it
    */
-  restore(store: string, records: readonly Change[], offset: bigint): Promise<void>;
+  restore(store: string, records: readonly Change[], offset: bigint, leaderEpoch?: number): Promise<void>;
   /** Deletes all data and the checkpoint. */
   wipe(): Promise<void>;
   /** Forgets the buffered writes, and keeps the rest for the next `open`. */

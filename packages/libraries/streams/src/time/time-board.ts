@@ -20,10 +20,12 @@ export interface Sighting {
   readonly report: TimeReport;
   /** The high watermark, read after the commits. Open transactions lie below it. */
   readonly end: bigint;
+  /** Whether it may be unable to take records, or its producers may still retry. It is not quiet then. */
+  readonly isObstructed?: boolean;
 }
 
 export interface TimeOptions {
-  /** Time without a new record after which a partition that is read to its end is quiet. */
+  /** Time without a new record and without an obstacle after which a partition that is read to its end is quiet. */
   readonly quietAfterMs: number;
   /** If set, the time of a quiet partition is at least the wall clock minus this. */
   readonly wallClockDelayMs?: number | undefined;
@@ -39,7 +41,7 @@ export interface Moment {
 
 interface Seen {
   sighting: Sighting;
-  /** Time since which the end is the same. */
+  /** Time since which the end is the same, although the partition could take records. */
   sameSinceMs: number;
   isQuiet: boolean;
   /** An earlier end. A task has a backlog while it is below it; the present end is always a little ahead. */
@@ -108,7 +110,7 @@ export class TimeBoard {
     const seen = getOrCreate(partitions, partition, () => {
       return { sighting, sameSinceMs: nowMs, isQuiet: false, goal: end, next, marks: new Marks() };
     });
-    if (end !== seen.sighting.end) seen.sameSinceMs = nowMs;
+    if (end !== seen.sighting.end || sighting.isObstructed) seen.sameSinceMs = nowMs;
     seen.sighting = sighting;
     seen.isQuiet = (committed ?? -1n) >= end && nowMs - seen.sameSinceMs >= this.#options.quietAfterMs;
     if (isFilling || nowMs >= seen.next.atMs) {

@@ -10,6 +10,8 @@ export interface StoreSpec {
   readonly layout: string;
   /** Whether the task calls `range`. */
   readonly isOrdered: boolean;
+  /** Whether its step drops or misses records that come after newer ones. */
+  readonly closesWindows?: boolean;
   /** Missing for the stores of joins and suppression, which cannot be queried. */
   readonly reader?: StoreReader | undefined;
 }

@@ -66,7 +66,13 @@ export function windowedTable<K, V, A>(
   const [encodeKey, encode] = [encoderOf(name, codecs.key), encoderOf(name, value)];
   const decode = decoderOf(name, value, 'state');
   const read = (stamped: Uint8Array | undefined): Stamped<A | null> => (stamped ? unstamp(stamped, decode) : ABSENT);
-  const spec = { name, layout: layoutOf(shape.layout, aggregation), isOrdered: true, reader: readerOf(shape, codecs) };
+  const spec = {
+    name,
+    layout: layoutOf(shape.layout, aggregation),
+    isOrdered: true,
+    closesWindows: true,
+    reader: readerOf(shape, codecs),
+  };
   let isOldNeeded = false;
   const lookups = perTask((): { find: (key: Windowed<K>) => Stamped<A | null> } => ({ find: () => ABSENT }));
   let isClosing = isCarried(flow.time);

@@ -27,7 +27,23 @@ export interface Origin {
   readonly offset: bigint;
 }
 
+/**
+ * Tells a record from a later one with the same offset, which a partition gets after an unclean election or a restore.
+ * Epochs count only within the topic of that id: a mirror has the same offsets, and epochs of its own.
+ */
+export interface RecordEpoch {
+  readonly topicId: string;
+  readonly leaderEpoch: number;
+}
+
+/** The offset after a record, as a sink stores it, with the epoch of that record. */
+export interface StoredOffset extends Origin {
+  readonly epoch?: RecordEpoch | undefined;
+}
+
 export interface SinkRecord extends ConnectRecord {
   /** Transforms do not change it. */
   readonly origin: Origin;
+  /** A sink that stores its offsets stores this too. Missing if it is unknown. */
+  readonly epoch?: RecordEpoch | undefined;
 }

@@ -1,6 +1,6 @@
 import type { Logger } from '@moldau/base';
 import type { PartitionName } from '@moldau/client';
-import type { ConnectRecord, Origin, SinkRecord } from '../data/record.ts';
+import type { ConnectRecord, Origin, SinkRecord, StoredOffset } from '../data/record.ts';
 import type { ConfigOf, ConfigSchema, RawConfig } from './config.ts';
 import type { Configurable } from './parse-config.ts';
 
@@ -98,10 +98,15 @@ export interface SinkTask {
    */
   flush?(ends: readonly Origin[]): Promise<readonly Origin[] | undefined>;
   /**
-   * Returns offsets to continue at, if the task stores them itself. `restoreId` is given if the cluster was restored from a
+   * Returns offsets to continue at, if the task stores them itself, each with the `epoch` of its last record. `restoreId` is given if the cluster was restored from a
    * backup. Offsets from before that restore would skip new records.
    */
-  assigned?(partitions: readonly PartitionName[], restoreId?: string): Promise<readonly Origin[] | undefined>;
+  assigned?(partitions: readonly PartitionName[], restoreId?: string): Promise<readonly StoredOffset[] | undefined>;
+  /**
+   * Called between `revoked` and `assigned` when a partition has lost its records from this offset on, so that new
+   * records have their offsets. The task sets its stored offset back. A task that stores offsets fails without this method.
+   */
+  truncated?(from: Origin): Promise<void>;
   /** Called after the last `flush` of these partitions. The task discards what it still holds of them. */
   revoked?(partitions: readonly PartitionName[]): Promise<void>;
   close?(): Promise<void>;

@@ -7,6 +7,7 @@ const PUT_MS = 60_000;
 
 export interface Slice extends PartitionName {
   readonly messages: readonly Message[];
+  readonly leaderEpoch?: number;
 }
 
 /** Divides records into puts by the speed of the sink, so that a slow one commits before it loses its partitions. */
@@ -28,9 +29,10 @@ export class PutSlices {
     const taken: Slice[] = [];
     const left: Slice[] = [];
     let room = Math.min(this.#records, this.#recordsMax);
-    for (const { topic, partition, messages } of this.isEmpty ? more() : this.#waiting) {
-      if (room > 0) taken.push({ topic, partition, messages: messages.slice(0, room) });
-      if (messages.length > room) left.push({ topic, partition, messages: messages.slice(room) });
+    for (const slice of this.isEmpty ? more() : this.#waiting) {
+      const { messages } = slice;
+      if (room > 0) taken.push({ ...slice, messages: messages.slice(0, room) });
+      if (messages.length > room) left.push({ ...slice, messages: messages.slice(room) });
       room = Math.max(room - messages.length, 0);
     }
     this.#waiting = left;

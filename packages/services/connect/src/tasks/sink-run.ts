@@ -6,13 +6,15 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { JobQueue } from '@moldau/base';
 import {
   type Consumer,
+  LogTruncatedError,
   type Message,
   type MessageBatch,
   type PartitionName,
   type Producer,
   partitionKey,
 } from '@moldau/client';
-import type { Origin, SinkRecord } from '../data/record.ts';
+import { partsOf } from '@moldau/client/parts';
+import type { Origin, SinkRecord, StoredOffset } from '../data/record.ts';
 import type { ConfigOf } from '../sdk/config.ts';
 import type { SinkConnector, SinkTask } from '../sdk/connector.ts';
 import { configOf } from '../sdk/parse-config.ts';
@@ -49,7 +51,11 @@ export class SinkRun {
   readonly #slices: PutSlices;
   readonly #calls = new JobQueue(1);
   readonly #owned = new Set<string>();
+  /** The partitions for which the task has returned an offset of its own. */
+  readonly #selfStored = new Set<string>();
   readonly #progress = new Map<string, Progress>();
+  /** The first offset that was read of each partition since its assignment. */
+  readonly #firsts = new Map<string, bigint>();
   /** The bytes of the records that the connector holds, for their dead letters. */
   readonly #originals = new WeakMap<Origin, Message>();
   readonly #deadLetters: Promise<void>[] = [];
@@ -140,13 +146,29 @@ export class SinkRun {
   }
 
   async #read(): Promise<void> {
+    while (!this.#queue.isClosed) {
+      try {
+        return await this.#readBatches();
+      } catch (error) {
+        if (!(error instanceof LogTruncatedError)) throw error;
+        const { topic = '', partition = 0, divergentOffset: offset } = error;
+        await this.#call((task) => this.#rewind(task, { topic, partition, offset }));
+      }
+    }
+  }
+
+  async #readBatches(): Promise<void> {
     for await (const batch of this.#consumer.batches()) {
       let bytes = 0;
       for (const { key, value, headers } of batch.messages) {
         bytes += OVERHEAD_BYTES + (key?.length ?? 0) + (value?.length ?? 0);
         for (const header of headers) bytes += header.value?.length ?? 0;
       }
-      if (this.#owned.has(partitionKey(batch))) this.#queue.push(batch, bytes);
+      const key = partitionKey(batch);
+      if (this.#owned.has(key)) {
+        if (!this.#firsts.has(key)) this.#firsts.set(key, batch.messages[0]?.offset ?? 0n);
+        this.#queue.push(batch, bytes);
+      }
       await this.#queue.room();
       if (this.#queue.isClosed) return;
     }
@@ -183,14 +205,57 @@ export class SinkRun {
     const starts = (await this.#waitFor('take its partitions', task.assigned?.(partitions, cluster?.restoreId))) ?? [];
     const assigned = this.#assigned();
     const added = new Set(partitions.map(partitionKey).filter((key) => assigned.has(key)));
-    for (const start of starts)
-      if (added.has(partitionKey(start))) this.#consumer.seek(start.topic, start.partition, start.offset);
+    for (const start of starts.filter((each) => added.has(partitionKey(each)))) {
+      this.#selfStored.add(partitionKey(start));
+      this.#seek(start);
+    }
+  }
+
+  #seek({ topic, partition, offset, epoch }: StoredOffset): void {
+    if (epoch?.topicId === this.#topicIdOf(topic))
+      this.#consumer.seek(topic, partition, offset, { leaderEpoch: epoch.leaderEpoch });
+    // The offset of the group has an epoch, which a seek would discard.
+    else if (this.#consumer.position(topic, partition) !== offset) this.#consumer.seek(topic, partition, offset);
+  }
+
+  #topicIdOf(topic: string): string {
+    return partsOf(this.#attempt.client).metadata.topic(topic)?.topicId ?? '';
+  }
+
+  /** Gives a partition to the task anew, so that it gets the records that have replaced those from this offset on. */
+  async #rewind(task: SinkTask, from: Origin): Promise<void> {
+    const { topic, partition } = from;
+    const key = partitionKey(from);
+    if (!this.#assigned().has(key)) return;
+    const loss = `Partition ${partition} of ${topic} has lost its records from offset ${from.offset} on, as in an unclean election or a restore.`;
+    if (this.#selfStored.has(key) && task.truncated === undefined)
+      throw new Error(`${loss} The connector stores its own offsets: set them back to ${from.offset}, and restart it.`);
+    this.#attempt.context.warn(
+      `truncated ${key}`,
+      `${loss} The sink keeps what it has written of them, and continues with the new records.`,
+    );
+    const progress = this.#progress.get(key);
+    const durable =
+      (task.flush === undefined ? progress?.end : progress?.committed) ?? this.#firsts.get(key) ?? from.offset;
+    // biome-ignore lint/complexity/useMathMinMax: Math.min does not take a bigint
+    const offset = durable < from.offset ? durable : from.offset;
+    await this.#revoke(task, [{ topic, partition }]);
+    await this.#waitFor('set its offset back', task.truncated?.(from));
+    if (!this.#assigned().has(key)) return;
+    this.#consumer.seek(topic, partition, offset);
+    await this.#attempt.link.notices.during(
+      'the cluster to commit offsets',
+      this.#consumer.commit([{ topic, partition, offset }]),
+    );
+    await this.#assign(task, [{ topic, partition }]);
   }
 
   async #revoke(task: SinkTask, partitions: readonly PartitionName[]): Promise<void> {
     for (const key of partitions.map(partitionKey)) {
       this.#owned.delete(key);
       this.#progress.delete(key);
+      this.#firsts.delete(key);
+      this.#selfStored.delete(key);
     }
     this.#queue.drop((batch) => !this.#owned.has(partitionKey(batch)));
     this.#slices.drop((slice) => !this.#owned.has(partitionKey(slice)));
@@ -202,7 +267,8 @@ export class SinkRun {
     const { link, pipeline, errors } = this.#attempt;
     const records: SinkRecord[] = [];
     let bad: { readonly origin: Origin; readonly cause: unknown } | undefined;
-    for (const { topic, partition, messages } of this.#slices.next(() => this.#queue.take())) {
+    for (const { topic, partition, messages, leaderEpoch = -1 } of this.#slices.next(() => this.#queue.take())) {
+      const epoch = leaderEpoch < 0 ? undefined : { topicId: this.#topicIdOf(topic), leaderEpoch };
       let last: Message | undefined;
       let end = 0n;
       link.topics.add(topic);
@@ -216,7 +282,7 @@ export class SinkRun {
           onResult: (record, message) => {
             if (record === null) return;
             if (errors.deadLetterTopic !== '') this.#originals.set(record.origin, message);
-            records.push(record);
+            records.push({ ...record, epoch });
           },
           onFailure: (message, step) =>
             this.#report(message, {

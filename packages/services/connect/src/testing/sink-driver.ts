@@ -1,6 +1,6 @@
 import { getOrCreate } from '@moldau/base';
 import type { PartitionName } from '@moldau/client';
-import type { ConnectRecord, Origin, SinkRecord } from '../data/record.ts';
+import type { ConnectRecord, Origin, RecordEpoch, SinkRecord } from '../data/record.ts';
 import type { ConfigOf, ConfigSchema, RawConfig } from '../sdk/config.ts';
 import type { SinkConnector, SinkContext, SinkTask } from '../sdk/connector.ts';
 import type { Notices } from '../tasks/task-notices.ts';
@@ -24,9 +24,11 @@ export class SinkDriver<S extends ConfigSchema = ConfigSchema> implements AsyncD
   readonly status: Notices;
   /** Given to `assigned`. Set it to test a cluster that was restored from a backup. */
   restoreId: string | undefined;
+  /** Given to the records that are appended from now on. */
+  epoch: RecordEpoch | undefined;
   readonly #connector: SinkConnector<S>;
   readonly #context: Omit<SinkContext<ConfigOf<S>>, 'signal'>;
-  readonly #log: SinkRecord[] = [];
+  #log: SinkRecord[] = [];
   readonly #partitions = new Map<string, Partition>();
   #open: { readonly task: SinkTask; readonly abort: AbortController } | undefined;
 
@@ -47,7 +49,8 @@ export class SinkDriver<S extends ConfigSchema = ConfigSchema> implements AsyncD
   async put(records: readonly ConnectRecord[]): Promise<void> {
     for (const record of records) {
       const name = { topic: record.topic, partition: record.partition ?? 0 };
-      this.#log.push({ ...record, ...name, origin: { ...name, offset: this.#partition(name).end++ } });
+      const origin = { ...name, offset: this.#partition(name).end++ };
+      this.#log.push({ ...record, ...name, origin, ...(this.epoch && { epoch: this.epoch }) });
     }
     await this.#deliverThen();
   }
@@ -72,6 +75,19 @@ export class SinkDriver<S extends ConfigSchema = ConfigSchema> implements AsyncD
     await this.commit();
     await this.#deliverThen(async (task) => task.revoked?.([...this.#partitions.values()].map(nameOf)));
     this.#unassign();
+  }
+
+  /** Loses the records of a partition from this offset on, as an unclean election does, and tells the task. */
+  async truncate(from: Origin): Promise<void> {
+    const partition = this.#partition(from);
+    await this.#deliverThen(async (task) => {
+      await task.revoked?.([nameOf(from)]);
+      await task.truncated?.(from);
+    });
+    this.#log = this.#log.filter(({ origin }) => this.#partition(origin) !== partition || origin.offset < from.offset);
+    partition.end = from.offset;
+    if (partition.committed > from.offset) partition.committed = from.offset;
+    partition.position = undefined;
   }
 
   /** Closes the task without a commit. */

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { present, utf8Encode } from '@moldau/base';
+import { INT32_MAX, present, utf8Encode } from '@moldau/base';
 import {
   type Assignment,
   type Client,
@@ -22,6 +22,7 @@ import {
   type SourceBatch,
   type SourceConnector,
   type SourceContext,
+  type SourceOffset,
 } from '@moldau/connect';
 import { ON_GAP, reportGap } from '../services/gap.ts';
 import { CLUSTER_FIELDS, checkCluster, clusterClient, clusterError } from './source-cluster.ts';
@@ -80,12 +81,7 @@ export const kafkaSource: SourceConnector = defineSource({
       : checkCluster(config),
   tasksMax: () => Number.MAX_SAFE_INTEGER,
   isExactlyOnce: () => true,
-  checkOffset: ({ partition, offset }) =>
-    typeof partition['topic'] === 'string' &&
-    Number.isInteger(partition['partition']) &&
-    (offset === null || (Number.isSafeInteger(offset['offset']) && Number(offset['offset']) >= 0))
-      ? undefined
-      : 'The partition must be like {"topic":"orders","partition":0}, and the offset like {"offset":12}.',
+  checkOffset,
   async *poll(context) {
     const { config, signal, logger } = context;
     if (signal.aborted) return;
@@ -101,6 +97,16 @@ export const kafkaSource: SourceConnector = defineSource({
     }
   },
 });
+
+function checkOffset({ partition, offset }: SourceOffset): string | undefined {
+  const isOffset = offset === null || (Number.isSafeInteger(offset['offset']) && Number(offset['offset']) >= 0);
+  if (typeof partition['topic'] !== 'string' || !Number.isInteger(partition['partition']) || !isOffset)
+    return 'The partition must be like {"topic":"orders","partition":0}, and the offset like {"offset":12}.';
+  const epoch = offset?.['leaderEpoch'] ?? -1;
+  return Number.isInteger(epoch) && Number(epoch) >= -1 && Number(epoch) <= INT32_MAX
+    ? undefined
+    : `The leaderEpoch must be a whole number from -1 to ${INT32_MAX}. Leave it out when you change the offset.`;
+}
 
 /** Copies until the partitions to copy change, or one must start again. */
 async function* copy(context: Context, client: Client, offsets: Map<string, JsonObject>): AsyncGenerator<SourceBatch> {

@@ -10,7 +10,7 @@
  * their folders, each folder has its own chain.
  */
 
-import type { SinkRecord } from '@moldau/connect';
+import type { RecordEpoch, SinkRecord } from '@moldau/connect';
 import type { ObjectContent } from './object-format.ts';
 import type { Store } from './store.ts';
 
@@ -20,6 +20,8 @@ const END_OFFSET = 'end-offset';
 const LAST_TIMESTAMP = 'last-timestamp';
 const FIRST_TIMESTAMP = 'first-timestamp';
 const MAX_TIMESTAMP = 'max-timestamp';
+/** `EPOCH TOPIC_ID` of the last record. One that has replaced a lost record has a later epoch, whatever its timestamp. */
+const LAST_EPOCH = 'last-epoch';
 /** Under another partitioner an object does not have all records of its folder that it spans. */
 const PARTITIONER = 'partitioner';
 
@@ -31,10 +33,11 @@ export interface Span {
   readonly lastTimestamp: string;
   /** In a folder of its own choice, a record of a later topic is seldom the first or the last. */
   readonly maxTimestamp: number;
+  readonly lastEpoch: RecordEpoch | undefined;
 }
 
 /** Returns the span of an object that gets one more record, or of a new one. */
-export function extendSpan(span: Span | undefined, { origin, timestamp }: SinkRecord): Span {
+export function extendSpan(span: Span | undefined, { origin, timestamp, epoch }: SinkRecord): Span {
   const time = String(timestamp ?? -1);
   const { start = origin.offset, firstTimestamp = time } = span ?? {};
   return {
@@ -43,6 +46,7 @@ export function extendSpan(span: Span | undefined, { origin, timestamp }: SinkRe
     end: origin.offset + 1n,
     lastTimestamp: time,
     maxTimestamp: Math.max(span?.maxTimestamp ?? -1, timestamp ?? -1),
+    lastEpoch: epoch,
   };
 }
 
@@ -87,6 +91,7 @@ export class PartitionObjects {
       return 'begins';
     }
     if (
+      isOfLaterEpoch(own, found) ||
       own.maxTimestamp > found.maxTimestamp ||
       (own.start === found.start && own.firstTimestamp !== found.firstTimestamp) ||
       (own.end === found.end && own.lastTimestamp !== found.lastTimestamp)
@@ -101,6 +106,7 @@ export class PartitionObjects {
       [FIRST_TIMESTAMP]: span.firstTimestamp,
       [LAST_TIMESTAMP]: span.lastTimestamp,
       [MAX_TIMESTAMP]: String(span.maxTimestamp),
+      ...(span.lastEpoch && { [LAST_EPOCH]: `${span.lastEpoch.leaderEpoch} ${span.lastEpoch.topicId}` }),
       ...(this.#partitioner !== undefined && { [PARTITIONER]: this.#partitioner }),
     };
     await this.#store.create({ name: this.#prefix + digitsOf(span.start) + extension, bytes, type, metadata, tags });
@@ -137,7 +143,9 @@ export class PartitionObjects {
       );
     }
     const maxTimestamp = Number(metadata[MAX_TIMESTAMP] ?? Number.POSITIVE_INFINITY);
-    return { start: last.start, end: BigInt(end), firstTimestamp: first, lastTimestamp, maxTimestamp };
+    const [, leaderEpoch, topicId] = /^(\d+) (\S+)$/.exec(metadata[LAST_EPOCH] ?? '') ?? [];
+    const lastEpoch = topicId === undefined ? undefined : { topicId, leaderEpoch: Number(leaderEpoch) };
+    return { start: last.start, end: BigInt(end), firstTimestamp: first, lastTimestamp, maxTimestamp, lastEpoch };
   }
 
   /**
@@ -160,9 +168,14 @@ export class PartitionObjects {
   }
 
   #taken(start: bigint): Error {
-    const why = 'has other records than the topic, which may have been created again or restored';
+    const why =
+      'has other records than the topic, which may have been created again or restored, or have lost records in an unclean election';
     return new Error(`The object ${this.#prefix}${digitsOf(start)} ${why}. Move the objects, or change topics.dir.`);
   }
+}
+
+function isOfLaterEpoch({ lastEpoch: own }: Span, { lastEpoch: stored }: Span): boolean {
+  return own !== undefined && own.topicId === stored?.topicId && own.leaderEpoch > stored.leaderEpoch;
 }
 
 function digitsOf(offset: bigint): string {

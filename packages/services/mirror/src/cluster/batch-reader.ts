@@ -74,7 +74,7 @@ export class BatchReader {
     const position = { topicId, partition, offset, leaderEpoch, lastFetchedEpoch: -1 };
     broker.stream.send({
       ...NOTHING,
-      subscribe: [{ subscription: number, ...position, creditBytes, readCommitted: false, rack: '' }],
+      subscribe: [{ subscription: number, ...position, creditBytes, readCommitted: false, rack: '', confirm: false }],
     });
     return subscription;
   }

@@ -23,7 +23,7 @@ type Key = `${(typeof KINDS)[number]}/${string}`;
 export class LinkStore {
   readonly #client: Client;
   readonly #values = new Map<string, Uint8Array>();
-  #read = { topicId: '', endOffset: 0 };
+  #read = { topicId: '', endOffset: 0, leaderEpoch: -1 };
   #refreshed: Promise<unknown> = Promise.resolve();
   #producer: ReturnType<typeof producerOf> | undefined;
 
@@ -115,7 +115,8 @@ export class LinkStore {
     }
   }
 
-  async #readOn({ timeoutMs }: Call, signal: AbortSignalLike): Promise<void> {
+  async #readOn(call: Call, signal: AbortSignalLike): Promise<void> {
+    const { timeoutMs } = call;
     const parts = partsOf(this.#client);
     try {
       const queries = [EARLIEST, LATEST].map((timestamp) => ({ ...AT, timestamp }));
@@ -123,21 +124,27 @@ export class LinkStore {
         ({ offset }) => offset,
       );
       const topicId = parts.metadata.topic(TOPIC)?.topicId ?? '';
-      if (topicId !== this.#read.topicId) this.#startOver(topicId);
+      if (topicId !== this.#read.topicId || end < this.#read.endOffset) this.#startOver(topicId);
       const offset = Math.max(start, this.#read.endOffset);
       if (offset >= end) return;
       await using consumer = this.#client.consumer({
-        assignments: [{ ...AT, from: BigInt(offset) }],
+        assignments: [
+          { ...AT, from: BigInt(offset), leaderEpoch: offset === this.#read.endOffset ? this.#read.leaderEpoch : -1 },
+        ],
         until: [{ ...AT, offset: BigInt(end) }],
         prefetchBytes: READ_BYTES,
         signal,
       });
-      for await (const { messages, nextOffset } of consumer.progress()) {
+      for await (const { messages, nextOffset, leaderEpoch = -1 } of consumer.progress()) {
         for (const message of messages) this.#apply(message);
-        this.#read.endOffset = Number(nextOffset);
+        this.#read = { topicId, endOffset: Number(nextOffset), leaderEpoch };
       }
       if (this.#read.endOffset < end) throw new MoldauError('CLOSED', 'the client is closed');
     } catch (error) {
+      if (hasCode(error, 'LOG_TRUNCATED')) {
+        this.#startOver('');
+        return await this.#readOn(call, signal);
+      }
       if (!hasCode(error, 'UNKNOWN_TOPIC_OR_PARTITION')) throw unreadableError(TOPIC, error);
       this.#startOver('');
     }
@@ -145,7 +152,7 @@ export class LinkStore {
 
   #startOver(topicId: string): void {
     this.#values.clear();
-    this.#read = { topicId, endOffset: 0 };
+    this.#read = { topicId, endOffset: 0, leaderEpoch: -1 };
   }
 
   #apply({ key, value }: Message): void {

@@ -11,12 +11,19 @@ type TopicResult = ResponseInput<typeof listOffsets>['topics'][number];
 type PartitionResult = TopicResult['partitions'][number];
 
 const READ_COMMITTED = 1;
+/** With this replica id, Kafka returns the end of the log as the latest offset. */
+const DEBUGGING_REPLICA_ID = -2;
 
 export function listOffsetsHandler(context: KafkaContext): KafkaHandler {
-  return kafkaHandler(listOffsets, async ({ topics, isolationLevel, timeoutMs }, call) => {
+  return kafkaHandler(listOffsets, async ({ topics, isolationLevel, replicaId, timeoutMs }, call) => {
     const access = context.authorizer.admit(call);
     const ports = { clock: context.requests.clock, timers: context.timers };
-    const search = { isCommittedOnly: isolationLevel === READ_COMMITTED, startedMs: ports.clock.nowMs(), timeoutMs };
+    const search = {
+      isCommittedOnly: isolationLevel === READ_COMMITTED,
+      isLogEnd: replicaId === DEBUGGING_REPLICA_ID,
+      startedMs: ports.clock.nowMs(),
+      timeoutMs,
+    };
     // One after the other, since each may read from disk.
     const answered = await inTurns(ports, topics, async ({ name, partitions }): Promise<TopicResult> => {
       const find = (asked: Topic['partitions'][number]) => listOffset(context, access, name, asked, search);
@@ -39,7 +46,8 @@ async function listOffset(
   const { topicId } = topic;
   try {
     const item = { topicId, partition: partitionIndex, leaderEpoch: currentLeaderEpoch, timestamp };
-    return { partitionIndex, errorCode: 0, ...(await findOffset(requests, access, item, search)) };
+    const { obstacle: _, ...found } = await findOffset(requests, access, item, search);
+    return { partitionIndex, errorCode: 0, ...found };
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     return rejected(error.code);

@@ -1,6 +1,7 @@
 import { errorNumber, NO_ERROR } from '@moldau/base';
 import { deleteRecords, listOffsets } from '@moldau/kafka-protocol';
 import { ApiService, type ListOffsetsItem, type ListOffsetsRequest, type ListOffsetsResult } from '@moldau/proto';
+import { endsWithObstacles } from '../../cluster/list-offsets.ts';
 import { partitionKey } from '../../partition-name.ts';
 import type { ClusterFacts } from '../cluster-facts.ts';
 import {
@@ -15,6 +16,8 @@ import {
 /** Isolation level at which the end of a partition is its last stable offset. The other one is 0. */
 export const READ_COMMITTED = 1;
 const ISOLATION_VERSION_MIN = 2;
+/** With this replica id, the latest offset is the end of the log instead of the high watermark. */
+const DEBUGGING_REPLICA_ID = -2;
 const UNKNOWN_TOPIC_ID = errorNumber('UNKNOWN_TOPIC_ID');
 
 export const OFFSET_CALLS: readonly KafkaCall[] = [
@@ -24,6 +27,18 @@ export const OFFSET_CALLS: readonly KafkaCall[] = [
     const requests = inRequests(items, ({ topicId, partition }) => `${topicId} ${partition}`);
     await Promise.all(requests.map((request) => find({ items: request, readCommitted }, results, context)));
     return { results: items.map((item) => results.get(item) ?? NOT_FOUND) };
+  }),
+
+  kafkaCall(endsWithObstacles, async (request, context) => {
+    const ends = new Map<ListOffsetsItem, ListOffsetsResult>();
+    const logEnds = new Map<ListOffsetsItem, ListOffsetsResult>();
+    await Promise.all([find(request, ends, context), find(request, logEnds, context, DEBUGGING_REPLICA_ID)]);
+    const results = request.items.map((item) => {
+      const end = ends.get(item) ?? NOT_FOUND;
+      const isAhead = (logEnds.get(item)?.offset ?? -1) > end.offset;
+      return isAhead ? { ...end, obstacle: 'its last records wait for a replica' } : end;
+    });
+    return { results };
   }),
 
   kafkaCall(ApiService.deleteRecords, async ({ items }, context) => {
@@ -58,15 +73,18 @@ const NOT_FOUND: ListOffsetsResult = {
   timestamp: -1,
   leaderEpoch: -1,
   currentLeader: undefined,
+  obstacle: undefined,
 };
 
 async function find(
   { items, readCommitted }: ListOffsetsRequest,
   results: Map<ListOffsetsItem, ListOffsetsResult>,
   context: KafkaCallContext,
+  replicaId = -1,
 ): Promise<void> {
   const wanted = withTopicNames(items, context.facts);
   const { topics } = await context.ask(listOffsets, (version) => ({
+    replicaId,
     ...(version >= ISOLATION_VERSION_MIN && readCommitted && { isolationLevel: READ_COMMITTED }),
     topics: wanted.map((topic) => ({
       name: topic.name,

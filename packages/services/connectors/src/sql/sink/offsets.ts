@@ -1,11 +1,16 @@
 import { type PartitionName, partitionKey } from '@moldau/client';
-import { type Origin, RetriableError } from '@moldau/connect';
+import { type Origin, RetriableError, type SinkRecord, type StoredOffset } from '@moldau/connect';
 import type { Kind } from '../column-type.ts';
 import { type Cell, type Database, quoteTable, type TableName, withParameters } from '../database.ts';
 import { writeChanges } from './statements.ts';
 import { SinkTables } from './tables.ts';
 
 const KEY_COUNT = 3;
+/**
+ * Has `OFFSET EPOCH TOPIC_ID`. Versions before 0.2, and operators, change only `next_offset`, so the epoch counts only
+ * while both offsets are the same.
+ */
+const EPOCH_COLUMN = 'leader_epoch';
 
 type RowField = { readonly name: string; readonly kind: Kind; readonly cell: Cell };
 
@@ -14,6 +19,10 @@ export class SinkOffsets {
   readonly #database: Database;
   readonly #table: TableName;
   readonly #connector: string;
+  /** The offsets as this task has last read or written them. */
+  readonly #known = new Map<string, StoredOffset>();
+  #hasEpochs = false;
+  #mayAddEpochs = false;
 
   constructor(database: Database, table: TableName, connector: string) {
     this.#database = database;
@@ -23,52 +32,97 @@ export class SinkOffsets {
 
   /** Creates the table if it is missing. */
   async create(): Promise<void> {
-    const fields = this.#fields({ topic: '', partition: 0, offset: 0n });
-    await new SinkTables(this.#database).ensure(
-      { table: this.#table, keyCount: KEY_COUNT, fields },
-      { canCreate: true, canEvolve: false },
-    );
+    const columns = await new SinkTables(this.#database).ensure(this.#needs([]), { canCreate: true, canEvolve: false });
+    this.#hasEpochs = columns.has(this.#database.dialect.fold(EPOCH_COLUMN));
+    this.#mayAddEpochs = !this.#hasEpochs;
+  }
+
+  /** Adds the column for epochs, outside of a transaction. Returns a warning if the database does not permit that. */
+  async addEpochs(): Promise<string | undefined> {
+    if (!this.#mayAddEpochs) return undefined;
+    this.#mayAddEpochs = false;
+    try {
+      const needs = this.#needs([{ name: EPOCH_COLUMN, kind: 'string', cell: null }]);
+      await new SinkTables(this.#database).ensure(needs, { canCreate: false, canEvolve: true });
+      this.#hasEpochs = true;
+      return undefined;
+    } catch (error) {
+      if (error instanceof RetriableError) throw error;
+      const { dialect } = this.#database;
+      const statement = `ALTER TABLE ${quoteTable(dialect, this.#table)} ADD COLUMN ${EPOCH_COLUMN} TEXT`;
+      return `The sink cannot store leader epochs, so it may skip records after an unclean election. Run ${statement}, and restart the task. ${String(error)}`;
+    }
   }
 
   /** Returns the offset of the next record of each of these partitions that has one stored. */
-  async read(partitions: readonly PartitionName[]): Promise<Origin[]> {
+  async read(partitions: readonly PartitionName[]): Promise<StoredOffset[]> {
+    const found = await this.#storedOf(partitions);
+    this.remember(found);
+    return found;
+  }
+
+  /** Notes offsets that are committed. */
+  remember(offsets: readonly StoredOffset[]): void {
+    for (const each of offsets) this.#known.set(partitionKey(each), each);
+  }
+
+  async #storedOf(partitions: readonly PartitionName[]): Promise<StoredOffset[]> {
     const wanted = new Set(partitions.map(partitionKey));
     return (await this.#stored()).filter((stored) => wanted.has(partitionKey(stored)));
   }
 
-  async #stored(): Promise<Origin[]> {
+  async #stored(): Promise<StoredOffset[]> {
     const { dialect } = this.#database;
-    const select = `SELECT topic, partition_id, next_offset FROM ${quoteTable(dialect, this.#table)}`;
+    const columns = `topic, partition_id, next_offset${this.#hasEpochs ? `, ${EPOCH_COLUMN}` : ''}`;
+    const select = `SELECT ${columns} FROM ${quoteTable(dialect, this.#table)}`;
     const { rows } = await this.#database.query(
       withParameters(
         dialect,
         (bind) => `${select} WHERE connector = ${bind(this.#connector)} AND next_offset IS NOT NULL`,
       ),
     );
-    return rows.map(([topic, id, offset]) => ({
-      topic: String(topic),
-      partition: Number(id),
-      offset: BigInt(String(offset)),
-    }));
+    return rows.map(([topic, id, offset, text]) => {
+      const [, at, leaderEpoch, topicId = ''] = /^(\d+) (\d{1,9}) (\S*)$/.exec(String(text)) ?? [];
+      const epoch = at === String(offset) ? { topicId, leaderEpoch: Number(leaderEpoch) } : undefined;
+      return { topic: String(topic), partition: Number(id), offset: BigInt(String(offset)), epoch };
+    });
+  }
+
+  /**
+   * Sets an offset back to where its partition has lost records, in a transaction. A row that another task has changed
+   * meanwhile stays: that task may have set it back already, and written new records.
+   */
+  async rewind(from: Origin): Promise<void> {
+    await this.#upsert([this.#fields(from).slice(0, KEY_COUNT)]);
+    const [stored] = await this.#storedOf([from]);
+    const known = this.#known.get(partitionKey(from));
+    if (stored === undefined || stored.offset < from.offset) return;
+    if (stored.offset === known?.offset && stored.epoch?.leaderEpoch === known.epoch?.leaderEpoch)
+      await this.#upsert([this.#fields(from)]);
   }
 
   /**
    * Stores the offsets after these records, as the first step of a transaction. A task that has lost its partitions may
    * still be writing. Both tasks therefore lock the rows, and the one that finds its records written gives up.
+   *
+   * @returns the stored offsets
    */
-  async advance(origins: readonly Origin[]): Promise<void> {
+  async advance(records: readonly SinkRecord[]): Promise<StoredOffset[]> {
+    const origins = records.map(({ origin, epoch }) => ({ ...origin, epoch }));
     const firsts = new Map(origins.toReversed().map((origin) => [partitionKey(origin), origin]));
     const lasts = [...new Map(origins.map((origin) => [partitionKey(origin), origin])).values()];
     // An upsert of only the key locks the row, and leaves its offset as it is.
     await this.#upsert(lasts.map((last) => this.#fields(last).slice(0, KEY_COUNT)));
-    for (const stored of await this.read(lasts)) {
+    for (const stored of await this.#storedOf(lasts)) {
       if (stored.offset <= (firsts.get(partitionKey(stored))?.offset ?? 0n)) continue;
       throw new RetriableError(
         `The database has the records of ${stored.topic}, partition ${stored.partition}, up to offset ${stored.offset}. ` +
           `The task continues there. If the topic was created again, delete its rows in ${this.#table.name}.`,
       );
     }
-    await this.#upsert(lasts.map((last) => this.#fields({ ...last, offset: last.offset + 1n })));
+    const ends = lasts.map((last) => ({ ...last, offset: last.offset + 1n }));
+    await this.#upsert(ends.map((end) => this.#fields(end)));
+    return ends;
   }
 
   /**
@@ -89,6 +143,11 @@ export class SinkOffsets {
     return stored.length > 0;
   }
 
+  #needs(more: readonly RowField[]) {
+    const fields = this.#fields({ topic: '', partition: 0, offset: 0n }).slice(0, KEY_COUNT + 1);
+    return { table: this.#table, keyCount: KEY_COUNT, fields: [...fields, ...more] };
+  }
+
   async #upsert(rows: readonly RowField[][]): Promise<void> {
     await writeChanges(
       this.#database,
@@ -96,12 +155,14 @@ export class SinkOffsets {
     );
   }
 
-  #fields({ topic, partition, offset }: Origin): RowField[] {
+  #fields({ topic, partition, offset, epoch }: StoredOffset): RowField[] {
+    const text = epoch === undefined ? null : `${offset} ${epoch.leaderEpoch} ${epoch.topicId}`;
     return [
       { name: 'connector', kind: 'string', cell: this.#connector },
       { name: 'topic', kind: 'string', cell: topic },
       { name: 'partition_id', kind: 'int32', cell: partition },
       { name: 'next_offset', kind: 'int64', cell: offset },
+      ...(this.#hasEpochs ? [{ name: EPOCH_COLUMN, kind: 'string', cell: text } as const] : []),
     ];
   }
 }

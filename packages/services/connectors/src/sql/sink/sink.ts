@@ -11,6 +11,7 @@ import {
   type SinkContext,
   type SinkRecord,
   type SinkTask,
+  type StoredOffset,
 } from '@moldau/connect';
 import {
   CONNECTION_FIELDS,
@@ -175,7 +176,10 @@ class SqlSinkTask implements SinkTask {
     this.#offsets = config['exactly.once'] ? new SinkOffsets(database, offsetsTable, connector) : undefined;
   }
 
-  async assigned(partitions: readonly PartitionName[], restoreId?: string): Promise<readonly Origin[] | undefined> {
+  async assigned(
+    partitions: readonly PartitionName[],
+    restoreId?: string,
+  ): Promise<readonly StoredOffset[] | undefined> {
     const offsets = this.#offsets;
     if (offsets === undefined) return undefined;
     await offsets.create();
@@ -190,16 +194,24 @@ class SqlSinkTask implements SinkTask {
     return inTransaction(this.#database, 'read', () => offsets.read(partitions));
   }
 
+  async truncated(from: Origin): Promise<void> {
+    await inTransaction(this.#database, 'write', async () => await this.#offsets?.rewind(from));
+  }
+
   /** Writes each batch in one transaction. */
   async put(records: readonly SinkRecord[]): Promise<void> {
     const size = Math.max(1, this.#context.config['batch.size']);
+    const warning = records[0]?.epoch && (await this.#offsets?.addEpochs());
+    if (warning !== undefined) this.#context.warn('epochs', warning);
     for (let start = 0; start < records.length; start += size) {
       const batch = records.slice(start, start + size);
       const rows = await this.#rowsOf(batch);
-      await inTransaction(this.#database, 'write', async () => {
-        await this.#offsets?.advance(batch.map(({ origin }) => origin));
+      const stored = await inTransaction(this.#database, 'write', async () => {
+        const ends = await this.#offsets?.advance(batch);
         await this.#write(rows);
+        return ends ?? [];
       });
+      this.#offsets?.remember(stored);
     }
   }
 

@@ -1,0 +1,102 @@
+/** Finds the partitions that cannot take records now, so that their producers wait and retry. */
+import { getOrCreate, present } from '@moldau/base';
+import type { Client } from '../client.ts';
+import { endsWithObstacles, LATEST, listOffsets } from '../cluster/list-offsets.ts';
+import { MoldauError } from '../errors.ts';
+import type { PartitionName } from '../partition-name.ts';
+import { partsOf } from '../parts-of.ts';
+import type { Admin, AdminOptions } from './admin.ts';
+import type { PartitionDescription } from './admin-types.ts';
+
+/** Whether the records of producers get through to the consumers of a partition. */
+export interface Intake extends PartitionName {
+  /** The high watermark; -1 if the leader has not answered. */
+  readonly end: number;
+  /** A clause that says why they do not; empty if they do. Records that are just being replicated are a reason too. */
+  readonly obstacle: string;
+}
+
+type Call = AdminOptions & { readonly timeoutMs: number };
+
+/** Asks each leader on its own, so that a lost one does not hide the others. A failure is an obstacle. */
+export async function intakesOf(client: Client, partitions: readonly PartitionName[], call: Call): Promise<Intake[]> {
+  const { metadata } = partsOf(client);
+  const byLeader = new Map<string | undefined, PartitionName[]>();
+  for (const each of partitions)
+    getOrCreate(byLeader, metadata.leader(each.topic, each.partition)?.address, () => []).push(each);
+  const ask = async (led: readonly PartitionName[]): Promise<Intake[]> => {
+    try {
+      return await askLeader(client, led, call);
+    } catch (error) {
+      if (!(error instanceof MoldauError)) throw error;
+      return led.map((each) => ({ ...each, end: -1, obstacle: `its leader does not answer (${error.message})` }));
+    }
+  };
+  return (await Promise.all([...byLeader.values()].map(ask))).flat();
+}
+
+async function askLeader(client: Client, led: readonly PartitionName[], call: Call): Promise<Intake[]> {
+  const queries = led.map((each) => ({ ...each, timestamp: LATEST }));
+  const options = { ...call, isolation: 'read-uncommitted', method: endsWithObstacles } as const;
+  const found = await listOffsets(partsOf(client), queries, options);
+  const unjudged = new Set(led.flatMap(({ topic }, index) => (found[index]?.obstacle === undefined ? topic : [])));
+  const shortages = await shortagesOf(client.admin(), [...unjudged], call);
+  return led.map((each, index) => {
+    const { offset: end, obstacle } = present(found[index], 'the end of a partition');
+    return { ...each, end, obstacle: obstacle ?? shortages.get(each.topic)?.get(each.partition) ?? '' };
+  });
+}
+
+/** Judges by the metadata, for leaders that name no obstacles: those of the Kafka protocol, and of Moldau before 0.2. */
+async function shortagesOf(
+  admin: Admin,
+  names: readonly string[],
+  call: Call,
+): Promise<ReadonlyMap<string, ReadonlyMap<number, string>>> {
+  const shortages = new Map<string, Map<number, string>>();
+  for (const { name, partitions } of names.length === 0 ? [] : await admin.describeTopics(names, call)) {
+    const short = partitions.filter((each) => each.isr.length < replicaCountOf(each));
+    if (short.length === 0) continue;
+    const minimum = await minimumOf(admin, name, call);
+    shortages.set(name, new Map(short.map((each) => [each.partition, shortageOf(each, minimum)])));
+  }
+  return shortages;
+}
+
+interface Minimum {
+  readonly replicas: number;
+  readonly zones: number;
+  readonly zoneOf: ReadonlyMap<number, string>;
+}
+
+/** Returns undefined if the user may not read the configs. */
+async function minimumOf(admin: Admin, name: string, call: Call): Promise<Minimum | undefined> {
+  try {
+    const [configs] = await admin.describeConfigs([{ type: 'topic', name }], call);
+    const numberOf = (config: string): number =>
+      Number(configs?.entries.find((each) => each.name === config)?.value ?? 1);
+    const zones = numberOf('min.insync.zones');
+    const brokers = zones > 1 ? (await admin.describeCluster(call)).brokers : [];
+    const zoneOf = new Map(brokers.map(({ brokerId, rack }) => [brokerId, rack]));
+    return { replicas: numberOf('min.insync.replicas'), zones, zoneOf };
+  } catch (error) {
+    if (error instanceof MoldauError && error.code === 'TOPIC_AUTHORIZATION_FAILED') return undefined;
+    throw error;
+  }
+}
+
+function shortageOf(partition: PartitionDescription, minimum: Minimum | undefined): string {
+  const { isr } = partition;
+  if (minimum === undefined)
+    return 'a replica is out of sync, and min.insync.replicas is unknown without the right DescribeConfigs on the topic';
+  if (isr.length < Math.min(minimum.replicas, replicaCountOf(partition)))
+    return `only ${isr.length} replicas are in sync, fewer than min.insync.replicas`;
+  const zones = new Set(isr.flatMap((id) => minimum.zoneOf.get(id) || []));
+  return minimum.zones > 1 && zones.size < minimum.zones
+    ? 'the in-sync replicas are in fewer zones than min.insync.zones'
+    : '';
+}
+
+function replicaCountOf({ replicas, addingReplicas }: PartitionDescription): number {
+  return replicas.length - addingReplicas.length;
+}
