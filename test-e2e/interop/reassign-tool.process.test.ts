@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { createClient } from '@moldau/client';
 import { afterAll, expect, test } from 'vitest';
+import { moldau } from '../support/command.ts';
 import { combined, freePort, LoneNodes } from '../support/lone-nodes.ts';
 import { IS_NIGHTLY } from '../support/tier.ts';
 import { until } from '../support/until.ts';
@@ -42,12 +43,25 @@ test('kafka-reassign-partitions: a plan with log_dirs moves replicas between dis
       async () => (await admin.describeReplicaLogDirs(brokerId))[0]?.path === disk(name),
     );
 
-  expect(await tool(['b1'], '--execute', '--replica-alter-log-dirs-throttle', '1000')).toContain(
-    'started moving log directory',
-  );
+  const execute = () => tool(['b1'], '--execute', '--replica-alter-log-dirs-throttle', '1000');
+  const executed = await execute();
+  expect(executed).toContain('started moving log directory');
   expect(await tool(['b1'], '--verify')).toContain('Reassignment of replica t-0-1 is still in progress');
+
+  // Our command takes the tool's plan, and its output for the rollback.
+  writeFileSync(disk('rollback.txt'), executed);
+  await moldau(['-b', grpc, 'broker', 'config', 'unset', '1', 'replica.alter.log.dirs.io.max.bytes.per.second']);
+  for (const [file, name] of [
+    ['plan.json', 'b1'],
+    ['rollback.txt', 'a1'],
+  ] as const) {
+    const applied = await moldau(['-b', grpc, 'reassign', 'apply', '-f', disk(file), '--wait', '-y']);
+    expect(applied.code, applied.err).toBe(0);
+    expect(await admin.describeReplicaLogDirs(1)).toMatchObject([{ path: disk(name), future: undefined }]);
+  }
   if (!IS_NIGHTLY) return;
 
+  await execute();
   await tool(['b1'], '--cancel');
   expect(await admin.describeReplicaLogDirs(1)).toMatchObject([{ path: disk('a1'), future: undefined }]);
   await start('2', { listeners, 'process.roles': 'broker' });

@@ -37,7 +37,7 @@ export { bytesOfString } from './input/string-bytes.ts';
 export { unixMsProblem } from './input/unix-ms.ts';
 export { INT32_MAX } from './int32.ts';
 export { isError } from './is-error.ts';
-export { parseIsoTime } from './iso-time.ts';
+export { parseIsoTime, parsePrintedTime } from './iso-time.ts';
 export { JobQueue } from './job-queue.ts';
 export { indentJson } from './json/indent-json.ts';
 export { childTexts, memberTexts, stringEnd, tokenAt, valueEnd, withoutComments } from './json/json-tokens.ts';

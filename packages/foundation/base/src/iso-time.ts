@@ -37,3 +37,14 @@ function zoneMinutes(zone: string): number {
   const minutes = Number(digits.slice(0, 2)) * 60 + Number(digits.slice(2));
   return zone.startsWith('-') ? -minutes : minutes;
 }
+
+/** Like {@link parseIsoTime}, and also reads a time as databases and logs print it: `2026-05-12 14:30:00 +02:00`, `… UTC`. */
+export function parsePrintedTime(text: string): IsoTime | undefined {
+  const upper = text.trim().toUpperCase();
+  return parseIsoTime(
+    upper
+      .replace(/^(\d{4}-\d\d-\d\d) /, '$1T')
+      .replace(/ ?UTC$/, 'Z')
+      .replace(/ (?=Z$|[+-])/, ''),
+  );
+}

@@ -42,6 +42,10 @@ describe('group seek --to-file', () => {
       '1 line without an offset skipped\n',
     ],
     ['GROUP  TOPIC  PARTITION  COMMITTED  END  LAG  MEMBER\ng      seek           0         12   20    8  -\n', ''],
+    [
+      'GROUP   TOPIC  PARTITION  NEW-OFFSET\ng       seek   0          12\nh, two  seek   0          1\n',
+      '1 line of other groups skipped: h, two\n',
+    ],
     ['Offset,Topic,Partition\r12,seek,0\r', ''],
     ['g,seek,0,12\nh,seek,0,1\n', '1 line of other groups skipped: h\n'],
   ])('reads %j', async (text, notes) => {
@@ -113,6 +117,7 @@ describe('connect apply', () => {
 test.each([
   'topics:\n  - name: a.b\n    partitions: 3\n    replicationFactor: 2\n    config:\n      retention.ms: 9223372036854775807\n',
   'apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: {name: a}\nspec: {topicName: a.b, partitions: 3, replicas: 2, config: {retention.ms: 9223372036854775807}}\n',
+  'topics:\r  - name: a.b\r    partitions: "3"\r    replicationFactor: 2\r    config:\r      retention.ms: 9223372036854775807\r',
 ])('cluster apply: reads YAML (%#)', async (text) => {
   const { result } = await read('c.yaml', text, async () =>
     readDeclaration(await readDocuments(directory, 'c.yaml'), 'c.yaml', () => undefined),
@@ -135,6 +140,79 @@ test.each([
   const { result } = await read(file, text, (context) => readSchemaFile(context, { subject: 's' } as never, { file }));
   expect(result.schemaType).toBe(schemaType);
   expect(parseSchema({ type: result.schemaType ?? 'AVRO', text: result.schema }).text).toContain(part);
+});
+
+describe('what kubectl get prints', () => {
+  const metadata = (name: string) => ({ name, uid: 'u', annotations: { 'last-applied-configuration': '{}\n' } });
+  const resource = (kind: string, name: string, spec: object) => ({
+    apiVersion: 'kafka.strimzi.io/v1beta2',
+    kind,
+    metadata: metadata(name),
+    spec,
+    status: { conditions: [{ status: 'True', type: 'Ready' }] },
+  });
+  const listOf = (...items: object[]): string =>
+    JSON.stringify({ apiVersion: 'v1', items, kind: 'List', metadata: { resourceVersion: '' } }, null, 4).replace(
+      '"LONG"',
+      '9223372036854775807',
+    );
+  const declared = async (name: string, text: string) =>
+    (await read(name, text, async () => readDeclaration(await readDocuments(directory, name), name, () => undefined)))
+      .result;
+  const user = (rule: object) =>
+    resource('KafkaUser', 'ann', {
+      authentication: { type: 'tls' },
+      authorization: { type: 'simple', acls: [rule] },
+      quotas: { producerByteRate: 1048576 },
+    });
+  const CONNECTOR = resource('KafkaConnector', 'in', { class: 'X', tasksMax: 1, state: 'stopped', config: { a: 1 } });
+
+  // JSON is YAML too.
+  test.each(['list.json', 'list.yaml'])('cluster apply reads topics, users and connectors in %s', async (name) => {
+    const config = { 'retention.ms': 1000, 'retention.bytes': 'LONG', 'cleanup.policy': ['compact', 'delete'] };
+    const text = listOf(
+      resource('KafkaTopic', 'orders', {
+        partitions: 3,
+        replicas: 1,
+        config: { ...config, 'segment.ms': '6.048e+08' },
+      }),
+      resource('KafkaTopic', 'consumer-offsets---84e7', { topicName: '__consumer_offsets', partitions: 50 }),
+      user({
+        resource: { type: 'transactionalId', name: 'a-', patternType: 'prefix' },
+        operations: ['DescribeConfigs'],
+        type: 'deny',
+      }),
+      CONNECTOR,
+    );
+    const acl = { principal: 'User:CN=ann', operation: 'describe-configs', permission: 'deny', host: '*' };
+    expect(await declared(name, text)).toMatchObject({
+      topics: [
+        {
+          name: 'orders',
+          partitions: 3,
+          config: {
+            'retention.ms': '1000',
+            'retention.bytes': '9223372036854775807',
+            'cleanup.policy': 'compact,delete',
+            'segment.ms': '604800000',
+          },
+        },
+      ],
+      users: [{ acls: [{ ...acl, resourceType: 'transactional-id', resourceName: 'a-', patternType: 'prefixed' }] }],
+      quotas: [{ entity: { user: 'CN=ann' }, values: { producer_byte_rate: 1048576 } }],
+      connectors: [{ name: 'in', state: 'STOPPED', config: { 'connector.class': 'X' } }],
+    });
+  });
+
+  test('a literal name that ends with a star does not become a prefix', async () => {
+    const text = listOf(user({ resource: { type: 'topic', name: 'a*' }, operation: 'Read' }));
+    await expect(declared('list.json', text)).rejects.toThrow('"a*" is no name of a topic');
+  });
+
+  test('connect apply reads a list', async () => {
+    const { result } = await read('l.json', listOf(CONNECTOR), (context) => readDefinitions(context, ['l.json']));
+    expect(result).toMatchObject([{ name: 'in', initialState: 'STOPPED' }]);
+  });
 });
 
 test('topic delete-records: reads the file of kafka-delete-records', async () => {

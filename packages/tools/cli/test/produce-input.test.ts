@@ -54,6 +54,13 @@ describe('produce reads', () => {
         { key: '8', value: '{"id":"8","note":"1,5"}' },
       ],
     ],
+    [
+      '--input csv --key-column id',
+      '# Exported: 2015-11-25\n# Source: shop,,\nID,n\n1,2\n',
+      [{ key: '1', value: '{"ID":"1","n":"2"}' }],
+    ],
+    ['--input csv', 'name\nann\nbob', [{ value: '{"name":"ann"}' }, { value: '{"name":"bob"}' }]],
+    ['--input jsonl', '{"value":"x","timestamp":"2026-12-27 10:00:00Z"}', [{ timestamp: Date.UTC(2026, 11, 27, 10) }]],
     ['--input csv --value-column size', 'id, size\n1, 5" disk\n', [{ value: '5" disk' }]],
   ])('%s %j', async (options, input, records) => {
     expect(await produce(options, input)).toMatchObject({ code: 0, records });
@@ -85,6 +92,8 @@ test.each([
   ['--input csv', '"Meier, Anna",12\n', /line 1: the line is no header, because it has "12"\n.*--columns/],
   ['--input csv', 'Report\nid;name\n', /line 2: the row has 2 cells, but the columns are \["Report"\]/],
   ['--input csv', 'a,b\n1,200,3\n', /line 2: the row has 3 cells/],
+  ['--input csv', 'Report\nMarch\nid;name\n', /line 3: the row has 2 cells/],
+  ['--input csv', '# By: Ann, Bob\n# On: Monday, noon\na,b,c\n', /line 3: the row has 3 cells/],
   ['--input csv', 'a,a\n', /two columns have the name "a"/],
   ['--input csv', 'a,b\n"1,2\n', /ends within a quoted cell/],
   ['--input csv', 'a,b\n"1"x,2\n', /line 2: cell 1 goes on after its closing quote/],

@@ -57,7 +57,7 @@ describe('reassign apply', () => {
       "
     `);
     expect(answered.err).toContain(
-      'this changes 1 partition: 1 new replica, 2 records (2.0 KiB) to copy. Continue? [y/N]',
+      'this changes 1 partition: 1 new replica, 2 records (2.0 KiB) to copy. To undo it, use reassign cancel',
     );
     const rejected = await cluster.run(argv);
     expect([rejected.code, rejected.err]).toEqual([2, expect.stringContaining('add -y')]);
@@ -175,6 +175,19 @@ test('broker drain: moves the replicas of this broker and no others', async () =
   expect((await cluster.run(['broker', 'drain', '1', '-y'])).err).toBe('there is nothing to move\n');
 });
 
+test('reassign apply --wait: waits for the same moves of an earlier run', async () => {
+  const cluster = fourBrokers();
+  begin(cluster);
+  const [first] = cluster.topics.get('orders') ?? [];
+  // The move ends when the command asks how far it is.
+  cluster.replicaBytes = () => {
+    Object.assign(first ?? {}, { replicas: [4, 2, 3], addingReplicas: [], removingReplicas: [] });
+    return 1;
+  };
+  const { code, err } = await cluster.run(['reassign', 'apply', 'orders/0', '--replicas', '4,2,3', '--wait']);
+  expect([code, err]).toEqual([0, 'the moves are already under way\ndone: 1 partition\n']);
+});
+
 test('reassign status: reassignments in progress, with the number of replicas that caught up', async () => {
   const cluster = fourBrokers();
   expect((await cluster.run(['reassign', 'status'])).err).toBe('no reassignment is in progress\n');
@@ -246,6 +259,11 @@ describe("reassign: Kafka's files", () => {
       `Current partition replica assignment\n${planOf({ ...FIRST, replicas: [1, 2] })}\n\nProposed partition reassignment configuration\n${PLAN}\n`,
       MOVED,
     ],
+    [
+      'apply -f',
+      `Current partition replica assignment\n\n${PLAN}\n\nSave this to use as the --reassignment-json-file option during rollback\nSuccessfully started partition reassignment for orders-0\n`,
+      MOVED,
+    ],
     ['apply --replicas 4 -f', '{"version":1,"topics":[{"topic":"prices"}]}', [['prices/0', [4]]]],
   ])('%s (%#)', async (command, text, expected) => {
     const cluster = fourBrokers();
@@ -267,7 +285,7 @@ describe("reassign: Kafka's files", () => {
     ['-f', planOf({ ...FIRST, partition: 2 }), 'partitions 0 to 1, not 2'],
     ['-f', planOf({ ...FIRST, replicas: [9] }), 'there is no broker 9'],
     ['-f', planOf({ ...FIRST, replicas: [] }), 'gives no replicas for some'],
-    ['-f', planOf({ ...FIRST, log_dirs: ['/data'] }), 'log_dirs[0] must be "any"'],
+    ['-f', planOf({ ...FIRST, log_dirs: ['/data'] }), 'one entry of log_dirs for each replica'],
     ['-r 2 -f', PLAN, 'the plan gives the replicas'],
   ])('apply %s %s is rejected', async (options, text, message) => {
     const cluster = fourBrokers();

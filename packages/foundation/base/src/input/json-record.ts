@@ -7,7 +7,7 @@
  * record came from, not where it goes.
  */
 import { INT32_MAX } from '../int32.ts';
-import { parseIsoTime } from '../iso-time.ts';
+import { parsePrintedTime } from '../iso-time.ts';
 import { memberTexts } from '../json/json-tokens.ts';
 import { InputError } from './input-error.ts';
 import { quoted } from './shortened.ts';
@@ -126,7 +126,7 @@ function timestampOf(json: unknown, isCopy: boolean): number | undefined {
   const problem = typeof json === 'number' && !isCopy ? unixMsProblem(json) : undefined;
   if (problem !== undefined)
     throw new InputError('value', `the timestamp ${problem}`, 'to keep it, write a string in ISO 8601');
-  const time = typeof json === 'string' ? parseIsoTime(json)?.unixMs : json;
+  const time = typeof json === 'string' ? parsePrintedTime(json)?.unixMs : json;
   if (isWhole(time) && time >= -1) return time;
   throw new InputError('value', '"timestamp" is not valid', 'write Unix time in ms, or such as "2026-05-12T14:30:00Z"');
 }

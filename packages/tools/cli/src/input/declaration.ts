@@ -13,8 +13,9 @@ import { z } from 'zod';
 import { usageError } from '../cli-error.ts';
 import { OPERATION_FLAGS, parsePrincipal, parseResource } from './acl-rights.ts';
 import { onlyDocument } from './documents.ts';
+import { quotable } from './quotable.ts';
 import { DEFAULT_ENTITY, entityText, quotaName, quotaValue } from './quotas.ts';
-import { isResource, topicOfResource } from './strimzi.ts';
+import { declarationOfResources, isResource } from './strimzi.ts';
 
 /** Values of settings by their names. */
 export type Config = Readonly<Record<string, string>>;
@@ -76,11 +77,16 @@ export interface DeclaredConnector {
 /** Each change is a request of its own, so a longer list would take minutes. */
 const ITEMS_MAX = 1_000;
 
-const CONFIG = record(z.string()).default({});
-const COUNT = wholeNumber(1, INT32_MAX).optional();
+const SETTING = z.union([z.string(), z.number(), z.boolean()], 'a string, a number, true or false').transform(String);
+const CONFIG = record(SETTING).default({});
+const COUNT = quotable(wholeNumber(1, INT32_MAX)).optional();
 const TOPIC = z.strictObject({ name: z.string(), partitions: COUNT, replicationFactor: COUNT, config: CONFIG });
 const ACL = z.strictObject({
-  operation: z.enum([...OPERATION_FLAGS.keys()]),
+  // Kafka's tools print DESCRIBE_CONFIGS.
+  operation: z.preprocess(
+    (given) => (typeof given === 'string' ? given.toLowerCase().replaceAll('_', '-') : given),
+    z.enum([...OPERATION_FLAGS.keys()]),
+  ),
   resource: z.string(),
   host: z.string().default('*'),
   deny: z.boolean().default(false),
@@ -126,7 +132,7 @@ const FILE = z.strictObject({
   connectors: list(CONNECTOR, ITEMS_MAX).default([]),
 });
 
-/** Reads one declaration, or resources of the kind KafkaTopic. @throws CliError that names the wrong field */
+/** Reads one declaration, or resources of Strimzi. @throws CliError that names the wrong field */
 export function readDeclaration(
   documents: readonly unknown[],
   file: string,
@@ -134,7 +140,7 @@ export function readDeclaration(
 ): Declaration {
   const document =
     documents.length > 0 && documents.every(isResource)
-      ? { topics: documents.map((each, index) => topicOfResource(each, `${file}, document ${index + 1}`, note)) }
+      ? declarationOfResources(documents, file, note)
       : onlyDocument(documents, file);
   const given = readShape(FILE, document, { where: file, fail: usageError });
   const declaration = { ...given, users: given.users.map(userOf), quotas: given.quotas.map(quotaOf) };

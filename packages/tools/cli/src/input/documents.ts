@@ -1,6 +1,6 @@
 /** Files of JSON or YAML. A message names a place and quotes nothing, because a file may have passwords. */
 import path from 'node:path';
-import { isShallow, JSON_DEPTH_MAX, JsonError, parsePlainJson, savedText } from '@moldau/base';
+import { isShallow, JSON_DEPTH_MAX, type Json, JsonError, type JsonNumbers, parseJson, savedText } from '@moldau/base';
 import { usageError } from '../cli-error.ts';
 import { readSmallText } from './small-file.ts';
 
@@ -23,12 +23,27 @@ export async function readDocuments(directory: string, file: string): Promise<re
 export async function documentsOf(text: string, file: string): Promise<readonly unknown[]> {
   if (!isJson(text, file)) return await yamlDocuments(text, file, { hasSettings: true });
   try {
-    return [parsePlainJson(text)];
+    return [withLongSettings(parseJson(text, LONG_NUMBERS), false)];
   } catch (error) {
     if (!(error instanceof JsonError)) throw error;
     const hint = error.kind === 'syntax' ? 'JSON has double quotes, no comments, and no comma before } or ]' : '';
     throw usageError(`${file} is ${error.message}`, hint);
   }
+}
+
+const LONG_NUMBERS: JsonNumbers<bigint | number> = {
+  suspect: /\d{16}/,
+  read: (literal) => (/^-?\d{16,19}$/.test(literal) ? BigInt(literal) : Number(literal)),
+};
+
+/** A long number under `config` becomes text, since a double would change 9223372036854775807. */
+function withLongSettings(json: Json<bigint | number>, isSetting: boolean): unknown {
+  if (typeof json === 'bigint') return isSetting ? String(json) : Number(json);
+  if (typeof json !== 'object' || json === null) return json;
+  if (Array.isArray(json)) return json.map((each) => withLongSettings(each, false));
+  const read = ([name, value]: [string, Json<bigint | number>]) =>
+    [name, withLongSettings(value, typeof value === 'bigint' ? isSetting : name === 'config')] as const;
+  return Object.fromEntries(Object.entries(json).map(read));
 }
 
 /** @throws CliError unless the file has exactly one */
@@ -55,7 +70,13 @@ async function yamlDocuments(
   const tooDeep = (): Error => usageError(`${file} has more than ${JSON_DEPTH_MAX} levels`);
   const lineCounter = new LineCounter();
   try {
-    const documents = parseAllDocuments(text, { merge: true, lineCounter, prettyErrors: false, logLevel: 'error' });
+    // YAML allows a carriage return alone as a line end, but the library does not.
+    const documents = parseAllDocuments(text.replace(/\r(?!\n)/g, '\n'), {
+      merge: true,
+      lineCounter,
+      prettyErrors: false,
+      logLevel: 'error',
+    });
     return documents.flatMap((document) => {
       // An unknown tag is only a warning, but it changes what a value means.
       const [problem] = [...document.errors, ...document.warnings];

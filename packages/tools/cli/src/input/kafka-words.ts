@@ -67,5 +67,6 @@ export const KAFKA_TOOLS: ReadonlyMap<string, string> = new Map([
   ['kafka-delete-records', 'topic delete-records TOPIC --before PLACE, topic delete-records -f OFFSETS.json'],
   ['kafka-reassign-partitions', 'reassign apply TOPIC, reassign apply -f PLAN.json'],
   ['kafka-leader-election', 'leader elect --all, leader elect -f PARTITIONS.json'],
+  ['kafka-features', 'cluster metadata-version, cluster metadata-version raise'],
   ['kafka-server-start', 'server --config FILE; a local cluster: dev up'],
 ]);

@@ -1,4 +1,4 @@
-import { parseIsoTime, unixMsProblem } from '@moldau/base';
+import { parseIsoTime, parsePrintedTime, unixMsProblem } from '@moldau/base';
 import { usageError } from '../cli-error.ts';
 import { durationMs } from './duration.ts';
 
@@ -13,9 +13,10 @@ export const TIME_HELP = 'ISO 8601 such as 2026-05-12 or 2026-05-12T14:30+02:00,
  *
  * @throws CliError
  */
-export function parseTime(text: string, nowMs: number): number {
+export function parseTime(given: string, nowMs: number): number {
+  const text = withoutAt(given);
   if (text.startsWith('-')) return Math.max(Math.floor(nowMs - durationMs(text.slice(1))), 0);
-  const timestamp = /^\d+$/.test(text) ? Number(text) : parseIsoTime(text)?.unixMs;
+  const timestamp = /^\d+$/.test(text) ? Number(text) : parsePrintedTime(text)?.unixMs;
   const problem = /^\d+$/.test(text) ? unixMsProblem(Number(text)) : undefined;
   if (problem !== undefined) throw usageError(problem, `write ${TIME_HELP}`);
   if (timestamp !== undefined && Number.isSafeInteger(timestamp) && timestamp >= 0) return timestamp;
@@ -27,7 +28,7 @@ export function parseTime(text: string, nowMs: number): number {
  * `10:42Z`. Returns undefined for other text. The caller must tell the user the result.
  */
 export function parseTimeOfDay(text: string, nowMs: number): number | undefined {
-  const time = parseIsoTime(`1970-01-01T${text.replace(/^\d:/, '0$&')}`);
+  const time = parseIsoTime(`1970-01-01T${withoutAt(text).replace(/^\d:/, '0$&')}`);
   if (time === undefined) return undefined;
   if (time.hasZone) return nowMs - ((nowMs - time.unixMs) % DAY_MS);
   const now = new Date(nowMs);
@@ -35,4 +36,9 @@ export function parseTimeOfDay(text: string, nowMs: number): number | undefined 
   const on = (day: number): number => new Date(now.getFullYear(), now.getMonth(), day, 0, 0, 0, time.unixMs).getTime();
   const todayMs = on(now.getDate());
   return todayMs <= nowMs ? todayMs : on(now.getDate() - 1);
+}
+
+/** A position marks a time with `@`, so people also write it where only a time can stand. */
+function withoutAt(text: string): string {
+  return text.replace(/^@/, '');
 }

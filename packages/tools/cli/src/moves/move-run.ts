@@ -40,6 +40,9 @@ const PLAN_COLUMNS: readonly Column<MoveRow>[] = [
   { header: 'SIZE', value: (move) => bytesText(move.bytes), right: true },
 ];
 
+/** Ends the question before moves. */
+export const UNDO_MOVES = 'To undo it, use reassign cancel while it runs, and move the replicas back afterwards';
+
 /** Returns the brokers and all topics. */
 export async function describeAll(context: Context, admin: Admin): Promise<Cluster> {
   const topics = await admin.describeTopics([], context.call);

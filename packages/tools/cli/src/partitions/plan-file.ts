@@ -1,4 +1,5 @@
 /** The files of JSON that Kafka's tools take for reassignments, elections and deletions of records. */
+
 import { statSync } from 'node:fs';
 import path from 'node:path';
 import { INT32_MAX, savedText } from '@moldau/base';
@@ -8,6 +9,7 @@ import { z } from 'zod';
 import { usageError } from '../cli-error.ts';
 import type { Context } from '../context.ts';
 import { documentsOf, onlyDocument } from '../input/documents.ts';
+import { quotable } from '../input/quotable.ts';
 import { readSmallText } from '../input/small-file.ts';
 import { keyOf } from './partition-arguments.ts';
 
@@ -15,28 +17,33 @@ import { keyOf } from './partition-arguments.ts';
 const FILE_BYTES_MAX = 32 * 1024 * 1024;
 /** `kafka-reassign-partitions --generate` prints the current plan, and after this line the new one. */
 const PROPOSED = /^Proposed partition reassignment configuration\s*$/m;
+/** `--execute` prints the current plan between these two lines. */
+const ROLLBACK = /^Current partition replica assignment\s*$(.*?)^Save this to use as /ms;
 
-const ID = wholeNumber(0, INT32_MAX);
+const ID = quotable(wholeNumber(0, INT32_MAX));
 const PLAN = z.strictObject({
-  version: z.literal(1).optional(),
+  version: quotable(z.literal(1)).optional(),
   topics: list(z.strictObject({ topic: z.string() })).default([]),
   partitions: list(
     z.strictObject({
       topic: z.string(),
       partition: ID,
       replicas: list(ID).optional(),
-      log_dirs: list(
-        z.literal('any', '"any"; kafka-reassign-partitions moves replicas between directories'),
-      ).optional(),
+      log_dirs: list(z.string()).optional(),
     }),
   ).default([]),
 });
 const DELETIONS = z.strictObject({
-  version: z.literal(1).optional(),
+  version: quotable(z.literal(1)).optional(),
   partitions: list(
-    z.strictObject({ topic: z.string(), partition: ID, offset: wholeNumber(-1, Number.MAX_SAFE_INTEGER) }),
+    z.strictObject({ topic: z.string(), partition: ID, offset: quotable(wholeNumber(-1, Number.MAX_SAFE_INTEGER)) }),
   ),
 });
+
+export interface ReplicaDirectory extends PartitionName {
+  readonly brokerId: number;
+  readonly path: string;
+}
 
 /** The partitions that a command is about. */
 export interface Plan {
@@ -44,13 +51,15 @@ export interface Plan {
   readonly names: readonly string[];
   /** The partitions whose replicas the file gives: all of them, or none. */
   readonly placements: readonly (PartitionName & { readonly replicas: readonly number[] })[];
+  /** The replicas whose data directory the file names. */
+  readonly directories: readonly ReplicaDirectory[];
 }
 
 /** Returns the partitions of the arguments or of `-f`. One argument that names a file and no topic is read too. @throws CliError */
 export async function planOf(context: Context, names: readonly string[], file: string | undefined): Promise<Plan> {
   if (file !== undefined && names.length > 0) throw usageError('give partitions or -f, not both');
   const chosen = file ?? (await fileAmong(context, names));
-  return chosen === undefined ? { names, placements: [] } : await readPlan(context, chosen);
+  return chosen === undefined ? { names, placements: [], directories: [] } : await readPlan(context, chosen);
 }
 
 async function fileAmong(context: Context, [name, ...others]: readonly string[]): Promise<string | undefined> {
@@ -74,7 +83,9 @@ async function readFile<T>(context: Context, file: string, shape: z.ZodType<T>):
   const text = await readSmallText(path.resolve(context.io.directory, file), savedText, FILE_BYTES_MAX);
   const [whole = '', proposed] = text.split(PROPOSED);
   if (proposed !== undefined) context.note(`${file} has the current and the proposed plan: the proposed one is used`);
-  return readShape(shape, onlyDocument(await documentsOf(proposed ?? whole, file), file), {
+  const [, rollback] = proposed === undefined ? (ROLLBACK.exec(whole) ?? []) : [];
+  if (rollback !== undefined) context.note(`${file} is the output of --execute: its plan for a rollback is used`);
+  return readShape(shape, onlyDocument(await documentsOf(proposed ?? rollback ?? whole, file), file), {
     where: file,
     fail: usageError,
   });
@@ -99,5 +110,11 @@ async function readPlan(context: Context, file: string): Promise<Plan> {
   const given = partitions.filter(({ replicas }) => replicas !== undefined);
   if (given.length > 0 && placements.length < names.length)
     throw usageError(`${file} gives no replicas for some of its partitions`);
-  return { names, placements };
+  const directories = partitions.flatMap(({ topic, partition, replicas = [], log_dirs: paths }) => {
+    if (paths?.some((each) => each !== 'any') !== true) return [];
+    if (paths.length !== replicas.length)
+      throw usageError(`${file}: ${topic}/${partition} needs one entry of log_dirs for each replica`);
+    return replicas.map((brokerId, index) => ({ topic, partition, brokerId, path: paths[index] ?? 'any' }));
+  });
+  return { names, placements, directories: directories.filter((each) => each.path !== 'any') };
 }

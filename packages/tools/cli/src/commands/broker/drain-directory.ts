@@ -1,4 +1,5 @@
 /** `broker directories` and `broker drain-directory`. A drain can be repeated after an interruption, and continues. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { bytesText, counted } from '@moldau/base';
 import type { Admin, LogDirDescription, ReplicaLogDir } from '@moldau/client';
@@ -7,12 +8,10 @@ import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { LOOK_INTERVAL_MS } from '../../moves/await-moves.ts';
 import { cordonsOf, setCordons } from '../../moves/cordons.ts';
+import { MOVES_PER_REQUEST } from '../../moves/directory-moves.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
 import { planDirectoryDrain } from './directory-plan.ts';
 import { nameOf } from './replace-directory.ts';
-
-/** Moves in one request, so that it stays far below the size limit of a message. */
-const MOVES_PER_REQUEST = 1_000;
 
 interface Drain {
   readonly context: Context;
@@ -72,7 +71,12 @@ export async function drainDirectory(
   });
   const totalBytes = moves.reduce((sum, each) => sum + each.sizeBytes, 0);
   const cost = `${counted(moves.length, 'replica')} with ${bytesText(totalBytes)}`;
-  if (!(await context.mayChange(`broker ${brokerId} cordons ${path} and moves ${cost}`))) return EXIT.done;
+  if (
+    !(await context.mayChange(
+      `broker ${brokerId} cordons ${path} and moves ${cost}. No record is lost; --cancel undoes the cordon and the moves that have not ended`,
+    ))
+  )
+    return EXIT.done;
   await setCordons(context, brokerId, [...(await cordonsOf(context, brokerId)), path]);
   if (rate !== undefined) {
     const change = { setting: DISK_MOVE_RATE, value: String(rate) };
@@ -119,7 +123,7 @@ async function cancelDrain(drain: Drain, disks: Disks): Promise<number> {
   const leaving = disks.replicas.filter((each) => each.path === path && (each.future !== undefined || hasFailed(each)));
   await context.showNothing('DirectoryMoveList');
   const what = `broker ${brokerId} cancels ${counted(leaving.length, 'move')} and removes the cordon of ${path}`;
-  if (!(await context.mayChange(what))) return EXIT.done;
+  if (!(await context.mayChange(`${what}. No record is lost; to undo it, drain again`))) return EXIT.done;
   await setCordons(
     context,
     brokerId,

@@ -8,11 +8,11 @@ import type { Context } from '../../context.ts';
 import { documentsOf, isJson, isYamlName } from '../../input/documents.ts';
 import { propertiesOf } from '../../input/properties.ts';
 import { decodedText, readSmallFile } from '../../input/small-file.ts';
-import { connectorOfResource, isResource } from '../../input/strimzi.ts';
+import { connectorOfResource, isResource, itemsOf } from '../../input/strimzi.ts';
 import { isObject, valueIn } from './rest-client.ts';
 
 /** Lines that only YAML has, for a pipe or a file of another name. Flat settings mean the same in both formats. */
-const YAML_LINE = /^(---|(- +)?(config|spec):|- +name:.*)[ \t]*$/m;
+const YAML_LINE = /^(---|(- +)?(config|spec|items):|- +name:.*)[ \t]*$/m;
 
 export interface Definition {
   readonly name: string;
@@ -31,12 +31,14 @@ export async function readDefinitions(context: Context, files: readonly string[]
     const text = decodedText(file, bytes, propertiesText);
     const isDocument = isJson(text, file) || isYamlName(file) || (!/\.properties$/i.test(file) && YAML_LINE.test(text));
     const items = isDocument
-      ? (await documentsOf(decodedText(file, bytes, savedText), file)).flat()
+      ? (await documentsOf(decodedText(file, bytes, savedText), file)).flat().flatMap(itemsOf)
       : [propertiesOf(text, file, note)];
     if (items.length === 0) note(`${file} has no connectors`);
     for (const [index, item] of items.entries()) {
       const where = items.length > 1 ? `${file}, connector ${index + 1}` : file;
       const definition = definitionOf(isResource(item) ? connectorOfResource(item, where, note) : item, where);
+      if (isResource(item) && (definition.initialState ?? 'RUNNING') !== 'RUNNING')
+        note(`${where}: the state applies only if the connector is new`);
       if (definitions.has(definition.name))
         throw usageError(`${file}: the connector ${definition.name} is defined twice`);
       definitions.set(definition.name, definition);

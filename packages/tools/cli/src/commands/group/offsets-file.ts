@@ -98,17 +98,27 @@ function headerOf(cells: readonly string[]): Columns | undefined {
 /** Yields the lines that have cells. Each line may have its own separator. */
 async function* rows(absolute: string, file: string): AsyncIterable<Row> {
   let lineNumber = 0;
+  let header = '';
   for await (const line of lines(inUtf8(createReadStream(absolute)), ROW_BYTES_MAX)) {
     lineNumber++;
     const text = utf8Text(line, `line ${lineNumber}`).trim();
+    if (/^GROUP +TOPIC /.test(text)) header = text;
     const cells = NO_ROW.test(text)
       ? []
       : atLine(
           () => `line ${lineNumber} of ${file}`,
-          () => cellsOf(text),
+          () => alignedCells(text, header) ?? cellsOf(text),
         );
     if (cells.length > 0) yield { lineNumber, text, cells };
   }
+}
+
+/** In a table of Kafka's tool the name of a group may have blanks and commas, so its end is where the header has TOPIC. */
+function alignedCells(text: string, header: string): readonly string[] | undefined {
+  const topicAt = header.indexOf('TOPIC');
+  if (text[topicAt - 1] !== ' ') return undefined;
+  const cells = [text.slice(0, topicAt).trim(), ...text.slice(topicAt).split(/ +/)];
+  return cells.length === header.split(/ +/).length && !cells.includes('') ? cells : undefined;
 }
 
 function cellsOf(text: string): readonly string[] {

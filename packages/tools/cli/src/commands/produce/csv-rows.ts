@@ -34,6 +34,9 @@ export class CsvRows {
   /** Undefined until it is given or a line has one. */
   #separator: string | undefined;
   #names: readonly string[] | undefined;
+  /** The indexes of the key's and the value's column. */
+  #keyIndex: number | undefined;
+  #valueIndex: number | undefined;
   #isFirst = true;
   #trims = false;
   #emptyRows = 0;
@@ -50,6 +53,13 @@ export class CsvRows {
     this.#separator = given && unescapeText(given);
     const names = keySeparator === undefined ? columns?.split(',').map((name) => name.trim()) : ['key', 'value'];
     if (names !== undefined) this.#name(names);
+  }
+
+  /** Whether the header may be a title or a comment, which only a later row can show. */
+  get isDoubtful(): boolean {
+    const [first, second] = this.#names ?? [];
+    const isRead = this.#options.columns === undefined && first !== undefined;
+    return isRead && (second === undefined || first.startsWith('#'));
   }
 
   /** Returns undefined for a line that completes no record. @throws CliError */
@@ -74,12 +84,10 @@ export class CsvRows {
         'quote a cell that contains the separator, remove titles above the header, or give --separator',
       );
     }
-    const { keyColumn, valueColumn } = this.#options;
-    const cellOf = (name: string | undefined): string | undefined =>
-      name === undefined ? undefined : cells[names.indexOf(name)];
+    const cellOf = (index: number | undefined): string | undefined => (index === undefined ? undefined : cells[index]);
     const object = (): string =>
       `{${names.map((name, index) => `${JSON.stringify(name)}:${JSON.stringify(cells[index])}`).join(',')}}`;
-    return { key: cellOf(keyColumn), value: cellOf(valueColumn) ?? object() };
+    return { key: cellOf(this.#keyIndex), value: cellOf(this.#valueIndex) ?? object() };
   }
 
   /** Call it at the end of the input. @throws CliError */
@@ -92,6 +100,11 @@ export class CsvRows {
   /** Learns the dialect from the first line of a row. Returns false for a line that has no cells. */
   #beginsRow(line: string): boolean {
     if (line.trim() === '') return false;
+    // With a separator such a line may be a header, as in `# id,name`. Spreadsheets pad a comment with empty cells.
+    if (this.#names === undefined && /^# [^\t;,|]*[\t;,|]*$/.test(line)) {
+      this.#note(`a comment above the header is skipped: ${quoted(line)}`);
+      return false;
+    }
     // Excel names the separator in a line of its own.
     const [, declared] = this.#isFirst ? (/^sep=(.)$/.exec(line) ?? []) : [];
     // After a first line of one cell, a separator shows that this line was no header, and the row is rejected.
@@ -118,10 +131,8 @@ export class CsvRows {
       if (known.has(name)) throw usageError(`two columns have the name ${quoted(name)}`, NO_HEADER_HINT);
       known.add(name);
     }
-    const { keyColumn, valueColumn } = this.#options;
-    const missing = [keyColumn, valueColumn].find((name) => name !== undefined && !known.has(name));
-    if (missing !== undefined)
-      throw usageError(`there is no column ${quoted(missing)}`, `the columns are ${shortened(JSON.stringify(names))}`);
+    this.#keyIndex = indexOf(this.#options.keyColumn, names);
+    this.#valueIndex = indexOf(this.#options.valueColumn, names);
     this.#names = names;
   }
 }
@@ -131,4 +142,13 @@ function separatorIn(line: string): string | undefined {
   const counts = SEPARATORS.map((separator) => bare.split(separator).length - 1);
   const most = Math.max(...counts);
   return most === 0 ? undefined : SEPARATORS[counts.indexOf(most)];
+}
+
+/** Case does not count, unless it tells two columns apart. @throws CliError */
+function indexOf(wanted: string | undefined, names: readonly string[]): number | undefined {
+  if (wanted === undefined) return undefined;
+  const alike = names.filter((name) => name.toLowerCase() === wanted.toLowerCase());
+  const index = names.indexOf(alike.length === 1 ? (alike[0] ?? wanted) : wanted);
+  if (index >= 0) return index;
+  throw usageError(`there is no column ${quoted(wanted)}`, `the columns are ${shortened(JSON.stringify(names))}`);
 }

@@ -123,16 +123,36 @@ async function sendLines(sending: SendContext): Promise<Explanation | undefined>
   const stop = (): void => void stdin.destroy();
   if (ended.aborted) stop();
   ended.addEventListener('abort', stop, { once: true });
+  const send = async (record: ProducerRecord, number: number): Promise<void> => {
+    const where = (): string => `line ${number}`;
+    while (!ended.aborted && !atLine(where, () => enqueue(record))) await ready(ended);
+    progress.accepted();
+  };
+  // Doubtful records wait for the lines that have arrived with them, but not for later ones: `tail -f` may have none.
+  const held: [record: ProducerRecord, lineNumber: number][] = [];
+  let hasSent = false;
+  const release = async (): Promise<void> => {
+    hasSent ||= held.length > 0;
+    for (const [record, number] of held.splice(0)) await send(record, number);
+  };
+  async function* chunks(): AsyncIterable<Uint8Array> {
+    for await (const chunk of progress.measured(stdin)) {
+      yield chunk;
+      await release();
+    }
+  }
   let lineNumber = 0;
   const where = (): string => `line ${lineNumber}`;
   try {
-    for await (const line of lines(inUtf8(progress.measured(stdin), options.encoding), lineBytesMax)) {
+    for await (const line of lines(inUtf8(chunks(), options.encoding), lineBytesMax)) {
       lineNumber++;
       const record = atLine(where, () => maker.recordOf(line));
-      while (record && !ended.aborted && !atLine(where, () => enqueue(record))) await ready(ended);
+      if (record === undefined) continue;
+      if (!hasSent && maker.isDoubtful()) held.push([record, lineNumber]);
+      else await send(record, lineNumber);
       if (ended.aborted) return undefined;
-      if (record) progress.accepted();
     }
+    await release();
     maker.end();
   } catch (error) {
     if (ended.aborted) return undefined;

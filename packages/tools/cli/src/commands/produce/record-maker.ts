@@ -17,6 +17,8 @@ export interface RecordOptions extends CsvOptions {
 export interface RecordMaker {
   /** Returns undefined for a line without a record, such as the header of a table. */
   recordOf(line: Uint8Array): ProducerRecord | undefined;
+  /** Whether a later line may show that the records so far are no data. */
+  isDoubtful(): boolean;
   end(): void;
 }
 
@@ -46,7 +48,7 @@ export function recordMaker(options: RecordOptions, note: Note): RecordMaker {
   if (input === 'csv') return ofCsv(new CsvRows(options, note), common);
   const recordOf =
     input === 'jsonl' ? ofJson(common, note) : ofLine(common, keySeparator && unescapeText(keySeparator));
-  return { recordOf, end: () => undefined };
+  return { recordOf, isDoubtful: () => false, end: () => undefined };
 }
 
 function ofLine({ key, headers, partition }: Common, separator: string | undefined): RecordMaker['recordOf'] {
@@ -103,6 +105,7 @@ function ofCsv(rows: CsvRows, { key, headers, partition }: Common): RecordMaker 
         }
       );
     },
+    isDoubtful: () => rows.isDoubtful,
     end: () => rows.end(),
   };
 }

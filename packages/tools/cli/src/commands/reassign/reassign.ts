@@ -5,6 +5,7 @@ import {
   copyOf,
   isMoving,
   type MoveConstraints,
+  partitionsByKey,
   planCancel,
   planMoves,
   planPlacements,
@@ -12,14 +13,23 @@ import {
   targetOf,
   withSizes,
 } from '@moldau/admin-plans';
-import { bytesText, counted } from '@moldau/base';
+import { bytesText, counted, present } from '@moldau/base';
 import type { Admin, PartitionDescription, TopicDescription } from '@moldau/client';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { awaitMoves, LOOK_INTERVAL_MS } from '../../moves/await-moves.ts';
-import { alterAll, brokerIdsText, MOVE_COLUMNS, type MoveOptions, runMoves, showPlan } from '../../moves/move-run.ts';
+import { awaitDirectoryMoves, planDirectories, startDirectoryMoves } from '../../moves/directory-moves.ts';
+import {
+  alterAll,
+  brokerIdsText,
+  MOVE_COLUMNS,
+  type MoveOptions,
+  runMoves,
+  showPlan,
+  UNDO_MOVES,
+} from '../../moves/move-run.ts';
 import { type Backlog, CopyProgress } from '../../output/copy-progress.ts';
-import { partitionsOf, topicOf } from '../../partitions/partition-arguments.ts';
+import { keyOf, partitionsOf, topicOf } from '../../partitions/partition-arguments.ts';
 import { planOf } from '../../partitions/plan-file.ts';
 
 /** Moves partitions to the requested brokers, or spreads the replicas of their topics evenly over the running ones. */
@@ -31,7 +41,7 @@ export async function reassign(
   if (wish.replicas !== undefined && (wish.brokers ?? wish.replicationFactor) !== undefined) {
     throw usageError('--replicas cannot be used together with --brokers or --replication-factor');
   }
-  const { names, placements } = await planOf(context, given, file);
+  const { names, placements, directories } = await planOf(context, given, file);
   if (names.length === 0) throw usageError('give partitions as TOPIC or TOPIC/PARTITION, or a plan with -f');
   if (placements.length > 0 && (wish.replicas ?? wish.brokers ?? wish.replicationFactor) !== undefined)
     throw usageError('the plan gives the replicas', 'leave out --replicas, --brokers and --replication-factor');
@@ -41,10 +51,24 @@ export async function reassign(
   const named = names.flatMap((name) => partitionsOf(name, topics));
   const cluster = { brokers, topics };
   const moves = placements.length > 0 ? planPlacements(cluster, placements) : planMoves(cluster, named, wish);
+  const onDisks = await planDirectories(context, directories);
   const cost = await showPlan(context, admin, topics, moves);
-  if (moves.length === 0) context.note('there is nothing to move');
-  if (moves.length === 0 || !(await context.mayChange(cost))) return EXIT.done;
-  return await runMoves(context, admin, { moves, wait, rate });
+  for (const [brokerId, each] of onDisks)
+    context.note(`broker ${brokerId} puts ${counted(each.length, 'replica')} into the data directories of the plan`);
+  // A second run of the command finds its moves under way. They get the rate, and are waited for.
+  const partitions = partitionsByKey(topics);
+  const ongoing = new Set(
+    named.map(keyOf).filter((key) => isMoving(present(partitions.get(key), 'a named partition'))),
+  );
+  const isChanging = moves.length > 0 || onDisks.size > 0;
+  if (!isChanging) context.note(ongoing.size === 0 ? 'there is nothing to move' : 'the moves are already under way');
+  if (!isChanging && ongoing.size === 0) return EXIT.done;
+  const isAsked = isChanging || context.options.dryRun === true;
+  if (isAsked && !(await context.mayChange(`${cost}. ${UNDO_MOVES}`))) return EXIT.done;
+  const exitCodes = [await startDirectoryMoves(context, onDisks)];
+  exitCodes.push(await runMoves(context, admin, { moves, ongoing, wait, rate }));
+  if (wait) exitCodes.push(await awaitDirectoryMoves(context, onDisks));
+  return Math.max(...exitCodes);
 }
 
 interface OngoingRow extends Copy {
@@ -139,7 +163,11 @@ export async function cancelReassignments(
     context.note('none of these partitions is being reassigned');
     return EXIT.done;
   }
-  if (!(await context.mayChange(`this cancels the reassignment of ${counted(moves.length, 'partition')}`)))
+  if (
+    !(await context.mayChange(
+      `this cancels the reassignment of ${counted(moves.length, 'partition')}. What was copied is deleted at once; reassign apply starts again`,
+    ))
+  )
     return EXIT.done;
   const rejected = await alterAll(
     context,
