@@ -251,6 +251,16 @@ describe('signals and pipes', () => {
     expect(consume.err).toBe('');
   });
 
+  test('a closed pipe does not end a command that changes something', async () => {
+    await cluster.run(['topic', 'create', 'cut', '-p', '1']);
+    await cluster.send('cut', valuesOf('x', 3));
+    // It prints its plan before it deletes.
+    const deletion = start(['topic', 'delete-records', 'cut', '--before', 'end', '-y']);
+    deletion.child.stdout?.destroy();
+    expect(await deletion.ended).toBe(0);
+    expect((await cluster.run(['consume', 'cut', '--until-end'])).out).toBe('');
+  });
+
   test('unreachable cluster: exit code 5 within --timeout, with what to do', async () => {
     const { code, err } = await cluster.run(['-b', '127.0.0.1:1', '--timeout', '1s', 'topic', 'list']);
     expect(code).toBe(5);

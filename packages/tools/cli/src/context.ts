@@ -175,7 +175,7 @@ export class Context {
     this.io.stderr.write(`${printable(text)}\n`);
   }
 
-  /** Prints a warning on stderr, also with `-q`: something that the user gave has no effect. */
+  /** Prints a warning on stderr, also with `-q`: something that the user gave does not have its effect. */
   warn(text: string): void {
     this.#progress?.erase();
     this.io.stderr.write(`warning: ${printable(text)}\n`);
@@ -206,15 +206,19 @@ export class Context {
   }
 
   /**
-   * Asks before a destructive change; the default response is no. With `typed` the user must type that text instead of y.
+   * Asks before a destructive change; the default response is no. `what` also says whether the change can be undone, and
+   * how long its data is kept. With `typed` the user must type that text instead of y.
    *
    * @throws CliError if the user does not confirm, or if there is neither a terminal nor `-y`
    */
   async confirm(what: string, typed?: { readonly text: string; readonly what: string }): Promise<void> {
     assert(this.options.dryRun !== true, 'a dry run ends before the confirmation');
     if (this.options.yes === true) return;
-    if (this.io.stdin.isTTY !== true)
-      throw usageError(`${what}: this needs a confirmation, and there is no terminal to ask on`, 'add -y');
+    if (this.io.stdin.isTTY !== true) {
+      const [change, ...more] = what.split('. ');
+      const problem = `${change}: this needs a confirmation, and there is no terminal to ask on`;
+      throw usageError([problem, ...more].join('. '), 'add -y');
+    }
     const question = typed === undefined ? 'Continue? [y/N]' : `Type ${typed.what} (${typed.text}) to go on:`;
     const profile = (await this.#target)?.profile;
     const where = profile === undefined ? '' : `profile ${profile}: `;

@@ -23,6 +23,11 @@ export interface CliIo {
    * signals.
    */
   interrupted(): AbortSignal;
+  /**
+   * Ends the process with exit code 0 when the reader of stdout goes away, as in `moldau consume t | head`. Only commands
+   * that do nothing but print call this. The others finish their work, and keep their exit code.
+   */
+  readonly endWithReader?: () => void;
   readonly createClient: (options: NodeClientOptions) => Client | Promise<Client>;
 }
 

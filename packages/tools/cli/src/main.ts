@@ -21,9 +21,13 @@ function interrupted(): AbortSignal {
   return interrupt.signal;
 }
 
+let endsWithReader = false;
+
 function onOutputError(stream: string, error: NodeJS.ErrnoException): void {
-  // `moldau consume t | head`: the reader has all the lines that it needs.
-  if (error.code === 'EPIPE') process.exit(EXIT.done);
+  if (error.code === 'EPIPE') {
+    if (stream === 'stdout' && endsWithReader) process.exit(EXIT.done);
+    return;
+  }
   if (stream === 'stdout') process.stderr.write(`error: standard output cannot be written: ${error.message}\n`);
   process.exit(EXIT.someFailed);
 }
@@ -44,6 +48,9 @@ const code = await run(process.argv.slice(2), {
   inputBytes,
   nowMs: () => performance.now(),
   interrupted,
+  endWithReader: () => {
+    endsWithReader = true;
+  },
   createClient: async (options) => (await import('@moldau/client')).createClient(options),
 });
 // Writes to a pipe are asynchronous. The process exits only after all output is written.

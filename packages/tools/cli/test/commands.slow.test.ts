@@ -186,6 +186,15 @@ describe('leaders', () => {
     expect(cluster.changes).toEqual([]);
   });
 
+  test('leader elect --all: exit code 4 names the partitions whose preferred leader is not in sync', async () => {
+    const cluster = withTopics();
+    cluster.onChange = () => ({ metadataOffset: 2, outcomes: [] });
+    expect((await cluster.run(['leader', 'elect', '--all'])).code).toBe(0);
+    Object.assign(cluster.topics.get('orders')?.[1] ?? {}, { leaderId: 2, isr: [2, 3] });
+    const skipped = await cluster.run(['leader', 'elect', '--all', '-q']);
+    expect(skipped).toMatchObject({ code: 4, err: expect.stringContaining('in 1 partition: orders/1') });
+  });
+
   test('leader elect: an unclean election must be confirmed with the name of the partition', async () => {
     const cluster = withTopics();
     cluster.onChange = () => ({ metadataOffset: 2, outcomes: [DONE] });

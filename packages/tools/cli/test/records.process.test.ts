@@ -3,10 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { PassThrough, type Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { createClient } from '@moldau/client';
 import { codecOf, compressionCodec, parseBatchHeader } from '@moldau/records';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { RealCluster } from './real-cluster.ts';
-import { Collector, jsonOf } from './run-command.ts';
+import { Collector, jsonOf, runCommand } from './run-command.ts';
 
 describe('records', () => {
   test('produce: keys and headers from lines, which consume prints in a format', async () => {
@@ -207,7 +208,7 @@ describe('topic delete-records', () => {
     const { code, err } = await cluster.run(argv, { terminal: true, stdin: 'n\n' });
     expect(code).toBe(2);
     expect(err).toContain(
-      `this deletes up to 3 records of 1 partition of prices, from ${times[0]} to ${times[2]}. Continue? [y/N]`,
+      `this deletes up to 3 records of 1 partition of prices, from ${times[0]} to ${times[2]}. This cannot be undone`,
     );
     expect(await cluster.offset('prices', 'earliest')).toBe(0);
   });
@@ -274,6 +275,29 @@ test.each<[string[], BufferEncoding, string]>([
   stdin.end(Buffer.from('c\n', encoding));
   const { err } = await running;
   expect(err.replace('3 records to prices\n', '')).toBe(said);
+});
+
+test('consume: exit code 4 if records are deleted before it reads them', async () => {
+  const cluster = await RealCluster.start();
+  await cluster.run(['produce', 'prices'], { stdin: 'a\nb\nc\n' });
+  const said = await runCommand(
+    ['-b', cluster.nodes.bootstrap.join(), 'consume', 'prices', '--until-end'],
+    {},
+    (options) => {
+      const client = createClient(options);
+      const admin = client.admin();
+      const listOffsets = admin.listOffsets.bind(admin);
+      // The deletion comes after the command has found its start.
+      vi.spyOn(client, 'admin').mockReturnValue(admin);
+      vi.spyOn(admin, 'listOffsets').mockImplementationOnce(async (...args) => {
+        const found = await listOffsets(...args);
+        await cluster.admin.deleteRecords([{ topic: 'prices', partition: 0, before: 2n }]);
+        return found;
+      });
+      return client;
+    },
+  );
+  expect(said).toEqual({ code: 4, out: 'c\n', err: expect.stringContaining('records of prices/0 were deleted') });
 });
 
 test('consume: reports progress only if the command has an end', async () => {

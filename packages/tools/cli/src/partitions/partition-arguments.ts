@@ -42,5 +42,8 @@ export async function confirmLoss(context: Context, partitions: readonly Partiti
     names.length === 1
       ? { text: name, what: 'the partition' }
       : { text: String(names.length), what: 'the number of partitions' };
-  await context.confirm(`this can lose acknowledged records of ${names.join(', ')} for good`, typed);
+  await context.confirm(
+    `this can lose acknowledged records of ${names.join(', ')} for good. This cannot be undone`,
+    typed,
+  );
 }

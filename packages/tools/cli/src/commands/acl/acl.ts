@@ -76,7 +76,9 @@ export async function deleteAcls(context: Context, options: AclOptions): Promise
     return await context.show({ ...listed, items: found });
   }
   if (context.options.yes !== true) for (const acl of found) context.note(aclText(acl));
-  await context.confirm(`this deletes ${counted(found.length, 'ACL')}`);
+  await context.confirm(
+    `this deletes ${counted(found.length, 'ACL')}. To undo it, create them again; only this output keeps them`,
+  );
   return await context.show({ ...listed, items: await admin.deleteAcls(found, context.call) });
 }
 

@@ -15,7 +15,7 @@ import { CliError, EXIT, explain } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { LOOK_INTERVAL_MS } from '../../moves/await-moves.ts';
 import { cordonsOf, setCordons } from '../../moves/cordons.ts';
-import { describeAll, type MoveOptions, runMoves, showPlan } from '../../moves/move-run.ts';
+import { describeAll, type MoveOptions, runMoves, showPlan, UNDO_MOVES } from '../../moves/move-run.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
 
 /** Moves all replicas off a broker. If the controller would move others onto it, the broker is cordoned first. */
@@ -27,7 +27,10 @@ export async function drainBroker(context: Context, brokerId: number, options: M
   const cost = `${await showPlan(context, admin, cluster.topics, moves)}${rackWarning(cluster, moves)}`;
   if (moves.length === 0) context.note('there is nothing to move');
   const isAsked = moves.length > 0 || cordons || context.options.dryRun === true;
-  if (isAsked && !(await context.mayChange(cordons ? `${cost}; it cordons broker ${brokerId}` : cost)))
+  if (
+    isAsked &&
+    !(await context.mayChange(`${cost}${cordons ? `; it cordons broker ${brokerId}` : ''}. ${UNDO_MOVES}`))
+  )
     return EXIT.done;
   return await empty(context, admin, cordons ? await cordon(context, admin, brokerId) : cluster, brokerId, options);
 }
@@ -39,7 +42,7 @@ export async function removeBroker(context: Context, brokerId: number, options: 
   const moves = planDrain(cluster, brokerId);
   rejectEndless(cluster, brokerId, moves);
   const cost = `${await showPlan(context, admin, cluster.topics, moves)}${rackWarning(cluster, moves)}`;
-  const removal = `broker ${brokerId} is removed from the cluster`;
+  const removal = `broker ${brokerId} is removed from the cluster. To undo it, start the broker again and run cluster balance`;
   if (!(await context.mayChange(moves.length > 0 ? `${cost}; then ${removal}` : removal))) return EXIT.done;
   const cordoned = isCordoned(cluster, brokerId) ? cluster : await cordon(context, admin, brokerId);
   const exitCode = await empty(context, admin, cordoned, brokerId, { ...options, wait: true });

@@ -41,7 +41,7 @@ export async function replaceDirectory(context: Context, brokerId: number, direc
     context.note('nothing was changed: --dry-run');
     return EXIT.done;
   }
-  await context.confirm(questionOf(nameOf(found), brokerId, waiting, offline.length));
+  await context.confirm(`${questionOf(nameOf(found), brokerId, waiting, offline.length)}. This cannot be undone`);
   await admin.replaceLogDir(brokerId, directory, context.call);
   context.note(`broker ${brokerId} recreates its replicas`);
   return EXIT.done;

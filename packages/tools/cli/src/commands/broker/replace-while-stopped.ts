@@ -32,7 +32,9 @@ export async function replaceWhileStopped(
         const only = items.filter(({ isSoleCopy }) => isSoleCopy).map(keyOf);
         const loss =
           only.length === 0 ? '' : `; its records of ${only.join(', ')} are LOST, because no other broker has a copy`;
-        return await context.mayChange(`broker ${brokerId} gives up ${directory} for good${loss}`);
+        return await context.mayChange(
+          `broker ${brokerId} gives up ${directory} for good${loss}. This cannot be undone`,
+        );
       },
     });
   } catch (error) {

@@ -92,7 +92,7 @@ async function confirmedFor(
     (sum, each) => sum + ('recordsPerSecond' in each ? each.recordsPerSecond : 0),
     0,
   );
-  const load = `this sends ${rate} records a second to new topics on ${bootstrap.join(', ')}, and deletes the topics at the end`;
+  const load = `this sends ${rate} records a second to new topics on ${bootstrap.join(', ')}, and deletes these topics for good at the end`;
   if (target === undefined) await context.confirm(load);
   else await context.confirm(`${load}. ${harmOf(scenario, target)}`, { text: target.name, what: 'its name' });
   return scenario;
@@ -101,7 +101,9 @@ async function confirmedFor(
 function harmOf({ faults }: Scenario, { title, nodes }: ChaosTarget): string {
   const kinds = new Set(faults.map(({ kind }) => kind));
   const harm = `It causes the faults ${[...kinds].join(', ')} among the ${nodes.all.length} nodes of ${title}`;
-  return kinds.has('wipe-disk') ? `${harm}. wipe-disk deletes the replicas of all topics on a broker` : harm;
+  return kinds.has('wipe-disk')
+    ? `${harm}. wipe-disk deletes the replicas of all topics on a broker, which cannot be undone`
+    : harm;
 }
 
 /** Checks the history of an earlier run again. @throws DevError */

@@ -86,5 +86,7 @@ async function confirmLosses(context: Context, steps: readonly Step[], file: str
   ];
   if (losses.length === 0) return;
   if (context.options.yes !== true) for (const { subject } of [...acls, ...topics]) context.note(subject);
-  await context.confirm(`this deletes ${losses.join(', and ')}`);
+  await context.confirm(
+    `this deletes ${losses.join(', and ')}. To undo it, apply a file that has them; replicas are then copied again`,
+  );
 }

@@ -14,7 +14,7 @@ import { addLoad, type Load, noLoad, replicaLoad } from '@moldau/metadata';
 import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { durationMs } from '../../input/duration.ts';
-import { describeAll, type MoveOptions, runMoves, showPlan } from '../../moves/move-run.ts';
+import { describeAll, type MoveOptions, runMoves, showPlan, UNDO_MOVES } from '../../moves/move-run.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
 
 /**
@@ -35,11 +35,12 @@ export async function balanceCluster(
   if (moves.length === 0) context.note('there is nothing to move');
   else for (const line of loadLines(cluster, moves, loads)) context.note(line);
   const isAsked = moves.length > 0 || context.options.dryRun === true;
-  if (isAsked && !(await context.mayChange(cost))) return EXIT.done;
+  if (isAsked && !(await context.mayChange(`${cost}. ${UNDO_MOVES}`))) return EXIT.done;
   const ongoing = new Set([...partitionsByKey(cluster.topics)].flatMap(([key, each]) => (isMoving(each) ? [key] : [])));
   const exitCode = await runMoves(context, admin, { moves, ongoing, wait: true, rate });
   await admin.electLeaders('all', context.call);
-  return exitCode;
+  // Free space only limits the plan. The other parts are what it was to even out.
+  return exitCode === EXIT.done && gaps.some(({ part }) => part !== 'disk space') ? EXIT.incomplete : exitCode;
 }
 
 /** What each broker has before and after the moves. */

@@ -52,6 +52,7 @@ export async function clusterHealth(context: Context, options: { readonly watch?
     throw usageError('-o json prints one document, but --watch never ends', 'use -o jsonl');
   }
   const { signal } = context.call;
+  context.io.endWithReader?.();
   let shown = '';
   while (!signal.aborted) {
     try {

@@ -13,7 +13,10 @@ export async function replaceVoter(context: Context, { id }: { readonly id: numb
   const quorum = await admin.describeQuorum(context.call);
   const lost = quorum.voters.find(({ nodeId }) => nodeId === id);
   const { directoryId, address } = successorOf(quorum, id, lost);
-  const instead = lost === undefined ? '' : `; its directory ${lost.directoryId} is given up for good`;
+  const instead =
+    lost === undefined
+      ? '. To undo it, use cluster quorum remove'
+      : `; its directory ${lost.directoryId} is given up for good, which cannot be undone`;
   if (await context.mayChange(`controller ${id} at ${address} votes with directory ${directoryId}${instead}`)) {
     if (lost !== undefined) {
       await admin.removeVoter({ nodeId: id, directoryId: lost.directoryId }, context.call);

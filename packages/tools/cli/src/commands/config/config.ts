@@ -42,7 +42,9 @@ export async function changeConfig(
   const unset = changes.filter(([, value]) => value === undefined).map(([setting]) => setting);
   // A cluster setting applies to every topic and broker that does not override it.
   if (target.type === 'cluster' && unset.length > 0 && !validateOnly)
-    await context.confirm(`this resets ${unset.join(', ')} of the whole cluster to the default`);
+    await context.confirm(
+      `this resets ${unset.join(', ')} of the whole cluster to the default. The old values are not kept, and records that a shorter retention deletes do not come back`,
+    );
   const admin = await context.admin();
   const alterations = changes.map(([setting, value]) => ({ ...target, setting, value }));
   await admin.alterConfigs(alterations, { ...context.call, validateOnly });

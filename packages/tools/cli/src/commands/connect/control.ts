@@ -16,7 +16,9 @@ export async function control(
   const isDryRun = context.options.dryRun === true;
   if (isDryRun) context.note('nothing was changed: --dry-run');
   else if (verb === 'delete' && found.items.length > 0)
-    await context.confirm(`this deletes ${counted(found.items.length, 'connector')}: ${found.items.join(', ')}`);
+    await context.confirm(
+      `this deletes ${counted(found.items.length, 'connector')}: ${found.items.join(', ')}. This cannot be undone: the configuration is not kept, but the offsets and topics stay`,
+    );
   const send = (name: string): Promise<unknown> => {
     if (verb === 'delete') return rest('DELETE', ['connectors', name]);
     if (verb !== 'restart') return rest('PUT', ['connectors', name, verb]);

@@ -63,7 +63,8 @@ async function change(
 ): Promise<number> {
   for (const { partition, old, offset } of changes)
     context.note(`${JSON.stringify(partition)}: from ${JSON.stringify(old)} to ${JSON.stringify(offset)}`);
-  if (await context.mayChange(what)) await send();
+  if (await context.mayChange(`${what}. To undo it, set the old offsets again; only this output keeps them`))
+    await send();
   return await show(context, changes);
 }
 

@@ -1,7 +1,8 @@
-import type { Assignment, Isolation } from '@moldau/client';
+import { type Assignment, type Isolation, type Message, MoldauError } from '@moldau/client';
 import { EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { parseStartOffset } from '../../input/start-offset.ts';
+import { keyOf } from '../../partitions/partition-arguments.ts';
 import { type Place, placesOf } from '../../partitions/record-places.ts';
 import { consumeAsMember, placesOfGroup } from './consume-group.ts';
 import { recordPrinter } from './record-printer.ts';
@@ -19,7 +20,8 @@ export interface ConsumeOptions {
 
 /** Prints records until `count`, until the log end offsets at the start of the command, or until Ctrl-C. */
 export async function consume(context: Context, topics: readonly string[], options: ConsumeOptions): Promise<number> {
-  const { count, untilEnd = false, format, group, isolation, rack } = options;
+  const { count, untilEnd = false, format, group } = options;
+  context.io.endWithReader?.();
   const { output } = context.options;
   if (output === 'json' && count === undefined && !untilEnd) {
     throw usageError('-o json prints one document and needs an end', 'use -o jsonl, or add -n N or --until-end');
@@ -34,19 +36,17 @@ export async function consume(context: Context, topics: readonly string[], optio
     group === undefined
       ? await placesOf(context, topics, options.partitions, start)
       : await placesOfGroup(context, topics, { ...options, group });
-  const client = await context.client();
-  const assignments = places.map(({ topic, partition, start: from }): Assignment => ({ topic, partition, from }));
-  let interrupted = false;
-  const until = untilEnd ? places.map(({ topic, partition, end }) => ({ topic, partition, offset: end })) : undefined;
   const total = Math.min(count ?? Infinity, untilEnd ? offsetCount(places) : Infinity);
+  let exitCode: number = EXIT.done;
   if (total > 0) {
-    // `earliest`: retention may delete records while they are read; the consumer then skips them.
-    const onOffsetOutOfRange = 'earliest';
-    await using consumer = client.consumer({ assignments, until, onOffsetOutOfRange, isolation, rack, signal });
     const advance = progressOf(context, total);
+    const onDeleted = (partition: string): void => {
+      context.warn(`records of ${partition} were deleted before they were read; reading goes on at its start`);
+      exitCode = EXIT.incomplete;
+    };
     let left = count ?? Infinity;
     try {
-      for await (const { messages } of consumer.batches()) {
+      for await (const messages of batchesOf(context, places, options, onDeleted)) {
         const wanted = messages.slice(0, left);
         await printer.print(wanted);
         advance(wanted.length);
@@ -55,11 +55,43 @@ export async function consume(context: Context, topics: readonly string[], optio
       }
     } catch (error) {
       if (!signal.aborted) throw error;
-      interrupted = true;
+      exitCode = EXIT.interrupted;
     }
   }
-  const code = await printer.end();
-  return interrupted ? EXIT.interrupted : code;
+  await printer.end();
+  return exitCode;
+}
+
+/** Retention may delete records while they are read. The consumer could skip them itself, but would not tell. */
+async function* batchesOf(
+  context: Context,
+  places: readonly Place[],
+  { untilEnd = false, isolation, rack }: ConsumeOptions,
+  onDeleted: (partition: string) => void,
+): AsyncIterable<readonly Message[]> {
+  const client = await context.client();
+  const until = untilEnd ? places.map(({ topic, partition, end }) => ({ topic, partition, offset: end })) : undefined;
+  const next = new Map<string, Assignment['from']>();
+  for (;;) {
+    const assignments = places.map(({ topic, partition, start }) => {
+      return { topic, partition, from: next.get(keyOf({ topic, partition })) ?? start };
+    });
+    await using consumer = client.consumer({ assignments, until, isolation, rack, signal: context.call.signal });
+    try {
+      for await (const batch of consumer.batches()) {
+        const last = batch.messages.at(-1);
+        if (last !== undefined) next.set(keyOf(batch), last.offset + 1n);
+        yield batch.messages;
+      }
+      return;
+    } catch (error) {
+      if (!(error instanceof MoldauError) || error.code !== 'OFFSET_OUT_OF_RANGE') throw error;
+      const { topic, partition } = error;
+      if (topic === undefined || partition === undefined) throw error;
+      next.set(keyOf({ topic, partition }), 'earliest');
+      onDeleted(keyOf({ topic, partition }));
+    }
+  }
 }
 
 /** Returns a function that takes the number of new records. Without an end there is no progress to report. */

@@ -30,6 +30,7 @@ const ROW: readonly Column<Row>[] = [
 
 /** Prints the letters as they are read. */
 export async function listLetters(context: Context, topic: string, options: LetterOptions): Promise<number> {
+  context.io.endWithReader?.();
   const found = await findLetters(context, topic, options);
   const listing = context.listing({ kind: 'DeadLetterList', columns: ROW });
   for await (const { letters } of found.read()) await listing.add(letters.map(rowOf));

@@ -54,7 +54,7 @@ export async function resendLetters(context: Context, topic: string, options: Re
   const targets = [...new Set(piles.map((pile) => pile.topic))];
   // A missing topic shows before anything is sent.
   const described = await (await context.admin()).describeTopics(targets, context.call);
-  const what = `this sends ${counted(total, 'letter')} to ${targets.join(', ')}, where every group gets them`;
+  const what = `this sends ${counted(total, 'letter')} to ${targets.join(', ')}, where every group gets them. This cannot be undone; the letters also stay in ${topic} for its retention`;
   if (!(await context.mayChange(what))) return code;
   const partitionCounts = new Map(described.map(({ name, partitions }) => [name, partitions.length]));
   const client = await context.client();

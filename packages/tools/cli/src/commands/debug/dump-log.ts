@@ -48,6 +48,7 @@ export async function dumpLog(
   file: string,
   options: { readonly records?: boolean },
 ): Promise<number> {
+  context.io.endWithReader?.();
   const sizeBytes = await fileSize(file);
   const dump = options.records === true ? recordDump(context) : batchDump(context);
   const advance = context.progress('batch', { isDrawn: context.io.stdout.isTTY !== true });

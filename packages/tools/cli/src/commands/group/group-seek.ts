@@ -59,7 +59,9 @@ export async function seekGroup(context: Context, name: string, options: SeekOpt
     context.note('nothing was changed: --dry-run');
     return code;
   }
-  await context.confirm(`this moves group ${name} in ${counted(changes.length, 'partition')}`);
+  await context.confirm(
+    `this moves group ${name} in ${counted(changes.length, 'partition')}. To undo it, seek to the offsets under FROM; only this output keeps them`,
+  );
   try {
     const offsets = changes.map(({ topic, partition, to }) => ({ topic, partition, offset: to }));
     await admin.alterGroupOffsets(name, offsets, context.call);
@@ -103,7 +105,7 @@ async function movesOf(
   }
   const seeks = await planSeek(admin, group, wanted, context.call);
   for (const seek of seeks.filter(({ from, target, to }) => to !== target && to !== from))
-    context.note(`${keyOf(seek)} has offsets ${seek.earliest} to ${seek.latest}: ${seek.target} becomes ${seek.to}`);
+    context.warn(`${keyOf(seek)} has offsets ${seek.earliest} to ${seek.latest}: ${seek.target} becomes ${seek.to}`);
   return seeks.map(({ topic, partition, from, to }) => ({ topic, partition, from, to }));
 }
 

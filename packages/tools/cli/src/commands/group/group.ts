@@ -148,7 +148,10 @@ export async function deleteGroups(context: Context, names: readonly string[]): 
     return await context.show({ kind, items: [], columns: GROUP, errors: rejected });
   }
   const typed = { text: String(found.length), what: 'the number of groups' };
-  await context.confirm(what, found.length > 1 ? typed : undefined);
+  await context.confirm(
+    `${what}. This cannot be undone: the offsets are not kept`,
+    found.length > 1 ? typed : undefined,
+  );
   const items: GroupRow[] = [];
   for (const group of found) {
     try {

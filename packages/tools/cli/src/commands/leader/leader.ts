@@ -1,6 +1,7 @@
-import { counted } from '@moldau/base';
+import { isMoving, partitionsByKey } from '@moldau/admin-plans';
+import { counted, shortened } from '@moldau/base';
 import type { Admin, PartitionName, TopicDescription } from '@moldau/client';
-import { usageError } from '../../cli-error.ts';
+import { EXIT, usageError } from '../../cli-error.ts';
 import { type Context, itemErrors } from '../../context.ts';
 import type { JsonError } from '../../output/json.ts';
 import { confirmLoss, isWholeTopic, keyOf, partitionsOf, topicOf } from '../../partitions/partition-arguments.ts';
@@ -40,7 +41,12 @@ export async function electLeaders(context: Context, given: readonly string[], o
     ? rows.filter(({ leaderBefore, leaderId }) => leaderBefore !== leaderId)
     : rows.filter((row) => named.some((each) => keyOf(each) === keyOf(row)));
   context.note(`${counted(rows.filter((row) => row.leaderBefore !== row.leaderId).length, 'leader')} changed`);
-  return await context.show({
+  const skipped = all ? withoutPreferred(after) : [];
+  if (skipped.length > 0)
+    context.warn(
+      `the preferred leader is not in sync in ${counted(skipped.length, 'partition')}: ${shortened(skipped.join(', '))}`,
+    );
+  const code = await context.show({
     kind: 'LeaderElectionList',
     items,
     columns: [
@@ -51,6 +57,14 @@ export async function electLeaders(context: Context, given: readonly string[], o
     ],
     errors,
   });
+  return code === EXIT.done && skipped.length > 0 ? EXIT.incomplete : code;
+}
+
+/** The controller passes over these when it elects all. A partition that moves gets its leader at the end of the move. */
+function withoutPreferred(topics: readonly TopicDescription[]): readonly string[] {
+  return [...partitionsByKey(topics)]
+    .filter(([, each]) => !isMoving(each) && !each.isr.includes(each.replicas[0] ?? -1))
+    .map(([key]) => key);
 }
 
 async function elect(

@@ -57,7 +57,7 @@ export async function deleteMirror(context: Context, name: string): Promise<numb
   const isDry = context.options.dryRun === true;
   if (isDry) context.note(`${what}: --dry-run, nothing was deleted`);
   else {
-    await context.confirm(what);
+    await context.confirm(`${what}. This cannot be undone`);
     await deleteLink(target, name, context.call);
   }
   const columns: readonly Column<{ readonly name: string }>[] = [{ header: 'MIRROR', value: (each) => each.name }];

@@ -44,7 +44,7 @@ export async function failOverMirror(
     context.note(`${what}: --dry-run, nothing was changed; see also moldau mirror drill`);
     return await context.show({ kind, items: [], columns: POINTS });
   }
-  await context.confirm(what);
+  await context.confirm(`${what}. This cannot be undone; the way back is a failback and another failover`);
   const startedMs = context.io.nowMs();
   const how =
     isForced || source === undefined ? ({ isForced: true, source } as const) : ({ isForced, source } as const);
@@ -85,7 +85,8 @@ export async function failBackMirror(context: Context, name: string, options: So
   else {
     if (count > 0 && context.options.yes !== true)
       context.io.stderr.write(new Table(SURPLUS, { headers: true }).rows(surplus));
-    await context.confirm(what, count > 0 ? { text: name, what: 'the name of the mirror' } : undefined);
+    const undo = count > 0 ? 'This cannot be undone: the dropped records are not kept' : 'A failover undoes it';
+    await context.confirm(`${what}. ${undo}`, count > 0 ? { text: name, what: 'the name of the mirror' } : undefined);
     await failBack(clusters, plan, context.call);
     context.note(
       `to copy, keep this running: moldau mirror run ${name}; to move the producers back: moldau mirror failover ${name}`,

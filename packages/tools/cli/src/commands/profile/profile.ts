@@ -47,7 +47,7 @@ export async function createProfile(context: Context, name: string, options: obj
   const store = new ProfileStore(io.env);
   const row = rowOf(name, profile, await currentOf(context, store));
   if (!isDryRun(context)) {
-    if (store.names().includes(name)) await context.confirm(`this replaces profile ${name}`);
+    if (store.names().includes(name)) await context.confirm(`this replaces profile ${name}. This cannot be undone`);
     store.write(name, profile);
     if (!row.current) context.note(`use it with --profile ${name}, or always: npx moldau profile use ${name}`);
   }
@@ -91,7 +91,7 @@ export async function deleteProfile(context: Context, name: string): Promise<num
   const store = new ProfileStore(context.io.env);
   store.mustHave(name);
   if (!isDryRun(context)) {
-    await context.confirm(`this deletes profile ${name}`);
+    await context.confirm(`this deletes profile ${name}. This cannot be undone`);
     await store.delete(name);
   }
   return await listProfiles(context);

@@ -48,8 +48,8 @@ export function remove(
     const versions = one ? [one] : await registry.versions(subject, { ...context.call, deleted: permanent });
     const what = `${one ? `version ${one}` : counted(versions.length, 'version')} of ${subject}`;
     const question = permanent
-      ? `this removes ${what} permanently, and records with these schemas may become unreadable`
-      : `this soft-deletes ${what}`;
+      ? `this removes ${what} permanently, and records with these schemas may become unreadable. This cannot be undone`
+      : `this soft-deletes ${what}. The schemas stay until a permanent deletion; to undo this, register them again`;
     if (await context.mayChange(question)) {
       const live = (await unlessMissing(registry.versions(subject, context.call))) ?? [];
       const send = (isPermanent: boolean): Promise<unknown> => {

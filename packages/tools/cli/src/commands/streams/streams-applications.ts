@@ -116,14 +116,18 @@ export async function resetStreams(context: Context, id: string): Promise<number
     context.note(`${what}: --dry-run, nothing was deleted`);
     return await context.show({ ...shown, items: [] });
   }
-  await context.confirm(what, { text: id, what: 'the id of the application' });
+  await context.confirm(
+    `${what}. This cannot be undone: the application rebuilds its state from the records that its sources still have`,
+    { text: id, what: 'the id of the application' },
+  );
   try {
     await resetApplication(client, plan, context.call);
   } catch (error) {
     context.note(`the reset is not complete: repeat it before ${id} starts again`);
     throw error;
   }
-  return await context.show({ ...shown, items });
+  await context.show({ ...shown, items });
+  return plan.kept.length > 0 ? EXIT.incomplete : EXIT.done;
 }
 
 async function find(context: Context, id: string): Promise<ApplicationDescription> {

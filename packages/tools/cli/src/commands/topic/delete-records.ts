@@ -60,7 +60,9 @@ export async function deleteRecords(
   const topics = [...new Set(going.map(({ topic }) => topic))].join(', ');
   // Markers of transactions have offsets too.
   const what = `up to ${counted(records, 'record')} of ${counted(going.length, 'partition')} of ${topics}`;
-  await context.confirm(`this deletes ${what}${periodOf(going)}`);
+  await context.confirm(
+    `this deletes ${what}${periodOf(going)}. This cannot be undone: only earlier restore points and forks keep these records`,
+  );
   const deletions = going.map(({ topic, partition, newStartOffset: before }) => ({ topic, partition, before }));
   await admin.deleteRecords(deletions, context.call);
   return code;

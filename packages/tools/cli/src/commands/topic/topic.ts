@@ -1,6 +1,7 @@
 import { counted, printable } from '@moldau/base';
 import type { Admin, TopicDescription } from '@moldau/client';
 import { idleTopicConfigs } from '@moldau/settings';
+import { EXIT } from '../../cli-error.ts';
 import { type Context, itemErrors, type PartialOutcome } from '../../context.ts';
 import { settings } from '../../input/settings.ts';
 import type { JsonError } from '../../output/json.ts';
@@ -116,7 +117,9 @@ export async function describeTopics(context: Context, names: readonly string[])
       return { topic: name, topicId, ...each, startOffset, endOffset };
     }),
   );
-  return await context.show({ kind: 'PartitionList', items, columns: PARTITION, errors });
+  const code = await context.show({ kind: 'PartitionList', items, columns: PARTITION, errors });
+  const isSilent = items.some(({ leaderId, endOffset }) => leaderId >= 0 && endOffset === null);
+  return code === EXIT.done && isSilent ? EXIT.incomplete : code;
 }
 
 export async function addPartitions(context: Context, name: string, partitions: number): Promise<number> {

@@ -58,7 +58,7 @@ export async function abortTransaction(context: Context, transactionalId: string
     return await context.show({ kind, items: [], columns: ABORTED });
   }
   // An id without an open transaction is rejected below, without a question.
-  if (state === 'Ongoing') await context.confirm(what);
+  if (state === 'Ongoing') await context.confirm(`${what}. This cannot be undone`);
   await admin.abortTransaction(transactionalId, context.call);
   return await context.show({ kind, items: [{ transactionalId }], columns: ABORTED });
 }

@@ -51,7 +51,7 @@ export async function deleteUsers(context: Context, names: readonly string[]): P
     context.note(`${what}: --dry-run, nothing was deleted`);
     return await context.show({ ...listed, items: [] });
   }
-  await context.confirm(what);
+  await context.confirm(`${what}. This cannot be undone, but user create sets a new password`);
   await admin.deleteUsers(names, context.call);
   return await context.show({ ...listed, items });
 }
