@@ -166,6 +166,11 @@ export const BACKUP_STORIES: Readonly<Record<string, readonly Story[]>> = {
     story(/lacks the records up to 2/, heir('a reset', { kind: 'time', timeMs: 1, askedMs: 9 })),
     story(/lacks the records up to 5/, heir('a b reset', { kind: 'deletion' })),
     exception(
+      /lacks the records up to 3/,
+      [(ghost) => replicate(ghost, KEY, 'a open commit commit'), heir('a open commit reset', { kind: 'deletion' })],
+      [(ghost) => replicate(ghost, KEY, 'a open commit commit'), heir('a reset', { kind: 'deletion' })],
+    ),
+    exception(
       /lacks the records up to 4/,
       [adopting('a b open |abort reset'), heir('a b open |abort reset')],
       [adopting('a b abort abort |reset'), heir('a b |reset')],

@@ -67,6 +67,14 @@ function eviction(complaint: RegExp, ...limits: readonly Partial<PartitionGhost[
   return { complaint, steps: () => limits.map(step) };
 }
 
+/** The head says that its start is not stable. The deleted record below it belongs to a transaction, or ends one. */
+function heldAtStart(outcome: 'abort' | undefined): Harm {
+  return (known) => {
+    known.past.set(0, { ...present(known.past.get(0), 'the first record'), transaction: { producerId: 7, outcome } });
+    known.uploaded = copy(VALUES, { start: 1, stableEnd: 1 });
+  };
+}
+
 export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
   'tier/keys-are-written-once': [story(/pack got other bytes/, (_, { bucket }) => bucket.overwritten.push('pack'))],
   'tier/referenced-objects-exist': [
@@ -80,6 +88,7 @@ export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
     story(/nothing was replicated/, having({ uploaded: copy([...VALUES, 'd']) })),
     story(/has epoch 5/, having({ uploaded: copy(VALUES, { epochs: [] }) })),
     story(/stable end is 3/, having({ uploaded: copy(VALUES, { stableEnd: 2 }) })),
+    { complaint: /stable end is 3, not 1/, steps: () => [tiered(heldAtStart(undefined)), tiered(heldAtStart('abort'))] },
     story(/bytes, not 9/, having({ uploaded: copy(VALUES, { bytes: 9 }) })),
   ],
   'tier/start-is-justified': [

@@ -44,7 +44,7 @@ function heirFault({ partition, copy }: Heir, origin: Origin | undefined): strin
   const { timeMs, askedMs } = cut.kind === 'time' ? cut : { timeMs: Infinity, askedMs: Infinity };
   const later = source.pastWithin({ start: head.start }).find(({ batchMs = 0 }) => batchMs > timeMs);
   // A source that was still adopting passes its own cut on.
-  const sourceEnd = cut.kind === 'point' ? cutEndOf(source) : source.endAt(askedMs);
+  const sourceEnd = cut.kind === 'point' ? cutEndOf(source) : endBeforeRepeatedMarkers(source, source.endAt(askedMs));
   const endMin = Math.max(head.start, Math.min(later?.offset ?? Infinity, sourceEnd));
   // The copy does not say which of its last aborts are new. The highest possible cut is the one that counts.
   let end = Math.max(head.start, head.end - 1);
@@ -60,6 +60,15 @@ function cutEndOf({ inheritedEnd, past }: PartitionGhost): Offset {
   let end = inheritedEnd;
   while (past.get(end - 1)?.transaction?.outcome === 'abort' && past.get(end - 1)?.epoch === epoch) end--;
   return end;
+}
+
+/** A marker that arrives twice ends nothing, and a topic that is closed for its deletion still takes it. */
+function endBeforeRepeatedMarkers(source: PartitionGhost, sourceEnd: Offset): Offset {
+  for (let end = sourceEnd; ; end--) {
+    const { producerId, outcome } = source.past.get(end - 1)?.transaction ?? {};
+    if (producerId === undefined || outcome === undefined || end <= source.inheritedEnd) return end;
+    if (outcomesOf(source.pastWithin({ start: 0, end: end - 1 })).open.includes(producerId)) return end;
+  }
 }
 
 function cutFault(copy: BucketCopy, end: Offset, source: PartitionGhost): string | undefined {

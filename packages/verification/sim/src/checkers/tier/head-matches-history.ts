@@ -1,5 +1,6 @@
 import type { Offset, ProducerId } from '@moldau/base';
 import type { BucketCopy } from '../../ghost/bucket-ghost.ts';
+import { outcomesOf } from '../../ghost/outcomes.ts';
 import type { PartitionGhost } from '../../ghost/partition-ghost.ts';
 import { changedGhosts } from '../changes.ts';
 import { type Invariant, violationReporter } from '../checker.ts';
@@ -23,7 +24,7 @@ export const headMatchesHistory: Invariant = {
         for (const copy of [uploaded, saved]) {
           if (copy === undefined || looked.get(copy) === uncleanEpoch) continue;
           looked.set(copy, uncleanEpoch);
-          const fault = copy.faults[0] ?? wrongRecord(copy, partition, observation.nowMs) ?? wrongSummary(copy);
+          const fault = copy.faults[0] ?? wrongRecord(copy, partition, observation.nowMs) ?? wrongSummary(copy, partition);
           check(fault === undefined, () => `${key}, ${described(copy)}: ${fault}`);
         }
       }
@@ -50,7 +51,7 @@ function wrongRecord({ head, log }: BucketCopy, partition: PartitionGhost, nowMs
   return undefined;
 }
 
-function wrongSummary({ head, log, extents }: BucketCopy): string | undefined {
+function wrongSummary({ head, log, extents }: BucketCopy, partition: PartitionGhost): string | undefined {
   const open = new Map<ProducerId, Offset>();
   for (const { offset, epoch, transaction } of log.records()) {
     const named = head.epochs.findLast(({ startOffset }) => startOffset <= offset)?.epoch;
@@ -59,7 +60,11 @@ function wrongSummary({ head, log, extents }: BucketCopy): string | undefined {
     else if (transaction !== undefined && !open.has(transaction.producerId)) open.set(transaction.producerId, offset);
   }
   const stableEnd = Math.min(head.end, ...open.values());
-  if (head.stableEnd !== stableEnd) return `the stable end is ${stableEnd}, not ${head.stableEnd}`;
+  // Retention may have deleted the first records of an open transaction.
+  const isHeldAtStart = (): boolean =>
+    head.stableEnd === head.start &&
+    outcomesOf(partition.pastWithin({ start: 0, end: head.end })).undecided.some(({ offset }) => offset < head.start);
+  if (head.stableEnd !== stableEnd && !isHeldAtStart()) return `the stable end is ${stableEnd}, not ${head.stableEnd}`;
   const bytes = extents.reduce((sum, extent) => sum + extent.bytes, 0);
   const isRight = head.start === 0 ? head.bytes === bytes : head.bytes >= bytes;
   return isRight ? undefined : `the extents have ${bytes} bytes, not ${head.bytes}`;
