@@ -5,7 +5,7 @@ import { Coordinator } from '../coordinator/coordinator.ts';
 import { groupError } from '../coordinator/group-errors.ts';
 import { fetchCommitted } from '../coordinator/group-offsets.ts';
 import { errorText, MoldauError } from '../errors.ts';
-import type { OnUnreadable } from '../fetch/partition-reader.ts';
+import type { OnUnreadable, PartitionReader } from '../fetch/partition-reader.ts';
 import type { ReaderSet } from '../fetch/reader-set.ts';
 import type { PartitionName } from '../partition-name.ts';
 import type { OffsetTransaction } from '../transactions/transaction.ts';
@@ -314,9 +314,23 @@ export class GroupMembership {
 
   #checkTopics(): void {
     if (this.#member.state !== 'stable') return;
+    if (this.#hooks.readers.all.some((reader) => this.#mayBeUndeleted(reader))) {
+      // Only the coordinator knows whether the group's offsets have returned. A new assignment asks it, and the loss of
+      // the partitions aborts a transaction with records that are read again.
+      this.#source.ports.logger.info('consumer.topic_returned', { group: this.#settings.groupId });
+      this.#run(this.#member.stall(this.#nowMs()));
+      return;
+    }
     this.#restartRecreated();
     const effects = this.#protocol.topicsChanged();
     if (effects.length > 0) this.#run(effects);
+  }
+
+  /** An undeleted topic has another id, and leader epochs above those of its records. A new topic begins with epoch 0. */
+  #mayBeUndeleted({ topic, partition, topicId, positionEpoch }: PartitionReader): boolean {
+    const { metadata } = this.#source;
+    if (topicId === '' || topicId === (metadata.topic(topic)?.topicId ?? topicId)) return false;
+    return (metadata.leader(topic, partition)?.leaderEpoch ?? Infinity) > Math.max(positionEpoch, 0);
   }
 
   /**

@@ -1,0 +1,25 @@
+import { expect, test } from 'vitest';
+import { runJob } from '../../src/command/run-job.ts';
+import type { Mix } from '../../src/mixed/mix.ts';
+import type { SeedResult } from '../../src/run-seed.ts';
+
+async function run(seed: number, mix: Mix): Promise<SeedResult> {
+  return (await runJob({ seed, only: [], planted: undefined, isMixed: true, mix })).result;
+}
+
+test('mixed seeds: a seed with the mirror, streams and a worker replays event by event', async () => {
+  const mix: Mix = ['share-groups', 'mirror', 'streams'];
+  const [first, second] = [await run(1, mix), await run(1, mix)];
+  expect(first.failure?.message).toBeUndefined();
+  expect(first.mixed).toEqual(mix);
+  expect(second.traceHash).toBe(first.traceHash);
+});
+
+test.each([1, 2, 3])(
+  'mixed seeds: a running application counts nothing twice after an undelete, seed %i',
+  async (seed) => {
+    const { failure, mixed } = await run(seed, ['streams', 'undelete']);
+    expect(failure?.message).toBeUndefined();
+    expect(mixed).toEqual(['streams', 'undelete']);
+  },
+);
