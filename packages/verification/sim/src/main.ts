@@ -31,6 +31,7 @@ const REQUESTS_SHARE = 0.2;
 /** One of this many nightly seeds is tiered, and one is mixed. It shares no factor with the twelve seeds that take turns at the loops. */
 const SEEDS_PER_TIERED = 5;
 const CI_TIERED_SEEDS = 12;
+const CI_MIXED_SEEDS = 16;
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
@@ -57,8 +58,9 @@ function* seedsOf({
     const turn = isTimed && !isTiered && !isMixed ? seed % SEEDS_PER_TIERED : undefined;
     yield { seed, only, planted, mix, isTiered: isTiered || turn === 0, isMixed: isMixed || turn === 1 };
   }
-  if (kind === 'ci' && !isTiered && !isMixed)
-    for (let seed = 1; seed <= CI_TIERED_SEEDS; seed++) yield { seed, only, planted, isTiered: true };
+  if (kind !== 'ci' || isTiered || isMixed) return;
+  for (let seed = 1; seed <= CI_TIERED_SEEDS; seed++) yield { seed, only, planted, isTiered: true };
+  for (let seed = 1; seed <= CI_MIXED_SEEDS; seed++) yield { seed, only, planted, isMixed: true };
 }
 
 async function runOne(job: Job, trace: boolean): Promise<boolean> {

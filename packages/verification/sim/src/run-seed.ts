@@ -38,7 +38,7 @@ import { groupDifferences, groupsInMemory } from './world/group-replay.ts';
 import { shareDifferences, sharesInMemory } from './world/group-share-replay.ts';
 import { GuaranteeViolation, runUntilContent } from './world/guarantee.ts';
 import { livenessProblems } from './world/liveness.ts';
-import { awaitSweep, awaitUploads, unusedObjects } from './world/tier-liveness.ts';
+import { awaitCopies, awaitSweep, awaitUploads, unusedObjects } from './world/tier-liveness.ts';
 import { COMPACTED_TOPIC, Topics } from './world/topics.ts';
 import { forgottenTransactions, openTransactions } from './world/transaction-state.ts';
 import { ROUND_UPTIME_AFTER_MS, World } from './world/world.ts';
@@ -208,6 +208,7 @@ async function runWorld(world: World): Promise<void> {
     world.check();
   }
   await awaitUploads(world);
+  await awaitCopies(world);
   if (!(await world.runUntil(() => transactions.readBack(), READ_MS_MAX)))
     throw new GuaranteeViolation('liveness', 'the transactions cannot be read back');
   // The leadership may have moved during the read. A coordinator that still loads has no state to compare.

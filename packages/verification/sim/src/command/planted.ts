@@ -11,7 +11,7 @@ import { runJob } from './run-job.ts';
 
 const TABLE_PATH = path.join(import.meta.dirname, '../planted/caught.md');
 
-type Range = Pick<Command, 'seedStart' | 'seedEnd' | 'only' | 'isTiered'>;
+type Range = Pick<Command, 'seedStart' | 'seedEnd' | 'only' | 'isTiered' | 'workers'>;
 
 interface PlantedVerdict {
   readonly planted: PlantedCase;
@@ -54,10 +54,11 @@ export async function writeTable(entry: string, command: Command, say: (line: st
 async function search(
   entry: string,
   planted: PlantedCase,
-  { seedStart, seedEnd, only = planted.only, isTiered }: Range,
+  { seedStart, seedEnd, only = planted.only, isTiered, workers }: Range,
   say: (line: string) => void,
 ): Promise<PlantedVerdict> {
-  const each = { only, planted: planted.bug, isTiered: isTiered || planted.isTiered === true };
+  const { bug, mix } = planted;
+  const each = { only, planted: bug, isTiered: isTiered || planted.isTiered === true, isMixed: mix !== undefined, mix };
   const failures = new Map<number, string>();
   const isCaught = (): boolean => [...failures.values()].some((check) => catches(planted, check));
   await runJobs(entry, jobsOf(each, seedStart, seedEnd), {
@@ -65,7 +66,8 @@ async function search(
       if (result.failure !== undefined) failures.set(job.seed, result.failure.check);
     },
     isDone: isCaught,
-    planted: planted.bug,
+    planted: bug,
+    workers,
   });
   const found = [...failures].sort(([left], [right]) => left - right);
   const [seed, invariant] = found.find(([, check]) => catches(planted, check)) ?? [undefined, ''];
@@ -114,10 +116,11 @@ function rowStart({ bug, inverts }: PlantedCase): string {
 }
 
 function rowOf({ planted, seed, invariant, others }: PlantedVerdict): string {
-  const { primary, alternative, only, isTiered } = planted;
+  const { primary, alternative, only, isTiered, mix } = planted;
   const other = alternative === undefined ? '' : `${alternative.invariant}: ${alternative.because}`;
   const seen = seed === undefined ? '**not caught**' : invariant;
-  const flags = `${isTiered ? '--tiered' : ''} ${only === undefined ? '' : `--only ${only.join(',')}`}`.trim();
+  const kind = mix === undefined ? (isTiered ? '--tiered' : '') : `--mixed --with ${mix.join(',')}`;
+  const flags = `${kind} ${only === undefined ? '' : `--only ${only.join(',')}`}`.trim();
   const needed = flags === '' || seed === undefined ? (seed ?? '') : `${seed}, \`${flags}\``;
   return `${rowStart(planted)} ${primary} | ${other} | ${seen} | ${needed} | ${others.join(', ')} |`;
 }

@@ -31,6 +31,8 @@ export class BucketGhost {
   /** Keys that got other bytes than before. */
   readonly overwritten: string[] = [];
   deletions = 0;
+  /** Whether all objects were lost, and the store is not reset yet. Leaders then repair what they can. */
+  isLost = false;
   /** Key of the catalog that the controllers name. */
   catalog: string | undefined;
   /** Its heads that wait for their cut, or that a note keeps. */

@@ -139,13 +139,14 @@ async function fork(stage: Stage): Promise<boolean> {
   return ghost.topicIds.has(names.name);
 }
 
-/** All objects vanish. The ghost forgets them only with the reset, since no broker can know of the loss before. */
+/** All objects vanish. The load goes on for a moment, before the operator gives up the store. */
 async function loseBucket(stage: Stage): Promise<boolean> {
   const { world, random } = stage;
   const hasUploads = (): boolean => stage.partitions().some((each) => stage.lives(each).at(-1)?.safeEnd);
   if (!(await world.runUntil(hasUploads, STEP_MS_MAX)) || !(await awaitAdoptions(stage))) return false;
   const { storeId } = imageOf(stage);
   world.bucket?.store.objects.clear();
+  world.bucket?.ghosts.bucketLost();
   await world.runFor(random.between(0, PAUSE_MS_MAX));
   await insistOn(stage, 'resetter', (admin) => admin.resetStorage(storeId, CALL), {
     isDone: () => imageOf(stage).storeId !== storeId,

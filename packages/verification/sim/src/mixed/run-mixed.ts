@@ -34,8 +34,8 @@ const LOAD_MS_MIN = 1_200;
 const PAUSE_MS_MAX = 500;
 const RESTORE_SHARE = 0.4;
 const REUSE_SHARE = 0.5;
-/** Low, because a point waits a minute for an unhealthy topic. */
-const OUTAGE_SHARE = 0.12;
+/** Few seeds have an outage, because a point waits a minute for an unhealthy topic. */
+const SEEDS_PER_OUTAGE = 8;
 /** Disks keep nothing, about a segment, or half a second. */
 const LOCAL_RETENTIONS: readonly Readonly<Record<string, string>>[] = [
   { 'local.retention.bytes': '0' },
@@ -108,7 +108,7 @@ export async function runMixed(stage: Stage): Promise<void> {
   if (stage.has('acls') && isTiered(stage) && random.chance(REUSE_SHARE)) await reuseName(stage);
   if (backups === undefined) return await useHeirs(world);
   await backups.settle();
-  if (random.chance(OUTAGE_SHARE)) await outlastOutage(stage).then(() => awaitWhole(stage));
+  if (options.seed % SEEDS_PER_OUTAGE === 1) await outlastOutage(stage).then(() => awaitWhole(stage));
   if (random.chance(RESTORE_SHARE)) await backups.restore();
 }
 

@@ -746,6 +746,27 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'deletion-without-closure': [
     { file: 'cluster/broker/src/partition/partition.ts', find: 'this.closure !== undefined', replace: 'false' },
   ],
+  'disks-evict-without-local-retention': [
+    {
+      file: 'cluster/broker/src/partition/replica-manager.ts',
+      find: 'retentionBytes: config.localRetentionBytes,',
+      replace: 'retentionBytes: config.isTiered && !isCompacted ? 0 : config.localRetentionBytes,',
+    },
+  ],
+  'points-wait-for-every-topic': [
+    {
+      file: 'cluster/coordinators/src/backup/point-attempts.ts',
+      find: 'clock.nowMs() - sinceMs >= TOPIC_WAIT_MS_MAX',
+      replace: 'false',
+    },
+  ],
+  'past-topics-have-todays-acls': [
+    {
+      file: 'cluster/broker/src/authorization/past-access.ts',
+      find: 'this.#access.policy.withAcls(this.#acls ?? [])',
+      replace: 'this.#access.policy',
+    },
+  ],
   'groups-are-not-downloaded': [
     {
       file: 'cluster/broker/src/tiering/adoption.ts',

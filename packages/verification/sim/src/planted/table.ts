@@ -1,3 +1,4 @@
+import type { Mix } from '../mixed/mix.ts';
 import type { FaultKind } from '../options.ts';
 
 /** A planted bug, which proves that a checker catches its kind. */
@@ -11,6 +12,8 @@ export interface PlantedCase {
   readonly only?: readonly FaultKind[];
   /** Whether the bug needs tiered seeds. */
   readonly isTiered?: boolean;
+  /** The features and actions of the mixed seeds that the bug needs. */
+  readonly mix?: Mix;
   /** Another invariant that the bug may violate first, and why. */
   readonly alternative?: { readonly invariant: string; readonly because: string };
 }
@@ -569,5 +572,23 @@ export const PLANTED_CASES: readonly PlantedCase[] = [
     inverts: 'a restored coordinator starts with an empty log',
     primary: 'backup/restore-matches-point',
     isTiered: true,
+  },
+  {
+    bug: 'disks-evict-without-local-retention',
+    inverts: 'disks give up uploaded records although no local retention is set',
+    primary: 'tier/disks-keep-their-copies',
+    mix: ['backups'],
+  },
+  {
+    bug: 'points-wait-for-every-topic',
+    inverts: 'one unhealthy topic stops all restore points',
+    primary: 'backup/points-keep-coming',
+    mix: ['backups'],
+  },
+  {
+    bug: 'past-topics-have-todays-acls',
+    inverts: 'a deleted topic loses its protection with its ACL',
+    primary: 'mixed/denied-stays-unread',
+    mix: ['acls', 'tiering'],
   },
 ];

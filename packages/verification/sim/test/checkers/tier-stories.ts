@@ -67,6 +67,14 @@ function eviction(complaint: RegExp, ...limits: readonly Partial<PartitionGhost[
   return { complaint, steps: () => limits.map(step) };
 }
 
+/** The bucket is lost, and the leader begins a new copy up to this offset. */
+function repaired(firstCopyEnd: number): Harm {
+  return (known, { bucket }) => {
+    bucket.isLost = true;
+    known.uploaded = copy([], { firstCopyEnd });
+  };
+}
+
 /** The head says that its start is not stable. The deleted record below it belongs to a transaction, or ends one. */
 function heldAtStart(outcome: 'abort' | undefined): Harm {
   return (known) => {
@@ -83,12 +91,17 @@ export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
   ],
   'tier/head-matches-history': [
     story(/goes back/, having({ uploaded: copy(['a']) })),
+    story(/goes back/, having({ uploaded: copy([], { firstCopyEnd: 2 }) })),
+    { complaint: /goes back/, steps: () => [tiered(), tiered(repaired(2)), tiered(), tiered(repaired(1))] },
     story(/offset 1 has x/, having({ saved: copy(['a', 'x']) })),
     story(/offset 2 has undefined/, having({ uploaded: copy(['a', 'b'], { end: 3 }) })),
     story(/nothing was replicated/, having({ uploaded: copy([...VALUES, 'd']) })),
     story(/has epoch 5/, having({ uploaded: copy(VALUES, { epochs: [] }) })),
     story(/stable end is 3/, having({ uploaded: copy(VALUES, { stableEnd: 2 }) })),
-    { complaint: /stable end is 3, not 1/, steps: () => [tiered(heldAtStart(undefined)), tiered(heldAtStart('abort'))] },
+    {
+      complaint: /stable end is 3, not 1/,
+      steps: () => [tiered(heldAtStart(undefined)), tiered(heldAtStart('abort'))],
+    },
     story(/bytes, not 9/, having({ uploaded: copy(VALUES, { bytes: 9 }) })),
   ],
   'tier/start-is-justified': [

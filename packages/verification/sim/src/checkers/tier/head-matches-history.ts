@@ -20,11 +20,15 @@ export const headMatchesHistory: Invariant = {
         if (uploaded === undefined) continue;
         const before = last.get(key) ?? uploaded;
         last.set(key, uploaded);
-        check(follows(uploaded, before), () => `${key}: ${described(before)} goes back to ${described(uploaded)}`);
+        check(
+          follows(uploaded, before, observation.ghost.bucket.isLost),
+          () => `${key}: ${described(before)} goes back to ${described(uploaded)}`,
+        );
         for (const copy of [uploaded, saved]) {
           if (copy === undefined || looked.get(copy) === uncleanEpoch) continue;
           looked.set(copy, uncleanEpoch);
-          const fault = copy.faults[0] ?? wrongRecord(copy, partition, observation.nowMs) ?? wrongSummary(copy, partition);
+          const fault =
+            copy.faults[0] ?? wrongRecord(copy, partition, observation.nowMs) ?? wrongSummary(copy, partition);
           check(fault === undefined, () => `${key}, ${described(copy)}: ${fault}`);
         }
       }
@@ -36,10 +40,12 @@ function described({ head }: BucketCopy): string {
   return `the head [${head.start}, ${head.end}) of epoch ${head.leaderEpoch}`;
 }
 
-function follows({ tierId, head }: BucketCopy, before: BucketCopy): boolean {
+function follows({ tierId, head }: BucketCopy, before: BucketCopy, isLost: boolean): boolean {
   const { start, end, firstCopyEnd, leaderEpoch } = before.head;
   if (tierId !== before.tierId) return true;
-  return head.start >= start && head.leaderEpoch >= leaderEpoch && (head.end >= end || end < firstCopyEnd);
+  // A leader whose disk has all records repairs a lost tree by a new first copy.
+  const beginsAgain = end < firstCopyEnd || (isLost && head.firstCopyEnd >= end);
+  return head.start >= start && head.leaderEpoch >= leaderEpoch && (head.end >= end || beginsAgain);
 }
 
 function wrongRecord({ head, log }: BucketCopy, partition: PartitionGhost, nowMs: number): string | undefined {

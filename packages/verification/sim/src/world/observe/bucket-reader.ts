@@ -14,6 +14,8 @@ const HEADER_BYTES = 22;
 export class BucketReader {
   /** Every object that was ever put. `referenced-objects-exist` judges whether it is still there. */
   readonly written: Map<string, Uint8Array> = new Map();
+  /** Set after damage. A repair may end an entry before its blob does, and put the rest anew. */
+  knowsRepairs = false;
   readonly #keyOf: (salt: Uint8Array) => Uint8Array;
   readonly #blobs = new Map<string, Uint8Array | undefined>();
   /** Most extents of a head are those of the head before. */
@@ -66,7 +68,7 @@ export class BucketReader {
         }
         const base = extents.at(-1)?.end ?? Math.min(entry.base, head.start);
         if (entry.base !== base) faults.push(`an extent begins at ${entry.base} instead of ${base}`);
-        else if (bytes.length !== entry.bytes || !describes(path, bytes))
+        else if (bytes.length !== entry.bytes || !describes(path, bytes, this.knowsRepairs ? entry.end : Infinity))
           faults.push(`the entries do not describe the batches of [${entry.base}, ${entry.end})`);
         else
           log.recall(
@@ -102,8 +104,9 @@ function logOf(batches: Uint8Array): ReplicaLog {
 }
 
 /** Whether searches by offset, by time and for aborts pass all these entries on their way to each batch. */
-function describes(path: readonly TierEntry[], batches: Uint8Array): boolean {
-  return splitBatches(batches).every(({ header, position }) =>
+function describes(path: readonly TierEntry[], batches: Uint8Array, readEnd: number): boolean {
+  const read = splitBatches(batches).filter(({ header }) => header.baseOffset < readEnd);
+  return read.every(({ header, position }) =>
     path.every(
       ({ base, end, maxTimestamp, abortedFrom = Infinity }) =>
         base < batchEndOffset(header) &&

@@ -40,6 +40,12 @@ export class TierGhosts {
     this.#reader = reader;
   }
 
+  /** The ghost keeps the keys, since no broker can know of the loss at once. */
+  bucketLost(): void {
+    this.#ghost.bucket.isLost = true;
+    this.#reader.knowsRepairs = true;
+  }
+
   /** Called before a put or, without bytes, a deletion. */
   objectChanged(key: string, bytes: Uint8Array | undefined): void {
     const { bucket, tierCoverage } = this.#ghost;
@@ -146,7 +152,7 @@ export class TierGhosts {
   /** The cluster has given up its store, with all points and deleted topics. */
   #noteReset(): void {
     const { bucket, backup } = this.#ghost;
-    [bucket.catalog, bucket.kept, backup.saved] = [undefined, [], []];
+    [bucket.catalog, bucket.kept, bucket.isLost, backup.saved] = [undefined, [], false, []];
   }
 
   #noteCatalog({ storeId, catalog }: ClusterImage): void {

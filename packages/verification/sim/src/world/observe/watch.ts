@@ -4,7 +4,6 @@ import type { Controller } from '@moldau/controller';
 import type { ClusterImage } from '@moldau/metadata';
 import { INVARIANTS, MIXED_INVARIANTS, QUORUM_INVARIANTS, TIER_INVARIANTS } from '../../checkers/index.ts';
 import { newestImage } from '../../checkers/partition-state.ts';
-import { disksKeepTheirCopies } from '../../checkers/tier/disks-keep-their-copies.ts';
 import { coverageWatcher } from '../../coverage.ts';
 import type { BrokerView, Observation } from '../../observation.ts';
 import type { Machine } from '../machine.ts';
@@ -55,10 +54,7 @@ export class Watch {
     this.#brokers = watchedOf(world.brokers);
     const { bucket } = world;
     const noteTiers: Check = (observation) => bucket?.ghosts.look(observation);
-    const idle = [
-      ...(bucket ? [] : TIER_INVARIANTS),
-      ...(world.options.mix ? [] : [...MIXED_INVARIANTS, disksKeepTheirCopies]),
-    ];
+    const idle = [...(bucket ? [] : TIER_INVARIANTS), ...(world.options.mix ? [] : MIXED_INVARIANTS)];
     const all = INVARIANTS.filter((invariant) => !idle.includes(invariant)).map((invariant) => ({
       invariant,
       check: invariant.create(),
