@@ -6,11 +6,14 @@ import { expect, test } from 'vitest';
 import type { Memory } from './reachable-memory.ts';
 
 const KIB = 1024;
-/** The first sample is the base. In its first four days a controller collects the 10,000 entries that it keeps. */
-const { hours, growthBytesMax } =
+/**
+ * The first sample is the base. A controller keeps its newest entries, up to 30,000, and gets 10,000 in a week. Each may take
+ * 600 bytes.
+ */
+const { hours, growthBytesMax, controllerGrowthBytesMax } =
   env['TEST_TIER'] === 'nightly'
-    ? { hours: [24, 48, 72, 96, 120, 144, 168], growthBytesMax: 4096 * KIB }
-    : { hours: [2, 4], growthBytesMax: 256 * KIB };
+    ? { hours: [24, 48, 72, 96, 120, 144, 168], growthBytesMax: 3072 * KIB, controllerGrowthBytesMax: 10_000 * 600 }
+    : { hours: [2, 4], growthBytesMax: 256 * KIB, controllerGrowthBytesMax: 256 * KIB };
 
 test('memory: with tiering and backups, the heap and the buffers of each node stay level', async () => {
   const program = path.join(import.meta.dirname, 'memory-run.ts');
@@ -23,7 +26,8 @@ test('memory: with tiering and backups, the heap and the buffers of each node st
   expect(later).toHaveLength(hours.length - 1);
   for (const nodes of later) {
     for (const [name, { heapBytes, bufferBytes }] of Object.entries(first)) {
-      expect(nodes[name]?.heapBytes, `the heap of ${name}`).toBeLessThan(heapBytes + growthBytesMax);
+      const heapGrowthMax = name === 'c11' ? controllerGrowthBytesMax : growthBytesMax;
+      expect(nodes[name]?.heapBytes, `the heap of ${name}`).toBeLessThan(heapBytes + heapGrowthMax);
       expect(nodes[name]?.bufferBytes, `the buffers of ${name}`).toBeLessThan(bufferBytes + growthBytesMax);
     }
   }
