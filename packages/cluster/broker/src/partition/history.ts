@@ -118,7 +118,7 @@ export class History {
 
   /** See {@link OpenHead.keepFrom}. */
   get keepFrom(): Offset | undefined {
-    const { keepFrom } = this.#told ?? this.#head ?? {};
+    const keepFrom = (this.#told ?? this.#head)?.keepFrom;
     return keepFrom === undefined ? undefined : Math.max(keepFrom, this.deletedBelow);
   }
 

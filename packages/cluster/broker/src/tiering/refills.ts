@@ -94,7 +94,7 @@ export class Refills {
       getOrCreate(found, key, () => ({ partition, shortage, numbers: [] })).numbers.push(partition.partition);
     }
     return [...found.values()].map(({ partition: { topic, partition, log, history }, shortage, numbers }) => {
-      const { reason = 'running', message = 'the broker is downloading records' } = shortage.obstacle ?? {};
+      const { reason = 'running', message = 'its refill is running, or waits for its turn' } = shortage.obstacle ?? {};
       return problemOf('storage-short', {
         summary: `broker ${nodeId} lacks older records of ${topic} that its disks should keep`,
         cause: `partition ${partition} starts at offset ${log.startOffset} instead of ${history.keepFrom}; ${message}`,

@@ -177,6 +177,23 @@ test('refill: it stops with a problem before the disk runs low', async () => {
   expect(await world.problems()).toEqual([]);
 });
 
+test('refill: it takes what follows a lost object, and the rest when that is back', async () => {
+  const world = await evictedWorld('lost');
+  const { objects } = world.bucket;
+  const extents = [...objects].filter(([key, bytes]) => key.includes('/objects/') && bytes[1] === 1);
+  const [key, bytes] = present(extents.filter(([, { length }]) => length > 1000 && length < 1100)[2], 'an extent');
+  objects.delete(key);
+  for (const id of [1, 2, 3]) await world.restart(id);
+  await world.configure({ 'local.retention.bytes': '-2' });
+  await world.run(17_000);
+  const [start = 0] = starts(world);
+  expect([start > 0 && start < 30, starts(world)]).toEqual([true, [start, start, start]]);
+  const cause = expect.stringContaining(`to ${start - 1} cannot be read`);
+  expect(await world.problems()).toContainEqual(expect.objectContaining({ kind: 'storage-short', cause }));
+  objects.set(key, bytes);
+  await refilled(world);
+});
+
 test('refill: deleted records do not come back', async () => {
   const world = await evictedWorld('deleted');
   await world.deleteBelow(7);
