@@ -140,6 +140,7 @@ const CASES: Readonly<Record<string, Case>> = {
     'storage-settings-differ',
   ),
   MoldauStorageNotSwept: found('sweep-stopped'),
+  MoldauStorageNotScrubbed: found('scrub-stopped'),
   MoldauBackupBehind: found('backup-behind'),
   MoldauBackupPartial: found('backup-partial'),
   MoldauBackupDamaged: found('backup-damaged'),

@@ -254,6 +254,14 @@ groups:
         annotations:
           summary: "Unused objects stay in the bucket of {{ $labels.job }}."
           description: "`moldau why` tells why, and what to do."
+      - alert: MoldauStorageNotScrubbed
+        expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="scrub-stopped"}[3m]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Nothing checks the bucket of {{ $labels.job }} for damage."
+          description: "`moldau why` tells why, and what to do."
       - alert: MoldauBackupBehind
         expr: max by (namespace, job, subject, name) (max_over_time(moldau_problem{kind="backup-behind"}[3m]))
         for: 5m

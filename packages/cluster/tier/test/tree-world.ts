@@ -157,16 +157,7 @@ export class TreeWorld {
   upload({ bytesMax = Infinity, sealsOnly = false } = {}): Promise<void> {
     const { log, config, nowMs: wallMs } = this;
     const repacks = isRepackDue(this.head, this.cache.limits, wallMs);
-    const job = {
-      log,
-      config,
-      wallMs,
-      repacks,
-      bytesMax,
-      sealsOnly,
-      end: log.highWatermark,
-      evictedEnd: log.startOffset,
-    };
+    const job = { log, config, wallMs, repacks, bytesMax, sealsOnly, end: log.highWatermark };
     return this.#commit((out) => upload(this.remote, { ...job, out, onDamage: (each) => this.damages.push(each) }));
   }
 
@@ -180,9 +171,7 @@ export class TreeWorld {
       this.#compaction = new RemoteCompaction(this.ports, remote, end);
     }
     const compaction = this.#compaction;
-    await this.#commit((out) =>
-      compaction.step(remote, { out, log, config, nowMs, evictedEnd: log.startOffset, budget: { bytes } }),
-    );
+    await this.#commit((out) => compaction.step(remote, { out, log, config, nowMs, budget: { bytes } }));
     return true;
   }
 

@@ -40,8 +40,6 @@ export interface OpenHead {
   readonly epochs: readonly EpochEntry[];
   /** Disks need no records below this offset, where a batch begins. 0 if they need all. */
   readonly safeEnd: Offset;
-  /** At most `safeEnd`. The copy of the disk's records below this offset was just read back, so they may be evicted. */
-  readonly evictableEnd: Offset;
   /** Number of offsets whose copy is known to be missing or damaged. */
   readonly damagedOffsets: () => number;
   /** No record below `end` has a higher timestamp. */
@@ -154,7 +152,8 @@ export class History {
   /** Takes the newest head of the current leadership, or none. The log follows its start and its bounds. */
   setHead(head: OpenHead | undefined): void {
     this.#head = head;
-    this.#log.setBounds(head && { evictableEnd: head.evictableEnd, cleanableEnd: head.cleanableEnd });
+    // The log evicts nothing by itself: see `evictBelow`.
+    this.#log.setBounds(head && { evictableEnd: 0, cleanableEnd: head.cleanableEnd });
     this.followStart();
     this.#owner.historyChanged();
   }
@@ -169,6 +168,13 @@ export class History {
   /** Raises the local start to the head's, as far as the high watermark allows. */
   followStart(): void {
     if (this.#head !== undefined) this.#log.advanceStartOffset(Math.min(this.#head.start, this.#log.highWatermark));
+  }
+
+  /** Raises the local start, up to the safe end. The bucket's copy of these records must just have been read back. */
+  evictBelow(offset: Offset): void {
+    if (offset <= this.#log.startOffset) return;
+    this.#log.advanceStartOffset(offset);
+    this.#owner.historyChanged();
   }
 
   /** Raises the log start offset. Only a tiered partition has to wait, and may fail with REQUEST_TIMED_OUT. */

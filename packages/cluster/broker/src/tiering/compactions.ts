@@ -90,12 +90,6 @@ export class Compactions {
       if (!hasSameRecords(remote.head, led.head)) return undefined;
       led.compaction = new RemoteCompaction(ports, remote, end);
     }
-    return await led.compaction.step(remote, {
-      ...shared,
-      log,
-      evictedEnd: led.evictedEnd,
-      config: { ...led.config, compaction },
-      nowMs,
-    });
+    return await led.compaction.step(remote, { ...shared, log, config: { ...led.config, compaction }, nowMs });
   }
 }

@@ -22,9 +22,9 @@ interface ReadBack {
 }
 
 /**
- *     local retention would delete segments ──review──> queued ──readBack──> read ──permit──> `checkedEnd` is raised
+ *     local retention would delete segments ──review──> queued ──readBack──> read ──evict──> deleted
  *
- * The log's next check of its retention then deletes them. Nothing is remembered beyond that, or beyond the leadership.
+ * A read-back serves one eviction, at the next turn of the rounds. Nothing is remembered beyond that, or beyond the leadership.
  */
 export class Evictions {
   readonly #context: TieringContext;
@@ -38,19 +38,16 @@ export class Evictions {
     this.#context = context;
   }
 
-  /** Queues the partitions with segments to evict, and ends the permissions that are used up or no longer needed. */
+  /** Queues the partitions with segments to evict. */
   review(leds: readonly LedHead[]): void {
     const nowMs = this.#context.ports.clock.nowMs();
     for (const led of this.#queue) if (!led.isCurrent) this.#queue.delete(led);
     for (const led of this.#read.keys()) if (!led.isCurrent) this.#read.delete(led);
     for (const led of leds) {
-      const { startOffset } = led.partition.log;
-      const end = expiredEnd(led);
-      if (led.checkedEnd > 0 && (led.checkedEnd <= startOffset || led.checkedEnd > end))
-        forbidEviction(this.#context, led);
+      if (expiredEnd(led) <= led.partition.log.startOffset) continue;
       const stop = this.#stopped.get(led);
       const isStopped = stop !== undefined && nowMs < stop.untilMs && hasSameRecords(stop.head, led.head);
-      if (end > led.evictedEnd && !isStopped && !led.hasUnsavedRepair && !this.#read.has(led)) this.#queue.add(led);
+      if (!isStopped && !led.hasUnsavedRepair && !this.#read.has(led)) this.#queue.add(led);
     }
   }
 
@@ -77,7 +74,7 @@ export class Evictions {
   }
 
   /** Must not run beside a round, which may be about to replace the blobs that were read. */
-  async permit(): Promise<void> {
+  async evict(): Promise<void> {
     for (const [led, read] of this.#read) {
       const { head } = led;
       const end = await this.#unchangedEnd(head, read).catch((error: unknown) => {
@@ -85,16 +82,15 @@ export class Evictions {
         return read.base;
       });
       this.#read.delete(led);
-      if (!led.isReady || led.hasUnsavedRepair || !hasSameRecords(head, led.head) || read.base > led.evictedEnd)
-        continue;
-      led.checkedEnd = Math.max(led.checkedEnd, expiredEnd(led, end));
-      this.#context.publish(led);
+      const { log, history } = led.partition;
+      const isSame = led.isReady && hasSameRecords(head, led.head) && read.base <= log.startOffset;
+      if (isSame && !led.hasUnsavedRepair) history.evictBelow(expiredEnd(led, end));
     }
   }
 
   async #readOne(probe: Probe, led: LedHead, budget: { bytes: number }): Promise<void> {
     const { ports, limits } = this.#context;
-    const { head, evictedEnd: base } = led;
+    const [{ head }, base] = [led, led.partition.log.startOffset];
     const range = { base, end: expiredEnd(led) };
     const blobs = new Set<string>();
     let [end, isSound] = [base, true];
@@ -104,7 +100,7 @@ export class Evictions {
       if (isSound && at !== undefined) blobs.add(nameOf(at));
       if (isSound) end = Math.max(end, next);
       budget.bytes -= at?.bytes ?? 0;
-      // Less than a segment would permit nothing.
+      // Less than a segment could not be evicted.
       if (!led.isReady || (budget.bytes <= 0 && (!isSound || expiredEnd(led, end) > base))) break;
     }
     if (!isSound) this.#stopped.set(led, { head, untilMs: ports.clock.nowMs() + limits.roundMs });
@@ -123,13 +119,9 @@ export class Evictions {
   }
 }
 
-export function forbidEviction({ publish }: TieringContext, led: LedHead): void {
-  led.checkedEnd = 0;
-  publish(led);
-}
-
-/** Returns the local start that the local retention asks for, as far as saved heads allow it. */
-function expiredEnd({ bounds, partition: { log } }: LedHead, end: Offset = Infinity): Offset {
-  const endMax = Math.min(bounds.safeEnd, end);
+/** Returns the local start that the local retention asks for, as far as saved heads and known damage allow it. */
+function expiredEnd({ bounds, unrepaired, partition: { log } }: LedHead, end: Offset = Infinity): Offset {
+  const damage = unrepaired.find((each) => each.end > log.startOffset);
+  const endMax = Math.min(bounds.safeEnd, damage?.base ?? Infinity, end);
   return endMax <= log.startOffset ? log.startOffset : log.retainedFrom(log.config, endMax);
 }

@@ -67,8 +67,6 @@ export class LedHead {
   unrepaired: readonly DamagedRange[] = [];
   /** A keeper that recovers from its catalog could bring the damage back, so nothing is evicted. */
   hasUnsavedRepair = false;
-  /** The copy of the disk's records below this offset was just read back. */
-  checkedEnd: Offset = 0;
   readonly #leader: PartitionLeader | undefined;
   #beginsAgain = false;
 
@@ -134,11 +132,6 @@ export class LedHead {
     return { safeEnd: isHeld || !this.kept.isWhole ? 0 : saved.stableEnd, cleanableEnd: saved.compactedEnd };
   }
 
-  /** The disks may have given up the records below this offset before the next commit. */
-  get evictedEnd(): Offset {
-    return Math.max(this.partition.log.startOffset, this.checkedEnd);
-  }
-
   get damagedOffsets(): number {
     const ranges = this.damage === undefined ? this.unrepaired : [...this.unrepaired, this.damage];
     let [count, counted] = [0, this.head.start];
@@ -169,7 +162,7 @@ export class LedHead {
     // Replicas may have compacted differently before tiering began. So a first copy must come from one of them.
     const mayBeForeign = this.head.end < 0 || this.#beginsAgain || head.end < this.head.end;
     const mayDiffer = mayBeForeign && head.root !== undefined && (config.isCompacted || log.compactedEnd > 0);
-    if (!hasSameRecords(head, this.head)) [this.compaction, this.checkedEnd] = [undefined, 0];
+    if (!hasSameRecords(head, this.head)) this.compaction = undefined;
     this.committed(head, saved);
     this.#beginsAgain = head.end < 0 || (head.end < head.firstCopyEnd && (mayDiffer || log.startOffset > head.end));
     this.isMismatched = !this.isAdopting && !continues(log, head);

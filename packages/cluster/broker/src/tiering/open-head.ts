@@ -21,7 +21,6 @@ export function openHead(context: TieringContext, led: LedHead): OpenHead | unde
   return {
     ...head,
     ...led.bounds,
-    evictableEnd: Math.min(led.bounds.safeEnd, led.checkedEnd),
     damagedOffsets: () => led.damagedOffsets,
     keepFrom: led.isMismatched ? undefined : led.kept.of(head)?.keepFrom,
     isWhole: led.kept.isWhole,

@@ -6,13 +6,11 @@ import {
   firstOf,
   type Head,
   type OffsetRange,
-  overlaps,
   Probe,
   RemoteLog,
   type Repaired,
   repair,
 } from '@moldau/tier';
-import { forbidEviction } from './evictions.ts';
 import { expected } from './failures.ts';
 import type { LedHead } from './led-head.ts';
 import { COMMIT_ROUNDS, gather, logOf, newWriter } from './rounds.ts';
@@ -79,10 +77,7 @@ export class Repairs {
       work,
     );
     await out.finish();
-    for (const { led } of changes) {
-      forbidEviction(this.#context, led);
-      led.compaction = undefined;
-    }
+    for (const { led } of changes) led.compaction = undefined;
     const committing = commits.commit(changes, out.generation).finally(() => {
       // Also if the outcome is unknown.
       for (const { led } of changes) led.hasUnsavedRepair ||= results.get(led)?.replaced.length !== 0;
@@ -132,6 +127,8 @@ export class Repairs {
       const ranges = byName.get(`${led.key.tierId}/${led.key.partition}`) ?? [];
       if ((ranges.length === 0 && led.unrepaired.length === 0) || this.#attemptsOf(led).reviewId === reviewId) continue;
       this.#attemptsOf(led).reviewId = reviewId;
+      // Below level 17, a new keeper knows nothing.
+      if (ranges.length === 0) this.#report(led, led.unrepaired);
       // An object may have been put back.
       led.suspect([...ranges, ...led.unrepaired.map((each) => firstIn(led.head, each))]);
     }
@@ -144,8 +141,6 @@ export class Repairs {
       .filter((each) => each !== attempts?.confirmed);
     if (met.length > 0) led.suspect(met.map((each) => firstIn(led.head, each)));
     if (led.suspects.length === 0) return false;
-    const permitted = { base: led.partition.log.startOffset, end: led.checkedEnd };
-    if (led.checkedEnd > 0 && met.some((each) => overlaps(each, permitted))) forbidEviction(this.#context, led);
     return led.isReady && nowMs >= (attempts?.restsUntilMs ?? 0);
   }
 
@@ -164,12 +159,16 @@ export class Repairs {
         end > uncheckedFrom ? { base: Math.max(base, uncheckedFrom), end } : [],
       );
     if (uncheckedFrom < Infinity) attempts.restsUntilMs = 0;
-    const found = [...remaining, ...replaced].map((each) => ({ ...led.key, ...firstOf(each) }));
-    this.#unreported = [...this.#unreported, ...found].slice(0, REPORTED_RANGES_MAX);
-    const isNew = replaced.length > 0 || remaining.some(({ end }) => !known.some((each) => each.end === end));
-    if (isNew) this.#exchangeMs = 0;
-    if (isNew && led.damage !== undefined)
+    const news = [...remaining.filter(({ end }) => !known.some((each) => each.end === end)), ...replaced];
+    this.#report(led, news);
+    if (news.length > 0) this.#exchangeMs = 0;
+    if (news.length > 0 && led.damage !== undefined)
       this.#context.failures.log('records in object storage are damaged', led.partition, led.damage.message);
+  }
+
+  #report({ key, head }: LedHead, ranges: readonly OffsetRange[]): void {
+    const room = REPORTED_RANGES_MAX - this.#unreported.length;
+    this.#unreported.push(...ranges.slice(0, room).map((each) => ({ ...key, ...firstIn(head, each) })));
   }
 
   #attemptsOf(led: LedHead): Attempts {

@@ -70,11 +70,7 @@ export async function uploadRound(
       if (repacks) repackBytes -= Math.min(led.head.bytes, limits.extentBytes);
       const end = Math.min(led.uploadEnd, led.partition.log.damagedAt ?? Infinity);
       const job = { out, log: logOf(led), config: led.config, end, bytesMax, wallMs, sealsOnly, repacks };
-      return upload(new RemoteLog(cache, led.head), {
-        ...job,
-        evictedEnd: led.evictedEnd,
-        onDamage: (damage) => noteDamage(context, led, damage),
-      });
+      return upload(new RemoteLog(cache, led.head), { ...job, onDamage: (damage) => noteDamage(context, led, damage) });
     };
     const { changes, outage } = await gather(context, left, () => out.bytes < commitBytes && !out.hasFailed, work);
     await out.finish();

@@ -116,10 +116,16 @@ function findingOf(led: LedHead, { waitedMs, behindMs }: { waitedMs: number; beh
   };
 }
 
-/** Never advises to delete what the disk has. */
-function damageRemedy({ head, partition: { log, config } }: LedHead, { base, end }: DamagedRange): string {
-  if (Math.max(base, head.start) < log.startOffset)
-    return `put back an earlier version of the object, or give up all records below offset ${Math.min(end, log.startOffset)} with \`moldau topic delete-records\``;
+/** Never advises to delete what a disk has. */
+function damageRemedy({ head, partition: { log, config, leader } }: LedHead, { base, end }: DamagedRange): string {
+  const lostEnd = Math.min(end, log.startOffset);
+  const isEvicted = Math.max(base, head.start) < lostEnd;
+  // Followers keep their records while the leader is short.
+  const longer = [...(leader?.reportedStarts() ?? [])].find(({ startOffset }) => startOffset < lostEnd);
+  if (isEvicted && longer !== undefined)
+    return `broker ${longer.brokerId} has records that the leader lacks, and uploads them again if it leads: make it the first replica with \`moldau reassign\`, and run \`moldau leader elect\``;
+  if (isEvicted)
+    return `put back an earlier version of the object, or give up all records below offset ${lostEnd} with \`moldau topic delete-records\``;
   if (config.isCopyDisabled)
     return 'the disks have these records; set remote.log.copy.disable=false to upload them again';
   return 'wait: the disks have these records, and keep them until the broker has uploaded them again';

@@ -238,7 +238,7 @@ export class Tiering {
   }
 
   async #round({ context, compactions, evictions, repairs }: Work, leds: LedHead[]): Promise<void> {
-    await evictions.permit();
+    await evictions.evict();
     const { clock } = this.#ports;
     const { roundMs, roundBytes, extentBytes } = this.#limits;
     const isDue = clock.nowMs() >= this.#roundDueMs;

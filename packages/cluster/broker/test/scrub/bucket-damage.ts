@@ -47,5 +47,5 @@ export function flip(world: TieredWorld, blob: Pointer | undefined): void {
 export async function bucketProblems(world: TieredWorld): Promise<ClusterProblem[]> {
   const request = DescribeProblemsRequest.create({});
   const { problems } = await world.call(ApiService.describeProblems, request, `broker-${world.keeperId}:19100`);
-  return problems.filter(({ kind }) => /^(storage|backup|sweep|catalog)-/.test(kind));
+  return problems.filter(({ kind }) => /^(storage|backup|sweep|scrub|catalog)-/.test(kind));
 }

@@ -18,11 +18,12 @@ async function filled(seed: string, configs: Record<string, string> = KEEPING): 
 }
 
 /** Returns the records, as a leader with an empty cache reads them after the disks have given them up. */
-async function evictedRecords(world: TieredWorld): Promise<string[]> {
+async function evictedRecords(world: TieredWorld, from = 0): Promise<string[]> {
   await world.configure(EVICT);
   await world.evicted();
   await world.moveLeader(3);
-  return await world.read();
+  await world.evicted();
+  return await world.read(from);
 }
 
 test.each([
@@ -80,9 +81,6 @@ test('read-back: the advice for a lost root spares the records on the disk, and 
     { kind: 'storage-damaged', nextStep: expect.stringContaining(`below offset ${startOffset} `) },
   ]);
   await world.deleteBelow(startOffset);
-  await world.configure(EVICT);
-  await world.evicted();
-  await world.moveLeader(3);
-  expect(await world.read(startOffset)).toEqual([...numbered(22).slice(startOffset), ...numbered(8, 'm')]);
+  expect(await evictedRecords(world, startOffset)).toEqual([...numbered(22).slice(startOffset), ...numbered(8, 'm')]);
   expect(await world.problems()).toEqual([]);
 });

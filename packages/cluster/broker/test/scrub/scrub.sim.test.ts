@@ -97,6 +97,13 @@ test('scrub: it reads what only a deleted topic or an old point reaches', async 
     'an undelete cannot bring back all records of the deleted topic t',
   ]);
   expect(damagedTopics(world, next)).toEqual(['t']);
+  const partial = { isPartial: true, warnings: [expect.stringContaining('are damaged in the bucket')] };
+  expect(await world.settle(world.admin.forkTopic({ source: 't', name: 'f', pointId: next }))).toMatchObject(partial);
+  expect(await world.settle(world.admin.undeleteTopic({ name: 't' }))).toMatchObject(partial);
+
+  world.destroy();
+  const fresh = await RestoreWorld.empty('fresh', { beside: world, level: 17 });
+  expect(await fresh.restore(world)).toMatchObject({ hasLostRecords: true, point: { damaged: [{ topic: 't' }] } });
 });
 
 test('scrub: it keeps to its rate, and goes on after a restart where it was', async () => {
@@ -134,4 +141,30 @@ test('scrub: pages from before level 17 get their second copies, and so does one
   await world.run(2 * SCRUB_MS);
   expect((await page())?.copy?.id).not.toBeOneOf([undefined, first?.copy?.id]);
   expect(await bucketProblems(world)).toEqual([]);
+});
+
+test('scrub: downloads that keep failing are a problem, and no damage', async () => {
+  const world = await backedUp('denied', {});
+  const keyPart = present((await extentsOf(world))[0]?.at, 'an extent').id;
+  const heal = world.bucket.inject({ kind: 'denied', operation: 'get', keyPart });
+  await world.run(2 * SCRUB_MS);
+  expect(await bucketProblems(world)).toMatchObject([{ kind: 'scrub-stopped' }]);
+  heal();
+  await world.run(SCRUB_MS);
+  expect(await bucketProblems(world)).toEqual([]);
+});
+
+test('scrub: a compacted topic is repaired from the disk, and is compacted and evicted afterwards', async () => {
+  const world = await backedUp('compacted', { 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0.01' });
+  const updates = RECORDS.slice(0, 10).map((pair) => pair.replaceAll('v', 'w'));
+  await world.write(updates);
+  await world.until(() => headOf(world).compactedEnd === world.led.log.endOffset);
+  flip(world, (await extentsOf(world))[1]?.at);
+  await world.run(2 * SCRUB_MS);
+  await world.configure({ 'local.retention.bytes': '0' });
+  await world.evicted();
+  // The disk must have flushed its new start.
+  await world.run(500);
+  await world.restart(1);
+  expect(await world.read()).toEqual([...RECORDS.slice(10), ...updates]);
 });

@@ -128,7 +128,7 @@ export class Restore implements KeeperTask {
     }
     if (point.leftOut.length > 0 && !partial) {
       const names = namesText(point.leftOut.map(({ topic }) => topic));
-      const whole = found.points.findLast(({ leftOutCount }) => leftOutCount === 0);
+      const whole = found.points.findLast(({ leftOutCount, damaged }) => leftOutCount + damaged.length === 0);
       const other = whole === undefined ? '' : `, or restore the newest complete point, ${whole.id}`;
       const message = `The point has left out ${names}. These would start empty, and transactions with them would be split. Accept that with --partial${other}.`;
       throw new RequestError('INVALID_REQUEST', message);
@@ -183,6 +183,7 @@ export class Restore implements KeeperTask {
       const [topic, lost] = [topics.get(tierId), head?.lostAtCut];
       return topic && lost ? `${topic.name}-${partition} (offsets ${lost.base} to ${lost.end - 1})` : [];
     });
+    losses.push(...point.damaged.flatMap(({ topic }) => (topic === '' ? [] : `some of ${topic}`)));
     if (losses.length === 0) return warnings;
     const advice = `For all damage, run moldau backup verify ${point.id} --store ${store}`;
     return [...warnings, `${LOSS_WARNING}, and consumers get an error there: ${namesText(losses)}. ${advice}.`];

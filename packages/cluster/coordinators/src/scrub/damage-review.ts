@@ -80,10 +80,14 @@ export async function lossesIn(
 }
 
 export function damagedTopics(image: ClusterImage, losses: ReadonlyMap<TierSuspect, DamagedRange>): PointOmission[] {
-  return [...losses].map(([{ tierId, partition }, { message }]) => ({
-    topic: tieredTopics(image).get(tierId)?.name ?? '',
-    reason: `in partition ${partition}, ${message}`,
+  return [...losses].map(([suspect, loss]) => ({
+    topic: tieredTopics(image).get(suspect.tierId)?.name ?? '',
+    reason: lossText(suspect, loss),
   }));
+}
+
+export function lossText({ partition }: Pick<TierSuspect, 'partition'>, { message }: DamagedRange): string {
+  return `in partition ${partition}, ${message}`;
 }
 
 /** Reads the way to the suspect's first offset. Returns undefined if all of it is sound. */

@@ -8,7 +8,7 @@ import type { ScrubReads } from './scrub-reads.ts';
 type Heads = ReadonlyMap<string, Pick<HeadItem, 'tierId' | 'partition' | 'head'>>;
 
 interface StepJob {
-  /** Whether roots and pages should have second copies. */
+  /** Whether pages should have second copies. */
   readonly wantsCopies: boolean;
   readonly goesOn: () => boolean;
   readonly onSuspect: (suspect: TierSuspect) => void;

@@ -2,8 +2,9 @@ import { counted, getOrCreate, type NodeId } from '@moldau/base';
 import { aboutBroker, problemOf } from '@moldau/metadata';
 import type { ClusterProblem, PointOmission } from '@moldau/proto';
 import { DELETED_NOTES } from '@moldau/tier';
+import type { Duty } from '../tier/duty.ts';
 import type { KeeperState } from '../tier/keeper-state.ts';
-import type { Review } from './damage-review.ts';
+import { lossText, type Review } from './damage-review.ts';
 
 /** Returns one problem for each topic. @param damaged the points with damage, oldest first */
 export function pointProblems(
@@ -38,11 +39,24 @@ export function deletedTopicProblems(state: KeeperState, { ofHeads }: Review): C
     if (found === undefined || template === undefined) return [];
     return problemOf('backup-damaged', {
       summary: `an undelete cannot bring back all records of the deleted topic ${template.name}`,
-      cause: `in partition ${found.partition}, ${found.loss.message}`,
+      cause: lossText(found, found.loss),
       nextStep:
         'put back an earlier version of the object, or wait until the topic expires, which `moldau topic list --deleted` shows',
       subject: { kind: 'topic', name: template.name },
       topics: [{ topic: template.name, partitions: [] }],
     });
   });
+}
+
+export function stoppedProblems(nodeId: NodeId, { failure }: Duty): ClusterProblem[] {
+  if (failure === undefined) return [];
+  return [
+    problemOf('scrub-stopped', {
+      summary: `broker ${nodeId} cannot scrub the bucket, so damage there would stay unnoticed`,
+      cause: failure.error.message,
+      nextStep: "check the broker's credentials and network, and that no rule of the bucket archives objects",
+      sinceMs: failure.sinceMs,
+      ...aboutBroker(nodeId),
+    }),
+  ];
 }

@@ -25,7 +25,7 @@ import { headName, type KeeperChange, noteChange } from '../tier/keeper-records.
 import type { ActiveKeeper, KeeperTask } from '../tier/keeper-task.ts';
 import { damagedTopics, lossesIn, type Review, review } from './damage-review.ts';
 import { scrubStep } from './scrub-pass.ts';
-import { deletedTopicProblems, pointProblems } from './scrub-problems.ts';
+import { deletedTopicProblems, pointProblems, stoppedProblems } from './scrub-problems.ts';
 import { ScrubReads } from './scrub-reads.ts';
 
 const SCRUB_DEFAULT = { scrubMs: 7 * 24 * 3_600_000, scrubBytesPerSecond: 8 * 1024 * 1024 };
@@ -57,6 +57,7 @@ export class Scrub implements KeeperTask {
   /** Monotonic time. */
   #reviewMs = Infinity;
   #reviewCount = 0;
+  #droppedCount = 0;
   #sweepError: Error | undefined;
 
   constructor(keeper: ActiveKeeper) {
@@ -85,7 +86,8 @@ export class Scrub implements KeeperTask {
 
   /** Takes what a leader has found. Returns what the last review has found in the current heads. */
   exchange(found: readonly TierSuspect[]): SuspectsResponse {
-    for (const suspect of found) if (this.#suspect(suspect)) this.#reviewSoon();
+    for (const suspect of found) this.#suspect(suspect);
+    if (found.length > 0) this.#reviewSoon();
     return { reviewId: this.#review?.id ?? 0, suspects: [...(this.#review?.ofHeads.keys() ?? [])] };
   }
 
@@ -118,7 +120,11 @@ export class Scrub implements KeeperTask {
   problems(): ClusterProblem[] {
     const { context, state } = this.#keeper;
     const deleted = this.#review === undefined ? [] : deletedTopicProblems(state, this.#review);
-    return [...deleted, ...pointProblems(context.nodeId, this.#damagedPoints)];
+    return [
+      ...stoppedProblems(context.nodeId, this.#duty),
+      ...deleted,
+      ...pointProblems(context.nodeId, this.#damagedPoints),
+    ];
   }
 
   *samples(): Iterable<MetricSample> {
@@ -187,6 +193,11 @@ export class Scrub implements KeeperTask {
       },
     }).finally(() => hasFound && this.#reviewSoon());
     this.#known = { beganMs, cursor, coveredMs: cursor === undefined ? beganMs : times.coveredMs };
+    if (this.#droppedCount > 0)
+      logger.warn('the bucket has more damage than can be tracked; the next scrub finds it again', {
+        ranges: this.#droppedCount,
+      });
+    this.#droppedCount = 0;
     if (cursor === undefined) logger.info('the scrub of the bucket is finished', { suspects: this.#suspects.size });
     await this.#store([]);
   }
@@ -223,7 +234,10 @@ export class Scrub implements KeeperTask {
   #suspect(suspect: TierSuspect): boolean {
     const name = `${headName(suspect)}/${suspect.base}`;
     const known = this.#suspects.get(name);
-    if (known === undefined && this.#suspects.size >= SUSPECTS_MAX) return false;
+    if (known === undefined && this.#suspects.size >= SUSPECTS_MAX) {
+      this.#droppedCount++;
+      return false;
+    }
     if (known !== undefined && known.end >= suspect.end && this.#review?.ofHeads.has(known)) return false;
     this.#suspects.set(name, { ...suspect, end: Math.max(suspect.end, known?.end ?? 0) });
     this.#unreviewed.add(name);

@@ -47,6 +47,7 @@ const WARNINGS = [
   'storage-settings-differ',
   'catalog-not-saved',
   'sweep-stopped',
+  'scrub-stopped',
   'backup-behind',
   'backup-partial',
   'backup-damaged',

@@ -21,7 +21,7 @@ export interface Inspected {
 
 interface InspectionJob {
   readonly range: OffsetRange;
-  /** Whether roots and pages should have two ways. Those from before level 17 have one. */
+  /** Whether pages should have two ways. Those from before level 17 have one. Roots get theirs in the daily round. */
   readonly wantsCopies?: boolean;
   /** Extents that are downloaded while the one before them is. Default 0. */
   readonly ahead?: number;
@@ -44,7 +44,8 @@ export async function* inspect(probe: Probe, head: Head, job: InspectionJob): As
     if (children instanceof DamagedRange) return { at, next: covered.end, loss: children, suspect: firstOf(here) };
     stack.push(...children.toReversed());
     const isWeak =
-      (wantsCopies && !hasSecondWay(at)) || (await probe.faultOf(at, page ? 'page' : 'root')) !== undefined;
+      (wantsCopies && page !== undefined && !hasSecondWay(at)) ||
+      (await probe.faultOf(at, page ? 'page' : 'root')) !== undefined;
     return { at, next: here.base, suspect: isWeak ? firstOf(here) : undefined };
   };
   yield await enter(root, { base: start, end: head.end });

@@ -34,8 +34,6 @@ export interface CompactionStep {
   readonly out: BlobWriter;
   readonly log: Pick<LocalLog, 'startOffset' | 'compactedEnd'>;
   readonly config: RemoteConfig & { readonly compaction: CompactionConfig };
-  /** The disks may have given up the records below this offset by the time of the commit. */
-  readonly evictedEnd: Offset;
   /** Time of the age clock. */
   readonly nowMs: number;
   /** The step subtracts what it reads, and begins no extent when nothing is left. */
@@ -208,7 +206,7 @@ async function replaced(remote: RemoteLog, pieces: readonly Piece[], step: Compa
   for (const group of grouped(pieces, joins)) {
     const place = joined(group).end > looseFrom ? 'packed' : 'alone';
     const isSame = group.length === 1 && group[0]?.at !== undefined;
-    entries.push(...(isSame ? group : await writeExtent(step.out, group, place, step.evictedEnd)));
+    entries.push(...(isSame ? group : await writeExtent(step.out, group, place, step.log.startOffset)));
   }
   entries.push(...old.filter((entry) => entry.base >= end));
   const root = await writeRoot(step.out, blobs, { entries, open: (await remote.root()).open });

@@ -27,18 +27,18 @@ export function grouped<T extends Entry>(entries: readonly T[], joins: (earlier:
 /**
  * Writes the pieces as one extent; none if there are no pieces.
  *
- * @param evictedEnd the disks may have given up the records below this offset, so a new copy of them is read back
+ * @param localStart the disks have given up the records below this offset, so a new copy of them is read back
  */
 export async function writeExtent(
   out: BlobWriter,
   pieces: readonly Piece[],
   place: 'packed' | 'alone',
-  evictedEnd: Offset = 0,
+  localStart: Offset = 0,
 ): Promise<Entry[]> {
   const [first, second] = pieces;
   if (first === undefined) return [];
   const batches = second === undefined ? first.batches : concatBytes(pieces.map((piece) => piece.batches));
-  const at = await out[place]('extent', batches, { isSole: first.base < evictedEnd });
+  const at = await out[place]('extent', batches, { isSole: first.base < localStart });
   return [{ ...joined(pieces.map(({ batches: _, ...entry }) => entry)), at }];
 }
 

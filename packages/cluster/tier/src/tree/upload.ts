@@ -14,8 +14,6 @@ interface UploadJob {
   readonly config: RemoteConfig;
   /** At most the high watermark. */
   readonly end: Offset;
-  /** The disks may have given up the records below this offset by the time of the commit. */
-  readonly evictedEnd: Offset;
   /** No further extent is begun after this many new bytes. */
   readonly bytesMax: number;
   readonly wallMs: number;
@@ -92,10 +90,10 @@ async function merged(
     for (const entry of group) {
       const piece = 'batches' in entry ? entry : (movesAll || group.length > 1) && (await loaded(remote, entry, job));
       if (piece === false)
-        entries.push(...(await writeExtent(job.out, pieces.splice(0), place, job.evictedEnd)), entry);
+        entries.push(...(await writeExtent(job.out, pieces.splice(0), place, job.log.startOffset)), entry);
       else pieces.push(piece);
     }
-    entries.push(...(await writeExtent(job.out, pieces, place, job.evictedEnd)));
+    entries.push(...(await writeExtent(job.out, pieces, place, job.log.startOffset)));
   }
   return entries;
 }

@@ -6768,9 +6768,11 @@ export interface BackupPoint {
   readonly leftOut: readonly LeftOutTopic[];
   /** It has left out topics, but only those whose own configs exclude them. */
   readonly isLeftOutByChoice: boolean;
+  /** The first few included topics with records that are known to be unreadable. An empty name stands for the whole point. */
+  readonly damaged: readonly LeftOutTopic[];
 }
 export const BackupPoint: MessageCodec<BackupPoint> = messageCodec<BackupPoint>({
-  empty: () => ({ id: '', timeMs: 0, clusterId: '', topicCount: 0, partitionCount: 0, bytes: 0, leftOutCount: 0, leftOut: [], isLeftOutByChoice: false }),
+  empty: () => ({ id: '', timeMs: 0, clusterId: '', topicCount: 0, partitionCount: 0, bytes: 0, leftOutCount: 0, leftOut: [], isLeftOutByChoice: false, damaged: [] }),
   write(w, m) {
     if (m.id !== '') w.uint32(10).string(m.id);
     if (m.timeMs !== 0) int64Write(w.uint32(16), m.timeMs);
@@ -6781,6 +6783,7 @@ export const BackupPoint: MessageCodec<BackupPoint> = messageCodec<BackupPoint>(
     if (m.leftOutCount !== 0) w.uint32(56).uint32(m.leftOutCount);
     for (const item of m.leftOut) writeNested(w, 66, LeftOutTopic, item);
     if (m.isLeftOutByChoice !== false) w.uint32(72).bool(m.isLeftOutByChoice);
+    for (const item of m.damaged) writeNested(w, 162, LeftOutTopic, item);
   },
   read(r, end) {
     let id: string = '';
@@ -6792,6 +6795,7 @@ export const BackupPoint: MessageCodec<BackupPoint> = messageCodec<BackupPoint>(
     let leftOutCount: number = 0;
     const leftOut: LeftOutTopic[] = [];
     let isLeftOutByChoice: boolean = false;
+    const damaged: LeftOutTopic[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -6822,11 +6826,14 @@ export const BackupPoint: MessageCodec<BackupPoint> = messageCodec<BackupPoint>(
         case 72:
           isLeftOutByChoice = r.bool();
           break;
+        case 162:
+          damaged.push(readNested(r, LeftOutTopic));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { id, timeMs, clusterId, topicCount, partitionCount, bytes, leftOutCount, leftOut, isLeftOutByChoice };
+    return { id, timeMs, clusterId, topicCount, partitionCount, bytes, leftOutCount, leftOut, isLeftOutByChoice, damaged };
   },
 });
 

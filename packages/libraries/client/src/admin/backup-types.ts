@@ -14,6 +14,8 @@ export interface RestorePoint {
   readonly leftOut: readonly { readonly topic: string; readonly reason: string }[];
   /** Whether it lacks topics, but only those whose own configs exclude them. Older brokers always say false. */
   readonly isLeftOutByChoice: boolean;
+  /** The first few included topics with records that are known to be unreadable. An empty name stands for the whole point. */
+  readonly damaged: readonly { readonly topic: string; readonly reason: string }[];
 }
 
 /** What one cluster has in the bucket. */

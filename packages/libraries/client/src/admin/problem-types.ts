@@ -14,6 +14,7 @@ export type ClusterProblemKind =
   | 'restore-stopped'
   | 'catalog-not-saved'
   | 'sweep-stopped'
+  | 'scrub-stopped'
   | 'backup-behind'
   | 'backup-partial'
   | 'backup-damaged'

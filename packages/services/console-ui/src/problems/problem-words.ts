@@ -14,6 +14,7 @@ const LABELS: Readonly<Record<string, string>> = {
   'restore-stopped': 'Restore stopped',
   'catalog-not-saved': 'Catalog not saved',
   'sweep-stopped': 'Bucket not cleaned',
+  'scrub-stopped': 'Bucket not checked',
   'backup-behind': 'Backup overdue',
   'backup-partial': 'Topic not backed up',
   'backup-damaged': 'Backup damaged',

@@ -12,6 +12,7 @@ export const POINT_COLUMNS: readonly Column<RestorePoint>[] = [
   { header: 'AGE', value: (point) => durationText(Math.max(0, Date.now() - point.timeMs)), right: true },
   { header: 'TOPICS', value: (point) => point.topicCount, right: true },
   { header: 'LEFT-OUT', value: (point) => point.leftOutCount, right: true },
+  { header: 'DAMAGED', value: (point) => point.damaged.length, right: true },
   { header: 'SIZE', value: (point) => bytesText(point.bytes), right: true },
 ];
 
@@ -44,7 +45,7 @@ export async function createPoint(context: Context, flags: PointFlags): Promise<
   const point = context.options.dryRun === true ? undefined : await admin.createBackup(context.call);
   if (point === undefined) context.note('nothing was created: --dry-run');
   else noteLeftOut(context, point);
-  const errors = omissionErrors(point, flags);
+  const errors = [...omissionErrors(point, flags), ...damageErrors(point, flags)];
   await context.show({ kind: 'RestorePointList', items: point ? [point] : [], columns: POINT_COLUMNS, errors });
   return errors.length > 0 ? EXIT.incomplete : EXIT.done;
 }
@@ -96,7 +97,20 @@ function omissionErrors(point: RestorePoint | undefined, { partial }: PointFlags
   ];
 }
 
-export function noteLeftOut(context: Context, { id, leftOut, leftOutCount }: RestorePoint): void {
+function damageErrors(point: RestorePoint | undefined, { partial }: PointFlags): JsonError[] {
+  if (point === undefined || partial === true || point.damaged.length === 0) return [];
+  return [
+    {
+      code: 'CORRUPT_MESSAGE',
+      message: `point ${point.id} is not complete: it has damaged records of ${point.damaged.map(({ topic }) => topic).join(', ')}`,
+      hint: 'see npx moldau why, and make another point when the cause is gone; or accept this one with --partial',
+    },
+  ];
+}
+
+export function noteLeftOut(context: Context, { id, leftOut, leftOutCount, damaged }: RestorePoint): void {
+  for (const { topic, reason } of damaged)
+    context.warn(`point ${id} ${topic === '' ? 'is damaged' : `has damaged records of ${topic}`}: ${reason}`);
   for (const { topic, reason } of leftOut) context.note(`point ${id} lacks the records of ${topic}: ${reason}`);
   if (leftOutCount > leftOut.length) context.note(`it lacks ${counted(leftOutCount - leftOut.length, 'more topic')}`);
 }

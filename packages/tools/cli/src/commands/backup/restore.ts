@@ -41,9 +41,11 @@ export async function restore(context: Context, choice: PointChoice, flags: Rest
   const { storeId, point } = choosePoint(stores, choice);
   const store = stores.find((each) => each.storeId === storeId);
   if (store?.problem) context.note(unreadableText(store));
-  const whole = store?.points.findLast((each) => !hasOmissions(each));
+  const whole = store?.points.findLast((each) => !hasOmissions(each) && each.damaged.length === 0);
   context.note(`point ${point.id} has cluster ${point.clusterId} as of ${instantText(point.timeMs, Date.now())}`);
   noteLeftOut(context, point);
+  if (point.damaged.length > 0 && whole !== undefined)
+    context.note(`the newest complete point is ${whole.id} of ${instantText(whole.timeMs, Date.now())}`);
   if (hasOmissions(point) && flags.partial !== true)
     throw usageError(
       `${counted(point.leftOutCount, 'topic')} would come back empty, which may split transactions`,
