@@ -1,6 +1,5 @@
 /** `moldau backup`, `topic fork` and `topic undelete`, with embedded clusters that share a directory as their bucket. */
 import { readdirSync, rmSync, statSync } from 'node:fs';
-import { setTimeout as delay } from 'node:timers/promises';
 import { string } from '@moldau/client';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { expect, test } from 'vitest';
@@ -197,9 +196,7 @@ test('backup: a restore that drops ACLs is refused, and one that loses records e
 
   await using cluster = await start('new');
   await expectRefused(cluster, 'backup restore -y', 'has no authorizer');
-  const restore = run(cluster, 'backup restore -y --ignore-acls');
-  // A restore waits a minute for a missing object.
-  while ((await Promise.race([restore, delay(1000)])) === undefined) await cluster.clock.advance(15_000);
-  expect(await restore).toMatchObject({ code: 4, err: expect.stringContaining('these records are lost') });
+  const told = expect.stringContaining('these records are lost');
+  expect(await run(cluster, 'backup restore -y --ignore-acls')).toMatchObject({ code: 4, err: told });
   expect(await done(cluster, 'backup restore --accept-losses')).toMatchObject([{ hasLostRecords: true }]);
 });

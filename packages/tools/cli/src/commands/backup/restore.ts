@@ -5,12 +5,13 @@ import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { instantText } from '../../output/time-text.ts';
 import { hasOmissions, noteLeftOut, POINT_COLUMNS, unreadableText } from './points.ts';
+import { hasDamage } from './restore-check.ts';
 
 const POLL_MS = 200;
 const LISTING = { kind: 'RestoreList', columns: POINT_COLUMNS };
 const LOSS = {
   code: 'CORRUPT_MESSAGE',
-  message: 'the restore is done, but has given up damaged records; the warning names them',
+  message: 'the restore is done, but has lost damaged records; the output above names them',
   hint: 'restore another point into a new cluster, or accept the loss with --accept-losses',
 };
 
@@ -35,7 +36,8 @@ export async function restore(context: Context, choice: PointChoice, flags: Rest
     if (storeId !== begun.storeId || pointId !== begun.point.id)
       throw usageError(fact, 'restore into a new cluster, or take single topics with npx moldau topic fork');
     context.note(`${fact} already; nothing was changed`);
-    return await follow(context, begun, flags);
+    const isDamaged = await hasDamage(context, begun.storeId, begun.point);
+    return await follow(context, begun, { ...flags, isDamaged });
   }
   const stores = await admin.listBackups({ ...context.call, allStores: true, storeId: choice.storeId });
   const { storeId, point } = choosePoint(stores, choice);
@@ -51,10 +53,11 @@ export async function restore(context: Context, choice: PointChoice, flags: Rest
       `${counted(point.leftOutCount, 'topic')} would come back empty, which may split transactions`,
       `accept that with --partial${whole === undefined ? '' : `, or restore the newest complete point, ${whole.id} of ${instantText(whole.timeMs, Date.now())}`}`,
     );
+  const isDamaged = await hasDamage(context, storeId, point);
   const what = `this restores ${counted(point.topicCount, 'topic')} (${bytesText(point.bytes)}), with the users and ACLs of that time. It cannot be undone: a cluster is restored only once. The point and its store stay as they are`;
   if (!(await context.mayChange(what))) return await context.show({ ...LISTING, items: [{ storeId, ...point }] });
   const spec = { storeId, pointId: point.id, partial: point.leftOutCount > 0, keepsProtection: !flags.ignoreAcls };
-  return await follow(context, await admin.restoreBackup(spec, context.call), flags);
+  return await follow(context, await admin.restoreBackup(spec, context.call), { ...flags, isDamaged });
 }
 
 /** Never guesses among clusters. A store that cannot be read may be the one that the user means. @throws CliError */
@@ -82,7 +85,11 @@ function choosePoint(stores: readonly StoreDescription[], { storeId, pointId }: 
   );
 }
 
-async function follow(context: Context, first: RestoreDescription, flags: RestoreFlags): Promise<number> {
+async function follow(
+  context: Context,
+  first: RestoreDescription,
+  terms: RestoreFlags & { readonly isDamaged: boolean },
+): Promise<number> {
   const admin = await context.admin();
   if (!first.isDone)
     context.note('the restore goes on if this command ends. If it stands still, npx moldau why tells the cause');
@@ -102,13 +109,14 @@ async function follow(context: Context, first: RestoreDescription, flags: Restor
       });
     state = next;
   }
-  const { storeId, point, warnings, hasLostRecords } = state;
+  const { storeId, point, warnings } = state;
+  const hasLostRecords = state.hasLostRecords || terms.isDamaged;
   for (const warning of warnings) context.warn(warning);
   context.note(`the cluster serves. It reads its history from store ${storeId}: do not delete that folder`);
   context.note(
     'new records get the offsets of the lost ones: restart all clients, and set back offsets that other programs store',
   );
-  const errors = hasLostRecords && flags.acceptLosses !== true ? [LOSS] : [];
+  const errors = hasLostRecords && terms.acceptLosses !== true ? [LOSS] : [];
   await context.show({ ...LISTING, items: [{ storeId, ...point, warnings, hasLostRecords }], errors });
   return errors.length > 0 ? EXIT.incomplete : EXIT.done;
 }
