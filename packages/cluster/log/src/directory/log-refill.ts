@@ -79,7 +79,11 @@ export class LogRefill {
 
   async #run(): Promise<RefillOutcome> {
     try {
-      return await this.#refill({ trustsFirst: true }).finally(() => this.#discard());
+      try {
+        return await this.#refill({ trustsFirst: true });
+      } finally {
+        await this.#discard();
+      }
     } catch (error) {
       if (error instanceof Ended) return error.outcome;
       if (!(error instanceof DiskError)) throw error;

@@ -24,7 +24,7 @@ export interface RefillPart {
   readonly pieces: readonly RefillPiece[];
 }
 
-export interface RefillPiece {
+interface RefillPiece {
   /** The time of the write, for records whose own time is missing or later. */
   readonly writtenMs: number;
   read(): Promise<Uint8Array>;
