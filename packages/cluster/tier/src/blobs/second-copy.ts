@@ -28,7 +28,7 @@ export function withCopy(at: Pointer): Pointer[] {
   return at.copy === undefined ? [at] : [at, at.copy];
 }
 
-export function withoutSecondWay(at: Pointer): Pointer {
+function withoutSecondWay(at: Pointer): Pointer {
   return { ...at, copy: undefined, delta: undefined };
 }
 
