@@ -1,0 +1,31 @@
+import { expect, test } from 'vitest';
+import { streams, string } from '../../src/index.ts';
+import { letterOf } from '../../src/runtime/letter.ts';
+import { stage, until, WORDS } from '../runtime/stage.ts';
+
+const NOW_MS = 1_800_000_000_000;
+
+test.each([
+  ['1965', -157_766_400_000, undefined],
+  ['none', -1, -1],
+  ['seconds', NOW_MS / 1000, NOW_MS / 1000],
+  ['the present', NOW_MS, NOW_MS],
+  ['microseconds', NOW_MS * 1000, undefined],
+  ['nanoseconds', NOW_MS * 1_000_000, undefined],
+])('odd timestamps: a letter has that of its record only if a topic accepts it: %s', (_, timestamp, expected) => {
+  const input = { topic: 't', partition: 0, offset: 0n, timestamp, key: null, value: null, headers: [] };
+  expect(letterOf(input, 'prefix', {}, NOW_MS).timestamp).toBe(expected);
+});
+
+test('odd timestamps: what a source has accepted passes a repartition topic', async () => {
+  const on = await stage({ partitions: 1 });
+  await on.admin.alterConfigs([
+    { type: 'topic', name: 'words', setting: 'message.timestamp.after.max.ms', value: `${2n ** 63n - 1n}` },
+  ]);
+  const times = [0, NOW_MS / 1000, NOW_MS * 1000, 2 ** 52 - 2];
+  for (const timestamp of times) await on.producer.send('words', { key: 'a', value: 'a', timestamp });
+  const builder = streams();
+  builder.stream(WORDS).groupBy(String, string()).count({ store: 'totals' });
+  const app = await on.run(builder);
+  await until(async () => (await app.query('totals')).entries.map(({ value }) => Number(value))).toEqual([4]);
+});
