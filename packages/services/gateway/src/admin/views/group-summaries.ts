@@ -111,7 +111,7 @@ export function waitingRecords(
     .map((each) => each.lagRecords);
   return {
     lag_records: counts.length === 0 ? null : sumOf(counts.map((each) => numberOf(each?.count))),
-    is_lag_records_exact: counts.every((each) => each?.isExact === true),
+    is_lag_records_exact: counts.every((each) => each?.isExact !== false),
   };
 }
 
