@@ -329,7 +329,8 @@ export class GroupMembership {
   /** An undeleted topic has another id, and leader epochs above those of its records. A new topic begins with epoch 0. */
   #mayBeUndeleted({ topic, partition, topicId, positionEpoch }: PartitionReader): boolean {
     const { metadata } = this.#source;
-    if (topicId === '' || topicId === (metadata.topic(topic)?.topicId ?? topicId)) return false;
+    // A partition that was assigned while its topic was missing has no id, and has not asked for an offset since.
+    if (topicId === (metadata.topic(topic)?.topicId ?? topicId)) return false;
     return (metadata.leader(topic, partition)?.leaderEpoch ?? Infinity) > Math.max(positionEpoch, 0);
   }
 
