@@ -74,6 +74,8 @@ export class PartitionGhost {
   wasExempt = false;
   /** Leader epoch of the last unclean election; 0 if none. Leaders of earlier epochs are ignored. */
   uncleanEpoch: LeaderEpoch = 0;
+  /** The highest end that an unclean election has cut back. Groups may have read up to it. */
+  lostEnd: Offset = 0;
   /** Brokers that have not been in the ISR since the last unclean election: they may have records that it lost. */
   readonly outdated: Set<NodeId> = new Set();
   /**
@@ -212,6 +214,7 @@ export class PartitionGhost {
     others: Iterable<readonly [NodeId, ReplicaLog]>,
   ): void {
     this.uncleanEpoch = leaderEpoch;
+    if (elected.endOffset < this.committedEnd) this.lostEnd = Math.max(this.lostEnd, this.committedEnd);
     this.#elected = elected.copy();
     if (this.saved !== undefined) this.#elected.recall(this.saved.log, 0, elected.startOffset);
     for (const record of this.#elected.records()) this.#keeps(record);

@@ -17,6 +17,7 @@ import { livenessProblems } from '../world/liveness.ts';
 import type { Machine } from '../world/machine.ts';
 import { LEDGER_TOPIC } from '../world/observe/transaction-ghosts.ts';
 import { awaitCopies, awaitUploads } from '../world/tier-liveness.ts';
+import { partitionsOfTopic } from '../world/topic-partitions.ts';
 import { Topics } from '../world/topics.ts';
 import { ACTS } from './actions.ts';
 import { ListingApplication, RESULTS_TOPIC } from './application.ts';
@@ -161,7 +162,7 @@ async function writeLastRecords(stage: Stage): Promise<void> {
 /** Transactions end by themselves. Only one whose marker an unclean election has lost needs the operator. */
 async function endTransactions(stage: Stage): Promise<void> {
   const { world } = stage;
-  const keys = stage.partitions().map((partition) => stage.key(partition));
+  const keys = [SHARED_TOPIC, LEDGER_TOPIC].flatMap((topic) => partitionsOfTopic(world, topic)).map(({ key }) => key);
   const open = (): string[] =>
     world.watch.observation.brokers
       .flatMap(({ replicas }) => replicas)

@@ -156,6 +156,11 @@ export const BACKUP_STORIES: Readonly<Record<string, readonly Story[]>> = {
   ],
   'backup/no-group-is-ahead': [
     story(/g is at 4/, made({ positions: [{ ...POSITION, offset: 4 }] })),
+    exception(
+      /g is at 5/,
+      [made({ positions: [{ ...POSITION, offset: 4 }] }), (_, data) => Object.assign(data, { lostEnd: 4 })],
+      [made({ positions: [{ ...POSITION, offset: 5 }] }), (_, data) => Object.assign(data, { lostEnd: 4 })],
+    ),
     story(/could read up to 2/, made({ positions: [] }, { end: 1 })),
     story(/starts at 1/, made({}, { copy: copyOf('- b open', 1) }), (_, data) => data.deletionAsked(1, 4)),
   ],

@@ -13,11 +13,14 @@ export const noGroupIsAhead: Invariant = {
     const check = violationReporter(noGroupIsAhead.name);
     return eachOnce(
       ({ points }) => points,
-      ({ id, image, cuts, positions, beganMs }, { partitions, everKnown }) => {
+      ({ id, image, cuts, positions, beganMs }, { partitions, everKnown, unsettled }) => {
         for (const { group, topic, partition, offset } of positions) {
-          const { end = Infinity } = cuts.get(partitionKey(image.topicIds.get(topic) ?? '', partition)) ?? {};
+          const key = partitionKey(image.topicIds.get(topic) ?? '', partition);
+          const { end = Infinity } = cuts.get(key) ?? {};
+          // After an unclean election, the group is ahead in the cluster too.
+          const lostEnd = unsettled.get(key)?.committedEnd ?? everKnown.get(key)?.lostEnd ?? 0;
           check(
-            offset <= end || group === LONE_GROUP,
+            offset <= Math.max(end, lostEnd) || group === LONE_GROUP,
             () => `in ${id}, ${group} is at ${offset} of ${topic}/${partition}, which ends at ${end}`,
           );
         }

@@ -66,11 +66,12 @@ function wrongSummary({ head, log, extents }: BucketCopy, partition: PartitionGh
     else if (transaction !== undefined && !open.has(transaction.producerId)) open.set(transaction.producerId, offset);
   }
   const stableEnd = Math.min(head.end, ...open.values());
-  // Retention may have deleted the first records of an open transaction.
-  const isHeldAtStart = (): boolean =>
-    head.stableEnd === head.start &&
-    outcomesOf(partition.pastWithin({ start: 0, end: head.end })).undecided.some(({ offset }) => offset < head.start);
-  if (head.stableEnd !== stableEnd && !isHeldAtStart()) return `the stable end is ${stableEnd}, not ${head.stableEnd}`;
+  // Retention or compaction may have removed the first records of a transaction that is open at the head's end.
+  const isHeldEarlier = (): boolean =>
+    outcomesOf(partition.pastWithin({ start: 0, end: head.end })).undecided.some(
+      ({ offset }) => Math.max(offset, head.start) === head.stableEnd && head.stableEnd < stableEnd,
+    );
+  if (head.stableEnd !== stableEnd && !isHeldEarlier()) return `the stable end is ${stableEnd}, not ${head.stableEnd}`;
   const bytes = extents.reduce((sum, extent) => sum + extent.bytes, 0);
   const isRight = head.start === 0 ? head.bytes === bytes : head.bytes >= bytes;
   return isRight ? undefined : `the extents have ${bytes} bytes, not ${head.bytes}`;

@@ -55,7 +55,9 @@ export class TierGhosts {
       if (bucket.keys.delete(key) && key.includes('/objects/')) tierCoverage.sweptObjects++;
       return;
     }
-    if (!bytesEqual(this.#reader.written.get(key) ?? bytes, bytes)) bucket.overwritten.push(key);
+    // A lost spare is put again, and its encryption has a new salt.
+    const isRenewed = this.#reader.knowsRepairs && key.includes('/spares/');
+    if (!isRenewed && !bytesEqual(this.#reader.written.get(key) ?? bytes, bytes)) bucket.overwritten.push(key);
     if (key.includes('/objects/') && bytes[PAGE_KIND.at] === PAGE_KIND.value) tierCoverage.pages++;
     this.#reader.written.set(key, bytes);
     bucket.keys.add(key);
