@@ -234,7 +234,8 @@ export class PartitionGhost {
     }
     this.committedEnd = Math.min(this.committedEnd, this.trueHighWatermark);
     this.#recountKeys();
-    for (const { value } of outcomesOf(this.#elected.records()).undecided) this.torn.add(value);
+    const inOrder = [...this.#elected.records()].sort((left, right) => left.offset - right.offset);
+    for (const { value } of outcomesOf(inOrder).undecided) this.torn.add(value);
     this.outdated.clear();
     for (const [brokerId, log] of others) {
       if (log === elected) continue;

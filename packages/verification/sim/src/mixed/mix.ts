@@ -3,7 +3,7 @@ import { SimRandom } from '@moldau/sim-host';
 import { BUCKET_FAULT_KINDS, drawOptions, type FaultKind, type SimOptions } from '../options.ts';
 import { pick, shuffled } from '../pick.ts';
 
-export const FEATURES = [
+const FEATURES = [
   'tiering',
   'backups',
   'compaction',

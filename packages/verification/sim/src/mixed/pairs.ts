@@ -1,6 +1,6 @@
 import { MIX_ITEMS, type Mix, type MixItem } from './mix.ts';
 
-/** From this many mixed seeds on, every pair must have met. The rarest meets in about one seed of twenty. */
+/** From this many mixed seeds on, every pair must have met. The rarest meets in about one seed of thirty. */
 export const PAIR_SEEDS_MIN = 300;
 
 /** Counts the seeds in which two features or actions both had an effect. */

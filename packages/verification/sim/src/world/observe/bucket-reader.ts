@@ -67,8 +67,12 @@ export class BucketReader {
           continue;
         }
         const base = extents.at(-1)?.end ?? Math.min(entry.base, head.start);
+        const isDivided = this.knowsRepairs && entry.bytes < bytes.length;
         if (entry.base !== base) faults.push(`an extent begins at ${entry.base} instead of ${base}`);
-        else if (bytes.length !== entry.bytes || !describes(path, bytes, this.knowsRepairs ? entry.end : Infinity))
+        else if (
+          (bytes.length !== entry.bytes && !isDivided) ||
+          !describes(path, bytes, isDivided ? entry.end : Infinity)
+        )
           faults.push(`the entries do not describe the batches of [${entry.base}, ${entry.end})`);
         else
           log.recall(
