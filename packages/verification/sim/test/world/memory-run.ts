@@ -83,7 +83,7 @@ async function work(ports: Ports): Promise<void> {
     { name: 'state', partitions: 1, replicationFactor: 2, configs: { ...short, 'cleanup.policy': 'compact' } },
   ]);
   const producer = client.producer({ transactionalId: 'writer', key: string(), value: string() });
-  const consumer = client.consumer({ group: 'reader', topics: ['events', 'state'], from: 'earliest' });
+  const consumer = client.consumer({ group: 'reader', topics: ['events', 'state'], autoOffsetReset: 'earliest' });
   const messages = consumer[Symbol.asyncIterator]();
   for (; ; rounds++) {
     const record = { key: `key-${rounds % 10}`, value: 'v'.repeat(100) };
