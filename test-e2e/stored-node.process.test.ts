@@ -177,6 +177,38 @@ test('stored node: a directory of level 16 undeletes its topic, and a new node r
   expect(await client.admin().listGroupOffsets('readers')).toMatchObject([{ topic: 'orders', offset: 1n }]);
 });
 
+// The sample is such a directory with its bucket, after a scrub. Both topics have lost their first record from the disk.
+// `orders` had an ACL, a group at offset 1 and a share group at its end, and was then deleted.
+test('stored node: a directory of level 17 undeletes its topic with the offsets of groups', async () => {
+  cpSync(path.join(import.meta.dirname, 'samples/level-17'), path.join(nodes.root, 'whole'), { recursive: true });
+  const whole = await startWithBucket('whole', 'whole');
+  await using old = createClient({ bootstrap: [whole.grpc] });
+  expect(await old.admin().undeleteTopic({ name: 'orders' })).toMatchObject({ hasGroupOffsets: true });
+  expect(await read(whole.grpc)).toBe('one\ntwo\nthree\n');
+  expect(await old.admin().listGroupOffsets('readers')).toMatchObject([{ topic: 'orders', offset: 1n }]);
+  const jobs: bigint[] = [];
+  await using _worker = old.worker('orders', { group: 'mailers' }, ({ offset }) => jobs.push(offset));
+  const sent = await old.producer().send('orders', { value: null });
+  await until('a job has run', () => jobs.length > 0);
+  expect(jobs).toEqual([sent.offset]);
+});
+
+// These objects of the sample have the two copies of the point's parts.
+test.each(['0000000001-7I19Zb-bJz1S1qfug0QOTQ', '0000000001-Jo6TWir9IaxXh9NnALfrgQ'])(
+  'stored node: a point of level 17 is restored without the object %s',
+  async (lost) => {
+    const storeId = 'jhu3r2dWEru5mObt4rh9nQ';
+    const bucket = path.join(nodes.root, lost, 'bucket');
+    cpSync(path.join(import.meta.dirname, 'samples/level-17/bucket'), bucket, { recursive: true });
+    rmSync(path.join(bucket, storeId, 'objects', lost));
+    const { grpc } = await startWithBucket(lost, lost);
+    await using client = createClient({ bootstrap: [grpc] });
+    await client.admin().restoreBackup({ storeId, pointId: 'fb34b527458d' });
+    await until('the restore is done', async () => (await client.admin().describeRestore())?.isDone === true);
+    expect(await read(grpc)).toBe('one\ntwo\nthree\n');
+  },
+);
+
 /** Starts a node with the bucket that lies in the directory of `owner`. */
 async function startWithBucket(name: string, owner: string) {
   const node = nodes.start(name, {
