@@ -77,7 +77,9 @@ export class Mirror {
     await stage.errand('reader-of-copy', async (errand) => {
       const target = targetClient(errand);
       for (; ; await sleep(errand.ports, LOOK_MS)) {
-        const reads = await Promise.all(stage.partitions().map((partition) => this.#read(errand, target, partition)));
+        // One after another, so that no reader waits for the end of a copy that was deleted meanwhile.
+        const reads: Awaited<ReturnType<typeof auditRead>>[] = [];
+        for (const partition of stage.partitions()) reads.push(await this.#read(errand, target, partition));
         const isEqual = reads.every(
           ({ found, expected }) =>
             found.length === expected.length && surplus({ all: found, others: expected }).length === 0,

@@ -4,7 +4,6 @@ import { partitionsOf } from '../../checkers/partition-state.ts';
 import type { PointGhost } from '../../ghost/backup-ghost.ts';
 import type { Ghost } from '../../ghost/ghost.ts';
 import { outcomesOf } from '../../ghost/outcomes.ts';
-import { partitionKey } from '../../ghost/partition-key.ts';
 import { transactionEvents } from '../../ghost/transaction-history.ts';
 import type { Observation } from '../../observation.ts';
 
@@ -32,8 +31,6 @@ export function noteHeirs(ghost: Ghost, image: ClusterImage, nowMs: number): voi
     unborn.delete(key);
     heirs.push({ topic, partition, copy });
     known.inherit(copy);
-    const origin = ghost.backup.origins.get(topic);
-    known.lostEnd = origin?.ghost.everKnown.get(partitionKey(origin.topicId, partition))?.lostEnd ?? 0;
     known.bornMs = nowMs;
     if (!ghost.condemned.has(topic)) ghost.partitions.set(key, known);
     ghost.transactions.replicatedEnds.set(key, copy.head.end);

@@ -4,6 +4,7 @@ import { ImageTracker } from '../../checkers/image-tracker.ts';
 import { partitionsOf } from '../../checkers/partition-state.ts';
 import type { Ghost } from '../../ghost/ghost.ts';
 import { PartitionGhost } from '../../ghost/partition-ghost.ts';
+import { partitionKey } from '../../ghost/partition-key.ts';
 import type { Observation } from '../../observation.ts';
 
 export const OFFSETS_TOPIC = '__consumer_offsets';
@@ -32,6 +33,8 @@ export function topicGhosts(ghost: Ghost, onImage: (image: ClusterImage) => void
       const hasRetention = retentionBytes >= 0 || (retentionMs >= 0 && retentionMs < RUN_MS_MAX);
       const known = getOrCreate(ghost.everKnown, key, () => {
         const created = new PartitionGhost({ flushed, hasRetention, compaction });
+        const origin = ghost.backup.origins.get(topic.name);
+        created.lostEnd = origin?.ghost.everKnown.get(partitionKey(origin.topicId, state.partition))?.lostEnd ?? 0;
         created.bornMs = state.isAdopting ? Infinity : 0;
         if (state.isAdopting) ghost.backup.unborn.set(key, created);
         else if (!ghost.condemned.has(topic.name)) ghost.partitions.set(key, created);
