@@ -124,3 +124,32 @@ test('compaction: a new replica gets the compacted log', async () => {
   const { count, last } = await world.read(3);
   expect([count < 40, last]).toEqual([true, world.last]);
 });
+
+test('compaction: a replica gets back the values that it removed for records which an unclean election has lost', async () => {
+  const world = new CompactionWorld('unclean');
+  await world.start();
+  world.raiseLevel();
+  await world.fill(1, 10);
+  await world.run(3_000);
+  const survivors = new Map(world.last);
+  for (const id of [2, 3]) {
+    world.kill(id);
+    world.controller.fence(id);
+  }
+  await world.run(3_000);
+  await world.fill(1);
+  await world.until(() => world.compactions(1) > 0);
+  await world.run(45_000);
+
+  world.kill(1);
+  world.controller.fence(1);
+  await world.startBroker(2);
+  await world.run(3_000);
+  world.controller.electUncleanly(world.topicId, 0, 2);
+  await world.startBroker(1);
+  await world.until(() => world.replica(2, world.topicId)?.isr.length === 2);
+  world.controller.moveLeader(world.topicId, 0, 1);
+  await world.until(() => world.replica(1, world.topicId)?.serves === true);
+  await world.fill(1, 1);
+  expect((await world.read(1)).last).toEqual(survivors.set('key-0', world.last.get('key-0')));
+});

@@ -8,7 +8,7 @@ import {
   type PartitionId,
   type TopicId,
 } from '@moldau/base';
-import type { AppendResult, PartitionLog, TransactionEnd } from '@moldau/log';
+import { type AppendResult, NO_PRODUCERS, type PartitionLog, type TransactionEnd } from '@moldau/log';
 import {
   hasReplica,
   type InSyncMinimum,
@@ -392,13 +392,17 @@ export class Partition implements TurnTask {
     return this.#changing;
   }
 
-  /** Truncates the log to this offset. Durable when resolved. */
+  /**
+   * Truncates the log to this offset. Durable when resolved. A log that is compacted beyond the offset is emptied and
+   * copied again: it lacks the values that the records after the offset had replaced. Only unclean elections cut so far.
+   */
   async truncateTo(offset: Offset): Promise<void> {
     const { log } = this;
     const end = Math.max(offset, log.startOffset);
     if (end < log.highWatermark) this.#context.counters.truncatedBelowHighWatermark++;
     if (end < log.endOffset) this.#context.counters.truncations++;
-    await this.#change(() => log.truncateTo(end));
+    const lacksValues = end < log.compactedEnd && !this.mayBeElected(this.nodeId);
+    await this.#change(() => (lacksValues ? log.resetTo(0, [], NO_PRODUCERS) : log.truncateTo(end)));
   }
 
   /** Empties the log and starts it where the leader's log begins. Durable when resolved. */
