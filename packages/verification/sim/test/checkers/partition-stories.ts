@@ -1,4 +1,5 @@
 import { Ghost } from '../../src/ghost/ghost.ts';
+import { PartitionGhost } from '../../src/ghost/partition-ghost.ts';
 import type { ReplicaView } from '../../src/observation.ts';
 import {
   batch,
@@ -200,6 +201,22 @@ export const PARTITION_STORIES: Readonly<Record<string, readonly Story[]>> = {
           [2, 'c'],
         ]);
         return [1, 2].map((highWatermark) =>
+          observation({ ghost, brokers: [1, 2].map((id) => broker(id, [replica(id, { highWatermark })])) }),
+        );
+      },
+    },
+    {
+      complaint: /T:0 offset 2: broker 1 has c of epoch 1, broker 2 has undefined/,
+      // A compacted topic is being deleted. Broker 2 lacks a replaced value, and then the only value of another key.
+      steps: () => {
+        const ghost = new Ghost();
+        const known = new PartitionGhost({ flushed: true, hasRetention: false, compaction: { tombstoneMs: 1 } });
+        ghost.everKnown.set(KEY, known);
+        const [replaced, last, only] = [batch(0, 1, 'a', 'key'), batch(1, 1, 'b', 'key'), batch(2, 1, 'c', 'other')];
+        for (const each of [replaced, last, only]) ghost.log(1, KEY).append(each);
+        for (const record of ghost.log(1, KEY).records()) known.replicated(record.offset, record, 0);
+        ghost.log(2, KEY).append(last);
+        return [2, 3].map((highWatermark) =>
           observation({ ghost, brokers: [1, 2].map((id) => broker(id, [replica(id, { highWatermark })])) }),
         );
       },

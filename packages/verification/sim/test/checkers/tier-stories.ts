@@ -83,6 +83,17 @@ function heldAtStart(outcome: 'abort' | undefined): Harm {
   };
 }
 
+/** Compaction has removed the first record of a transaction that is still open. The head names this stable end. */
+function heldByCompacted(stableEnd: number): Harm {
+  return (known) => {
+    const transaction = { producerId: 7, outcome: undefined };
+    known.past.set(0, { ...present(known.past.get(0), 'the first record'), transaction });
+    const log = new ReplicaLog();
+    log.append(batch(1, 5, 'b', 'key'));
+    known.uploaded = { ...copy(VALUES.slice(0, 2), { stableEnd }), log };
+  };
+}
+
 export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
   'tier/keys-are-written-once': [story(/pack got other bytes/, (_, { bucket }) => bucket.overwritten.push('pack'))],
   'tier/referenced-objects-exist': [
@@ -102,6 +113,7 @@ export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
       complaint: /stable end is 3, not 1/,
       steps: () => [tiered(heldAtStart(undefined)), tiered(heldAtStart('abort'))],
     },
+    { complaint: /stable end is 2, not 1/, steps: () => [tiered(heldByCompacted(0)), tiered(heldByCompacted(1))] },
     story(/bytes, not 9/, having({ uploaded: copy(VALUES, { bytes: 9 }) })),
   ],
   'tier/start-is-justified': [
