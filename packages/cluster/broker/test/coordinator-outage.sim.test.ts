@@ -121,7 +121,7 @@ const KINDS: readonly Kind[] = [
     recordKey: ({ topicId }, groupId) =>
       SHARE_RECORDS.encode({ kind: 'snapshot', key: { groupId, topicId, partition: 0 }, value: null }).key,
     ask: async (world, brokerId, groupId) => {
-      const request = { groupId, topicId: world.topicId, partition: 0, leaderEpoch: 0 };
+      const request = { groupId, topicId: world.topicId, partition: 0, leaderEpoch: 0, epochs: [] };
       const call = world.channel(brokerId).call(ShareCoordinationService.openShareState, request, LIMITS);
       return (await world.settle(call)).errorCode;
     },

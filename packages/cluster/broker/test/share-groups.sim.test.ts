@@ -136,7 +136,7 @@ describe('share groups', () => {
     const member = await firstMember(world);
     await world.producer(1).produce(world.topicId, ['0', '1']);
     expect(await member.fetch({ maxRecords: 1 })).toHaveLength(1);
-    const successor = { groupId: 'g', topicId: world.topicId, partition: 0, leaderEpoch: 1 };
+    const successor = { groupId: 'g', topicId: world.topicId, partition: 0, leaderEpoch: 1, epochs: [] };
     const channel = world.client.rpc.connect('broker-1:19100', { purpose: 'client', clientId: 'test' });
     const opened = channel.call(ShareCoordinationService.openShareState, successor, { timeoutMs: 1000 });
     expect(await world.settle(opened)).toMatchObject({ errorCode: 0 });
