@@ -178,7 +178,11 @@ export class SimChannel implements RpcChannel {
     this.#waiting = undefined;
     if (typeof result !== 'string') {
       this.#standing = result;
-      for (const { wire, attached } of waiting) attached(result.connection.exchange(wire, result.accept));
+      for (const each of waiting) {
+        // The first frames of an earlier one may have reset the connection.
+        if (result.connection.usable) each.attached(result.connection.exchange(each.wire, result.accept));
+        else this.#dial(each);
+      }
       return;
     }
     const reason: RpcCloseReason =
