@@ -32,6 +32,12 @@ test('built package: the client imports no npm package, and has the licences of 
   expect(built.files.get('client.licenses.txt')).toMatch(/^# @grpc\/grpc-js .*^# pino .*^# protobufjs /ms);
 });
 
+test('built package: streams has no copy of the inside of the client, which would not know the client of its user', () => {
+  const marker = 'function partsOf(client)';
+  expect(built.files.get('core.js')).toContain(marker);
+  expect(String(built.files.get('streams.js')).includes(marker)).toBe(false);
+});
+
 test('built package: the command loads neither client nor node before it knows its subcommand', () => {
   expect(loadedBy('./moldau.js')).toEqual(['./base.js', './cli.js', './moldau.js', 'commander', 'picocolors']);
 });

@@ -28,6 +28,7 @@ export * from './admin/timeline-types.ts';
 export type * from './admin/transaction-types.ts';
 export type * from './admin/usage-types.ts';
 export type { NewPassword, UserDescription } from './admin/user-admin.ts';
+export type { Writability } from './admin/writability.ts';
 export { Client, type ClientOptions } from './client.ts';
 export type { Isolation } from './cluster/isolation.ts';
 export { bytes, float64, int32, int64, json, string } from './codec.ts';

@@ -3,7 +3,6 @@
 export { isValidTimestamp } from '@moldau/records';
 export { createTopicIfMissing } from './admin/create-if-missing.ts';
 export { groupCommitter } from './admin/group-admin.ts';
-export { type Intake, intakesOf } from './admin/intake.ts';
 export { silentLeaders } from './admin/leader-survey.ts';
 export { diagnosisOf } from './admin/problem-admin.ts';
 export type { ClientParts } from './cluster/client-parts.ts';

@@ -118,6 +118,7 @@ import { askUpgradedBroker } from './upgraded-broker.ts';
 import { describeStorage, describeTraffic, describeUsage, logDirOf } from './usage-admin.ts';
 import type { ClusterTraffic, StorageDescription, TopicUsage } from './usage-types.ts';
 import { checkNewPassword, type NewPassword, passwordChange, type UserDescription, userOf } from './user-admin.ts';
+import { describeWritability, type Writability } from './writability.ts';
 
 export interface AdminOptions {
   readonly signal?: AbortSignalLike | undefined;
@@ -492,6 +493,19 @@ export class Admin {
     checkTopicNames(names);
     const { brokers } = await this.describeCluster(callOptions(options));
     return await describeStorage(this.#source, brokers, names, callOptions(options));
+  }
+
+  /** Says for each partition why the records of producers do not reach consumers now, if so. A leader that fails is a reason too. */
+  async describeWritability(
+    partitions: readonly { readonly topic: string; readonly partition: number }[],
+    options: AdminOptions = {},
+  ): Promise<readonly Writability[]> {
+    this.#warn('describeWritability', options, CALL_OPTIONS);
+    checkList('partitions', partitions);
+    checkTopicNames(partitions.map(({ topic }) => topic));
+    for (const [index, { partition }] of partitions.entries())
+      checkPartition(`partitions[${index}].partition`, partition);
+    return await describeWritability(this.#source, this, partitions, callOptions(options));
   }
 
   /**

@@ -603,7 +603,8 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       const { recordCount } = batch;
       if (error !== undefined && batch.unawaitedCount > 0) this.#enqueuedFailed(error, batch.unawaitedCount);
       this.#release(batch.reservedBytes);
-      this.#onDelivery?.({ topic, partition, recordCount, baseOffset, error });
+      const leaderEpoch = this.#context.metadata.leader(topic, partition)?.leaderEpoch ?? -1;
+      this.#onDelivery?.({ topic, partition, recordCount, baseOffset, leaderEpoch, error });
       for (const listener of this.#settledListeners) listener();
     });
   }
@@ -621,7 +622,7 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
     if (unawaitedCount > 0) this.#enqueuedFailed(error, unawaitedCount);
     this.#release(bytes);
     const partition = error.partition ?? -1;
-    this.#onDelivery?.({ topic, partition, recordCount: unplaced.length, baseOffset: -1n, error });
+    this.#onDelivery?.({ topic, partition, recordCount: unplaced.length, baseOffset: -1n, leaderEpoch: -1, error });
   }
 
   #enqueuedFailed(error: MoldauError, recordCount: number): void {

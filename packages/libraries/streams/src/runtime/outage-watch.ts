@@ -1,6 +1,5 @@
 import { type AbortSignalLike, sleep } from '@moldau/base';
 import type { PartitionName } from '@moldau/client';
-import { intakesOf } from '@moldau/client/parts';
 import { Outages } from '../time/outages.ts';
 import type { Subtopology } from '../topology/topology.ts';
 import type { Context } from './context.ts';
@@ -52,9 +51,11 @@ export class OutageWatch {
         const length = this.#grownCounts.get(topic) ?? plan.topic(topic).partitionCount;
         return Array.from({ length }, (_, partition) => ({ topic, partition }));
       });
-      const intakes = await intakesOf(settings.client, partitions, { signal: stop, timeoutMs: CALL_TIMEOUT_MS });
+      const found = await settings.client
+        .admin()
+        .describeWritability(partitions, { signal: stop, timeoutMs: CALL_TIMEOUT_MS });
       if (stop.aborted) return;
-      for (const intake of intakes) this.outages.note(intake, clock.nowMs());
+      for (const each of found) this.outages.note(each, clock.nowMs());
       this.#hasChecked = true;
       const checkMs = Math.max(CHECK_MS_MIN, Math.min(CHECK_MS_MAX, settings.quietAfterMs / 5), partitions.length);
       await sleep(timers, checkMs, stop);

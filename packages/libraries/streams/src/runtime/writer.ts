@@ -7,7 +7,6 @@ import type {
   ProducerRecord,
   Transaction,
 } from '@moldau/client';
-import { partsOf } from '@moldau/client/parts';
 import type { Context } from './context.ts';
 
 /** Memory of a record besides its key and value. */
@@ -152,12 +151,11 @@ export class Writer {
   }
 
   /** A batch without a known offset leaves the checkpoint behind. That is safe: a restore applies its records again. */
-  #delivered({ topic, partition, baseOffset, recordCount, error }: DeliveryReport): void {
+  #delivered({ topic, partition, baseOffset, recordCount, leaderEpoch, error }: DeliveryReport): void {
     if (error !== undefined || baseOffset < 0n) return;
     const ends = getOrCreate(this.#ends, topic, () => new Map<number, Written>());
     const end = baseOffset + BigInt(recordCount);
     const { start = baseOffset, end: lastEnd = 0n } = ends.get(partition) ?? {};
-    const { leaderEpoch = -1 } = partsOf(this.#context.settings.client).metadata.leader(topic, partition) ?? {};
     if (end > lastEnd) ends.set(partition, { start, end, leaderEpoch });
   }
 }

@@ -1,5 +1,5 @@
+import type { Writability } from '@moldau/client';
 import { type PartitionName, partitionKey } from '@moldau/client';
-import type { Intake } from '@moldau/client/parts';
 
 /**
  * Longest wait of a producer between two attempts: librdkafka's `reconnect.backoff.max.ms`. Waits double, so none is
@@ -25,7 +25,7 @@ interface Outage extends Wait {
 export class Outages {
   readonly #outages = new Map<string, Outage>();
 
-  note({ topic, partition, end, obstacle: reason }: Intake, nowMs: number): void {
+  note({ topic, partition, end, obstacle: reason }: Writability, nowMs: number): void {
     const key = partitionKey({ topic, partition });
     const last = this.#outages.get(key);
     const isStuck = reason !== '' && last !== undefined && (end === last.end || end < 0 || last.end < 0);

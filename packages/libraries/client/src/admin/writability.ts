@@ -1,15 +1,14 @@
 /** Finds the partitions that cannot take records now, so that their producers wait and retry. */
 import { getOrCreate, present } from '@moldau/base';
-import type { Client } from '../client.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { endsWithObstacles, LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { MoldauError } from '../errors.ts';
 import type { PartitionName } from '../partition-name.ts';
-import { partsOf } from '../parts-of.ts';
 import type { Admin, AdminOptions } from './admin.ts';
 import type { PartitionDescription } from './admin-types.ts';
 
 /** Whether the records of producers get through to the consumers of a partition. */
-export interface Intake extends PartitionName {
+export interface Writability extends PartitionName {
   /** The high watermark; -1 if the leader has not answered. */
   readonly end: number;
   /** A clause that says why they do not; empty if they do. Records that are just being replicated are a reason too. */
@@ -19,14 +18,19 @@ export interface Intake extends PartitionName {
 type Call = AdminOptions & { readonly timeoutMs: number };
 
 /** Asks each leader on its own, so that a lost one does not hide the others. A failure is an obstacle. */
-export async function intakesOf(client: Client, partitions: readonly PartitionName[], call: Call): Promise<Intake[]> {
-  const { metadata } = partsOf(client);
+export async function describeWritability(
+  source: ClientParts,
+  admin: Admin,
+  partitions: readonly PartitionName[],
+  call: Call,
+): Promise<Writability[]> {
+  const { metadata } = source;
   const byLeader = new Map<string | undefined, PartitionName[]>();
   for (const each of partitions)
     getOrCreate(byLeader, metadata.leader(each.topic, each.partition)?.address, () => []).push(each);
-  const ask = async (led: readonly PartitionName[]): Promise<Intake[]> => {
+  const ask = async (led: readonly PartitionName[]): Promise<Writability[]> => {
     try {
-      return await askLeader(client, led, call);
+      return await askLeader(source, admin, led, call);
     } catch (error) {
       if (!(error instanceof MoldauError)) throw error;
       return led.map((each) => ({ ...each, end: -1, obstacle: `its leader does not answer (${error.message})` }));
@@ -35,12 +39,17 @@ export async function intakesOf(client: Client, partitions: readonly PartitionNa
   return (await Promise.all([...byLeader.values()].map(ask))).flat();
 }
 
-async function askLeader(client: Client, led: readonly PartitionName[], call: Call): Promise<Intake[]> {
+async function askLeader(
+  source: ClientParts,
+  admin: Admin,
+  led: readonly PartitionName[],
+  call: Call,
+): Promise<Writability[]> {
   const queries = led.map((each) => ({ ...each, timestamp: LATEST }));
   const options = { ...call, isolation: 'read-uncommitted', method: endsWithObstacles } as const;
-  const found = await listOffsets(partsOf(client), queries, options);
+  const found = await listOffsets(source, queries, options);
   const unjudged = new Set(led.flatMap(({ topic }, index) => (found[index]?.obstacle === undefined ? topic : [])));
-  const shortages = await shortagesOf(client.admin(), [...unjudged], call);
+  const shortages = await shortagesOf(admin, [...unjudged], call);
   return led.map((each, index) => {
     const { offset: end, obstacle } = present(found[index], 'the end of a partition');
     return { ...each, end, obstacle: obstacle ?? shortages.get(each.topic)?.get(each.partition) ?? '' };
