@@ -107,7 +107,7 @@ test('streams commands: a reset keeps the topics that no manifest lists, or two'
   }
   const { code, err } = await run('reset', 'shop', '-y');
   const kept = ['shop-eu-counts-changelog', 'shop-eu-counts-repartition', 'shop-us-counts-changelog'];
-  expect([code, err.match(/^\S+(?= stays)/gm)]).toEqual([0, kept]);
+  expect([code, err.match(/^\S+(?= stays)/gm)]).toEqual([4, kept]);
   expect(await topics()).toEqual([...kept, 'shop-eu-topology'].sort());
 });
 
