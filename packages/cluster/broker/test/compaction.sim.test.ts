@@ -151,5 +151,5 @@ test('compaction: a replica gets back the values that it removed for records whi
   world.controller.moveLeader(world.topicId, 0, 1);
   await world.until(() => world.replica(1, world.topicId)?.serves === true);
   await world.fill(1, 1);
-  expect((await world.read(1)).last).toEqual(survivors.set('key-0', world.last.get('key-0')));
+  expect((await world.read(1)).last).toEqual(survivors.set('key-0', world.last.get('key-0') ?? ''));
 });
