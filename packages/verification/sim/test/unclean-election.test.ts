@@ -60,3 +60,11 @@ test('unclean election: a record can be lost at its acknowledged offset, and rem
   partition.witness('acknowledged', { offset: 1, value: 'b' });
   expect(partition.trueHighWatermark).toBe(0);
 });
+
+test('unclean election: while its topic is being deleted, only a replica that was outdated may still truncate', () => {
+  const { ghost, partition } = afterElection();
+  partition.outdated.add(1);
+  ghost.everKnown.set(KEY, partition);
+  ghost.partitions.delete(KEY);
+  expect([1, 2].map((brokerId) => ghost.isOutdated(KEY, brokerId))).toEqual([true, false]);
+});

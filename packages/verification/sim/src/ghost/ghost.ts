@@ -148,7 +148,8 @@ export class Ghost {
 
   /** Returns whether the broker may still have records that an unclean election has lost. */
   isOutdated(key: string, brokerId: NodeId): boolean {
-    return this.unsettled.has(key) || this.partitions.get(key)?.outdated.has(brokerId) === true;
+    const partition = this.partitions.get(key) ?? this.everKnown.get(key);
+    return this.unsettled.has(key) || partition?.outdated.has(brokerId) === true;
   }
 
   /** Returns the partition if it must be complete; undefined if it is unknown, being deleted, or exempt. */
