@@ -1,4 +1,9 @@
-import type { AlterConfigsRequest, AlterPartitionReassignmentsRequest, QuorumReplica } from '@moldau/proto';
+import {
+  type AlterConfigsRequest,
+  type AlterPartitionReassignmentsRequest,
+  ApiService,
+  type QuorumReplica,
+} from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { bytesPerSecond } from '../src/input/byte-rate.ts';
 import { CopyProgress } from '../src/output/copy-progress.ts';
@@ -56,6 +61,14 @@ describe('cluster balance', () => {
       code: 0,
       err: 'the plan leaves out disk space: a broker has not told its free space\nthere is nothing to move\n',
     });
+  });
+
+  test('exit code 4 after the moves, if the plan had to leave out the traffic', async () => {
+    const cluster = fourBrokers();
+    cluster.unreachablePath = ApiService.describeTraffic.path;
+    const said = await cluster.run(['cluster', 'balance', '-y', '--timeout', '500ms']);
+    expect(said).toMatchObject({ code: 4, err: expect.stringContaining('the plan leaves out traffic') });
+    expect(calls(cluster)).toEqual(['AlterPartitionReassignments', 'ElectLeaders']);
   });
 
   test('prints the bytes left, and after Ctrl-C the moves keep their rate', async () => {

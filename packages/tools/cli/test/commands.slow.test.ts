@@ -14,6 +14,18 @@ function withTopics(): ScriptedCluster {
 }
 
 describe('topics', () => {
+  test('describe: exit code 4 if a leader does not tell its offsets, but not if there is no leader', async () => {
+    const cluster = withTopics();
+    Object.assign(cluster.topics.get('orders')?.[1] ?? {}, { leaderId: -1, isr: [] });
+    expect((await cluster.run(['topic', 'describe', 'orders'])).code).toBe(0);
+    cluster.unreachablePath = ApiService.listOffsets.path;
+    expect(await cluster.run(['topic', 'describe', 'orders', '--timeout', '200ms'])).toEqual({
+      code: 4,
+      out: expect.stringMatching(/^orders +0 .*\? +\?$/m),
+      err: expect.stringContaining('offsets are unknown'),
+    });
+  });
+
   test('list: a table, one JSON document or JSON lines', async () => {
     const cluster = withTopics();
     const [orders] = cluster.topics.get('orders') ?? [];

@@ -6,12 +6,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deferred } from '@moldau/base';
 import { type Admin, createClient, string } from '@moldau/client';
+import { streams, topic } from '@moldau/streams';
 import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { DECLARATIONS } from '../src/declarations.ts';
 import { allCommands } from './all-commands.ts';
 import { EXAMPLES } from './dry-run-examples.ts';
 import { Collector, type RunOptions, runCommand } from './run-command.ts';
+import { ScriptedCluster } from './scripted-cluster.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'moldau-dry-run-'));
 /** The working directory of the commands. */
@@ -22,7 +24,14 @@ const placeholders: Record<string, string> = {
   AUTHORITY_DIRECTORY: join(directory, 'authority'),
   SEGMENT: join(directory, 'empty.log'),
   NEW_DIRECTORY: join(directory, 'new'),
+  SCRIPTED_CLUSTER: 'scripted:19100',
 };
+/** It has what `startCluster` cannot cause: an offline data directory, and a controller with a new disk. */
+const scripted = new ScriptedCluster();
+scripted.directoryProblem = 'its disk is full';
+scripted.observers = [
+  { nodeId: 12, directoryId: 'new', address: '127.0.0.1:19091', logEndOffset: 500, lastContactMs: 5, behindMs: 0 },
+];
 const resources = new AsyncDisposableStack();
 const admins: Admin[] = [];
 /** What the supervisor of `dev` was asked, except for its status. */
@@ -32,6 +41,7 @@ let before: unknown;
 
 function moldau(line: string, options: RunOptions = {}) {
   const argv = line.split(' ').flatMap((word) => (word === '' ? [] : (placeholders[word] ?? word)));
+  if (line.includes('SCRIPTED_CLUSTER')) return scripted.run(argv);
   return runCommand(argv, { env, directory, stdin: 'a\nb\n', ...options }, createClient);
 }
 
@@ -67,20 +77,35 @@ async function clusterOf(name: string, brokers: number, topics: readonly string[
   symlinkSync(join(root, 'bucket'), join(root, name, 'bucket'));
   const settings = {
     'backup.enable': true,
+    // A manifest or a restore point that is saved on schedule would count as a change by the command.
+    'remote.log.manager.task.interval.ms': 86_400_000,
+    'backup.interval.ms': 86_400_000,
     'offsets.topic.num.partitions': 1,
     'transaction.state.log.num.partitions': 1,
     'default.replication.factor': 1,
     'offsets.topic.replication.factor': 1,
     'transaction.state.log.replication.factor': 1,
     'min.insync.replicas': 1,
+    'group.initial.rebalance.delay.ms': 0,
     'remote.log.storage.secrets': Buffer.alloc(32, 7).toString('base64'),
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
     'super.users': 'User:ANONYMOUS',
   };
-  const specs = topics.map((topic) => ({ name: topic, partitions: 1 }));
+  const specs = topics.map((each) => ({ name: each, partitions: 1 }));
   const cluster = resources.use(await startCluster({ brokers, topics: specs, disk: join(root, name), settings }));
   admins.push(cluster.client().admin());
   return cluster;
+}
+
+/** Leaves the topics of an application that has stopped. */
+async function runApplication(cluster: Cluster): Promise<void> {
+  const builder = streams();
+  builder
+    .stream(topic('letters', string(), string()))
+    .groupByKey()
+    .count({ store: 'counts' });
+  const application = await builder.run({ applicationId: 'counter', client: cluster.client() });
+  await application.close();
 }
 
 const connector = (name: string) => ({ name, 'connector.class': 'FileStreamSource', file: 'in.txt', topic: 'orders' });
@@ -103,6 +128,7 @@ beforeAll(async () => {
   const [admin, otherAdmin] = [cluster.client().admin(), other.client().admin()];
   env['MOLDAU_BOOTSTRAP_SERVER'] = cluster.bootstrap.join();
   placeholders['OTHER_KAFKA'] = `kafka://${other.kafka.join()}`;
+  placeholders['OTHER_CLUSTER'] = other.bootstrap.join();
   env['MOLDAU_REGISTRY_URL'] = await serve('registry');
   env['MOLDAU_CONNECT_URL'] = await serve('connect worker --allow-dir data');
   const headers = { '__dlq.errors.topic': 'orders', '__dlq.errors.partition': '0', '__dlq.errors.offset': '0' };
@@ -128,7 +154,10 @@ beforeAll(async () => {
     'mirror create copies --source OTHER_KAFKA --topics near',
     'mirror create idle --source OTHER_KAFKA --topics none',
     'mirror pause idle',
+    `mirror create taken -b OTHER_CLUSTER --source ${cluster.kafka.join()} --topics letters`,
+    'mirror failover taken -b OTHER_CLUSTER --force',
   );
+  await runApplication(cluster);
   placeholders['OTHER_STORE'] = (await otherAdmin.describeStorage()).storeId;
   placeholders['DATA_DIRECTORY'] = (await admin.describeLogDirs(1))[0]?.path ?? '';
   placeholders['VOTER_DIRECTORY'] = (await admin.describeQuorum()).voters[0]?.directoryId ?? '';
@@ -165,7 +194,7 @@ async function stateOf(admin: Admin): Promise<unknown> {
   const ends = (['earliest', 'latest'] as const).flatMap((at) => partitions.map((each) => ({ ...each, at })));
   return {
     metadata: (await admin.describeQuorum()).commitOffset,
-    offsets: (await admin.listOffsets(ends)).map(({ topic, partition, offset }) => `${topic}/${partition}@${offset}`),
+    offsets: (await admin.listOffsets(ends)).map((each) => `${each.topic}/${each.partition}@${each.offset}`),
     group: await admin.listGroupOffsets('readers'),
     groups: await admin.listGroups(),
     transactions: await admin.listTransactions(),
@@ -179,7 +208,8 @@ async function state(): Promise<unknown> {
     const file = join(each.parentPath, each.name);
     return [file, each.isFile() ? readFileSync(file, 'latin1') : ''];
   });
-  return { clusters: await Promise.all(admins.map(stateOf)), files, devActions: [...devActions] };
+  const clusters = await Promise.all(admins.map(stateOf));
+  return { clusters, files, devActions: [...devActions], scripted: [...scripted.changes] };
 }
 
 async function nextState(): Promise<unknown> {
@@ -221,6 +251,10 @@ test.each([
   'connect pause stopped',
   'schema mode --set readonly',
   'quota unset --user ann producer_byte_rate',
+  'broker replace-directory 1 /data/0/b -b SCRIPTED_CLUSTER',
+  'cluster quorum replace --id 12 -b SCRIPTED_CLUSTER',
+  'streams reset counter',
+  'mirror failback taken --source OTHER_KAFKA',
 ])('dry run: the comparison sees what %s changes without the option', async (line) => {
   const earlier = await state();
   await prepare(line);

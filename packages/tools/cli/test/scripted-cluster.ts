@@ -48,6 +48,8 @@ export class ScriptedCluster {
   /** Controllers that follow without a vote. */
   observers: readonly QuorumReplica[] = [];
   reachable = true;
+  /** The path of a method whose calls reach no broker. */
+  unreachablePath: string | undefined;
   /** Problem of the second data directory of broker 1; empty: none. */
   directoryProblem = '';
   /** Whether the node is a controller, which implements no calls of a broker. */
@@ -102,7 +104,8 @@ export class ScriptedCluster {
       call: async (method, request) => {
         await Promise.resolve();
         if (this.isController) throw new RpcError({ code: 'unimplemented', message: `no ${method.path}` });
-        if (!this.reachable) throw new RpcError({ code: 'refused', message: `connect to ${address} rejected` });
+        if (!this.reachable || method.path === this.unreachablePath)
+          throw new RpcError({ code: 'refused', message: `connect to ${address} rejected` });
         return this.#answer(address, method.path, request) as never;
       },
       open: (_, events) => this.#openFetch(events),
