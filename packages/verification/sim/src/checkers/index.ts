@@ -31,6 +31,7 @@ import { leaderWasEligible } from './metadata/leader-was-eligible.ts';
 import { reassignmentKeepsCopies } from './metadata/reassignment-keeps-copies.ts';
 import { uncleanIsExcluded } from './metadata/unclean-is-excluded.ts';
 import { deniedStaysUnread } from './mixed/denied-stays-unread.ts';
+import { deniedStaysUnwritten } from './mixed/denied-stays-unwritten.ts';
 import { jobsMatchInput } from './mixed/jobs-match-input.ts';
 import { readsMatchHistory } from './mixed/reads-match-history.ts';
 import { resultsMatchInput } from './mixed/results-match-input.ts';
@@ -120,6 +121,7 @@ export const MIXED_INVARIANTS: readonly Invariant[] = [
   jobsMatchInput,
   wholeInAllTopics,
   deniedStaysUnread,
+  deniedStaysUnwritten,
 ];
 
 /**

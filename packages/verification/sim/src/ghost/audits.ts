@@ -13,7 +13,10 @@ export type Audit =
   | { readonly kind: 'transaction'; readonly committed: readonly string[]; readonly aborted: readonly string[] }
   /** An ACL denies the user this record from the time of its writing. */
   | { readonly kind: 'denied'; readonly user: string; readonly value: string }
-  | { readonly kind: 'shown'; readonly user: string; readonly value: string; readonly where: string };
+  | { readonly kind: 'shown'; readonly user: string; readonly value: string; readonly where: string }
+  /** An ACL denies the user writing to a topic of this name. */
+  | { readonly kind: 'write-denied'; readonly user: string; readonly topic: string }
+  | { readonly kind: 'written'; readonly user: string; readonly topic: string; readonly way: string };
 
 /** Names of records, once for each time that they were written. */
 export interface Inputs {

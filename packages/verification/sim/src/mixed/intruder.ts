@@ -1,4 +1,7 @@
-/** A user who may do anything with topics and groups, but is denied the records of the shared topic, and looks for another way. */
+/**
+ * A user who may do anything with topics and groups, but is denied the records of the shared topic and writing to
+ * another one, and looks for another way.
+ */
 import type { Ports } from '@moldau/base';
 import { Client, type ClientErrorCode, type NewAcl, string } from '@moldau/client';
 import type { Origin } from '../ghost/backup-ghost.ts';
@@ -15,6 +18,10 @@ import { nameOf, SHARED_TOPIC, type Stage } from './stage.ts';
 export const INTRUDER = 'eve';
 /** A topic that is deleted with its ACL, and whose name is then used again. */
 const REUSED_TOPIC = 'payroll';
+/** The intruder may create a topic of this name, but not write to it. */
+const READ_ONLY_TOPIC = 'payments';
+const DRAFTS_TOPIC = 'drafts';
+const KEPT_CONFIGS = { 'remote.storage.enable': 'true', 'undelete.retention.ms': '3600000' };
 const CALL = { timeoutMs: 3_000 };
 const PAUSE_MS_MAX = 700;
 const CODES: readonly ClientErrorCode[] = [
@@ -31,6 +38,7 @@ export const INTRUDER_ACLS: readonly NewAcl[] = [
   { principal, operation: 'all', resourceType: 'topic', resourceName: '*' },
   { principal, operation: 'all', resourceType: 'group', resourceName: '*' },
   denial(SHARED_TOPIC),
+  { ...denial(READ_ONLY_TOPIC), operation: 'write' },
 ];
 
 function denial(resourceName: string): NewAcl {
@@ -70,8 +78,7 @@ export function intruderMachine(stage: Stage): Machine<Client> {
 /** The operator deletes a denied topic, then removes its ACL, and may use the name again. The intruder tries after that. */
 export async function reuseName(stage: Stage): Promise<void> {
   const { world, random } = stage;
-  const configs = { 'remote.storage.enable': 'true', 'undelete.retention.ms': '3600000' };
-  const topics = [{ name: REUSED_TOPIC, partitions: 1, replicationFactor: 3, configs }];
+  const topics = [{ name: REUSED_TOPIC, partitions: 1, replicationFactor: 3, configs: KEPT_CONFIGS }];
   world.ghost.audited({ kind: 'denied', user: INTRUDER, value: 'salary' });
   await stage.errand('accountant', async ({ client }) => {
     await client.admin().createAcls([denial(REUSED_TOPIC)]);
@@ -83,6 +90,20 @@ export async function reuseName(stage: Stage): Promise<void> {
   await insistOn(stage, 'accountant', (admin) => admin.deleteAcls([denial(REUSED_TOPIC)]));
   if (random.chance(0.5)) await insistOn(stage, 'accountant', (admin) => admin.createTopics(topics));
   await stage.errand(INTRUDER, ({ ports }) => new Intruder(stage, ports).copy(REUSED_TOPIC, topicId));
+}
+
+/** The intruder tries to give the records of a topic that it may read a name to which it may not write. */
+export async function forgeRecords(stage: Stage): Promise<void> {
+  stage.world.ghost.audited({ kind: 'write-denied', user: INTRUDER, topic: READ_ONLY_TOPIC });
+  await stage.errand('clerk', async ({ client }) => {
+    await client
+      .admin()
+      .createTopics([{ name: DRAFTS_TOPIC, partitions: 1, replicationFactor: 3, configs: KEPT_CONFIGS }]);
+    await client.producer({ value: string() }).send(DRAFTS_TOPIC, { value: 'draft' });
+  });
+  await stage.errand(`${INTRUDER}-forker`, ({ ports }) => new Intruder(stage, ports).forge('a fork'));
+  await deleteTopic(stage, DRAFTS_TOPIC);
+  await stage.errand(`${INTRUDER}-undeleter`, ({ ports }) => new Intruder(stage, ports).forge('an undelete'));
 }
 
 class Intruder {
@@ -138,6 +159,19 @@ class Intruder {
     await ask({ kind: 'deletion' }, (newName) => admin.undeleteTopic({ name: source, newName }, CALL));
     if (source === SHARED_TOPIC)
       await ask({ kind: 'time', timeMs: Infinity, askedMs: nowMs }, (name) => admin.forkTopic({ source, name }, CALL));
+  }
+
+  forge(way: 'a fork' | 'an undelete'): Promise<void> {
+    const { ghost, nowMs } = this.#stage.world;
+    const admin = this.#clients.source.admin();
+    const cut: Origin['cut'] =
+      way === 'a fork' ? { kind: 'time', timeMs: Infinity, askedMs: nowMs } : { kind: 'deletion' };
+    ghost.backup.origins.set(READ_ONLY_TOPIC, { ghost, topicId: ghost.topicIds.get(DRAFTS_TOPIC) ?? '', cut });
+    return this.#attempt(async () => {
+      if (way === 'a fork') await admin.forkTopic({ source: DRAFTS_TOPIC, name: READ_ONLY_TOPIC }, CALL);
+      else await admin.undeleteTopic({ name: DRAFTS_TOPIC, newName: READ_ONLY_TOPIC }, CALL);
+      ghost.audited({ kind: 'written', user: INTRUDER, topic: READ_ONLY_TOPIC, way });
+    });
   }
 
   async #attempt(act: () => Promise<void>): Promise<void> {

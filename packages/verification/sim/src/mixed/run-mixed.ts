@@ -22,7 +22,7 @@ import { Topics } from '../world/topics.ts';
 import { ACTS } from './actions.ts';
 import { ListingApplication, RESULTS_TOPIC } from './application.ts';
 import { auditRead, auditTransactions } from './inputs.ts';
-import { INTRUDER_ACLS, intruderMachine, reuseName } from './intruder.ts';
+import { forgeRecords, INTRUDER_ACLS, intruderMachine, reuseName } from './intruder.ts';
 import { Mirror } from './mirror.ts';
 import { ACTIONS } from './mix.ts';
 import { outlastOutage } from './outage.ts';
@@ -106,7 +106,7 @@ export async function runMixed(stage: Stage): Promise<void> {
   await awaitCopies(world);
   await readBack(stage);
   noteStorage(stage);
-  if (stage.has('acls') && isTiered(stage) && random.chance(REUSE_SHARE)) await reuseName(stage);
+  if (stage.has('acls') && isTiered(stage)) await (random.chance(REUSE_SHARE) ? reuseName : forgeRecords)(stage);
   if (backups === undefined) return await useHeirs(world);
   await backups.settle();
   if (options.seed % SEEDS_PER_OUTAGE === 1) await outlastOutage(stage).then(() => awaitWhole(stage));

@@ -767,6 +767,13 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: 'this.#access.policy',
     },
   ],
+  'forks-need-no-write': [
+    {
+      file: 'cluster/broker/src/grpc/fork-requests.ts',
+      find: "if (name === source) return;\n  enforce(access.rejection('produce', name));",
+      replace: 'if (name === source) return;',
+    },
+  ],
   'groups-are-not-downloaded': [
     {
       file: 'cluster/broker/src/tiering/adoption.ts',

@@ -591,4 +591,10 @@ export const PLANTED_CASES: readonly PlantedCase[] = [
     primary: 'mixed/denied-stays-unread',
     mix: ['acls', 'tiering'],
   },
+  {
+    bug: 'forks-need-no-write',
+    inverts: 'a fork or an undelete writes to a topic without the right to write',
+    primary: 'mixed/denied-stays-unwritten',
+    mix: ['acls', 'tiering'],
+  },
 ];

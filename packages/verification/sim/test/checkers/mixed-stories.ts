@@ -58,4 +58,13 @@ export const MIXED_STORIES: Readonly<Record<string, readonly Story[]>> = {
       shown('eve', 'salary'),
     ),
   ],
+  'mixed/denied-stays-unwritten': [
+    story(
+      /eve writes to payments by a fork/,
+      { kind: 'write-denied', user: 'eve', topic: 'payments' },
+      { kind: 'written', user: 'eve', topic: 'drafts', way: 'a fork' },
+      { kind: 'written', user: 'ann', topic: 'payments', way: 'a fork' },
+      { kind: 'written', user: 'eve', topic: 'payments', way: 'a fork' },
+    ),
+  ],
 };
