@@ -603,8 +603,10 @@ export class Producer<K = Uint8Array, V = Uint8Array> {
       const { recordCount } = batch;
       if (error !== undefined && batch.unawaitedCount > 0) this.#enqueuedFailed(error, batch.unawaitedCount);
       this.#release(batch.reservedBytes);
-      const leaderEpoch = this.#context.metadata.leader(topic, partition)?.leaderEpoch ?? -1;
-      this.#onDelivery?.({ topic, partition, recordCount, baseOffset, leaderEpoch, error });
+      if (this.#onDelivery !== undefined) {
+        const leaderEpoch = this.#context.metadata.leader(topic, partition)?.leaderEpoch ?? -1;
+        this.#onDelivery({ topic, partition, recordCount, baseOffset, leaderEpoch, error });
+      }
       for (const listener of this.#settledListeners) listener();
     });
   }
