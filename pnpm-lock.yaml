@@ -586,6 +586,9 @@ importers:
       '@moldau/host':
         specifier: workspace:*
         version: link:../../foundation/host
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
       level:
         specifier: 'catalog:'
         version: 10.0.0

@@ -28,6 +28,12 @@ export const BANS: readonly Ban[] = [
     files:
       /^packages\/[^/]+\/(?!sim\/src\/command\/|sim-host\/src\/ports\/(scheduler|sim-compression|sim-crypto)\.ts$)[^/]+\/src\//,
   },
+  {
+    pattern: /['"]@moldau\/client\/part[s]['"]/,
+    message:
+      'the built library would get its own copy of the inside of the client: use the public API of @moldau/client',
+    files: /^packages\/libraries\/streams\/src\//,
+  },
   { pattern: /oxlint-disabl[e]|eslint-disabl[e]/, message: 'await the promise, or add a handler', files: CODE },
   {
     pattern: /registry\.(npmj[s]|yarnpk[g])|https?:\/\/[\w.-]*(npm-registr[y]|artifactor[y]|verdacci[o]|npm-mirro[r])/i,

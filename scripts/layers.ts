@@ -57,7 +57,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     tests: ['broker', 'controller'],
   },
   'admin-plans': { workspace: ['base', 'client', 'metadata', 'settings'], npm: [] },
-  streams: { workspace: ['base', 'client', 'host'], npm: ['level'] },
+  streams: { workspace: ['base', 'client', 'host', 'records'], npm: ['level'] },
   connect: {
     workspace: ['base', 'client', 'host', 'http', 'registry-client', 'schemas', 'settings'],
     npm: ['hono', 're2js'],

@@ -183,6 +183,11 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
     { 'packages/cluster/broker/src/x.ts': `// biome-${'ignore'} lint/style/noRestrictedImports: just this once\n` },
     /has no exceptions/,
   ],
+  [
+    'the inside of the client in streams',
+    { 'packages/libraries/streams/src/x.ts': "import { partsOf } from '@moldau/client/parts';\n" },
+    /use the public API of @moldau\/client/,
+  ],
   ['two titles', { 'README.md': '# One\n\n# Two\n' }, /has 2 lines "# Title"/],
   ['no title', { 'README.md': 'text\n' }, /has 0 lines "# Title"/],
   ['a broken link', { 'README.md': '# Title\n\n[more](docs/more.md#x)\n' }, /links to docs\/more\.md/],

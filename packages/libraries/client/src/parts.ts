@@ -1,6 +1,6 @@
 /** The inside of a client, for packages of this workspace that make calls of their own. It is not published. */
 
-export { isValidTimestamp } from '@moldau/records';
+export { isValidTimestamp, letterTimestamp } from '@moldau/records';
 export { createTopicIfMissing } from './admin/create-if-missing.ts';
 export { groupCommitter } from './admin/group-admin.ts';
 export { silentLeaders } from './admin/leader-survey.ts';
@@ -13,6 +13,5 @@ export { fetchCommitted } from './coordinator/group-offsets.ts';
 export { errorFromCall, errorFromWire, unlessError } from './errors.ts';
 export { partitionKey } from './partition-name.ts';
 export { partsOf } from './parts-of.ts';
-export { letterTimestamp } from './producer/letter-timestamp.ts';
 export { TopicStore } from './store/topic-store.ts';
 export { abortable, type Deferred, deferred, delay, LinkedAbortController } from './waiting.ts';

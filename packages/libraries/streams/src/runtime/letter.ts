@@ -1,6 +1,6 @@
 import { utf8Encode } from '@moldau/base';
 import type { Message, ProducerRecord } from '@moldau/client';
-import { letterTimestamp } from '@moldau/client/parts';
+import { letterTimestamp } from '@moldau/records';
 
 /** Keeps a letter within the size that its record had, plus a little. */
 const HEADER_LENGTH_MAX = 4_096;

@@ -1,5 +1,5 @@
 import type { Codec, DeclaredTopic, Message } from '@moldau/client';
-import { isValidTimestamp } from '@moldau/client/parts';
+import { isValidTimestamp } from '@moldau/records';
 import { narrowCodec } from '../stores/layout.ts';
 import { decoderOf, encoderOf, Failure, guarded } from '../task/failure.ts';
 import type { TaskContext } from '../task/task-context.ts';

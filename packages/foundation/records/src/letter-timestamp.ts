@@ -1,4 +1,4 @@
-import { isValidTimestamp } from '@moldau/records';
+import { isValidTimestamp } from './batch-builder.ts';
 
 /** Default of `message.timestamp.after.max.ms`. */
 const AHEAD_MS_MAX = 3_600_000;
