@@ -1,4 +1,6 @@
 import { z } from '@hono/zod-openapi';
+import { LogTruncatedError, MoldauError } from '@moldau/client';
+import { unlessError } from '@moldau/client/parts';
 import { eventStream, HttpError, type ServerEvent } from '@moldau/http';
 import { jsonContent } from '../app/openapi.ts';
 import { checkUnixMs, partitionParameter, wholeNumber } from '../app/parameters.ts';
@@ -6,7 +8,8 @@ import { type Route, route, type Scope } from '../app/route.ts';
 import type { Slots } from '../app/slots.ts';
 import { DecodedRecord, FormatQuery } from '../decode/shapes.ts';
 import { Isolation, isolationOf, Page, pageParameters } from './page.ts';
-import { batchesFrom, fill, type Reading, rangeOf, type Start } from './read-partition.ts';
+import { epochBefore, LEADER_EPOCH_MAX, type Position } from './position.ts';
+import { batchesFrom, fill, isPosition, type Reading, rangeOf, type Start } from './read-partition.ts';
 
 const ReadQuery = FormatQuery.extend({
   offset: z
@@ -34,6 +37,8 @@ const RecordPage = z
 
 /** Records that are decoded for one write of a stream. A batch may have many more. */
 const EVENTS_PER_WRITE = { max_records: 500, max_bytes: 256 * 1024 };
+/** A stream waits so long for the epoch of its start. Its first record brings one anyway. */
+const EPOCH_MS_MAX = 5_000;
 
 export function consumeRoutes(readers: Slots): Route[] {
   return [
@@ -49,12 +54,15 @@ export function consumeRoutes(readers: Slots): Route[] {
         params: z.object({ topic: z.string(), partition: partitionParameter }),
         query: ReadQuery,
         headers: z.object({
-          'Last-Event-ID': z.string().optional().openapi({ description: 'A stream continues after this offset.' }),
+          'Last-Event-ID': z
+            .string()
+            .optional()
+            .openapi({ description: 'A stream continues after the event with this id, or after this offset.' }),
         }),
         response: RecordPage,
         responses: {
           200: {
-            description: 'The records. The data of an event is a Record, and its id is the offset.',
+            description: 'The records. The data of an event is a Record, and its id is OFFSET:LEADER_EPOCH.',
             content: { ...jsonContent(RecordPage), 'text/event-stream': { schema: { type: 'string' } } },
           },
         },
@@ -67,7 +75,7 @@ export function consumeRoutes(readers: Slots): Route[] {
         const reading = { client, ...params, isolation: isolationOf(query.isolation), signal: c.env.interrupted };
         const from = startOf(query, isStream ? c.req.header('last-event-id') : undefined);
         const range = await rangeOf({ ...reading, signal }, from);
-        if (isStream) return eventStream(c, () => events(request, reading, { query, start: range.start }));
+        if (isStream) return eventStream(c, () => events(request, reading, { query, from, start: range.start }));
         const page = new Page(query);
         const next = await fill(page, reading, { ...range, waitMs: query.wait_ms });
         const records = await decoder.decode(page.messages, query);
@@ -80,24 +88,56 @@ export function consumeRoutes(readers: Slots): Route[] {
 async function* events(
   { decoder }: Scope,
   reading: Reading,
-  { query, start }: { readonly query: ReadQuery; readonly start: number },
+  { query, from, start }: { readonly query: ReadQuery; readonly from: Start; readonly start: number },
 ): AsyncGenerator<ServerEvent[]> {
+  const { client, topic, partition, signal } = reading;
+  let position = { offset: start, leaderEpoch: isPosition(from) ? from.leaderEpoch : -1 };
   // A stream from `latest` that breaks before its first record must not continue at a later end.
-  yield [{ id: String(start - 1) }];
-  for await (const messages of batchesFrom(reading, start)) {
-    for (let at = 0; at < messages.length; ) {
-      const page = new Page(EVENTS_PER_WRITE);
-      at += page.add(messages.slice(at, at + EVENTS_PER_WRITE.max_records));
-      yield (await decoder.decode(page.messages, query)).map((data) => ({ id: String(data.offset), data }));
-    }
+  yield [{ id: eventId(position) }];
+  if (position.leaderEpoch < 0 && start > 0 && from !== 'earliest') {
+    const asked = epochBefore(client, { topic, partition, offset: start }, { signal, timeoutMs: EPOCH_MS_MAX });
+    position = { offset: start, leaderEpoch: (await unlessError('TIMED_OUT', asked)) ?? -1 };
+    if (position.leaderEpoch >= 0) yield [{ id: eventId(position) }];
   }
+  try {
+    for await (const { messages, leaderEpoch = -1 } of batchesFrom(reading, position)) {
+      for (let at = 0; at < messages.length; ) {
+        const page = new Page(EVENTS_PER_WRITE);
+        at += page.add(messages.slice(at, at + EVENTS_PER_WRITE.max_records));
+        const records = await decoder.decode(page.messages, query);
+        yield records.map((data) => ({ id: eventId({ offset: data.offset + 1, leaderEpoch }), data }));
+      }
+    }
+  } catch (cause) {
+    if (!(cause instanceof LogTruncatedError)) throw cause;
+    const offset = Number(cause.divergentOffset);
+    // A browser connects again by itself, and then gets the records that have replaced the lost ones.
+    yield [{ id: eventId({ offset, leaderEpoch: -1 }) }];
+    const message = `partition ${partition} of topic ${topic} lost its records from offset ${offset} on, by an unclean election or a restore: connect again with Last-Event-ID ${offset - 1} to get those that it has now`;
+    throw new MoldauError('LOG_TRUNCATED', message, { cause });
+  }
+}
+
+/** Returns the id of the event before a position: its offset, and its leader epoch if that is known. */
+function eventId({ offset, leaderEpoch }: Position): string {
+  return leaderEpoch < 0 ? `${offset - 1}` : `${offset - 1}:${leaderEpoch}`;
 }
 
 /** @throws HttpError */
 function startOf({ offset, timestamp }: ReadQuery, lastEventId: string | undefined): Start {
   if (offset !== undefined && timestamp !== undefined)
     throw new HttpError(400, 'INVALID_ARGUMENT', 'offset and timestamp exclude each other: give one');
-  if (!lastEventId) return timestamp === undefined ? (offset ?? 'earliest') : { timestamp };
-  if (/^(-1|\d+)$/.test(lastEventId) && Number.isSafeInteger(Number(lastEventId) + 1)) return Number(lastEventId) + 1;
-  throw new HttpError(400, 'INVALID_ARGUMENT', 'Last-Event-ID must be the id of an event of this stream: an offset');
+  if (lastEventId) return positionAfter(lastEventId);
+  if (timestamp !== undefined) return { timestamp };
+  return typeof offset === 'number' ? { offset, leaderEpoch: -1 } : (offset ?? 'earliest');
+}
+
+/** @throws HttpError */
+function positionAfter(id: string): Position {
+  const [last, epoch = -1] = id.split(':');
+  const [offset, leaderEpoch] = [Number(last) + 1, Number(epoch)];
+  if (/^(-1|\d+(:\d+)?)$/.test(id) && Number.isSafeInteger(offset) && leaderEpoch <= LEADER_EPOCH_MAX)
+    return { offset, leaderEpoch };
+  const message = 'Last-Event-ID must be the id of an event of this stream, such as 7:0, or an offset';
+  throw new HttpError(400, 'INVALID_ARGUMENT', message);
 }

@@ -1,7 +1,8 @@
 /** Reads a partition for one request. No state outlives the request, so any gateway can serve the next one. */
 import { present } from '@moldau/base';
-import { type Client, type Isolation, type Message, MoldauError, type PartitionName } from '@moldau/client';
+import { type Client, type Isolation, type MessageBatch, MoldauError, type PartitionName } from '@moldau/client';
 import type { Page } from './page.ts';
+import type { Position } from './position.ts';
 
 export interface Reading extends PartitionName {
   readonly client: Client;
@@ -9,7 +10,7 @@ export interface Reading extends PartitionName {
   readonly signal: AbortSignal;
 }
 
-export type Start = 'earliest' | 'latest' | number | { readonly timestamp: number };
+export type Start = 'earliest' | 'latest' | Position | { readonly timestamp: number };
 
 /** The offset at which a read begins, and the end of the partition at that time. */
 export interface Range {
@@ -23,30 +24,40 @@ const READ_MS_MAX = 20_000;
 
 /** @throws MoldauError OFFSET_OUT_OF_RANGE, UNKNOWN_TOPIC_OR_PARTITION */
 export async function rangeOf({ client, topic, partition, isolation, signal }: Reading, from: Start): Promise<Range> {
-  const offsetAt = async (at: Exclude<Start, number>, seen = isolation): Promise<number> => {
+  const offsetAt = async (at: Exclude<Start, Position>, seen = isolation): Promise<number> => {
     const [found] = await client.admin().listOffsets([{ topic, partition, at }], { isolation: seen, signal });
     return Number(present(found, 'the offset').offset);
   };
-  const first = await offsetAt(typeof from === 'number' ? 'earliest' : from).catch((cause: unknown) => {
+  const first = await offsetAt(isPosition(from) ? 'earliest' : from).catch((cause: unknown) => {
     // For the client a partition is an argument. Here it is a part of the path.
     const isMissing =
       cause instanceof MoldauError && cause.code === 'INVALID_ARGUMENT' && cause.partition === partition;
     throw isMissing ? new MoldauError('UNKNOWN_TOPIC_OR_PARTITION', cause.message, { cause }) : cause;
   });
   const end = from === 'latest' ? first : await offsetAt('latest');
-  if (typeof from !== 'number') return { start: first < 0 ? end : first, end };
+  if (!isPosition(from)) return { start: first < 0 ? end : first, end };
+  const { offset, leaderEpoch } = from;
+  // With an epoch, the leader says where a log that has become shorter diverges.
+  if (offset >= first && leaderEpoch >= 0) return { start: offset, end };
   // Records of an open transaction lie between the two ends.
-  const last = from <= end ? end : await offsetAt('latest', 'read-uncommitted');
-  if (from >= first && from <= last) return { start: from, end };
-  const message = `partition ${partition} of topic ${topic} can be read from the offsets ${first} to ${last}, not ${from}: use one of them, earliest or latest`;
+  const last = offset <= end ? end : await offsetAt('latest', 'read-uncommitted');
+  if (offset >= first && offset <= last) return { start: offset, end };
+  const message = `partition ${partition} of topic ${topic} can be read from the offsets ${first} to ${last}, not ${offset}: use one of them, earliest or latest`;
   throw new MoldauError('OFFSET_OUT_OF_RANGE', message);
 }
 
-/** Yields the records from an offset on, until the signal aborts. @throws MoldauError */
-export async function* batchesFrom(reading: Reading, offset: number): AsyncGenerator<readonly Message[]> {
-  const consumer = consumerAt(reading, offset);
+export function isPosition(start: Start): start is Position {
+  return typeof start === 'object' && 'offset' in start;
+}
+
+/** Yields the records from a position on, until the signal aborts. @throws MoldauError */
+export async function* batchesFrom(
+  reading: Reading,
+  from: Position,
+): AsyncGenerator<MessageBatch<Uint8Array, Uint8Array>> {
+  const consumer = consumerAt(reading, from);
   try {
-    for await (const { messages } of consumer.batches()) yield messages;
+    yield* consumer.batches();
   } finally {
     await consumer.close();
   }
@@ -64,7 +75,7 @@ export async function fill(
   { start, end, waitMs }: Range & { readonly waitMs: number },
 ): Promise<number> {
   if (start >= end && waitMs === 0) return start;
-  const consumer = consumerAt(reading, start);
+  const consumer = consumerAt(reading, { offset: start, leaderEpoch: -1 });
   let next = start;
   let isWaitOver = false;
   let isLate = false;
@@ -98,7 +109,7 @@ export async function fill(
   return next;
 }
 
-function consumerAt({ client, topic, partition, isolation, signal }: Reading, offset: number) {
-  const assignments = [{ topic, partition, from: BigInt(offset) }];
+function consumerAt({ client, topic, partition, isolation, signal }: Reading, { offset, leaderEpoch }: Position) {
+  const assignments = [{ topic, partition, from: BigInt(offset), leaderEpoch }];
   return client.consumer({ assignments, isolation, signal, prefetchBytes: PREFETCH_BYTES });
 }

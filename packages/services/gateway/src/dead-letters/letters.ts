@@ -39,6 +39,8 @@ export interface LetterBatch {
   readonly bytes: number;
   /** Offset after the batch. */
   readonly end: bigint;
+  /** Of the batch; -1 if it is unknown. */
+  readonly leaderEpoch: number;
 }
 
 /** Returns whether a letter passes a filter, or why the filter cannot judge it. */
@@ -82,7 +84,7 @@ export class Letters {
         onOffsetOutOfRange: 'earliest',
         signal: this.selection.signal,
       });
-      for await (const { messages } of consumer.batches()) {
+      for await (const { messages, leaderEpoch = -1 } of consumer.batches()) {
         const letters: Letter[] = [];
         let end = place.start;
         for (const message of messages) {
@@ -93,7 +95,8 @@ export class Letters {
           await abortable(setImmediate(), this.selection.signal);
           turnEndMs = performance.now() + TURN_MS;
         }
-        yield { place, letters, end, bytes: messages.reduce((sum, { value }) => sum + (value?.length ?? 0), 0) };
+        const bytes = messages.reduce((sum, { value }) => sum + (value?.length ?? 0), 0);
+        yield { place, letters, end, leaderEpoch, bytes };
       }
     }
   }

@@ -93,28 +93,34 @@ export async function* resend(
       `the letter at offset ${offset} of partition ${partition} is for none of the topics ${[...partitionCounts.keys()].join(', ')}: use moldau dead-letter resend`,
     );
   };
-  const finish = async ({ place, end, letters }: Step): Promise<number> => {
-    const range = { start: Number(place.start), end: Number(end), of: filter };
+  const finish = async ({ place, end, leaderEpoch, letters }: Step): Promise<number> => {
+    const range = {
+      start: Number(place.start),
+      end: Number(end),
+      epoch: leaderEpoch < 0 ? undefined : leaderEpoch,
+      of: filter,
+    };
     const ranges = withRange(resent.get(place.partition) ?? [], range, Number(place.first));
     await writeRanges((offsets) => sender.step(letters.map(addressed), offsets), place, ranges);
     return letters.length;
   };
   let step: Step | undefined;
-  for await (const { place, letters, end } of found.read()) {
+  for await (const { place, letters, end, leaderEpoch } of found.read()) {
     if (step?.place !== place) {
       if (step !== undefined) yield await finish(step);
-      step = { place, end: place.start, letters: [], bytes: 0 };
+      step = { place, end: place.start, leaderEpoch: -1, letters: [], bytes: 0 };
       // A missing right or a filter that is too long shows before a letter is sent.
       if (!sender.isTransactional) await finish(step);
     }
     step.end = end;
+    step.leaderEpoch = leaderEpoch;
     for (const letter of letters.filter(hasRecord)) {
       step.letters.push(letter);
       step.bytes += letter.message.value?.length ?? 0;
     }
     if (step.letters.length < STEP_LETTERS_MAX && step.bytes < STEP_BYTES_MAX) continue;
     yield await finish(step);
-    step = { place, end, letters: [], bytes: 0 };
+    step = { place, end, leaderEpoch, letters: [], bytes: 0 };
   }
   if (step !== undefined) yield await finish(step);
 }
@@ -123,6 +129,7 @@ interface Step {
   readonly place: Place;
   readonly letters: Letter[];
   end: bigint;
+  leaderEpoch: number;
   bytes: number;
 }
 

@@ -2,12 +2,14 @@ import type { Call } from '@moldau/admin-plans';
 import { type Client, MoldauError, type OffsetAndMetadata, type PartitionName } from '@moldau/client';
 import { Coordinator, fetchCommitted, partsOf } from '@moldau/client/parts';
 import { z } from 'zod';
+import { epochBefore, LEADER_EPOCH_MAX, type Position, truncationOf } from '../consume/position.ts';
 
 // Which letters were sent back. A log cannot mark single records, so each run stores the range that it has read together with
 // its filter, as the metadata of a group's offsets. A letter was sent back if it lies in a range and passes that filter.
 
 const FILTER = z.object({ group: z.string().optional(), search: z.string().optional(), filter: z.string().optional() });
-const RANGES = z.array(z.object({ start: z.number(), end: z.number(), of: FILTER }));
+const EPOCH = z.int().min(0).max(LEADER_EPOCH_MAX);
+const RANGES = z.array(z.object({ start: z.number(), end: z.number(), epoch: EPOCH.optional(), of: FILTER }));
 
 export interface LetterFilter {
   readonly group?: string | undefined;
@@ -19,6 +21,8 @@ export interface LetterFilter {
 export interface ResentRange {
   readonly start: number;
   readonly end: number;
+  /** The leader epoch of the record before `end`. Empty ranges and those of earlier versions have none. */
+  readonly epoch?: number | undefined;
   readonly of: LetterFilter;
 }
 
@@ -26,15 +30,27 @@ export interface ResentRange {
 export function withRange(ranges: readonly ResentRange[], added: ResentRange, logStart: number): ResentRange[] {
   const filterOf = ({ of }: ResentRange): string => JSON.stringify([of.group, of.search, of.filter]);
   const isUnfiltered = Object.values(added.of).every((part) => part === undefined);
-  let { start, end } = added;
+  let { start, end, epoch } = added;
   const others = ranges.filter((range) => {
     if (filterOf(range) !== filterOf(added) || range.start > added.end || range.end < added.start) return true;
+    if (range.end > end || (range.end === end && epoch === undefined)) epoch = range.epoch;
     [start, end] = [Math.min(start, range.start), Math.max(end, range.end)];
     return false;
   });
   const isCovered = (range: ResentRange): boolean =>
     isUnfiltered && Math.max(range.start, logStart) >= start && range.end <= end;
-  return [...others.filter((range) => range.end > logStart && !isCovered(range)), { start, end, of: added.of }];
+  return [...others.filter((range) => range.end > logStart && !isCovered(range)), { start, end, epoch, of: added.of }];
+}
+
+/**
+ * Returns the ranges without the offsets from `offset` on, which the log has lost of the records of an epoch. Ranges without
+ * an epoch were stored earlier, so they have lost them too. A range that is cut gets the epoch of its new end.
+ */
+export function truncated(ranges: readonly ResentRange[], lost: Position, epoch: number | undefined): ResentRange[] {
+  return ranges.flatMap((range) => {
+    if ((range.epoch ?? lost.leaderEpoch) !== lost.leaderEpoch || range.end <= lost.offset) return range;
+    return range.start < lost.offset ? { ...range, end: lost.offset, epoch } : [];
+  });
 }
 
 /** Returns the offset below which all letters of a group were sent back. */
@@ -45,7 +61,12 @@ export function resentEnd(ranges: readonly ResentRange[], group: string, logStar
     .reduce((reached, { start, end }) => (start <= reached ? Math.max(reached, end) : reached), logStart);
 }
 
-/** Returns the ranges by partition. It waits for a transaction that is storing some. @throws MoldauError */
+/**
+ * Returns the ranges by partition, without the offsets whose letters the log has lost since. It waits for a transaction that
+ * is storing some.
+ *
+ * @throws MoldauError
+ */
 export async function readRanges(
   client: Client,
   topic: string,
@@ -54,7 +75,31 @@ export async function readRanges(
 ): Promise<ReadonlyMap<number, readonly ResentRange[]>> {
   const offsets = await fetchCommitted(new Coordinator(partsOf(client), resentGroupOf(topic)), partitions, call);
   const own = offsets.filter((each) => each.metadata !== '');
-  return new Map(own.map(({ partition, metadata }) => [partition, parseRanges(topic, metadata)]));
+  const checked = own.map(async ({ partition, metadata }) => {
+    return [partition, await inLog(client, { topic, partition }, parseRanges(topic, metadata), call)] as const;
+  });
+  return new Map(await Promise.all(checked));
+}
+
+/** Asks the leader once for each epoch whether it still has the letters. Their offsets may belong to new ones by now. */
+async function inLog(
+  client: Client,
+  name: PartitionName,
+  stored: readonly ResentRange[],
+  call: Call,
+): Promise<readonly ResentRange[]> {
+  let ranges = stored;
+  for (const leaderEpoch of new Set(stored.flatMap(({ epoch }) => epoch ?? []))) {
+    const end = Math.max(...stored.filter(({ epoch }) => epoch === leaderEpoch).map((range) => range.end));
+    const offset = await truncationOf(client, { ...name, offset: end, leaderEpoch }, call);
+    if (offset === undefined || offset >= end) continue;
+    const reason =
+      'the log has lost letters that were sent back: those that it has from this offset on count as unsent';
+    partsOf(client).ports.logger.warn('dead_letters.log_truncated', { ...name, offset, reason });
+    const epoch = offset === 0 ? -1 : await epochBefore(client, { ...name, offset }, call);
+    ranges = truncated(ranges, { offset, leaderEpoch }, epoch < 0 ? undefined : epoch);
+  }
+  return ranges;
 }
 
 /** @throws MoldauError */
