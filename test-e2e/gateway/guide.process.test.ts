@@ -74,7 +74,7 @@ describe.skipIf(onPath('curl') === undefined)('guide of HTTP', () => {
     curl.stdout.on('data', (part) => {
       events += part;
     });
-    await until('the event has come', () => /id: 8:\d+\ndata: .*"data":"x"/.test(events)).finally(() => curl.kill());
+    await until('the event has come', () => /id: 8\ndata: .*"data":"x"/.test(events)).finally(() => curl.kill());
   });
 
   test.skipIf(onPath('python3') === undefined)('the program in Python reads and acknowledges all records', async () => {

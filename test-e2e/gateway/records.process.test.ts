@@ -433,7 +433,7 @@ describe('gateway read', () => {
     await api.post(write, { value: '{\n"a":\r\n1}' });
     const second = other.listen(`${read}?offset=latest`, { 'last-event-id': '0' });
     await api.post(write, { value: 'x\n\ndata: y' });
-    await until('both records have come', () => /id: 2:\d+\n.*\n\n/.test(second.text));
+    await until('both records have come', () => /id: 2\n.*\n\n/.test(second.text));
     second.close();
     const events = [...second.text.matchAll(/^data: (.*)$/gm)].map(([, data = '']) => JSON.parse(data).value.data);
     expect(events).toEqual([{ a: 1 }, 'x\n\ndata: y']);

@@ -50,18 +50,19 @@ test('event stream: a client that continues after an unclean election is told, a
       if (last.test(text)) break;
     }
     const all = (pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = '']) => found);
+    expect(all(/^id: (.*)\ndata: /gm)).toEqual(all(/"offset":(\d+)/g));
     const values = all(/"data":"(\w)"/g).join('');
     return { id: all(/^id: (.*)$/gm).at(-1), values, failure: all(/^event: failure\n.*?"code":"(\w+)"/gm)[0] };
   };
-  expect(await listen('0', /"data":"c"/)).toEqual({ id: '2:0', values: 'bc' });
+  expect(await listen('0', /id: 2:\d+\n/)).toEqual({ id: '2:0', values: 'bc' });
   expect(await listen('', /id: 2:\d+\n/)).toEqual({ id: '2:0', values: '' });
   await lose();
   const told = { id: '0', values: '', failure: 'LOG_TRUNCATED' };
-  expect(await listen('2:0', /"data":"z"/)).toEqual(told);
+  expect(await listen('2:0', /id: 3:\d+\n/)).toEqual(told);
   await write('xyz');
-  expect(await listen('2:0', /"data":"z"/)).toEqual(told);
+  expect(await listen('2:0', /id: 3:\d+\n/)).toEqual(told);
   for (const id of [told.id, '0:0'])
-    expect(await listen(id, /"data":"z"/)).toEqual({ id: expect.stringMatching(/^3:[1-9]/), values: 'xyz' });
+    expect(await listen(id, /id: 3:\d+\n/)).toEqual({ id: expect.stringMatching(/^3:[1-9]/), values: 'xyz' });
   for (const id of ['2:', '2:-1', '-1:0', '2:2147483648', '2:0:0']) expect((await open(id)).status, id).toBe(400);
 });
 

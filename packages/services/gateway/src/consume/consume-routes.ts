@@ -62,7 +62,8 @@ export function consumeRoutes(readers: Slots): Route[] {
         response: RecordPage,
         responses: {
           200: {
-            description: 'The records. The data of an event is a Record, and its id is OFFSET:LEADER_EPOCH.',
+            description:
+              'The records. The data of an event is a Record, and its id is the offset. An event with only the id OFFSET:LEADER_EPOCH follows it, for Last-Event-ID.',
             content: { ...jsonContent(RecordPage), 'text/event-stream': { schema: { type: 'string' } } },
           },
         },
@@ -105,7 +106,11 @@ async function* events(
         const page = new Page(EVENTS_PER_WRITE);
         at += page.add(messages.slice(at, at + EVENTS_PER_WRITE.max_records));
         const records = await decoder.decode(page.messages, query);
-        yield records.map((data) => ({ id: eventId({ offset: data.offset + 1, leaderEpoch }), data }));
+        // Applications read the id of a record as its offset. An id alone reaches no listener, but a browser sends it back.
+        yield records.flatMap((data) => [
+          { id: String(data.offset), data },
+          { id: eventId({ offset: data.offset + 1, leaderEpoch }) },
+        ]);
       }
     }
   } catch (cause) {
