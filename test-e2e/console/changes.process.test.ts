@@ -45,7 +45,7 @@ describe('console changes', () => {
     await openDialog(page, 'Delete records', { 'Type orders to confirm': 'orders' });
     expect(await dialog.getByRole('button', { name: 'Delete' }).isDisabled()).toBe(true);
     await press(dialog, 'Preview');
-    await shown(page, '5 records will be deleted');
+    await shown(page, 'This deletes at most 5 records');
     await send('orders', 2);
     await confirm(dialog, 'Delete');
     await page.getByRole('row', { name: /^Partition 0 .* 5 7 / }).waitFor();

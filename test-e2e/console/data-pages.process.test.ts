@@ -53,7 +53,7 @@ describe('console', () => {
     await confirm(await openDialog(page, 'Abort checkout-1'), 'Abort');
     await shown(page, 'No open transactions');
     await visit(page, '/topics/payments/partitions');
-    await shown(page, '≤ 3');
+    await shown(page, 'at most 3');
   });
 
   test('plumbing is hidden and lookalikes are not; the search finds all by keyboard', async (context) => {

@@ -39,7 +39,7 @@ const NAMES: Readonly<Record<string, string>> = {
 const WATCH = `{
   const STEADY = /^(Lag|Lag in records|Lag in offsets|Records|Waiting|Delayed|Failed|Committed|End offset|Offsets held back|Subjects)$/;
   const all = (selector, within = document) => [...within.querySelectorAll(selector)];
-  const text = (node) => (node.querySelector('.name, a') ?? node.firstChild ?? node).textContent.replace(/^(≤|at most) /, '');
+  const text = (node) => (node.querySelector('.name, a') ?? node.firstChild ?? node).textContent.replace(/^at most /, '');
   const facts = () => [
     ...all('main .stat').filter((stat) => STEADY.test(text(stat))).map((stat) => text(stat) + ' ' + text(stat.children[1])),
     ...all('main table').filter(({ ariaLabel }) => !/^(Members|Instances|Controllers)/.test(ariaLabel)).flatMap((table) => {

@@ -99,6 +99,7 @@ test('flow page: the failed place is marked and leads to its cause, and an appli
   expect(await failed.textContent()).toMatch(/failed/i);
   expect(await picture.locator('g.bad').count()).toBe(1);
   await picture.getByRole('link', { name: ODD }).waitFor();
+  await picture.locator('.flow-figures', { hasText: /to audit .*lag at most \d/ }).waitFor();
   expect([await accessibilityFaults(page), await overflowOnPhone(page)]).toEqual([[], 0]);
   await failed.press('Enter');
   await shown(page, 'Error of task');

@@ -255,7 +255,7 @@ describe('console pages', () => {
       await box.getByText('5,000').waitFor();
       // A rate needs two samples.
       await page
-        .getByRole('figure', { name: /^Records consumed\s*Unknown/ })
+        .getByRole('figure', { name: /^Offsets consumed\s*Unknown/ })
         .locator('.chart-unknown')
         .first()
         .waitFor();

@@ -3,11 +3,29 @@ import { describe, expect, test } from 'vitest';
 import { parseConfig } from '../src/connectors/config-text.ts';
 import { link, matchPath, parseAddress, queryOf } from '../src/state/address.ts';
 import { amountOf, settingsOf, wholeOf, wholesOf } from '../src/text/form-values.ts';
-import { formatBytes, formatCount, formatDuration, formatWord } from '../src/text/format.ts';
+import {
+  atMostRecords,
+  formatBytes,
+  formatCount,
+  formatDuration,
+  formatRecordCount,
+  formatWord,
+} from '../src/text/format.ts';
 import { compareKeys } from '../src/text/order.ts';
 import { visible } from '../src/text/visible.ts';
 
 const SEEDED = { seed: 1, numRuns: 300 };
+
+test('record counts: one that is not exact says "at most", unless it is zero or unknown', () => {
+  expect(formatRecordCount(1234, { isExact: true })).toBe('1,234');
+  expect([1234, 0, 0n, null].map((count) => formatRecordCount(count, { isExact: false }))).toEqual([
+    'at most 1,234',
+    '0',
+    '0',
+    '–',
+  ]);
+  expect([0, 1n, 2000].map(atMostRecords)).toEqual(['0 records', 'at most 1 record', 'at most 2,000 records']);
+});
 
 describe('addresses', () => {
   test('every name comes back from its link', () => {

@@ -149,9 +149,11 @@ export interface FlowEdge {
   readonly from: string;
   readonly to: string;
   readonly is_dead_letters?: true;
-  /** Records per second. */
+  /** Records per second; into a group, offsets per second. */
   readonly rate?: number | null;
-  /** Records that are not read yet; of a queue, the jobs that wait. */
+  /** Offsets that are not read yet; of a queue, the jobs that wait. */
   readonly lag?: number | null;
   readonly lag_seconds?: number | null;
+  /** Of a queue, the offsets that were not read in time, if there are some. `lag` is then an estimate. */
+  readonly unread?: number;
 }

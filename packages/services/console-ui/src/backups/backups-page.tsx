@@ -21,7 +21,7 @@ import { DeletedTopics } from './deleted-topics.tsx';
 export function BackupsPage() {
   const load = useGet<BackupList>(`${CLUSTER}/backups`);
   const { data: checked } = useProblems();
-  const late = checked?.data.filter(({ kind }) => kind === 'backup-behind') ?? [];
+  const problems = checked?.data.filter(({ kind }) => kind === 'backup-behind' || kind === 'backup-damaged') ?? [];
   const isOff = load.data?.schedule?.is_enabled === false;
   return (
     <Page title="Backups" actions={load.data && (isOff ? <SwitchOn /> : <CreatePoint />)}>
@@ -29,12 +29,13 @@ export function BackupsPage() {
         A restore point has the whole cluster at one moment. <code>moldau backup restore</code> fills a new cluster from
         it. To go back with one topic, fork it on its page.
       </p>
-      {checked && <Problems problems={late} nowMs={checked.time_ms} />}
+      {checked && <Problems problems={problems} nowMs={checked.time_ms} />}
       <Loaded load={load}>
         {(list) => (
           <>
             {list.restore && <Restore restore={list.restore} />}
             <Summary list={list} />
+            <Damage points={list.data} />
             {list.data[0] && list.data[0].left_out_count > 0 && <LeftOut point={list.data[0]} />}
             <Gaps gaps={list.gaps} />
           </>
@@ -83,11 +84,7 @@ function Points({ list: { data } }: { readonly list: BackupList }) {
       columns={[
         { title: 'Point', value: (point) => point.id, cell: (point) => <Name>{point.id}</Name> },
         { title: 'Time', value: (point) => formatTime(point.time_ms) },
-        {
-          title: 'Content',
-          cell: ({ left_out_count: count }) =>
-            count === 0 ? 'All topics' : <Badge tone="warn">{formatCount(count)} left out</Badge>,
-        },
+        { title: 'Content', cell: (point) => <Content point={point} /> },
         { title: 'Topics', kind: 'number', value: (point) => point.topics_count },
         { title: 'Partitions', kind: 'number', value: (point) => point.partitions_count },
         {
@@ -101,6 +98,45 @@ function Points({ list: { data } }: { readonly list: BackupList }) {
   );
 }
 
+function Content({ point: { damaged, left_out, left_out_count } }: { readonly point: RestorePointData }) {
+  if (damaged.length === 0 && left_out_count === 0) return <>All topics</>;
+  return (
+    <span class="names">
+      {damaged.length > 0 && <Badge tone="bad">Damaged</Badge>}
+      {damaged.map(({ topic_name }) => topic_name !== null && <Name key={topic_name}>{topic_name}</Name>)}
+      {left_out_count > 0 && <Badge tone="warn">{formatCount(left_out_count)} left out</Badge>}
+      {left_out.map(({ topic_name }) => (
+        <Name key={topic_name}>{topic_name}</Name>
+      ))}
+    </span>
+  );
+}
+
+/** Which point to restore instead of a damaged one. The problem `backup-damaged` has the cause and the repair. */
+function Damage({ points }: { readonly points: readonly RestorePointData[] }) {
+  const damaged = points.filter((point) => point.damaged.length > 0);
+  const [newest] = damaged;
+  if (newest === undefined) return null;
+  const other = points.find((point) => point.damaged.length === 0);
+  return (
+    <Note tone="bad">
+      <strong>
+        {pluralize(damaged.length, 'restore point is', 'restore points are')} damaged, so a restore would lose records.
+      </strong>
+      <p>
+        {other === undefined ? (
+          'There is no other point. Repair the damage, or make a new point.'
+        ) : (
+          <>
+            The newest point without known damage is <Name>{other.id}</Name>.
+          </>
+        )}{' '}
+        <code>moldau backup verify {newest.id}</code> names what is lost.
+      </p>
+    </Note>
+  );
+}
+
 function LeftOut({ point: { left_out, left_out_count } }: { readonly point: RestorePointData }) {
   return (
     <Note tone="warn">
@@ -110,6 +146,7 @@ function LeftOut({ point: { left_out, left_out_count } }: { readonly point: Rest
           <Name href={link`/topics/${topic_name}/configs`}>{topic_name}</Name>: {visible(reason)}.
         </p>
       ))}
+      {left_out_count > left_out.length && <p>And {formatCount(left_out_count - left_out.length)} more.</p>}
     </Note>
   );
 }

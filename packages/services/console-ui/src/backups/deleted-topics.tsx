@@ -46,6 +46,7 @@ export function DeletedTopics() {
                   </ChangeButton>
                   <ChangeButton
                     look="quiet"
+                    danger
                     label={`Purge ${topic.topic_name}`}
                     dialog={(close) => <Purge topic={topic} onClose={close} />}
                   >
@@ -103,8 +104,8 @@ function Purge({ topic, onClose }: { readonly topic: DeletedTopicData; readonly 
       onClose={onClose}
     >
       <p>
-        It was deleted {formatTime(topic.deleted_ms)}, and can then no longer come back. This cannot be undone. The
-        bucket frees its records within two days, unless restore points or forks have them.
+        It was deleted at {formatTime(topic.deleted_ms)}. After a purge, Undelete cannot bring it back. This cannot be
+        undone. The bucket frees its records within two days, unless restore points or forks have them.
       </p>
     </FormDialog>
   );

@@ -23,7 +23,10 @@ export function ForkTopic({ topic, onClose }: { readonly topic: string; readonly
     showMadeTopic(await send<MadeTopicData>('POST', `${topicPath(topic)}/fork`, request));
     return `Forked ${topic} as ${name}.`;
   };
-  const points = backups?.data.map(({ id, time_ms }) => [id, `The restore point of ${formatTime(time_ms)}`] as const);
+  const points = backups?.data.map(({ id, time_ms, damaged }) => {
+    const isDamaged = damaged.some(({ topic_name }) => topic_name === null || topic_name === topic);
+    return [id, `The restore point of ${formatTime(time_ms)}${isDamaged ? ' (damaged)' : ''}`] as const;
+  });
   return (
     <FormDialog title={`Fork the topic ${topic}`} submit="Fork" onSubmit={fork} onClose={onClose}>
       <p>A fork is a new, writable topic that shares its past with this one in the bucket. The topic must be tiered.</p>

@@ -67,7 +67,7 @@ function toneOf(trend: LagTrend | undefined): 'warn' | 'good' | undefined {
 }
 
 function detailOf(trend: LagTrend | undefined): string | undefined {
-  if (trend?.direction === 'rising') return `by ${formatRate(trend.perSecond * 60)} a minute`;
+  if (trend?.direction === 'rising') return `by ${formatRate(trend.perSecond * 60)} offsets a minute`;
   const seconds = trend?.catchUpSeconds;
   if (seconds === undefined) return undefined;
   return `catches up in about ${formatSeconds(seconds < 60 ? Math.ceil(seconds) : Math.round(seconds / 60) * 60)}`;

@@ -18,7 +18,7 @@ const MEASURES: Readonly<Record<string, readonly [label: string, unit: Unit]>> =
   bytes_out: ['Bytes out', 'byte-rate'],
   lag: ['Offsets behind', 'count'],
   lag_seconds: ['Time behind', 'seconds'],
-  consumed: ['Records consumed', 'rate'],
+  consumed: ['Offsets consumed', 'rate'],
   waiting: ['Jobs waiting', 'count'],
   delayed: ['Jobs delayed', 'count'],
   running: ['Jobs running', 'count'],

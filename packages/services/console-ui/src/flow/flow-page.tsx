@@ -11,10 +11,10 @@ import { Problems } from '../problems/problems.tsx';
 import { useProblems } from '../problems/use-problems.ts';
 import { navigate, setQuery } from '../state/navigation.ts';
 import type { PageProps } from '../state/page-props.ts';
-import { formatCount, formatRate, formatSeconds, formatWord } from '../text/format.ts';
+import { formatRate, formatSeconds, formatWord } from '../text/format.ts';
 import { edgeKey, excerptAround, type Fold, fitsOnePicture, type Side, wholeOf } from './excerpt.ts';
 import { flowLink } from './flow-link.tsx';
-import { FlowPicture, wordsOf } from './flow-picture.tsx';
+import { FlowPicture, lagText, wordsOf } from './flow-picture.tsx';
 import { byInterest, StartPicker } from './start-picker.tsx';
 import { type Troubles, troublesOf } from './troubles.ts';
 
@@ -121,8 +121,8 @@ function Connections({ start, nodes, edges, troubles }: ConnectionsProps) {
           title: 'Problem',
           value: (edge) => wordsOf(troubles.get(edgeKey(edge)) ?? troubles.get(other(edge))),
         },
-        { title: 'Records/s', kind: 'number', value: ({ rate = null }) => rate, cell: ({ rate }) => formatRate(rate) },
-        { title: 'Lag', kind: 'number', value: ({ lag = null }) => lag, cell: ({ lag }) => formatCount(lag) },
+        { title: 'Per second', kind: 'number', value: ({ rate = null }) => rate, cell: ({ rate }) => formatRate(rate) },
+        { title: 'Lag in records', kind: 'number', value: ({ lag = null }) => lag, cell: lagText },
         {
           title: 'Behind by',
           kind: 'number',

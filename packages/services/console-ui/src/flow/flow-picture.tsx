@@ -5,8 +5,9 @@ import { knownAtMs } from '../api/last-known.ts';
 import { topicLink } from '../api/topic-paths.ts';
 import { Icon, type IconName } from '../parts/icon.tsx';
 import { labelOf, toneOf } from '../problems/problem-words.ts';
+import { jobCountText } from '../queues/job-counts.tsx';
 import { link } from '../state/address.ts';
-import { formatCount, formatRate, formatSeconds, formatWord, pluralize } from '../text/format.ts';
+import { formatCount, formatRate, formatRecordCount, formatSeconds, formatWord, pluralize } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
 import { type Excerpt, edgeKey, type Fold } from './excerpt.ts';
 import { flowLink } from './flow-link.tsx';
@@ -162,16 +163,26 @@ function Folded({ fold: { nodeId, side, hidden, isRest }, troubles, onClick }: F
   );
 }
 
+/** A queue counts its jobs. The lag of every other reader is a difference of offsets. */
+export function lagText(edge: FlowEdge): string {
+  return isIntoQueue(edge) ? jobCountText(edge.lag, edge) : formatRecordCount(edge.lag, { isExact: false });
+}
+
+function isIntoQueue({ to }: FlowEdge): boolean {
+  return to.startsWith('queue:');
+}
+
 function Figures({ edge }: { readonly edge: FlowEdge }) {
-  const { rate, lag, lag_seconds: seconds, to } = edge;
+  const { rate, lag, lag_seconds: seconds } = edge;
   const was = (field: keyof FlowEdge): string => (knownAtMs(edge, field) === undefined ? '' : 'was ');
-  const age = seconds && seconds >= LAG_SECONDS_SHOWN_MIN ? ` · ${formatSeconds(seconds).split(' ', 2).join(' ')}` : '';
-  const behind = to.startsWith('queue:') ? 'waiting' : 'lag';
+  const age = seconds && seconds >= LAG_SECONDS_SHOWN_MIN ? formatSeconds(seconds).split(' ', 2).join(' ') : '';
+  const behind = isIntoQueue(edge) ? 'waiting' : 'lag';
   return (
     <>
       {edge.is_dead_letters && <span>dead letters </span>}
       {rate !== undefined && (rate === null ? <span>rate ? </span> : <b>{`${was('rate')}${formatRate(rate)}/s `}</b>)}
-      {lag !== undefined && <span>{`${behind} ${lag === null ? '?' : was('lag') + formatCount(lag) + age}`}</span>}
+      {lag !== undefined && <span>{`${behind} ${lag === null ? '?' : was('lag') + lagText(edge)} `}</span>}
+      {typeof lag === 'number' && age !== '' && <span>{age} behind</span>}
     </>
   );
 }

@@ -31,8 +31,9 @@ const NARROW_PX = 600;
 export function shapeOf({ nodeIds, edges, folds }: Excerpt, roomPx: number): Shape {
   const node = { width: roomPx < NARROW_PX ? 128 : 212, height: 48 };
   const labelOf = ({ rate, lag, is_dead_letters }: FlowEdge): Size => {
-    const rows = [rate, lag, is_dead_letters].filter((each) => each !== undefined).length;
-    return { width: rows === 0 ? 0 : lag === undefined ? 68 : 92, height: rows * 15 };
+    // A lag has a second row for its age, also while that is not shown, so that the picture does not jump.
+    const rows = [rate, is_dead_letters].filter((each) => each !== undefined).length + (lag === undefined ? 0 : 2);
+    return { width: rows === 0 ? 0 : lag === undefined ? 68 : 104, height: rows * 15 };
   };
   // Dagre breaks a cycle where its walk meets it. A walk from the sources turns only the edges that lead back.
   const written = new Set(edges.map(({ to }) => to));

@@ -20,7 +20,7 @@ import { ProblemsOf } from '../problems/problems-of.tsx';
 import { QueuesTable } from '../queues/queues-table.tsx';
 import { navigate } from '../state/navigation.ts';
 import type { PageProps } from '../state/page-props.ts';
-import { formatCount, formatSeconds, NONE, pluralize } from '../text/format.ts';
+import { formatCount, formatRecordCount, formatSeconds, NONE, pluralize } from '../text/format.ts';
 import { RecentEvents } from '../timeline/recent-events.tsx';
 import { groupPath } from './group-path.ts';
 import { ResetOffsets } from './reset-offsets.tsx';
@@ -77,12 +77,13 @@ function recordsOf({
   lag_records,
   is_lag_records_exact,
 }: Pick<GroupDetail, 'lag_records' | 'is_lag_records_exact'>): string {
-  return `${is_lag_records_exact || lag_records === null ? '' : 'at most '}${formatCount(lag_records)}`;
+  return formatRecordCount(lag_records, { isExact: is_lag_records_exact });
 }
 
-/** Lists, charts and metrics count offsets, so a difference needs a word. */
+/** Lists, charts and metrics count offsets, so a difference needs a word. The records are counted a moment later, and can be more. */
 function offsetsOf({ lag, lag_records }: GroupDetail): string | undefined {
-  return lag === null || lag === lag_records ? undefined : `${pluralize(lag, 'offset')}, with markers and gaps`;
+  if (lag === null || lag <= (lag_records ?? -1)) return undefined;
+  return `${pluralize(lag, 'offset')}, with markers and gaps`;
 }
 
 function Actions({ group }: { readonly group: GroupDetail }) {

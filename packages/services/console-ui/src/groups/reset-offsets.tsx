@@ -9,7 +9,7 @@ import { PreviewDialog } from '../parts/preview-dialog.tsx';
 import { Note } from '../parts/states.tsx';
 import { Table } from '../parts/table.tsx';
 import { timeOf, wholeOf, wholesOf } from '../text/form-values.ts';
-import { pluralize } from '../text/format.ts';
+import { atMostRecords } from '../text/format.ts';
 import { sentence } from '../text/visible.ts';
 import { groupPath } from './group-path.ts';
 
@@ -18,7 +18,7 @@ const TARGETS = [
   ['LATEST', 'The end'],
   ['TIME', 'A time'],
   ['OFFSET', 'An offset'],
-  ['SHIFT', 'Some records back or ahead'],
+  ['SHIFT', 'Some offsets back or ahead'],
   ['GROUP', 'The offsets of another group'],
 ] as const;
 type Target = (typeof TARGETS)[number][0];
@@ -72,7 +72,7 @@ export function ResetOffsets({ group, onClose }: { readonly group: GroupDetail; 
         />
         {target === 'TIME' && <TextField label="Time" type="datetime-local" hint="In your time zone." {...field} />}
         {target === 'OFFSET' && <TextField label="Offset" type="whole" {...field} />}
-        {target === 'SHIFT' && <TextField label="Records" hint="-100 goes back." {...field} />}
+        {target === 'SHIFT' && <TextField label="Offsets" hint="-100 goes back." {...field} />}
         {target === 'GROUP' && <TextField label="Other group" {...field} />}
         <SelectField label="Topic" options={[['', 'All'], ...group.topics]} value={topic} onChange={setTopic} />
         {topic !== '' && (
@@ -99,7 +99,7 @@ function destinationOf(type: Target, value: string): ResetOffsetsRequest['to'] {
     case 'OFFSET':
       return { type, offset: wholeOf('Offset', value) };
     case 'SHIFT':
-      return { type, by: wholeOf('Records', value) };
+      return { type, by: wholeOf('Offsets', value) };
     case 'GROUP':
       return { type, consumer_group_id: value };
   }
@@ -136,8 +136,8 @@ function Effect({
     <span class="names">
       {moved === undefined && 'First commit'}
       {moved === 0n && <span class="muted">No change</span>}
-      {moved !== undefined && moved < 0 && `Reads at most ${pluralize(-moved, 'record')} again`}
-      {moved !== undefined && moved > 0 && <span class="bad">Skips at most {pluralize(moved, 'record')}</span>}
+      {moved !== undefined && moved < 0 && `Reads ${atMostRecords(-moved)} again`}
+      {moved !== undefined && moved > 0 && <span class="bad">Skips {atMostRecords(moved)}</span>}
       {is_clamped && <Badge tone="warn">Limited to the log</Badge>}
     </span>
   );

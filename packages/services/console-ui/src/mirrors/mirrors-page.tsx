@@ -13,7 +13,7 @@ import { Stat, Stats } from '../parts/stats.tsx';
 import { Table } from '../parts/table.tsx';
 import { ProblemsOf } from '../problems/problems-of.tsx';
 import { encoded } from '../state/address.ts';
-import { formatByteRate, formatCount, formatSeconds } from '../text/format.ts';
+import { formatByteRate, formatCount, formatRecordCount, formatSeconds } from '../text/format.ts';
 import { sentence, visible } from '../text/visible.ts';
 
 const PROBLEMS_SHOWN = 5;
@@ -89,7 +89,7 @@ function MirrorSection({ mirror }: { readonly mirror: Mirror }) {
         <Stat label="Lag in offsets">{bounded(mirror.lag, formatCount(mirror.lag))}</Stat>
         <Stat label="Lag in time">{bounded(mirror.lag_seconds, formatSeconds(mirror.lag_seconds))}</Stat>
         <Stat label="Skipped records" tone={skipped_records > 0 ? 'bad' : undefined}>
-          {formatCount(skipped_records)}
+          {formatRecordCount(skipped_records, { isExact: false })}
         </Stat>
         <Stat label="Problems" tone={problems.length > 0 ? 'warn' : undefined}>
           {formatCount(problems.length)}
@@ -111,7 +111,7 @@ function MirrorSection({ mirror }: { readonly mirror: Mirror }) {
           },
           { title: 'Partitions', kind: 'number', value: (topic) => topic.partitions_count },
           {
-            title: 'Lag',
+            title: 'Lag in offsets',
             kind: 'number',
             value: (topic) => topic.lag,
             cell: ({ lag }) => bounded(lag, formatCount(lag)),
@@ -122,7 +122,12 @@ function MirrorSection({ mirror }: { readonly mirror: Mirror }) {
             value: (topic) => topic.lag_seconds,
             cell: (topic) => formatSeconds(topic.lag_seconds),
           },
-          { title: 'Skipped', kind: 'number', value: (topic) => topic.skipped_records },
+          {
+            title: 'Skipped records',
+            kind: 'number',
+            value: (topic) => topic.skipped_records,
+            cell: (topic) => formatRecordCount(topic.skipped_records, { isExact: false }),
+          },
         ]}
       />
     </section>

@@ -24,8 +24,17 @@ export const JOB_COLUMNS = JOB_FIGURES.map(
 );
 
 export function figureText(counts: JobCounts, field: keyof JobCounts): string {
+  if (field === 'waiting' || field === 'delayed') return jobCountText(counts[field], counts);
   if (field !== 'oldest_seconds') return formatCount(counts[field]);
   return counts.waiting === 0 ? 'None' : formatSeconds(counts.oldest_seconds);
+}
+
+/** Offsets that the broker could not read in time count as jobs, and each may be waiting, delayed, or no job at all. */
+export function jobCountText(
+  count: number | null | undefined,
+  { unread }: { readonly unread?: number | null },
+): string {
+  return `${unread && typeof count === 'number' ? 'about ' : ''}${formatCount(count)}`;
 }
 
 /** What the workers of a queue do now. */

@@ -16,6 +16,19 @@ export function pluralize(count: Whole, one: string, many = `${one}s`): string {
   return `${formatCount(count)} ${String(count) === '1' ? one : many}`;
 }
 
+/**
+ * A number of records, as `1,234` or `at most 1,234`. A difference of offsets is not exact: it includes markers of
+ * transactions, aborted records, and records that compaction has removed. Zero is always exact.
+ */
+export function formatRecordCount(count: Whole | null | undefined, { isExact }: { readonly isExact: boolean }): string {
+  return `${isExact || Number(count ?? 0) === 0 ? '' : 'at most '}${formatCount(count)}`;
+}
+
+/** A difference of offsets in a sentence: `at most 1 record`, `at most 2,000 records`. */
+export function atMostRecords(offsets: Whole): string {
+  return `${formatRecordCount(offsets, { isExact: false })} ${String(offsets) === '1' ? 'record' : 'records'}`;
+}
+
 /** `512 B`, `1.50 MiB`. */
 export function formatBytes(bytes: Whole | null | undefined): string {
   if (bytes === null || bytes === undefined) return NONE;

@@ -6,7 +6,7 @@ import { SelectField, TextField } from '../parts/fields.tsx';
 import { PreviewDialog } from '../parts/preview-dialog.tsx';
 import { Table } from '../parts/table.tsx';
 import { wholeOf } from '../text/form-values.ts';
-import { pluralize } from '../text/format.ts';
+import { atMostRecords } from '../text/format.ts';
 
 /** The dialog that deletes the start of partitions. Records that arrive after the preview stay. */
 export function DeleteRecords({ topic, onClose }: { readonly topic: string; readonly onClose: () => void }) {
@@ -28,7 +28,7 @@ export function DeleteRecords({ topic, onClose }: { readonly topic: string; read
       partition_id,
       before_offset: earliest_offset,
     }));
-    return `Deleted up to ${pluralize(total(await call({ partitions })), 'record')}.`;
+    return `Deleted ${atMostRecords(total(await call({ partitions })))}.`;
   };
   return (
     <PreviewDialog
@@ -43,7 +43,7 @@ export function DeleteRecords({ topic, onClose }: { readonly topic: string; read
       onClose={onClose}
       show={(plan) => (
         <Table
-          title={`Up to ${pluralize(total(plan), 'record')} will be deleted`}
+          title={`This deletes ${atMostRecords(total(plan))}`}
           rows={plan.data}
           rowKey={(row) => row.partition_id}
           columns={[

@@ -4,7 +4,7 @@ import { topicPath } from '../api/topic-paths.ts';
 import { useGet } from '../api/use-load.ts';
 import { FormDialog } from '../parts/dialog.tsx';
 import { navigate } from '../state/navigation.ts';
-import { formatDuration, pluralize } from '../text/format.ts';
+import { atMostRecords, formatDuration } from '../text/format.ts';
 
 /** The dialog that deletes a topic. It also works when the size of the topic is not known. */
 export function DeleteTopic({ topic, onClose }: { readonly topic: string; readonly onClose: () => void }) {
@@ -25,9 +25,8 @@ export function DeleteTopic({ topic, onClose }: { readonly topic: string; readon
       onClose={onClose}
     >
       <p>
-        The topic is deleted with {count === null ? 'all its records' : `up to ${pluralize(count, 'record')}`}, its
-        configs, and the offsets that groups have committed in it.{' '}
-        {undoText(data === undefined ? null : data.undelete_ms)}
+        The topic is deleted with {count === null ? 'all its records' : atMostRecords(count)}, its configs, and the
+        offsets that groups have committed in it. {undoText(data === undefined ? null : data.undelete_ms)}
       </p>
     </FormDialog>
   );

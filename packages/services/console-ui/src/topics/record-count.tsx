@@ -1,18 +1,18 @@
 import type { TopicSummary } from '@moldau/gateway';
-import { formatCount } from '../text/format.ts';
+import { formatRecordCount } from '../text/format.ts';
 
 type Counted = Pick<TopicSummary, 'records_count' | 'is_records_count_exact'>;
 
 export function recordCountText({ records_count, is_records_count_exact }: Counted): string {
-  return `${is_records_count_exact === false ? '≤ ' : ''}${formatCount(records_count)}`;
+  return formatRecordCount(records_count, { isExact: is_records_count_exact !== false });
 }
 
-/** Explains the sign of {@link recordCountText}, if a row has it. */
+/** Explains the words "at most" of {@link recordCountText}, if a row has it. */
 export function UpperBounds({ rows }: { readonly rows: readonly Counted[] }) {
   if (!rows.some((row) => row.is_records_count_exact === false)) return null;
   return (
     <p class="muted small">
-      ≤ marks an upper bound. It may include markers of transactions, aborted records, and records that compaction has
+      A count with “at most” may include markers of transactions, aborted records, and records that compaction has
       removed.
     </p>
   );

@@ -45,7 +45,9 @@ export function clusterGraph(facts: ClusterFacts): Graph {
     byGroup.set(groupId, node);
     for (const [topic, own] of byTopic(partitions)) {
       const lags = own.map((each) => ({ lag: each.counts?.waiting, lagSeconds: each.counts?.oldestSeconds }));
-      graph.reads(node, topic, { rate: facts.done.get(groupId)?.get(topic) ?? null, ...lagOf(lags) });
+      const unread = own.reduce((sum, each) => sum + (each.counts?.unread ?? 0), 0);
+      const rate = facts.done.get(groupId)?.get(topic) ?? null;
+      graph.reads(node, topic, { rate, ...lagOf(lags), ...(unread > 0 && { unread }) });
     }
     if (deadLetterTopic) graph.writes(node, deadLetterTopic, { is_dead_letters: true });
   }
@@ -171,5 +173,5 @@ function nodeOf(kind: FlowNode['kind'], name: string, note = ''): FlowNode {
 function noteOf({ isSilent, tasks, lag }: Report): string {
   if (isSilent) return 'silent';
   const state = ['failed', 'waiting', 'paused'].find((each) => tasks.some((task) => task.state === each));
-  return state ?? (lag === undefined ? counted(tasks.length, 'task') : `${counted(lag, 'record')} behind`);
+  return state ?? (lag === undefined ? counted(tasks.length, 'task') : `${counted(lag, 'offset')} behind`);
 }

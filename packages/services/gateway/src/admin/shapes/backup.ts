@@ -13,6 +13,10 @@ export const RestorePointData = z
     left_out: z
       .array(z.object({ topic_name: z.string(), reason: z.string() }))
       .openapi({ description: 'The first few.' }),
+    damaged: z.array(z.object({ topic_name: z.string().nullable(), reason: z.string() })).openapi({
+      description:
+        'The first few topics with records that are known to be unreadable. Null stands for the whole point.',
+    }),
   })
   .openapi('RestorePoint');
 export type RestorePointData = z.infer<typeof RestorePointData>;

@@ -30,6 +30,7 @@ export function pointData(point: RestorePoint): RestorePointData {
     size_bytes: point.bytes,
     left_out_count: point.leftOutCount,
     left_out: point.leftOut.map(({ topic, reason }) => ({ topic_name: topic, reason })),
+    damaged: point.damaged.map(({ topic, reason }) => ({ topic_name: topic === '' ? null : topic, reason })),
   };
 }
 
