@@ -112,7 +112,7 @@ function Content({ point: { damaged, left_out, left_out_count } }: { readonly po
   );
 }
 
-/** Which point to restore instead of a damaged one. The problem `backup-damaged` has the cause and the repair. */
+/** Which point to restore instead of a damaged one, and how to repair it. */
 function Damage({ points }: { readonly points: readonly RestorePointData[] }) {
   const damaged = points.filter((point) => point.damaged.length > 0);
   const [newest] = damaged;
@@ -125,13 +125,14 @@ function Damage({ points }: { readonly points: readonly RestorePointData[] }) {
       </strong>
       <p>
         {other === undefined ? (
-          'There is no other point. Repair the damage, or make a new point.'
+          'No point is free of damage. Make a new one.'
         ) : (
           <>
             The newest point without known damage is <Name>{other.id}</Name>.
           </>
         )}{' '}
-        <code>moldau backup verify {newest.id}</code> names what is lost.
+        <code>moldau backup verify {newest.id}</code> names the damaged objects. To repair the point, put back their
+        earlier versions in the bucket.
       </p>
     </Note>
   );
