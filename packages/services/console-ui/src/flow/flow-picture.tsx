@@ -5,9 +5,16 @@ import { knownAtMs } from '../api/last-known.ts';
 import { topicLink } from '../api/topic-paths.ts';
 import { Icon, type IconName } from '../parts/icon.tsx';
 import { labelOf, toneOf } from '../problems/problem-words.ts';
-import { jobCountText } from '../queues/job-counts.tsx';
 import { link } from '../state/address.ts';
-import { formatCount, formatRate, formatRecordCount, formatSeconds, formatWord, pluralize } from '../text/format.ts';
+import {
+  formatCount,
+  formatJobCount,
+  formatRate,
+  formatRecordCount,
+  formatSeconds,
+  formatWord,
+  pluralize,
+} from '../text/format.ts';
 import { visible } from '../text/visible.ts';
 import { type Excerpt, edgeKey, type Fold } from './excerpt.ts';
 import { flowLink } from './flow-link.tsx';
@@ -165,7 +172,7 @@ function Folded({ fold: { nodeId, side, hidden, isRest }, troubles, onClick }: F
 
 /** A queue counts its jobs. The lag of every other reader is a difference of offsets. */
 export function lagText(edge: FlowEdge): string {
-  return isIntoQueue(edge) ? jobCountText(edge.lag, edge) : formatRecordCount(edge.lag, { isExact: false });
+  return isIntoQueue(edge) ? formatJobCount(edge.lag, edge) : formatRecordCount(edge.lag, { isExact: false });
 }
 
 function isIntoQueue({ to }: FlowEdge): boolean {

@@ -2,7 +2,7 @@ import type { JobCounts } from '@moldau/gateway';
 import { asSent } from '../api/last-known.ts';
 import { Badge } from '../parts/badge.tsx';
 import type { Column } from '../parts/table.tsx';
-import { formatCount, formatSeconds } from '../text/format.ts';
+import { formatCount, formatJobCount, formatSeconds } from '../text/format.ts';
 
 /** The figures of a queue or of one of its partitions, with their titles and meanings. */
 export const JOB_FIGURES = [
@@ -24,17 +24,9 @@ export const JOB_COLUMNS = JOB_FIGURES.map(
 );
 
 export function figureText(counts: JobCounts, field: keyof JobCounts): string {
-  if (field === 'waiting' || field === 'delayed') return jobCountText(counts[field], counts);
+  if (field === 'waiting' || field === 'delayed') return formatJobCount(counts[field], counts);
   if (field !== 'oldest_seconds') return formatCount(counts[field]);
   return counts.waiting === 0 ? 'None' : formatSeconds(counts.oldest_seconds);
-}
-
-/** Offsets that the broker could not read in time count as jobs, and each may be waiting, delayed, or no job at all. */
-export function jobCountText(
-  count: number | null | undefined,
-  { unread }: { readonly unread?: number | null },
-): string {
-  return `${unread && typeof count === 'number' ? 'about ' : ''}${formatCount(count)}`;
 }
 
 /** What the workers of a queue do now. */

@@ -29,6 +29,14 @@ export function atMostRecords(offsets: Whole): string {
   return `${formatRecordCount(offsets, { isExact: false })} ${String(offsets) === '1' ? 'record' : 'records'}`;
 }
 
+/** Offsets that the broker could not read in time count as jobs, and each may be waiting, delayed, or no job at all. */
+export function formatJobCount(
+  count: number | null | undefined,
+  { unread }: { readonly unread?: number | null },
+): string {
+  return `${unread && typeof count === 'number' ? 'about ' : ''}${formatCount(count)}`;
+}
+
 /** `512 B`, `1.50 MiB`. */
 export function formatBytes(bytes: Whole | null | undefined): string {
   if (bytes === null || bytes === undefined) return NONE;
