@@ -142,10 +142,25 @@ describe('forks', () => {
     await world.write(numbered(12));
     await world.fork({ name: 'uploads', configs: { 'local.retention.ms': '1000' } });
     world.bucket.objects.delete(present(world.extents[0], 'an extent'));
-    await world.fork();
+    expect(await world.fork()).toMatchObject({ isPartial: true, warnings: [expect.stringContaining('damaged')] });
     await world.turnTo('f');
     await world.write(['a=1']);
     expect([(await world.read()).at(-1), await world.read(13)]).toEqual(['damage', ['a=1']]);
+  });
+
+  test('one whose cut lies in a damaged extent is partial', async () => {
+    const world = await ForkWorld.tiered('damaged cut', {}, RARE_ROUNDS);
+    await world.write(numbered(24));
+    await world.fork({ name: 'uploads' });
+    await world.run(1000);
+    const timeMs = world.nowMs;
+    await world.run(1000);
+    const sound = new Set(world.objects);
+    await world.write(numbered(24));
+    expect(await world.fork({ name: 'sound', timeMs })).toMatchObject({ isPartial: false });
+    for (const key of world.extents) if (!sound.has(key)) world.bucket.objects.delete(key);
+    const partial = { isPartial: true, warnings: [expect.stringContaining('damaged')] };
+    expect(await world.fork({ timeMs })).toMatchObject(partial);
   });
 
   test('a large resident one serves from the bucket, where its tombstones take effect for all replicas', async () => {

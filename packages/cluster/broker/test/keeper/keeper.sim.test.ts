@@ -116,7 +116,8 @@ describe('catalogs', () => {
     world.bucket.objects.delete(`${storeId}/catalogs/${catalog}`);
     world.bucket.objects.set(`${storeId}/catalogs/${next}`, new Uint8Array(1));
     const { root } = headOf(await world.upload(20));
-    const keys = [...world.bucket.objects.keys()];
+    const pin = expect.stringContaining(`/pins/${storeId}-`);
+    const keys = [...world.bucket.objects.keys(), pin, pin];
     await world.run(THREE_SWEEPS_MS);
     expect([...world.bucket.objects.keys()]).toEqual(keys);
     expect((await world.openHead()).answers).toMatchObject([{ saved: { stableEnd: 10 } }]);

@@ -4,6 +4,7 @@ import {
   BlobCache,
   cutDropsEarlier,
   cutKeeps,
+  cutMeetsDamage,
   type Head,
   RemoteLog,
   retainedExtents,
@@ -14,7 +15,7 @@ import { RETURN_GRACE_MS, type Retention } from './topic-template.ts';
 
 /** Trees that a fork reads at a time. */
 const SURVEYS_MAX = 16;
-/** Partitions of a fork by time up to which the keeper checks the timestamps in each extent at the cut. */
+/** Partitions of a fork by time or of a point up to which the keeper checks each extent at the cut. */
 const THOROUGH_PARTITIONS_MAX = 64;
 /** Cache of one fork or verification. It holds the blocks that neighbouring roots share. */
 const REQUEST_CACHE_BYTES = 32 * 1024 * 1024;
@@ -28,10 +29,22 @@ export interface Finding {
   readonly dropsEarlier: boolean;
   /** Retention would soon delete records. */
   readonly expires: boolean;
+  /** Whether its leader will meet damage when it loads the partition; undefined if the cut was too large to check. */
+  readonly isDamaged: boolean | undefined;
 }
 
-/** Reads roots and pages, and extents only at a doubtful cut. @throws errors of the storage */
-export async function survey(context: KeeperContext, heads: readonly Head[], retention: Retention): Promise<Finding[]> {
+/**
+ * Reads roots and pages, and the extents that the leaders will need: those at a cut, and all of small compacted partitions.
+ *
+ * @throws errors of the storage
+ */
+export async function survey(
+  context: KeeperContext,
+  heads: readonly Head[],
+  { isCompacted, ...retention }: Retention & { readonly isCompacted: boolean },
+): Promise<Finding[]> {
+  const isThorough = heads.length <= THOROUGH_PARTITIONS_MAX;
+  const isSmall = heads.reduce((sum, { bytes }) => sum + bytes, 0) <= TIER_LIMITS_DEFAULT.roundBytes;
   const [blobs, queue] = [emptyCache(context), new JobQueue(SURVEYS_MAX)];
   const job = {
     config: retention,
@@ -45,13 +58,15 @@ export async function survey(context: KeeperContext, heads: readonly Head[], ret
     const remote = new RemoteLog(blobs, head);
     const isEmpty = !(await cutKeeps(remote, head.start + 1));
     const lacksKeys = !(await cutKeeps(remote, compactionReach(head)));
-    const dropsEarlier = await cutDropsEarlier(remote, { isThorough: heads.length <= THOROUGH_PARTITIONS_MAX });
+    const dropsEarlier = await cutDropsEarlier(remote, { isThorough });
+    const isChecked = isThorough || isSmall || (head.cut?.end ?? head.cut?.timeMs) === undefined;
     return [
       {
         partition,
         lacksKeys,
         dropsEarlier,
         isEmpty,
+        isDamaged: isChecked ? await cutMeetsDamage(remote, { isWhole: isCompacted && isSmall }) : undefined,
         expires: !isEmpty && (await retainedExtents(remote, job)).start > head.start,
       },
     ];

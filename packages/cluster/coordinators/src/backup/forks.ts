@@ -243,12 +243,18 @@ export class Forks implements KeeperTask {
   async #make(source: Source, request: ForkTopicRequest): Promise<MadeTopicResponse> {
     const { context } = this.#keeper;
     const { name, timeMs } = request;
-    const { configs, retention } = configsFrom(this.#image, source.template, request.configs);
+    const { configs, retention, isCompacted } = configsFrom(this.#image, source.template, request.configs);
     const isChosen = [...source.template.cleanup.keys()].some((config) => request.configs.has(config));
     const cutHeads = (): Head[] => source.heads().map((head) => withCut(head, { timeMs }));
     const surveyed = cutHeads();
-    const findings = await survey(context, surveyed, isChosen ? retention : { ...retention, retentionBytes: -1 });
+    const retentionBytes = isChosen ? retention.retentionBytes : -1;
+    const findings = await survey(context, surveyed, { ...retention, retentionBytes, isCompacted });
     const [warnings, omissions] = [[...source.warnings], [...(source.omissions ?? [])]];
+    if (findings.some(({ isDamaged }) => isDamaged) && !omissions.includes(DAMAGED)) omissions.push(DAMAGED);
+    if (findings.some(({ isDamaged }) => isDamaged === undefined))
+      warnings.push(
+        'It has too many partitions to check their last records for damage now. See moldau why in two minutes.',
+      );
     const topic = { name, topicId: randomUuid(context.random) };
     const ends = surveyed.map(({ end }) => end);
     const positions = source.positions && positionsWithin(source.positions, ends);

@@ -52,14 +52,19 @@ export function configsFrom(
   image: ClusterImage,
   template: TopicTemplate,
   given: ReadonlyMap<string, string>,
-): { readonly configs: Map<string, string>; readonly retention: Retention } {
+): { readonly configs: Map<string, string>; readonly retention: Retention; readonly isCompacted: boolean } {
   const byDefault = (name: string): string => topicConfigValue(image, '', name);
   const differing = [...template.cleanup].filter(([name, value]) => value !== byDefault(name));
   const configs = new Map([...differing, ...template.configs, ...given]);
   const inForce = (name: string): string => configs.get(name) ?? byDefault(name);
   const limit = (name: string): number =>
     listValue(inForce('cleanup.policy')).includes('delete') ? integerValue(inForce(name)) : -1;
-  return { configs, retention: { retentionMs: limit('retention.ms'), retentionBytes: limit('retention.bytes') } };
+  const isCompacted = listValue(inForce('cleanup.policy')).includes('compact');
+  return {
+    configs,
+    isCompacted,
+    retention: { retentionMs: limit('retention.ms'), retentionBytes: limit('retention.bytes') },
+  };
 }
 
 /** Returns the `retention.ms` with which the records of a state of this age have the time that they had left then. */

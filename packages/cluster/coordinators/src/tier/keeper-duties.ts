@@ -16,7 +16,11 @@ import {
 import {
   type Catalog,
   checkSoleCatalog,
+  checkUncontested,
+  contestStore,
+  newestCatalogs,
   nextCatalogName,
+  OvertakenCatalog,
   pointsOf,
   putCatalog,
   readCatalog,
@@ -34,6 +38,11 @@ import type { ActiveKeeper } from './keeper-task.ts';
 const TIMES_DEFAULT = { saveMs: 60_000, sweepMs: 6 * 3_600_000 };
 /** Attempts at a catalog that the keeper remembers. If the controller stores an older one late, the keeper recovers from it. */
 const TRIED_CATALOGS_MAX = 8;
+/**
+ * Shares of the time between sweeps. A new keeper may run on a copy of the disks, so it deletes nothing for 30 minutes after
+ * its first save. An idle keeper looks for its catalog every 10 minutes, so a running original contests the store in time.
+ */
+const SWEEP_SHARES = { wait: 1 / 12, watch: 1 / 36 };
 
 /** See `KeeperShard`. */
 interface KeeperLog {
@@ -51,6 +60,8 @@ interface Saved {
   readonly changes: number;
   readonly secretId: number;
   readonly configs: ClusterImage['configs'];
+  /** By the monotonic clock. */
+  readonly atMs: number;
 }
 
 export class KeeperDuties implements ActiveKeeper {
@@ -61,6 +72,7 @@ export class KeeperDuties implements ActiveKeeper {
   readonly context: KeeperContext;
   readonly #log: KeeperLog;
   readonly #places: DiskPlaces;
+  readonly #watching: Duty;
   readonly #times: typeof TIMES_DEFAULT;
   /** Saves and recoveries exclude each other. */
   readonly #turns = new JobQueue(1);
@@ -70,6 +82,10 @@ export class KeeperDuties implements ActiveKeeper {
   /** The ids of the points at the last renewal of their spares. */
   #spared = '';
   #isConfirmed = false;
+  /** The last save whose catalog was no longer the newest in the bucket. */
+  #overtaken: Saved | undefined;
+  /** By the monotonic clock; undefined before the first save. */
+  #sweepsFromMs: number | undefined;
 
   constructor(context: KeeperContext, log: KeeperLog) {
     this.context = context;
@@ -80,6 +96,7 @@ export class KeeperDuties implements ActiveKeeper {
     this.starting = new Duty(context, 'start', { msMin: 100, msMax: Math.min(saveMs, 5000) });
     this.saving = new Duty(context, 'save', { msMin: saveMs / 16, msMax: saveMs });
     this.sweeping = new Duty(context, 'sweep', { msMin: saveMs, msMax: sweepMs });
+    this.#watching = new Duty(context, 'look for the catalog', { msMin: saveMs, msMax: this.#watchMs });
   }
 
   /** Whether the heads may be served. The metadata is then at least as new as that of every earlier keeper. */
@@ -120,6 +137,10 @@ export class KeeperDuties implements ActiveKeeper {
     return this.context.metadata.image();
   }
 
+  get #watchMs(): number {
+    return Math.max(this.#times.saveMs, this.#times.sweepMs * SWEEP_SHARES.watch);
+  }
+
   runDue(): void {
     if (this.isNeedless) return;
     if (!this.isReady) {
@@ -129,11 +150,15 @@ export class KeeperDuties implements ActiveKeeper {
     this.#places.runDue();
     const { saved } = this;
     const { changes, summary } = this.#log.state;
+    const nowMs = this.context.clock.nowMs();
     const isSaved =
       saved?.changes === changes &&
+      saved !== this.#overtaken &&
       saved.configs === this.#image.configs &&
       saved.secretId === chosenSecretId(this.context);
     if (!isSaved || this.saving.failure !== undefined) this.saving.run(() => this.save(), this.#times.saveMs);
+    else if (nowMs - saved.atMs >= this.#watchMs) this.#watching.run(() => this.#watch(saved), this.#watchMs);
+    if (nowMs < (this.#sweepsFromMs ?? Infinity)) return;
     // A wrong clock only makes a sweep early.
     const isOld = Math.abs(this.context.clock.wallMs() - summary.generationMs) >= this.#times.sweepMs;
     if (saved !== undefined && (isOld || summary.isSweeping)) this.sweeping.run(() => this.#sweep());
@@ -169,6 +194,26 @@ export class KeeperDuties implements ActiveKeeper {
 
   betweenSweeps<T>(work: () => Promise<T>): Promise<T> {
     return this.#sweepTurns.run(work);
+  }
+
+  /** Makes a save due if the catalog was replaced or lost. The save finds out which. */
+  async #watch(saved: Saved): Promise<void> {
+    const { storeId, catalog } = this.#image;
+    if (!(await newestCatalogs(storeAccess(this.context, storeId))).includes(catalog)) this.#overtaken = saved;
+  }
+
+  /** Keeps the cluster that has taken the store from deleting what this one needs. */
+  async #contest(access: StoreAccess, previous: string): Promise<void> {
+    // One wrong list is no reason. Nor is the catalog of a successor, after which the controller confirms this keeper no more.
+    if (!(this.saving.failure?.error instanceof OvertakenCatalog)) return;
+    const { storeId, catalog } = await this.confirmedImage();
+    if (storeId !== access.store || catalog !== previous) return;
+    try {
+      await contestStore(this.context, access);
+    } catch (err) {
+      if (!(err instanceof ObjectStoreError)) throw err;
+      this.context.logger.warn('the store could not be pinned against the other cluster; retrying', { err });
+    }
   }
 
   async #start(): Promise<void> {
@@ -219,12 +264,19 @@ export class KeeperDuties implements ActiveKeeper {
     const catalog = { ...summary, savedMs, heads: items, notes, topics: catalogTopics(this.#image) };
     this.#tried = [...this.#tried, name].slice(-TRIED_CATALOGS_MAX);
     const offset = await this.#log.write([], { catalogs: [previous, ...this.#tried] });
-    const outdated = await putCatalog(access, catalog, { previous, name, tried: this.#tried, secretId });
+    const save = { previous, name, tried: this.#tried, secretId };
+    const outdated = await putCatalog(access, catalog, save).catch(async (error: unknown) => {
+      if (error instanceof OvertakenCatalog) await this.#contest(access, previous);
+      throw error;
+    });
     if ((await this.#confirm({ storeId, previous, catalog: name })) !== name)
       throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'an earlier catalog was saved late; try again');
 
     this.#tried = [];
-    this.saved = { heads, notes, offset, changes, secretId, configs };
+    const atMs = this.context.clock.nowMs();
+    this.saved = { heads, notes, offset, changes, secretId, configs, atMs };
+    // No other cluster needs a store that this keeper has begun.
+    this.#sweepsFromMs ??= previous === '' ? atMs : atMs + this.#times.sweepMs * SWEEP_SHARES.wait;
     counts.saves++;
     const points = pointsOf(notes)
       .map(({ id }) => id)
@@ -265,6 +317,7 @@ export class KeeperDuties implements ActiveKeeper {
         return saved;
       }),
     );
+    await checkUncontested(access);
     const deleted = (count: number): void => {
       counts.deletedObjects += count;
     };

@@ -10,12 +10,15 @@ import {
 import type { ClusterProblem, DeletedNote, HeadItem } from '@moldau/proto';
 import { CLAIM_CONFIG } from '@moldau/settings';
 import {
+  ContestedStore,
   DamagedBlob,
   DamagedPoint,
   DamagedTree,
   DELETED_NOTES,
   ForeignStore,
   MissingSecret,
+  OvertakenCatalog,
+  rivalPrefix,
   UnreadablePin,
 } from '@moldau/tier';
 import { CopiedDisks } from './disk-places.ts';
@@ -100,6 +103,10 @@ function remedyOf(error: Error): string {
   if (error instanceof DamagedBlob) return `check the broker's bucket, or put the object back; otherwise ${RESET}`;
   if (error instanceof CopiedDisks)
     return `if the disks were moved and the old ones will never run again, confirm that with \`moldau cluster config set ${CLAIM_CONFIG.name}=${error.claim}\`. In a copy never do that: there ${RESET}`;
+  if (error instanceof ContestedStore)
+    return `find the other cluster, which reports catalog-not-saved. If this one is the copy, ${RESET}. Otherwise stop or reset the other, and then delete ${rivalPrefix(error.store)}* from the bucket`;
+  if (error instanceof OvertakenCatalog)
+    return `if this cluster runs on copied or older disks, ${RESET}. If it is the original, stop the copy for good, and delete ${error.store}/catalogs/ from the bucket. When the original saves again, delete ${rivalPrefix(error.store)}* too`;
   if (error instanceof ForeignStore)
     return `check the broker's bucket, and its right to delete; in a cluster that runs on copied disks, ${RESET}`;
   return "check the bucket, and the broker's credentials and network";

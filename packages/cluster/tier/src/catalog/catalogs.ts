@@ -44,6 +44,16 @@ export class ForeignStore extends StorageError {
   override readonly name = 'ForeignStore';
 }
 
+/** The bucket has a later catalog than the one that this keeper knows as saved. */
+export class OvertakenCatalog extends ForeignStore {
+  readonly store: string;
+
+  constructor(store: string, later: string) {
+    super(`the catalog ${later} is of a cluster with a copy, or a later state, of these disks`);
+    this.store = store;
+  }
+}
+
 export function nextCatalogName(previous: string, random: Random): string {
   return `${String(sequenceOf(previous) + 1).padStart(SEQUENCE_DIGITS, '0')}-${randomUuid(random)}`;
 }
@@ -141,8 +151,7 @@ async function listOwned(access: StoreAccess, save: CatalogSave): Promise<Map<st
   const found = await list(access);
   if (found.has(LAST_CATALOG)) throw new ForeignStore(`another cluster has retired the store ${access.store}`);
   const foreign = [...found.keys()].find((other) => isForeign(other, found, save));
-  if (foreign !== undefined)
-    throw new ForeignStore(`the catalog ${foreign} is of a cluster with a copy, or a later state, of these disks`);
+  if (foreign !== undefined) throw new OvertakenCatalog(access.store, foreign);
   // With objects this is the right bucket, and only the catalog was lost.
   if (isGone(found, save) && !(await hasObjects(access)))
     throw new ForeignStore(`the bucket has nothing of the store ${access.store}: it is another one, or was emptied`);

@@ -16,6 +16,8 @@ import { UploadScan } from './upload-scan.ts';
 const FENCING_EPOCH: ProducerEpoch = 0x7fff;
 /** Producers' clocks and retries disorder timestamps by up to this much. */
 const USUAL_DISORDER_MS = 60_000;
+/** Extents of one partition that a search for damage downloads at once. */
+const CHECK_LANES = 8;
 
 interface CutJob {
   readonly out: BlobWriter;
@@ -111,6 +113,26 @@ export async function cutDropsEarlier(
   if (!isEarlier(extent.oldestMs) || !(isThorough || extent.maxTimestamp > extent.newestMs)) return false;
   const dropped = batchesWithin(await remote.batches(extent), { from: await cutEnd(remote), end });
   return splitBatches(dropped).some(({ header }) => !isControl(header) && isEarlier(header.maxTimestamp));
+}
+
+/**
+ * Whether the first leader will meet damage. It reads what the cut reads.
+ *
+ * @param isWhole also reads all records before the cut
+ */
+export async function cutMeetsDamage(remote: RemoteLog, { isWhole }: { readonly isWhole: boolean }): Promise<boolean> {
+  try {
+    const { end } = await edgeOf(remote);
+    if (!isWhole) return false;
+    const extents: Entry[] = [];
+    for await (const entry of remote.extents(remote.head.start, ({ base }) => base < end)) extents.push(entry);
+    for (let at = 0; at < extents.length; at += CHECK_LANES)
+      await Promise.all(extents.slice(at, at + CHECK_LANES).map((entry) => remote.batches(entry)));
+    return false;
+  } catch (error) {
+    if (error instanceof DamagedRange) return true;
+    throw error;
+  }
 }
 
 /** Returns the first extent of which the cut removes something. */

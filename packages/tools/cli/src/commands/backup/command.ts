@@ -37,7 +37,7 @@ export function addBackup(program: Command, act: Act): void {
     .argument('[point]', 'default: the newest', nonEmpty)
     .option('--store <id>', 'needed if several clusters have points, and none is named', nonEmpty)
     .option('--partial', 'accept a point that has left out topics; they come back empty')
-    .option('--accept-losses', 'exit with 0 even if records of the point are damaged')
+    .option('--accept-losses', 'exit with 0 even if records of the point are damaged, and do not check a large point')
     .option('--ignore-acls', 'restore a point with ACLs although this cluster has no authorizer')
     .action((pointId: string | undefined, { store, ...flags }: { store?: string }, command: Command) =>
       act(command, async (context) =>

@@ -1,11 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { bytesText, counted, printable } from '@moldau/base';
-import type { PointChoice, RestoreDescription, RestorePoint, StoreDescription } from '@moldau/client';
+import type { PointChoice, RestoreDescription, StoreDescription } from '@moldau/client';
 import { CliError, EXIT, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import { instantText } from '../../output/time-text.ts';
 import { hasOmissions, noteLeftOut, POINT_COLUMNS, unreadableText } from './points.ts';
-import { hasDamage } from './restore-check.ts';
+import { type Chosen, checkLargePoint, checkSmallPoint, type Verdict } from './restore-check.ts';
 
 const POLL_MS = 200;
 const LISTING = { kind: 'RestoreList', columns: POINT_COLUMNS };
@@ -14,11 +14,11 @@ const LOSS = {
   message: 'the restore is done, but has lost damaged records; the output above names them',
   hint: 'restore another point into a new cluster, or accept the loss with --accept-losses',
 };
-
-interface Chosen {
-  readonly storeId: string;
-  readonly point: RestorePoint;
-}
+const UNCHECKED = {
+  code: 'FAILED',
+  message: 'the restore is done, but its records could not be checked for damage',
+  hint: 'run the command again, or do without the check with --accept-losses',
+};
 
 interface RestoreFlags {
   readonly partial?: true;
@@ -36,8 +36,8 @@ export async function restore(context: Context, choice: PointChoice, flags: Rest
     if (storeId !== begun.storeId || pointId !== begun.point.id)
       throw usageError(fact, 'restore into a new cluster, or take single topics with npx moldau topic fork');
     context.note(`${fact} already; nothing was changed`);
-    const isDamaged = await hasDamage(context, begun.storeId, begun.point);
-    return await follow(context, begun, { ...flags, isDamaged });
+    const verdict = await checkSmallPoint(context, begun);
+    return await follow(context, begun, { ...flags, verdict });
   }
   const stores = await admin.listBackups({ ...context.call, allStores: true, storeId: choice.storeId });
   const { storeId, point } = choosePoint(stores, choice);
@@ -53,11 +53,11 @@ export async function restore(context: Context, choice: PointChoice, flags: Rest
       `${counted(point.leftOutCount, 'topic')} would come back empty, which may split transactions`,
       `accept that with --partial${whole === undefined ? '' : `, or restore the newest complete point, ${whole.id} of ${instantText(whole.timeMs, Date.now())}`}`,
     );
-  const isDamaged = await hasDamage(context, storeId, point);
+  const verdict = await checkSmallPoint(context, { storeId, point });
   const what = `this restores ${counted(point.topicCount, 'topic')} (${bytesText(point.bytes)}), with the users and ACLs of that time. It cannot be undone: a cluster is restored only once. The point and its store stay as they are`;
   if (!(await context.mayChange(what))) return await context.show({ ...LISTING, items: [{ storeId, ...point }] });
   const spec = { storeId, pointId: point.id, partial: point.leftOutCount > 0, keepsProtection: !flags.ignoreAcls };
-  return await follow(context, await admin.restoreBackup(spec, context.call), { ...flags, isDamaged });
+  return await follow(context, await admin.restoreBackup(spec, context.call), { ...flags, verdict });
 }
 
 /** Never guesses among clusters. A store that cannot be read may be the one that the user means. @throws CliError */
@@ -88,7 +88,7 @@ function choosePoint(stores: readonly StoreDescription[], { storeId, pointId }: 
 async function follow(
   context: Context,
   first: RestoreDescription,
-  terms: RestoreFlags & { readonly isDamaged: boolean },
+  terms: RestoreFlags & { readonly verdict: Verdict | undefined },
 ): Promise<number> {
   const admin = await context.admin();
   if (!first.isDone)
@@ -110,13 +110,15 @@ async function follow(
     state = next;
   }
   const { storeId, point, warnings } = state;
-  const hasLostRecords = state.hasLostRecords || terms.isDamaged;
   for (const warning of warnings) context.warn(warning);
   context.note(`the cluster serves. It reads its history from store ${storeId}: do not delete that folder`);
   context.note(
     'new records get the offsets of the lost ones: restart all clients, and set back offsets that other programs store',
   );
-  const errors = hasLostRecords && terms.acceptLosses !== true ? [LOSS] : [];
+  const verdict = terms.verdict ?? (await checkLargePoint(context, state, terms));
+  const hasLostRecords = state.hasLostRecords || verdict === 'damaged';
+  const isAccepted = terms.acceptLosses === true || (!hasLostRecords && verdict === 'sound');
+  const errors = isAccepted ? [] : [hasLostRecords ? LOSS : UNCHECKED];
   await context.show({ ...LISTING, items: [{ storeId, ...point, warnings, hasLostRecords }], errors });
   return errors.length > 0 ? EXIT.incomplete : EXIT.done;
 }
