@@ -214,57 +214,63 @@ export const ONLY_IN: Readonly<Record<string, { readonly imports: readonly strin
   client: { imports: ['@moldau/host', '@moldau/registry-client', '@moldau/host/grpc'], file: 'src/node.ts' },
 };
 
+const BROKER_ACCESS = ['access/authentication', 'access/authorization', 'access/audit', 'access/quotas'];
+
 /** Folders of the broker that both of its APIs use. */
-const BROKER_ROOMS = [
-  'service',
-  'authentication',
-  'authorization',
-  'audit',
-  'quotas',
-  'share-delivery',
-  'partition',
-  'directories',
-  'disk-moves',
+const BROKER_SHARED = [
+  ...BROKER_ACCESS,
+  'requests',
+  'queues',
+  'partitions',
+  'partitions/directories',
+  'partitions/disk-moves',
   'controller-link',
 ];
 
 /**
- * For each folder of a package, the other folders that its sources may import. Files outside the folders have no
- * limits.
+ * For each folder of a package, the other folders that its sources may import. A subfolder that is not listed counts as
+ * part of its parent. Files outside the folders have no limits.
  */
 export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   broker: {
     lifecycle: [
-      ...BROKER_ROOMS,
+      ...BROKER_SHARED,
       'kafka',
       'grpc',
       'lag',
       'series',
       'problems',
-      'replication',
+      'partitions/replication',
       'reports',
       'tiering',
       'timeline',
     ],
-    kafka: BROKER_ROOMS,
-    grpc: BROKER_ROOMS,
-    authentication: ['audit', 'quotas'],
-    authorization: ['audit'],
-    audit: [],
-    service: ['authentication', 'authorization', 'audit', 'quotas', 'partition', 'controller-link'],
-    quotas: [],
-    reports: ['authorization'],
-    'share-delivery': ['service', 'authorization', 'partition', 'controller-link'],
-    lag: ['service'],
-    problems: ['service', 'authorization', 'partition', 'lag', 'series', 'reports', 'tiering', 'timeline'],
-    series: ['service', 'authorization', 'lag', 'reports'],
-    timeline: ['service', 'authorization', 'controller-link', 'replication', 'partition', 'quotas'],
-    tiering: ['partition', 'controller-link'],
-    replication: ['partition', 'directories'],
-    'controller-link': ['partition'],
-    partition: ['directories'],
-    directories: [],
-    'disk-moves': ['service', 'authorization', 'partition', 'directories', 'timeline'],
+    kafka: BROKER_SHARED,
+    grpc: BROKER_SHARED,
+    queues: ['requests', 'access/authorization', 'partitions', 'controller-link'],
+    requests: [...BROKER_ACCESS, 'partitions', 'partitions/disk-moves', 'controller-link'],
+    'access/authentication': ['access/audit', 'access/quotas'],
+    'access/authorization': ['access/audit'],
+    'access/audit': [],
+    'access/quotas': [],
+    reports: ['access/authorization'],
+    lag: ['requests'],
+    problems: ['requests', 'access/authorization', 'partitions', 'lag', 'series', 'reports', 'tiering', 'timeline'],
+    series: ['requests', 'access/authorization', 'lag', 'reports'],
+    timeline: [
+      'requests',
+      'access/authorization',
+      'access/quotas',
+      'controller-link',
+      'partitions',
+      'partitions/replication',
+    ],
+    tiering: ['partitions', 'controller-link'],
+    'controller-link': ['partitions'],
+    'partitions/replication': ['partitions', 'partitions/directories'],
+    'partitions/disk-moves': ['partitions', 'partitions/directories'],
+    partitions: ['partitions/directories'],
+    'partitions/directories': [],
   },
   coordinators: {
     backup: ['groups', 'runtime', 'scrub', 'share', 'tier', 'transactions'],

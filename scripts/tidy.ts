@@ -77,14 +77,15 @@ function checkImports(file: string, text: string): Finding[] {
   if (name === undefined || inside === undefined) return [];
   const findings: Finding[] = [];
   const only = ONLY_IN[name];
-  const folder = folderOf(inside);
-  const allowed = folder === undefined ? undefined : FOLDERS[name]?.[folder];
+  const rules = FOLDERS[name] ?? {};
+  const folder = listedFolderOf(inside, rules);
+  const allowed = folder === undefined ? undefined : rules[folder];
   for (const specifier of specifiers(text)) {
     const target = specifier.startsWith('.') ? path.posix.join(inside, '..', specifier) : '';
     if (target.startsWith('..')) {
       findings.push({ file, message: `imports ${specifier}, which leaves the package: import ${SCOPE}NAME instead` });
     }
-    const other = folderOf(target);
+    const other = listedFolderOf(target, rules);
     if (allowed !== undefined && other !== undefined && other !== folder && !allowed.includes(other)) {
       findings.push({ file, message: `imports ${specifier}: ${folder}/ may not import ${other}/ (scripts/layers.ts)` });
     }
@@ -98,6 +99,12 @@ function checkImports(file: string, text: string): Finding[] {
 /** Returns the folder of a source within its package; undefined for files directly in src/. */
 function folderOf(inside: string): string | undefined {
   return /^src\/([^/]+)\//.exec(inside)?.[1];
+}
+
+/** Returns the subfolder of a source if the rules list it, and otherwise its folder. */
+function listedFolderOf(inside: string, rules: object): string | undefined {
+  const subfolder = /^src\/([^/]+\/[^/]+)\//.exec(inside)?.[1];
+  return subfolder !== undefined && Object.hasOwn(rules, subfolder) ? subfolder : folderOf(inside);
 }
 
 /** Returns the specifiers of all imports and re-exports. */

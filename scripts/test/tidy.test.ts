@@ -163,9 +163,14 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
     /leaves the package/,
   ],
   [
-    'a service that imports an API folder',
-    { 'packages/cluster/broker/src/service/x.ts': "import '../kafka/y.ts';\n" },
-    /service\/ may not import kafka\//,
+    'shared code that imports an API folder',
+    { 'packages/cluster/broker/src/requests/x.ts': "import '../kafka/y.ts';\n" },
+    /requests\/ may not import kafka\//,
+  ],
+  [
+    'a subfolder that imports its neighbour against the rules',
+    { 'packages/cluster/broker/src/access/audit/x.ts': "import '../quotas/y.ts';\n" },
+    /access\/audit\/ may not import access\/quotas\//,
   ],
   [
     'a package from npm without a decision',

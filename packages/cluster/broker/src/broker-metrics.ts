@@ -1,22 +1,22 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
 import type { GroupCoordinator, Keeper, TransactionCoordinator } from '@moldau/coordinators';
 import { isReassigning, replicationFactor } from '@moldau/metadata';
-import type { AuditLog } from './audit/audit-log.ts';
-import type { LoginGate } from './authentication/login-gate.ts';
+import type { AuditLog } from './access/audit/audit-log.ts';
+import type { LoginGate } from './access/authentication/login-gate.ts';
+import type { ClientQuotaManager } from './access/quotas/client-quota-manager.ts';
 import type { BrokerCounters, TopicCounters } from './counters.ts';
-import type { DataDirectories } from './directories/data-directories.ts';
-import type { DiskMoves } from './disk-moves/disk-moves.ts';
 import type { KafkaCounters } from './kafka/kafka-counters.ts';
 import type { MeasuredLag } from './lag/group-lag.ts';
 import { lagSamples, partitionLagSamples } from './lag/lag-metrics.ts';
-import type { Partition } from './partition/partition.ts';
-import type { ReplicaManager } from './partition/replica-manager.ts';
 import { isAtMinimum, partitionSamples } from './partition-metrics.ts';
-import type { ClientQuotaManager } from './quotas/client-quota-manager.ts';
-import type { ReplicationQuotas } from './replication/replication-quotas.ts';
+import type { DataDirectories } from './partitions/directories/data-directories.ts';
+import type { DiskMoves } from './partitions/disk-moves/disk-moves.ts';
+import type { Partition } from './partitions/partition.ts';
+import type { ReplicaManager } from './partitions/replica-manager.ts';
+import type { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
+import type { ShareDelivery } from './queues/share-delivery.ts';
+import type { SchemaValidation } from './requests/schema-validation.ts';
 import type { BrokerSeries } from './series/broker-series.ts';
-import type { SchemaValidation } from './service/schema-validation.ts';
-import type { ShareDelivery } from './share-delivery/share-delivery.ts';
 import type { Tiering } from './tiering/tiering.ts';
 
 /** Metrics of a broker under the names of Kafka's, for existing dashboards. Computed at each scrape. */

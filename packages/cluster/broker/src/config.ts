@@ -1,8 +1,8 @@
 import type { ClusterId, RecordValidator } from '@moldau/base';
 import type { CoordinatorsConfig } from '@moldau/coordinators';
 import type { LogDirectoryConfig, LogObserver } from '@moldau/log';
-import type { AuthenticationSettings, SaslConfig } from './authentication/authentication-settings.ts';
-import type { AuthorizerSettings } from './authorization/policy.ts';
+import type { AuthenticationSettings, SaslConfig } from './access/authentication/authentication-settings.ts';
+import type { AuthorizerSettings } from './access/authorization/policy.ts';
 import type { KafkaInterceptor } from './kafka/kafka-handler.ts';
 import type { KafkaLimits } from './kafka/kafka-limits.ts';
 

@@ -4,9 +4,9 @@ import { MetadataStore } from '@moldau/metadata';
 import { Broker } from './broker.ts';
 import type { BrokerConfig } from './config.ts';
 import { ControllerLink } from './controller-link/controller-link.ts';
-import { DataDirectories, type OpenDirectory } from './directories/data-directories.ts';
-import { DirectoryRoster } from './directories/directory-roster.ts';
-import { MoveLedger } from './directories/move-ledger.ts';
+import { DataDirectories, type OpenDirectory } from './partitions/directories/data-directories.ts';
+import { DirectoryRoster } from './partitions/directories/directory-roster.ts';
+import { MoveLedger } from './partitions/directories/move-ledger.ts';
 
 /**
  * Starts a broker: opens the data directories, listens, and begins the registration. Resolves when the broker listens.

@@ -17,8 +17,8 @@ import {
   ControllerService,
 } from '@moldau/proto';
 import type { BrokerCounters } from '../counters.ts';
-import type { Partition } from '../partition/partition.ts';
-import type { IsrProposal, PartitionLeader } from '../partition/partition-leader.ts';
+import type { Partition } from '../partitions/partition.ts';
+import type { IsrProposal, PartitionLeader } from '../partitions/partition-leader.ts';
 import type { Turn, TurnTask } from '../turn.ts';
 import type { ControllerLink } from './controller-link.ts';
 

@@ -27,7 +27,7 @@ import {
   RegisterBrokerRequest,
   type ReplicaReport,
 } from '@moldau/proto';
-import type { Lease } from '../partition/lease.ts';
+import type { Lease } from '../partitions/lease.ts';
 import type { ActiveController, ControllerLink } from './controller-link.ts';
 
 // States of a broker's registration:

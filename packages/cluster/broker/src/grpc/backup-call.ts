@@ -2,12 +2,12 @@ import { type MetadataOffset, RequestError, type RpcContext, type UnaryMethod } 
 import type { Heads } from '@moldau/coordinators';
 import { allowsBackups, type ClusterImage, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
 import { ControllerService, type MadeTopicResponse } from '@moldau/proto';
-import { type Access, enforce } from '../authorization/access.ts';
-import type { Action, ClusterAction } from '../authorization/permissions.ts';
+import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Action, ClusterAction } from '../access/authorization/permissions.ts';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
-import { withAudit } from '../service/forwarding/forward.ts';
-import { checkCurrent } from '../service/leadership.ts';
-import type { Services } from '../service/services.ts';
+import { withAudit } from '../requests/forwarding/forward.ts';
+import { checkCurrent } from '../requests/leadership.ts';
+import type { Services } from '../requests/services.ts';
 import { chargeMutations } from './forwarded-requests.ts';
 
 /** Longest wait for the keeper. A restore point may have to wait for a round of uploads. */

@@ -2,7 +2,7 @@
 import { type RpcHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
 import type { Heads } from '@moldau/coordinators';
 import { BackupApiService as Api, BackupKeeperService as Keeper } from '@moldau/proto';
-import type { Services } from '../service/services.ts';
+import type { Services } from '../requests/services.ts';
 import { BackupCall, type Versioned } from './backup-call.ts';
 import { forkTopic, listDeletedTopics, purgeDeletedTopic, undeleteTopic } from './fork-requests.ts';
 

@@ -2,12 +2,12 @@
 // connection is kept. A cache for all connections would answer a right guess while the lockout holds back wrong ones.
 import { type Authenticate, type Login, RpcError, utf8Encode } from '@moldau/base';
 import { type Authorization, decodeAuthorization } from '@moldau/kafka-protocol';
-import type { Authentication } from '../authentication/authentication.ts';
-import type { SaslConfig } from '../authentication/authentication-settings.ts';
-import { checkBearerToken } from '../authentication/bearer-token.ts';
-import { failureText, type LoginOutcome, sessionMs } from '../authentication/identity.ts';
-import { malformedLoginFailure } from '../authentication/login-gate.ts';
-import { IdleTable } from '../quotas/idle-table.ts';
+import type { Authentication } from '../access/authentication/authentication.ts';
+import type { SaslConfig } from '../access/authentication/authentication-settings.ts';
+import { checkBearerToken } from '../access/authentication/bearer-token.ts';
+import { failureText, type LoginOutcome, sessionMs } from '../access/authentication/identity.ts';
+import { malformedLoginFailure } from '../access/authentication/login-gate.ts';
+import { IdleTable } from '../access/quotas/idle-table.ts';
 
 const CONNECTIONS_MAX = 10_000;
 /** A credential is checked again after this time: an identity provider may have withdrawn its key. */

@@ -2,12 +2,12 @@ import { errorNumber, RequestError, type RpcHandler, unaryHandler } from '@molda
 import type { ConfigResource, ResolvedConfig } from '@moldau/metadata';
 import { ApiService, ConfigEntry, DescribedResource } from '@moldau/proto';
 import { isSecret } from '@moldau/settings';
-import type { Access } from '../authorization/access.ts';
-import { checkCount } from '../service/check-count.ts';
-import { describeResource, RESOURCES_MAX } from '../service/describe-configs.ts';
-import { Repeats } from '../service/repeats.ts';
-import type { RequestContext } from '../service/request-context.ts';
-import type { Services } from '../service/services.ts';
+import type { Access } from '../access/authorization/access.ts';
+import { checkCount } from '../requests/check-count.ts';
+import { describeResource, RESOURCES_MAX } from '../requests/describe-configs.ts';
+import { Repeats } from '../requests/repeats.ts';
+import type { RequestContext } from '../requests/request-context.ts';
+import type { Services } from '../requests/services.ts';
 
 /**
  * Handles DescribeConfigs. All brokers answer, but only the described broker knows its static settings, so other

@@ -2,7 +2,7 @@ import { errorNumber, type RpcHandler, unaryHandler } from '@moldau/base';
 import { fromAssignment, type ModernDescription, toAssignment } from '@moldau/coordinators';
 import { encodeConsumerAssignment, encodeConsumerSubscription } from '@moldau/kafka-protocol';
 import { ApiService, ConsumerGroupHeartbeatResponse, DescribeGroupResponse, GroupMember } from '@moldau/proto';
-import type { GroupsOf } from '../service/services.ts';
+import type { GroupsOf } from '../requests/services.ts';
 
 /** Handlers for groups whose coordinator assigns the partitions (KIP-848). */
 export function consumerGroupHandlers(groups: GroupsOf): RpcHandler[] {

@@ -1,6 +1,6 @@
 import { type RpcHandler, unaryHandler } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
-import type { Services } from '../service/services.ts';
+import type { Services } from '../requests/services.ts';
 
 /** Any broker names the coordinator of a group or of a transactional id. */
 export function findCoordinatorHandler({ groups, transactions }: Services): RpcHandler {

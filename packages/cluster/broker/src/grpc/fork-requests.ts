@@ -15,8 +15,8 @@ import {
   type PurgeDeletedTopicResponse,
   type UndeleteTopicRequest,
 } from '@moldau/proto';
-import { enforce } from '../authorization/access.ts';
-import { PastAccess } from '../authorization/past-access.ts';
+import { enforce } from '../access/authorization/access.ts';
+import { PastAccess } from '../access/authorization/past-access.ts';
 import type { BackupCall } from './backup-call.ts';
 
 const ONLY_TIERED = 'Only those are kept after their deletion.';

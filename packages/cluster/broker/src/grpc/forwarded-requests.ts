@@ -1,6 +1,6 @@
 import { RequestError, type RpcHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
 import { ApiService } from '@moldau/proto';
-import type { QuotaClient } from '../quotas/client-limit.ts';
+import type { QuotaClient } from '../access/quotas/client-limit.ts';
 import {
   forwardAddVoter,
   forwardAdoptPartitions,
@@ -15,15 +15,15 @@ import {
   forwardResetStorage,
   forwardUnregisterBroker,
   forwardUpdateFeatures,
-} from '../service/forwarding/cluster-changes.ts';
-import { forwardAlterConfigs } from '../service/forwarding/config-changes.ts';
-import type { Forward } from '../service/forwarding/forward.ts';
+} from '../requests/forwarding/cluster-changes.ts';
+import { forwardAlterConfigs } from '../requests/forwarding/config-changes.ts';
+import type { Forward } from '../requests/forwarding/forward.ts';
 import {
   forwardCreatePartitions,
   forwardCreateTopics,
   forwardDeleteTopics,
-} from '../service/forwarding/topic-changes.ts';
-import type { Services } from '../service/services.ts';
+} from '../requests/forwarding/topic-changes.ts';
+import type { Services } from '../requests/services.ts';
 
 /** Handlers that forward administrative requests to the active controller. */
 export function forwardedHandlers(services: Services): RpcHandler[] {

@@ -17,9 +17,9 @@ import {
   ListGroupsResponse,
   SyncGroupResponse,
 } from '@moldau/proto';
-import { checkCount } from '../service/check-count.ts';
-import type { ClientGroups } from '../service/client-groups.ts';
-import type { GroupsOf } from '../service/services.ts';
+import { checkCount } from '../requests/check-count.ts';
+import type { ClientGroups } from '../requests/client-groups.ts';
+import type { GroupsOf } from '../requests/services.ts';
 import { consumerGroupHandlers, describeAsClassic } from './consumer-group-requests.ts';
 
 /** Maximum number of offsets in one request. They fit into one batch and one append. */

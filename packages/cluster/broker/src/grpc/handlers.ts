@@ -1,5 +1,5 @@
 import type { RpcHandler, Timers } from '@moldau/base';
-import type { Services } from '../service/services.ts';
+import type { Services } from '../requests/services.ts';
 import { describeConfigsHandler } from './config-requests.ts';
 import { fetchHandler } from './fetch-stream.ts';
 import { findCoordinatorHandler } from './find-coordinator.ts';

@@ -2,12 +2,12 @@ import { type Disk, DiskError, type RpcHandler, unaryHandler } from '@moldau/bas
 import type { LogDirectory } from '@moldau/log';
 import { type ClusterImage, topicByName } from '@moldau/metadata';
 import { ApiService, LogDirInfo, type ReplicaSize } from '@moldau/proto';
-import { enforce } from '../authorization/access.ts';
-import type { Authorizer } from '../authorization/authorizer.ts';
-import type { DataDirectories } from '../directories/data-directories.ts';
-import type { MoveParts } from '../disk-moves/move-parts.ts';
-import { requestDiskMoves } from '../disk-moves/request-disk-moves.ts';
-import { withAudit } from '../service/forwarding/forward.ts';
+import { enforce } from '../access/authorization/access.ts';
+import type { Authorizer } from '../access/authorization/authorizer.ts';
+import type { DataDirectories } from '../partitions/directories/data-directories.ts';
+import type { MoveParts } from '../partitions/disk-moves/move-parts.ts';
+import { withAudit } from '../requests/forwarding/forward.ts';
+import { requestDiskMoves } from '../requests/request-disk-moves.ts';
 
 /** Handlers for the data directories. Each broker answers only for its own. */
 export function logDirHandlers(

@@ -1,9 +1,9 @@
 import { errorNumber, NO_ERROR, type RpcHandler, unaryHandler } from '@moldau/base';
 import type { TransactionEnd } from '@moldau/log';
 import { CoordinationService, type TransactionMarkers } from '@moldau/proto';
-import { checkCount } from '../service/check-count.ts';
-import type { RequestContext } from '../service/request-context.ts';
-import { MARKERS_MAX, writeMarker } from '../service/transaction-markers.ts';
+import { checkCount } from '../requests/check-count.ts';
+import type { RequestContext } from '../requests/request-context.ts';
+import { MARKERS_MAX, writeMarker } from '../requests/transaction-markers.ts';
 
 /** Takes the ends of transactions from their coordinators. */
 export function markerHandler(context: RequestContext): RpcHandler {

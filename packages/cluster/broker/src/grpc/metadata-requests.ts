@@ -8,15 +8,15 @@ import {
   topicMinInsyncZones,
 } from '@moldau/metadata';
 import { ApiService, BrokerInfo, ControllerService, MetadataResponse, PartitionInfo, TopicInfo } from '@moldau/proto';
-import { type Access, enforce } from '../authorization/access.ts';
+import { type Access, enforce } from '../access/authorization/access.ts';
 import { askController } from '../controller-link/controller-requests.ts';
-import { checkAccess, listAcls } from '../service/acls.ts';
-import { checkCount } from '../service/check-count.ts';
-import { describeClientQuotas } from '../service/client-quotas.ts';
-import { checkCurrent } from '../service/leadership.ts';
-import { Repeats } from '../service/repeats.ts';
-import { describeScramCredentials } from '../service/scram-credentials.ts';
-import type { Services } from '../service/services.ts';
+import { checkAccess, listAcls } from '../requests/acls.ts';
+import { checkCount } from '../requests/check-count.ts';
+import { describeClientQuotas } from '../requests/client-quotas.ts';
+import { checkCurrent } from '../requests/leadership.ts';
+import { Repeats } from '../requests/repeats.ts';
+import { describeScramCredentials } from '../requests/scram-credentials.ts';
+import type { Services } from '../requests/services.ts';
 
 /** Maximum wait for newer metadata. After this the client should use another broker. */
 const WAIT_MS_MAX = 1000;

@@ -1,10 +1,10 @@
 import { errorNumber, RequestError, type RpcHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
 import { MirrorApiService, type MirroredPartition, MirroredResult } from '@moldau/proto';
-import type { Access } from '../authorization/access.ts';
-import { leaderInstead } from '../service/leadership.ts';
-import { appendMirrored, describeMirrored, promoteMirrored } from '../service/mirrored-partitions.ts';
-import type { RequestContext } from '../service/request-context.ts';
-import type { Services } from '../service/services.ts';
+import type { Access } from '../access/authorization/access.ts';
+import { leaderInstead } from '../requests/leadership.ts';
+import { appendMirrored, describeMirrored, promoteMirrored } from '../requests/mirrored-partitions.ts';
+import type { RequestContext } from '../requests/request-context.ts';
+import type { Services } from '../requests/services.ts';
 
 /** The requests of copiers and of failovers. */
 export function mirrorHandlers({ requests: context, authorizer }: Services): RpcHandler[] {

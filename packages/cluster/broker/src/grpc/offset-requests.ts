@@ -6,18 +6,18 @@ import {
   type ListOffsetsItem,
   ListOffsetsResult,
 } from '@moldau/proto';
-import { type Access, enforce } from '../authorization/access.ts';
-import { checkCount } from '../service/check-count.ts';
-import { countRecords } from '../service/count-records.ts';
-import { deleteRecords } from '../service/delete-records.ts';
-import { describeProducers } from '../service/describe-producers.ts';
-import { withAudit } from '../service/forwarding/forward.ts';
-import { inTurns } from '../service/in-turns.ts';
-import { leaderInstead } from '../service/leadership.ts';
-import { findOffset, type OffsetSearch } from '../service/list-offsets.ts';
-import type { RequestContext } from '../service/request-context.ts';
-import type { Services } from '../service/services.ts';
-import { abortInPartition } from '../service/transaction-markers.ts';
+import { type Access, enforce } from '../access/authorization/access.ts';
+import { checkCount } from '../requests/check-count.ts';
+import { countRecords } from '../requests/count-records.ts';
+import { deleteRecords } from '../requests/delete-records.ts';
+import { describeProducers } from '../requests/describe-producers.ts';
+import { withAudit } from '../requests/forwarding/forward.ts';
+import { inTurns } from '../requests/in-turns.ts';
+import { leaderInstead } from '../requests/leadership.ts';
+import { findOffset, type OffsetSearch } from '../requests/list-offsets.ts';
+import type { RequestContext } from '../requests/request-context.ts';
+import type { Services } from '../requests/services.ts';
+import { abortInPartition } from '../requests/transaction-markers.ts';
 
 /**
  * Maximum number of items in one request. Offsets are searched one after the other, and each may read the disk; each

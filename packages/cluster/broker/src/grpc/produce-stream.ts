@@ -10,13 +10,13 @@ import {
   streamHandler,
 } from '@moldau/base';
 import { ApiService, type ProduceItem, type ProduceRequest, type ProduceResponse, ProduceResult } from '@moldau/proto';
-import type { Access } from '../authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
+import type { QuotaClient } from '../access/quotas/client-limit.ts';
+import type { ClientThrottle } from '../access/quotas/client-throttle.ts';
 import type { Durations } from '../durations.ts';
-import type { Partition, ProduceWait } from '../partition/partition.ts';
-import type { QuotaClient } from '../quotas/client-limit.ts';
-import type { ClientThrottle } from '../quotas/client-throttle.ts';
-import type { ConnectionBytes } from '../service/in-flight-bytes.ts';
-import { leaderInstead } from '../service/leadership.ts';
+import type { Partition, ProduceWait } from '../partitions/partition.ts';
+import type { ConnectionBytes } from '../requests/in-flight-bytes.ts';
+import { leaderInstead } from '../requests/leadership.ts';
 import {
   ACKS_ALL,
   ACKS_NONE,
@@ -25,11 +25,11 @@ import {
   type ProduceAsk,
   type ProduceOutcome,
   produce,
-} from '../service/produce.ts';
-import type { ProduceRejection } from '../service/record-rules.ts';
-import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../service/request-context.ts';
-import type { Services } from '../service/services.ts';
-import { WorkQueues } from '../service/work-queues.ts';
+} from '../requests/produce.ts';
+import type { ProduceRejection } from '../requests/record-rules.ts';
+import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../requests/request-context.ts';
+import type { Services } from '../requests/services.ts';
+import { WorkQueues } from '../requests/work-queues.ts';
 import type { TurnTask } from '../turn.ts';
 
 /**

@@ -1,10 +1,10 @@
 import { errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { decodeRecords, type ShareStateCoordinator } from '@moldau/coordinators';
 import { ShareApiService, ShareCoordinationService } from '@moldau/proto';
-import { checkCount } from '../service/check-count.ts';
-import type { Services } from '../service/services.ts';
-import { coordinatedQueues, READ_MS_MAX, withCounts } from '../share-delivery/coordinated-queues.ts';
-import type { ShareDelivery } from '../share-delivery/share-delivery.ts';
+import { coordinatedQueues, READ_MS_MAX, withCounts } from '../queues/coordinated-queues.ts';
+import type { ShareDelivery } from '../queues/share-delivery.ts';
+import { checkCount } from '../requests/check-count.ts';
+import type { Services } from '../requests/services.ts';
 
 /** Maximum number of groups that one request names. */
 const GROUPS_MAX = 10_000;

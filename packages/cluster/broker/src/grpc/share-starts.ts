@@ -1,10 +1,10 @@
 import { errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { ShareApiService, StartShareResult } from '@moldau/proto';
-import { checkCount } from '../service/check-count.ts';
-import { leaderInstead } from '../service/leadership.ts';
-import { ITEMS_PER_MESSAGE_MAX } from '../service/request-context.ts';
-import type { Services } from '../service/services.ts';
-import { type ShareDelivery, shareDenial } from '../share-delivery/share-delivery.ts';
+import { type ShareDelivery, shareDenial } from '../queues/share-delivery.ts';
+import { checkCount } from '../requests/check-count.ts';
+import { leaderInstead } from '../requests/leadership.ts';
+import { ITEMS_PER_MESSAGE_MAX } from '../requests/request-context.ts';
+import type { Services } from '../requests/services.ts';
 
 /** The calls with which a worker fixes where its group starts, before it reads. */
 export function shareStartHandlers({ authorizer, requests }: Services, share: ShareDelivery): RpcHandler[] {

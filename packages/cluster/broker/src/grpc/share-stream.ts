@@ -22,20 +22,20 @@ import {
   type ShareResult,
   type ShareSubscribe,
 } from '@moldau/proto';
-import type { Access } from '../authorization/access.ts';
-import type { ClientThrottle } from '../quotas/client-throttle.ts';
-import { leaderInstead } from '../service/leadership.ts';
-import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../service/request-context.ts';
-import type { Services } from '../service/services.ts';
-import type { OfferReceiver } from '../share-delivery/last-attempts.ts';
+import type { Access } from '../access/authorization/access.ts';
+import type { ClientThrottle } from '../access/quotas/client-throttle.ts';
+import type { OfferReceiver } from '../queues/last-attempts.ts';
 import type {
   DeliveredRecords,
   LedSharePartition,
   RecordsRequest,
   RecordsWanted,
-} from '../share-delivery/led-share-partition.ts';
-import { type ShareDelivery, shareDenial } from '../share-delivery/share-delivery.ts';
-import type { AcknowledgeType } from '../share-delivery/share-partition.ts';
+} from '../queues/led-share-partition.ts';
+import { type ShareDelivery, shareDenial } from '../queues/share-delivery.ts';
+import type { AcknowledgeType } from '../queues/share-partition.ts';
+import { leaderInstead } from '../requests/leadership.ts';
+import { ITEMS_PER_MESSAGE_MAX, type RequestContext } from '../requests/request-context.ts';
+import type { Services } from '../requests/services.ts';
 import type { TurnTask } from '../turn.ts';
 
 const SUBSCRIPTIONS_MAX = 10_000;

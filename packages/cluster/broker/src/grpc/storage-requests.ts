@@ -1,10 +1,10 @@
 import { type RpcHandler, unaryHandler } from '@moldau/base';
 import { topicUndeleteMs } from '@moldau/metadata';
 import { ApiService, type StoredPartition } from '@moldau/proto';
-import { enforce } from '../authorization/access.ts';
-import type { Partition } from '../partition/partition.ts';
-import { checkCurrent, isLedHere } from '../service/leadership.ts';
-import type { Services } from '../service/services.ts';
+import { enforce } from '../access/authorization/access.ts';
+import type { Partition } from '../partitions/partition.ts';
+import { checkCurrent, isLedHere } from '../requests/leadership.ts';
+import type { Services } from '../requests/services.ts';
 
 /** Answers from memory, so also during an outage of the bucket. */
 export function storageHandler({ authorizer, requests }: Services): RpcHandler {

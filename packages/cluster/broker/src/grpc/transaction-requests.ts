@@ -17,8 +17,8 @@ import {
   InitProducerIdResponse,
   ListTransactionsResponse,
 } from '@moldau/proto';
-import type { ClientTransactions } from '../service/client-transactions.ts';
-import type { Services } from '../service/services.ts';
+import type { ClientTransactions } from '../requests/client-transactions.ts';
+import type { Services } from '../requests/services.ts';
 
 /** Handlers for producers with transactions and for operators. */
 export function transactionHandlers({ transactions, producerIds, authorizer }: Services): RpcHandler[] {

@@ -1,8 +1,8 @@
 // The fields `authorizedOperations` of responses (KIP-430): one bit for each operation that the client may do.
 import { CLUSTER_RESOURCE } from '@moldau/metadata';
 import { type AclOperation, aclOperationCodec } from '@moldau/proto';
-import type { Access } from '../authorization/access.ts';
-import type { Permission, ResourceType } from '../authorization/permissions.ts';
+import type { Access } from '../access/authorization/access.ts';
+import type { Permission, ResourceType } from '../access/authorization/permissions.ts';
 
 /** Value for operations that the client did not request. */
 export const OPERATIONS_NOT_REQUESTED = -2_147_483_648;

@@ -1,9 +1,9 @@
 import { errorNumber, NO_ERROR, RequestError, topicNameProblem } from '@moldau/base';
 import { clusterConfig } from '@moldau/metadata';
 import { CreateTopicsRequest, NewTopic } from '@moldau/proto';
-import type { Access } from '../authorization/access.ts';
-import { forwardCreateTopics } from '../service/forwarding/topic-changes.ts';
-import { costOfCreation } from '../service/mutation-costs.ts';
+import type { Access } from '../access/authorization/access.ts';
+import { forwardCreateTopics } from '../requests/forwarding/topic-changes.ts';
+import { costOfCreation } from '../requests/mutation-costs.ts';
 import type { KafkaContext } from './kafka-context.ts';
 import type { KafkaCall } from './kafka-handler.ts';
 import { awaitServed } from './served-topics.ts';

@@ -1,6 +1,6 @@
 import { release } from '@moldau/base';
-import type { ClientThrottle } from '../quotas/client-throttle.ts';
-import type { ConnectionBytes } from '../service/in-flight-bytes.ts';
+import type { ClientThrottle } from '../access/quotas/client-throttle.ts';
+import type { ConnectionBytes } from '../requests/in-flight-bytes.ts';
 import type { KafkaCounters } from './kafka-counters.ts';
 import type { KafkaCall } from './kafka-handler.ts';
 import type { SaslSession } from './sasl-session.ts';

@@ -9,7 +9,7 @@ import {
 } from '@moldau/base';
 import type { fetch, RequestOf } from '@moldau/kafka-protocol';
 import type { ClusterImage } from '@moldau/metadata';
-import type { Partition, PartitionReader } from '../partition/partition.ts';
+import type { Partition, PartitionReader } from '../partitions/partition.ts';
 
 // Fetch sessions (KIP-227): a consumer of many partitions sends only what changes, and the response contains only what
 // is new. If the broker has dropped a session, the consumer sends one full request; nothing else is lost.

@@ -1,4 +1,4 @@
-import { IdleTable } from '../quotas/idle-table.ts';
+import { IdleTable } from '../access/quotas/idle-table.ts';
 import { ConnectionRate } from './connection-rate.ts';
 
 /** Hosts whose rates are kept. A host that was forgotten may open a second's worth of connections at once. */

@@ -10,15 +10,15 @@ import {
   type TopicId,
 } from '@moldau/base';
 import { type BrokerState, type ClusterImage, type TopicImage, topicById, topicByName } from '@moldau/metadata';
-import type { Access, Denial } from '../authorization/access.ts';
-import type { NamedAction } from '../authorization/permissions.ts';
-import type { DataDirectories } from '../directories/data-directories.ts';
-import type { Cordons } from '../disk-moves/cordons.ts';
-import type { DiskMoves } from '../disk-moves/disk-moves.ts';
-import { leaderInstead, unknownTopicHere } from '../service/leadership.ts';
-import type { RequestContext } from '../service/request-context.ts';
-import type { Services } from '../service/services.ts';
-import type { ShareDelivery } from '../share-delivery/share-delivery.ts';
+import type { Access, Denial } from '../access/authorization/access.ts';
+import type { NamedAction } from '../access/authorization/permissions.ts';
+import type { DataDirectories } from '../partitions/directories/data-directories.ts';
+import type { Cordons } from '../partitions/disk-moves/cordons.ts';
+import type { DiskMoves } from '../partitions/disk-moves/disk-moves.ts';
+import type { ShareDelivery } from '../queues/share-delivery.ts';
+import { leaderInstead, unknownTopicHere } from '../requests/leadership.ts';
+import type { RequestContext } from '../requests/request-context.ts';
+import type { Services } from '../requests/services.ts';
 
 /** Context that the handlers of the Kafka API share. */
 export interface KafkaContext extends Services {

@@ -1,5 +1,5 @@
 import type { Api, RequestOf, ResponseInput } from '@moldau/kafka-protocol';
-import type { ClientThrottle } from '../quotas/client-throttle.ts';
+import type { ClientThrottle } from '../access/quotas/client-throttle.ts';
 import { errorsIn } from './response-errors.ts';
 import type { SaslSession } from './sasl-session.ts';
 

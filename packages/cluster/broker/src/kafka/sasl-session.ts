@@ -8,11 +8,11 @@
 // are served while there is an identity that has not expired, also during a renewal.
 import { type ErrorCode, INT32_MAX } from '@moldau/base';
 import { type Api, apiVersions, type SaslMechanism, saslAuthenticate, saslHandshake } from '@moldau/kafka-protocol';
-import type { Authentication } from '../authentication/authentication.ts';
-import type { SaslConfig } from '../authentication/authentication-settings.ts';
-import { failureText, type Identity, type LoginFailure, sessionMs } from '../authentication/identity.ts';
-import { malformedLoginFailure } from '../authentication/login-gate.ts';
-import { type SaslStep, saslServer } from '../authentication/sasl-server.ts';
+import type { Authentication } from '../access/authentication/authentication.ts';
+import type { SaslConfig } from '../access/authentication/authentication-settings.ts';
+import { failureText, type Identity, type LoginFailure, sessionMs } from '../access/authentication/identity.ts';
+import { malformedLoginFailure } from '../access/authentication/login-gate.ts';
+import { type SaslStep, saslServer } from '../access/authentication/sasl-server.ts';
 import type { KafkaCounters } from './kafka-counters.ts';
 
 const LOGIN_APIS: ReadonlySet<Api> = new Set([apiVersions, saslHandshake, saslAuthenticate]);

@@ -1,9 +1,9 @@
 import type { ErrorCode } from '@moldau/base';
 import type { RequestOf, shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
-import type { Access } from '../authorization/access.ts';
-import type { ShareDelivery } from '../share-delivery/share-delivery.ts';
-import type { Acknowledgement, AcknowledgeType } from '../share-delivery/share-partition.ts';
-import type { SharedPartition } from '../share-delivery/share-sessions.ts';
+import type { Access } from '../access/authorization/access.ts';
+import type { ShareDelivery } from '../queues/share-delivery.ts';
+import type { Acknowledgement, AcknowledgeType } from '../queues/share-partition.ts';
+import type { SharedPartition } from '../queues/share-sessions.ts';
 
 type Topics = RequestOf<typeof shareFetch>['topics'] | RequestOf<typeof shareAcknowledge>['topics'];
 type Batches = Topics[number]['partitions'][number]['acknowledgementBatches'];

@@ -1,9 +1,9 @@
 import { type Ports, RequestError, type RpcHandler, type Timers, unaryHandler, yieldToIo } from '@moldau/base';
 import { ApiService, type LagPosition, LagService } from '@moldau/proto';
-import { BACKLOG_UNKNOWN, countBacklog } from '../service/backlog.ts';
-import { isLedHere } from '../service/leadership.ts';
-import { nextRecordTime, TIME_UNKNOWN } from '../service/record-times.ts';
-import type { Services } from '../service/services.ts';
+import { BACKLOG_UNKNOWN, countBacklog } from '../requests/backlog.ts';
+import { isLedHere } from '../requests/leadership.ts';
+import { nextRecordTime, TIME_UNKNOWN } from '../requests/record-times.ts';
+import type { Services } from '../requests/services.ts';
 
 /** Maximum number of partitions or positions in one request. */
 export const LAG_ITEMS_MAX = 1_000;

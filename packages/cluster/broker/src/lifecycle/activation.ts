@@ -1,7 +1,7 @@
 import { type BrokerEpoch, DiskError } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import type { ReplicaReport } from '@moldau/proto';
-import type { MetadataState } from '../authorization/access.ts';
+import type { MetadataState } from '../access/authorization/access.ts';
 import type { BrokerParts } from './broker-parts.ts';
 
 /**

@@ -13,7 +13,7 @@ import { KafkaCounters } from '../kafka/kafka-counters.ts';
 import type { KafkaListeners } from '../kafka/kafka-listeners.ts';
 import { openKafkaListeners } from '../kafka/open-kafka-listeners.ts';
 import { lagHandlers } from '../lag/lag-requests.ts';
-import type { Services } from '../service/services.ts';
+import type { Services } from '../requests/services.ts';
 import type { BrokerParts } from './broker-parts.ts';
 import type { DirectoryUpkeep } from './directory-upkeep.ts';
 

@@ -1,6 +1,6 @@
 import type { LogDirectory, PartitionLog } from '@moldau/log';
 import { topicById } from '@moldau/metadata';
-import { reasonOf } from '../directories/data-directories.ts';
+import { reasonOf } from '../partitions/directories/data-directories.ts';
 import type { BrokerParts } from './broker-parts.ts';
 
 /** Reacts to what the data directories report: flushes, failures and damaged records. */

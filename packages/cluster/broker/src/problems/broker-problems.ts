@@ -15,8 +15,8 @@ import {
   TimelineService,
   type UncheckedPart,
 } from '@moldau/proto';
-import type { Authorizer } from '../authorization/authorizer.ts';
-import { checkCurrent } from '../service/leadership.ts';
+import type { Authorizer } from '../access/authorization/authorizer.ts';
+import { checkCurrent } from '../requests/leadership.ts';
 import { Subject } from '../timeline/subject.ts';
 import type { Silence } from '../timeline/timeline-survey.ts';
 import { flappingBrokers, metadataProblems } from './metadata-rules.ts';

@@ -14,7 +14,7 @@ import {
 import { BrokerChannels } from '@moldau/coordinators';
 import type { ClusterImage } from '@moldau/metadata';
 import { ApiService, type MergedReport, type ReportCopy, ReportsService } from '@moldau/proto';
-import type { Authorizer } from '../authorization/authorizer.ts';
+import type { Authorizer } from '../access/authorization/authorizer.ts';
 import { admitReports, visibleReports } from './report-access.ts';
 import { type Entry, ReportTable } from './report-table.ts';
 

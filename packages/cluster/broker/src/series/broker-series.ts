@@ -25,8 +25,8 @@ import {
 } from '@moldau/base';
 import { BrokerChannels } from '@moldau/coordinators';
 import { ApiService, type SeriesSample, SeriesService } from '@moldau/proto';
-import type { Authorizer } from '../authorization/authorizer.ts';
-import { checkCurrent } from '../service/leadership.ts';
+import type { Authorizer } from '../access/authorization/authorizer.ts';
+import { checkCurrent } from '../requests/leadership.ts';
 import { copyHandlers, copySteps } from './copy-steps.ts';
 import { type OwnSample, type SampledParts, Sampler } from './sampler.ts';
 import { selectSeries } from './select-series.ts';

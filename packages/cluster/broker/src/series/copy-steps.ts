@@ -10,7 +10,7 @@ import {
   unaryHandler,
 } from '@moldau/base';
 import { type ReadStepsRequest, SeriesService, type StoredRow } from '@moldau/proto';
-import { checkCount } from '../service/check-count.ts';
+import { checkCount } from '../requests/check-count.ts';
 import { cellIndex, isCountScope, isScope, type Row, rowKey, type SeriesStore, STEPS_KEPT } from './series-store.ts';
 
 /** Rows in one response: under 2 MB, and a few ms of work. */

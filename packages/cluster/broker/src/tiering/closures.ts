@@ -6,7 +6,7 @@ import { type Ports, RequestError, type Timer } from '@moldau/base';
 import { type ClusterImage, partitionOf } from '@moldau/metadata';
 import { ControllerService } from '@moldau/proto';
 import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
-import type { Partition } from '../partition/partition.ts';
+import type { Partition } from '../partitions/partition.ts';
 
 const RETRY_MS = 1000;
 

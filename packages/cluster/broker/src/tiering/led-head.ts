@@ -12,8 +12,8 @@ import {
   startingAt,
   united,
 } from '@moldau/tier';
-import type { Partition } from '../partition/partition.ts';
-import type { PartitionLeader } from '../partition/partition-leader.ts';
+import type { Partition } from '../partitions/partition.ts';
+import type { PartitionLeader } from '../partitions/partition-leader.ts';
 import { KeptRecords } from './kept-records.ts';
 
 type SavedEnds = Pick<Head, 'stableEnd' | 'compactedEnd'>;

@@ -15,7 +15,7 @@ import type { LogDirectory, RefillOutcome, RefillPart } from '@moldau/log';
 import { problemOf } from '@moldau/metadata';
 import { type ClusterProblem, type RefillPlan, TierRefillsService } from '@moldau/proto';
 import { DamagedRange, RemoteLog, refillPart } from '@moldau/tier';
-import type { Partition } from '../partition/partition.ts';
+import type { Partition } from '../partitions/partition.ts';
 import { expected } from './failures.ts';
 import type { RefillPlans } from './refill-plans.ts';
 import type { TieringContext } from './tiering-context.ts';

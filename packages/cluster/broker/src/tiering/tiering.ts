@@ -4,7 +4,7 @@ import { allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
 import { type ClusterProblem, ControllerService, type PointStepRequest, PointStepResponse } from '@moldau/proto';
 import { BlobCache, Bucket, TIER_LIMITS_DEFAULT, type TierLimits } from '@moldau/tier';
 import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
-import type { Partition } from '../partition/partition.ts';
+import type { Partition } from '../partitions/partition.ts';
 import { adopt, adoptKeeperLog, chooseWholeDownloads, prepareAdoptions } from './adoption.ts';
 import { Closures } from './closures.ts';
 import { Compactions } from './compactions.ts';

@@ -1,7 +1,7 @@
 import { type KeyValueStore, type Logger, type NodeId, type Ports, type RpcHandler, unaryHandler } from '@moldau/base';
 import { type ClusterImage, LoadMeter, Timeline } from '@moldau/metadata';
 import { ApiService, type ClusterProblem, TimelineService } from '@moldau/proto';
-import type { Authorizer } from '../authorization/authorizer.ts';
+import type { Authorizer } from '../access/authorization/authorizer.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 import { BrokerEvents } from './broker-events.ts';
 import { checkEventFilter, selectEvents } from './select-events.ts';

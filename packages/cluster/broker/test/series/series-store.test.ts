@@ -1,11 +1,11 @@
 import { type SeriesFilter, seriesSetOf } from '@moldau/base';
 import { SampledRow } from '@moldau/proto';
 import { expect, test } from 'vitest';
+import { CountMemories } from '../../src/queues/count-memory.ts';
+import { QueueTally } from '../../src/queues/queue-tally.ts';
 import { selectSeries } from '../../src/series/select-series.ts';
 import { ROWS_MAX, SeriesStore, STEPS_KEPT } from '../../src/series/series-store.ts';
 import { StepSum } from '../../src/series/step-sum.ts';
-import { CountMemories } from '../../src/share-delivery/count-memory.ts';
-import { QueueTally } from '../../src/share-delivery/queue-tally.ts';
 import { idOf, topicImage } from './topic-image.ts';
 
 const image = topicImage(2);

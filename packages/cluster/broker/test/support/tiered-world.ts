@@ -20,7 +20,7 @@ import {
 } from '@moldau/proto';
 import { BatchBuilder, isControl, readBatchRecords, splitBatches } from '@moldau/records';
 import { SimObjectStore, SimRandom } from '@moldau/sim-host';
-import type { Partition } from '../../src/partition/partition.ts';
+import type { Partition } from '../../src/partitions/partition.ts';
 import { BrokerWorld } from './broker-world.ts';
 
 const TUNING = { roundMs: 400, saveMs: 400, sweepMs: 2000, mergeMs: 2000, extentBytes: 1000, pageEntries: 3 };

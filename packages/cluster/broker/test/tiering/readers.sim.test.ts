@@ -3,7 +3,7 @@ import { SHARE_STATE_TOPIC } from '@moldau/coordinators';
 import { listOffsets, offsetForLeaderEpoch } from '@moldau/kafka-protocol';
 import { ApiService, CoordinationService, MirrorApiService, ShareApiService } from '@moldau/proto';
 import { describe, expect, test, vi } from 'vitest';
-import { DiskReads } from '../../src/partition/disk-reads.ts';
+import { DiskReads } from '../../src/partitions/disk-reads.ts';
 import type { TestConsumer } from '../support/broker-world.ts';
 import { EvictedWorld, KEEPER, offsetsOf, range, recordAt } from '../support/evicted-world.ts';
 import { REJECT, ShareMember } from '../support/share-world.ts';

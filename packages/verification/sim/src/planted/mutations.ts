@@ -113,12 +113,12 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A follower joins the ISR on progress that an earlier run of its broker reported. */
   'no-broker-epoch-check': [
     {
-      file: 'cluster/broker/src/partition/partition-leader.ts',
+      file: 'cluster/broker/src/partitions/partition-leader.ts',
       find: 'joining.includes(brokerId) ?',
       replace: 'false ?',
     },
     {
-      file: 'cluster/broker/src/partition/partition-leader.ts',
+      file: 'cluster/broker/src/partitions/partition-leader.ts',
       find: 'broker.epoch !== follower.brokerEpoch',
       replace: 'false',
     },
@@ -132,7 +132,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** The high watermark ignores ISR members that are proposed but not committed. */
   'hw-from-committed-isr': [
     {
-      file: 'cluster/broker/src/partition/partition-leader.ts',
+      file: 'cluster/broker/src/partitions/partition-leader.ts',
       find: 'if (proposed === undefined) return this.#isr',
       replace: 'return this.#isr',
     },
@@ -140,7 +140,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A follower joins the ISR although it lacks the start of this leader epoch. */
   'expand-without-epoch-start-check': [
     {
-      file: 'cluster/broker/src/partition/partition-leader.ts',
+      file: 'cluster/broker/src/partitions/partition-leader.ts',
       find: 'return follower.countedEnd >= this.epochStart &&',
       replace: 'return true ||',
     },
@@ -148,7 +148,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** An ISR member that is proposed for removal no longer counts. */
   'shrink-before-commit': [
     {
-      file: 'cluster/broker/src/partition/partition-leader.ts',
+      file: 'cluster/broker/src/partitions/partition-leader.ts',
       find: 'return [...this.#isr, ...proposedIds',
       replace: 'return proposedIds ?? [...proposedIds',
     },
@@ -156,7 +156,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** The high watermark advances although the committed ISR is too small. */
   'hw-under-min-isr': [
     {
-      file: 'cluster/broker/src/partition/partition-leader.ts',
+      file: 'cluster/broker/src/partitions/partition-leader.ts',
       find: 'if (!this.hasMinIsr) return false',
       replace: '',
     },
@@ -164,7 +164,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A new follower truncates to its high watermark instead of by leader epoch (before KIP-101). */
   'truncate-to-hw': [
     {
-      file: 'cluster/broker/src/replication/replication-client.ts',
+      file: 'cluster/broker/src/partitions/replication/replication-client.ts',
       find: 'this.#replicas.set(partition, replica);',
       replace:
         'this.#replicas.set(partition, replica); return this.#change(replica, () => partition.truncateTo(partition.log.highWatermark));',
@@ -173,12 +173,12 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** The leader counts its log end offset, not its flushed end, in a `flushed` topic. */
   'ack-before-flush': [
     {
-      file: 'cluster/broker/src/partition/partition.ts',
+      file: 'cluster/broker/src/partitions/partition.ts',
       find: 'countedEnd: this.countedEnd',
       replace: 'countedEnd: this.log.endOffset',
     },
     {
-      file: 'cluster/broker/src/partition/partition.ts',
+      file: 'cluster/broker/src/partitions/partition.ts',
       find: 'setCountedEnd(this.countedEnd)',
       replace: 'setCountedEnd(this.log.endOffset)',
     },
@@ -189,7 +189,11 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   /** The copy in the target of a move stays void after the commit. */
   'moved-copy-stays-void': [
-    { file: 'cluster/broker/src/disk-moves/disk-moves.ts', find: "isVoid: copy === 'target'", replace: 'isVoid: true' },
+    {
+      file: 'cluster/broker/src/partitions/disk-moves/disk-moves.ts',
+      find: "isVoid: copy === 'target'",
+      replace: 'isVoid: true',
+    },
   ],
   /** The flushes of the source count while a move commits. */
   'move-without-hold': [{ file: 'cluster/log/src/directory/log-move.ts', find: 'freeze.isHeld = true;', replace: '' }],
@@ -200,23 +204,23 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A follower reports its log end offset, not its flushed end, in a `flushed` topic. */
   'follower-reports-unflushed-end': [
     {
-      file: 'cluster/broker/src/replication/replication-client.ts',
+      file: 'cluster/broker/src/partitions/replication/replication-client.ts',
       find: '=> partition.countedEnd',
       replace: '=> partition.log.endOffset',
     },
   ],
   /** A leader without a lease and without its in-sync followers still answers. */
   'deposed-leader-keeps-serving': [
-    { file: 'cluster/broker/src/partition/partition.ts', find: 'return !lease.fenced &&', replace: 'return true ||' },
+    { file: 'cluster/broker/src/partitions/partition.ts', find: 'return !lease.fenced &&', replace: 'return true ||' },
   ],
   /** A new leader returns an end offset that may lie below an acknowledged record. */
   'list-offsets-before-applied-hw': [
-    { file: 'cluster/broker/src/service/list-offsets.ts', find: '!leader.reachedEpochStart', replace: 'false' },
+    { file: 'cluster/broker/src/requests/list-offsets.ts', find: '!leader.reachedEpochStart', replace: 'false' },
   ],
   /** A resent batch is acknowledged before the original is replicated. */
   'duplicate-answered-before-hw': [
     {
-      file: 'cluster/broker/src/service/produce.ts',
+      file: 'cluster/broker/src/requests/produce.ts',
       find: 'if (acks === ACKS_LEADER)',
       replace:
         "if (outcome.kind === 'duplicate') return { kind: 'done', partition, baseOffset, appendTimeMs, acknowledged: 'flushed' }; if (acks === ACKS_LEADER)",
@@ -224,16 +228,16 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   /** Progress that a follower reported on an earlier subscription counts for the next one. */
   'progress-credited-to-reused-subscription': [
-    { file: 'cluster/broker/src/partition/partition-leader.ts', find: 'follower.countedEnd = undefined', replace: '' },
+    { file: 'cluster/broker/src/partitions/partition-leader.ts', find: 'follower.countedEnd = undefined', replace: '' },
   ],
   /** A slow follower is removed although only the leader remains. */
   'slow-follower-leaves-one-copy': [
-    { file: 'cluster/broker/src/partition/partition-leader.ts', find: 'isr.length >= COPIES_MIN &&', replace: '' },
+    { file: 'cluster/broker/src/partitions/partition-leader.ts', find: 'isr.length >= COPIES_MIN &&', replace: '' },
   ],
   /** A slow follower is removed although the rest has too few replicas or zones. */
   'slow-follower-leaves-below-minimum': [
     {
-      file: 'cluster/broker/src/partition/partition-leader.ts',
+      file: 'cluster/broker/src/partitions/partition-leader.ts',
       find: 'COPIES_MIN && this.#isEnough(isr)',
       replace: 'COPIES_MIN',
     },
@@ -241,19 +245,19 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A second slow follower is removed while the first is outside the ISR. */
   'two-slow-followers-leave': [
     {
-      file: 'cluster/broker/src/partition/partition-leader.ts',
+      file: 'cluster/broker/src/partitions/partition-leader.ts',
       find: 'this.#replicas.some(isOutside)',
       replace: 'false',
     },
   ],
   /** A slow follower returns without a delay. */
   'slow-follower-returns-at-once': [
-    { file: 'cluster/broker/src/partition/partition-leader.ts', find: '!isDelayed(id) &&', replace: '' },
+    { file: 'cluster/broker/src/partitions/partition-leader.ts', find: '!isDelayed(id) &&', replace: '' },
   ],
   /** A stall of the leader counts against the follower that it waits for. */
   'leader-stall-counts-as-slowness': [
     {
-      file: 'cluster/broker/src/partition/partition-leader.ts',
+      file: 'cluster/broker/src/partitions/partition-leader.ts',
       find: 'this.#straggler.excuse(stalledMs, nowMs);',
       replace: '',
     },
@@ -269,7 +273,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A deletion of records is answered as soon as the leader has done it. */
   'deletion-answered-before-followers': [
     {
-      file: 'cluster/broker/src/partition/partition-leader.ts',
+      file: 'cluster/broker/src/partitions/partition-leader.ts',
       find: 'let lowest = ownStart',
       replace: 'return ownStart; let lowest',
     },
@@ -280,7 +284,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   /** A replica in an offline data directory is replaced by an empty log. */
   'offline-replica-made-anew': [
-    { file: 'cluster/broker/src/partition/replica-manager.ts', find: '!isHere && mayBeHidden', replace: 'false' },
+    { file: 'cluster/broker/src/partitions/replica-manager.ts', find: '!isHere && mayBeHidden', replace: 'false' },
   ],
   /** An ISR takes effect with the controller's response instead of with the metadata. */
   'isr-counts-with-answer': [
@@ -400,7 +404,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** An acknowledgement is confirmed before its state is stored. */
   'share-acknowledged-before-stored': [
     {
-      file: 'cluster/broker/src/share-delivery/led-share-partition.ts',
+      file: 'cluster/broker/src/queues/led-share-partition.ts',
       find: 'this.#awaitStored(result.change, count)',
       replace: 'Promise.resolve(undefined)',
     },
@@ -619,7 +623,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
     },
   ],
   'follower-evicts': [
-    { file: 'cluster/broker/src/partition/partition.ts', find: 'evictableEnd: 0', replace: 'evictableEnd: Infinity' },
+    { file: 'cluster/broker/src/partitions/partition.ts', find: 'evictableEnd: 0', replace: 'evictableEnd: Infinity' },
   ],
   'upload-to-log-end': [
     {
@@ -671,11 +675,11 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'sweep-deletes-nothing': [{ file: 'cluster/tier/src/sweep/sweep.ts', find: '!used?.mayHave(key)', replace: 'false' }],
   'local-start-as-log-start': [
-    { file: 'cluster/broker/src/partition/history.ts', find: 'startOffset === 0 || !this.isTiered', replace: 'true' },
+    { file: 'cluster/broker/src/partitions/history.ts', find: 'startOffset === 0 || !this.isTiered', replace: 'true' },
   ],
   'time-search-ignores-bucket': [
     {
-      file: 'cluster/broker/src/partition/history.ts',
+      file: 'cluster/broker/src/partitions/history.ts',
       find: 'head.offsetForTimestamp(timestampMs, from)',
       replace: 'Promise.resolve()',
     },
@@ -744,11 +748,11 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
     { file: 'cluster/tier/src/tree/cut.ts', find: 'header.maxTimestamp > timeMs', replace: 'false' },
   ],
   'deletion-without-closure': [
-    { file: 'cluster/broker/src/partition/partition.ts', find: 'this.closure !== undefined', replace: 'false' },
+    { file: 'cluster/broker/src/partitions/partition.ts', find: 'this.closure !== undefined', replace: 'false' },
   ],
   'disks-evict-without-local-retention': [
     {
-      file: 'cluster/broker/src/partition/replica-manager.ts',
+      file: 'cluster/broker/src/partitions/replica-manager.ts',
       find: 'retentionBytes: config.localRetentionBytes,',
       replace: 'retentionBytes: config.isTiered && !isCompacted ? 0 : config.localRetentionBytes,',
     },
@@ -762,7 +766,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'past-topics-have-todays-acls': [
     {
-      file: 'cluster/broker/src/authorization/past-access.ts',
+      file: 'cluster/broker/src/access/authorization/past-access.ts',
       find: 'this.#access.policy.withAcls(this.#acls ?? [])',
       replace: 'this.#access.policy',
     },

@@ -8,18 +8,18 @@ import {
   batchCodecAt,
   batchMagicAt,
 } from '@moldau/records';
-import type { Access } from '../../authorization/access.ts';
-import type { Partition, ProduceWait } from '../../partition/partition.ts';
-import type { ClientThrottle } from '../../quotas/client-throttle.ts';
+import type { Access } from '../../access/authorization/access.ts';
+import type { ClientThrottle } from '../../access/quotas/client-throttle.ts';
+import type { Partition, ProduceWait } from '../../partitions/partition.ts';
 import {
   ACKS_NONE,
   afterAppend,
   BATCH_OVERHEAD_BYTES,
   type ProduceOutcome,
   produce as produceBatches,
-} from '../../service/produce.ts';
-import type { ProduceRejection } from '../../service/record-rules.ts';
-import { WorkQueues } from '../../service/work-queues.ts';
+} from '../../requests/produce.ts';
+import type { ProduceRejection } from '../../requests/record-rules.ts';
+import { WorkQueues } from '../../requests/work-queues.ts';
 import { type KafkaContext, LeaderHints, topicFor } from '../kafka-context.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

@@ -1,9 +1,9 @@
 import { type ErrorCode, errorNumber, type TopicId, topicNameProblem } from '@moldau/base';
 import { metadata, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
 import { isInternalTopic, type TopicImage, topicById, topicByName } from '@moldau/metadata';
-import type { Access } from '../../authorization/access.ts';
-import { checkCurrent, unknownTopic } from '../../service/leadership.ts';
-import type { RequestContext } from '../../service/request-context.ts';
+import type { Access } from '../../access/authorization/access.ts';
+import { checkCurrent, unknownTopic } from '../../requests/leadership.ts';
+import type { RequestContext } from '../../requests/request-context.ts';
 import { clusterOperations, OPERATIONS_NOT_REQUESTED, topicOperations } from '../authorized-operations.ts';
 import { createMissing } from '../auto-creation.ts';
 import { type KafkaContext, type KafkaNode, kafkaNode, liveKafkaNodes } from '../kafka-context.ts';

@@ -1,5 +1,5 @@
 import { offsetCommit } from '@moldau/kafka-protocol';
-import type { GroupsOf } from '../../service/services.ts';
+import type { GroupsOf } from '../../requests/services.ts';
 import { answeredTopics, offsetsToCommit } from '../committed-topics.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

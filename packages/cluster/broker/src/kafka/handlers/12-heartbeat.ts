@@ -1,5 +1,5 @@
 import { heartbeat } from '@moldau/kafka-protocol';
-import type { GroupsOf } from '../../service/services.ts';
+import type { GroupsOf } from '../../requests/services.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

@@ -1,9 +1,9 @@
 import { NO_ERROR } from '@moldau/base';
 import { NO_BYTES } from '@moldau/coordinators';
 import { describeGroups, type ResponseInput } from '@moldau/kafka-protocol';
-import type { ClientGroups } from '../../service/client-groups.ts';
-import { Repeats } from '../../service/repeats.ts';
-import type { GroupsOf } from '../../service/services.ts';
+import type { ClientGroups } from '../../requests/client-groups.ts';
+import { Repeats } from '../../requests/repeats.ts';
+import type { GroupsOf } from '../../requests/services.ts';
 import { groupOperations, OPERATIONS_NOT_REQUESTED } from '../authorized-operations.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,11 +1,11 @@
 import { RequestError } from '@moldau/base';
 import { deleteTopics, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
-import type { Access } from '../../authorization/access.ts';
-import { topicDeletionRejection } from '../../authorization/topic-deletion.ts';
-import { forwardDeleteTopics } from '../../service/forwarding/topic-changes.ts';
-import { costOfDeletion } from '../../service/mutation-costs.ts';
-import { findDuplicates } from '../../service/repeats.ts';
+import type { Access } from '../../access/authorization/access.ts';
+import { topicDeletionRejection } from '../../access/authorization/topic-deletion.ts';
+import { forwardDeleteTopics } from '../../requests/forwarding/topic-changes.ts';
+import { costOfDeletion } from '../../requests/mutation-costs.ts';
+import { findDuplicates } from '../../requests/repeats.ts';
 import { changeCluster, mutationRejection, outcomeAt, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,7 +1,7 @@
 import { type ErrorCode, RequestError } from '@moldau/base';
 import type { ProducerIdentity } from '@moldau/coordinators';
 import { initProducerId, type ResponseInput } from '@moldau/kafka-protocol';
-import type { Access } from '../../authorization/access.ts';
+import type { Access } from '../../access/authorization/access.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { transactionError } from '../transaction-errors.ts';

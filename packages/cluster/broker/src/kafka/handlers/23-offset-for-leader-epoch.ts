@@ -1,7 +1,7 @@
 import { type ErrorCode, errorNumber } from '@moldau/base';
 import { offsetForLeaderEpoch, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
-import type { Access } from '../../authorization/access.ts';
-import { epochFault, isLedHere, notLedHere } from '../../service/leadership.ts';
+import type { Access } from '../../access/authorization/access.ts';
+import { epochFault, isLedHere, notLedHere } from '../../requests/leadership.ts';
 import { type KafkaContext, topicFor } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

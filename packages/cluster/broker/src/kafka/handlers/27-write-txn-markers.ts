@@ -2,9 +2,9 @@ import { errorNumber, NO_ERROR } from '@moldau/base';
 import { type RequestOf, writeTxnMarkers } from '@moldau/kafka-protocol';
 import type { TransactionEnd } from '@moldau/log';
 import { topicByName } from '@moldau/metadata';
-import { checkCount } from '../../service/check-count.ts';
-import { unknownTopicHere } from '../../service/leadership.ts';
-import { MARKERS_MAX, writeMarker } from '../../service/transaction-markers.ts';
+import { checkCount } from '../../requests/check-count.ts';
+import { unknownTopicHere } from '../../requests/leadership.ts';
+import { MARKERS_MAX, writeMarker } from '../../requests/transaction-markers.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 

@@ -1,7 +1,7 @@
 import { RequestError } from '@moldau/base';
 import { createAcls } from '@moldau/kafka-protocol';
 import { aclFromKafka } from '@moldau/proto';
-import { forwardCreateAcls } from '../../service/forwarding/cluster-changes.ts';
+import { forwardCreateAcls } from '../../requests/forwarding/cluster-changes.ts';
 import { changeCluster, outcomeAt, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

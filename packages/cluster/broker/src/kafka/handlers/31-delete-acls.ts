@@ -1,7 +1,7 @@
 import { RequestError } from '@moldau/base';
 import { deleteAcls } from '@moldau/kafka-protocol';
 import { aclFilterFromKafka, aclToKafka } from '@moldau/proto';
-import { forwardDeleteAcls } from '../../service/forwarding/cluster-changes.ts';
+import { forwardDeleteAcls } from '../../requests/forwarding/cluster-changes.ts';
 import { changeCluster, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

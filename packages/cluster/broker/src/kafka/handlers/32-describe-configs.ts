@@ -3,9 +3,9 @@ import { describeConfigs, type RequestOf, type ResponseInput } from '@moldau/kaf
 import type { ResolvedConfig } from '@moldau/metadata';
 import type { ConfigType } from '@moldau/settings';
 import { isSecret } from '@moldau/settings';
-import { type Access, enforce } from '../../authorization/access.ts';
-import { describeResource, RESOURCES_MAX } from '../../service/describe-configs.ts';
-import { Repeats } from '../../service/repeats.ts';
+import { type Access, enforce } from '../../access/authorization/access.ts';
+import { describeResource, RESOURCES_MAX } from '../../requests/describe-configs.ts';
+import { Repeats } from '../../requests/repeats.ts';
 import { describeLoggers } from '../broker-loggers.ts';
 import { BROKER_LOGGER, CONFIG_SOURCES, configResourceOf, errorOutcome, successOutcome } from '../config-resources.ts';
 import type { KafkaContext } from '../kafka-context.ts';

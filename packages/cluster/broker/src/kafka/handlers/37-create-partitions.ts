@@ -1,9 +1,9 @@
 import { RequestError } from '@moldau/base';
 import { createPartitions, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import { GrowTopic } from '@moldau/proto';
-import { forwardCreatePartitions } from '../../service/forwarding/topic-changes.ts';
-import { costOfGrowth } from '../../service/mutation-costs.ts';
-import { findDuplicates } from '../../service/repeats.ts';
+import { forwardCreatePartitions } from '../../requests/forwarding/topic-changes.ts';
+import { costOfGrowth } from '../../requests/mutation-costs.ts';
+import { findDuplicates } from '../../requests/repeats.ts';
 import { changeCluster, mutationRejection, outcomeAt, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

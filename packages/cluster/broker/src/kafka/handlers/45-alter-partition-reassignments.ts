@@ -1,7 +1,7 @@
 import { RequestError } from '@moldau/base';
 import { alterPartitionReassignments, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import type { PartitionReassignment } from '@moldau/proto';
-import { forwardReassignments } from '../../service/forwarding/cluster-changes.ts';
+import { forwardReassignments } from '../../requests/forwarding/cluster-changes.ts';
 import { changeCluster, outcomeAt, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

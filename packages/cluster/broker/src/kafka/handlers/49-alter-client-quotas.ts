@@ -1,7 +1,7 @@
 import { errorNumber, RequestError } from '@moldau/base';
 import { alterClientQuotas, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import { AlterClientQuotasRequest } from '@moldau/proto';
-import { forwardAlterClientQuotas } from '../../service/forwarding/cluster-changes.ts';
+import { forwardAlterClientQuotas } from '../../requests/forwarding/cluster-changes.ts';
 import { outcomeAt } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,6 +1,6 @@
 import { NO_ERROR, RequestError } from '@moldau/base';
 import { describeUserScramCredentials } from '@moldau/kafka-protocol';
-import { describeScramCredentials } from '../../service/scram-credentials.ts';
+import { describeScramCredentials } from '../../requests/scram-credentials.ts';
 import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

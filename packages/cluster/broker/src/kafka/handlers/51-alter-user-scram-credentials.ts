@@ -1,7 +1,7 @@
 import { errorNumber, RequestError } from '@moldau/base';
 import { alterUserScramCredentials, type RequestOf } from '@moldau/kafka-protocol';
 import type { AlterScramCredentialsRequest } from '@moldau/proto';
-import { forwardAlterScramCredentials } from '../../service/forwarding/cluster-changes.ts';
+import { forwardAlterScramCredentials } from '../../requests/forwarding/cluster-changes.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { scramMechanism } from '../scram-mechanisms.ts';

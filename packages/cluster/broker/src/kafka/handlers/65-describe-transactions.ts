@@ -1,6 +1,6 @@
 import { NO_ERROR } from '@moldau/base';
 import { describeTransactions, type ResponseInput } from '@moldau/kafka-protocol';
-import { Repeats } from '../../service/repeats.ts';
+import { Repeats } from '../../requests/repeats.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,6 +1,6 @@
 import { toAssignment } from '@moldau/coordinators';
 import { consumerGroupHeartbeat } from '@moldau/kafka-protocol';
-import type { GroupsOf } from '../../service/services.ts';
+import type { GroupsOf } from '../../requests/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { clientHost } from './client-host.ts';
 import { heartbeatResponse } from './modern-groups.ts';

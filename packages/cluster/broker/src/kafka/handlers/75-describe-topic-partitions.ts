@@ -1,9 +1,9 @@
 import { errorNumber, topicNameProblem } from '@moldau/base';
 import { describeTopicPartitions, type RequestOf, type ResponseInput, ZERO_UUID } from '@moldau/kafka-protocol';
 import { type ClusterImage, isInternalTopic, type TopicImage, topicByName } from '@moldau/metadata';
-import type { Access } from '../../authorization/access.ts';
-import { checkCurrent, unknownTopic } from '../../service/leadership.ts';
-import type { RequestContext } from '../../service/request-context.ts';
+import type { Access } from '../../access/authorization/access.ts';
+import { checkCurrent, unknownTopic } from '../../requests/leadership.ts';
+import type { RequestContext } from '../../requests/request-context.ts';
 import { topicOperations } from '../authorized-operations.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,5 +1,5 @@
 import { shareGroupHeartbeat } from '@moldau/kafka-protocol';
-import type { GroupsOf } from '../../service/services.ts';
+import type { GroupsOf } from '../../requests/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { clientHost } from './client-host.ts';
 import { heartbeatResponse } from './modern-groups.ts';

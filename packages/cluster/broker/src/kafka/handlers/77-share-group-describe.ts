@@ -1,5 +1,5 @@
 import { shareGroupDescribe } from '@moldau/kafka-protocol';
-import type { GroupsOf } from '../../service/services.ts';
+import type { GroupsOf } from '../../requests/services.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { describedGroups } from './modern-groups.ts';
 

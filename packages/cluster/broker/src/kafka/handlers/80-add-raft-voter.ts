@@ -1,6 +1,6 @@
 import { formatAddress, RequestError } from '@moldau/base';
 import { addRaftVoter, type RequestOf } from '@moldau/kafka-protocol';
-import { forwardAddVoter } from '../../service/forwarding/cluster-changes.ts';
+import { forwardAddVoter } from '../../requests/forwarding/cluster-changes.ts';
 import { changeCluster, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,6 +1,6 @@
 import { RequestError } from '@moldau/base';
 import { removeRaftVoter } from '@moldau/kafka-protocol';
-import { forwardRemoveVoter } from '../../service/forwarding/cluster-changes.ts';
+import { forwardRemoveVoter } from '../../requests/forwarding/cluster-changes.ts';
 import { changeCluster, toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';

@@ -1,4 +1,4 @@
-import type { GroupsOf } from '../../service/services.ts';
+import type { GroupsOf } from '../../requests/services.ts';
 import type { KafkaHandler } from '../kafka-handler.ts';
 import { offsetCommitHandler } from './08-offset-commit.ts';
 import { offsetFetchHandler } from './09-offset-fetch.ts';

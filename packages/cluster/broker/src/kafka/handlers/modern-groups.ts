@@ -5,8 +5,8 @@ import {
   type ModernGroupType,
   type ModernHeartbeatOutcome,
 } from '@moldau/coordinators';
-import type { ClientGroups } from '../../service/client-groups.ts';
-import { Repeats } from '../../service/repeats.ts';
+import type { ClientGroups } from '../../requests/client-groups.ts';
+import { Repeats } from '../../requests/repeats.ts';
 import { groupOperations, OPERATIONS_NOT_REQUESTED } from '../authorized-operations.ts';
 import { outcomeNumber } from '../kafka-errors.ts';
 

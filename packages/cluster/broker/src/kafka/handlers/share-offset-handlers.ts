@@ -7,9 +7,9 @@ import {
   ZERO_UUID,
 } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
-import type { Access } from '../../authorization/access.ts';
-import { checkCount } from '../../service/check-count.ts';
-import { Repeats } from '../../service/repeats.ts';
+import type { Access } from '../../access/authorization/access.ts';
+import { checkCount } from '../../requests/check-count.ts';
+import { Repeats } from '../../requests/repeats.ts';
 import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
 import { outcomeNumber } from '../kafka-errors.ts';

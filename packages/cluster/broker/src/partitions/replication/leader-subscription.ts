@@ -1,0 +1,78 @@
+import type { BrokerEpoch, NodeId, Offset } from '@moldau/base';
+import { LogCursor } from '../log-cursor.ts';
+import type { Partition, PartitionReader } from '../partition.ts';
+import type { PartitionLeader } from '../partition-leader.ts';
+
+/** The stream of a subscription. */
+export interface SubscriptionOwner {
+  readonly brokerId: NodeId;
+  readonly brokerEpoch: BrokerEpoch;
+  /** Called when the subscription may have more to send. */
+  dirty(subscription: LeaderSubscription): void;
+  /** The subscription must end, because this replica no longer leads or cannot read its log. */
+  lost(subscription: LeaderSubscription, cause: 'leadership' | { readonly fault: unknown }): void;
+}
+
+/** The subscription of a follower replica whose log agrees with the leader's. Its reports count from now on. */
+export class LeaderSubscription implements PartitionReader {
+  readonly number: number;
+  readonly partition: Partition;
+  readonly leader: PartitionLeader;
+  readonly cursor: LogCursor;
+  /** Bytes that may still be pushed. One batch may exceed it. */
+  creditBytes: number;
+  /** High watermark that was sent last. */
+  sentHighWatermark: Offset;
+  /** Log start offset that was sent last. */
+  sentStart: Offset;
+  sentCleanableEnd: Offset | undefined;
+  sentKeepFrom: Offset | undefined;
+  readonly #owner: SubscriptionOwner;
+
+  constructor(
+    owner: SubscriptionOwner,
+    of: {
+      readonly number: number;
+      readonly partition: Partition;
+      readonly leader: PartitionLeader;
+      readonly position: Offset;
+      readonly creditBytes: number;
+    },
+  ) {
+    this.#owner = owner;
+    this.number = of.number;
+    this.partition = of.partition;
+    this.leader = of.leader;
+    this.creditBytes = of.creditBytes;
+    this.sentHighWatermark = of.leader.highWatermark;
+    this.sentStart = of.partition.history.deletedBelow;
+    this.sentKeepFrom = of.partition.history.keepFrom;
+    this.sentCleanableEnd = of.partition.log.bounds?.cleanableEnd;
+    const on = { read: () => owner.dirty(this), fault: (fault: unknown) => owner.lost(this, { fault }) };
+    this.cursor = new LogCursor(of.partition.log, of.position, on);
+    of.leader.attach(owner.brokerId, { source: this, brokerEpoch: owner.brokerEpoch });
+    of.partition.addFollower(this);
+  }
+
+  /** Whether the follower does not know the latest high watermark, or what it is to keep. */
+  get isBehind(): boolean {
+    if (this.leader.highWatermark > this.sentHighWatermark) return true;
+    const { history, log } = this.partition;
+    if (history.deletedBelow !== this.sentStart || history.keepFrom !== this.sentKeepFrom) return true;
+    return log.bounds?.cleanableEnd !== this.sentCleanableEnd;
+  }
+
+  moved(): void {
+    this.#owner.dirty(this);
+  }
+
+  leadershipEnded(): void {
+    this.#owner.lost(this, 'leadership');
+  }
+
+  close(): void {
+    this.cursor.close();
+    this.leader.detach(this.#owner.brokerId, this);
+    this.partition.removeFollower(this);
+  }
+}

@@ -1,0 +1,133 @@
+import { type Offset, RequestError, yieldToIo } from '@moldau/base';
+import type { ReadResult } from '@moldau/log';
+import type { QueueCounts } from '@moldau/proto';
+import { splitBatches } from '@moldau/records';
+import { HistoryUnavailable } from '../partitions/history.ts';
+import type { Partition } from '../partitions/partition.ts';
+import { withBucketDeadline } from '../requests/bucket-deadline.ts';
+import { readFault } from '../requests/fetch.ts';
+import { isAborted } from '../requests/is-aborted.ts';
+import { nextRecordTime } from '../requests/record-times.ts';
+import type { CountMemory } from './count-memory.ts';
+import { QueueTally } from './queue-tally.ts';
+import type { ShareContext } from './share-context.ts';
+import type { SharePartition, UncountedRecords } from './share-partition.ts';
+import { readBatch } from './share-readings.ts';
+
+/** Size of one read. Other work gets a turn between two reads. */
+const READ_BYTES = 256 * 1024;
+
+/** A share partition on its leader. */
+export interface CountedPartition {
+  readonly partition: Partition;
+  readonly state: SharePartition;
+  readonly isCommittedOnly: boolean;
+  readonly members: number;
+  /** Given for the series. */
+  readonly memory: CountMemory | undefined;
+}
+
+/**
+ * Counts the records of a share partition without changing its state. The delays of records that no member has reached
+ * are read from the log, for at most `readMs`.
+ *
+ * @throws RequestError
+ */
+export async function queueCounts(context: ShareContext, of: CountedPartition, readMs: number): Promise<QueueCounts> {
+  const { requests } = context;
+  const { clock } = requests;
+  const { partition, state, members, memory } = of;
+  memory?.forgetBefore(state.startOffset);
+  const deadlineMs = clock.nowMs() + readMs;
+  const tally = new QueueTally(clock.wallMs(), partition.config.retentionMs);
+  const logEnd = of.isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
+  const tail = { first: state.endOffset, end: logEnd, dueMsMin: 0, count: logEnd - state.endOffset };
+  const { locks: running, totals, rules } = state;
+  let unread = 0;
+  for (const range of [...state.count(tally), tail]) {
+    const end = Math.min(range.end, logEnd);
+    const countBefore = tally.waiting + tally.delayed;
+    let from = range.first;
+    while (from < end) {
+      from = memory?.count({ ...range, first: from, end }, tally) ?? from;
+      if (from >= end || clock.nowMs() >= deadlineMs || memory?.isFull) break;
+      // The samples of the series are not worth downloads.
+      if (memory !== undefined && partition.history.isEvicted(from)) break;
+      const read = await readFrom(context, of, { from, deadlineMs });
+      if (read === undefined) break;
+      from = await countRead(context, { read, memory }, { ...range, first: from, end }, tally);
+      await yieldToIo(context.timers);
+    }
+    if (from >= end) continue;
+    const left = Math.max(0, Math.min(end - from, range.count - (tally.waiting + tally.delayed - countBefore)));
+    unread += left;
+    if (range.dueMsMin > 0) tally.delayed += left;
+    else tally.add(from, left, 0);
+  }
+  let oldestMs = 0;
+  const times = new Map<Offset, number>();
+  for (const { offset, dueMs } of tally.oldest) {
+    const { topicId, partition: number } = partition;
+    const timeMs =
+      memory?.times.get(offset) ?? (await nextRecordTime(requests, { topicId, partition: number, offset }));
+    times.set(offset, timeMs);
+    // A record whose time lies before its sending has not waited since then.
+    const sinceMs = Math.max(dueMs, timeMs);
+    if (sinceMs > 0) oldestMs = Math.max(oldestMs, Math.round(tally.wallMs - sinceMs));
+  }
+  if (memory !== undefined) memory.times = times;
+  const { waiting, delayed, expiring } = tally;
+  const [failed, deleted] = rules.foldsDelays ? [totals.givenUp, totals.deleted] : [];
+  return { waiting, delayed, running, failed, deleted, expiring, unread, oldestMs, members };
+}
+
+/** Returns undefined if the bucket does not answer in time. @throws RequestError */
+async function readFrom(
+  { requests }: ShareContext,
+  { partition, isCommittedOnly }: CountedPartition,
+  { from, deadlineMs }: { readonly from: Offset; readonly deadlineMs: number },
+): Promise<ReadResult | undefined> {
+  // The read may end behind the range, because it has whole batches.
+  const end = isCommittedOnly ? partition.lastStableOffset : partition.highWatermark;
+  const limits = { maxBytes: READ_BYTES, end, minOneBatch: true, withAborted: isCommittedOnly };
+  try {
+    return await withBucketDeadline(requests, partition, deadlineMs, () =>
+      partition.history.readWithin(requests, from, limits),
+    );
+  } catch (error) {
+    const { code, message } = readFault(requests, partition, error);
+    if (error instanceof HistoryUnavailable || code === 'REQUEST_TIMED_OUT') return undefined;
+    throw new RequestError(code, message, { cause: error });
+  }
+}
+
+/** Adds the records of one read to the tally. Returns the offset of the next read. */
+async function countRead(
+  context: ShareContext,
+  { read, memory }: Pick<CountedPartition, 'memory'> & { readonly read: ReadResult },
+  range: UncountedRecords,
+  tally: QueueTally,
+): Promise<Offset> {
+  let known = range.first;
+  const remember = (until: Offset, due: number | 'absent'): void => {
+    memory?.add({ first: known, end: until, due });
+    known = Math.max(known, until);
+  };
+  for (const part of read.parts) {
+    for (const batch of splitBatches(part)) {
+      let from = Math.max(batch.header.baseOffset, range.first);
+      if (from >= range.end || isAborted(batch.header, read.aborted ?? [])) continue;
+      remember(from, 'absent');
+      for (const { end: until, due } of await readBatch(context, part, batch)) {
+        const count = Math.min(until, range.end) - from;
+        if (count > 0 && due !== 'absent' && due >= range.dueMsMin) tally.add(from, count, due);
+        from = Math.max(from, until);
+        remember(Math.min(from, range.end), due);
+      }
+    }
+  }
+  read.release();
+  const next = read.bytes === 0 ? range.end : read.nextOffset;
+  remember(Math.min(next, range.end), 'absent');
+  return next;
+}

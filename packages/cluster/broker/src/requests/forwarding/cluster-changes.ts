@@ -1,0 +1,189 @@
+// Changes that need one permission on the cluster. Each names its action and says what the audit log gets.
+import type { UnaryMethod } from '@moldau/base';
+import { aclText } from '@moldau/metadata';
+import {
+  type AddVoterRequest,
+  type AddVoterResponse,
+  type AdoptionResponse,
+  type AlterClientQuotasRequest,
+  type AlterClientQuotasResponse,
+  type AlterPartitionReassignmentsRequest,
+  type AlterPartitionReassignmentsResponse,
+  type AlterScramCredentialsRequest,
+  type AlterScramCredentialsResponse,
+  type BeginAdoptionRequest,
+  ControllerService,
+  type CreateAclsRequest,
+  type CreateAclsResponse,
+  type DeleteAclsRequest,
+  type DeleteAclsResponse,
+  type ElectLeadersRequest,
+  type ElectLeadersResponse,
+  type MayStopRequest,
+  type MayStopResponse,
+  type RemoveVoterRequest,
+  type RemoveVoterResponse,
+  type ResetStoreRequest,
+  type ResetStoreResponse,
+  type UnregisterBrokerRequest,
+  type UnregisterBrokerResponse,
+  type UpdateFeaturesRequest,
+  type UpdateFeaturesResponse,
+} from '@moldau/proto';
+import { enforce } from '../../access/authorization/access.ts';
+import type { ClusterAction } from '../../access/authorization/permissions.ts';
+import { askController, type ControllerAccess, changeMetadata } from '../../controller-link/controller-requests.ts';
+import { checkAuthorizer } from '../acls.ts';
+import { type Change, type Forward, withAudit } from './forward.ts';
+
+export const forwardCreateAcls: Forward<CreateAclsRequest, CreateAclsResponse> = withAuthorizer(
+  onCluster('createAcls', ControllerService.createAcls, changeMetadata, ({ acls }, response) =>
+    acls.map((acl, index) => ({ resource: aclText(acl), outcome: response?.outcomes[index] })),
+  ),
+);
+
+export const forwardDeleteAcls: Forward<DeleteAclsRequest, DeleteAclsResponse> = withAuthorizer(
+  onCluster('deleteAcls', ControllerService.deleteAcls, changeMetadata, ({ filters }, response) =>
+    filters.flatMap((filter, index) => {
+      const { acls = [], outcome } = response?.results[index] ?? {};
+      const resources = acls.length > 0 ? acls.map(aclText) : [`filter ${JSON.stringify(filter)}`];
+      return resources.map((resource) => ({ resource, outcome }));
+    }),
+  ),
+);
+
+export const forwardAlterScramCredentials: Forward<AlterScramCredentialsRequest, AlterScramCredentialsResponse> =
+  onCluster(
+    'alterUsers',
+    ControllerService.alterScramCredentials,
+    changeMetadata,
+    ({ deletions, upsertions }, response) => {
+      const outcomes = new Map(response?.outcomes.map(({ user, outcome }) => [user, outcome]));
+      return [...deletions, ...upsertions].map(({ user, mechanism }, index) => ({
+        resource: `user ${user}: ${index < deletions.length ? 'delete' : 'set'} scram-${mechanism}`,
+        outcome: outcomes.get(user),
+      }));
+    },
+  );
+
+export const forwardAlterClientQuotas: Forward<AlterClientQuotasRequest, AlterClientQuotasResponse> = onCluster(
+  'alterQuotas',
+  ControllerService.alterClientQuotas,
+  changeMetadata,
+  ({ alterations, validateOnly }, response) =>
+    (validateOnly ? [] : alterations).map(({ entity, changes }, index) => {
+      const of = entity.map(({ type, name = '(default)' }) => `${type} ${name}`);
+      const values = changes.map(({ key, value }) => (value === undefined ? `reset ${key}` : `set ${key}=${value}`));
+      return { resource: `${of.join(', ')}: ${values.join(', ')}`, outcome: response?.outcomes[index] };
+    }),
+);
+
+export const forwardReassignments: Forward<AlterPartitionReassignmentsRequest, AlterPartitionReassignmentsResponse> =
+  onCluster(
+    'reassignPartitions',
+    ControllerService.alterPartitionReassignments,
+    changeMetadata,
+    ({ reassignments }, response) =>
+      reassignments.map(({ topic, partition }, index) => ({
+        resource: `partition ${topic}-${partition}`,
+        outcome: response?.outcomes[index],
+      })),
+  );
+
+export const forwardElectLeaders: Forward<ElectLeadersRequest, ElectLeadersResponse> = onCluster(
+  'electLeaders',
+  ControllerService.electLeaders,
+  changeMetadata,
+  ({ partitions, unclean }, response) => {
+    if (!unclean) return [{ resource: `preferred leaders of ${partitions.length || 'all'} partitions` }];
+    return partitions.map(({ topic, partition }, index) => ({
+      resource: `unclean leader of ${topic}-${partition}`,
+      outcome: response?.outcomes[index],
+    }));
+  },
+);
+
+export const forwardAdoptPartitions: Forward<BeginAdoptionRequest, AdoptionResponse> = onCluster(
+  'adoptPartitions',
+  ControllerService.beginAdoption,
+  changeMetadata,
+  ({ partitions }, response) =>
+    partitions.map(({ topic, partition }, index) => ({
+      resource: `partition ${topic}-${partition}`,
+      outcome: response?.outcomes[index],
+    })),
+);
+
+export const forwardResetStorage: Forward<ResetStoreRequest, ResetStoreResponse> = onCluster(
+  'resetStorage',
+  ControllerService.resetStore,
+  changeMetadata,
+  ({ storeId }) => [{ resource: `store ${storeId}` }],
+);
+
+export const forwardUpdateFeatures: Forward<UpdateFeaturesRequest, UpdateFeaturesResponse> = onCluster(
+  'updateFeatures',
+  ControllerService.updateFeatures,
+  changeMetadata,
+  ({ name, level, validateOnly }) => (validateOnly ? [] : [{ resource: `feature ${name}=${level}` }]),
+);
+
+export const forwardUnregisterBroker: Forward<UnregisterBrokerRequest, UnregisterBrokerResponse> = onCluster(
+  'unregisterBroker',
+  ControllerService.unregisterBroker,
+  changeMetadata,
+  ({ brokerId }) => [{ resource: `broker ${brokerId}` }],
+);
+
+export const forwardMayStop: Forward<MayStopRequest, MayStopResponse> = onCluster(
+  'reserveStop',
+  ControllerService.mayStop,
+  askController,
+  // A no changes nothing, and a waiting client gets many.
+  ({ nodeId, validateOnly }, response) =>
+    validateOnly || response?.allowed === false ? [] : [{ resource: `node ${nodeId}` }],
+);
+
+// Voters are not part of the metadata. The quorum answers when the change is complete.
+
+export const forwardAddVoter: Forward<AddVoterRequest, AddVoterResponse> = onCluster(
+  'addVoter',
+  ControllerService.addVoter,
+  askController,
+  ({ nodeId }) => [{ resource: `controller ${nodeId}` }],
+);
+
+export const forwardRemoveVoter: Forward<RemoveVoterRequest, RemoveVoterResponse> = onCluster(
+  'removeVoter',
+  ControllerService.removeVoter,
+  askController,
+  ({ nodeId }) => [{ resource: `controller ${nodeId}` }],
+);
+
+function onCluster<Request, Response>(
+  action: ClusterAction,
+  method: UnaryMethod<Request, Response>,
+  send: (
+    controllers: ControllerAccess,
+    to: UnaryMethod<Request, Response>,
+    request: Request,
+    timeoutMs?: number,
+  ) => Promise<Response>,
+  changesOf: (request: Request, response: Response | undefined) => readonly Omit<Change, 'action'>[],
+): Forward<Request, Response> {
+  return async ({ services, access, timeoutMs }, request) => {
+    enforce(access.clusterRejection(action));
+    return await withAudit(
+      access,
+      () => send(services, method, request, timeoutMs),
+      (response) => changesOf(request, response).map((change) => ({ ...change, action })),
+    );
+  };
+}
+
+function withAuthorizer<Request, Response>(forward: Forward<Request, Response>): Forward<Request, Response> {
+  return async (by, request) => {
+    checkAuthorizer(by.access);
+    return await forward(by, request);
+  };
+}

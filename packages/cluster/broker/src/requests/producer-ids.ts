@@ -1,0 +1,68 @@
+import { type BrokerEpoch, type NodeId, type ProducerId, RequestError, RpcError } from '@moldau/base';
+import { AllocateProducerIdsRequest, ControllerService } from '@moldau/proto';
+import { type Access, enforce } from '../access/authorization/access.ts';
+import type { ControllerLink } from '../controller-link/controller-link.ts';
+
+const ALLOCATE_TIMEOUT_MS = 5000;
+
+/** Assigns producer ids from blocks that the controller grants to this run of the broker. Each id is assigned once. */
+export class ProducerIds {
+  readonly #link: ControllerLink;
+  readonly #nodeId: NodeId;
+  readonly #brokerEpoch: () => BrokerEpoch | undefined;
+  readonly #restoreId: () => string;
+  /** A block from before a restore has ids that producers of the old cluster may still use. */
+  #restoreIdOfBlock = '';
+  #next: ProducerId = 0;
+  #end: ProducerId = 0;
+  #allocating: Promise<void> | undefined;
+
+  constructor(
+    link: ControllerLink,
+    nodeId: NodeId,
+    brokerEpoch: () => BrokerEpoch | undefined,
+    restoreId: () => string,
+  ) {
+    this.#restoreId = restoreId;
+    this.#link = link;
+    this.#nodeId = nodeId;
+    this.#brokerEpoch = brokerEpoch;
+  }
+
+  /** Returns an id for a client without transactions. @throws RequestError */
+  async takeFor(access: Access): Promise<ProducerId> {
+    enforce(access.producerIdRejection());
+    return await this.take();
+  }
+
+  /** @throws RequestError REQUEST_TIMED_OUT when the controller grants no ids now */
+  async take(): Promise<ProducerId> {
+    while (this.#next >= this.#end || this.#restoreIdOfBlock !== this.#restoreId()) {
+      this.#allocating ??= this.#allocate().finally(() => {
+        this.#allocating = undefined;
+      });
+      await this.#allocating;
+    }
+    return this.#next++;
+  }
+
+  async #allocate(): Promise<void> {
+    const brokerEpoch = this.#brokerEpoch();
+    if (brokerEpoch === undefined)
+      throw new RequestError('REQUEST_TIMED_OUT', 'this broker is not registered yet; try again');
+    const request = AllocateProducerIdsRequest.create({ brokerId: this.#nodeId, brokerEpoch });
+    const restoreId = this.#restoreId();
+    try {
+      const block = await this.#link.call(ControllerService.allocateProducerIds, request, ALLOCATE_TIMEOUT_MS);
+      this.#restoreIdOfBlock = restoreId;
+      this.#next = block.firstProducerId;
+      this.#end = block.firstProducerId + block.count;
+    } catch (error) {
+      if (!(error instanceof RpcError)) throw error;
+      // If the controller has granted a block, its ids are lost, which is harmless.
+      throw new RequestError('REQUEST_TIMED_OUT', 'the controller did not grant producer ids; try again', {
+        cause: error,
+      });
+    }
+  }
+}

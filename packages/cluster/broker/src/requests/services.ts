@@ -1,0 +1,38 @@
+import type { Heads } from '@moldau/coordinators';
+import type { AuditLog } from '../access/audit/audit-log.ts';
+import type { Authentication } from '../access/authentication/authentication.ts';
+import type { Caller } from '../access/authorization/access.ts';
+import type { Authorizer } from '../access/authorization/authorizer.ts';
+import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
+import type { ControllerLink } from '../controller-link/controller-link.ts';
+import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
+import type { Durations } from '../durations.ts';
+import type { ClientGroups } from './client-groups.ts';
+import type { ClientTransactions } from './client-transactions.ts';
+import type { Departures } from './departures.ts';
+import type { InFlightBytes } from './in-flight-bytes.ts';
+import type { ProducerIds } from './producer-ids.ts';
+import type { RequestContext } from './request-context.ts';
+
+/** The services behind the gRPC API and the Kafka API. */
+export interface Services {
+  readonly requests: RequestContext;
+  readonly authentication: Authentication;
+  readonly authorizer: Authorizer;
+  readonly audit: AuditLog;
+  readonly inFlight: InFlightBytes;
+  /** How long batches that arrive by gRPC take. */
+  readonly produceDurations: Durations;
+  readonly quotas: ClientQuotaManager;
+  readonly observer: MetadataObserver;
+  readonly link: ControllerLink;
+  readonly heads: Heads;
+  readonly departures: Departures;
+  readonly producerIds: ProducerIds;
+  readonly groups: GroupsOf;
+  /** @throws RequestError as {@link Authorizer.admit} does */
+  readonly transactions: (caller: Caller) => ClientTransactions;
+}
+
+/** Returns the groups for one request. @throws RequestError as {@link Authorizer.admit} does */
+export type GroupsOf = (caller: Caller) => ClientGroups;

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { BrokerWorld } from '../support/broker-world.ts';
+
+test('metadata stream: a rejection is logged once, is shown in the health, and ends when the controller accepts', async () => {
+  const world = new BrokerWorld('rejected feed');
+  await world.settle(world.controller.open());
+  world.controller.feedRejection = 'It comes from another history.';
+  const broker = await world.startBroker(1);
+  await world.run(10_000);
+  const health = broker.health().find(({ name }) => name === 'metadata');
+  expect(health).toMatchObject({ ok: false, detail: 'It comes from another history.' });
+  const warnings = world.ring.lines().filter((line) => line.includes('refuses to send metadata'));
+  expect(warnings).toHaveLength(1);
+  expect(warnings[0]).toMatch(/warn .*another history/);
+  world.controller.feedRejection = undefined;
+  await world.until(() => broker.health().every(({ ok }) => ok));
+});

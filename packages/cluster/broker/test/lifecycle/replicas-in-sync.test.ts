@@ -1,0 +1,20 @@
+import { applyBatch, EMPTY_IMAGE } from '@moldau/metadata';
+import { type MetadataRecord, PartitionRecord } from '@moldau/proto';
+import { expect, test } from 'vitest';
+import { replicasInSync } from '../../src/replicas-in-sync.ts';
+
+test.each([
+  ['in the ISR', { isr: [2, 1], leader: 2 }, 'in sync'],
+  ['behind its leader', { isr: [2], leader: 2 }, 'not in the ISR of t/0'],
+  ['without a leader, as at a cold start', { elr: [2], leader: -1 }, 'in sync'],
+  ['added by a reassignment', { isr: [2], leader: 2, addingReplicas: [1] }, 'in sync'],
+])('replicas in sync: a replica that is %s', (_, state, detail) => {
+  const replicas = [1, 2].map((brokerId) => ({ brokerId, directoryId: '', incarnationId: '' }));
+  const records: MetadataRecord[] = [
+    { record: { kind: 'topic', value: { topicId: 'id', name: 't' } } },
+    { record: { kind: 'partition', value: PartitionRecord.create({ topicId: 'id', replicas, ...state }) } },
+  ];
+  const { image } = applyBatch(EMPTY_IMAGE, { version: 1, records, timestampMs: 0 }, { offset: 1, epoch: 1 });
+  expect(replicasInSync(image, 1)).toEqual({ name: 'replicas', ok: detail === 'in sync', detail });
+  expect(replicasInSync(image, 3).ok).toBe(true);
+});

@@ -1,0 +1,157 @@
+import { errorNumber } from '@moldau/base';
+import { partitionOf } from '@moldau/metadata';
+import { expect, test } from 'vitest';
+import { BrokerWorld, batchOf } from '../../support/broker-world.ts';
+
+/* The simulated disk has the size that a test sets, so no real disk is filled. */
+
+const LOG = { freeBytesMin: 20_000, checkpointBytes: 4_000, checkpointMs: 50, tailBytesMax: 1_000 };
+const VALUE = 'x'.repeat(500);
+const STORAGE_ERROR = errorNumber('KAFKA_STORAGE_ERROR');
+
+async function open(seed: string): Promise<[BrokerWorld, string]> {
+  const world = new BrokerWorld(seed, { log: LOG });
+  await world.open(3);
+  const topicId = world.controller.createTopic('t', [[1, 2, 3]], { 'retention.ms': '-1' });
+  await world.until(() => world.replica(1, topicId)?.serves === true);
+  return [world, topicId];
+}
+
+/** Limits the disk to its current content and this many more bytes. */
+function leave(world: BrokerWorld, id: number, bytes: number): void {
+  const { disk } = world.node(id);
+  disk.capacityBytes = disk.files().reduce((sum, { size }) => sum + size, 0) + bytes;
+}
+
+async function readAll(world: BrokerWorld, id: number, topicId: string, count: number): Promise<void> {
+  const consumer = world.consumer(id);
+  consumer.subscribe(topicId, { offset: 0 });
+  await world.until(() => consumer.count() === count);
+}
+
+/** Sends to this broker until it rejects. Returns the number of acknowledged records and the last error message. */
+async function fill(world: BrokerWorld, id: number, topicId: string): Promise<{ kept: number; rejection: string }> {
+  const producer = world.producer(id);
+  for (let kept = 0; kept < 200; kept++) {
+    const { errorCode, message } = await producer.produce(topicId, [VALUE], { timeoutMs: 60_000 });
+    if (errorCode === STORAGE_ERROR) return { kept, rejection: message };
+    if (errorCode !== 0) return { kept, rejection: `error ${errorCode}` };
+  }
+  throw new Error('the broker accepts everything');
+}
+
+/**
+ * Checks that all acknowledged records are there, and at most one more per change of the leader: it was in flight, and
+ * its producer sends it again.
+ */
+function endOf(world: BrokerWorld, id: number, topicId: string, kept: number, handovers: number): number {
+  const end = world.replica(id, topicId)?.flushedEnd ?? -1;
+  expect(end).toBeGreaterThanOrEqual(kept);
+  expect(end).toBeLessThanOrEqual(kept + handovers);
+  return end;
+}
+
+test('full disk: the leader hands over, and joins the ISR again when there is space', async () => {
+  const [world, topicId] = await open('leader is full');
+  leave(world, 1, 60_000);
+  const { kept } = await fill(world, 1, topicId);
+  expect(kept).toBeGreaterThan(10);
+  await world.until(() => world.replica(2, topicId)?.serves === true, 100);
+  const producer = world.producer(2);
+  for (let batch = 0; batch < 20; batch++)
+    expect(await producer.produce(topicId, [VALUE])).toMatchObject({ errorCode: 0 });
+  // While no records arrive, the replica has all of them, but it still could not accept the next one.
+  await world.run(10_000);
+  expect(world.replica(2, topicId)).toMatchObject({ serves: true, isr: [2, 3] });
+  const end = endOf(world, 2, topicId, kept + 20, 1);
+  await readAll(world, 2, topicId, end);
+  leave(world, 1, Infinity);
+  await world.until(() => world.replica(2, topicId)?.isr.length === 3);
+  expect(world.replica(1, topicId)).toMatchObject({ flushedEnd: end });
+});
+
+test('full disk: a disk filled by other programs is detected without a rejected record', async () => {
+  const [world, topicId] = await open('filled by others');
+  const producer = world.producer(1);
+  await producer.produce(topicId, [VALUE]);
+  leave(world, 1, 15_000);
+  await world.until(() => world.replica(2, topicId)?.serves === true, 3_000);
+  expect(world.replica(2, topicId)?.isr).toEqual([2, 3]);
+});
+
+test('full disk: with all disks full, one leader stays, explains what to do, and accepts records when there is space', async () => {
+  const [world, topicId] = await open('all are full');
+  const { controller } = world;
+  for (const id of [1, 2, 3]) leave(world, id, 60_000);
+  const leaderId = (): number => partitionOf(controller.image, topicId, 0)?.leader ?? -1;
+  let kept = 0;
+  let rejection = '';
+  for (let leaders = 0; leaders < 3; leaders++) {
+    const filled = await fill(world, leaderId(), topicId);
+    kept += filled.kept;
+    rejection = filled.rejection;
+    await world.run(2_000);
+  }
+  expect(rejection).toBe('/data/log is full: less than 20000 bytes are free. Free some space or add a broker');
+  const epoch = partitionOf(controller.image, topicId, 0)?.leaderEpoch;
+  await world.run(20_000);
+  expect(partitionOf(controller.image, topicId, 0)?.leaderEpoch).toBe(epoch);
+  await readAll(world, leaderId(), topicId, endOf(world, leaderId(), topicId, kept, 2));
+  for (const id of [1, 2, 3]) leave(world, id, Infinity);
+  await world.until(() => world.replica(leaderId(), topicId)?.isr.length === 3);
+  expect(await world.producer(leaderId()).produce(topicId, [VALUE])).toMatchObject({ errorCode: 0 });
+});
+
+test('full disk: a completely full disk stops its broker, but no acknowledged record is lost', async () => {
+  const [world, topicId] = await open('nothing left');
+  const producer = world.producer(1);
+  for (let batch = 0; batch < 20; batch++) await producer.produce(topicId, [VALUE]);
+  leave(world, 3, 0);
+  const correlation = producer.send(topicId, batchOf([VALUE]));
+  await expect(producer.answer(correlation)).rejects.toThrow('ENOSPC');
+  world.failures.length = 0;
+  expect(await producer.answer(correlation)).toMatchObject({ errorCode: 0 });
+  expect(world.replica(1, topicId)?.isr).toEqual([1, 2]);
+  await readAll(world, 1, topicId, 21);
+  leave(world, 3, Infinity);
+  await world.startBroker(3);
+  await world.until(() => world.replica(1, topicId)?.isr.length === 3);
+  expect(world.replica(3, topicId)).toMatchObject({ flushedEnd: 21, startOffset: 0 });
+});
+
+test('full disk: a follower leaves the ISR at once, and joins it again when there is space', async () => {
+  const [world, topicId] = await open('follower is full');
+  const producer = world.producer(1);
+  leave(world, 3, 60_000);
+  for (let batch = 0; batch < 100; batch++)
+    expect(await producer.produce(topicId, [VALUE], { timeoutMs: 500 })).toMatchObject({ errorCode: 0 });
+  let rejected = 0;
+  world.ring.onEvent('records from the leader were rejected', () => rejected++);
+  await world.run(10_000);
+  expect(world.replica(1, topicId)?.isr).toEqual([1, 2]);
+  expect(rejected).toBe(0);
+  leave(world, 3, Infinity);
+  await world.until(() => world.replica(1, topicId)?.isr.length === 3);
+  expect(world.replica(3, topicId)).toMatchObject({ flushedEnd: 100 });
+});
+
+test('full disk: brokers that share a full disk are not damaged and keep their records', async () => {
+  const [world, topicId] = await open('shared disk');
+  const producer = world.producer(1);
+  for (let batch = 0; batch < 20; batch++) await producer.produce(topicId, [VALUE]);
+  for (const id of [1, 2, 3]) leave(world, id, 0);
+  producer.send(topicId, batchOf([VALUE]));
+  await expect(world.until(() => false, 3000)).rejects.toThrow('ENOSPC');
+  for (const id of [1, 2, 3]) {
+    world.kill(id);
+    leave(world, id, Infinity);
+  }
+  world.failures.length = 0;
+  await world.run(6000);
+  for (const id of [1, 2, 3]) await world.startBroker(id);
+  await world.until(() => [1, 2, 3].some((id) => world.replica(id, topicId)?.isr.length === 3));
+  for (const id of [1, 2, 3]) {
+    expect(world.controller.image.brokers.get(id)?.directories[0]?.verdict).toBe('crashed-intact');
+    expect(world.replica(id, topicId)?.flushedEnd).toBeGreaterThanOrEqual(20);
+  }
+});

@@ -1,0 +1,234 @@
+import { present } from '@moldau/base';
+import { SHARE_RECORDS, ShareState, type ShareStateValue } from '@moldau/coordinators';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { QueueTally } from '../../src/queues/queue-tally.ts';
+import { SharePartition, type ShareRules } from '../../src/queues/share-partition.ts';
+
+const KEY = { groupId: 'g', topicId: 'AAAAAAAAAAAAAAAAAAAAAQ', partition: 0 };
+const RULES: ShareRules = { lockMs: 1e9, deliveriesMax: 1000, locksMax: 500, hasDeadLetters: false, foldsDelays: true };
+const EMPTY = { snapshotEpoch: 0, stateEpoch: 7, leaderEpoch: 1, sequence: 0, startOffset: 0, batches: [] };
+
+/** A leader and a coordinator on a log, which is a list of due times in batches of one size. */
+class Queue {
+  readonly log: (number | 'absent')[] = [];
+  readonly stored = new ShareState(EMPTY);
+  leader = new SharePartition(RULES, EMPTY);
+  wallMs = 1000;
+  recordsRead = 0;
+  bytesWritten = 0;
+  readonly #batchSize: number;
+  #sequence = 0;
+
+  constructor(batchSize: number) {
+    this.#batchSize = batchSize;
+  }
+
+  get now(): { readonly ms: number; readonly wallMs: number } {
+    return { ms: 0, wallMs: this.wallMs };
+  }
+
+  /** Reads one batch as a leader does. Returns the acquired offsets; undefined if there is nothing to read. */
+  take(recordsMax: number, prefersRestored = false): number[] | undefined {
+    const starts = [this.leader.next(this.now), this.leader.nextRestored(this.now)];
+    const first = (prefersRestored ? starts.reverse() : starts).find((each) => (each ?? Infinity) < this.log.length);
+    if (first === undefined) return undefined;
+    const base = first - (first % this.#batchSize);
+    const end = Math.min(base + this.#batchSize, this.log.length);
+    if (!this.leader.hasRead(base, end)) {
+      this.recordsRead += end - base;
+      const records = this.log.slice(base, end).map((due, index) => ({ end: base + index + 1, due }));
+      this.leader.read(
+        base,
+        records.filter(({ due }, index) => records[index + 1]?.due !== due),
+      );
+    }
+    const acquired = this.leader.acquire('m', { first, end, recordsMax }, this.now);
+    return acquired.flatMap((each) => Array.from({ length: each.end - each.first }, (_, index) => each.first + index));
+  }
+
+  finish(offset: number, type: 'accept' | 'release' | 'reject' = 'accept', dueMs = 0): void {
+    const { error } = this.leader.acknowledge('m', [{ first: offset, end: offset + 1, type, dueMs }], this.now);
+    if (error !== undefined) throw new Error(error);
+  }
+
+  /** Accepts all records that are due, and returns them. */
+  drain(): number[] {
+    const done: number[] = [];
+    for (let taken = this.take(100); taken !== undefined; taken = this.take(100)) {
+      for (const offset of taken) this.finish(offset);
+      done.push(...taken);
+    }
+    return done;
+  }
+
+  store(): void {
+    this.leader.touch();
+    const changes = present(this.leader.changes(), 'a change');
+    const change = this.stored.change({ ...EMPTY, sequence: ++this.#sequence }, changes);
+    const { key, value } = SHARE_RECORDS.encode({ ...change, key: KEY });
+    this.bytesWritten = value?.length ?? 0;
+    this.stored.apply({ ...change, value: present(SHARE_RECORDS.decode(key, value)?.value ?? undefined, 'a value') });
+    this.leader.stored(changes);
+  }
+
+  failOver(): void {
+    this.leader = new SharePartition(RULES, this.stored.value);
+    this.recordsRead = 0;
+  }
+
+  /** Number of records below the end offset that are neither done nor acquired, read from the log where necessary. */
+  open(): number {
+    const tally = new QueueTally(this.wallMs);
+    const uncounted = this.leader.count(tally).flatMap(({ first, end, dueMsMin }) => {
+      return this.log.slice(first, end).filter((due) => due !== 'absent' && due >= dueMsMin);
+    });
+    return tally.waiting + tally.delayed + uncounted.length;
+  }
+}
+
+const step = fc.record({
+  kind: fc.constantFrom(
+    ...(['send', 'send', 'take', 'take', 'take', 'take', 'accept', 'accept', 'accept', 'accept'] as const),
+    ...(['retry', 'reject', 'pass', 'pass', 'store', 'store', 'fail over', 'step back'] as const),
+  ),
+  number: fc.nat(1000),
+  delays: fc.array(fc.oneof(fc.constantFrom(0, 'absent' as const), fc.nat(300), fc.nat(300)), { maxLength: 8 }),
+});
+
+test('delayed runs: no record is early, lost, or delivered after its end was stored', () => {
+  let restored = 0;
+  fc.assert(
+    fc.property(fc.integer({ min: 1, max: 6 }), fc.array(step, { maxLength: 200, size: 'max' }), (batchSize, steps) => {
+      const queue = new Queue(batchSize);
+      let held: number[] = [];
+      let [ended, endedInStore] = [new Set<number>(), new Set<number>()];
+      let [rejected, rejectedInStore] = [0, 0];
+      const check = (offsets: readonly number[]): void => {
+        const isWrong = (offset: number): boolean =>
+          ended.has(offset) || held.includes(offset) || !(Number(queue.log[offset]) <= latestMs);
+        expect(offsets.filter(isWrong)).toEqual([]);
+      };
+      let latestMs = queue.wallMs;
+      for (const { kind, number, delays } of steps) {
+        if (kind === 'send')
+          queue.log.push(...delays.map((each) => (each === 'absent' || each === 0 ? each : queue.wallMs + each)));
+        else if (kind === 'pass') queue.wallMs += number % 60;
+        else if (kind === 'step back') queue.wallMs = Math.max(1, queue.wallMs - (number % 40));
+        else if (kind === 'take') {
+          const taken = queue.take(1 + (number % 4), number % 3 === 0) ?? [];
+          check(taken);
+          held.push(...taken);
+        } else if (kind === 'store') {
+          queue.store();
+          [endedInStore, rejectedInStore] = [new Set(ended), rejected];
+        } else if (kind === 'fail over') {
+          queue.failOver();
+          [held, ended, rejected] = [[], new Set(endedInStore), rejectedInStore];
+          restored += queue.stored.value.batches.filter(({ state }) => state === 'delayed').length;
+        } else {
+          const [offset] = held.splice(number % Math.max(1, held.length), 1);
+          if (offset === undefined) continue;
+          queue.finish(offset, kind === 'retry' ? 'release' : kind, queue.wallMs + (number % 50));
+          if (kind !== 'retry') ended.add(offset);
+          if (kind === 'reject') rejected++;
+        }
+        latestMs = Math.max(latestMs, queue.wallMs);
+        const known = queue.log.slice(0, queue.leader.endOffset).filter((due) => due !== 'absent').length;
+        if (queue.open() !== known - ended.size - held.length) expect.unreachable('the counts differ');
+      }
+      expect(queue.leader.totals.givenUp).toBe(rejected);
+      for (const offset of held.splice(0)) queue.finish(offset, 'release');
+      latestMs = queue.wallMs = 1e6;
+      const rest = queue.drain();
+      check(rest);
+      expect(rest.length + ended.size).toBe(queue.log.filter((due) => due !== 'absent').length);
+      expect(queue.leader.startOffset).toBe(queue.log.length);
+    }),
+    { numRuns: 300, seed: 28 },
+  );
+  // Otherwise the steps would not test what they are for.
+  expect(restored).toBeGreaterThan(1000);
+});
+
+/** Returns a time of its own for each index. The prime scatters them over the log. */
+function scattered(index: number, count: number): number {
+  return 1e6 + ((index * 7919) % count);
+}
+
+test('delayed runs: 30,000 delayed records between due ones take few runs, also while they become due', () => {
+  const count = 30_000;
+  const queue = new Queue(100);
+  for (let index = 0; index < count; index++) queue.log.push(scattered(index, count), 0);
+  expect(queue.drain()).toHaveLength(count);
+  expect(queue.leader.runs).toBeLessThan(100);
+  queue.store();
+  expect(queue.bytesWritten).toBeLessThan(5000);
+
+  // The next leader delivers a new record without reading the delayed ones.
+  queue.failOver();
+  queue.log.push(0);
+  expect([queue.drain(), queue.recordsRead]).toEqual([[2 * count], 1]);
+
+  for (let part = 1; part <= 10; part++) {
+    queue.wallMs = 1e6 + (part * count) / 10 - 1;
+    const times = queue.drain().map((offset) => Number(queue.log[offset]));
+    expect(new Set(times).size).toBe(count / 10);
+    expect([Math.min(...times), Math.max(...times)]).toEqual([queue.wallMs - count / 10 + 1, queue.wallMs]);
+    expect(queue.leader.runs).toBeLessThan(100);
+    queue.store();
+    if (part % 3 === 0) queue.failOver();
+  }
+  expect(queue.stored.value).toMatchObject({ startOffset: 2 * count + 1, batches: [] });
+});
+
+test('delayed runs: the next leader does not read what was done between a few delayed records', () => {
+  const queue = new Queue(100);
+  for (let offset = 0; offset < 20_000; offset++) queue.log.push(offset % 5000 === 0 ? 1e6 : 0);
+  queue.drain();
+  queue.store();
+  queue.failOver();
+  queue.wallMs = 1e6;
+  expect(queue.drain()).toEqual([0, 5000, 10_000, 15_000]);
+  expect(queue.recordsRead).toBeLessThan(1000);
+});
+
+test('delayed runs: sparse records are folded before they use up the runs', () => {
+  const { leader, now } = new Queue(1);
+  for (let first = 0; first < 15_000 * 500; first += 500) {
+    leader.read(first, [{ end: first + 1, due: 1e6 + first }]);
+    leader.read(first + 1, [{ end: first + 500, due: 'absent' }]);
+  }
+  expect(leader.runs).toBeLessThan(3000);
+  expect(leader.next(now)).toBe(leader.endOffset);
+});
+
+test('delayed runs: deleted records are counted, and the others of their run stay', () => {
+  const queue = new Queue(10);
+  queue.log.push(5000, 0, 3000, 0, 4000, 0, 2000);
+  queue.drain();
+  queue.leader.logStartsAt(3);
+  queue.store();
+  queue.failOver();
+  expect([queue.leader.totals.deleted, queue.leader.startOffset]).toEqual([2, 4]);
+  queue.wallMs = 5000;
+  expect(queue.drain()).toEqual([4, 6]);
+});
+
+test('delayed runs: the stored format of level 12 stays readable', () => {
+  const sample =
+    'AAAAAAAAAAcAAAABAAAAAAAAAAIDAAAAAAAAAAIAAAAAAAAACAUAAAMACAAAAAAAABOIAQj//////////wIIAAAAAAAAAAMAAAAAAAAACgAAAAAAAAAKAgABAQEIAAAAAAAAA4QDAAgAAAAAAAAAAwEIAAAAAAAAAAQCCAAAAAAAAAAB';
+  const value: ShareStateValue = {
+    ...EMPTY,
+    sequence: 3,
+    startOffset: 2,
+    totals: { givenUp: 4, deleted: 1 },
+    batches: [
+      { first: 2, end: 9, state: 'delayed', deliveryCount: 0, dueMs: 5000, passedMs: -1, waitingCount: 3 },
+      { first: 10, end: 11, state: 'acknowledged', deliveryCount: 1, dueMs: 0, passedMs: 900 },
+    ],
+  };
+  const encoded = SHARE_RECORDS.encode({ kind: 'snapshot', key: KEY, value });
+  expect(Buffer.from(encoded.value ?? []).toString('base64')).toBe(sample);
+  expect(SHARE_RECORDS.decode(encoded.key, Buffer.from(sample, 'base64'))?.value).toEqual(value);
+});
