@@ -265,11 +265,11 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
       'partitions',
       'partitions/replication',
     ],
-    tiering: ['partitions', 'controller-link'],
+    tiering: [],
     'controller-link': ['partitions'],
     'partitions/replication': ['partitions', 'partitions/directories'],
     'partitions/disk-moves': ['partitions', 'partitions/directories'],
-    partitions: ['partitions/directories'],
+    partitions: ['partitions/directories', 'tiering'],
     'partitions/directories': [],
   },
   coordinators: {

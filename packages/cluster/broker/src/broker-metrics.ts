@@ -24,7 +24,7 @@ export function* brokerSamples(of: {
   readonly replicas: ReplicaManager;
   readonly directories: DataDirectories;
   readonly moves: DiskMoves;
-  readonly tiering: Tiering;
+  readonly tiering: Pick<Tiering, 'samples'>;
   readonly counters: BrokerCounters;
   readonly kafka: KafkaCounters;
   readonly groups: GroupCoordinator;

@@ -3,8 +3,10 @@ import {
   Coordinators,
   type GroupCoordinator,
   type Keeper,
+  type KeeperMetadata,
   outageProblem,
   type ShareStateCoordinator,
+  StorageCoordination,
   type TransactionCoordinator,
 } from '@moldau/coordinators';
 import { brokerDynamicConfig, type ClusterImage, zonesIn } from '@moldau/metadata';
@@ -167,18 +169,26 @@ export class Broker {
     const proposer = new IsrProposer({ nodeId, clock, timers, logger, link, turn, brokerEpoch, counters, patienceMs });
     const producerIds = new ProducerIds(link, nodeId, brokerEpoch, () => image().restoreId);
     const controllers = { observer, link };
+    const metadata: KeeperMetadata = {
+      image,
+      createTopics: (request, timeoutMs) =>
+        changeMetadata(controllers, ControllerService.createTopics, request, timeoutMs),
+      askController: (method, request) => askController(controllers, method, request),
+      awaitOffset: (offset, timeoutMs) => observer.awaitOffset(offset, timeoutMs),
+    };
+    const hasAuthorizer = authorizer.isEnabled;
     const coordinators: Coordinators = new Coordinators(ports, logger, config, {
-      metadata: {
-        image,
-        createTopics: (request, timeoutMs) =>
-          changeMetadata(controllers, ControllerService.createTopics, request, timeoutMs),
-        askController: (method, request) => askController(controllers, method, request),
-        awaitOffset: (offset, timeoutMs) => observer.awaitOffset(offset, timeoutMs),
-      },
+      metadata,
       events,
-      hasAuthorizer: authorizer.isEnabled,
-      directories: () => directories.online,
+      hasAuthorizer,
       newProducerId,
+    });
+    const storageCoordination = new StorageCoordination({ ...ports, logger }, coordinators, {
+      nodeId,
+      metadata,
+      hasAuthorizer,
+      storage: config.objectStorage,
+      directories: () => directories.online,
     });
 
     // Replicas and replication.
@@ -213,14 +223,18 @@ export class Broker {
     const isServing = (): boolean => activation.isActive && !shutdown.hasBegun;
     const moves: DiskMoves = new DiskMoves(opened.ledger.unfinished, () => parts, isServing);
     const cordons: Cordons = new Cordons(() => parts);
-    const { heads, transactions } = coordinators;
-    const tiering: Tiering = new Tiering(ports, logger, {
+    const { transactions } = coordinators;
+    const { heads } = storageCoordination.keeper;
+    const tiering: Tiering<Partition> = new Tiering(ports, logger, {
       nodeId,
       storage: config.objectStorage,
       heads,
       transactions,
       image,
-      controllers,
+      controllers: {
+        changeMetadata: (method, request) => changeMetadata(controllers, method, request),
+        awaitOffset: (offset, timeoutMs) => observer.awaitOffset(offset, timeoutMs),
+      },
       replica,
       directoryOf: (partition) => directories.online.find((each) => each === replicas.directoryOf(partition)),
       channelTo: (id) => coordinators.channels.to(id),
@@ -341,6 +355,7 @@ export class Broker {
       replicas,
       directories,
       series,
+      keeper: storageCoordination.keeper,
       tiering,
       timeline,
       workReports,
@@ -363,6 +378,7 @@ export class Broker {
       replicas,
       moves,
       cordons,
+      storageCoordination,
       tiering,
       client,
       server,
@@ -391,7 +407,7 @@ export class Broker {
     this.groups = coordinators.groups;
     this.transactions = coordinators.transactions;
     this.shareStates = coordinators.shareStates;
-    this.keeper = coordinators.keeper;
+    this.keeper = storageCoordination.keeper;
     this.share = share;
     this.metrics = {
       samples: () => this.#samples(),

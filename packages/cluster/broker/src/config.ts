@@ -1,4 +1,4 @@
-import type { ClusterId, RecordValidator } from '@moldau/base';
+import type { ClusterId, ObjectStorage, RecordValidator } from '@moldau/base';
 import type { CoordinatorsConfig } from '@moldau/coordinators';
 import type { LogDirectoryConfig, LogObserver } from '@moldau/log';
 import type { AuthenticationSettings, SaslConfig } from './access/authentication/authentication-settings.ts';
@@ -29,6 +29,8 @@ export interface KafkaListenersConfig {
 
 /** Static broker configuration. Dynamic configs come with the metadata. */
 export interface BrokerConfig extends CoordinatorsConfig {
+  /** The bucket of tiered topics. Default: none, and no topic can be tiered. */
+  readonly objectStorage?: ObjectStorage | undefined;
   /** Undefined: the cluster id that the quorum reports. A directory of another cluster is rejected. */
   readonly clusterId?: ClusterId;
   /** Data directories; at least one. Missing ones are created. */

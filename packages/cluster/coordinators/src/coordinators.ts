@@ -1,35 +1,17 @@
-import {
-  type Logger,
-  type MetadataOffset,
-  type NodeId,
-  type ObjectStorage,
-  type Ports,
-  type ProducerId,
-  type RpcHandler,
-  unaryHandler,
-} from '@moldau/base';
+import type { Logger, NodeId, Ports, ProducerId, RpcHandler } from '@moldau/base';
 import type { ClusterDelta } from '@moldau/metadata';
-import { BackupKeeperService, type DiskPlace } from '@moldau/proto';
-import { coordinationHandlers } from './backup/coordination-handlers.ts';
-import { forkHandlers } from './backup/fork-handlers.ts';
-import { restoreHandlers } from './backup/restore-handlers.ts';
-import { RestorePoints } from './backup/restore-points.ts';
 import { GroupCoordinator, type GroupCoordinatorOptions } from './groups/group-coordinator.ts';
 import { GROUP_SETTINGS_DEFAULT, type GroupSettings } from './groups/group-settings.ts';
-import type { KeeperMetadata, Replica } from './runtime/broker-access.ts';
-import { BrokerChannels, identifyHandler } from './runtime/broker-channels.ts';
+import type { MetadataAccess, Replica } from './runtime/broker-access.ts';
+import { BrokerChannels } from './runtime/broker-channels.ts';
 import type { CoordinatorOutage } from './runtime/coordinator-outage.ts';
 import { InternalTopic } from './runtime/internal-topic.ts';
 import type { AnyShard } from './runtime/shard.ts';
 import type { Shards } from './runtime/shards.ts';
 import type { TransactionPartitions } from './runtime/transaction-partitions.ts';
-import { addScrub } from './scrub/scrub-handlers.ts';
 import { SHARE_SETTINGS_DEFAULT, type ShareSettings, shareStateTopic } from './share/share-settings.ts';
 import { ShareStateClient } from './share/share-state-client.ts';
 import { ShareStateCoordinator } from './share/share-state-coordinator.ts';
-import { isOfCluster, placesOf } from './tier/disk-places.ts';
-import type { Heads } from './tier/heads.ts';
-import { Keeper } from './tier/keeper.ts';
 import { PartitionJoiner } from './transactions/partition-joiner.ts';
 import { TransactionCoordinator } from './transactions/transaction-coordinator.ts';
 import { TRANSACTION_SETTINGS_DEFAULT, type TransactionSettings } from './transactions/transaction-settings.ts';
@@ -39,8 +21,6 @@ const SHARE_STATE_GRACE_MS = 1000;
 
 /** The part of a broker's configuration that concerns its coordinators. */
 export interface CoordinatorsConfig {
-  /** The bucket of tiered topics. Default: none, and no topic can be tiered. */
-  readonly objectStorage?: ObjectStorage | undefined;
   /** Unique among all nodes of the cluster, brokers and controllers. */
   readonly nodeId: NodeId;
   /** Overrides of the defaults for the group coordinator. */
@@ -55,28 +35,25 @@ export interface CoordinatorsConfig {
 
 /** What the broker provides. */
 interface BrokerServices extends Pick<GroupCoordinatorOptions, 'events' | 'hasAuthorizer'> {
-  readonly metadata: KeeperMetadata;
-  /** Returns the data directories that are online. */
-  readonly directories: () => Parameters<typeof placesOf>[2];
+  readonly metadata: MetadataAccess;
   /** Returns an unused producer id. @throws RequestError when there is none now */
   readonly newProducerId: () => Promise<ProducerId>;
 }
+
+type HostedShards = Pick<Shards<AnyShard>, 'leads' | 'outages' | 'sweep'>;
 
 /** The coordinators of one broker, and the clients with which that broker reaches the coordinators of all. */
 export class Coordinators {
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
   readonly shareStates: ShareStateCoordinator;
-  readonly keeper: Keeper;
-  readonly heads: Heads;
+  readonly groupSettings: GroupSettings;
   readonly shareSettings: ShareSettings;
   readonly shareStateClient: ShareStateClient;
   readonly transactionPartitions: TransactionPartitions;
   readonly channels: BrokerChannels;
-  readonly #points: (metadataOffset: MetadataOffset) => Promise<RestorePoints>;
-  readonly #backupHandlers: readonly RpcHandler[];
-  readonly #identify: RpcHandler;
-  readonly #shards: readonly Pick<Shards<AnyShard>, 'leads' | 'outages'>[];
+  readonly #shards: HostedShards[];
+  readonly #added: HostedShards[] = [];
 
   constructor(ports: Ports, logger: Logger, config: CoordinatorsConfig, broker: BrokerServices) {
     const { nodeId } = config;
@@ -100,45 +77,25 @@ export class Coordinators {
     const shareTimeoutMs = this.shareSettings.writeTimeoutMs + SHARE_STATE_GRACE_MS;
     this.shareStateClient = new ShareStateClient(channels, shareTopic, shareTimeoutMs);
     this.shareStates = new ShareStateCoordinator(ownPorts, shareTopic, this.shareSettings);
-    const groupSettings = { ...GROUP_SETTINGS_DEFAULT, ...config.groups };
+    this.groupSettings = { ...GROUP_SETTINGS_DEFAULT, ...config.groups };
     this.groups = new GroupCoordinator(ownPorts, {
       ...broker,
       transactionPartitions: this.transactionPartitions,
       shareStates: this.shareStateClient,
-      settings: groupSettings,
+      settings: this.groupSettings,
     });
-    const ownPlaces = async (): Promise<DiskPlace[]> => {
-      const address = metadata.image().brokers.get(nodeId)?.grpcAddress;
-      return address === undefined ? [] : await placesOf(ports, address, broker.directories());
-    };
-    this.#identify = identifyHandler(nodeId, async (asker) =>
-      isOfCluster(metadata.image(), asker) ? await ownPlaces() : [],
-    );
-    this.keeper = new Keeper({ ...ownPorts, nodeId, metadata, ownPlaces, storage: config.objectStorage }, channels);
-    const scrub = addScrub(this.keeper);
-    this.#points = this.keeper.addTask((keeper) => new RestorePoints(keeper, channels, scrub.of(keeper)));
-    const { transactions, groups, shareStates } = this;
-    this.#backupHandlers = [
-      scrub.handler,
-      ...restoreHandlers(this.keeper, broker.hasAuthorizer),
-      ...forkHandlers(this.keeper, channels, scrub.of),
-      ...coordinationHandlers({ ...ports, metadata, transactions, groups, groupSettings, shareStates }),
-    ];
-    this.heads = this.keeper.heads;
-    this.#shards = [this.groups.shards, this.transactions.shards, this.shareStates.shards, this.keeper.shards];
+    this.#shards = [this.groups.shards, this.transactions.shards, this.shareStates.shards];
   }
 
-  /** Returns the gRPC handlers for the channels and the clients of other brokers. */
+  /** Adds a coordinator of another package. From now on it gets the same events as these. */
+  add(shards: HostedShards): void {
+    this.#shards.push(shards);
+    this.#added.push(shards);
+  }
+
+  /** Returns the gRPC handlers for the clients of other brokers. */
   handlers(): RpcHandler[] {
-    return [
-      ...this.shareStates.handlers(),
-      ...this.keeper.handlers(),
-      ...this.#backupHandlers,
-      unaryHandler(BackupKeeperService.createBackup, async ({ metadataOffset }) => ({
-        point: await (await this.#points(metadataOffset)).create(),
-      })),
-      this.#identify,
-    ];
+    return this.shareStates.handlers();
   }
 
   /** Called when this broker leads a partition of any topic, possibly in a new epoch. */
@@ -166,7 +123,7 @@ export class Coordinators {
     this.groups.shards.sweep(stalledMs);
     this.transactions.sweep(lostMs);
     this.shareStates.shards.sweep(lostMs);
-    this.keeper.shards.sweep(lostMs);
+    for (const shards of this.#added) shards.sweep(lostMs);
   }
 
   /** Returns the partitions whose coordinator on this broker is out of service. */

@@ -31,6 +31,7 @@ export type { ModernHeartbeat } from './groups/modern/modern-group.ts';
 export { fromAssignment, type ModernGroupType, toAssignment } from './groups/modern/modern-records.ts';
 export { OFFSETS_TOPIC } from './groups/offsets-topic.ts';
 export { decodeGroupRecord, encodeGroupRecord, type GroupRecord } from './groups/records.ts';
+export type { KeeperMetadata } from './runtime/broker-access.ts';
 export { BrokerChannels } from './runtime/broker-channels.ts';
 export type { KeyAndValue, TransactionProducer } from './runtime/coordinator-log.ts';
 export { type CoordinatorOutage, outageProblem } from './runtime/coordinator-outage.ts';
@@ -62,6 +63,7 @@ export {
   type StoredRecords,
   type StoredState,
 } from './share/state-batch.ts';
+export { StorageCoordination } from './storage-coordination.ts';
 export type { HeadAnswers, Heads } from './tier/heads.ts';
 export type { Keeper } from './tier/keeper.ts';
 export type { HeadKey } from './tier/keeper-records.ts';

@@ -1,5 +1,5 @@
 import type { KeyValueStore, Logger, Ports } from '@moldau/base';
-import type { Coordinators } from '@moldau/coordinators';
+import type { Coordinators, StorageCoordination } from '@moldau/coordinators';
 import type { ClusterImage, MetadataStore } from '@moldau/metadata';
 import type { AuditLog } from '../access/audit/audit-log.ts';
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
@@ -16,6 +16,7 @@ import type { MoveLedger } from '../partitions/directories/move-ledger.ts';
 import type { Cordons } from '../partitions/disk-moves/cordons.ts';
 import type { DiskMoves } from '../partitions/disk-moves/disk-moves.ts';
 import type { Lease } from '../partitions/lease.ts';
+import type { Partition } from '../partitions/partition.ts';
 import type { PartitionContext } from '../partitions/partition-context.ts';
 import type { ReplicaManager } from '../partitions/replica-manager.ts';
 import type { ReplicationClient } from '../partitions/replication/replication-client.ts';
@@ -57,7 +58,8 @@ export interface BrokerParts extends OpenedBroker {
   readonly replicas: ReplicaManager;
   readonly moves: DiskMoves;
   readonly cordons: Cordons;
-  readonly tiering: Tiering;
+  readonly storageCoordination: StorageCoordination;
+  readonly tiering: Tiering<Partition>;
   /** The follower's side of replication. */
   readonly client: ReplicationClient;
   /** The leader's side of replication. */

@@ -1,6 +1,5 @@
 import { type Clock, type LeaderEpoch, type Offset, RequestError } from '@moldau/base';
 import {
-  type EpochEntry,
   EpochHistory,
   type FoundByTimestamp,
   type LogEpochs,
@@ -9,6 +8,7 @@ import {
   type ReadResult,
 } from '@moldau/log';
 import type { Push } from '@moldau/proto';
+import type { OpenHead } from '../tiering/broker-view.ts';
 import type { ReadBudgets } from './disk-reads.ts';
 
 // The records of a partition as clients see them: the bucket's copy below the local start, and the log from there on.
@@ -23,42 +23,6 @@ const PAUSE_MS = 500;
 const DAMAGE_MS = 1_000;
 /** Number of extents that count as cached: one for each reader of the partition's past. */
 const CACHED_MAX = 32;
-
-/**
- * One committed state of the bucket's copy, as the leader has it. It never changes. Every call has a deadline, and fails
- * with a RequestError: CORRUPT_MESSAGE for damage, and any other code if a later call may succeed.
- */
-export interface OpenHead {
-  /** The log start offset. */
-  readonly start: Offset;
-  /** The bucket has the batches below this offset. Equals `start` if it has none. */
-  readonly end: Offset;
-  /** First offset of the oldest transaction that is open at `end`, or else `end`. */
-  readonly stableEnd: Offset;
-  /** Size of the batches from `start` to `end`. */
-  readonly bytes: number;
-  readonly epochs: readonly EpochEntry[];
-  /** Disks need no records below this offset, where a batch begins. 0 if they need all. */
-  readonly safeEnd: Offset;
-  /** Number of offsets whose copy is known to be missing or damaged. */
-  readonly damagedOffsets: () => number;
-  /** No record below `end` has a higher timestamp. */
-  readonly evictedTimes?: { readonly end: Offset; readonly maxTimestamp: number } | undefined;
-  /** A replica that starts above this offset lacks records that its disk should keep. Undefined while that is unknown. */
-  readonly keepFrom: Offset | undefined;
-  /** The leader is known to lack none. */
-  readonly isWhole: boolean;
-  /** The saved compacted end; 0 while unknown. */
-  readonly cleanableEnd: Offset;
-  /** Returns no batch only if none from `from` on ends at or below `limits.end`. `minOneBatch` is always set. */
-  read(from: Offset, limits: ReadLimits): Promise<ReadResult & { readonly extentEnd?: Offset }>;
-  offsetForTimestamp(timestampMs: number, from: Offset): Promise<FoundByTimestamp | undefined>;
-  maxTimestamp(): Promise<number>;
-  /** Returns about the time of the record at this offset, without a download of records; -1 if it is unknown. */
-  timeAt(offset: Offset): Promise<number>;
-  /** Commits a log start offset of at least this one. Resolves after {@link History.setHead} has got it. */
-  deleteBelow(offset: Offset): Promise<void>;
-}
 
 /** The records exist, but the head or the bucket cannot be read now. */
 export class HistoryUnavailable extends RequestError {

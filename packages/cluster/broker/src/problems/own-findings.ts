@@ -1,5 +1,5 @@
 import { counted, getOrCreate, type NodeId, type Offset, type Ports, type ProducerId } from '@moldau/base';
-import { type Coordinators, OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
+import { type Coordinators, type Keeper, OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import type { LogDirectory } from '@moldau/log';
 import { bySeverity, type ClusterImage, normalWaitMs, topicByName } from '@moldau/metadata';
 import type { BlockedPartition, Findings, FindTransactionsResponse } from '@moldau/proto';
@@ -26,7 +26,8 @@ export interface WatchedParts {
   readonly replicas: ReplicaManager;
   readonly directories: { readonly online: readonly LogDirectory[] };
   readonly series: SeriesView;
-  readonly tiering: Tiering;
+  readonly keeper: Pick<Keeper, 'problems'>;
+  readonly tiering: Pick<Tiering, 'problems'>;
   readonly timeline: BrokerTimeline;
   readonly workReports: ReportsView;
 }
@@ -107,7 +108,7 @@ export class OwnFindings {
     return {
       problems: [
         ...[...this.#disks.values()].flatMap(({ problem }) => problem ?? []),
-        ...this.#parts.coordinators.keeper.problems(),
+        ...this.#parts.keeper.problems(),
         ...this.#parts.tiering.problems().sort(bySeverity).slice(0, FINDINGS_MAX),
         ...problems.slice(0, FINDINGS_MAX),
       ],

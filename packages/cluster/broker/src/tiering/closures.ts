@@ -5,8 +5,7 @@
 import { type Ports, RequestError, type Timer } from '@moldau/base';
 import { type ClusterImage, partitionOf } from '@moldau/metadata';
 import { ControllerService } from '@moldau/proto';
-import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
-import type { Partition } from '../partitions/partition.ts';
+import type { ControllerAccess, Partition } from './broker-view.ts';
 
 const RETRY_MS = 1000;
 
@@ -64,7 +63,7 @@ export class Closures {
     if (closed.length === 0) return;
     try {
       const partitions = closed.map(({ state }) => state);
-      await changeMetadata(this.#parts.controllers, ControllerService.renewLeaders, { partitions });
+      await this.#parts.controllers.changeMetadata(ControllerService.renewLeaders, { partitions });
     } catch (err) {
       if (!(err instanceof RequestError)) throw err;
       // An older controller has no means to refuse the deletion.

@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/base';
 import type { TopicConfig } from '@moldau/metadata';
 import { type Head, type RemoteLog, retainedExtents } from '@moldau/tier';
-import type { Partition } from '../partitions/partition.ts';
+import type { Partition } from './broker-view.ts';
 
 const LIMITS = ['retentionMs', 'retentionBytes', 'localRetentionMs', 'localRetentionBytes'] as const;
 

@@ -12,8 +12,7 @@ import {
   startingAt,
   united,
 } from '@moldau/tier';
-import type { Partition } from '../partitions/partition.ts';
-import type { PartitionLeader } from '../partitions/partition-leader.ts';
+import type { Partition, PartitionLeader } from './broker-view.ts';
 import { KeptRecords } from './kept-records.ts';
 
 type SavedEnds = Pick<Head, 'stableEnd' | 'compactedEnd'>;

@@ -1,6 +1,6 @@
 import { type Offset, RequestError } from '@moldau/base';
 import { DamagedRange, RemoteLog } from '@moldau/tier';
-import type { OpenHead } from '../partitions/history.ts';
+import type { OpenHead } from './broker-view.ts';
 import { expected } from './failures.ts';
 import type { LedHead } from './led-head.ts';
 import { noteDamage, type TieringContext } from './tiering-context.ts';

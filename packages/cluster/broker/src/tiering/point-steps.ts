@@ -4,7 +4,7 @@ import type { TransactionCoordinator } from '@moldau/coordinators';
 import { backupPass, type ClusterImage } from '@moldau/metadata';
 import { PointPartition, type PointStep, type PointStepRequest, type PointStepResponse } from '@moldau/proto';
 import { emptyAt, NEW_HEAD, withCut } from '@moldau/tier';
-import type { ControllerAccess } from '../controller-link/controller-requests.ts';
+import type { ControllerAccess } from './broker-view.ts';
 import type { LedHead } from './led-head.ts';
 import { DecidedCommits, OpenProducers } from './point-transactions.ts';
 import { PointUploads } from './point-uploads.ts';
@@ -34,7 +34,7 @@ const ORDER: readonly PointStep[] = ['unspecified', 'prepare', 'hold', 'mark', '
 
 interface PointParts {
   readonly transactions: Pick<TransactionCoordinator, 'hold' | 'shards'>;
-  readonly observer: ControllerAccess['observer'];
+  readonly controllers: ControllerAccess;
   readonly image: () => ClusterImage;
   readonly all: () => readonly LedHead[];
   /** Starts a round for the pending uploads. */
@@ -262,7 +262,7 @@ export class PointSteps {
   }
 
   async #awaitMetadata({ metadataOffset }: PointStepRequest): Promise<void> {
-    if (!(await this.#parts.observer.awaitOffset(metadataOffset, ANSWER_MS)))
+    if (!(await this.#parts.controllers.awaitOffset(metadataOffset, ANSWER_MS)))
       throw pointFailure('its metadata is behind');
   }
 }

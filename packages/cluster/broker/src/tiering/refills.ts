@@ -15,7 +15,7 @@ import type { LogDirectory, RefillOutcome, RefillPart } from '@moldau/log';
 import { problemOf } from '@moldau/metadata';
 import { type ClusterProblem, type RefillPlan, TierRefillsService } from '@moldau/proto';
 import { DamagedRange, RemoteLog, refillPart } from '@moldau/tier';
-import type { Partition } from '../partitions/partition.ts';
+import type { Partition } from './broker-view.ts';
 import { expected } from './failures.ts';
 import type { RefillPlans } from './refill-plans.ts';
 import type { TieringContext } from './tiering-context.ts';
@@ -36,12 +36,12 @@ const REMEDIES = {
   outage: 'check the bucket and the leader; the refill goes on by itself',
 } as const;
 
-export interface RefillOptions {
+export interface RefillOptions<P extends Partition> {
   readonly nodeId: NodeId;
-  readonly directoryOf: (partition: Partition) => LogDirectory | undefined;
+  readonly directoryOf: (partition: P) => LogDirectory | undefined;
   readonly channelTo: (brokerId: NodeId) => RpcChannel | undefined;
   readonly bytesPerSecondMax: () => number;
-  readonly refilled: (partition: Partition) => void;
+  readonly refilled: (partition: P) => void;
 }
 
 /** The state of a replica that lacks records which its disk should keep. Times are monotonic. */
@@ -58,25 +58,25 @@ interface Shortage {
  * Downloads the records that the replicas of this broker lack and should keep, one part at a time. Followers read the bucket
  * too: the disk of their leader may have values whose tombstones they have removed.
  */
-export class Refills {
+export class Refills<P extends Partition> {
   readonly #context: TieringContext;
-  readonly #options: RefillOptions;
+  readonly #options: RefillOptions<P>;
   readonly #plans: RefillPlans;
-  readonly #tiered = new Set<Partition>();
-  readonly #short = new Map<Partition, Shortage>();
+  readonly #tiered = new Set<P>();
+  readonly #short = new Map<P, Shortage>();
   #timer: Timer | undefined;
   #isRunning = false;
   #isClosed = false;
   #refilledBytes = 0;
 
-  constructor(context: TieringContext, options: RefillOptions, plans: RefillPlans) {
+  constructor(context: TieringContext, options: RefillOptions<P>, plans: RefillPlans) {
     this.#context = context;
     this.#options = options;
     this.#plans = plans;
   }
 
   /** Called after each change of the role or the configs of a partition that is or was tiered. */
-  update(partition: Partition): void {
+  update(partition: P): void {
     if (partition.tierId !== '' && partition.role.kind !== 'idle') this.#tiered.add(partition);
     else this.#tiered.delete(partition);
     if (!partition.history.isShort) this.#short.delete(partition);
@@ -87,7 +87,7 @@ export class Refills {
   problems(): ClusterProblem[] {
     const { clock } = this.#context.ports;
     const { nodeId } = this.#options;
-    const found = new Map<string, { partition: Partition; shortage: Shortage; numbers: number[] }>();
+    const found = new Map<string, { partition: P; shortage: Shortage; numbers: number[] }>();
     for (const [partition, shortage] of this.#short) {
       if (clock.nowMs() - shortage.sinceMs < PATIENCE_MS || !partition.history.isShort) continue;
       const key = `${shortage.obstacle?.reason} ${partition.topic}`;
@@ -153,8 +153,8 @@ export class Refills {
    */
   async #run(): Promise<void> {
     const { clock } = this.#context.ports;
-    const lacking = ({ log, history }: Partition): number => log.startOffset - (history.keepFrom ?? 0);
-    const follows = ({ leader }: Partition): number => Number(leader === undefined);
+    const lacking = ({ log, history }: P): number => log.startOffset - (history.keepFrom ?? 0);
+    const follows = ({ leader }: P): number => Number(leader === undefined);
     const order = [...this.#short.keys()].sort((a, b) => follows(a) - follows(b) || lacking(a) - lacking(b));
     const changed = new Set<LogDirectory>();
     for (const partition of order) {
@@ -170,7 +170,7 @@ export class Refills {
   }
 
   /** Returns whether the replica has got a part. */
-  async #attempt(directory: LogDirectory, partition: Partition, shortage: Shortage): Promise<boolean> {
+  async #attempt(directory: LogDirectory, partition: P, shortage: Shortage): Promise<boolean> {
     try {
       const outcome = await this.#refill(directory, partition, shortage.damagedEnd);
       shortage.damagedEnd = 0;
@@ -188,7 +188,7 @@ export class Refills {
     }
   }
 
-  #refill(directory: LogDirectory, partition: Partition, damagedEnd: Offset): Promise<RefillOutcome> {
+  #refill(directory: LogDirectory, partition: P, damagedEnd: Offset): Promise<RefillOutcome> {
     const { cache, limits, ports } = this.#context;
     const { role, tierId, history, log } = partition;
     const open = async (range: { start: Offset; end: Offset }): Promise<RefillPart | undefined> => {
@@ -208,7 +208,7 @@ export class Refills {
     });
   }
 
-  #planOf({ topicId, partition, leaderEpoch, tierId, role }: Partition): Promise<RefillPlan> {
+  #planOf({ topicId, partition, leaderEpoch, tierId, role }: P): Promise<RefillPlan> {
     const request = { topicId, partition, leaderEpoch, tierId };
     if (role.kind !== 'follower') return this.#plans.plan(request);
     const channel = this.#options.channelTo(role.leader);
@@ -216,7 +216,7 @@ export class Refills {
     return channel.call(TierRefillsService.planRefill, request, { timeoutMs: PLAN_TIMEOUT_MS });
   }
 
-  #failed(partition: Partition, shortage: Shortage, obstacle: NonNullable<Shortage['obstacle']>): void {
+  #failed(partition: P, shortage: Shortage, obstacle: NonNullable<Shortage['obstacle']>): void {
     const { ports, limits, failures } = this.#context;
     const backoff = { msMin: Math.min(TICK_MS_MAX, limits.roundMs), msMax: limits.roundMs };
     shortage.obstacle = obstacle;

@@ -3,9 +3,8 @@ import { type Heads, Hold, type TransactionCoordinator } from '@moldau/coordinat
 import { allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
 import { type ClusterProblem, ControllerService, type PointStepRequest, PointStepResponse } from '@moldau/proto';
 import { BlobCache, Bucket, TIER_LIMITS_DEFAULT, type TierLimits } from '@moldau/tier';
-import { type ControllerAccess, changeMetadata } from '../controller-link/controller-requests.ts';
-import type { Partition } from '../partitions/partition.ts';
 import { adopt, adoptKeeperLog, chooseWholeDownloads, prepareAdoptions } from './adoption.ts';
+import type { ControllerAccess, Partition } from './broker-view.ts';
 import { Closures } from './closures.ts';
 import { Compactions } from './compactions.ts';
 import { Evictions } from './evictions.ts';
@@ -30,8 +29,8 @@ const RETRIES_PER_ROUND = 4;
 /** Partitions that adopt at once, and that one request to the controller names. */
 const ADOPTIONS_MAX = 64;
 
-interface TieringOptions extends RefillOptions {
-  readonly replica: (topicId: TopicId, partition: PartitionId) => Partition | undefined;
+interface TieringOptions<P extends Partition> extends RefillOptions<P> {
+  readonly replica: (topicId: TopicId, partition: PartitionId) => P | undefined;
   readonly storage: ObjectStorage | undefined;
   readonly heads: Heads;
   readonly transactions: TransactionCoordinator;
@@ -43,23 +42,23 @@ interface TieringOptions extends RefillOptions {
 type Task = 'sync' | 'round' | 'read-back' | 'suspects' | 'kept' | 'adoption' | 'keeper log';
 
 /** What only a broker with object storage has. */
-interface Work {
+interface Work<P extends Partition> {
   readonly context: TieringContext;
   readonly compactions: Compactions;
   readonly evictions: Evictions;
   readonly repairs: Repairs;
   readonly plans: RefillPlans;
-  readonly refills: Refills;
+  readonly refills: Refills<P>;
 }
 
 /** Keeps the bucket's copies of the partitions that this broker leads. Without such partitions it has no timer. */
-export class Tiering {
+export class Tiering<P extends Partition = Partition> {
   readonly #ports: Ports;
-  readonly #options: TieringOptions;
+  readonly #options: TieringOptions<P>;
   readonly #limits: TierLimits;
   readonly #failures: Failures;
   readonly #closures: Closures;
-  readonly #work: Work | undefined;
+  readonly #work: Work<P> | undefined;
   readonly #leds = new Map<Partition, LedHead>();
   readonly #running = new Set<Task>();
   #point: PointSteps | undefined;
@@ -67,7 +66,7 @@ export class Tiering {
   #roundDueMs = 0;
   #isClosed = false;
 
-  constructor(ports: Ports, logger: Logger, options: TieringOptions) {
+  constructor(ports: Ports, logger: Logger, options: TieringOptions<P>) {
     const { storage, heads } = options;
     const limits = { ...TIER_LIMITS_DEFAULT, ...storage?.tuning };
     const failures = new Failures(ports, logger);
@@ -95,7 +94,7 @@ export class Tiering {
       const replica = options.replica(topicId, partition);
       return replica && this.#leds.get(replica);
     });
-    const refilled = (partition: Partition): void => {
+    const refilled = (partition: P): void => {
       this.update(partition);
       options.refilled(partition);
     };
@@ -110,7 +109,7 @@ export class Tiering {
   }
 
   /** Called after each change of the role, the state or the configs of a partition that is or was tiered. */
-  update(partition: Partition): void {
+  update(partition: P): void {
     this.#work?.refills.update(partition);
     const known = this.#leds.get(partition);
     if (known?.isCurrent) {
@@ -131,7 +130,7 @@ export class Tiering {
     if (this.#point?.attempt !== request.attempt) {
       if (request.step !== 'prepare' || this.#isClosed) throw pointFailure('it has given up the attempt');
       const { transactions, controllers, image } = this.#options;
-      const parts = { ...controllers, image, transactions, all: () => this.#tiered(), wake: () => this.#tickAfter(0) };
+      const parts = { controllers, image, transactions, all: () => this.#tiered(), wake: () => this.#tickAfter(0) };
       this.#point?.end();
       this.#point = new PointSteps(this.#work.context, parts, request);
     }
@@ -237,7 +236,7 @@ export class Tiering {
     work().then(() => this.#running.delete(task), this.#ports.stopProcess);
   }
 
-  async #round({ context, compactions, evictions, repairs }: Work, leds: LedHead[]): Promise<void> {
+  async #round({ context, compactions, evictions, repairs }: Work<P>, leds: LedHead[]): Promise<void> {
     await evictions.evict();
     const { clock } = this.#ports;
     const { roundMs, roundBytes, extentBytes } = this.#limits;
@@ -305,7 +304,7 @@ export class Tiering {
       leaderEpoch,
     }));
     try {
-      await changeMetadata(this.#options.controllers, ControllerService.finishAdoption, { partitions });
+      await this.#options.controllers.changeMetadata(ControllerService.finishAdoption, { partitions });
     } catch (error) {
       for (const led of adopted) fail(led, error);
     }

@@ -1,7 +1,7 @@
 /** Before a fork or a deletion, the keeper has the leaders upload all that they have. */
 import { type Ports, type RpcHandler, sleep, unaryHandler } from '@moldau/base';
 import { type LeaderEnd, TierUploadsService } from '@moldau/proto';
-import type { Partition } from '../partitions/partition.ts';
+import type { Partition } from './broker-view.ts';
 import type { Closures } from './closures.ts';
 import type { Failures } from './failures.ts';
 import type { LedHead } from './led-head.ts';
