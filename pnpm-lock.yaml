@@ -234,6 +234,9 @@ importers:
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../metadata
+      '@moldau/object-storage':
+        specifier: workspace:*
+        version: link:../object-storage
       '@moldau/proto':
         specifier: workspace:*
         version: link:../../foundation/proto
@@ -243,9 +246,6 @@ importers:
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
-      '@moldau/tier':
-        specifier: workspace:*
-        version: link:../tier
     devDependencies:
       '@moldau/client':
         specifier: workspace:*
@@ -314,9 +314,6 @@ importers:
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
-      '@moldau/tier':
-        specifier: workspace:*
-        version: link:../tier
       re2js:
         specifier: 'catalog:'
         version: 2.10.0
@@ -345,6 +342,43 @@ importers:
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
+
+  packages/cluster/object-storage:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/coordinators':
+        specifier: workspace:*
+        version: link:../coordinators
+      '@moldau/log':
+        specifier: workspace:*
+        version: link:../log
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../metadata
+      '@moldau/proto':
+        specifier: workspace:*
+        version: link:../../foundation/proto
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
+    devDependencies:
+      '@moldau/broker':
+        specifier: workspace:*
+        version: link:../broker
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/kafka-protocol':
+        specifier: workspace:*
+        version: link:../../foundation/kafka-protocol
+      '@moldau/sim-host':
+        specifier: workspace:*
+        version: link:../../verification/sim-host
 
   packages/cluster/raft:
     dependencies:
@@ -387,25 +421,6 @@ importers:
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
-    devDependencies:
-      '@moldau/sim-host':
-        specifier: workspace:*
-        version: link:../../verification/sim-host
-
-  packages/cluster/tier:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../../foundation/base
-      '@moldau/log':
-        specifier: workspace:*
-        version: link:../log
-      '@moldau/proto':
-        specifier: workspace:*
-        version: link:../../foundation/proto
-      '@moldau/records':
-        specifier: workspace:*
-        version: link:../../foundation/records
     devDependencies:
       '@moldau/sim-host':
         specifier: workspace:*
@@ -1161,6 +1176,9 @@ importers:
       '@moldau/mirror':
         specifier: workspace:*
         version: link:../../services/mirror
+      '@moldau/object-storage':
+        specifier: workspace:*
+        version: link:../../cluster/object-storage
       '@moldau/proto':
         specifier: workspace:*
         version: link:../../foundation/proto
@@ -1179,9 +1197,6 @@ importers:
       '@moldau/streams':
         specifier: workspace:*
         version: link:../../libraries/streams
-      '@moldau/tier':
-        specifier: workspace:*
-        version: link:../../cluster/tier
 
   packages/verification/sim-host:
     dependencies:

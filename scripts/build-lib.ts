@@ -59,6 +59,7 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'replicas', modules: /^(log|metadata|raft)\// },
   { name: 'controller', modules: /^controller\// },
   { name: 'coordinators', modules: /^coordinators\// },
+  { name: 'object-storage', modules: /^object-storage\// },
   { name: 'broker', modules: /^broker\// },
   {
     name: 'supervisor',

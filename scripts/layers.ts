@@ -31,18 +31,33 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
   raft: { workspace: ['base'], npm: [], pure: true },
   metadata: { workspace: ['base', 'proto', 'settings'], npm: [], pure: true },
   log: { workspace: ['base', 'records'], npm: [], pure: true },
-  tier: { workspace: ['base', 'log', 'proto', 'records'], npm: [], pure: true },
   controller: {
     workspace: ['base', 'log', 'metadata', 'proto', 'raft', 'settings'],
     npm: [],
     tests: ['broker', 'client'],
   },
   coordinators: {
-    workspace: ['base', 'log', 'metadata', 'proto', 'kafka-protocol', 'records', 'settings', 'tier'],
+    workspace: ['base', 'log', 'metadata', 'proto', 'kafka-protocol', 'records', 'settings'],
     npm: ['re2js'],
   },
+  'object-storage': {
+    workspace: ['base', 'coordinators', 'log', 'metadata', 'proto', 'records', 'settings'],
+    npm: [],
+    tests: ['broker', 'client', 'kafka-protocol'],
+    pure: true,
+  },
   broker: {
-    workspace: ['base', 'coordinators', 'log', 'metadata', 'proto', 'kafka-protocol', 'records', 'settings', 'tier'],
+    workspace: [
+      'base',
+      'coordinators',
+      'log',
+      'metadata',
+      'proto',
+      'kafka-protocol',
+      'records',
+      'settings',
+      'object-storage',
+    ],
     npm: [],
     tests: ['client', 'controller'],
   },
@@ -195,7 +210,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'sim-host',
       'settings',
       'streams',
-      'tier',
+      'object-storage',
     ],
     npm: [],
   },
@@ -242,7 +257,6 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
       'problems',
       'partitions/replication',
       'reports',
-      'tiering',
       'timeline',
     ],
     kafka: BROKER_SHARED,
@@ -255,7 +269,7 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     'access/quotas': [],
     reports: ['access/authorization'],
     lag: ['requests'],
-    problems: ['requests', 'access/authorization', 'partitions', 'lag', 'series', 'reports', 'tiering', 'timeline'],
+    problems: ['requests', 'access/authorization', 'partitions', 'lag', 'series', 'reports', 'timeline'],
     series: ['requests', 'access/authorization', 'lag', 'reports'],
     timeline: [
       'requests',
@@ -265,21 +279,27 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
       'partitions',
       'partitions/replication',
     ],
-    tiering: [],
     'controller-link': ['partitions'],
     'partitions/replication': ['partitions', 'partitions/directories'],
     'partitions/disk-moves': ['partitions', 'partitions/directories'],
-    partitions: ['partitions/directories', 'tiering'],
+    partitions: ['partitions/directories'],
     'partitions/directories': [],
   },
   coordinators: {
-    backup: ['groups', 'runtime', 'scrub', 'share', 'tier', 'transactions'],
-    scrub: ['tier'],
     groups: ['runtime'],
     transactions: ['runtime'],
     share: ['runtime'],
-    tier: ['runtime'],
     runtime: [],
+  },
+  'object-storage': {
+    backups: ['scrub', 'uploads', 'coordinator', 'garbage-collection', 'reads', 'formats'],
+    scrub: ['coordinator', 'garbage-collection', 'reads', 'formats'],
+    refills: ['uploads', 'reads', 'formats'],
+    uploads: ['coordinator', 'reads', 'formats'],
+    coordinator: ['garbage-collection', 'formats'],
+    'garbage-collection': ['reads', 'formats'],
+    reads: ['formats'],
+    formats: [],
   },
   // The verdict depends only on the history: nothing in report/ accesses a cluster.
   chaos: {
@@ -296,6 +316,8 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
 
 /** Entry points of packages. A package that is not listed has one, `src/index.ts`. */
 export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  // The second one is for the tests of the packages that run within a broker. It is not published.
+  broker: { '.': './src/index.ts', './test-support': './test/support/index.ts' },
   // The second one is for the mirror, which reads and writes whole batches. It is not published.
   client: { '.': './src/index.ts', './parts': './src/parts.ts' },
   // The second one is the certificate authority, for benchmarks and tests.

@@ -1,6 +1,7 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
-import type { GroupCoordinator, Keeper, TransactionCoordinator } from '@moldau/coordinators';
+import type { GroupCoordinator, TransactionCoordinator } from '@moldau/coordinators';
 import { isReassigning, replicationFactor } from '@moldau/metadata';
+import type { Keeper, Tiering } from '@moldau/object-storage';
 import type { AuditLog } from './access/audit/audit-log.ts';
 import type { LoginGate } from './access/authentication/login-gate.ts';
 import type { ClientQuotaManager } from './access/quotas/client-quota-manager.ts';
@@ -17,7 +18,6 @@ import type { ReplicationQuotas } from './partitions/replication/replication-quo
 import type { ShareDelivery } from './queues/share-delivery.ts';
 import type { SchemaValidation } from './requests/schema-validation.ts';
 import type { BrokerSeries } from './series/broker-series.ts';
-import type { Tiering } from './tiering/tiering.ts';
 
 /** Metrics of a broker under the names of Kafka's, for existing dashboards. Computed at each scrape. */
 export function* brokerSamples(of: {

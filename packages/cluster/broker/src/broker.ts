@@ -2,14 +2,13 @@ import type { BrokerEpoch, Logger, MetricsSource, NodeId, PartitionId, Ports, Pr
 import {
   Coordinators,
   type GroupCoordinator,
-  type Keeper,
   type KeeperMetadata,
   outageProblem,
   type ShareStateCoordinator,
-  StorageCoordination,
   type TransactionCoordinator,
 } from '@moldau/coordinators';
 import { brokerDynamicConfig, type ClusterImage, zonesIn } from '@moldau/metadata';
+import { type Keeper, StorageCoordination, Tiering } from '@moldau/object-storage';
 import { ControllerService, type MayStopResponse } from '@moldau/proto';
 import { AuditLog } from './access/audit/audit-log.ts';
 import { createAuthentication } from './access/authentication/authentication.ts';
@@ -65,7 +64,6 @@ import type { Services } from './requests/services.ts';
 import { TransactionStarts } from './requests/transaction-starts.ts';
 import { BrokerSeries } from './series/broker-series.ts';
 import { ReportRates } from './series/report-rates.ts';
-import { Tiering } from './tiering/tiering.ts';
 import { BrokerTimeline } from './timeline/broker-timeline.ts';
 import { Turn } from './turn.ts';
 

@@ -1,5 +1,3 @@
-export { notKept } from './backup/deleted-topics.ts';
-export { changesValidation } from './backup/topic-template.ts';
 export { Coordinators, type CoordinatorsConfig } from './coordinators.ts';
 export type { MemberInGeneration } from './groups/group.ts';
 export type { ActiveMember, GroupActivity } from './groups/group-activity.ts';
@@ -26,19 +24,22 @@ export {
   rejectedSync,
   type SyncResponse,
 } from './groups/group-types.ts';
+export { offsetsIn, pendingProducersIn, restoreOffsets } from './groups/kept-offsets.ts';
 export type { DescribedMember, ModernDescription } from './groups/modern/modern-description.ts';
 export type { ModernHeartbeat } from './groups/modern/modern-group.ts';
 export { fromAssignment, type ModernGroupType, toAssignment } from './groups/modern/modern-records.ts';
 export { OFFSETS_TOPIC } from './groups/offsets-topic.ts';
 export { decodeGroupRecord, encodeGroupRecord, type GroupRecord } from './groups/records.ts';
 export type { KeeperMetadata } from './runtime/broker-access.ts';
-export { BrokerChannels } from './runtime/broker-channels.ts';
-export type { KeyAndValue, TransactionProducer } from './runtime/coordinator-log.ts';
+export { BrokerChannels, identifyHandler } from './runtime/broker-channels.ts';
+export type { KeyAndValue, RecordFormat, TransactionProducer } from './runtime/coordinator-log.ts';
 export { type CoordinatorOutage, outageProblem } from './runtime/coordinator-outage.ts';
 export { Hold } from './runtime/hold.ts';
-export { partitionForKey } from './runtime/internal-topic.ts';
+export { InternalTopic, type InternalTopicDefinition, partitionForKey } from './runtime/internal-topic.ts';
 export { PatternError } from './runtime/name-pattern.ts';
-export { unsigned } from './runtime/record-fields.ts';
+export { STRING_BYTES_MAX, unsigned } from './runtime/record-fields.ts';
+export { type AnyShard, Shard, type ShardPartition } from './runtime/shard.ts';
+export { Shards } from './runtime/shards.ts';
 export {
   beginsUnjoined,
   joinTransaction,
@@ -55,7 +56,12 @@ export {
 export { SHARE_SETTINGS_DEFAULT, SHARE_STATE_TOPIC, type ShareSettings } from './share/share-settings.ts';
 export { ShareState, type ShareStateValue } from './share/share-state.ts';
 export { type CountTimes, ShareStateClient } from './share/share-state-client.ts';
-export { decodeRecords, GROUP_ID_LENGTH_MAX, ShareStateCoordinator } from './share/share-state-coordinator.ts';
+export {
+  decodeRecords,
+  encodeRecords,
+  GROUP_ID_LENGTH_MAX,
+  ShareStateCoordinator,
+} from './share/share-state-coordinator.ts';
 export {
   DELIVERY_COUNT_MAX,
   type StateBatch,
@@ -63,10 +69,6 @@ export {
   type StoredRecords,
   type StoredState,
 } from './share/state-batch.ts';
-export { StorageCoordination } from './storage-coordination.ts';
-export type { HeadAnswers, Heads } from './tier/heads.ts';
-export type { Keeper } from './tier/keeper.ts';
-export type { HeadKey } from './tier/keeper-records.ts';
 export { MarkerSender, type TransactionEnd } from './transactions/marker-sender.ts';
 export { PartitionJoiner } from './transactions/partition-joiner.ts';
 export {

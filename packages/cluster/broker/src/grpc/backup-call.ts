@@ -1,6 +1,6 @@
 import { type MetadataOffset, RequestError, type RpcContext, type UnaryMethod } from '@moldau/base';
-import type { Heads } from '@moldau/coordinators';
 import { allowsBackups, type ClusterImage, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
+import type { Heads } from '@moldau/object-storage';
 import { ControllerService, type MadeTopicResponse } from '@moldau/proto';
 import { type Access, enforce } from '../access/authorization/access.ts';
 import type { Action, ClusterAction } from '../access/authorization/permissions.ts';

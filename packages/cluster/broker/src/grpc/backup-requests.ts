@@ -1,6 +1,6 @@
 // A broker authorizes and audits the calls of BackupApi. The keeper does the work, and does not know the client.
 import { type RpcHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
-import type { Heads } from '@moldau/coordinators';
+import type { Heads } from '@moldau/object-storage';
 import { BackupApiService as Api, BackupKeeperService as Keeper } from '@moldau/proto';
 import type { Services } from '../requests/services.ts';
 import { BackupCall, type Versioned } from './backup-call.ts';

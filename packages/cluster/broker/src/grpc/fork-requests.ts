@@ -1,8 +1,8 @@
 // A fork or an undelete reads one topic and writes another, so it needs what a consumer and a producer would need.
 // docs/reference/permissions.md has the rules. All functions throw RequestError.
 import { counted, RequestError, RpcError } from '@moldau/base';
-import { changesValidation, notKept } from '@moldau/coordinators';
 import { CLUSTER_RESOURCE } from '@moldau/metadata';
+import { changesValidation, notKept } from '@moldau/object-storage';
 import {
   type DeletedTopicInfo,
   type ForkTopicRequest,

@@ -1,6 +1,7 @@
 import type { KeyValueStore, Logger, Ports } from '@moldau/base';
-import type { Coordinators, StorageCoordination } from '@moldau/coordinators';
+import type { Coordinators } from '@moldau/coordinators';
 import type { ClusterImage, MetadataStore } from '@moldau/metadata';
+import type { StorageCoordination, Tiering } from '@moldau/object-storage';
 import type { AuditLog } from '../access/audit/audit-log.ts';
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
 import type { BrokerConfig } from '../config.ts';
@@ -27,7 +28,6 @@ import type { ShareDelivery } from '../queues/share-delivery.ts';
 import type { BrokerReports } from '../reports/broker-reports.ts';
 import type { Departures } from '../requests/departures.ts';
 import type { BrokerSeries } from '../series/broker-series.ts';
-import type { Tiering } from '../tiering/tiering.ts';
 import type { BrokerTimeline } from '../timeline/broker-timeline.ts';
 
 /** The resources that `start` opens for the broker. */

@@ -7,8 +7,8 @@ import {
   type ReadLimits,
   type ReadResult,
 } from '@moldau/log';
+import type { OpenHead } from '@moldau/object-storage';
 import type { Push } from '@moldau/proto';
-import type { OpenHead } from '../tiering/broker-view.ts';
 import type { ReadBudgets } from './disk-reads.ts';
 
 // The records of a partition as clients see them: the bucket's copy below the local start, and the log from there on.

@@ -1,14 +1,14 @@
 import { counted, getOrCreate, type NodeId, type Offset, type Ports, type ProducerId } from '@moldau/base';
-import { type Coordinators, type Keeper, OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
+import { type Coordinators, OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import type { LogDirectory } from '@moldau/log';
 import { bySeverity, type ClusterImage, normalWaitMs, topicByName } from '@moldau/metadata';
+import type { Keeper, Tiering } from '@moldau/object-storage';
 import type { BlockedPartition, Findings, FindTransactionsResponse } from '@moldau/proto';
 import type { MeasuredLag } from '../lag/group-lag.ts';
 import type { Partition } from '../partitions/partition.ts';
 import type { ReplicaManager } from '../partitions/replica-manager.ts';
 import type { ReportsView } from '../reports/broker-reports.ts';
 import type { SeriesView } from '../series/series-view.ts';
-import type { Tiering } from '../tiering/tiering.ts';
 import type { BrokerTimeline } from '../timeline/broker-timeline.ts';
 import { DiskRules, type TopicOnDisk } from './disk-rules.ts';
 import { GroupWatch } from './group-watch.ts';

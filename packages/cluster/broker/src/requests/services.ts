@@ -1,4 +1,4 @@
-import type { Heads } from '@moldau/coordinators';
+import type { Heads } from '@moldau/object-storage';
 import type { AuditLog } from '../access/audit/audit-log.ts';
 import type { Authentication } from '../access/authentication/authentication.ts';
 import type { Caller } from '../access/authorization/access.ts';

@@ -603,21 +603,21 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   // Object storage.
   'head-ignores-version': [
     {
-      file: 'cluster/coordinators/src/tier/keeper-state.ts',
+      file: 'cluster/object-storage/src/coordinator/coordinator-state.ts',
       find: 'current?.version !== head.version',
       replace: 'false',
     },
   ],
   'constant-object-id': [
     {
-      file: 'cluster/tier/src/blobs/blob-writer.ts',
+      file: 'cluster/object-storage/src/formats/blob-writer.ts',
       find: 'randomUuid(this.#ports.random)',
       replace: "'a'.repeat(22)",
     },
   ],
   'evict-by-unsaved-head': [
     {
-      file: 'cluster/broker/src/tiering/led-head.ts',
+      file: 'cluster/object-storage/src/uploads/led-manifest.ts',
       find: 'this.saved = saved ?? NOTHING_SAVED',
       replace: 'this.saved = head',
     },
@@ -627,27 +627,27 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'upload-to-log-end': [
     {
-      file: 'cluster/broker/src/tiering/led-head.ts',
+      file: 'cluster/object-storage/src/uploads/led-manifest.ts',
       find: 'this.head.end : this.partition.highWatermark',
       replace: 'this.head.end : this.partition.log.endOffset',
     },
   ],
   'commit-before-put': [
-    { file: 'cluster/tier/src/blobs/blob-writer.ts', find: 'await Promise.all(this.#puts);', replace: '' },
+    { file: 'cluster/object-storage/src/formats/blob-writer.ts', find: 'await Promise.all(this.#puts);', replace: '' },
   ],
   'unclean-without-adoption': [
     { file: 'cluster/controller/src/managers/replication.ts', find: 'isAdopting: true', replace: 'isAdopting: false' },
   ],
   'stable-end-ignores-transactions': [
     {
-      file: 'cluster/tier/src/tree/upload-scan.ts',
+      file: 'cluster/object-storage/src/uploads/tree/upload-scan.ts',
       find: 'Math.max(this.#start, this.#openFrom)',
       replace: 'this.#end',
     },
   ],
   'later-aborts-are-skipped': [
     {
-      file: 'cluster/tier/src/tree/remote-log.ts',
+      file: 'cluster/object-storage/src/reads/remote-log.ts',
       find: '({ abortedFrom = Infinity }) => abortedFrom < range.to',
       replace: '({ base }) => base < range.to',
     },
@@ -661,19 +661,25 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'old-generation-is-accepted': [
     {
-      file: 'cluster/coordinators/src/tier/keeper-state.ts',
+      file: 'cluster/object-storage/src/coordinator/coordinator-state.ts',
       find: 'generation < generationMin(this.summary)',
       replace: 'false',
     },
   ],
   'sweep-ignores-failed-read': [
     {
-      file: 'cluster/tier/src/sweep/marking.ts',
+      file: 'cluster/object-storage/src/garbage-collection/marking.ts',
       find: 'throw error instanceof DamagedBlob ? new DamagedTree(next.item, error) : error;',
       replace: '',
     },
   ],
-  'sweep-deletes-nothing': [{ file: 'cluster/tier/src/sweep/sweep.ts', find: '!used?.mayHave(key)', replace: 'false' }],
+  'sweep-deletes-nothing': [
+    {
+      file: 'cluster/object-storage/src/garbage-collection/collect-garbage.ts',
+      find: '!used?.mayHave(key)',
+      replace: 'false',
+    },
+  ],
   'local-start-as-log-start': [
     { file: 'cluster/broker/src/partitions/history.ts', find: 'startOffset === 0 || !this.isTiered', replace: 'true' },
   ],
@@ -686,14 +692,14 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'head-is-opened-once': [
     {
-      file: 'cluster/broker/src/tiering/head-commits.ts',
+      file: 'cluster/object-storage/src/uploads/manifest-commits.ts',
       find: '!led.isOpen || this.#doubted',
       replace: 'led.head.end < 0 || this.#doubted',
     },
   ],
   'failed-get-reads-as-gap': [
     {
-      file: 'cluster/tier/src/tree/remote-log.ts',
+      file: 'cluster/object-storage/src/reads/remote-log.ts',
       find: '=> this.blobs.hold(at)',
       replace: '=> this.blobs.hold(at).catch(() => ({ plain: new Uint8Array(), end() {} }))',
     },
@@ -708,44 +714,74 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
     },
   ],
   'point-before-markers': [
-    { file: 'cluster/broker/src/tiering/point-transactions.ts', find: 'unmarked?.() ?? []', replace: '[]' },
+    {
+      file: 'cluster/object-storage/src/backups/points/point-transactions.ts',
+      find: 'unmarked?.() ?? []',
+      replace: '[]',
+    },
   ],
   'data-before-positions': [
     {
-      file: 'cluster/coordinators/src/backup/point-attempt.ts',
+      file: 'cluster/object-storage/src/backups/points/point-attempt.ts',
       find: 'BACKUP_PASSES.keys()',
       replace: '[...BACKUP_PASSES.keys()].reverse()',
     },
   ],
   'point-without-freeze': [
-    { file: 'cluster/broker/src/tiering/open-head.ts', find: 'while (freeze.isOn)', replace: 'while (false)' },
+    {
+      file: 'cluster/object-storage/src/uploads/open-manifest.ts',
+      find: 'while (freeze.isOn)',
+      replace: 'while (false)',
+    },
   ],
   'point-takes-short-head': [
-    { file: 'cluster/broker/src/tiering/point-uploads.ts', find: 'led.head.end >= end', replace: 'true' },
+    {
+      file: 'cluster/object-storage/src/backups/points/point-uploads.ts',
+      find: 'led.head.end >= end',
+      replace: 'true',
+    },
   ],
   'sweep-ignores-points': [
     {
-      file: 'cluster/tier/src/sweep/marking.ts',
+      file: 'cluster/object-storage/src/garbage-collection/marking.ts',
       find: 'await walker.walk((await readPoint(bucket, point)).heads);',
       replace: '',
     },
   ],
-  'sweep-ignores-pins': [{ file: 'cluster/tier/src/sweep/sweep.ts', find: '!isPinned(key)', replace: 'true' }],
+  'sweep-ignores-pins': [
+    {
+      file: 'cluster/object-storage/src/garbage-collection/collect-garbage.ts',
+      find: '!isPinned(key)',
+      replace: 'true',
+    },
+  ],
   'renewed-pin-is-empty': [
-    { file: 'cluster/tier/src/sweep/sweep.ts', find: 'loan.used.add(objectKey(at));', replace: '' },
+    {
+      file: 'cluster/object-storage/src/garbage-collection/collect-garbage.ts',
+      find: 'loan.used.add(objectKey(at));',
+      replace: '',
+    },
   ],
   'cut-commits-open-transactions': [
-    { file: 'cluster/tier/src/tree/cut.ts', find: "outcome: 'abort'", replace: "outcome: 'commit'" },
+    {
+      file: 'cluster/object-storage/src/uploads/tree/truncation.ts',
+      find: "outcome: 'abort'",
+      replace: "outcome: 'commit'",
+    },
   ],
   'cut-without-aborts': [
     {
-      file: 'cluster/tier/src/tree/cut.ts',
+      file: 'cluster/object-storage/src/uploads/tree/truncation.ts',
       find: 'await edgeOf(remote).catch(async',
       replace: 'await edgeOf(remote).then((edge) => ({ ...edge, open: [] }), async',
     },
   ],
   'fork-passes-its-time': [
-    { file: 'cluster/tier/src/tree/cut.ts', find: 'header.maxTimestamp > timeMs', replace: 'false' },
+    {
+      file: 'cluster/object-storage/src/uploads/tree/truncation.ts',
+      find: 'header.maxTimestamp > timeMs',
+      replace: 'false',
+    },
   ],
   'deletion-without-closure': [
     { file: 'cluster/broker/src/partitions/partition.ts', find: 'this.closure !== undefined', replace: 'false' },
@@ -759,7 +795,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'points-wait-for-every-topic': [
     {
-      file: 'cluster/coordinators/src/backup/point-attempts.ts',
+      file: 'cluster/object-storage/src/backups/points/point-attempts.ts',
       find: 'clock.nowMs() - sinceMs >= TOPIC_WAIT_MS_MAX',
       replace: 'false',
     },
@@ -780,7 +816,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   'groups-are-not-downloaded': [
     {
-      file: 'cluster/broker/src/tiering/adoption.ts',
+      file: 'cluster/object-storage/src/uploads/recovery.ts',
       find: 'isWhole ? head.start : head.stableEnd',
       replace: 'head.stableEnd',
     },

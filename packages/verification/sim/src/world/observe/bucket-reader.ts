@@ -1,10 +1,10 @@
 /** Reads catalogs and trees as docs/design/object-storage.md describes them: at once, and without the product's reader. */
 import { bytesEqual, concatBytes, getOrCreate, utf8Encode } from '@moldau/base';
 import { abortedBy } from '@moldau/log';
+import { objectKey } from '@moldau/object-storage';
 import { CatalogPart, type TierEntry, type TierHead, TierPage, type TierPointer, TierRoot } from '@moldau/proto';
 import { batchEndOffset, splitBatches } from '@moldau/records';
 import { decryptAtOnce } from '@moldau/sim-host';
-import { objectKey } from '@moldau/tier';
 import type { BucketCopy } from '../../ghost/bucket-ghost.ts';
 import { ReplicaLog } from '../../ghost/replica-log.ts';
 

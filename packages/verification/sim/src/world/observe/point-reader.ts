@@ -1,9 +1,9 @@
 import { concatBytes, present } from '@moldau/base';
 import { decodeGroupRecord, decodeShareRecord } from '@moldau/coordinators';
 import { type ClusterImage, decodeSnapshot, isGroupsTopic } from '@moldau/metadata';
+import { objectKey } from '@moldau/object-storage';
 import { type PointNote, PointPart } from '@moldau/proto';
 import { readBatchRecords, splitBatches } from '@moldau/records';
-import { objectKey } from '@moldau/tier';
 import { InvariantViolation } from '../../checkers/checker.ts';
 import { referencedObjectsExist } from '../../checkers/tier/referenced-objects-exist.ts';
 import type { GroupPosition, PointCut, PointGhost } from '../../ghost/backup-ghost.ts';

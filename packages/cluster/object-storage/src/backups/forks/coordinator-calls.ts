@@ -1,0 +1,39 @@
+import {
+  groupBy,
+  NO_LEADER,
+  type NodeId,
+  type PartitionId,
+  RequestError,
+  RpcError,
+  type UnaryMethod,
+} from '@moldau/base';
+import type { BrokerChannels } from '@moldau/coordinators';
+import { type ClusterImage, topicByName } from '@moldau/metadata';
+
+/** Longer than a coordinator's waits for metadata and for transactions. */
+const COORDINATOR_TIMEOUT_MS = 2000;
+
+/** Returns the partitions of an internal topic by their leader; none if no client has needed the topic yet. */
+export function partitionsByLeader(image: ClusterImage, topic: string): Map<NodeId, PartitionId[]> {
+  const byLeader = groupBy(topicByName(image, topic)?.partitions ?? [], ({ leader }) => leader);
+  return new Map([...byLeader].map(([leader, states]) => [leader, states.map(({ partition }) => partition)]));
+}
+
+/** Returns a failure as a value, since the keeper calls many brokers, and most failures pass. */
+export async function callCoordinator<Request, Response>(
+  channels: BrokerChannels,
+  brokerId: NodeId,
+  method: UnaryMethod<Request, Response>,
+  request: Request,
+): Promise<Response | RequestError> {
+  const channel = brokerId === NO_LEADER ? undefined : channels.to(brokerId);
+  if (channel === undefined) return new RequestError('COORDINATOR_NOT_AVAILABLE', 'a coordinator has no leader');
+  try {
+    return await channel.call(method, request, { timeoutMs: COORDINATOR_TIMEOUT_MS });
+  } catch (cause) {
+    if (cause instanceof RequestError) return cause;
+    if (!(cause instanceof RpcError)) throw cause;
+    const message = `the coordinator on broker ${brokerId} did not answer (${cause.message})`;
+    return new RequestError('COORDINATOR_NOT_AVAILABLE', message, { cause });
+  }
+}

@@ -1,0 +1,199 @@
+/** The notes of deleted topics: what they keep, for how long, and how much of it. */
+import { concatBytes, present, quoted, RequestError, type TopicId } from '@moldau/base';
+import { type ClusterImage, isKeptAfterDeletion, type TopicImage, topicById, topicUndeleteMs } from '@moldau/metadata';
+import {
+  type DeletedNote,
+  type DeletedTopicList,
+  GroupPositions,
+  PositionsNote,
+  TopicAcls,
+  type TopicTemplate,
+} from '@moldau/proto';
+import { headName, type KeeperChange, noteChange, noteName } from '../../coordinator/coordinator-records.ts';
+import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
+import { Duty } from '../../coordinator/duty.ts';
+import { DELETED_NOTES, type NoteKind } from '../../formats/manifest-entries.ts';
+import { templateOf } from '../topic-template.ts';
+
+/** Partitions of deleted topics whose heads the keeper has in memory. */
+const DELETED_PARTITIONS_MAX = 100_000;
+/** Size of the notes of all deleted topics. They are in the keeper's memory, and in each catalog. */
+const DELETED_BYTES_MAX = 32 * 1024 * 1024;
+/** Size of a part of the positions, and of the ACLs of one topic. A note takes at most twice as much. */
+const PART_BYTES_MAX = 256 * 1024;
+const LAST_DATE_MS = 8.64e15;
+
+const POSITIONS_NOTES: NoteKind<PositionsNote> = { name: 'deleted-positions', codec: PositionsNote };
+
+export type Deleted = DeletedNote & { readonly topicId: TopicId; readonly template: TopicTemplate };
+
+/** Methods throw RequestError. */
+export class DeletedTopics {
+  /** Tier ids of the topics that are being deleted. Their notes do not end meanwhile. */
+  readonly busy: Set<string> = new Set();
+  readonly #keeper: ActiveKeeper;
+  readonly #expiring: Duty;
+  readonly #returned = new Set<TopicId>();
+
+  constructor(keeper: ActiveKeeper) {
+    this.#keeper = keeper;
+    this.#expiring = new Duty(keeper.context, 'forget deleted topics', { msMin: 100, msMax: 5000 });
+  }
+
+  get #image(): ClusterImage {
+    return this.#keeper.context.metadata.image();
+  }
+
+  get #notes(): ReadonlyMap<TopicId, DeletedNote> {
+    return this.#keeper.state.notesOf(DELETED_NOTES);
+  }
+
+  runDue(): void {
+    const [image, wallMs] = [this.#image, this.#keeper.context.clock.wallMs()];
+    const ended: TopicId[] = [];
+    for (const [topicId, { tierId, expiresMs, expiresAgeMs }] of this.#notes) {
+      // After a deletion with an unknown outcome, the owner may have decided to erase the topic.
+      const living = topicById(image, topicId);
+      const isVoid = living !== undefined && (living.tierId !== tierId || !isKeptAfterDeletion(image, living));
+      const isOld = expiresMs <= wallMs && expiresAgeMs <= this.#keeper.ageMs;
+      if ((isVoid || this.#returned.has(topicId) || isOld) && !this.busy.has(tierId)) ended.push(topicId);
+    }
+    if (ended.length > 0) this.#expiring.run(() => this.forget(ended));
+  }
+
+  /** Whether there is a note. The topic may still exist. */
+  hasNote(topicId: TopicId): boolean {
+    return this.#notes.has(topicId);
+  }
+
+  /** Returns the deleted topics of a name, or without one all. The oldest comes first. */
+  named(name: string): Deleted[] {
+    this.#keeper.checkReady();
+    return [...this.#notes]
+      .filter(([, { template }]) => name === '' || template?.name === name)
+      .filter(([topicId]) => topicById(this.#image, topicId) === undefined && !this.#returned.has(topicId))
+      .map(([topicId, note]) => ({ ...note, topicId, template: present(note.template, 'the template of a note') }))
+      .sort((left, right) => left.deletedMs - right.deletedMs);
+  }
+
+  list(wanted: string): DeletedTopicList {
+    const deleted = this.named(wanted);
+    const topics = deleted.map(
+      ({ template: { name, partitionCount: partitions }, tierId, positionsParts, ...note }) => {
+        let bytes = 0;
+        for (let partition = 0; partition < partitions; partition++)
+          bytes += this.#keeper.state.heads.get(headName({ tierId, partition }))?.head?.bytes ?? 0;
+        const { topicId, deletedMs, expiresMs } = note;
+        return {
+          name,
+          topicId,
+          deletedMs,
+          expiresMs,
+          partitions,
+          bytes,
+          hasGroupOffsets: positionsParts !== undefined,
+        };
+      },
+    );
+    return { topics, acls: deleted.map(({ topicId, acls }) => ({ topicId, acls })) };
+  }
+
+  /** Without an id, it is the last topic of that name. */
+  find({ name, topicId }: { readonly name: string; readonly topicId: string }): Deleted {
+    const found = this.named(name).findLast((each) => name !== '' && ['', each.topicId].includes(topicId));
+    if (found === undefined) throw notKept({ name, topicId });
+    return found;
+  }
+
+  /** Returns undefined if they were not kept, or if a part is missing. */
+  positionsOf({ topicId, positionsParts }: Deleted): GroupPositions | undefined {
+    const { notes } = this.#keeper.state;
+    const parts = partIds(topicId, positionsParts).flatMap(
+      (id) => notes.get(noteName({ kind: POSITIONS_NOTES.name, id })) ?? [],
+    );
+    if (parts.length !== positionsParts) return undefined;
+    return GroupPositions.decode(concatBytes(parts.map(({ value }) => PositionsNote.decode(value).part)));
+  }
+
+  /** Stores the notes of topics that are about to be deleted. @param positions in the order of the topics */
+  async keep(topics: readonly TopicImage[], positions: readonly GroupPositions[] | undefined): Promise<void> {
+    const [image, deletedMs] = [this.#image, Math.floor(this.#keeper.context.clock.wallMs())];
+    const changes = topics.flatMap((topic, at): KeeperChange[] => {
+      const { topicId, tierId, name } = topic;
+      const expiresMs = Math.min(deletedMs + topicUndeleteMs(image, name), LAST_DATE_MS);
+      const times = { deletedMs, expiresMs, expiresAgeMs: this.#keeper.ageMs + (expiresMs - deletedMs) };
+      const matching = { acls: image.acls.matching('topic', name) };
+      const acls = TopicAcls.encode(matching).length <= PART_BYTES_MAX ? matching : undefined;
+      const bytes = positions?.[at] && GroupPositions.encode(positions[at]);
+      const positionsParts = bytes && Math.ceil(bytes.length / PART_BYTES_MAX);
+      const note = { ...times, tierId, template: templateOf(image, topic), acls, positionsParts };
+      const earlier = partIds(topicId, this.#notes.get(topicId)?.positionsParts).slice(positionsParts);
+      // In this order, every part has a note that counts it.
+      return [
+        ...earlier.map((id) => noteChange(POSITIONS_NOTES, id, undefined)),
+        noteChange(DELETED_NOTES, topicId, note),
+        ...partIds(topicId, positionsParts).map((id, index) =>
+          noteChange(
+            POSITIONS_NOTES,
+            id,
+            bytes && { part: bytes.subarray(index * PART_BYTES_MAX, (index + 1) * PART_BYTES_MAX) },
+          ),
+        ),
+      ];
+    });
+    this.#checkRoom(topics, changes);
+    await this.#keeper.store(changes);
+  }
+
+  /** Ends the keeping of a topic that exists again. */
+  returned(topicId: TopicId): void {
+    this.#returned.add(topicId);
+    this.runDue();
+  }
+
+  /** The next save drops the heads. */
+  async forget(topicIds: readonly TopicId[]): Promise<void> {
+    const changes = topicIds
+      .filter((topicId) => this.hasNote(topicId))
+      .flatMap((topicId) => [
+        ...partIds(topicId, this.#notes.get(topicId)?.positionsParts).map((id) =>
+          noteChange(POSITIONS_NOTES, id, undefined),
+        ),
+        noteChange(DELETED_NOTES, topicId, undefined),
+      ]);
+    await this.#keeper.store(changes);
+    for (const topicId of topicIds) this.#returned.delete(topicId);
+  }
+
+  #checkRoom(topics: readonly TopicImage[], changes: readonly KeeperChange[]): void {
+    const partitions = new Map(
+      [...this.#notes].map(([topicId, { template }]) => [topicId, template?.partitionCount ?? 0]),
+    );
+    for (const topic of topics) partitions.set(topic.topicId, topic.partitions.length);
+    const stored = [...this.#keeper.state.notes.values()].filter(({ kind }) =>
+      [DELETED_NOTES.name, POSITIONS_NOTES.name].includes(kind),
+    );
+    const bytes = new Map(stored.map((note) => [noteName(note), note.value.length]));
+    for (const change of changes) if ('note' in change) bytes.set(noteName(change), change.note?.value.length ?? 0);
+    const exceeds = (sizes: ReadonlyMap<string, number>, max: number): boolean =>
+      [...sizes.values()].reduce((sum, size) => sum + size, 0) > max;
+    const full = (limit: string): RequestError =>
+      new RequestError(
+        'POLICY_VIOLATION',
+        `the cluster keeps at most ${limit} of deleted topics (moldau topic purge makes room)`,
+      );
+    if (exceeds(partitions, DELETED_PARTITIONS_MAX)) throw full(`${DELETED_PARTITIONS_MAX} partitions`);
+    if (exceeds(bytes, DELETED_BYTES_MAX))
+      throw full(`${DELETED_BYTES_MAX / 2 ** 20} MiB of configs, ACLs and offsets`);
+  }
+}
+
+/** Also the response for a topic that the caller may not know of. */
+export function notKept({ name, topicId }: { readonly name: string; readonly topicId: string }): RequestError {
+  const message = `No deleted topic ${quoted(name)}${topicId && ' with that id'} is kept. Only tiered topics are, for their undelete.retention.ms. A restore point may still have it.`;
+  return new RequestError('UNKNOWN_TOPIC_OR_PARTITION', message);
+}
+
+function partIds(topicId: TopicId, count = 0): string[] {
+  return Array.from({ length: count }, (_, index) => `${topicId}/${index}`);
+}

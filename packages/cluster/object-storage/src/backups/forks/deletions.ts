@@ -1,0 +1,172 @@
+/**
+ * Deletes topics so that they can be brought back: upload, close, end their transactions, upload the rest, take the offsets
+ * of their groups, save a note that keeps all that, delete. The first upload comes before the closure, so an outage of the
+ * bucket does not stop the producers.
+ */
+import { errorNumber, NO_ERROR, RequestError, sleep, type TopicId, withTimeout } from '@moldau/base';
+import { allowsKeptPositions, type ClusterImage, type TopicImage, topicsToKeep, unkeptText } from '@moldau/metadata';
+import {
+  ControllerService,
+  type DeleteTopicsRequest,
+  type DeleteTopicsResponse,
+  type GroupPositions,
+  type KeptTopic,
+} from '@moldau/proto';
+import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
+import { isStorageError } from '../../formats/storage-error.ts';
+import type { DeletedTopics } from './deleted-topics.ts';
+import type { Closure, Positions } from './group-positions.ts';
+import { LAST_UPLOAD_MS_MAX, type LastUploads } from './last-uploads.ts';
+import type { OpenTransactions } from './open-transactions.ts';
+
+/** Time after which the leaders cancel a deletion of which they have heard no more. It outlasts all its steps. */
+const CLOSURE_MS = 30_000;
+/**
+ * Times for the steps after the first upload. Each has its own, so one topic that is late leaves time for the others. And the
+ * reason of a failure mostly reaches the client before it repeats its request.
+ */
+const CLOSING_MS_MAX = 6000;
+const POSITIONS_MS_MAX = 4000;
+const SAVING_MS_MAX = 5000;
+const BUSY_POLL_MS = 50;
+
+interface DeletionParts {
+  readonly deleted: DeletedTopics;
+  readonly uploads: LastUploads;
+  readonly transactions: OpenTransactions;
+  readonly positions: Positions;
+}
+
+export class Deletions {
+  readonly #keeper: ActiveKeeper;
+  readonly #parts: DeletionParts;
+
+  constructor(keeper: ActiveKeeper, parts: DeletionParts) {
+    this.#keeper = keeper;
+    this.#parts = parts;
+  }
+
+  get #image(): ClusterImage {
+    return this.#keeper.context.metadata.image();
+  }
+
+  /** @throws RequestError */
+  async delete(request: DeleteTopicsRequest): Promise<DeleteTopicsResponse> {
+    const { clock, timers } = this.#keeper.context;
+    const startMs = clock.nowMs();
+    const topics = topicsToKeep(this.#image, request);
+    // A deletion that fails must not open what another has closed.
+    const { busy } = this.#parts.deleted;
+    while (topics.some(({ tierId }) => busy.has(tierId))) {
+      if (clock.nowMs() >= startMs + LAST_UPLOAD_MS_MAX)
+        throw new RequestError('REQUEST_TIMED_OUT', 'another request is deleting the topic; check whether it is gone');
+      await sleep(timers, BUSY_POLL_MS);
+    }
+    for (const { tierId } of topics) busy.add(tierId);
+    try {
+      return await this.#delete(request, topics, startMs);
+    } finally {
+      for (const { tierId } of topics) busy.delete(tierId);
+    }
+  }
+
+  async #delete(
+    request: DeleteTopicsRequest,
+    topics: readonly TopicImage[],
+    startMs: number,
+  ): Promise<DeleteTopicsResponse> {
+    const { logger, metadata, random } = this.#keeper.context;
+    const { deleted, uploads, positions } = this.#parts;
+    const closureId = random.uint32();
+    // An earlier deletion of a topic with a note may still reach the controller. It needs the note and a closure.
+    let toUndo = topics.filter(({ topicId }) => !deleted.hasNote(topicId));
+    try {
+      const { kept, reasonOf } = await this.#prepare(topics, { closureId, startMs });
+      const response = await metadata
+        .askController(ControllerService.deleteKeptTopics, { ...request, kept })
+        .catch((error: unknown) => {
+          if (error instanceof RequestError && error.code === 'REQUEST_TIMED_OUT') toUndo = [];
+          throw error;
+        });
+      const [tierIds, refused] = [new Map(topics.map(({ topicId, tierId }) => [topicId, tierId])), new Set<TopicId>()];
+      const outcomes = response.outcomes.map((outcome, index) => {
+        const { name = '', topicId = '' } = response.topics[index] ?? {};
+        if (outcome.errorCode !== NO_ERROR && name !== '') refused.add(topicId);
+        if (outcome.errorCode !== errorNumber('KAFKA_STORAGE_ERROR')) return outcome;
+        return { ...outcome, message: unkeptText(name, reasonOf(tierIds.get(topicId) ?? '')) };
+      });
+      toUndo = toUndo.filter(({ topicId }) => refused.has(topicId));
+      return { ...response, outcomes };
+    } finally {
+      const topicIds = toUndo.map(({ topicId }) => topicId);
+      await Promise.all([uploads.reopen(tierIdsOf(toUndo), closureId), positions.reopen(topicIds, closureId)]);
+      // A note of a living topic does no harm, and the response may report other topics as deleted.
+      await deleted.forget(topicIds).catch((err: unknown) => {
+        if (!(err instanceof RequestError)) throw err;
+        logger.warn('the note of a failed deletion stays until it expires', { err });
+      });
+    }
+  }
+
+  /** Returns the topics that the controller may delete, and why it may not delete another. */
+  async #prepare(
+    topics: readonly TopicImage[],
+    { closureId, startMs }: { readonly closureId: number; readonly startMs: number },
+  ): Promise<{ kept: KeptTopic[]; reasonOf: (tierId: string) => string }> {
+    const { recoveryId } = this.#keeper.state.summary;
+    const { uploads, transactions } = this.#parts;
+    const open = await uploads.reach({ tierIds: tierIdsOf(topics) }, startMs + LAST_UPLOAD_MS_MAX);
+    const [closure, deadlineMs] = [
+      { closureId, closureMs: CLOSURE_MS },
+      this.#keeper.context.clock.nowMs() + CLOSING_MS_MAX,
+    ];
+    const closed = await transactions.settle(
+      () => uploads.reach({ ...closure, tierIds: tierIdsOf(open.whole), awaitsMarkers: true }, deadlineMs),
+      { topics: open.whole.map(({ name }) => name), deadlineMs },
+    );
+    const isUndecided = (tierId: string): boolean => !closed.isSettled && closed.undecided.has(tierId);
+    const ready = closed.whole.filter(({ tierId }) => !isUndecided(tierId));
+    const unkept = await this.#keep(ready, closure);
+    if (this.#keeper.state.summary.recoveryId !== recoveryId)
+      throw new RequestError('NOT_COORDINATOR', 'the storage coordinator has changed; nothing was deleted');
+    return {
+      kept: (unkept === undefined ? ready : []).map(({ tierId, partitions }) => ({
+        tierId,
+        leaderEpochs: partitions.map(({ leaderEpoch }) => leaderEpoch),
+      })),
+      reasonOf: (tierId) =>
+        isUndecided(tierId)
+          ? 'a transaction in it has not ended (see moldau txn list)'
+          : (open.lacks.get(tierId) ?? closed.lacks.get(tierId) ?? unkept ?? 'a leader has changed'),
+    };
+  }
+
+  /** Returns why the notes are not in a catalog. */
+  async #keep(topics: readonly TopicImage[], closure: Closure): Promise<string | undefined> {
+    if (topics.length === 0) return undefined;
+    const { clock, timers } = this.#keeper.context;
+    let positions: GroupPositions[] | undefined;
+    try {
+      const topicIds = topics.map(({ topicId }) => topicId);
+      if (allowsKeptPositions(this.#image.features))
+        positions = await this.#parts.positions.close(topicIds, closure, clock.nowMs() + POSITIONS_MS_MAX);
+    } catch (error) {
+      if (!(error instanceof RequestError)) throw error;
+      return `the offsets of its groups cannot be read (${error.message})`;
+    }
+    try {
+      await this.#parts.deleted.keep(topics, positions);
+      const late = (): Error => new RequestError('REQUEST_TIMED_OUT', 'the bucket does not answer');
+      await withTimeout(timers, this.#keeper.save(), { timeoutMs: SAVING_MS_MAX, late });
+      return undefined;
+    } catch (error) {
+      if (!isStorageError(error) && !(error instanceof RequestError)) throw error;
+      if (error instanceof RequestError && error.code === 'POLICY_VIOLATION') return error.message;
+      return `the storage coordinator cannot write to the bucket (${error.message})`;
+    }
+  }
+}
+
+function tierIdsOf(topics: readonly TopicImage[]): string[] {
+  return topics.map(({ tierId }) => tierId);
+}

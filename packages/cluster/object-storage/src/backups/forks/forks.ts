@@ -1,0 +1,374 @@
+/** Makes a topic from the history of a living topic, of a deleted one, or of one in a restore point. */
+import { quoted, RequestError, randomUuid, type TopicId } from '@moldau/base';
+import type { BrokerChannels } from '@moldau/coordinators';
+import {
+  type ClusterImage,
+  isCordoned,
+  isInternalTopic,
+  type TopicImage,
+  topicByName,
+  topicConfig,
+} from '@moldau/metadata';
+import {
+  ForkTopicRequest,
+  type GroupPositions,
+  type MadeTopicResponse,
+  type PointSource,
+  type PurgeDeletedTopicRequest,
+  type TopicTemplate,
+  type UndeleteTopicRequest,
+} from '@moldau/proto';
+import { headName } from '../../coordinator/coordinator-records.ts';
+import type { ActiveKeeper, KeeperTask } from '../../coordinator/coordinator-task.ts';
+import type { Head } from '../../formats/partition-manifest.ts';
+import { pointsOf } from '../../formats/point-objects.ts';
+import type { Scrub } from '../../scrub/scrub.ts';
+import { withCut } from '../../uploads/tree/truncation.ts';
+import { findPoint, holdPoint, openPoint } from '../points/point-access.ts';
+import { TopicMaker } from '../topic-maker.ts';
+import {
+  changesValidation,
+  checkGivenConfigs,
+  configsFrom,
+  retentionAfterReturn,
+  templateOf,
+} from '../topic-template.ts';
+import { DeletedTopics } from './deleted-topics.ts';
+import { Deletions } from './deletions.ts';
+import { compactionReach, type Finding, survey } from './fork-survey.ts';
+import { Positions, positionsWithin } from './group-positions.ts';
+import { LAST_UPLOAD_MS_MAX, LastUploads } from './last-uploads.ts';
+import { OpenTransactions } from './open-transactions.ts';
+
+const DAMAGED = 'Some records of its source are damaged in the bucket. A consumer gets an error there. See moldau why.';
+
+interface Source {
+  readonly template: TopicTemplate;
+  /** The time of the state that returns; undefined for the present. */
+  readonly asOfMs: number | undefined;
+  /** Whether the ends of the heads were chosen so that no key is lacking, or nothing later exists. */
+  readonly isWhole: boolean;
+  /** Returns heads that the sweep spares in this tick. @throws RequestError */
+  readonly heads: () => readonly Head[];
+  readonly warnings: readonly string[];
+  /** Warnings about what was asked for and is missing. */
+  readonly omissions?: readonly string[];
+  /** Those that the groups get in the new topic. */
+  readonly positions?: GroupPositions | undefined;
+}
+
+/** Methods throw RequestError, and errors of the storage. */
+export class Forks implements KeeperTask {
+  readonly deleted: DeletedTopics;
+  readonly deletions: Deletions;
+  readonly #positions: Positions;
+  readonly #keeper: ActiveKeeper;
+  readonly #uploads: LastUploads;
+  readonly #maker: TopicMaker;
+  readonly #scrub: Scrub;
+
+  constructor(keeper: ActiveKeeper, channels: BrokerChannels, scrub: Scrub) {
+    this.#keeper = keeper;
+    this.#scrub = scrub;
+    this.#uploads = new LastUploads(keeper, channels);
+    this.#maker = new TopicMaker(keeper, 'fork');
+    this.deleted = new DeletedTopics(keeper);
+    const transactions = new OpenTransactions(keeper, channels);
+    this.#positions = new Positions(keeper, channels, transactions);
+    const parts = { deleted: this.deleted, uploads: this.#uploads, transactions, positions: this.#positions };
+    this.deletions = new Deletions(keeper, parts);
+  }
+
+  get #image(): ClusterImage {
+    return this.#keeper.context.metadata.image();
+  }
+
+  runDue(): void {
+    this.#maker.runDue();
+    this.deleted.runDue();
+  }
+
+  async fork(request: ForkTopicRequest): Promise<MadeTopicResponse> {
+    this.#check(request);
+    const isLiving = request.pointId === '' && ['', this.#image.storeId].includes(request.storeId);
+    return await this.#make(await (isLiving ? this.#living(request) : this.#inPoint(request)), request);
+  }
+
+  async undelete({ name, topicId, newName, configs }: UndeleteTopicRequest): Promise<MadeTopicResponse> {
+    const request = ForkTopicRequest.create({ source: name, name: newName || name, configs });
+    this.#check(request);
+    const found = this.deleted.find({ name, topicId });
+    const { template, deletedMs: asOfMs } = found;
+    const heads = (): Head[] => this.#headsOf(this.deleted.find({ name, topicId: found.topicId }).tierId, template);
+    // Under another name it is a copy. Its maker must neither commit for other people's groups, nor end the keeping.
+    const isReturn = request.name === name;
+    const positions = isReturn ? this.deleted.positionsOf(found) : undefined;
+    const omissions = this.#knownDamage(found.tierId);
+    if (template.configs.get('remote.log.copy.disable') === 'true')
+      omissions.push('It lacks the records since remote.log.copy.disable was set.');
+    if (isReturn && positions === undefined && found.positionsParts !== undefined)
+      omissions.push('The offsets of its groups are lost.');
+    const source = { template, asOfMs, isWhole: true, heads, warnings: [], omissions, positions };
+    const made = await this.#make(source, request);
+    if (isReturn) this.deleted.returned(found.topicId);
+    return made;
+  }
+
+  /** Resolves when no recovery can bring the note back. */
+  async purge(request: PurgeDeletedTopicRequest): Promise<void> {
+    await this.deleted.forget([this.deleted.find(request).topicId]);
+    await this.#keeper.save();
+  }
+
+  async describePointSource({ source, storeId, pointId }: ForkTopicRequest): Promise<PointSource> {
+    const { context } = this.#keeper;
+    const { note } = await findPoint(context, { store: storeId, point: pointId });
+    const point = await openPoint(context, note);
+    const [then, now] = [topicByName(point.image, source), topicByName(this.#image, source)];
+    const stored = then !== undefined && then.tierId === now?.tierId ? point.heads.get(then.tierId) : undefined;
+    const isIntact = (old: Head, partition: number): boolean => {
+      const head = this.#keeper.state.heads.get(headName({ tierId: now?.tierId ?? '', partition }))?.head;
+      return head !== undefined && head.start <= old.start && compactionReach(head) <= compactionReach(old);
+    };
+    return {
+      acls: { acls: point.image.acls.matching('topic', source) },
+      isCurrent: stored?.every(isIntact) === true,
+      isSuperseded: this.deleted
+        .named(source)
+        .some(({ topicId, deletedMs }) => topicId !== then?.topicId && deletedMs > note.timeMs),
+    };
+  }
+
+  /** Comes before any upload or pin. */
+  #check({ source, name, configs }: ForkTopicRequest): void {
+    checkGivenConfigs(configs);
+    const internal = [source, name].find(isInternalTopic);
+    if (internal !== undefined)
+      throw new RequestError(
+        'INVALID_TOPIC_EXCEPTION',
+        `Brokers store their own state in ${internal}. Name another topic.`,
+      );
+    if (topicByName(this.#image, name) !== undefined)
+      throw new RequestError(
+        'TOPIC_ALREADY_EXISTS',
+        `Topic '${name}' already exists. An earlier attempt may have made it; otherwise choose another name.`,
+      );
+  }
+
+  async #living({ source, timeMs }: ForkTopicRequest): Promise<Source> {
+    const { tierId } = this.#uploading(source);
+    const { clock } = this.#keeper.context;
+    const { whole, lacks } = await this.#uploads.reach(
+      { tierIds: [tierId], awaitsMarkers: true },
+      clock.nowMs() + LAST_UPLOAD_MS_MAX,
+    );
+    if (whole[0] === undefined) throw tryAgain(source, lacks.get(tierId) ?? 'it has been replaced');
+    const template = templateOf(this.#image, whole[0]);
+    const { recoveryId } = this.#keeper.state.summary;
+    const heads = (): Head[] => {
+      const isSame = this.#uploading(source).tierId === tierId && this.#keeper.state.summary.recoveryId === recoveryId;
+      if (!isSame) throw tryAgain(source, 'its history has been replaced');
+      return this.#headsOf(tierId, template);
+    };
+    const isAhead = timeMs !== undefined && timeMs > clock.wallMs();
+    return {
+      template,
+      asOfMs: undefined,
+      isWhole: false,
+      heads,
+      warnings: isAhead ? ['The time is in the future.'] : [],
+      omissions: this.#knownDamage(tierId),
+    };
+  }
+
+  #uploading(name: string): TopicImage {
+    const topic = topicByName(this.#image, name);
+    if (topic === undefined)
+      throw new RequestError(
+        'UNKNOWN_TOPIC_OR_PARTITION',
+        `There is no topic ${quoted(name)}. Check the name, undelete it, or name a restore point.`,
+      );
+    if (topic.tierId !== '' && !topicConfig(this.#image, name).isCopyDisabled) return topic;
+    const config = topic.tierId === '' ? 'remote.storage.enable=true' : 'remote.log.copy.disable=false';
+    throw new RequestError(
+      'INVALID_REQUEST',
+      `A fork needs the records of ${name} in the bucket. First set its ${config}.`,
+    );
+  }
+
+  async #inPoint({ source, storeId, pointId, timeMs = 0, hidesBackups }: ForkTopicRequest): Promise<Source> {
+    const { context } = this.#keeper;
+    const found = await findPoint(context, { store: storeId, point: pointId });
+    const { id, timeMs: asOfMs } = found.note;
+    const point = await openPoint(context, found.note);
+    const topic = topicByName(point.image, source);
+    const stored = topic && point.heads.get(topic.tierId);
+    if (topic === undefined || stored === undefined) {
+      const reason = point.leftOut.find((each) => each.topic === source)?.reason ?? 'there was no such topic';
+      throw new RequestError(
+        'UNKNOWN_TOPIC_OR_PARTITION',
+        `The restore point ${id} lacks ${quoted(source)}: ${reason}.`,
+      );
+    }
+    const check = await holdPoint(this.#keeper, found);
+    const heads = (): readonly Head[] => {
+      check();
+      return stored;
+    };
+    const warnings = timeMs > asOfMs ? [`It ends at the restore point ${id}, which is before the time.`] : [];
+    const damage = hidesBackups ? found.warnings.map(() => 'Its restore point may be damaged.') : found.warnings;
+    const template = templateOf(point.image, topic);
+    return {
+      // The mirrors of another cluster do not concern this one.
+      template: { ...template, isReadOnly: template.isReadOnly && found.store === this.#image.storeId },
+      asOfMs,
+      isWhole: true,
+      heads,
+      warnings: [...damage, ...warnings],
+      omissions: found.note.damaged.some((each) => each.topic === source) ? [DAMAGED] : [],
+    };
+  }
+
+  #knownDamage(tierId: string): string[] {
+    return this.#scrub.hasLossIn(tierId) ? [DAMAGED] : [];
+  }
+
+  #headsOf(tierId: string, { name, partitionCount }: TopicTemplate): Head[] {
+    this.#keeper.checkReady();
+    return Array.from({ length: partitionCount }, (_, partition) => {
+      const head = this.#keeper.state.heads.get(headName({ tierId, partition }))?.head;
+      if (head === undefined) throw tryAgain(name, `the keeper has no head of partition ${partition}`);
+      return head;
+    });
+  }
+
+  async #make(source: Source, request: ForkTopicRequest): Promise<MadeTopicResponse> {
+    const { context } = this.#keeper;
+    const { name, timeMs } = request;
+    const { configs, retention, isCompacted } = configsFrom(this.#image, source.template, request.configs);
+    const isChosen = [...source.template.cleanup.keys()].some((config) => request.configs.has(config));
+    const cutHeads = (): Head[] => source.heads().map((head) => withCut(head, { timeMs }));
+    const surveyed = cutHeads();
+    const retentionBytes = isChosen ? retention.retentionBytes : -1;
+    const findings = await survey(context, surveyed, { ...retention, retentionBytes, isCompacted });
+    const [warnings, omissions] = [[...source.warnings], [...(source.omissions ?? [])]];
+    if (findings.some(({ isDamaged }) => isDamaged) && !omissions.includes(DAMAGED)) omissions.push(DAMAGED);
+    if (findings.some(({ isDamaged }) => isDamaged === undefined))
+      warnings.push(
+        'It has too many partitions to check their last records for damage now. See moldau why in two minutes.',
+      );
+    const topic = { name, topicId: randomUuid(context.random) };
+    const ends = surveyed.map(({ end }) => end);
+    const positions = source.positions && positionsWithin(source.positions, ends);
+    // They come before the topic. A running consumer would otherwise find no offset, and begin at either end.
+    if (positions !== undefined && !(await this.#restorePositions(topic, positions)))
+      omissions.push('Some groups have no offsets in it: they have reached a limit, or have become share groups.');
+    const heads = cutHeads();
+    if (timeMs !== undefined) {
+      const found = this.#checkTime({ ...request, timeMs }, heads, findings);
+      warnings.push(...found.warnings);
+      omissions.push(...found.omissions);
+    }
+    const isPassed = (head: Head, partition: number): boolean =>
+      compactionReach(head) > (timeMs === undefined ? head.stableEnd : compactionReach(surveyed[partition] ?? head));
+    if (!source.isWhole && heads.some(isPassed)) throw tryAgain(request.source, 'its compaction is ahead of the fork');
+
+    const asOfMs = Math.min(source.asOfMs ?? Infinity, timeMs ?? Infinity);
+    if (findings.some(({ expires }) => expires)) {
+      if (isChosen) warnings.push('With the given configs, retention deletes some of its records within an hour.');
+      else if (asOfMs < Infinity) {
+        const raisedMs = retentionAfterReturn({ ...retention, ageMs: context.clock.wallMs() - asOfMs });
+        configs.set('retention.ms', String(raisedMs));
+        warnings.push(
+          `Its retention.ms is ${raisedMs} instead of ${retention.retentionMs}, which would delete records within an hour.`,
+        );
+      }
+    }
+
+    const brokers = [...this.#image.brokers.keys()].filter((id) => !isCordoned(this.#image, id)).length;
+    const { replicationFactor = Math.min(source.template.replicationFactor, brokers) } = request;
+    if (replicationFactor < (request.replicationFactor ?? source.template.replicationFactor))
+      warnings.push(`Its replication factor is ${replicationFactor}, because this cluster has no more brokers.`);
+    if (source.template.isReadOnly && name === request.source) {
+      configs.set('mirror.state', 'stopped');
+      warnings.push(
+        `It is read-only, as it was in its mirror. To write to it: moldau topic config unset ${name} mirror.state`,
+      );
+    }
+    await this.#maker.make([{ ...topic, configs, replicationFactor, heads }]);
+    if (positions !== undefined) await this.#confirmOffsets(topic, positions);
+    if (topicConfig(this.#image, name).schemaRules !== undefined) {
+      if (name !== request.source)
+        warnings.push(
+          'It validates schemas. Subjects that are named after the topic must be registered for the new name.',
+        );
+      if (changesValidation(request.configs))
+        warnings.push('The records of its source were not validated with the given configs.');
+    }
+    return {
+      metadataOffset: this.#image.offset,
+      topicId: topic.topicId,
+      partitions: heads.length,
+      warnings: [...omissions, ...warnings],
+      hasGroupOffsets: positions !== undefined,
+      isPartial: omissions.length > 0,
+    };
+  }
+
+  async #restorePositions(topic: { name: string; topicId: TopicId }, positions: GroupPositions): Promise<boolean> {
+    return await this.#positions.restore(topic, positions).catch((error: unknown) => {
+      if (!(error instanceof RequestError) || error.code !== 'COORDINATOR_NOT_AVAILABLE') throw error;
+      const message = `topic ${topic.name} cannot get the offsets of its groups now: ${error.message}; try again, or undelete it without them under another name`;
+      throw new RequestError(error.code, message, { cause: error });
+    });
+  }
+
+  /** Another attempt may have replaced the offsets by those for its own id. Now that the topic exists, none can. */
+  async #confirmOffsets(topic: { name: string; topicId: TopicId }, { offsets }: GroupPositions): Promise<void> {
+    await this.#positions.restore(topic, { offsets, shareStates: [] }).catch((err: unknown) => {
+      if (!(err instanceof RequestError)) throw err;
+      this.#keeper.context.logger.warn('the restored offsets of groups could not be checked', {
+        topic: topic.name,
+        err,
+      });
+    });
+  }
+
+  /** @throws RequestError if the history no longer shows the topic as it was */
+  #checkTime(
+    { source, storeId, timeMs, hidesBackups }: ForkTopicRequest & { timeMs: number },
+    heads: readonly Head[],
+    findings: readonly Finding[],
+  ): { readonly warnings: string[]; readonly omissions: string[] } {
+    const point = pointsOf(storeId === '' && !hidesBackups ? (this.#keeper.savedNotes ?? []) : []).findLast(
+      (each) => each.timeMs <= timeMs,
+    );
+    const remedy = `Choose a later time, or a restore point${point === undefined ? '' : `: the last one before is ${point.id}`}.`;
+    const compacted = findings.find(({ lacksKeys }) => lacksKeys);
+    if (compacted !== undefined)
+      throw new RequestError(
+        'INVALID_REQUEST',
+        `Compaction may have removed values that partition ${compacted.partition} of ${source} had at that time. ${remedy}`,
+      );
+    const inSome = (matches: (finding: Finding) => boolean, fact: string): string[] => {
+      const { length } = findings.filter(matches);
+      return length === 0 ? [] : [`In ${length} of ${heads.length} partitions, ${fact}.`];
+    };
+    const disorder = inSome(
+      ({ dropsEarlier }) => dropsEarlier,
+      'the fork lacks records from before that time, because they follow one with a later timestamp',
+    );
+    if (findings.every(({ isEmpty }) => isEmpty))
+      throw new RequestError(
+        'INVALID_REQUEST',
+        `${disorder[0] ?? `Topic ${source} has no records from before that time.`} ${remedy}`,
+      );
+    const isLost = ({ isEmpty, dropsEarlier, partition }: Finding): boolean =>
+      isEmpty && !dropsEarlier && heads[partition]?.start !== 0;
+    return { omissions: disorder, warnings: inSome(isLost, 'all records from before that time are already deleted') };
+  }
+}
+
+function tryAgain(source: string, reason: string): RequestError {
+  return new RequestError('COORDINATOR_NOT_AVAILABLE', `topic ${source} cannot be forked now: ${reason}; try again`);
+}

@@ -1,0 +1,167 @@
+/** The keeper's calls for the offsets of groups and the states of share groups in topics that are deleted or undeleted. */
+import {
+  Backoff,
+  groupBy,
+  NO_LEADER,
+  type NodeId,
+  type Offset,
+  RequestError,
+  sleep,
+  splitBySize,
+  type TopicId,
+} from '@moldau/base';
+import type { BrokerChannels } from '@moldau/coordinators';
+import { coordinatorKey, OFFSETS_TOPIC, partitionForKey, SHARE_STATE_TOPIC } from '@moldau/coordinators';
+import { type ClusterImage, topicByName } from '@moldau/metadata';
+import {
+  type ClosePositionsResponse,
+  type GroupPositions,
+  KeptOffset,
+  KeptShareState,
+  TierCoordinationService,
+} from '@moldau/proto';
+import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
+import { callCoordinator, partitionsByLeader } from './coordinator-calls.ts';
+import type { Look, OpenTransactions } from './open-transactions.ts';
+
+const RETRY = { msMin: 20, msMax: 500 };
+/** The offsets of a group in one request become one batch. */
+const PAGE_BYTES_MAX = 256 * 1024;
+/** What a record has besides the position: the topic's name and id, and times. */
+const RECORD_BYTES = 350;
+/** Time for which an undelete repeats one request. */
+const RESTORE_MS_MAX = 5000;
+
+export interface Closure {
+  readonly closureId: number;
+  readonly closureMs: number;
+}
+
+interface NewTopic {
+  readonly name: string;
+  readonly topicId: TopicId;
+}
+
+export class Positions {
+  readonly #keeper: ActiveKeeper;
+  readonly #channels: BrokerChannels;
+  readonly #transactions: OpenTransactions;
+
+  constructor(keeper: ActiveKeeper, channels: BrokerChannels, transactions: OpenTransactions) {
+    this.#keeper = keeper;
+    this.#channels = channels;
+    this.#transactions = transactions;
+  }
+
+  get #image(): ClusterImage {
+    return this.#keeper.context.metadata.image();
+  }
+
+  /** Stops the commits for the topics, and returns their last positions, in the same order. @throws RequestError */
+  async close(topicIds: readonly TopicId[], closure: Closure, deadlineMs: number): Promise<GroupPositions[]> {
+    const look = async (): Promise<Look & { answers: ClosePositionsResponse[] }> => {
+      const answers = await this.#insist(deadlineMs, () =>
+        [...this.#coordinators()].map(([brokerId, partitions]) => {
+          const request = { ...closure, ...partitions, topicIds, metadataOffset: this.#image.offset };
+          return callCoordinator(this.#channels, brokerId, TierCoordinationService.closePositions, request);
+        }),
+      );
+      return { answers, open: new Map(answers.flatMap((each) => each.openProducerIds.map((id) => [String(id), id]))) };
+    };
+    const { answers, isSettled } = await this.#transactions.settle(look, { topics: [OFFSETS_TOPIC], deadlineMs });
+    if (!isSettled) throw new RequestError('REQUEST_TIMED_OUT', 'a transaction with such offsets has not ended');
+    return topicIds.map((_, at) => ({
+      offsets: answers.flatMap(({ positions }) => positions[at]?.offsets ?? []),
+      shareStates: answers.flatMap(({ positions }) => positions[at]?.shareStates ?? []),
+    }));
+  }
+
+  /** A coordinator that this does not reach opens when its closure expires. */
+  async reopen(topicIds: readonly TopicId[], closureId: number): Promise<void> {
+    const { reopenPositions } = TierCoordinationService;
+    const brokerIds = topicIds.length === 0 ? [] : [...this.#coordinators().keys()];
+    await Promise.all(
+      brokerIds.map((id) => callCoordinator(this.#channels, id, reopenPositions, { topicIds, closureId })),
+    );
+  }
+
+  /** Returns whether the coordinators have taken all positions. @throws RequestError */
+  async restore(topic: NewTopic, { offsets, shareStates }: GroupPositions): Promise<boolean> {
+    const pages = <Item>(items: readonly Item[], encode: (item: Item) => Uint8Array): Item[][] => [
+      ...splitBySize(items, PAGE_BYTES_MAX, (item) => encode(item).length + RECORD_BYTES),
+    ];
+    let isWhole = true;
+    for (const page of [
+      ...pages(offsets, (each) => KeptOffset.encode(each)).map((part) => ({ offsets: part, shareStates: [] })),
+      ...pages(shareStates, (each) => KeptShareState.encode(each)).map((part) => ({ offsets: [], shareStates: part })),
+    ]) {
+      const answers = await this.#insist(this.#keeper.context.clock.nowMs() + RESTORE_MS_MAX, () =>
+        [...this.#byCoordinator(topic, page)].map(([brokerId, positions]) => {
+          const request = { ...topic, positions, metadataOffset: this.#image.offset };
+          return callCoordinator(this.#channels, brokerId, TierCoordinationService.restorePositions, request);
+        }),
+      );
+      isWhole &&= answers.every(({ isPartial }) => !isPartial);
+    }
+    return isWhole;
+  }
+
+  #coordinators(): Map<NodeId, { offsetsPartitions: number[]; sharePartitions: number[] }> {
+    const [offsets, shares] = [
+      partitionsByLeader(this.#image, OFFSETS_TOPIC),
+      partitionsByLeader(this.#image, SHARE_STATE_TOPIC),
+    ];
+    return new Map(
+      [...offsets.keys(), ...shares.keys()].map((id) => [
+        id,
+        { offsetsPartitions: offsets.get(id) ?? [], sharePartitions: shares.get(id) ?? [] },
+      ]),
+    );
+  }
+
+  #byCoordinator({ topicId }: NewTopic, page: GroupPositions): Map<NodeId, GroupPositions> {
+    const leaderOf = (topic: string, key: string): NodeId => {
+      const { partitions = [] } = topicByName(this.#image, topic) ?? {};
+      return partitions[partitionForKey(key, partitions.length)]?.leader ?? NO_LEADER;
+    };
+    const offsets = groupBy(page.offsets, ({ groupId }) => leaderOf(OFFSETS_TOPIC, groupId));
+    const shares = groupBy(page.shareStates, (each) =>
+      leaderOf(SHARE_STATE_TOPIC, coordinatorKey({ ...each, topicId })),
+    );
+    return new Map(
+      [...offsets.keys(), ...shares.keys()].map((id) => [
+        id,
+        { offsets: offsets.get(id) ?? [], shareStates: shares.get(id) ?? [] },
+      ]),
+    );
+  }
+
+  /** Repeats the calls until all succeed together. @throws RequestError */
+  async #insist<Answer>(deadlineMs: number, call: () => Promise<Answer | RequestError>[]): Promise<Answer[]> {
+    const { clock, random, timers } = this.#keeper.context;
+    for (const backoff = new Backoff(random, RETRY); ; await sleep(timers, backoff.next())) {
+      this.#keeper.checkReady();
+      const answers = await Promise.all(call());
+      const failure = answers.find((each) => each instanceof RequestError);
+      if (!(failure instanceof RequestError)) return answers as Answer[];
+      if (failure.code !== 'COORDINATOR_NOT_AVAILABLE' || clock.nowMs() >= deadlineMs) throw failure;
+    }
+  }
+}
+
+/** Returns the positions within these log ends. A group beyond the end would skip the records that get those offsets. */
+export function positionsWithin({ offsets, shareStates }: GroupPositions, ends: readonly Offset[]): GroupPositions {
+  const endOf = (partition: number): Offset => Math.max(ends[partition] ?? 0, 0);
+  return {
+    offsets: offsets.map((each) =>
+      each.offset > endOf(each.partition) ? { ...each, offset: endOf(each.partition), leaderEpoch: -1 } : each,
+    ),
+    shareStates: shareStates.map((each) => {
+      const end = endOf(each.partition);
+      const batches = each.batches
+        .filter(({ firstOffset }) => firstOffset < end)
+        .map((batch) => ({ ...batch, endOffset: Math.min(batch.endOffset, end) }));
+      return { ...each, startOffset: Math.min(each.startOffset, end), batches };
+    }),
+  };
+}

@@ -1,0 +1,110 @@
+import { Backoff, type NodeId, RpcError, sleep, type UnaryMethod } from '@moldau/base';
+import type { BrokerChannels } from '@moldau/coordinators';
+import type { TopicImage } from '@moldau/metadata';
+import { type LeaderEnd, TierUploadsService, UploadNowRequest } from '@moldau/proto';
+import { headName } from '../../coordinator/coordinator-records.ts';
+import { tieredTopics } from '../../coordinator/coordinator-state.ts';
+import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
+import type { Look } from './open-transactions.ts';
+
+/** Time for which a fork or a deletion waits for the last records to reach the bucket. */
+export const LAST_UPLOAD_MS_MAX = 7000;
+/** Longer than a leader's wait for markers. */
+const LEADER_TIMEOUT_MS = 2000;
+const POLL = { msMin: 20, msMax: 500 };
+
+export interface Uploaded extends Look {
+  /** With the leaders that have answered. */
+  readonly whole: readonly TopicImage[];
+  /** Why the bucket lacks records of the others, by tier id. */
+  readonly lacks: ReadonlyMap<string, string>;
+  /** The tier ids of the whole topics in which a transaction is open. */
+  readonly undecided: ReadonlySet<string>;
+}
+
+/** The keeper's calls to the leaders of topics that are forked or deleted. */
+export class LastUploads {
+  readonly #keeper: ActiveKeeper;
+  readonly #channels: BrokerChannels;
+
+  constructor(keeper: ActiveKeeper, channels: BrokerChannels) {
+    this.#keeper = keeper;
+    this.#channels = channels;
+  }
+
+  /** Waits until the heads have all that the leaders had at this call, at most until the deadline. @throws RequestError */
+  async reach(request: Partial<UploadNowRequest>, deadlineMs: number): Promise<Uploaded> {
+    const { clock, random, timers } = this.#keeper.context;
+    const backoff = new Backoff(random, POLL);
+    const targets = new Map<string, LeaderEnd>();
+    const first = UploadNowRequest.create(request);
+    for (let next = first; ; next = { ...first, awaitsMarkers: false }) {
+      for (const { ends } of await this.#callLeaders(TierUploadsService.uploadNow, next)) {
+        for (const answer of ends) {
+          const known = targets.get(headName(answer));
+          if (known === undefined || known.leaderEpoch < answer.leaderEpoch) targets.set(headName(answer), answer);
+          else if (known.leaderEpoch === answer.leaderEpoch)
+            targets.set(headName(answer), known.end === undefined ? answer : { ...known, obstacle: answer.obstacle });
+        }
+      }
+      if (this.#compare(first.tierIds, targets).lacks.size > 0) await sleep(timers, backoff.next());
+      const uploaded = this.#compare(first.tierIds, targets);
+      if (uploaded.lacks.size === 0 || clock.nowMs() >= deadlineMs) return uploaded;
+    }
+  }
+
+  /** A leader that this does not reach asks for a new epoch when its closure expires. */
+  async reopen(tierIds: readonly string[], closureId: number): Promise<void> {
+    await this.#callLeaders(TierUploadsService.reopen, { tierIds, closureId });
+  }
+
+  #compare(tierIds: readonly string[], targets: ReadonlyMap<string, LeaderEnd>): Uploaded {
+    this.#keeper.checkReady();
+    const topics = this.#topics(tierIds);
+    const lacks = new Map<string, string>();
+    for (const { tierId, partitions } of topics) {
+      for (const { partition, leaderEpoch } of partitions.toReversed()) {
+        const name = headName({ tierId, partition });
+        const [target, head] = [targets.get(name), this.#keeper.state.heads.get(name)?.head];
+        if (target?.leaderEpoch !== leaderEpoch) lacks.set(tierId, `partition ${partition} has no leader that answers`);
+        else if ((head?.end ?? -1) < (target.end ?? Infinity))
+          lacks.set(tierId, `the bucket lacks the last records of partition ${partition} (${target.obstacle})`);
+      }
+    }
+    const ends = [...targets.values()].filter(
+      ({ tierId, openProducerIds }) => !lacks.has(tierId) && openProducerIds.length > 0,
+    );
+    const open = ends.flatMap((end) =>
+      end.openProducerIds.map((id) => [`${headName(end)}/${end.leaderEpoch}/${id}`, id] as const),
+    );
+    return {
+      whole: topics.filter(({ tierId }) => !lacks.has(tierId)),
+      lacks,
+      undecided: new Set(ends.map(({ tierId }) => tierId)),
+      open: new Map(open),
+    };
+  }
+
+  async #callLeaders<Request extends { readonly tierIds: readonly string[] }, Response>(
+    method: UnaryMethod<Request, Response>,
+    request: Request,
+  ): Promise<Response[]> {
+    const leaders = this.#topics(request.tierIds).flatMap(({ partitions }) => partitions.map(({ leader }) => leader));
+    const call = async (brokerId: NodeId): Promise<Response[]> => {
+      try {
+        const channel = this.#channels.to(brokerId);
+        return channel === undefined ? [] : [await channel.call(method, request, { timeoutMs: LEADER_TIMEOUT_MS })];
+      } catch (err) {
+        if (!(err instanceof RpcError)) throw err;
+        this.#keeper.context.logger.debug('a leader does not answer the keeper', { peerId: brokerId, err });
+        return [];
+      }
+    };
+    return (await Promise.all([...new Set(leaders)].map(call))).flat();
+  }
+
+  #topics(tierIds: readonly string[]): TopicImage[] {
+    const topics = tieredTopics(this.#keeper.context.metadata.image());
+    return tierIds.flatMap((tierId) => topics.get(tierId) ?? []);
+  }
+}

@@ -1,0 +1,154 @@
+import { type NodeId, RequestError, RpcError, randomUuid } from '@moldau/base';
+import type { BrokerChannels } from '@moldau/coordinators';
+import { BACKUP_PASSES } from '@moldau/metadata';
+import { PointBrokerService, PointStepRequest, type PointStepResponse } from '@moldau/proto';
+import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
+import {
+  abandoned,
+  checkLeaders,
+  checkRestored,
+  heldProducersOf,
+  type PointContent,
+  pointContent,
+} from './point-content.ts';
+
+/** Longer than a broker's own waits. */
+const CALL_TIMEOUT_MS = 4000;
+/** The share of the hold that a lenient attempt uses, so that no broker ends it before the release. */
+const HOLD_SHARE = 0.9;
+
+export interface AttemptTerms {
+  /** A lenient attempt leaves out what is not healthy, and goes on without brokers that fail. A strict one is abandoned. */
+  readonly isLenient: boolean;
+  /** Time for which a commit waits at most. */
+  readonly holdMs: number;
+  /** Time for which one step waits for a broker at most. */
+  readonly stepMs: number;
+}
+
+export type TimedContent = PointContent & { readonly timeMs: number };
+
+type Answers = ReadonlyMap<NodeId, PointStepResponse>;
+
+/** Takes all brokers through the steps of one restore point. */
+export class PointAttempt {
+  /** Monotonic time from the hold to its release or failure; undefined if it did not begin. */
+  heldMs: number | undefined;
+  /** What the current step waits for. */
+  obstacle: string | undefined;
+  readonly #keeper: ActiveKeeper;
+  readonly #channels: BrokerChannels;
+  readonly #terms: AttemptTerms;
+  readonly #id: string;
+  #brokers: readonly NodeId[] = [];
+  /** A lenient attempt goes on without these brokers. */
+  readonly #absent = new Set<NodeId>();
+
+  constructor(keeper: ActiveKeeper, channels: BrokerChannels, terms: AttemptTerms) {
+    this.#keeper = keeper;
+    this.#channels = channels;
+    this.#terms = terms;
+    this.#id = randomUuid(keeper.context.random);
+  }
+
+  /** @throws RequestError */
+  async run(): Promise<TimedContent> {
+    const { isLenient } = this.#terms;
+    const check = isLenient ? checkRestored : checkLeaders;
+    const first = await this.#keeper.confirmedImage();
+    check(first);
+    this.#brokers = [...first.brokers.values()].flatMap(({ brokerId, fenced }) => (fenced ? [] : brokerId));
+    try {
+      await this.#all({ step: 'prepare', metadataOffset: first.offset });
+      // Leaders may change during a long preparation.
+      const before = this.#keeper.context.metadata.image();
+      check(before);
+      const timeMs = Math.floor(this.#keeper.context.clock.wallMs());
+      const { holds, releases } = await this.#mark();
+      // A leader that this metadata still names was not deposed when it answered.
+      const image = await this.#keeper.confirmedImage();
+      // A broker's commits were held only if it has taken part up to the release.
+      const held = [...releases].map(([brokerId, { heldProducerIds }]) => ({
+        coordinators: holds.get(brokerId)?.partitions ?? [],
+        heldProducerIds,
+      }));
+      const heldProducers = heldProducersOf({ before, image }, held);
+      if (heldProducers !== undefined && !isLenient) throw abandoned('a coordinator of transactions has changed');
+      const collected = await this.#all({ step: 'collect', metadataOffset: image.offset, heldProducers });
+      const after = await this.#keeper.confirmedImage();
+      const answers = {
+        isLenient,
+        partitions: [...collected.values()].flatMap(({ partitions }) => partitions),
+        unmarked: new Set([...holds.values()].flatMap(({ unmarkedTopics }) => unmarkedTopics)),
+        absent: this.#absent,
+      };
+      return { ...pointContent({ before, image, after }, answers), timeMs };
+    } finally {
+      // A broker that this does not reach ends the attempt by itself.
+      await Promise.allSettled(this.#brokers.map((brokerId) => this.#call(brokerId, { step: 'end' }, CALL_TIMEOUT_MS)));
+    }
+  }
+
+  async #mark(): Promise<Record<'holds' | 'releases', Answers>> {
+    const { clock } = this.#keeper.context;
+    const { holdMs, isLenient } = this.#terms;
+    const beganMs = clock.nowMs();
+    // A broker gets half of the time that is left. So the others can finish without it.
+    const callMs = (): number =>
+      isLenient ? Math.max(Math.ceil((beganMs + holdMs * HOLD_SHARE - clock.nowMs()) / 2), 1) : CALL_TIMEOUT_MS;
+    try {
+      const holds = await this.#all({ step: 'hold', holdMs }, callMs());
+      for (const index of BACKUP_PASSES.keys()) await this.#all({ step: 'mark', index }, callMs());
+      return { holds, releases: await this.#all({ step: 'release' }, callMs()) };
+    } finally {
+      this.heldMs = clock.nowMs() - beganMs;
+    }
+  }
+
+  /** Asks all brokers until none waits. Those that are ready are asked too, or they would give up. */
+  async #all(request: Partial<PointStepRequest>, callMs = CALL_TIMEOUT_MS): Promise<Answers> {
+    const { clock } = this.#keeper.context;
+    const endMs = clock.nowMs() + this.#terms.stepMs;
+    const answers = new Map<NodeId, PointStepResponse>();
+    const ask = async (brokerId: NodeId): Promise<boolean> => {
+      const known = request.step === 'collect' ? (answers.get(brokerId)?.partitions ?? []) : [];
+      const answer = await this.#call(brokerId, { index: known.length, ...request }, callMs);
+      answers.set(brokerId, { ...answer, partitions: known.concat(answer.partitions) });
+      if (answer.waitsFor !== '') {
+        this.obstacle = `broker ${brokerId} waits for ${answer.waitsFor}`;
+        if (clock.nowMs() < endMs) return false;
+        throw abandoned(this.obstacle);
+      }
+      if (request.heldProducers === undefined || answer.hasCheckedProducers) return !answer.hasMore;
+      throw abandoned(`broker ${brokerId} runs a version that needs all coordinators of transactions`);
+    };
+    const goOnWithout = (brokerId: NodeId, error: unknown): true => {
+      if (!(this.#terms.isLenient && error instanceof RequestError)) throw error;
+      this.#keeper.context.logger.warn('a restore point goes on without a broker', { brokerId, err: error });
+      this.#absent.add(brokerId);
+      answers.delete(brokerId);
+      return true;
+    };
+    const round = (): Promise<boolean[]> =>
+      Promise.all(
+        this.#brokers
+          .filter((brokerId) => !this.#absent.has(brokerId))
+          .map((brokerId) => ask(brokerId).catch((error: unknown) => goOnWithout(brokerId, error))),
+      );
+    while ((await round()).includes(false)) this.#keeper.checkReady();
+    this.obstacle = undefined;
+    return answers;
+  }
+
+  async #call(brokerId: NodeId, fields: Partial<PointStepRequest>, timeoutMs: number): Promise<PointStepResponse> {
+    const channel = this.#channels.to(brokerId);
+    if (channel === undefined) throw abandoned(`broker ${brokerId} was removed`);
+    const request = PointStepRequest.create({ ...fields, attempt: this.#id, isLenient: this.#terms.isLenient });
+    try {
+      return await channel.call(PointBrokerService.stepPoint, request, { timeoutMs });
+    } catch (error) {
+      if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
+      throw abandoned(`broker ${brokerId} cannot take part: ${error.message}`);
+    }
+  }
+}

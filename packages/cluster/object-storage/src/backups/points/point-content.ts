@@ -1,0 +1,153 @@
+/** Decides from the metadata and the brokers' answers whether there is a restore point, and what it has. */
+import { NO_LEADER, type NodeId, type ProducerId, RequestError } from '@moldau/base';
+import { TRANSACTIONS_TOPIC } from '@moldau/coordinators';
+import {
+  applyBatch,
+  type ClusterImage,
+  isGroupsTopic,
+  isInternalTopic,
+  isTopicConfigSet,
+  METADATA_BATCH_VERSION,
+  type PartitionState,
+  partitionOf,
+  type TopicImage,
+  topicByName,
+  topicConfig,
+} from '@moldau/metadata';
+import type {
+  BackupPoint,
+  HeadItem,
+  MetadataRecord,
+  PointNote,
+  PointOmission,
+  PointPartition,
+  PointProducers,
+} from '@moldau/proto';
+import { TIERING } from '@moldau/settings';
+import { headName } from '../../coordinator/coordinator-records.ts';
+
+export interface PointContent {
+  readonly image: ClusterImage;
+  readonly heads: readonly HeadItem[];
+  /** Those that the operator has not chosen come first. */
+  readonly leftOut: readonly PointOmission[];
+}
+
+/** The metadata before the hold, after it, and after the uploads. */
+type Images = Readonly<Record<'before' | 'image' | 'after', ClusterImage>>;
+
+/** What the brokers have answered. */
+interface PointAnswers {
+  readonly isLenient: boolean;
+  readonly partitions: readonly PointPartition[];
+  /** The topics that may lack the marker of a commit that other topics have. */
+  readonly unmarked: ReadonlySet<string>;
+  /** The brokers that have dropped out. */
+  readonly absent: ReadonlySet<NodeId>;
+}
+
+const CHOSEN = { untiered: 'it sets remote.storage.enable=false', stopped: 'it sets remote.log.copy.disable=true' };
+
+export function isChosen({ reason }: PointOmission): boolean {
+  return Object.values(CHOSEN).includes(reason);
+}
+
+/** Returns the point as the API shows it. */
+export function describePoint(note: PointNote): BackupPoint {
+  return { ...note, isLeftOutByChoice: note.leftOut.length > 0 && note.leftOut.every(isChosen) };
+}
+
+export function abandoned(reason: string): RequestError {
+  return new RequestError('COORDINATOR_NOT_AVAILABLE', reason);
+}
+
+/** @throws RequestError if a strict attempt would hold commits in vain */
+export function checkLeaders(image: ClusterImage): void {
+  checkRestored(image);
+  for (const topic of image.topics.values()) {
+    if (topic.name !== TRANSACTIONS_TOPIC && knownOmission(image, topic) !== undefined) continue;
+    const lacking = topic.partitions.find(({ leader }) => leader === NO_LEADER);
+    if (lacking !== undefined) throw abandoned(`${topic.name}-${lacking.partition} has no leader`);
+  }
+}
+
+/** @throws RequestError */
+export function checkRestored({ isRestoring }: ClusterImage): void {
+  if (isRestoring) throw abandoned('the cluster is being restored');
+}
+
+/** Returns the producers whose commits were held; undefined if that is true of all, because no coordinator is missing. */
+export function heldProducersOf(
+  { before, image }: Omit<Images, 'after'>,
+  brokers: readonly {
+    readonly coordinators: readonly PointPartition[];
+    readonly heldProducerIds: readonly ProducerId[];
+  }[],
+): PointProducers | undefined {
+  const states = topicByName(image, TRANSACTIONS_TOPIC)?.partitions ?? [];
+  const isCurrent = (answer: PointPartition): boolean => isOfLeader(before, states[answer.partition], answer);
+  if (brokers.flatMap(({ coordinators }) => coordinators.filter(isCurrent)).length === states.length) return undefined;
+  // The successor of a deposed coordinator may have committed for its producers.
+  const sound = brokers.filter(({ coordinators }) => coordinators.every(isCurrent));
+  return { ids: sound.flatMap(({ heldProducerIds }) => heldProducerIds) };
+}
+
+/** @throws RequestError */
+export function pointContent({ before, image, after }: Images, answers: PointAnswers): PointContent {
+  checkRestored(image);
+  const byName = new Map(answers.partitions.map((each) => [headName(each), each]));
+  const heads: HeadItem[] = [];
+  const leftOut: PointOmission[] = [];
+  const records: MetadataRecord[] = [];
+  for (const topic of image.topics.values()) {
+    const { name, tierId, topicId, partitions } = topic;
+    if (isInternalTopic(name) && !isGroupsTopic(name)) continue;
+    const found = partitions.flatMap((state) => {
+      const answer = byName.get(headName({ tierId, partition: state.partition }));
+      return answer !== undefined && isOfLeader(before, state, answer) ? answer : [];
+    });
+    const reason =
+      knownOmission(image, topic) ??
+      found.find(({ head }) => head === undefined)?.omission ??
+      (answers.unmarked.has(name) ? 'a committed transaction cannot write its marker there' : undefined);
+    if (reason !== undefined) leftOut.push({ topic: name, reason });
+    else if (found.length === partitions.length)
+      for (const { partition, head } of found) heads.push({ tierId, partition, head, generation: undefined });
+    else if (!after.topics.has(topicId)) records.push({ record: { kind: 'removeTopic', value: { topicId } } });
+    else if (answers.isLenient) leftOut.push({ topic: name, reason: silenceOf(topic, answers.absent) });
+    else throw abandoned(`a leader of ${name} has changed`);
+  }
+  leftOut.sort((left, right) => Number(isChosen(left)) - Number(isChosen(right)));
+  const batch = { version: METADATA_BATCH_VERSION, records, timestampMs: 0 };
+  return { image: applyBatch(image, batch, { offset: image.offset + 1, epoch: image.epoch }).image, heads, leftOut };
+}
+
+/** Whether the stored parts of one point can stand for the other. */
+export function isSameContent(left: PointContent, right: PointContent): boolean {
+  const { offset, epoch, catalog } = left.image;
+  const others = Object.values({ ...left.image, ...right.image, offset, epoch, catalog });
+  const print = ({ heads, leftOut }: PointContent): string =>
+    JSON.stringify([heads.map(({ head }) => [head?.version, head?.cut?.end]), leftOut]);
+  return Object.values(left.image).every((part, index) => part === others[index]) && print(left) === print(right);
+}
+
+/** An earlier leader may not have been asked to hold anything. */
+function isOfLeader(before: ClusterImage, state: PartitionState | undefined, answer: PointPartition): boolean {
+  if (state === undefined) return false;
+  const { topicId, partition, leaderEpoch } = state;
+  const firstEpoch = partitionOf(before, topicId, partition)?.leaderEpoch ?? leaderEpoch;
+  return answer.leaderEpoch === leaderEpoch && firstEpoch === leaderEpoch;
+}
+
+function knownOmission(image: ClusterImage, { name, tierId }: TopicImage): string | undefined {
+  if (tierId === '') return isTopicConfigSet(image, name, TIERING) ? CHOSEN.untiered : 'it is not tiered';
+  return topicConfig(image, name).isCopyDisabled ? CHOSEN.stopped : undefined;
+}
+
+/** Returns why not all leaders of the topic have answered. */
+function silenceOf({ partitions }: TopicImage, absent: ReadonlySet<NodeId>): string {
+  if (partitions.some(({ leader }) => leader === NO_LEADER)) return 'a partition has no leader';
+  const leader = partitions.find((each) => absent.has(each.leader))?.leader;
+  if (leader === undefined) return 'its leaders keep changing';
+  return `broker ${leader}, which leads a partition, is too slow or cannot take part`;
+}

@@ -1,0 +1,286 @@
+/** A broker's part in a restore point. `PointStep` describes the steps, and docs/design/backup.md their reasons. */
+import { getOrCreate, RequestError, sleep, type Timer, unreachable } from '@moldau/base';
+import type { TransactionCoordinator } from '@moldau/coordinators';
+import { backupPass, type ClusterImage } from '@moldau/metadata';
+import { PointPartition, type PointStep, type PointStepRequest, type PointStepResponse } from '@moldau/proto';
+import type { ControllerAccess } from '../../broker-view.ts';
+import { emptyAt, NEW_HEAD } from '../../formats/partition-manifest.ts';
+import type { LedHead } from '../../uploads/led-manifest.ts';
+import type { TieringContext } from '../../uploads/tiering-context.ts';
+import { withCut } from '../../uploads/tree/truncation.ts';
+import { DecidedCommits, OpenProducers } from './point-transactions.ts';
+import { PointUploads } from './point-uploads.ts';
+
+/** Time for which DeleteRecords waits for the uploads of a restore point. */
+const FREEZE_MS_MAX = 10_000;
+/** Time for which a restore point waits for a first copy, before it leaves the topic out. */
+const FIRST_COPY_WAIT_MS_MAX = 10_000;
+/** Time for which a lenient attempt at a restore point waits for an upload, before it leaves the topic out. */
+const UPLOAD_WAIT_MS_MAX = 60_000;
+/** Time for which a lenient attempt at a restore point waits for the markers of earlier commits, before it holds new ones. */
+const MARKER_WAIT_MS_MAX = 2000;
+/** The share of the hold for which a lenient attempt waits for markers. The keeper waits for half of it. */
+const MARKER_WAIT_SHARE = 0.25;
+/** A broker gives up a restore point when the keeper has been silent for this long. */
+const KEEPER_SILENCE_MS_MAX = 10_000;
+/** Heads of a restore point in one response. They take up to 1 MiB. */
+const POINT_PAGE_HEADS_MAX = 1000;
+/** A request that has waited this long is answered with what it waits for. */
+const ANSWER_MS = 1000;
+const UPLOAD_POLL_MS = 20;
+const MARKER_POLL_MS = 1;
+
+const EMPTY_HEAD = withCut(emptyAt(NEW_HEAD, 0), { end: 0 });
+const ORDER: readonly PointStep[] = ['unspecified', 'prepare', 'hold', 'mark', 'release', 'collect'];
+
+interface PointParts {
+  readonly transactions: Pick<TransactionCoordinator, 'hold' | 'shards'>;
+  readonly controllers: ControllerAccess;
+  readonly image: () => ClusterImage;
+  readonly all: () => readonly LedHead[];
+  /** Starts a round for the pending uploads. */
+  readonly wake: () => void;
+}
+
+type Answer = Partial<PointStepResponse>;
+
+/**
+ * One attempt. The keeper may repeat a step, but neither skip one nor go back. A lenient attempt leaves out the topics for
+ * which a strict one fails or waits.
+ */
+export class PointSteps {
+  readonly attempt: string;
+  /** Those of the preparation, and from the hold on those of the point. */
+  uploads: PointUploads = new PointUploads();
+  readonly #context: TieringContext;
+  readonly #parts: PointParts;
+  readonly #isLenient: boolean;
+  readonly #beganMs: number;
+  readonly #passes = new Map<string, number>();
+  #step: PointStep = 'unspecified';
+  #stepBeganMs = 0;
+  #commits = new DecidedCommits([]);
+  /** The topics for whose markers the preparation has waited in vain. */
+  #unmarked: ReadonlySet<string> = new Set();
+  #open: OpenProducers | undefined;
+  #collected: readonly PointPartition[] | undefined;
+  #silence: Timer | undefined;
+
+  constructor(context: TieringContext, parts: PointParts, { attempt, isLenient }: PointStepRequest) {
+    this.#context = context;
+    this.#parts = parts;
+    this.attempt = attempt;
+    this.#isLenient = isLenient;
+    this.#beganMs = context.ports.clock.nowMs();
+  }
+
+  /** @throws RequestError */
+  async step(request: PointStepRequest): Promise<Answer> {
+    const { step } = request;
+    if (step === 'end' || step === 'unspecified') {
+      this.end();
+      return {};
+    }
+    const isNew = this.#enter(step);
+    switch (step) {
+      case 'prepare': {
+        if (isNew) await this.#prepare(request);
+        const missing = (): string => this.#missingUpload() || this.#missingMarker(MARKER_WAIT_MS_MAX);
+        return { waitsFor: await this.#poll(UPLOAD_POLL_MS, missing) };
+      }
+      case 'hold': {
+        if (isNew) this.#hold(request);
+        const waitsFor = await this.#poll(MARKER_POLL_MS, () =>
+          this.#missingMarker(request.holdMs * MARKER_WAIT_SHARE),
+        );
+        const { coordinators, unmarkedTopics } = this.#checkedCommits();
+        return { waitsFor, partitions: coordinators, unmarkedTopics };
+      }
+      case 'mark':
+        this.#mark(request.index);
+        return {};
+      case 'release':
+        this.#parts.transactions.hold.end();
+        this.#parts.wake();
+        return { heldProducerIds: this.#isLenient ? this.#commits.activeProducers(this.#elapsedMs + ANSWER_MS) : [] };
+      case 'collect':
+        return await this.#collect(request);
+      default:
+        return unreachable(step);
+    }
+  }
+
+  end(): void {
+    this.#step = 'end';
+    this.#silence?.cancel();
+    this.uploads.close();
+    this.#collected = undefined;
+    this.#parts.transactions.hold.end();
+    this.#context.freeze.end();
+  }
+
+  #enter(step: PointStep): boolean {
+    const { clock, timers } = this.#context.ports;
+    this.#check();
+    const isNew = step !== this.#step;
+    if (isNew && step !== ORDER[ORDER.indexOf(this.#step) + 1]) throw pointFailure('a request has come late');
+    if (isNew) [this.#step, this.#stepBeganMs] = [step, clock.nowMs()];
+    this.#silence?.cancel();
+    this.#silence = timers.after(KEEPER_SILENCE_MS_MAX, () => this.end());
+    return isNew;
+  }
+
+  #check(): void {
+    const step = this.#step;
+    if (step === 'end') throw pointFailure('it has given up the attempt');
+    if ((step === 'hold' || step === 'mark') && !this.#parts.transactions.hold.isOn)
+      throw pointFailure('a commit has waited too long for the other brokers');
+    const needsFreeze =
+      step === 'hold' || step === 'mark' || (!this.#isLenient && (step === 'release' || step === 'collect'));
+    if (needsFreeze && this.#collected === undefined && !this.#context.freeze.isOn)
+      throw pointFailure('a deletion of records has waited too long for the uploads');
+  }
+
+  async #prepare(request: PointStepRequest): Promise<void> {
+    await this.#awaitMetadata(request);
+    // From here on, an open head is not older than the catalog of a running sweep.
+    await this.#context.commits.refresh();
+    this.#check();
+    for (const led of this.#parts.all()) {
+      this.#passOf(led);
+      this.uploads.mark(led);
+    }
+    this.#watchCommits();
+    this.#parts.wake();
+  }
+
+  #hold({ holdMs }: PointStepRequest): void {
+    const { freeze } = this.#context;
+    this.#unmarked = new Set(this.#commits.unmarkedTopics);
+    this.uploads = this.uploads.again(() => freeze.isOn);
+    if (this.#isLenient) this.#open = new OpenProducers(this.#parts.all());
+    freeze.begin(FREEZE_MS_MAX);
+    this.#parts.transactions.hold.begin(holdMs);
+    this.#watchCommits();
+  }
+
+  #mark(pass: number): void {
+    for (const led of this.#parts.all()) {
+      if (this.#passOf(led) !== pass || this.uploads.has(led)) continue;
+      this.#open?.mark(led);
+      const doubt = doubtAboutEnd(led);
+      if (doubt === undefined) this.uploads.mark(led);
+      else if (this.#isLenient) this.uploads.leaveOut(led, doubt);
+      else throw pointFailure(`it does not know the high watermark of ${nameOf(led)} yet`);
+    }
+  }
+
+  async #collect(request: PointStepRequest): Promise<Answer> {
+    const { heldProducers } = request;
+    if (this.#collected === undefined) {
+      await this.#awaitMetadata(request);
+      const waitsFor = await this.#poll(UPLOAD_POLL_MS, () => this.#missingUpload());
+      if (waitsFor !== '') return { waitsFor };
+      this.#check();
+      for (const led of (heldProducers && this.#open?.withOthersThan(heldProducers.ids)) ?? [])
+        this.uploads.leaveOut(led, 'it has a transaction whose coordinator is not available');
+      // These were created after their pass.
+      const young = this.#parts.all().filter((led) => led.beganEmpty && !this.uploads.has(led));
+      const empty = young.map((led) => [led, { ...EMPTY_HEAD, leaderEpoch: led.leaderEpoch }] as const);
+      this.#collected = [...empty, ...this.uploads.results].map(([{ key, leaderEpoch }, result]) =>
+        PointPartition.create({
+          ...key,
+          leaderEpoch,
+          ...(typeof result === 'string' ? { omission: result } : { head: result }),
+        }),
+      );
+      this.#context.freeze.end();
+    }
+    const end = request.index + POINT_PAGE_HEADS_MAX;
+    const partitions = this.#collected.slice(request.index, end);
+    return { partitions, hasMore: end < this.#collected.length, hasCheckedProducers: heldProducers !== undefined };
+  }
+
+  #passOf({ partition: { topic } }: LedHead): number {
+    return getOrCreate(this.#passes, topic, () => backupPass(this.#parts.image(), topic));
+  }
+
+  get #elapsedMs(): number {
+    return this.#context.ports.clock.nowMs() - this.#beganMs;
+  }
+
+  get #waitedMs(): number {
+    return this.#context.ports.clock.nowMs() - this.#stepBeganMs;
+  }
+
+  #watchCommits(): void {
+    this.#commits = new DecidedCommits(this.#parts.transactions.shards);
+    this.#checkedCommits();
+  }
+
+  #checkedCommits(): DecidedCommits {
+    const { unready } = this.#commits;
+    if (unready === undefined || this.#isLenient) return this.#commits;
+    throw pointFailure(`its coordinator of ${unready} is not ready`);
+  }
+
+  #missingMarker(lenientMs: number): string {
+    const topic = this.#checkedCommits().unmarkedTopics.find((each) => !this.#isLenient || !this.#unmarked.has(each));
+    if (topic === undefined || (this.#isLenient && this.#waitedMs >= lenientMs)) return '';
+    return `the marker of a committed transaction in ${topic}`;
+  }
+
+  #missingUpload(): string {
+    const outage = this.#context.failures.current.get('uploads');
+    if (this.#waitedMs >= FIRST_COPY_WAIT_MS_MAX) this.uploads.leaveOutSlow();
+    if (this.#isLenient) this.#leaveOutLate();
+    const [led] = this.uploads.pending;
+    if (led === undefined) return '';
+    if (outage !== undefined && !this.#isLenient) throw pointFailure(`its uploads fail (${outage.error.message})`);
+    return `the upload of ${nameOf(led)}`;
+  }
+
+  #leaveOutLate(): void {
+    const outage = this.#context.failures.current.get('uploads');
+    // The outage of an earlier round may be over.
+    const ofBroker = outage !== undefined && outage.lastMs >= this.#beganMs ? outage.error : undefined;
+    for (const led of this.uploads.pending) {
+      const failure = ofBroker ?? (this.#waitedMs >= FIRST_COPY_WAIT_MS_MAX ? led.failure : undefined);
+      if (failure !== undefined) this.uploads.leaveOut(led, `its uploads fail (${failure.message})`);
+      else if (this.#waitedMs >= UPLOAD_WAIT_MS_MAX) this.uploads.leaveOut(led, 'its upload takes too long');
+      else this.uploads.changed(led);
+    }
+  }
+
+  /** Returns what is still missing when it is time to answer; empty as soon as nothing is. */
+  async #poll(everyMs: number, missing: () => string): Promise<string> {
+    const { clock, timers } = this.#context.ports;
+    for (const endMs = clock.nowMs() + ANSWER_MS; ; await sleep(timers, everyMs)) {
+      this.#check();
+      const found = missing();
+      if (found === '' || clock.nowMs() >= endMs) return found;
+    }
+  }
+
+  async #awaitMetadata({ metadataOffset }: PointStepRequest): Promise<void> {
+    if (!(await this.#parts.controllers.awaitOffset(metadataOffset, ANSWER_MS)))
+      throw pointFailure('its metadata is behind');
+  }
+}
+
+/** @param reason a clause about this broker */
+export function pointFailure(reason: string): RequestError {
+  return new RequestError('COORDINATOR_NOT_AVAILABLE', reason);
+}
+
+/** Consumers may have read beyond the high watermark of a new leader. Returns a clause for users about the topic. */
+function doubtAboutEnd({ partition: { leader, partition } }: LedHead): string | undefined {
+  if (leader?.reachedEpochStart !== false) return undefined;
+  return leader.hasMinIsr
+    ? `the new leader of partition ${partition} does not know its high watermark yet`
+    : `partition ${partition} has too few in-sync replicas`;
+}
+
+function nameOf({ partition: { topic, partition } }: LedHead): string {
+  return `${topic}-${partition}`;
+}

@@ -1,0 +1,246 @@
+import { gauge, type MetricSample, RequestError, sleep } from '@moldau/base';
+import type { BrokerChannels } from '@moldau/coordinators';
+import {
+  aboutBroker,
+  allowsSecondCopies,
+  type BackupConfig,
+  backupConfig,
+  encodeSnapshot,
+  isInternalTopic,
+  problemOf,
+} from '@moldau/metadata';
+import type { BackupPoint, ClusterProblem, PointNote } from '@moldau/proto';
+import { chosenSecretId, storeAccess } from '../../coordinator/coordinator-context.ts';
+import { noteChange } from '../../coordinator/coordinator-records.ts';
+import { tieredTopics } from '../../coordinator/coordinator-state.ts';
+import type { ActiveKeeper, KeeperTask } from '../../coordinator/coordinator-task.ts';
+import { Duty } from '../../coordinator/duty.ts';
+import { BlobWriter } from '../../formats/blob-writer.ts';
+import { TIER_LIMITS_DEFAULT } from '../../formats/limits.ts';
+import { POINT_NOTES } from '../../formats/manifest-entries.ts';
+import type { Pointer } from '../../formats/object-key.ts';
+import { pointsOf, writePoint } from '../../formats/point-objects.ts';
+import type { Scrub } from '../../scrub/scrub.ts';
+import { HOLD_MS_MAX, PointAttempts } from './point-attempts.ts';
+import { abandoned, describePoint, isChosen, isSameContent, type PointContent } from './point-content.ts';
+import { expiredPoints } from './point-retention.ts';
+
+/** Topics that a catalog names as left out of a restore point. */
+const NAMED_OMISSIONS_MAX = 10;
+/** Leaves time for retention between two points, however long each takes. */
+const REST_MS = 500;
+/** A point is overdue this long after twice the interval. */
+const GRACE_MS = 60_000;
+const ID_BYTES = 6;
+const REQUEST_POLL_MS = 50;
+
+/** Makes the restore points, and deletes the old ones. */
+export class RestorePoints implements KeeperTask {
+  readonly #keeper: ActiveKeeper;
+  readonly #attempts: PointAttempts;
+  readonly #scrub: Scrub;
+  readonly #making: Duty;
+  readonly #expiring: Duty;
+  readonly #roundMs: number;
+  /** The sequence at a monotonic time of 0. */
+  #sequenceBase: number | undefined;
+  /** Monotonic time since which this keeper is expected to make points. */
+  #expectedMs: number | undefined;
+  #last: { readonly id: string; readonly content: PointContent; readonly secretId: number } | undefined;
+  /** The point that is stored, but in no catalog yet. */
+  #unsaved: PointNote | undefined;
+  /** Attempts are numbered. A request needs one that begins after it. */
+  #begun = 0;
+  #wanted = 0;
+  #made: { readonly attempt: number; readonly point: PointNote } | undefined;
+
+  constructor(keeper: ActiveKeeper, channels: BrokerChannels, scrub: Scrub) {
+    const { context } = keeper;
+    const { roundMs } = { ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning };
+    const retry = { msMin: REST_MS, msMax: Math.max(roundMs / 2, 2 * HOLD_MS_MAX) };
+    this.#keeper = keeper;
+    this.#attempts = new PointAttempts(keeper, channels);
+    this.#roundMs = roundMs;
+    this.#scrub = scrub;
+    this.#making = new Duty(context, 'restore point', retry);
+    this.#expiring = new Duty(context, 'expiry of restore points', retry);
+  }
+
+  runDue(): void {
+    const { context } = this.#keeper;
+    const { isEnabled, intervalMs } = this.#config;
+    const newest = this.#points.at(-1);
+    const { isRestoring, topics } = context.metadata.image();
+    // A cluster that waits for its restore must not offer an empty point beside the real ones.
+    const isExpected =
+      isEnabled &&
+      !isRestoring &&
+      (newest !== undefined || [...topics.values()].some(({ name }) => !isInternalTopic(name)));
+    this.#expectedMs = isExpected ? (this.#expectedMs ?? context.clock.nowMs()) : undefined;
+    // Otherwise only a new point ends old ones, so a long failure leaves them all.
+    if (!isEnabled && newest !== undefined) this.#expiring.run(() => this.#expire(), this.#roundMs);
+    // A wrong clock only makes a point early.
+    const isDue = isExpected && Math.abs(context.clock.wallMs() - (newest?.timeMs ?? -Infinity)) >= intervalMs;
+    if (isEnabled && (isDue || this.#unsaved !== undefined || this.#wanted > this.#begun))
+      this.#making.run(() => this.#make(), REST_MS);
+  }
+
+  /** Resolves with a saved point that has all that was acknowledged before. @throws RequestError when an attempt fails */
+  async create(): Promise<BackupPoint> {
+    const [wanted, known] = [this.#begun + 1, this.#making.lastError];
+    this.#wanted = wanted;
+    while (this.#made === undefined || this.#made.attempt < wanted) {
+      this.#keeper.checkReady();
+      if (!this.#config.isEnabled)
+        throw new RequestError('INVALID_REQUEST', 'Backups are off. Set the cluster config backup.enable=true.');
+      const error = this.#making.lastError;
+      if (error !== undefined && error !== known) throw abandoned(`no restore point can be made now: ${error.message}`);
+      await sleep(this.#keeper.context.timers, REQUEST_POLL_MS);
+    }
+    return describePoint(this.#made.point);
+  }
+
+  problems(): ClusterProblem[] {
+    if (this.#expectedMs === undefined) return [];
+    const { clock, nodeId } = this.#keeper.context;
+    const { newest, ageMs } = this.#saved;
+    const cause =
+      this.#attempts.current?.obstacle ?? this.#making.lastError?.message ?? 'the catalog of the bucket is not saved';
+    if (ageMs > 2 * this.#config.intervalMs + GRACE_MS && clock.nowMs() - this.#expectedMs > GRACE_MS) {
+      const summary =
+        newest === undefined ? 'the cluster has no restore point' : 'the cluster makes no new restore points';
+      const nextStep = 'mend that cause; restore points then continue by themselves';
+      return [
+        problemOf('backup-behind', { summary, cause, nextStep, sinceMs: newest?.timeMs, ...aboutBroker(nodeId) }),
+      ];
+    }
+    return (newest?.leftOut ?? [])
+      .filter((each) => !isChosen(each))
+      .map(({ topic, reason }) =>
+        problemOf('backup-partial', {
+          summary: `the newest restore point lacks topic ${topic}`,
+          cause: reason,
+          nextStep: `mend that cause, and the next point has the topic again; see \`moldau topic describe ${topic}\` and \`moldau storage status ${topic}\`. A first copy only needs time`,
+          subject: { kind: 'topic', name: topic },
+          topics: [{ topic, partitions: [] }],
+        }),
+      );
+  }
+
+  *samples(): Iterable<MetricSample> {
+    if (this.#expectedMs === undefined) return;
+    const { newest, ageMs, count } = this.#saved;
+    const prefix = 'moldau_broker_backup';
+    yield gauge(
+      `${prefix}_age_seconds`,
+      'Age of the newest restore point, or time without any; on the keeper',
+      ageMs / 1000,
+    );
+    yield gauge(`${prefix}_points`, 'Restore points in the bucket', count);
+    yield gauge(`${prefix}_left_out_topics`, 'Topics that the newest restore point lacks', newest?.leftOutCount ?? 0);
+  }
+
+  get #config(): BackupConfig {
+    return backupConfig(this.#keeper.context.metadata.image());
+  }
+
+  get #points(): PointNote[] {
+    return [...this.#keeper.state.notesOf(POINT_NOTES).values()].sort((left, right) => left.sequence - right.sequence);
+  }
+
+  /** A point counts once a catalog has it. Before its first save, a keeper knows only its log. */
+  get #saved(): { readonly newest: PointNote | undefined; readonly ageMs: number; readonly count: number } {
+    const { context, savedNotes } = this.#keeper;
+    const { clock } = context;
+    const points = savedNotes === undefined ? this.#points : pointsOf(savedNotes);
+    const newest = points.at(-1);
+    const ageMs = newest === undefined ? clock.nowMs() - (this.#expectedMs ?? 0) : clock.wallMs() - newest.timeMs;
+    return { newest, ageMs: Math.max(ageMs, 0), count: points.length };
+  }
+
+  /** Returns the sequence that a point would get now. Without new points, nothing stores the time that keepers have run. */
+  #sequence(newest: PointNote | undefined): number {
+    const { clock } = this.#keeper.context;
+    const { sequence = 0, timeMs = 0 } = newest ?? {};
+    if (!this.#config.isEnabled) return sequence + Math.max(Math.floor(clock.wallMs()) - timeMs, 1);
+    this.#sequenceBase = Math.max(this.#sequenceBase ?? -Infinity, sequence + 1 - Math.floor(clock.nowMs()));
+    return this.#sequenceBase + Math.floor(clock.nowMs());
+  }
+
+  #expire(): Promise<void> {
+    const points = this.#points;
+    const expired = expiredPoints(points, this.#sequence(points.at(-1)), this.#config);
+    return this.#keeper.store(expired.map(({ id }) => noteChange(POINT_NOTES, id, undefined)));
+  }
+
+  async #make(): Promise<void> {
+    const keeper = this.#keeper;
+    // While no catalog can be saved, further points would hold commits in vain.
+    if (keeper.savedNotes === undefined) await keeper.save();
+    this.#unsaved ??= await keeper.betweenSweeps(() => this.#store());
+    await keeper.save();
+    // Others trust only what all catalogs of the highest sequence list, and a failed one may share that of the first save.
+    await this.#expire();
+    await keeper.save();
+    const point = this.#unsaved;
+    this.#unsaved = undefined;
+    if (!keeper.state.notesOf(POINT_NOTES).has(point.id)) throw abandoned('the keeper has recovered');
+    this.#made = { attempt: this.#begun, point };
+    keeper.context.logger.info('a restore point is saved', { point: point.id, heldMs: this.#attempts.current?.heldMs });
+  }
+
+  async #store(): Promise<PointNote> {
+    const isRequested = this.#wanted > this.#begun;
+    this.#begun++;
+    const keeper = this.#keeper;
+    const { recoveryId } = keeper.state.summary;
+    const { timeMs, ...content } = await this.#attempts.run();
+    const secretId = chosenSecretId(keeper.context);
+    const parts = await this.#write(content, secretId);
+    const damaged = await this.#scrub.damageIn(content.image, content.heads);
+    if (keeper.state.summary.recoveryId !== recoveryId) throw abandoned('the keeper has recovered');
+    const id = Array.from(keeper.context.random.bytes(ID_BYTES), (byte) => byte.toString(16).padStart(2, '0')).join('');
+    const point = {
+      ...summaryOf(content),
+      id,
+      timeMs,
+      parts,
+      damaged,
+      isRequested,
+      sequence: this.#sequence(this.#points.at(-1)),
+    };
+    this.#last = { id, content, secretId };
+    await keeper.store([noteChange(POINT_NOTES, id, point)]);
+    return point;
+  }
+
+  async #write(content: PointContent, secretId: number): Promise<readonly Pointer[]> {
+    const { context, state } = this.#keeper;
+    this.#keeper.checkReady();
+    const last = this.#last;
+    const isSame = last?.secretId === secretId && isSameContent(last.content, content);
+    const same = isSame ? state.notesOf(POINT_NOTES).get(last.id) : undefined;
+    // No sweep takes a catalog meanwhile, so the parts stay even if their point expires.
+    if (same !== undefined && (await this.#scrub.areSound(same.parts))) return same.parts;
+    const { bucket } = storeAccess(context, state.summary.store);
+    const hasCopies = allowsSecondCopies(content.image.features);
+    const out = new BlobWriter(context, bucket, { ...state.summary, secretId, hasCopies }, TIER_LIMITS_DEFAULT);
+    return await writePoint(out, { ...content, metadata: encodeSnapshot(content.image) });
+  }
+}
+
+function summaryOf({
+  image,
+  heads,
+  leftOut,
+}: PointContent): Omit<PointNote, 'id' | 'timeMs' | 'parts' | 'damaged' | 'sequence' | 'isRequested'> {
+  const ofUsers = heads.filter(({ tierId }) => !isInternalTopic(tieredTopics(image).get(tierId)?.name ?? ''));
+  return {
+    clusterId: image.clusterId,
+    topicCount: new Set(ofUsers.map(({ tierId }) => tierId)).size,
+    partitionCount: ofUsers.length,
+    bytes: ofUsers.reduce((sum, { head }) => sum + (head?.bytes ?? 0), 0),
+    leftOutCount: leftOut.length,
+    leftOut: leftOut.slice(0, NAMED_OMISSIONS_MAX),
+  };
+}

@@ -1,0 +1,254 @@
+/**
+ * Decides what a cluster gets from a restore point. A plan that is made during the restore lacks nothing that is still to
+ * do, so any keeper can go on.
+ */
+import { bytesEqual, counted, getOrCreate, RequestError, requiredLevel, unreachable } from '@moldau/base';
+import {
+  applyBatch,
+  type ClusterImage,
+  type ConfigResource,
+  clusterConfigValue,
+  configResourceKey,
+  imageToBatches,
+  isCordoned,
+  isInternalTopic,
+  METADATA_BATCH_VERSION,
+  quotaEntityKey,
+  quotaEntityOf,
+  scramKey,
+  skippedOffsets,
+  skippedRecordsValue,
+  type TopicImage,
+  targetReplicas,
+  topicConfigValue,
+  topicMirrorState,
+} from '@moldau/metadata';
+import type { MetadataRecord } from '@moldau/proto';
+import { integerValue, listValue, SKIPPED_RECORDS, TOPIC_CONFIGS } from '@moldau/settings';
+import type { OpenPoint } from '../points/point-access.ts';
+import { portableConfigs, type TopicOfHeads } from '../topic-maker.ts';
+import { retentionAfterReturn } from '../topic-template.ts';
+
+/** The old cluster has given out further producer ids after the point, and their producers may still run. */
+const PRODUCER_ID_GAP = 2 ** 32;
+/** Nor must a leader epoch return. A consumer that has read lost records then learns that the log has diverged. */
+const LEADER_EPOCH_GAP = 2 ** 20;
+/** Names in one warning of a restore. */
+const NAMES_MAX = 5;
+/** The share of a topic's retention that may have passed since the point. */
+const EXPIRED_SHARE = 0.1;
+const ZONES = 'min.insync.zones';
+
+export interface RestorePlan {
+  readonly configs: ReadonlyMap<string, string>;
+  readonly nextProducerId: number;
+  /** ACLs come before users. */
+  readonly settings: readonly MetadataRecord[];
+  /** Those of coordinators come last: groups find no coordinator before, and none sees offsets of an unknown topic. */
+  readonly topics: readonly (TopicOfHeads & { readonly partitions: number })[];
+  readonly warnings: readonly string[];
+}
+
+interface Target {
+  readonly image: ClusterImage;
+  readonly hasAuthorizer: boolean;
+  /** Of the point, when the restore began. */
+  readonly ageMs: number;
+}
+
+/** Adds a name to the list that follows a sentence. */
+type Warn = (sentence: string, name: string) => void;
+
+/** @throws RequestError */
+export function planRestore(point: OpenPoint, target: Target): RestorePlan {
+  const named = new Map<string, Set<string>>();
+  const warn: Warn = (sentence, name) => getOrCreate(named, sentence, () => new Set()).add(name);
+  const settings = settingsOf(point.image, target, warn);
+  const configs = clusterConfigsOf(point, target.image, warn);
+  const topics = topicsOf(point, { ...target, image: withClusterConfigs(target.image, configs) }, warn);
+  const warnings = [...named].map(([sentence, names]) => `${sentence}: ${namesText([...names])}.`);
+  return { configs, nextProducerId: point.image.nextProducerId + PRODUCER_ID_GAP, settings, topics, warnings };
+}
+
+export function namesText(names: readonly string[]): string {
+  const more = names.length > NAMES_MAX ? ` and ${names.length - NAMES_MAX} more` : '';
+  return names.toSorted().slice(0, NAMES_MAX).join(', ') + more;
+}
+
+/** Decides for each record of the point whether it is taken over as it is. What the new cluster has set itself stays. */
+function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: Warn): MetadataRecord[] {
+  const ownUsers = new Set<string>();
+  for (const own of image.credentials.values())
+    if (!bytesEqual(own.storedKey, old.credentials.get(scramKey(own))?.storedKey ?? new Uint8Array()))
+      ownUsers.add(own.user);
+  for (const own of image.acls.values())
+    if (own.permission === 'allow' && !old.acls.has(own))
+      warn('This cluster has ACLs of its own, which also give access to what is restored. They are of', own.principal);
+  const drop = (sentence: string, name: string): false => {
+    warn(sentence, name);
+    return false;
+  };
+  const isTaken = ({ record }: MetadataRecord): boolean => {
+    switch (record?.kind) {
+      case 'acl':
+        if (!hasAuthorizer) warn('This cluster has no authorizer, so it ignores the ACLs of', record.value.principal);
+        return !image.acls.has(record.value);
+      case 'scramCredential':
+        return (
+          !ownUsers.has(record.value.user) ||
+          drop('These users keep the password that they have here', record.value.user)
+        );
+      case 'clientQuota': {
+        const { entity, key, value } = record.value;
+        const own = image.quotas.get(quotaEntityKey(quotaEntityOf(entity)))?.values.get(key) ?? value;
+        const of = entity.map(({ type, name = '(default)' }) => `${type} ${name}`).join(' with ');
+        return own === value || drop('These keep the quota that they have here', of);
+      }
+      case 'config': {
+        const { resourceType: type, resourceName, name, value } = record.value;
+        if (type === 'broker') return drop('Configs of single brokers are not restored', name);
+        if (type !== 'group') return false;
+        const own = valuesOf(image, { type, name: resourceName }).get(name) ?? value;
+        return own === value || drop('These groups keep the configs that they have here', resourceName);
+      }
+      // A token may have been revoked since, and its owner can get another.
+      case 'delegationToken':
+        return drop('Delegation tokens are not restored. Their owners are', record.value.owner);
+      case 'featureLevel': {
+        const { name, level } = record.value;
+        if (level <= (image.features.get(name) ?? 0)) return false;
+        throw new RequestError('UNSUPPORTED_VERSION', `The point needs ${requiredLevel(level)}`);
+      }
+      // Other parts of the plan have these, and the configs of topics and of the cluster.
+      case 'topic':
+      case 'partition':
+      case 'tier':
+      case 'producerIds':
+        return false;
+      // The new cluster has its own identity, brokers and store.
+      case 'cluster':
+      case 'registerBroker':
+      case 'brokerState':
+      case 'stopReservation':
+      case 'store':
+        return false;
+      // A snapshot has no changes.
+      case 'partitionChange':
+      case 'unregisterBroker':
+      case 'removeTopic':
+      case 'removeAcl':
+      case 'removeScramCredential':
+      case 'removeDelegationToken':
+      case 'removeStopReservation':
+      case undefined:
+        return false;
+      default:
+        return unreachable(record);
+    }
+  };
+  return [...imageToBatches(old)].flatMap(({ records }) => records.filter(isTaken));
+}
+
+/** A config that was set at run time precedes one from a node's file. Of two alike, that of the new cluster counts. */
+function clusterConfigsOf({ image: old, heads }: OpenPoint, image: ClusterImage, warn: Warn): Map<string, string> {
+  const of = (cluster: ClusterImage, type: 'cluster' | 'founding'): ReadonlyMap<string, string> =>
+    valuesOf(cluster, { type, name: '' });
+  const configs = new Map<string, string>();
+  for (const [name, value] of new Map([...of(old, 'founding'), ...of(old, 'cluster')])) {
+    const own =
+      of(image, 'cluster').get(name) ?? (of(old, 'cluster').has(name) ? undefined : of(image, 'founding').get(name));
+    if (own === undefined) configs.set(name, value);
+    else if (own !== value) warn('These cluster configs keep the value that they have here', name);
+  }
+  const { brokers, zones } = roomOf(image);
+  for (const [name, max] of Object.entries({ 'default.replication.factor': brokers, [ZONES]: zones })) {
+    if (integerValue(configs.get(name) ?? '0') <= max) continue;
+    configs.set(name, String(max));
+    warn('This cluster has fewer brokers or zones, so it gets', `${name}=${max}`);
+  }
+  if (!configs.has(SKIPPED_RECORDS)) return configs;
+  // Any other offset will be that of a new record.
+  const internal = [...old.topics.values()].filter(({ name }) => isInternalTopic(name));
+  const skipped = internal.flatMap(({ name: topic, tierId }) =>
+    (heads.get(tierId) ?? []).flatMap(({ cut, end }, partition) => {
+      const offsets = [...skippedOffsets(old, { topic, partition })].filter((offset) => offset < (cut?.end ?? end));
+      return skippedRecordsValue({ topic, partition }, offsets) || [];
+    }),
+  );
+  return configs.set(SKIPPED_RECORDS, skipped.join());
+}
+
+/** @param target has the restored cluster configs */
+function topicsOf({ image: old, heads, leftOut }: OpenPoint, target: Target, warn: Warn): RestorePlan['topics'] {
+  const { image, ageMs } = target;
+  const { brokers, zones } = roomOf(image);
+  const otherDefaults = TOPIC_CONFIGS.filter(
+    ({ scopes, defaultName, defaultValue }) =>
+      scopes.includes('cluster') &&
+      defaultValue !== undefined &&
+      clusterConfigValue(old, defaultName) !== clusterConfigValue(image, defaultName),
+  );
+  const configsOf = (topic: string, zonesMax: number): Map<string, string> => {
+    const before = (name: string): string => topicConfigValue(old, topic, name);
+    const configs = portableConfigs(valuesOf(old, { type: 'topic', name: topic }));
+    // Another default of retention or compaction would delete records.
+    for (const { name } of otherDefaults.filter(({ name }) => !configs.has(name))) {
+      configs.set(name, before(name));
+      warn('This cluster has other defaults, so the topics now set their old values of', name);
+    }
+    if (integerValue(before(ZONES)) > zonesMax) {
+      configs.set(ZONES, String(zonesMax));
+      warn(`This cluster has fewer zones, so these topics have a lower ${ZONES}`, topic);
+    }
+    if (topicMirrorState(old, topic) !== 'none')
+      warn('These topics have left their mirror, and accept producers', topic);
+    return configs;
+  };
+  const planned = ({ name, topicId, tierId, partitions }: TopicImage): RestorePlan['topics'][number] => {
+    const replicas = partitions.reduce((max, each) => Math.max(max, targetReplicas(each).length), 1);
+    if (replicas > brokers)
+      warn(`This cluster has ${counted(brokers, 'broker')}, so these topics have fewer replicas`, name);
+    const replicationFactor = Math.min(replicas, brokers);
+    const configs = configsOf(name, Math.min(zones, replicationFactor));
+    const own = (heads.get(tierId) ?? []).map((head) => ({
+      ...head,
+      leaderEpoch: head.leaderEpoch + LEADER_EPOCH_GAP,
+    }));
+    const topic = { name, configs, replicationFactor, partitions: partitions.length, heads: own };
+    // Under a new id, the old offsets of groups do not apply.
+    if (topic.heads.length === 0) return topic;
+    const retentionMs = integerValue(topicConfigValue(old, name, 'retention.ms'));
+    const deletes = listValue(topicConfigValue(old, name, 'cleanup.policy')).includes('delete') && retentionMs >= 0;
+    if (deletes && ageMs > retentionMs * EXPIRED_SHARE && topic.heads.some(({ bytes }) => bytes > 0)) {
+      configs.set('retention.ms', String(retentionAfterReturn({ retentionMs, ageMs })));
+      warn('Records would expire at once, so these topics have a higher retention.ms', name);
+    }
+    return { ...topic, topicId };
+  };
+  for (const { topic } of leftOut) warn('The point has left out these topics, which start empty', topic);
+  return [...old.topics.values()]
+    .filter(({ name, tierId }) => !isInternalTopic(name) || heads.has(tierId))
+    .sort((left, right) => Number(isInternalTopic(left.name)) - Number(isInternalTopic(right.name)))
+    .map(planned);
+}
+
+/** Brokers that are down count, as for any new topic. */
+function roomOf(image: ClusterImage): Record<'brokers' | 'zones', number> {
+  const usable = [...image.brokers.values()].filter(({ brokerId }) => !isCordoned(image, brokerId));
+  const racks = new Set(usable.flatMap(({ rack }) => rack || []));
+  return { brokers: Math.max(usable.length, 1), zones: Math.max(racks.size, 1) };
+}
+
+function valuesOf(image: ClusterImage, resource: ConfigResource): ReadonlyMap<string, string> {
+  return image.configs.get(configResourceKey(resource))?.values ?? new Map();
+}
+
+function withClusterConfigs(image: ClusterImage, configs: ReadonlyMap<string, string>): ClusterImage {
+  const records = [...configs].map(
+    ([name, value]): MetadataRecord => ({
+      record: { kind: 'config', value: { resourceType: 'cluster', resourceName: '', name, value } },
+    }),
+  );
+  const batch = { version: METADATA_BATCH_VERSION, records, timestampMs: 0 };
+  return applyBatch(image, batch, { offset: image.offset + 1, epoch: image.epoch }).image;
+}

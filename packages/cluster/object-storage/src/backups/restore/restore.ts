@@ -1,0 +1,227 @@
+/**
+ * Fills an empty cluster from a restore point. The restore begins with one change of the metadata, which names its note.
+ * Before that a failure changes nothing. After it, each keeper does what is still missing.
+ */
+import { counted, JobQueue, present, RequestError, splitBySize } from '@moldau/base';
+import {
+  aboutBroker,
+  type ClusterImage,
+  inSyncMinimum,
+  meetsMinimum,
+  problemOf,
+  topicByName,
+  topicSizeProblem,
+} from '@moldau/metadata';
+import {
+  type ClusterProblem,
+  ControllerService,
+  MetadataRecord,
+  type PointNote,
+  type RestoreBackupRequest,
+  type RestoreNote,
+  type RestoreProgress,
+  type RestoreResponse,
+} from '@moldau/proto';
+import { noteChange } from '../../coordinator/coordinator-records.ts';
+import { tieredTopics } from '../../coordinator/coordinator-state.ts';
+import type { ActiveKeeper, KeeperTask } from '../../coordinator/coordinator-task.ts';
+import { Duty } from '../../coordinator/duty.ts';
+import { RESTORE_NOTES } from '../../formats/manifest-entries.ts';
+import { findPoint, holdPoint, type OpenPoint, openPoint } from '../points/point-access.ts';
+import { describePoint } from '../points/point-content.ts';
+import { askAsKeeper, Proposals } from '../proposals.ts';
+import { TopicMaker } from '../topic-maker.ts';
+import { namesText, planRestore, type RestorePlan } from './restore-plan.ts';
+
+/** Metadata in one step of a restore. A larger topic has a step of its own. */
+const STEP_BYTES_MAX = 1024 * 1024;
+const PARTITION_BYTES = 256;
+const WATCH_MS = 1000;
+/** Only the leaders know why an adoption fails. After this time without progress, the operator is sent to their problems. */
+const SLOW_MS = 30_000;
+
+/** Begins the warning by which a stored note tells of lost records. */
+const LOSS_WARNING = 'Objects were damaged, so these records are lost';
+
+type Note = RestoreNote & { readonly point: PointNote };
+
+export class Restore implements KeeperTask {
+  readonly #keeper: ActiveKeeper;
+  readonly #hasAuthorizer: boolean;
+  readonly #proposals: Proposals<RestoreNote>;
+  readonly #maker: TopicMaker;
+  readonly #duty: Duty;
+  /** A repeated request waits for the first. */
+  readonly #requests = new JobQueue(1);
+  #step = 'reading the point';
+  #adopting = { count: 0, sinceMs: 0 };
+
+  constructor(keeper: ActiveKeeper, hasAuthorizer: boolean) {
+    this.#keeper = keeper;
+    this.#hasAuthorizer = hasAuthorizer;
+    this.#proposals = new Proposals(keeper, RESTORE_NOTES, (id) => id === this.#image.restoreId);
+    this.#maker = new TopicMaker(keeper, 'restore');
+    this.#duty = new Duty(keeper.context, 'restore', { msMin: 250, msMax: 5000 });
+  }
+
+  /** @throws RequestError, errors of the storage */
+  begin(request: RestoreBackupRequest): Promise<RestoreResponse> {
+    return this.#requests.run(async () => {
+      await this.#keeper.confirmedImage();
+      const note = this.#note;
+      const isRepeated = note?.store === request.storeId && ['', note.point.id].includes(request.pointId);
+      if (!isRepeated) await this.#begin(request);
+      return this.describe();
+    });
+  }
+
+  /** @throws RequestError */
+  describe(): RestoreResponse {
+    this.#keeper.checkReady();
+    const [image, note] = [this.#image, this.#note];
+    if (note === undefined) return { metadataOffset: image.offset, restore: undefined };
+    const progress = image.isRestoring
+      ? { isDone: false, step: this.#step, problem: this.#duty.lastError?.message ?? '' }
+      : this.#adoptions(note);
+    const warnings = this.#warnings(note);
+    const hasLostRecords = warnings.some((warning) => warning.startsWith(LOSS_WARNING));
+    return {
+      metadataOffset: image.offset,
+      restore: { storeId: note.store, point: describePoint(note.point), warnings, hasLostRecords, ...progress },
+    };
+  }
+
+  runDue(): void {
+    this.#proposals.runDue();
+    this.#maker.runDue();
+    const note = this.#note;
+    if (note === undefined || note.point.parts.length === 0) return;
+    this.#duty.run(() => (this.#image.isRestoring ? this.#continue(note) : this.#release(note)), WATCH_MS);
+  }
+
+  problems(): ClusterProblem[] {
+    const cause = this.#duty.lastError?.message;
+    if (!this.#image.isRestoring || cause === undefined) return [];
+    const summary = `the restore has failed at ${this.#step}, and is repeated; no topic can be created until it ends`;
+    const nextStep = 'remove the cause, or restore into a new cluster';
+    return [problemOf('restore-stopped', { summary, cause, nextStep, ...aboutBroker(this.#keeper.context.nodeId) })];
+  }
+
+  get #image(): ClusterImage {
+    return this.#keeper.context.metadata.image();
+  }
+
+  get #note(): Note | undefined {
+    const note = this.#keeper.state.notesOf(RESTORE_NOTES).get(this.#image.restoreId);
+    return note && { ...note, point: present(note.point, 'the point of a restore') };
+  }
+
+  async #begin({ storeId: store, pointId, partial, keepsProtection }: RestoreBackupRequest): Promise<void> {
+    const keeper = this.#keeper;
+    const { context } = keeper;
+    const found = await findPoint(context, { store, point: pointId });
+    const point = await openPoint(context, found.note);
+    if (found.store === this.#image.storeId || hasSameDisks(point.image, this.#image)) {
+      const message =
+        'The point is of this cluster. Restore it into a new one, or fork its topics with moldau topic fork.';
+      throw new RequestError('INVALID_REQUEST', message);
+    }
+    if (point.leftOut.length > 0 && !partial) {
+      const names = namesText(point.leftOut.map(({ topic }) => topic));
+      const whole = found.points.findLast(({ leftOutCount, damaged }) => leftOutCount + damaged.length === 0);
+      const other = whole === undefined ? '' : `, or restore the newest complete point, ${whole.id}`;
+      const message = `The point has left out ${names}. These would start empty, and transactions with them would be split. Accept that with --partial${other}.`;
+      throw new RequestError('INVALID_REQUEST', message);
+    }
+    if (keepsProtection && point.image.acls.size > 0 && !this.#hasAuthorizer) {
+      const message = `The point has ${counted(point.image.acls.size, 'ACL')}, but this cluster has no authorizer, so every client could read and change all restored records. Start its nodes with authorizer.class.name, or accept that with --ignore-acls.`;
+      throw new RequestError('INVALID_REQUEST', message);
+    }
+    const ageMs = Math.max(Math.floor(context.clock.wallMs()) - found.note.timeMs, 0);
+    const { configs, nextProducerId, topics, ...plan } = this.#plan(point, ageMs);
+    const warnings = [...found.warnings, ...plan.warnings];
+    const tooLarge = topics.map(topicSizeProblem).find((problem) => problem !== undefined);
+    if (tooLarge !== undefined) throw tooLarge;
+    const ask = (restoreId: string): Promise<void> =>
+      askAsKeeper(keeper, ControllerService.beginRestore, (fence) => ({ fence, restoreId, configs, nextProducerId }));
+    // A refused restore leaves no pin.
+    await ask('');
+    const checkHeld = await holdPoint(keeper, found);
+    checkHeld();
+    await this.#proposals.propose({ store, point: found.note, ageMs, warnings }, [], ask);
+    context.logger.info('a restore has begun', { store, point: found.note.id, warnings: warnings.join(' ') });
+  }
+
+  async #continue({ point, ageMs }: Note): Promise<void> {
+    const keeper = this.#keeper;
+    const add = (records: readonly MetadataRecord[], isLast: boolean): Promise<void> =>
+      askAsKeeper(keeper, ControllerService.continueRestore, (fence) => ({ fence, records, isLast }));
+    this.#step = 'reading the point';
+    const { settings, topics } = this.#plan(await openPoint(keeper.context, point), ageMs);
+    this.#step = 'adding ACLs, users and quotas';
+    for (const step of splitBySize(settings, STEP_BYTES_MAX, (record) => MetadataRecord.encode(record).length))
+      await add(step, false);
+    this.#step = 'creating topics';
+    const missing = topics.filter(({ name }) => topicByName(this.#image, name) === undefined);
+    for (const step of splitBySize(missing, STEP_BYTES_MAX, topicBytes)) await this.#maker.make(step);
+    await add([], true);
+    keeper.context.logger.info('the restore has created all topics', { topics: topics.length });
+  }
+
+  /** From now on the sweep ignores the point, and no later adoption counts as a part of the restore. */
+  async #release(note: Note): Promise<void> {
+    if (!this.#adoptions(note).isDone) return;
+    const released = { ...note, warnings: this.#warnings(note), point: { ...note.point, parts: [] } };
+    await this.#keeper.store([noteChange(RESTORE_NOTES, this.#image.restoreId, released)]);
+  }
+
+  /** Adds what the cuts have given up. A released note has that already. */
+  #warnings({ store, point, warnings }: Note): readonly string[] {
+    if (point.parts.length === 0) return warnings;
+    const topics = tieredTopics(this.#image);
+    const losses = [...this.#keeper.state.heads.values()].flatMap(({ tierId, partition, head }) => {
+      const [topic, lost] = [topics.get(tierId), head?.lostAtCut];
+      return topic && lost ? `${topic.name}-${partition} (offsets ${lost.base} to ${lost.end - 1})` : [];
+    });
+    losses.push(...point.damaged.flatMap(({ topic }) => (topic === '' ? [] : `some of ${topic}`)));
+    if (losses.length === 0) return warnings;
+    const advice = `For all damage, run moldau backup verify ${point.id} --store ${store}`;
+    return [...warnings, `${LOSS_WARNING}, and consumers get an error there: ${namesText(losses)}. ${advice}.`];
+  }
+
+  #adoptions({ point }: Note): Pick<RestoreProgress, 'isDone' | 'step' | 'problem'> {
+    const count = point.parts.length > 0 ? unopenedCount(this.#image) : 0;
+    if (count === 0) return { isDone: true, step: '', problem: '' };
+    const nowMs = this.#keeper.context.clock.nowMs();
+    if (count !== this.#adopting.count) this.#adopting = { count, sinceMs: nowMs };
+    const isSlow = nowMs - this.#adopting.sinceMs > SLOW_MS;
+    const problem = isSlow ? 'none has opened for a while; moldau why names the cause' : '';
+    return { isDone: false, step: `opening ${counted(count, 'partition')}`, problem };
+  }
+
+  #plan(point: OpenPoint, ageMs: number): RestorePlan {
+    return planRestore(point, { image: this.#image, hasAuthorizer: this.#hasAuthorizer, ageMs });
+  }
+}
+
+/** A partition accepts records once its leader has adopted the head, and enough followers have joined. */
+function unopenedCount(image: ClusterImage): number {
+  let count = 0;
+  for (const { name, partitions } of image.topics.values()) {
+    const minimum = inSyncMinimum(image, name);
+    for (const each of partitions) if (each.isAdopting || !meetsMinimum(each.isr, each, minimum)) count++;
+  }
+  return count;
+}
+
+/** After a reset of its store, a cluster's own points are in another store. Its disks may still know their topic ids. */
+function hasSameDisks(old: ClusterImage, image: ClusterImage): boolean {
+  const idsOf = ({ brokers }: ClusterImage): string[] =>
+    [...brokers.values()].flatMap(({ directories }) => directories.map(({ directoryId }) => directoryId));
+  const own = new Set(idsOf(image));
+  return old.clusterId === image.clusterId && idsOf(old).some((id) => own.has(id));
+}
+
+function topicBytes({ name, partitions, configs }: RestorePlan['topics'][number]): number {
+  return [...configs].reduce((sum, entry) => sum + name.length + entry.join().length, partitions * PARTITION_BYTES);
+}

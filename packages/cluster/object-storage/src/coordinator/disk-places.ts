@@ -1,0 +1,157 @@
+/**
+ * Notices that the cluster runs on a copy of its disks. A copy has the original's store id, and its saves and sweeps would
+ * take the store from the original. So the keeper notes where each data directory is, and saves nothing if all that it finds
+ * again are elsewhere. Brokers that move one by one are noted while another is still in its place.
+ */
+import { bytesEqual, DiskError, type NodeId, type Ports, parseAddress, RpcError, utf8Encode } from '@moldau/base';
+import { type ClusterImage, clusterConfigValue, noticesCopiedDisks } from '@moldau/metadata';
+import { CoordinationService, type DiskPlace, type PlacesNote, type Registration } from '@moldau/proto';
+import { CLAIM_CONFIG } from '@moldau/settings';
+import { ForeignStore } from '../formats/cluster-manifests.ts';
+import { PLACES_NOTES } from '../formats/manifest-entries.ts';
+import { noteChange } from './coordinator-records.ts';
+import type { ActiveKeeper } from './coordinator-task.ts';
+import { Duty } from './duty.ts';
+
+/** Time for which the keeper waits for a broker to tell where its disks are. */
+const ASK_TIMEOUT_MS = 1000;
+/** Data directories whose places the keeper notes. They take up to 512 KiB. */
+const PLACES_MAX = 1500;
+const REFRESH = { msMin: 1000, msMax: 60_000 };
+const NOTE_ID = 'disks';
+
+/** The disks may be a copy, and the original may still need the store. */
+export class CopiedDisks extends ForeignStore {
+  /** The value of `remote.log.storage.claim` that confirms a move. */
+  readonly claim: string;
+
+  constructor(claim: string) {
+    super("the brokers' disks were copied or moved, and the original cluster may still use this folder of the bucket");
+    this.claim = claim;
+  }
+}
+
+/** The check of one keeper. */
+export class DiskPlaces {
+  readonly #keeper: ActiveKeeper;
+  readonly #refreshing: Duty;
+  #isOriginal = false;
+  /** The registrations at which all brokers have answered. */
+  #surveyed: ClusterImage['brokers'] | undefined;
+
+  constructor(keeper: ActiveKeeper) {
+    this.#keeper = keeper;
+    this.#refreshing = new Duty(keeper.context, 'places of the disks', REFRESH);
+  }
+
+  /** Must precede each save. @throws CopiedDisks, RequestError, ObjectStoreError */
+  async check(): Promise<void> {
+    if (this.#isOriginal || !noticesCopiedDisks(this.#image.features)) return;
+    const known = this.#note;
+    if (known === undefined || !(await this.#keeper.context.ownPlaces()).some((place) => isKnown(place, known)))
+      await this.#survey();
+    this.#isOriginal = true;
+  }
+
+  /** Keeps the note up to date. */
+  runDue(): void {
+    const { features, brokers } = this.#image;
+    const isChecked = this.#keeper.savedNotes !== undefined && noticesCopiedDisks(features);
+    if (isChecked && (brokers !== this.#surveyed || this.#note === undefined))
+      this.#refreshing.run(() => this.#survey(), REFRESH.msMin);
+  }
+
+  get #image(): ClusterImage {
+    return this.#keeper.context.metadata.image();
+  }
+
+  get #note(): PlacesNote | undefined {
+    return this.#keeper.state.notesOf(PLACES_NOTES).get(NOTE_ID);
+  }
+
+  async #survey(): Promise<void> {
+    const { context } = this.#keeper;
+    const { brokers } = this.#image;
+    const others = [...brokers.values()].filter(({ brokerId, fenced }) => !fenced && brokerId !== context.nodeId);
+    const answers = await Promise.all([context.ownPlaces(), ...others.map(({ brokerId }) => this.#ask(brokerId))]);
+    const found = { places: answers.flat(), bucketCreated: (await context.storage?.store.identify?.())?.created ?? '' };
+    const known = this.#note;
+    if (!this.#isOriginal && known !== undefined && looksCopied(found, known)) {
+      const claims = found.places.map((place) => claimOf(context, place));
+      const claimed = clusterConfigValue(this.#image, CLAIM_CONFIG.name);
+      if (!claims.includes(claimed)) throw new CopiedDisks(claims[0] ?? '');
+      context.logger.info('the operator has confirmed that the disks were moved', { claim: claimed });
+    }
+    const registered = new Set(
+      [...this.#image.brokers.values()].flatMap(({ directories }) => directories.map(({ directoryId }) => directoryId)),
+    );
+    const all = new Map([...(known?.places ?? []), ...found.places].map((place) => [place.directoryId, place]));
+    const places = [...all.values()].filter(({ directoryId }) => registered.has(directoryId)).slice(0, PLACES_MAX);
+    const note = { places, bucketCreated: found.bucketCreated };
+    if (known === undefined || !bytesEqual(PLACES_NOTES.codec.encode(note), PLACES_NOTES.codec.encode(known)))
+      await this.#keeper.store([noteChange(PLACES_NOTES, NOTE_ID, note)]);
+    this.#isOriginal = true;
+    if (answers.every((answer) => answer.length > 0)) this.#surveyed = brokers;
+  }
+
+  /** A broker that does not answer is asked again later. */
+  async #ask(brokerId: NodeId): Promise<readonly DiskPlace[]> {
+    const { channels, logger, nodeId } = this.#keeper.context;
+    const request = { asker: this.#image.brokers.get(nodeId) };
+    try {
+      const answer = await channels
+        .to(brokerId)
+        ?.call(CoordinationService.identify, request, { timeoutMs: ASK_TIMEOUT_MS });
+      return answer?.places ?? [];
+    } catch (error) {
+      if (!(error instanceof RpcError)) throw error;
+      logger.debug('a broker does not tell where its disks are', { brokerId, err: error });
+      return [];
+    }
+  }
+}
+
+/** Until all brokers of a copy have registered, its metadata has the addresses of the original's. Those must not answer. */
+export function isOfCluster({ brokers }: ClusterImage, { brokerId, brokerEpoch, grpcAddress }: Registration): boolean {
+  const known = brokers.get(brokerId);
+  return known?.brokerEpoch === brokerEpoch && known.grpcAddress === grpcAddress;
+}
+
+/** Returns where the directories of this broker are. One that fails is left out; the broker takes it offline. */
+export async function placesOf(
+  { disk }: Pick<Ports, 'disk'>,
+  grpcAddress: string,
+  directories: readonly { readonly directoryId: string; readonly path: string }[],
+): Promise<DiskPlace[]> {
+  const { host } = parseAddress(grpcAddress);
+  const places = directories.map(async ({ directoryId, path }) => {
+    try {
+      return [{ directoryId, host, created: '', inode: '', ...(await disk.identify?.(path)) }];
+    } catch (error) {
+      if (!(error instanceof DiskError)) throw error;
+      return [];
+    }
+  });
+  return (await Promise.all(places)).flat();
+}
+
+/** A new directory proves nothing. With another directory as its bucket, a copy cannot reach the original's store. */
+function looksCopied(found: PlacesNote, known: PlacesNote): boolean {
+  const [now, before] = [found.bucketCreated, known.bucketCreated];
+  if (now !== '' && before !== '' && now !== before) return false;
+  const ids = new Set(known.places.map(({ directoryId }) => directoryId));
+  const again = found.places.filter(({ directoryId }) => ids.has(directoryId));
+  return again.length > 0 && !again.some((place) => isKnown(place, known));
+}
+
+function isKnown({ directoryId, host, created, inode }: DiskPlace, { places }: PlacesNote): boolean {
+  const known = places.find((each) => each.directoryId === directoryId);
+  if (known?.host !== host) return false;
+  // Some file systems give out other numbers after each mount, and a new one gives out the same numbers again.
+  return created !== '' && known.created !== '' ? created === known.created : inode === known.inode;
+}
+
+function claimOf({ checksum }: Pick<Ports, 'checksum'>, { directoryId, host, created, inode }: DiskPlace): string {
+  const sum = checksum.crc32c(utf8Encode([directoryId, host, created || inode].join()));
+  return sum.toString(16).padStart(8, '0');
+}

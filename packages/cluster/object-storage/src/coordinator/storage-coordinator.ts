@@ -1,0 +1,155 @@
+import {
+  counter,
+  gauge,
+  type MetadataOffset,
+  type MetricSample,
+  RequestError,
+  type RpcHandler,
+  sleep,
+  unaryHandler,
+} from '@moldau/base';
+import type { BrokerChannels } from '@moldau/coordinators';
+import { InternalTopic, type InternalTopicDefinition, Shards } from '@moldau/coordinators';
+import { TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
+import { type ClusterProblem, type HeadsRequest, type HeadsResponse, TierKeeperService } from '@moldau/proto';
+import { Bucket } from '../formats/bucket.ts';
+import { isStorageError } from '../formats/storage-error.ts';
+import { Heads } from './coordinator-client.ts';
+import { type KeeperContext, METADATA_WAIT_MS } from './coordinator-context.ts';
+import { keeperProblems } from './coordinator-problems.ts';
+import { headName } from './coordinator-records.ts';
+import { KeeperShard } from './coordinator-shard.ts';
+import { HEADS_PER_WRITE_MAX } from './coordinator-state.ts';
+import type { ActiveKeeper, KeeperTask, KeeperTaskMaker } from './coordinator-task.ts';
+
+const START_POLL_MS = 20;
+
+const TOPIC: InternalTopicDefinition = {
+  name: TIER_STATE_TOPIC,
+  partitions: 1,
+  replicationFactor: 3,
+  configs: new Map([
+    ['durability', 'flushed'],
+    ['cleanup.policy', 'compact'],
+    // Only closed segments are compacted.
+    ['segment.bytes', String(16 * 1024 * 1024)],
+  ]),
+};
+
+/** Keeps the heads of all tiered partitions while this broker leads `__tier_state`. */
+export class Keeper {
+  readonly shards: Shards<KeeperShard>;
+  /** This broker's client of the keeper, wherever that runs. */
+  readonly heads: Heads;
+  readonly #context: KeeperContext;
+  readonly #makers: KeeperTaskMaker[] = [];
+
+  constructor(given: Omit<KeeperContext, 'counts' | 'bucket' | 'channels'>, channels: BrokerChannels) {
+    const counts = { saves: 0, recoveries: 0, sweeps: 0, deletedObjects: 0, failures: 0 };
+    const context = { ...given, channels, counts, bucket: given.storage && new Bucket(given, given.storage) };
+    const topic = new InternalTopic(context.metadata, TOPIC);
+    this.#context = context;
+    this.heads = new Heads(context, channels, topic);
+    this.shards = new Shards({
+      clock: context.clock,
+      topic,
+      expiryCheckMs: Infinity,
+      create: (of) => new KeeperShard(context, of, this.#makers),
+    });
+  }
+
+  /**
+   * Gives each keeper on this broker a task. Returns a function that finds the current one for a request. That waits a
+   * moment for the sender's metadata and for a keeper that starts, and throws a RequestError without one.
+   */
+  addTask<Task extends KeeperTask>(make: KeeperTaskMaker<Task>): (metadataOffset: MetadataOffset) => Promise<Task> {
+    const index = this.#makers.push(make) - 1;
+    return async (metadataOffset) => {
+      await this.#awaitStart(metadataOffset);
+      return this.#shard().tasks[index] as Task;
+    };
+  }
+
+  /** For a request that needs no task; waits and throws likewise. */
+  async active(metadataOffset: MetadataOffset): Promise<ActiveKeeper> {
+    await this.#awaitStart(metadataOffset);
+    return this.#shard().duties;
+  }
+
+  handlers(): RpcHandler[] {
+    return [
+      unaryHandler(TierKeeperService.openHeads, (request) => this.#answer('open', request)),
+      unaryHandler(TierKeeperService.commitHeads, (request) => this.#answer('commit', request)),
+      unaryHandler(TierKeeperService.saveHeads, async () => {
+        try {
+          await this.#shard().duties.save();
+        } catch (error) {
+          if (!isStorageError(error)) throw error;
+          throw new RequestError('COORDINATOR_NOT_AVAILABLE', `the keeper cannot save a catalog: ${error.message}`);
+        }
+        return this.#shard().answer('commit', []);
+      }),
+    ];
+  }
+
+  problems(): ClusterProblem[] {
+    const shard = this.shards.get(0);
+    if (shard === undefined || shard.hasEnded || shard.duties.isNeedless) return [];
+    const own = keeperProblems(this.#context.nodeId, this.#context.metadata.image(), shard);
+    return [...own, ...shard.tasks.flatMap((task) => task.problems?.() ?? [])];
+  }
+
+  *samples(): Iterable<MetricSample> {
+    const { counts, bucket } = this.#context;
+    if (bucket === undefined) return;
+    const { requests, errors } = bucket.counts.delete;
+    const ofKafka = 'kafka_server_brokertopicmetrics_remotedelete';
+    yield counter(`${ofKafka}requests_total`, 'Requests to delete objects from the bucket', requests);
+    yield counter(`${ofKafka}errors_total`, 'Failed requests to delete objects', errors);
+    const prefix = 'moldau_broker_keeper';
+    yield gauge(`${prefix}_heads`, 'Tiered partitions of the cluster, on the leader of __tier_state', this.shards.size);
+    yield counter(`${prefix}_catalogs_total`, 'Catalogs that were saved in the bucket', counts.saves);
+    yield counter(
+      `${prefix}_recoveries_total`,
+      'Times that a catalog replaced an incomplete __tier_state',
+      counts.recoveries,
+    );
+    yield counter(`${prefix}_sweeps_total`, 'Finished searches for unused objects', counts.sweeps);
+    yield counter(`${prefix}_deleted_objects_total`, 'Unused objects that were deleted', counts.deletedObjects);
+    yield counter(
+      `${prefix}_failures_total`,
+      'Failed attempts to start, to save a catalog or to sweep',
+      counts.failures,
+    );
+    for (const task of this.shards.get(0)?.tasks ?? []) yield* task.samples?.() ?? [];
+  }
+
+  async #answer(verb: 'open' | 'commit', { metadataOffset, items }: HeadsRequest): Promise<HeadsResponse> {
+    if (items.length > HEADS_PER_WRITE_MAX || new Set(items.map(headName)).size < items.length)
+      throw new RequestError('INVALID_REQUEST', `a request names at most ${HEADS_PER_WRITE_MAX} heads, each once`);
+    await this.#awaitStart(metadataOffset);
+    return this.#shard().answer(verb, items);
+  }
+
+  async #awaitStart(metadataOffset: MetadataOffset): Promise<void> {
+    const { clock, metadata, timers } = this.#context;
+    const deadlineMs = clock.nowMs() + METADATA_WAIT_MS;
+    await metadata.awaitOffset(metadataOffset, METADATA_WAIT_MS);
+    // New leaders call a new keeper in the same moment. A rejection would be reported as an outage.
+    while (this.#isStarting && clock.nowMs() < deadlineMs) await sleep(timers, START_POLL_MS);
+  }
+
+  get #isStarting(): boolean {
+    const { metadata, nodeId } = this.#context;
+    const leads = topicByName(metadata.image(), TIER_STATE_TOPIC)?.partitions[0]?.leader === nodeId;
+    return leads && this.shards.get(0)?.duties.isReady !== true;
+  }
+
+  /** @throws RequestError */
+  #shard(): KeeperShard {
+    const shard = this.shards.of('');
+    if (typeof shard === 'string') throw new RequestError(shard, `this broker does not serve ${TIER_STATE_TOPIC} now`);
+    if (shard.duties.isReady) return shard;
+    throw new RequestError('COORDINATOR_LOAD_IN_PROGRESS', 'the keeper is starting, or is reading its catalog');
+  }
+}

@@ -1,0 +1,103 @@
+import type { Offset, Ports } from '@moldau/base';
+import type { HeadItem, PointNote } from '@moldau/proto';
+import { type Bucket, DamagedBlob } from '../formats/bucket.ts';
+import type { Catalog } from '../formats/cluster-manifests.ts';
+import { TIER_LIMITS_DEFAULT } from '../formats/limits.ts';
+import { notesOf, RESTORE_NOTES } from '../formats/manifest-entries.ts';
+import { nameOf, type Pointer } from '../formats/object-key.ts';
+import { pointsOf, readPoint } from '../formats/point-objects.ts';
+import { withCopy } from '../formats/second-copy.ts';
+import { BlobCache } from '../reads/blob-cache.ts';
+import { RemoteLog } from '../reads/remote-log.ts';
+
+/** Trees that a sweep reads at a time. */
+const WALKS_MAX = 8;
+/** A sweep reads each blob once. Its cache only holds the blocks that neighbouring roots share. */
+const CACHE_BYTES = 32 * 1024 * 1024;
+
+/** The root or a page of this partition is damaged, so any object may belong to it. */
+export class DamagedTree extends DamagedBlob {
+  readonly of: HeadItem;
+
+  constructor(of: HeadItem, cause: DamagedBlob) {
+    super(cause.message, { cause });
+    this.of = of;
+  }
+}
+
+/** A restore point or one of its trees is damaged, so any object may belong to it. */
+export class DamagedPoint extends DamagedBlob {
+  constructor({ id }: PointNote, cause: DamagedBlob) {
+    super(`in the restore point ${id}, ${cause.message}`, { cause });
+  }
+}
+
+/**
+ * Visits each blob that the catalog's heads and points reach, in any store.
+ *
+ * @throws DamagedTree, DamagedPoint, MissingSecret, ObjectStoreError
+ */
+export async function mark(
+  ports: Pick<Ports, 'timers'>,
+  bucket: Bucket,
+  { heads, notes }: Catalog,
+  visit: (at: Pointer) => void,
+): Promise<void> {
+  const walker = new Walker(new BlobCache(ports, bucket, { ...TIER_LIMITS_DEFAULT, cacheBytes: CACHE_BYTES }), visit);
+  await walker.walk(heads);
+  const restored = [...notesOf(RESTORE_NOTES, notes).values()].flatMap(({ point }) => point ?? []);
+  const points = new Map([...pointsOf(notes).reverse(), ...restored].map((point) => [point.parts[0]?.id, point]));
+  for (const point of points.values()) {
+    for (const at of point.parts.flatMap(withCopy)) visit(at);
+    try {
+      await walker.walk((await readPoint(bucket, point)).heads);
+    } catch (error) {
+      throw error instanceof DamagedBlob ? new DamagedPoint(point, error) : error;
+    }
+  }
+}
+
+/** Walks sets of heads that share most of their pages, and many roots with the set before. */
+class Walker {
+  readonly #blobs: BlobCache;
+  readonly #visit: (at: Pointer) => void;
+  /** The offset from which each page was walked. */
+  readonly #pages = new Map<string, Offset>();
+  #lastTrees: ReadonlyMap<string, unknown> = new Map();
+
+  constructor(blobs: BlobCache, visit: (at: Pointer) => void) {
+    this.#blobs = blobs;
+    this.#visit = visit;
+  }
+
+  /** Reads the roots in the order of their packs, so that one request serves many partitions. */
+  async walk(heads: readonly HeadItem[]): Promise<void> {
+    const trees = new Map(
+      heads
+        .flatMap((item) => (item.head?.root === undefined ? [] : { item, head: item.head, root: item.head.root }))
+        .map((tree) => [`${tree.root.id}@${tree.root.position}/${tree.head.start}`, tree]),
+    );
+    const waiting = [...trees]
+      .flatMap(([name, tree]) => (this.#lastTrees.has(name) ? [] : tree))
+      .sort(({ root: a }, { root: b }) => Number(a.id > b.id) - Number(a.id < b.id) || a.position - b.position);
+    this.#lastTrees = trees;
+    const walk = async (): Promise<void> => {
+      for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+        try {
+          await new RemoteLog(this.#blobs, next.head).walk(this.#visit, (page, from) => this.#enters(page, from));
+        } catch (error) {
+          waiting.length = 0;
+          throw error instanceof DamagedBlob ? new DamagedTree(next.item, error) : error;
+        }
+      }
+    };
+    await Promise.all(Array.from({ length: WALKS_MAX }, walk));
+  }
+
+  #enters(page: Pointer, from: Offset): boolean {
+    const name = nameOf(page);
+    if ((this.#pages.get(name) ?? Infinity) <= from) return false;
+    this.#pages.set(name, from);
+    return true;
+  }
+}

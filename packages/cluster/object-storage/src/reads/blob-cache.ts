@@ -1,0 +1,194 @@
+import { concatBytes, getOrCreate, JobQueue, type Ports, RecentlyUsed, release, type Timer } from '@moldau/base';
+import type { MessageCodec } from '@moldau/proto';
+import type { BlobKind, Bucket } from '../formats/bucket.ts';
+import type { TierLimits } from '../formats/limits.ts';
+import { nameOf, objectKey, type Pointer } from '../formats/object-key.ts';
+import { readEitherWay } from '../formats/second-copy.ts';
+import { type Loan, Loans } from './loans.ts';
+
+/** Most concurrent downloads from the bucket. */
+const DOWNLOADS_MAX = 24;
+/** Memory of a cached blob besides its bytes. */
+const SLOT_BYTES = 400;
+/** Roots and pages that are kept decoded, by their encoded size. They take several times as much. */
+const DECODED = { entriesMax: 256, sizeMax: 1024 * 1024 };
+/** A blob that nobody has read for between one and two times this long leaves the cache. Most are replaced roots. */
+const IDLE_MS = 30 * 60_000;
+/** Shares of the cache. Reading ahead takes only a part of what is held, so that other readers need not wait for it. */
+const SHARES = { nodes: 1 / 8, recent: 1 / 2, held: 3 / 8, ahead: 1 / 4 };
+
+/** The source of a tree's blobs. */
+export type Blobs = Pick<BlobCache, keyof BlobCache>;
+
+/**
+ * Downloads blobs once for all their readers, and keeps no failure.
+ *
+ * A consumer takes an extent in several fetches. With more partitions than the cache has extents, each fetch would
+ * download it again. So an extent is *held* until its end is read or a time has passed, and further consumers wait.
+ */
+export class BlobCache {
+  readonly limits: TierLimits;
+  readonly #ports: Pick<Ports, 'timers'>;
+  readonly #bucket: Bucket;
+  /** Roots and pages, which a scan of extents must not push out. */
+  readonly #nodes: RecentlyUsed<string, Uint8Array>;
+  /** Extents, and blocks of packs. */
+  readonly #recent: RecentlyUsed<string, Uint8Array>;
+  readonly #decoded = new RecentlyUsed<Uint8Array, object>(DECODED);
+  readonly #loading = new Map<string, Promise<Uint8Array>>();
+  readonly #downloads = new JobQueue(DOWNLOADS_MAX);
+  readonly #held = new Map<string, Loan & { readonly timer: Timer }>();
+  readonly #loans = new Loans();
+  /** Holds that wait for room or for their download. */
+  readonly #holding = new Map<string, Promise<Uint8Array>>();
+  readonly #waiting: { readonly bytes: number; readonly admit: () => void }[] = [];
+  #heldBytes = 0;
+  #evictedMs = Number.NEGATIVE_INFINITY;
+  #isClosed = false;
+
+  constructor(ports: Pick<Ports, 'timers'>, bucket: Bucket, limits: TierLimits) {
+    this.limits = limits;
+    this.#ports = ports;
+    this.#bucket = bucket;
+    this.#nodes = new RecentlyUsed({ entriesMax: Infinity, sizeMax: limits.cacheBytes * SHARES.nodes });
+    this.#recent = new RecentlyUsed({ entriesMax: Infinity, sizeMax: limits.cacheBytes * SHARES.recent }, (plain) =>
+      this.#loans.drop(plain),
+    );
+  }
+
+  has(at: Pointer): boolean {
+    return this.#peek(at) !== undefined;
+  }
+
+  /** @throws DamagedBlob, MissingSecret, ObjectStoreError */
+  async get(at: Pointer, kind: BlobKind): Promise<Uint8Array> {
+    return (await this.#borrow(at, kind)).plain;
+  }
+
+  /** Downloads exactly this blob, and keeps only the blocks of its pack. Throws as {@link get} does. */
+  async check(at: Pointer, kind: BlobKind): Promise<void> {
+    release(new Uint8Array((await this.#download(at, kind)).buffer));
+  }
+
+  /** Decodes a root or page that {@link get} has returned. Each fetch passes through several. */
+  decoded<Node extends object>(codec: MessageCodec<Node>, plain: Uint8Array): Node {
+    const known = this.#decoded.get(plain) as Node | undefined;
+    if (known !== undefined) return known;
+    const node = codec.decode(plain);
+    this.#decoded.set(plain, node, plain.length);
+    return node;
+  }
+
+  /** Keeps a root or page that is being written. */
+  remember(at: Pointer, plain: Uint8Array): void {
+    // A copy, because an encoded message may be a view of a larger buffer.
+    this.#nodes.set(nameOf(at), concatBytes([plain]), plain.length + SLOT_BYTES);
+  }
+
+  /** Gets an extent for a consumer, which calls {@link release} at its end. */
+  async hold(at: Pointer): Promise<Loan> {
+    const name = nameOf(at);
+    const hold = (): Promise<Uint8Array> => this.#hold(at).finally(() => this.#holding.delete(name));
+    return this.#loans.lend(this.#peek(at) ?? (await getOrCreate(this.#holding, name, hold))) ?? this.hold(at);
+  }
+
+  /** Whether the extent is neither here nor coming, and there is room to hold it ahead of its reader. */
+  mayPrefetch(at: Pointer): boolean {
+    if (this.has(at) || this.#holding.has(nameOf(at))) return false;
+    return this.#heldBytes + at.bytes <= this.limits.cacheBytes * SHARES.ahead;
+  }
+
+  release(at: Pointer): void {
+    const held = this.#held.get(nameOf(at));
+    if (held === undefined) return;
+    held.timer.cancel();
+    held.end();
+    this.#held.delete(nameOf(at));
+    this.#admit(at.bytes);
+  }
+
+  /** Must be called periodically. Otherwise even a quiet broker fills its cache within days. */
+  evictIdle(nowMs: number): void {
+    if (nowMs - this.#evictedMs < IDLE_MS) return;
+    this.#evictedMs = nowMs;
+    for (const cache of [this.#nodes, this.#recent, this.#decoded]) cache.evictUnused();
+  }
+
+  /** Cancels the timers. Waiting consumers get no answer. */
+  close(): void {
+    this.#isClosed = true;
+    this.#waiting.length = 0;
+    for (const { timer } of this.#held.values()) timer.cancel();
+  }
+
+  #peek(at: Pointer): Uint8Array | undefined {
+    const name = nameOf(at);
+    return this.#nodes.get(name) ?? this.#held.get(name)?.plain ?? this.#recent.get(name);
+  }
+
+  async #borrow(at: Pointer, kind: BlobKind): Promise<Loan> {
+    const cache = kind === 'extent' ? this.#recent : this.#nodes;
+    const load = (): Promise<Uint8Array> => readEitherWay(at, (each) => this.#download(each, kind));
+    const plain = this.#peek(at) ?? (await this.#load(cache, nameOf(at), load));
+    return this.#loans.lend(plain) ?? this.#borrow(at, kind);
+  }
+
+  async #hold(at: Pointer): Promise<Uint8Array> {
+    await new Promise<void>((admit) => {
+      this.#waiting.push({ bytes: at.bytes, admit });
+      this.#admit(0);
+    });
+    try {
+      const { plain, end } = await this.#borrow(at, 'extent');
+      if (this.#isClosed) return plain;
+      const timer = this.#ports.timers.after(this.limits.holdMs, () => this.release(at));
+      this.#held.set(nameOf(at), { plain, end, timer });
+      return plain;
+    } catch (error) {
+      this.#admit(at.bytes);
+      throw error;
+    }
+  }
+
+  #admit(freedBytes: number): void {
+    this.#heldBytes -= freedBytes;
+    while (this.#heldBytes < this.limits.cacheBytes * SHARES.held) {
+      const next = this.#waiting.shift();
+      if (next === undefined) return;
+      this.#heldBytes += next.bytes;
+      next.admit();
+    }
+  }
+
+  async #download(at: Pointer, kind: BlobKind): Promise<Uint8Array> {
+    const key = objectKey(at);
+    const get = (position: number, bytes: number): Promise<Uint8Array> =>
+      this.#downloads.run(() => this.#bucket.get(key, { position, bytes }));
+    const { position, bytes } = at;
+    const { blockBytes } = this.limits;
+    if (!at.isPack || bytes >= blockBytes)
+      return this.#bucket.open(kind, await get(position, bytes), { key, position });
+    const first = position - (position % blockBytes);
+    const starts = position + bytes > first + blockBytes ? [first, first + blockBytes] : [first];
+    const parts = starts.map(async (start) => {
+      const name = `${key}#${start}`;
+      const block = this.#recent.get(name) ?? (await this.#load(this.#recent, name, () => get(start, blockBytes)));
+      return block.subarray(Math.max(position - start, 0), position + bytes - start);
+    });
+    try {
+      return await this.#bucket.open(kind, concatBytes(await Promise.all(parts)), { key, position });
+    } catch (error) {
+      // The next download may be sound.
+      for (const start of starts) this.#recent.delete(`${key}#${start}`);
+      throw error;
+    }
+  }
+
+  #load(cache: RecentlyUsed<string, Uint8Array>, name: string, load: () => Promise<Uint8Array>): Promise<Uint8Array> {
+    return getOrCreate(this.#loading, name, async () => {
+      const bytes = await load().finally(() => this.#loading.delete(name));
+      cache.set(name, bytes, bytes.length + SLOT_BYTES);
+      return bytes;
+    });
+  }
+}

@@ -1,0 +1,24 @@
+import type { Offset } from '@moldau/base';
+import { splitBatches } from '@moldau/records';
+import type { Head } from '../formats/partition-manifest.ts';
+import { DamagedRange, type RemoteLog } from './remote-log.ts';
+
+/** Returns the highest timestamp below the local start, for the head. Downloads at most the extent that spans that start. */
+export async function evictedTimes(remote: RemoteLog, end: Offset): Promise<Head['evictedTimes']> {
+  const { head } = remote;
+  if (end <= head.start || end > head.end) return undefined;
+  let maxTimestamp = -1;
+  for (const entry of await remote.entriesSplitAt([head.start, end])) {
+    if (entry.base >= end || entry.maxTimestamp <= maxTimestamp) continue;
+    try {
+      const batches = entry.end > end ? splitBatches(await remote.batches(entry)) : undefined;
+      const below = batches?.filter(({ header }) => header.baseOffset < end).map(({ header }) => header) ?? [entry];
+      maxTimestamp = below.reduce((max, each) => Math.max(max, each.maxTimestamp), maxTimestamp);
+    } catch (error) {
+      // The entry gives an upper bound. Readers and the scrub report the damage.
+      if (!(error instanceof DamagedRange)) throw error;
+      maxTimestamp = entry.maxTimestamp;
+    }
+  }
+  return { end, maxTimestamp };
+}

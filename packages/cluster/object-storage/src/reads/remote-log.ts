@@ -1,0 +1,238 @@
+import { assert, type Offset } from '@moldau/base';
+import {
+  type AbortedTransaction,
+  addTouching,
+  type FoundByTimestamp,
+  foundInBatch,
+  type ReadLimits,
+  type ReadResult,
+} from '@moldau/log';
+import { TierPage, TierRoot } from '@moldau/proto';
+import { batchEndOffset, parseBatchHeader, splitBatches } from '@moldau/records';
+import { type BlobKind, DamagedBlob } from '../formats/bucket.ts';
+import { indexOf } from '../formats/extent-index.ts';
+import type { Pointer } from '../formats/object-key.ts';
+import type { Head } from '../formats/partition-manifest.ts';
+import { withCopy } from '../formats/second-copy.ts';
+import { isStorageError } from '../formats/storage-error.ts';
+import { bytesOf, type Entry } from '../formats/tree-entry.ts';
+import type { Blobs } from './blob-cache.ts';
+
+/** Downloads that one read begins ahead. So a reader gets further ahead the longer it goes on. */
+const PREFETCHES_PER_READ = 2;
+
+/** Damage with the offsets that it affects. */
+export class DamagedRange extends DamagedBlob {
+  readonly base: Offset;
+  readonly end: Offset;
+  readonly reason: string;
+
+  constructor(
+    { base, end }: Pick<Entry, 'base' | 'end'>,
+    reason = 'the disks lost them before their upload, or a restore or fork has found them damaged',
+  ) {
+    super(`the offsets ${base} to ${end - 1} cannot be read from object storage: ${reason}`);
+    this.base = base;
+    this.end = end;
+    this.reason = reason;
+  }
+}
+
+/** The records that one head reaches. Methods throw DamagedRange, MissingSecret or ObjectStoreError. */
+export class RemoteLog {
+  readonly blobs: Blobs;
+  readonly head: Head;
+
+  constructor(blobs: Blobs, head: Head) {
+    this.blobs = blobs;
+    this.head = head;
+  }
+
+  /**
+   * Returns batches of one extent, from the one that contains or follows `from`. Without batches, `nextOffset` is the end
+   * of the gap at `from`, if there is one. `aborted` lacks the transactions whose markers follow the head's end.
+   */
+  async read(from: Offset, limits: ReadLimits): Promise<ReadResult & { readonly extentEnd?: Offset }> {
+    assert(from >= this.head.start, 'a read begins at or above the start', { from, start: this.head.start });
+    const end = Math.min(limits.end, this.head.end);
+    for await (const entry of this.extents(from, ({ base }) => base < end)) {
+      const wasCached = entry.at !== undefined && this.blobs.has(entry.at);
+      const { plain, end: release } = await fromBucket(entry, (at) => this.blobs.hold(at));
+      const extent = within(entry, plain);
+      const { start, stop, nextOffset } = slice(extent, from, limits);
+      if (stop === extent.length && entry.at !== undefined) this.blobs.release(entry.at);
+      if (start === extent.length) {
+        release();
+        continue;
+      }
+      if (wasCached || stop === extent.length) this.#prefetch(entry.end, end).catch(leaveToReader);
+      const parts = stop > start ? [extent.subarray(start, stop)] : [];
+      const result = { parts, bytes: stop - start, nextOffset, extentEnd: entry.end, release };
+      if (limits.withAborted !== true || stop === start) return result;
+      return { ...result, aborted: await this.aborted({ from, to: nextOffset }) };
+    }
+    return { parts: [], bytes: 0, nextOffset: Math.max(from, end), release: () => undefined };
+  }
+
+  /** Returns the aborted transactions that may have records in the range, in the order of their markers. */
+  async aborted(range: { readonly from: Offset; readonly to: Offset }): Promise<AbortedTransaction[]> {
+    const found: AbortedTransaction[] = [];
+    for await (const entry of this.extents(range.from, ({ abortedFrom = Infinity }) => abortedFrom < range.to))
+      addTouching(indexOf(await this.batches(entry)).aborted, range, found);
+    return found;
+  }
+
+  /** Finds the first record at or after `from` whose timestamp is at or above `timestampMs`. */
+  async offsetForTimestamp(timestampMs: number, from: Offset): Promise<FoundByTimestamp | undefined> {
+    const fromOffset = Math.max(from, this.head.start);
+    for await (const entry of this.extents(fromOffset, ({ maxTimestamp }) => maxTimestamp >= timestampMs)) {
+      const extent = await this.batches(entry);
+      for (const { header, position } of splitBatches(extent)) {
+        if (batchEndOffset(header) <= fromOffset) continue;
+        const found = foundInBatch(extent.subarray(position), header, { timestampMs, fromOffset });
+        if (found !== undefined) return found;
+      }
+    }
+    return undefined;
+  }
+
+  /** Highest timestamp of the batches from the start on; -1 if there is none. */
+  async maxTimestamp(): Promise<number> {
+    const [first, ...later] = await this.entriesFrom(this.head.start);
+    const max = Math.max(-1, ...later.map(({ maxTimestamp }) => maxTimestamp));
+    if (first === undefined || first.maxTimestamp <= max) return max;
+    if (first.base >= this.head.start) return first.maxTimestamp;
+    return splitBatches(await this.batches(first))
+      .filter(({ header }) => header.recordCount > 0 && batchEndOffset(header) > this.head.start)
+      .reduce((highest, { header }) => Math.max(highest, header.maxTimestamp), max);
+  }
+
+  /** Estimates the time of the record from its place in its extent, which is not downloaded. */
+  async timeAt(offset: Offset): Promise<number | undefined> {
+    const entry = await this.firstExtent(offset);
+    if (entry === undefined) return undefined;
+    const share = Math.max(offset - entry.base, 0) / Math.max(entry.end - 1 - entry.base, 1);
+    return Math.round(entry.oldestMs + share * (entry.newestMs - entry.oldestMs));
+  }
+
+  /** Visits the root, and the pages and extents from the start on. Downloads no extent, and only the pages that it `enters`. */
+  async walk(visit: (at: Pointer) => void, enters?: (page: Pointer, from: Offset) => boolean): Promise<void> {
+    const { root, start } = this.head;
+    if (root === undefined) return;
+    for (const each of withCopy(root)) visit(each);
+    await this.firstExtent(start, ({ at, height, base }) => {
+      if (at === undefined) return false;
+      for (const each of withCopy(at)) visit(each);
+      return height > 0 && enters?.(at, Math.max(base, start)) !== false;
+    });
+  }
+
+  /** Yields the extents that end after `from`. Leaves out each extent, and each whole page, that does not match. */
+  async *extents(from: Offset, matches: (entry: Entry) => boolean = () => true): AsyncGenerator<Entry, undefined> {
+    const stack = (await this.root()).entries.toReversed();
+    for (let entry = stack.pop(); entry !== undefined; entry = stack.pop()) {
+      if (entry.end <= Math.max(from, this.head.start) || !matches(entry)) continue;
+      if (entry.height === 0) yield entry;
+      else stack.push(...(await this.children(entry)).toReversed());
+    }
+  }
+
+  async firstExtent(from: Offset, matches?: (entry: Entry) => boolean): Promise<Entry | undefined> {
+    return (await this.extents(from, matches).next()).value;
+  }
+
+  /** Returns the fewest entries that cover the offsets from here on. Only an extent may begin before the offset. */
+  async entriesFrom(offset: Offset): Promise<Entry[]> {
+    return (await this.entriesSplitAt([offset])).filter(({ end }) => end > offset);
+  }
+
+  /** Returns the root's entries from the start on, with the content in place of each page that spans one of the offsets. */
+  async entriesSplitAt(offsets: readonly Offset[]): Promise<Entry[]> {
+    const entries: Entry[] = [];
+    const stack = (await this.root()).entries.toReversed();
+    for (let entry = stack.pop(); entry !== undefined; entry = stack.pop()) {
+      const { base, end, height } = entry;
+      if (end <= this.head.start) continue;
+      if (height === 0 || !offsets.some((offset) => base < offset && offset < end)) entries.push(entry);
+      else stack.push(...(await this.children(entry)).toReversed());
+    }
+    return entries;
+  }
+
+  /** Size of the extents that end after the offset. */
+  async bytesFrom(offset: Offset): Promise<number> {
+    return bytesOf(await this.entriesFrom(offset));
+  }
+
+  async root(): Promise<TierRoot> {
+    const { root: at, start: base, end } = this.head;
+    return at === undefined
+      ? TierRoot.create({})
+      : this.blobs.decoded(TierRoot, await this.#blob({ at, base, end }, 'root'));
+  }
+
+  async children(page: Entry): Promise<readonly Entry[]> {
+    return this.blobs.decoded(TierPage, await this.#blob(page, 'page')).entries;
+  }
+
+  async batches(extent: Entry): Promise<Uint8Array> {
+    return within(extent, await this.#blob(extent, 'extent'));
+  }
+
+  #blob(entry: Pick<Entry, 'at' | 'base' | 'end'>, kind: BlobKind): Promise<Uint8Array> {
+    return fromBucket(entry, (at) => this.blobs.get(at, kind));
+  }
+
+  async #prefetch(from: Offset, end: Offset): Promise<void> {
+    let [seen, begun] = [0, 0];
+    for await (const { at } of this.extents(from, ({ base }) => base < end)) {
+      if (seen++ === this.blobs.limits.readAhead || begun === PREFETCHES_PER_READ) return;
+      if (at === undefined || !this.blobs.mayPrefetch(at)) continue;
+      this.blobs.hold(at).then((loan) => loan.end(), leaveToReader);
+      begun++;
+    }
+  }
+}
+
+async function fromBucket<T>(entry: Pick<Entry, 'at' | 'base' | 'end'>, get: (at: Pointer) => Promise<T>): Promise<T> {
+  if (entry.at === undefined) throw new DamagedRange(entry);
+  try {
+    return await get(entry.at);
+  } catch (error) {
+    throw error instanceof DamagedBlob ? new DamagedRange(entry, error.message) : error;
+  }
+}
+
+/** A repair may have ended the entry before its blob ends, and the operator may have put that blob back. */
+function within({ bytes, end }: Entry, blob: Uint8Array): Uint8Array {
+  if (blob.length === bytes) return blob;
+  return blob.subarray(0, splitBatches(blob).find(({ header }) => batchEndOffset(header) > end)?.position);
+}
+
+/** The reader meets the failure of a prefetch itself, if it lasts. */
+export function leaveToReader(error: unknown): void {
+  if (!isStorageError(error)) throw error;
+}
+
+/** Returns the positions of the batches that end after `from` and fit the limits. */
+function slice(
+  extent: Uint8Array,
+  from: Offset,
+  limits: ReadLimits,
+): { start: number; stop: number; nextOffset: Offset } {
+  let start = indexOf(extent).marks.findLast(({ baseOffset }) => baseOffset <= from)?.position ?? 0;
+  let [stop, nextOffset] = [start, from];
+  while (stop < extent.length) {
+    const header = parseBatchHeader(extent, stop);
+    const end = batchEndOffset(header);
+    const fits = stop + header.sizeBytes - start <= limits.maxBytes || (limits.minOneBatch && stop === start);
+    if (end <= from) start += header.sizeBytes;
+    else if (fits && end <= limits.end) nextOffset = end;
+    else {
+      if (stop === start) nextOffset = Math.max(from, Math.min(header.baseOffset, limits.end));
+      break;
+    }
+    stop += header.sizeBytes;
+  }
+  return { start, stop, nextOffset };
+}

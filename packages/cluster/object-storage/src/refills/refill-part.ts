@@ -1,0 +1,46 @@
+import type { Offset } from '@moldau/base';
+import type { RefillPart } from '@moldau/log';
+import type { Entry } from '../formats/tree-entry.ts';
+import { DamagedRange, type RemoteLog } from '../reads/remote-log.ts';
+import { isInPeriod, writtenMsOf } from '../uploads/tree/retention.ts';
+
+interface PartJob {
+  /** The first offset that the log should have. */
+  readonly from: Offset;
+  /** The log starts at `start`, and needs the batches up to `end`. */
+  readonly log: { readonly start: Offset; readonly end: Offset };
+  readonly bytesMax: number;
+  readonly segmentMsMax: number;
+  readonly wallMs: number;
+}
+
+/**
+ * Returns the next part for a refill: the last extents that the log lacks, up to a size or the time of one segment. A log
+ * has no holes, so a refill goes backwards, and ends at lost records. Downloads no extent.
+ */
+export async function refillPart(remote: RemoteLog, job: PartJob): Promise<RefillPart> {
+  const { from, log } = job;
+  const extents: Entry[] = [];
+  let [start, bytes] = [log.end, 0];
+  for await (const entry of extentsBackwards(remote, from, log.end)) {
+    const [last] = extents;
+    const isFull = last !== undefined && (bytes >= job.bytesMax || !isInPeriod(entry, last, job.segmentMsMax));
+    if (start < log.start && (isFull || entry.at === undefined)) break;
+    if (entry.at === undefined) throw new DamagedRange(entry);
+    extents.push(entry);
+    [start, bytes] = [entry.base, bytes + entry.bytes];
+  }
+  const pieces = extents
+    .toReversed()
+    .map((entry) => ({ writtenMs: writtenMsOf(entry, job.wallMs), read: () => remote.batches(entry) }));
+  return { start: Math.max(start, from), bytes, epochs: remote.head.epochs, pieces };
+}
+
+async function* extentsBackwards(remote: RemoteLog, from: Offset, end: Offset): AsyncGenerator<Entry> {
+  const stack = from < end ? [...(await remote.root()).entries] : [];
+  for (let entry = stack.pop(); entry !== undefined && entry.end > from; entry = stack.pop()) {
+    if (entry.base >= end) continue;
+    if (entry.height === 0) yield entry;
+    else stack.push(...(await remote.children(entry)));
+  }
+}

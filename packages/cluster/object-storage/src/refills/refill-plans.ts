@@ -1,0 +1,67 @@
+/** The leader's part of refills: it finds out what the disks should keep, and tells the replicas that ask. */
+import { RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import { type PlanRefillRequest, type RefillPlan, TierRefillsService } from '@moldau/proto';
+import { RemoteLog } from '../reads/remote-log.ts';
+import { expected } from '../uploads/failures.ts';
+import type { LedHead } from '../uploads/led-manifest.ts';
+import type { TieringContext } from '../uploads/tiering-context.ts';
+
+type FindLed = (replica: Pick<PlanRefillRequest, 'topicId' | 'partition'>) => LedHead | undefined;
+
+export class RefillPlans {
+  readonly #context: TieringContext;
+  readonly #find: FindLed;
+
+  constructor(context: TieringContext, find: FindLed) {
+    this.#context = context;
+    this.#find = find;
+  }
+
+  handler(): RpcHandler {
+    return unaryHandler(TierRefillsService.planRefill, (request) =>
+      this.plan(request).catch((cause: unknown) => {
+        if (cause instanceof RequestError) throw cause;
+        throw new RequestError('OFFSET_NOT_AVAILABLE', expected(cause).message, { cause });
+      }),
+    );
+  }
+
+  /** Measures the partitions of which a replica may be short, each at most once in a round. */
+  async measureDoubted(leds: readonly LedHead[]): Promise<void> {
+    const { ports, limits, failures } = this.#context;
+    for (const led of leds) {
+      if (!led.isReady || ports.clock.nowMs() < led.kept.dueMs || !led.kept.isInDoubt(led.head)) continue;
+      led.kept.dueMs = ports.clock.nowMs() + limits.roundMs;
+      await this.#measure(led).catch((error: unknown) => {
+        const { message } = expected(error);
+        failures.log('it is unknown which records the disks should keep', led.partition, message);
+      });
+    }
+  }
+
+  /** Throws the errors of the bucket, and RequestError. */
+  async plan(request: PlanRefillRequest): Promise<RefillPlan> {
+    await this.#measure(this.#ledOf(request));
+    const { head, kept, partition } = this.#ledOf(request);
+    const range = kept.of(head);
+    if (range === undefined) throw new RequestError('OFFSET_NOT_AVAILABLE', 'the local retention has just changed');
+    // The first copy may have values whose tombstones another replica has removed.
+    if (partition.config.isCompacted && Math.max(head.compactedEnd, head.start) < head.firstCopyEnd)
+      throw new RequestError('OFFSET_NOT_AVAILABLE', 'the copy in object storage waits for its first compaction');
+    return { head, ...range };
+  }
+
+  async #measure(led: LedHead): Promise<void> {
+    const { cache, ports, publish } = this.#context;
+    if (!led.kept.hasLocalRetention) return;
+    await led.kept.measure(new RemoteLog(cache, led.head), ports.clock.wallMs());
+    if (led.isCurrent) publish(led);
+  }
+
+  #ledOf(request: PlanRefillRequest): LedHead {
+    const led = this.#find(request);
+    if (led?.leaderEpoch !== request.leaderEpoch || led.key.tierId !== request.tierId || !led.isReady)
+      throw new RequestError('OFFSET_NOT_AVAILABLE', 'the leader does not know yet what object storage has');
+    return led;
+  }
+}

@@ -1,0 +1,107 @@
+/** Suspects are only hints. A review finds out which heads and restore points really have damage there. */
+import { type ClusterImage, decodeSnapshot } from '@moldau/metadata';
+import type { HeadItem, PointNote, PointOmission, TierSuspect } from '@moldau/proto';
+import { headName } from '../coordinator/coordinator-records.ts';
+import { tieredTopics } from '../coordinator/coordinator-state.ts';
+import type { ActiveKeeper } from '../coordinator/coordinator-task.ts';
+import { POINT_NOTES } from '../formats/manifest-entries.ts';
+import type { Head } from '../formats/partition-manifest.ts';
+import { readPoint } from '../formats/point-objects.ts';
+import { isUnreadable } from '../formats/second-copy.ts';
+import { inspect } from '../reads/inspection.ts';
+import type { Probe } from '../reads/probe.ts';
+import { firstOf } from '../reads/ranges.ts';
+import type { DamagedRange } from '../reads/remote-log.ts';
+import type { ScrubReads } from './scrub-reads.ts';
+
+/** Topics with damaged records that a restore point names. */
+const DAMAGED_TOPICS_MAX = 10;
+
+export interface Review {
+  /** The suspects at which a current head needs a repair, with the records that cannot be read. */
+  readonly ofHeads: ReadonlyMap<TierSuspect, DamagedRange | undefined>;
+  /** By id, also the sound ones. The empty topic stands for the point's own objects. */
+  readonly ofPoints: ReadonlyMap<string, readonly PointOmission[]>;
+  /** The suspects that explain some of this. */
+  readonly confirmed: ReadonlySet<TierSuspect>;
+}
+
+/** @throws ObjectStoreError, RequestError */
+export async function review(
+  keeper: ActiveKeeper,
+  reads: ScrubReads,
+  { suspects, wantsCopies }: { readonly suspects: readonly TierSuspect[]; readonly wantsCopies: boolean },
+): Promise<Review> {
+  const probe = reads.newProbe();
+  const ofHeads = new Map<TierSuspect, DamagedRange | undefined>();
+  for (const suspect of suspects) {
+    const found = await lookAt(probe, keeper.state.heads.get(headName(suspect))?.head, suspect, wantsCopies);
+    if (found !== undefined) ofHeads.set(suspect, found.loss);
+    await reads.pace();
+  }
+  const confirmed = new Set(ofHeads.keys());
+  const ofPoints = new Map<string, readonly PointOmission[]>();
+  const damageOf = async (point: PointNote): Promise<readonly PointOmission[]> => {
+    const { heads, metadata } = await readPoint(reads.bucket, point);
+    const losses = await lossesIn(probe, heads, suspects, () => reads.pace());
+    for (const suspect of losses.keys()) confirmed.add(suspect);
+    return losses.size === 0 ? [] : damagedTopics(decodeSnapshot(metadata), losses);
+  };
+  for (const point of keeper.state.notesOf(POINT_NOTES).values()) {
+    const damaged = await damageOf(point).catch((error: unknown) => {
+      if (!isUnreadable(error)) throw error;
+      return [{ topic: '', reason: error.message }];
+    });
+    ofPoints.set(point.id, damaged);
+    await reads.pace();
+  }
+  return { ofHeads, ofPoints, confirmed };
+}
+
+/** Returns one loss in each of the first few topics that have some at the suspects. @throws ObjectStoreError */
+export async function lossesIn(
+  probe: Probe,
+  items: readonly HeadItem[],
+  suspects: readonly TierSuspect[],
+  pace?: () => Promise<void>,
+): Promise<Map<TierSuspect, DamagedRange>> {
+  const heads = new Map(items.map((each) => [headName(each), each.head]));
+  const losses = new Map<TierSuspect, DamagedRange>();
+  for (const suspect of suspects) {
+    if (losses.size === DAMAGED_TOPICS_MAX) break;
+    if ([...losses.keys()].some(({ tierId }) => tierId === suspect.tierId)) continue;
+    const { loss } = (await lookAt(probe, heads.get(headName(suspect)), suspect, false)) ?? {};
+    if (loss !== undefined) losses.set(suspect, loss);
+    await pace?.();
+  }
+  return losses;
+}
+
+export function damagedTopics(image: ClusterImage, losses: ReadonlyMap<TierSuspect, DamagedRange>): PointOmission[] {
+  return [...losses].map(([suspect, loss]) => ({
+    topic: tieredTopics(image).get(suspect.tierId)?.name ?? '',
+    reason: lossText(suspect, loss),
+  }));
+}
+
+export function lossText({ partition }: Pick<TierSuspect, 'partition'>, { message }: DamagedRange): string {
+  return `in partition ${partition}, ${message}`;
+}
+
+/** Reads the way to the suspect's first offset. Returns undefined if all of it is sound. */
+async function lookAt(
+  probe: Probe,
+  head: Head | undefined,
+  { base, end }: TierSuspect,
+  wantsCopies: boolean,
+): Promise<{ readonly loss: DamagedRange | undefined } | undefined> {
+  if (head === undefined) return undefined;
+  // An extent or a page reaches beyond the offset that stands for it.
+  const range = firstOf({ base: Math.max(base, head.start), end });
+  let isWeak = false;
+  for await (const { loss, suspect } of inspect(probe, head, { range, wantsCopies })) {
+    if (loss !== undefined) return { loss };
+    isWeak ||= suspect !== undefined;
+  }
+  return isWeak ? { loss: undefined } : undefined;
+}

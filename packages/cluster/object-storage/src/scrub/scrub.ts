@@ -1,0 +1,257 @@
+import { counter, exponentialBackoffMs, gauge, type MetricSample } from '@moldau/base';
+import { allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
+import {
+  type ClusterProblem,
+  type HeadItem,
+  type PointOmission,
+  ScrubCursor,
+  ScrubNote,
+  type SuspectsResponse,
+  type TierSuspect,
+} from '@moldau/proto';
+import { headName, type KeeperChange, noteChange } from '../coordinator/coordinator-records.ts';
+import type { ActiveKeeper, KeeperTask } from '../coordinator/coordinator-task.ts';
+import { Duty } from '../coordinator/duty.ts';
+import { Bucket } from '../formats/bucket.ts';
+import { TIER_LIMITS_DEFAULT } from '../formats/limits.ts';
+import { POINT_NOTES, SCRUB_NOTES } from '../formats/manifest-entries.ts';
+import type { Pointer } from '../formats/object-key.ts';
+import { pointsOf } from '../formats/point-objects.ts';
+import { DamagedTree } from '../garbage-collection/marking.ts';
+import { firstOf } from '../reads/ranges.ts';
+import { DamagedRange } from '../reads/remote-log.ts';
+import { damagedTopics, lossesIn, type Review, review } from './damage-review.ts';
+import { scrubStep } from './scrub-pass.ts';
+import { deletedTopicProblems, pointProblems, stoppedProblems } from './scrub-problems.ts';
+import { ScrubReads } from './scrub-reads.ts';
+
+const SCRUB_DEFAULT = { scrubMs: 7 * 24 * 3_600_000, scrubBytesPerSecond: 8 * 1024 * 1024 };
+/** Time after which a keeper begins a scrub of the bucket if it knows of no earlier one. */
+const FIRST_SCRUB_MS = 600_000;
+/** Places of possible damage in the bucket that the keeper remembers. The next scrub finds further ones again. */
+const SUSPECTS_MAX = 5000;
+/** Suspects that are read for a new restore point. A review follows if there are more. */
+const NEW_POINT_SUSPECTS_MAX = 32;
+/** Known damage is read again after a round, and then less and less often, but within this many rounds. */
+const REVIEW_ROUNDS_MAX = 60;
+
+/**
+ * Reads the bucket at a bounded rate, and knows what is damaged. Its work is a sequence of steps of a pass, each about as
+ * long as a round, and of reviews. Leaders fetch the suspects of current heads, and repair them.
+ */
+export class Scrub implements KeeperTask {
+  readonly #keeper: ActiveKeeper;
+  readonly #tuning: typeof SCRUB_DEFAULT & { readonly roundMs: number };
+  readonly #reads: ScrubReads | undefined;
+  readonly #duty: Duty;
+  /** Unix time at which this keeper began. */
+  readonly #sinceMs: number;
+  #known: Omit<ScrubNote, 'suspects'> | undefined;
+  /** By partition and first offset. */
+  readonly #suspects = new Map<string, TierSuspect>();
+  readonly #unreviewed = new Set<string>();
+  #review: (Review & { readonly id: number }) | undefined;
+  /** Monotonic time. */
+  #reviewMs = Infinity;
+  #reviewCount = 0;
+  #droppedCount = 0;
+  #sweepError: Error | undefined;
+
+  constructor(keeper: ActiveKeeper) {
+    const { context } = keeper;
+    this.#keeper = keeper;
+    this.#tuning = { ...SCRUB_DEFAULT, ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning };
+    const { roundMs, scrubBytesPerSecond } = this.#tuning;
+    this.#reads = context.storage && new ScrubReads(keeper, new Bucket(context, context.storage), scrubBytesPerSecond);
+    this.#duty = new Duty(context, 'scrub', { msMin: roundMs / 4, msMax: 4 * roundMs });
+    this.#sinceMs = Math.floor(context.clock.wallMs());
+  }
+
+  runDue(): void {
+    const reads = this.#reads;
+    if (reads === undefined) return;
+    const { clock } = this.#keeper.context;
+    const { scrubMs } = this.#tuning;
+    const { beganMs, cursor } = this.#progress;
+    this.#noteSweepError();
+    // A wrong clock only makes a scrub early.
+    const isDue =
+      Math.abs(clock.wallMs() - (beganMs || this.#sinceMs)) >= (beganMs ? scrubMs : Math.min(scrubMs, FIRST_SCRUB_MS));
+    if (clock.nowMs() >= this.#reviewMs) this.#duty.run(() => this.#reviewAll(reads));
+    else if (cursor !== undefined || isDue) this.#duty.run(() => this.#step(reads));
+  }
+
+  /** Takes what a leader has found. Returns what the last review has found in the current heads. */
+  exchange(found: readonly TierSuspect[]): SuspectsResponse {
+    for (const suspect of found) this.#suspect(suspect);
+    if (found.length > 0) this.#reviewSoon();
+    return { reviewId: this.#review?.id ?? 0, suspects: [...(this.#review?.ofHeads.keys() ?? [])] };
+  }
+
+  /** Returns the known damage that a new point has. @throws ObjectStoreError */
+  async damageIn(image: ClusterImage, heads: readonly HeadItem[]): Promise<PointOmission[]> {
+    const current = [...this.#suspects].filter(
+      ([name, each]) => this.#unreviewed.has(name) || this.#review?.ofHeads.get(each),
+    );
+    if (this.#reads === undefined || current.length === 0 || !this.#hasLevel) return [];
+    if (current.length > NEW_POINT_SUSPECTS_MAX)
+      this.#reviewMs = Math.min(this.#reviewMs, this.#nowMs + this.#tuning.roundMs);
+    const suspects = current.slice(0, NEW_POINT_SUSPECTS_MAX).map(([, each]) => each);
+    return damagedTopics(image, await lossesIn(this.#reads.newProbe(), heads, suspects));
+  }
+
+  /** Whether the last review could not read some records of this history. */
+  hasLossIn(tierId: string): boolean {
+    return [...(this.#review?.ofHeads ?? [])].some(
+      ([suspect, loss]) => suspect.tierId === tierId && loss !== undefined,
+    );
+  }
+
+  /** Whether another point may use these parts too. @throws ObjectStoreError */
+  async areSound(parts: readonly Pointer[]): Promise<boolean> {
+    const probe = this.#reads?.newProbe();
+    for (const at of parts) if (probe === undefined || (await probe.faultOf(at, 'point')) !== undefined) return false;
+    return true;
+  }
+
+  problems(): ClusterProblem[] {
+    const { context, state } = this.#keeper;
+    const deleted = this.#review === undefined ? [] : deletedTopicProblems(state, this.#review);
+    return [
+      ...stoppedProblems(context.nodeId, this.#duty),
+      ...deleted,
+      ...pointProblems(context.nodeId, this.#damagedPoints),
+    ];
+  }
+
+  *samples(): Iterable<MetricSample> {
+    if (this.#reads === undefined) return;
+    const { requests, bytes } = this.#reads.bucket.counts.get;
+    const ageMs = this.#keeper.context.clock.wallMs() - (this.#progress.coveredMs || this.#sinceMs);
+    const prefix = 'moldau_storage_scrub';
+    yield counter(`${prefix}_requests_total`, 'Downloads of the scrub; on the leader of __tier_state', requests);
+    yield counter(`${prefix}_bytes_total`, 'Bytes that the scrub has downloaded', bytes);
+    yield gauge(
+      `${prefix}_age_seconds`,
+      'Time since the last finished scrub of the bucket began, or time without any',
+      Math.max(Math.round(ageMs / 1000), 0),
+    );
+    yield gauge(
+      'moldau_broker_backup_damaged_points',
+      'Restore points with records that cannot be read',
+      this.#damagedPoints.size,
+    );
+  }
+
+  get #nowMs(): number {
+    return this.#keeper.context.clock.nowMs();
+  }
+
+  get #hasLevel(): boolean {
+    return allowsSecondCopies(this.#keeper.context.metadata.image().features);
+  }
+
+  /** Continues where the keeper before has stopped. Its log is loaded only after the constructor. */
+  get #progress(): Omit<ScrubNote, 'suspects'> {
+    if (this.#known !== undefined) return this.#known;
+    const { state } = this.#keeper;
+    const { suspects, ...known } = state.notesOf(SCRUB_NOTES).get('') ?? ScrubNote.create({});
+    this.#known = known;
+    for (const suspect of suspects) this.#suspect(suspect);
+    if (this.#suspects.size > 0 || this.#damagedPoints.size > 0) this.#reviewSoon();
+    return known;
+  }
+
+  /** Oldest first. */
+  get #damagedPoints(): Map<string, readonly PointOmission[]> {
+    const points = [...this.#keeper.state.notesOf(POINT_NOTES).values()].sort(
+      (left, right) => left.sequence - right.sequence,
+    );
+    const all = points.map(({ id, damaged }) => [id, this.#review?.ofPoints.get(id) ?? damaged] as const);
+    return new Map(all.filter(([, damaged]) => damaged.length > 0));
+  }
+
+  async #step(reads: ScrubReads): Promise<void> {
+    const { clock, logger } = this.#keeper.context;
+    const { cursor: from, ...times } = this.#progress;
+    const beganMs = from === undefined ? Math.floor(clock.wallMs()) : times.beganMs;
+    const endMs = this.#nowMs + this.#tuning.roundMs;
+    let [hasFound, last]: [boolean, TierSuspect | undefined] = [false, undefined];
+    const cursor = await scrubStep(this.#keeper, reads, from ?? ScrubCursor.create({}), {
+      wantsCopies: this.#hasLevel,
+      goesOn: () => this.#nowMs < Math.min(endMs, this.#reviewMs),
+      onSuspect: (suspect) => {
+        const isNext = last !== undefined && headName(last) === headName(suspect) && last.end === suspect.base;
+        last = isNext && last !== undefined ? { ...last, end: suspect.end } : suspect;
+        hasFound = this.#suspect(last) || hasFound;
+      },
+      onUnreadablePoint: () => {
+        hasFound = true;
+      },
+    }).finally(() => hasFound && this.#reviewSoon());
+    this.#known = { beganMs, cursor, coveredMs: cursor === undefined ? beganMs : times.coveredMs };
+    if (this.#droppedCount > 0)
+      logger.warn('the bucket has more damage than can be tracked; the next scrub finds it again', {
+        ranges: this.#droppedCount,
+      });
+    this.#droppedCount = 0;
+    if (cursor === undefined) logger.info('the scrub of the bucket is finished', { suspects: this.#suspects.size });
+    await this.#store([]);
+  }
+
+  async #reviewAll(reads: ScrubReads): Promise<void> {
+    const { context } = this.#keeper;
+    const { roundMs } = this.#tuning;
+    const [looked, unreviewed] = [new Map(this.#suspects), new Set(this.#unreviewed)];
+    const found = await review(this.#keeper, reads, { suspects: [...looked.values()], wantsCopies: this.#hasLevel });
+    for (const name of unreviewed) this.#unreviewed.delete(name);
+    for (const [name, suspect] of looked)
+      if (!found.confirmed.has(suspect) && this.#suspects.get(name) === suspect) this.#suspects.delete(name);
+    this.#review = { ...found, id: context.random.uint32() };
+    const restMs = exponentialBackoffMs({ msMin: roundMs, msMax: REVIEW_ROUNDS_MAX * roundMs }, ++this.#reviewCount);
+    const isOver = this.#suspects.size === 0 && this.#damagedPoints.size === 0;
+    if (this.#unreviewed.size === 0) this.#reviewMs = isOver ? Infinity : this.#nowMs + restMs;
+    const changed = pointsOf(this.#keeper.state.notes.values()).flatMap((point) => {
+      const damaged = found.ofPoints.get(point.id) ?? point.damaged;
+      return JSON.stringify(damaged) === JSON.stringify(point.damaged)
+        ? []
+        : noteChange(POINT_NOTES, point.id, { ...point, damaged });
+    });
+    await this.#store(changed);
+  }
+
+  /** Below the level, the next keeper begins anew. */
+  async #store(changes: readonly KeeperChange[]): Promise<void> {
+    if (!this.#hasLevel) return;
+    const note = { ...this.#progress, suspects: [...this.#suspects.values()] };
+    await this.#keeper.store([...changes, noteChange(SCRUB_NOTES, '', note)]);
+  }
+
+  /** Returns whether the next review has something new to look at. */
+  #suspect(suspect: TierSuspect): boolean {
+    const name = `${headName(suspect)}/${suspect.base}`;
+    const known = this.#suspects.get(name);
+    if (known === undefined && this.#suspects.size >= SUSPECTS_MAX) {
+      this.#droppedCount++;
+      return false;
+    }
+    if (known !== undefined && known.end >= suspect.end && this.#review?.ofHeads.has(known)) return false;
+    this.#suspects.set(name, { ...suspect, end: Math.max(suspect.end, known?.end ?? 0) });
+    this.#unreviewed.add(name);
+    return true;
+  }
+
+  #reviewSoon(): void {
+    [this.#reviewMs, this.#reviewCount] = [this.#nowMs, 0];
+  }
+
+  /** The sweep reads roots and pages more often than the scrub. */
+  #noteSweepError(): void {
+    const error = this.#keeper.sweepError;
+    if (error === this.#sweepError) return;
+    this.#sweepError = error;
+    if (!(error instanceof DamagedTree && error.cause instanceof DamagedRange)) return;
+    const { tierId, partition } = error.of;
+    if (this.#suspect({ tierId, partition, ...firstOf(error.cause) })) this.#reviewSoon();
+  }
+}

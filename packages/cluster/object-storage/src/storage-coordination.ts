@@ -1,0 +1,56 @@
+import { type NodeId, type ObjectStorage, type Ports, type RpcHandler, unaryHandler } from '@moldau/base';
+import type { Coordinators, KeeperMetadata } from '@moldau/coordinators';
+import { identifyHandler } from '@moldau/coordinators';
+import { BackupKeeperService, type DiskPlace } from '@moldau/proto';
+import { coordinationHandlers } from './backups/forks/coordination-handlers.ts';
+import { forkHandlers } from './backups/forks/fork-handlers.ts';
+import { RestorePoints } from './backups/points/restore-points.ts';
+import { restoreHandlers } from './backups/restore/restore-handlers.ts';
+import { isOfCluster, placesOf } from './coordinator/disk-places.ts';
+import { Keeper } from './coordinator/storage-coordinator.ts';
+import { addScrub } from './scrub/scrub-handlers.ts';
+
+/** What the broker provides. */
+interface BrokerServices {
+  readonly nodeId: NodeId;
+  /** The bucket. Without one no topic can be tiered. */
+  readonly storage: ObjectStorage | undefined;
+  readonly metadata: KeeperMetadata;
+  readonly hasAuthorizer: boolean;
+  /** Returns the data directories that are online. */
+  readonly directories: () => Parameters<typeof placesOf>[2];
+}
+
+/** Wires the storage coordinator of one broker with its tasks: the scrub, restore points, restores and forks. */
+export class StorageCoordination {
+  readonly keeper: Keeper;
+  readonly #handlers: readonly RpcHandler[];
+
+  constructor(ports: Ports, coordinators: Coordinators, broker: BrokerServices) {
+    const { nodeId, metadata, storage } = broker;
+    const { channels, transactions, groups, groupSettings, shareStates } = coordinators;
+    const ownPlaces = async (): Promise<DiskPlace[]> => {
+      const address = metadata.image().brokers.get(nodeId)?.grpcAddress;
+      return address === undefined ? [] : await placesOf(ports, address, broker.directories());
+    };
+    this.keeper = new Keeper({ ...ports, nodeId, metadata, ownPlaces, storage }, channels);
+    coordinators.add(this.keeper.shards);
+    const scrub = addScrub(this.keeper);
+    const points = this.keeper.addTask((keeper) => new RestorePoints(keeper, channels, scrub.of(keeper)));
+    this.#handlers = [
+      scrub.handler,
+      ...restoreHandlers(this.keeper, broker.hasAuthorizer),
+      ...forkHandlers(this.keeper, channels, scrub.of),
+      ...coordinationHandlers({ ...ports, metadata, transactions, groups, groupSettings, shareStates }),
+      unaryHandler(BackupKeeperService.createBackup, async ({ metadataOffset }) => ({
+        point: await (await points(metadataOffset)).create(),
+      })),
+      identifyHandler(nodeId, async (asker) => (isOfCluster(metadata.image(), asker) ? await ownPlaces() : [])),
+    ];
+  }
+
+  /** Returns the gRPC handlers for the calls of other brokers. */
+  handlers(): RpcHandler[] {
+    return [...this.keeper.handlers(), ...this.#handlers];
+  }
+}

@@ -1,0 +1,320 @@
+import type { Logger, MetricSample, ObjectStorage, PartitionId, Ports, RpcHandler, Timer, TopicId } from '@moldau/base';
+import { Hold, type TransactionCoordinator } from '@moldau/coordinators';
+import { allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
+import { type ClusterProblem, ControllerService, type PointStepRequest, PointStepResponse } from '@moldau/proto';
+import { PointSteps, pointFailure } from './backups/points/point-steps.ts';
+import type { ControllerAccess, Partition } from './broker-view.ts';
+import type { Heads } from './coordinator/coordinator-client.ts';
+import { Bucket } from './formats/bucket.ts';
+import { TIER_LIMITS_DEFAULT, type TierLimits } from './formats/limits.ts';
+import { BlobCache } from './reads/blob-cache.ts';
+import { RefillPlans } from './refills/refill-plans.ts';
+import { type RefillOptions, Refills } from './refills/refills.ts';
+import { Closures } from './uploads/closures.ts';
+import { Compactions } from './uploads/compactions.ts';
+import { Evictions } from './uploads/evictions.ts';
+import { expected, Failures } from './uploads/failures.ts';
+import { LedHead } from './uploads/led-manifest.ts';
+import { HeadCommits } from './uploads/manifest-commits.ts';
+import { openHead } from './uploads/open-manifest.ts';
+import { adopt, adoptKeeperLog, chooseWholeDownloads, prepareAdoptions } from './uploads/recovery.ts';
+import { Repairs } from './uploads/repairs.ts';
+import { cutRound, retentionRound, uploadRound } from './uploads/rounds.ts';
+import type { TieringContext } from './uploads/tiering-context.ts';
+import { tieringSamples } from './uploads/tiering-metrics.ts';
+import { mismatchOf, tieringProblems } from './uploads/tiering-problems.ts';
+import { uploadHandlers } from './uploads/upload-requests.ts';
+
+/** Longest interval at which a broker with tiered partitions looks for work. */
+const TICK_MS_MAX = 500;
+/** A failed round is tried this often within the interval of rounds. */
+const RETRIES_PER_ROUND = 4;
+/** Partitions that adopt at once, and that one request to the controller names. */
+const ADOPTIONS_MAX = 64;
+
+interface TieringOptions<P extends Partition> extends RefillOptions<P> {
+  readonly replica: (topicId: TopicId, partition: PartitionId) => P | undefined;
+  readonly storage: ObjectStorage | undefined;
+  readonly heads: Heads;
+  readonly transactions: TransactionCoordinator;
+  readonly image: () => ClusterImage;
+  readonly controllers: ControllerAccess;
+}
+
+/** These run side by side, so that none waits for what only another one needs. */
+type Task = 'sync' | 'round' | 'read-back' | 'suspects' | 'kept' | 'adoption' | 'keeper log';
+
+/** What only a broker with object storage has. */
+interface Work<P extends Partition> {
+  readonly context: TieringContext;
+  readonly compactions: Compactions;
+  readonly evictions: Evictions;
+  readonly repairs: Repairs;
+  readonly plans: RefillPlans;
+  readonly refills: Refills<P>;
+}
+
+/** Keeps the bucket's copies of the partitions that this broker leads. Without such partitions it has no timer. */
+export class Tiering<P extends Partition = Partition> {
+  readonly #ports: Ports;
+  readonly #options: TieringOptions<P>;
+  readonly #limits: TierLimits;
+  readonly #failures: Failures;
+  readonly #closures: Closures;
+  readonly #work: Work<P> | undefined;
+  readonly #leds = new Map<Partition, LedHead>();
+  readonly #running = new Set<Task>();
+  #point: PointSteps | undefined;
+  #timer: Timer | undefined;
+  #roundDueMs = 0;
+  #isClosed = false;
+
+  constructor(ports: Ports, logger: Logger, options: TieringOptions<P>) {
+    const { storage, heads } = options;
+    const limits = { ...TIER_LIMITS_DEFAULT, ...storage?.tuning };
+    const failures = new Failures(ports, logger);
+    this.#ports = ports;
+    this.#options = options;
+    this.#limits = limits;
+    this.#failures = failures;
+    this.#closures = new Closures({ ...ports, logger }, options);
+    if (storage === undefined) return;
+    const bucket = new Bucket(ports, storage);
+    const commits = new HeadCommits(heads, { all: () => this.#tiered(), changed: (led) => this.#publish(led) });
+    const context = {
+      ports,
+      limits,
+      bucket,
+      cache: new BlobCache(ports, bucket, limits),
+      heads,
+      commits,
+      failures,
+      freeze: new Hold(ports),
+      hasCopies: () => allowsSecondCopies(options.image().features),
+      publish: (led: LedHead) => this.#publish(led),
+    };
+    const plans = new RefillPlans(context, ({ topicId, partition }) => {
+      const replica = options.replica(topicId, partition);
+      return replica && this.#leds.get(replica);
+    });
+    const refilled = (partition: P): void => {
+      this.update(partition);
+      options.refilled(partition);
+    };
+    this.#work = {
+      context,
+      compactions: new Compactions(context),
+      evictions: new Evictions(context),
+      repairs: new Repairs(context),
+      plans,
+      refills: new Refills(context, { ...options, refilled }, plans),
+    };
+  }
+
+  /** Called after each change of the role, the state or the configs of a partition that is or was tiered. */
+  update(partition: P): void {
+    this.#work?.refills.update(partition);
+    const known = this.#leds.get(partition);
+    if (known?.isCurrent) {
+      this.#publish(known);
+      return;
+    }
+    this.#leds.delete(partition);
+    if (!partition.isAdopting && (partition.leader === undefined || partition.tierId === '')) return;
+    const led = new LedHead(partition, this.#ports.clock.nowMs());
+    if (known?.isAdopting && known.key.tierId === partition.tierId) led.damage = known.damage;
+    this.#leds.set(partition, led);
+    this.#tickAfter(0);
+  }
+
+  /** @throws RequestError */
+  async stepPoint(request: PointStepRequest): Promise<PointStepResponse> {
+    if (this.#work === undefined) throw pointFailure('it has no object store');
+    if (this.#point?.attempt !== request.attempt) {
+      if (request.step !== 'prepare' || this.#isClosed) throw pointFailure('it has given up the attempt');
+      const { transactions, controllers, image } = this.#options;
+      const parts = { controllers, image, transactions, all: () => this.#tiered(), wake: () => this.#tickAfter(0) };
+      this.#point?.end();
+      this.#point = new PointSteps(this.#work.context, parts, request);
+    }
+    return PointStepResponse.create(await this.#point.step(request));
+  }
+
+  handlers(): RpcHandler[] {
+    const hurry = (leds: readonly LedHead[]): void => {
+      for (const led of leds) led.isHurried = true;
+      if (leds.length > 0) this.#tickAfter(0);
+    };
+    const handlers = uploadHandlers(this.#ports, {
+      failures: this.#failures,
+      closures: this.#closures,
+      all: () => this.#tiered(),
+      hurry,
+    });
+    return this.#work === undefined ? handlers : [...handlers, this.#work.plans.handler()];
+  }
+
+  problems(): ClusterProblem[] {
+    const { nodeId, storage } = this.#options;
+    const facts = { nodeId, hasStorage: storage !== undefined, roundMs: this.#limits.roundMs };
+    const problems = tieringProblems(this.#ports.clock, this.#tiered(), { ...facts, failures: this.#failures });
+    return [...problems, ...(this.#work?.refills.problems() ?? [])];
+  }
+
+  samples(): Iterable<MetricSample> {
+    if (this.#work === undefined) return [];
+    const { context, repairs, refills } = this.#work;
+    return [
+      ...tieringSamples(context.bucket, this.#tiered(), this.#ports.clock.nowMs()),
+      ...repairs.samples(),
+      ...refills.samples(),
+    ];
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#point?.end();
+    this.#leds.clear();
+    this.#work?.refills.close();
+    this.#timer?.cancel();
+    this.#work?.context.cache.close();
+    this.#failures.close();
+    this.#closures.stop();
+  }
+
+  #tiered(): LedHead[] {
+    return [...this.#leds.values()].filter(({ key, isCurrent }) => key.tierId !== '' && isCurrent);
+  }
+
+  #publish(led: LedHead): void {
+    this.#point?.uploads.changed(led);
+    if (this.#work === undefined || this.#isClosed || led.isAdopting) return;
+    const { partition } = led;
+    led.kept.update(led.head);
+    partition.history.setHead(openHead(this.#work.context, led));
+    if (led.isMismatched)
+      this.#failures.log('a log differs from its copy in object storage', partition, mismatchOf(led));
+  }
+
+  #tickAfter(delayMs: number): void {
+    this.#timer?.cancel();
+    if (!this.#isClosed) this.#timer = this.#ports.timers.after(delayMs, () => this.#tick());
+  }
+
+  #tick(): void {
+    const nowMs = this.#ports.clock.nowMs();
+    const { current } = this.#failures;
+    for (const [partition, led] of this.#leds) {
+      if (!led.isCurrent) this.#leds.delete(partition);
+      else if (led.key.tierId === '')
+        this.#run('keeper log', () => this.#adoptAll([led], () => adoptKeeperLog(this.#ports, led)));
+      else if (!led.isAdopting && led.head.end >= Math.min(led.waiting.end, led.uploadEnd))
+        led.waiting = { end: led.uploadEnd, sinceMs: nowMs };
+    }
+    if (this.#leds.size === 0) current.clear();
+    else this.#tickAfter(Math.min(TICK_MS_MAX, this.#limits.roundMs / RETRIES_PER_ROUND));
+    if (this.#work === undefined) return;
+    const work = this.#work;
+    const { context, evictions, repairs } = work;
+    context.cache.evictIdle(nowMs);
+    // A read that succeeds may come from the cache, and proves nothing.
+    if (nowMs - (current.get('reads')?.lastMs ?? nowMs) > 2 * this.#limits.roundMs) current.delete('reads');
+    const leds = this.#tiered();
+    if (leds.every((led) => led.isOpen && led.wanted === undefined)) current.delete('heads');
+    else this.#run('sync', () => context.commits.sync().catch((error: unknown) => this.#failures.note('heads', error)));
+    const adopting = leds.filter((led) => led.isAdopting && led.isOpen);
+    if (adopting.length > 0) this.#run('adoption', () => this.#adoptions(context, adopting));
+    const ready = leds.filter((led) => led.isReady);
+    evictions.review(leds);
+    if (ready.length === 0) return;
+    this.#run('read-back', () => evictions.readBack());
+    this.#run('suspects', () => repairs.exchange(ready));
+    this.#run('round', () => this.#round(work, [...ready]));
+    this.#run('kept', () => work.plans.measureDoubted(ready));
+  }
+
+  #run(task: Task, work: () => Promise<void>): void {
+    if (this.#running.has(task)) return;
+    this.#running.add(task);
+    work().then(() => this.#running.delete(task), this.#ports.stopProcess);
+  }
+
+  async #round({ context, compactions, evictions, repairs }: Work<P>, leds: LedHead[]): Promise<void> {
+    await evictions.evict();
+    const { clock } = this.#ports;
+    const { roundMs, roundBytes, extentBytes } = this.#limits;
+    const isDue = clock.nowMs() >= this.#roundDueMs;
+    if (!isDue && this.#failures.current.has('uploads')) return;
+    const awaited = [
+      ...new Set([
+        ...(this.#point?.uploads.pending.filter((led) => led.isReady) ?? []),
+        ...leds.filter((led) => led.isHurried),
+      ]),
+    ];
+    for (const led of awaited) led.isHurried = false;
+    try {
+      if (isDue) {
+        this.#roundDueMs = clock.nowMs() + roundMs;
+        await context.commits.refresh();
+        await context.commits.sync();
+        // All leaders use one order, so that a later one reads each pack from its beginning to its end.
+        leds.sort(byKey);
+        await retentionRound(context, leds);
+        await uploadRound(context, leds, false);
+        compactions.consider(leds);
+      } else if (awaited.length > 0) {
+        await uploadRound(context, awaited.sort(byKey), false);
+      } else {
+        const busy = leds.filter((led) => led.failure === undefined && led.waitingBytes >= extentBytes);
+        if (busy.reduce((sum, led) => sum + led.waitingBytes, 0) >= roundBytes)
+          await uploadRound(context, busy.sort(byKey), true);
+      }
+      await repairs.step(leds);
+      await compactions.step();
+      this.#failures.current.delete('uploads');
+    } catch (error) {
+      this.#failures.note('uploads', error);
+      this.#roundDueMs = clock.nowMs() + roundMs / RETRIES_PER_ROUND;
+    }
+  }
+
+  async #adoptions(context: TieringContext, leds: LedHead[]): Promise<void> {
+    await cutRound(context, leds.sort(byKey)).catch((error: unknown) => this.#failures.note('reads', error));
+    chooseWholeDownloads(context, leds);
+    // A log that needs nothing from the bucket is adopted even if no catalog can be saved.
+    await prepareAdoptions(context, leds).catch((error: unknown) => this.#failures.note('reads', error));
+    while (leds.length > 0) await this.#adoptAll(leds.splice(0, ADOPTIONS_MAX), (led) => adopt(context, led));
+  }
+
+  /** The next tick tries again with those that the metadata still marks. */
+  async #adoptAll(leds: readonly LedHead[], adoptOne: (led: LedHead) => Promise<boolean>): Promise<void> {
+    const fail = (led: LedHead, error: unknown): [] => {
+      led.failure = expected(error);
+      if (led.isCurrent) this.#failures.log('a partition waits for its adoption', led.partition, led.failure.message);
+      return [];
+    };
+    const attempts = leds.map((led) =>
+      adoptOne(led).then(
+        (isDone) => (isDone ? [led] : []),
+        (error: unknown) => fail(led, error),
+      ),
+    );
+    const adopted = (await Promise.all(attempts)).flat().filter((led) => led.isCurrent);
+    if (adopted.length === 0) return;
+    const partitions = adopted.map(({ partition: { topicId, partition }, leaderEpoch }) => ({
+      topicId,
+      partition,
+      leaderEpoch,
+    }));
+    try {
+      await this.#options.controllers.changeMetadata(ControllerService.finishAdoption, { partitions });
+    } catch (error) {
+      for (const led of adopted) fail(led, error);
+    }
+  }
+}
+
+function byKey({ key: left }: LedHead, { key: right }: LedHead): number {
+  if (left.tierId === right.tierId) return left.partition - right.partition;
+  return left.tierId < right.tierId ? -1 : 1;
+}

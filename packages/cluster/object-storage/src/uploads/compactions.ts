@@ -1,0 +1,97 @@
+import { UNCOMPACTABLE_EVENT } from '@moldau/log';
+import type { Head } from '../formats/partition-manifest.ts';
+import { DamagedRange, RemoteLog } from '../reads/remote-log.ts';
+import { hasSameRecords, type LedHead } from './led-manifest.ts';
+import type { HeadChange } from './manifest-commits.ts';
+import { newWriter } from './rounds.ts';
+import { noteDamage, type TieringContext } from './tiering-context.ts';
+import { type CompactionStep, compactionEnd, RemoteCompaction } from './tree/remote-compaction.ts';
+
+/** Compacts the bucket's copies one after the other, in steps between the rounds. Small ones share a step and its pack. */
+export class Compactions {
+  readonly #context: TieringContext;
+  /** Only the first can have a running compaction, and so a map of keys. */
+  readonly #queue = new Set<LedHead>();
+
+  constructor(context: TieringContext) {
+    this.#context = context;
+  }
+
+  /** Queues a partition once in each period of merges, and whenever it has grown by an extent. */
+  consider(leds: readonly LedHead[]): void {
+    const { limits, ports } = this.#context;
+    const wallMs = ports.clock.wallMs();
+    for (const led of leds) {
+      const { head, considered, config } = led;
+      const dirtyStart = Math.max(head.start, head.compactedEnd);
+      if (config.compaction === undefined || head.stableEnd < head.firstCopyEnd || dirtyStart >= head.stableEnd)
+        continue;
+      const periodMs = Math.min(limits.mergeMs, config.compaction.lagMsMax);
+      const isDue =
+        considered === undefined ||
+        Math.floor(considered.wallMs / periodMs) !== Math.floor(wallMs / periodMs) ||
+        head.bytes >= considered.bytes + limits.extentBytes;
+      if (isDue) this.#queue.add(led);
+    }
+  }
+
+  async step(): Promise<void> {
+    for (const led of this.#queue) if (!led.isCurrent) this.#queue.delete(led);
+    if (this.#queue.size === 0) return;
+    const { commits, limits, ports } = this.#context;
+    const out = await newWriter(this.#context);
+    const budget = { bytes: limits.roundBytes / 2 };
+    const changes: HeadChange[] = [];
+    for (const led of this.#queue) {
+      if (budget.bytes <= 0 || out.hasFailed) break;
+      const base = led.head;
+      const next = await this.#stepOne(led, { out, budget }).catch((error: unknown) => {
+        led.compaction = undefined;
+        if (error instanceof DamagedRange) {
+          noteDamage(this.#context, led, error);
+          return base;
+        }
+        this.#context.failures.note('reads', error);
+        // In an outage, each further partition would wait too.
+        budget.bytes = 0;
+        return undefined;
+      });
+      if (next !== undefined && next !== base) changes.push({ led, base, next });
+      if (led.compaction?.isDone === false) break;
+      const offset = led.compaction?.uncompactable;
+      if (offset !== undefined)
+        ports.logger.warn(UNCOMPACTABLE_EVENT, {
+          topic: led.partition.topic,
+          partition: led.partition.partition,
+          offset,
+        });
+      led.compaction = undefined;
+      led.considered = next && { wallMs: ports.clock.wallMs(), bytes: next.bytes };
+      this.#queue.delete(led);
+    }
+    const lost = new Set(changes.map(({ led }) => led));
+    try {
+      await out.finish();
+      for (const led of await commits.commit(changes, out.generation)) lost.delete(led);
+    } finally {
+      for (const led of lost) [led.compaction, led.considered] = [undefined, undefined];
+    }
+  }
+
+  /** Returns undefined if the next round should try again. */
+  async #stepOne(led: LedHead, shared: Pick<CompactionStep, 'out' | 'budget'>): Promise<Head | undefined> {
+    const { cache, ports } = this.#context;
+    const { log } = led.partition;
+    const { compaction } = led.config;
+    if (compaction === undefined || !led.isCurrent || led.isMismatched) led.compaction = undefined;
+    if (compaction === undefined || !led.isReady) return undefined;
+    const [remote, nowMs] = [new RemoteLog(cache, led.head), log.ageNowMs];
+    if (led.compaction === undefined) {
+      const end = await compactionEnd(remote, compaction, nowMs);
+      if (end === undefined) return remote.head;
+      if (!hasSameRecords(remote.head, led.head)) return undefined;
+      led.compaction = new RemoteCompaction(ports, remote, end);
+    }
+    return await led.compaction.step(remote, { ...shared, log, config: { ...led.config, compaction }, nowMs });
+  }
+}

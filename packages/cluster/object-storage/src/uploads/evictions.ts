@@ -1,0 +1,131 @@
+/** A disk gives up records only after their copy in the bucket was read back. */
+import type { Offset } from '@moldau/base';
+import { nameOf } from '../formats/object-key.ts';
+import type { Head } from '../formats/partition-manifest.ts';
+import { inspect } from '../reads/inspection.ts';
+import { Probe } from '../reads/probe.ts';
+import { RemoteLog } from '../reads/remote-log.ts';
+import { expected } from './failures.ts';
+import { hasSameRecords, type LedHead } from './led-manifest.ts';
+import { COMMIT_ROUNDS } from './rounds.ts';
+import type { TieringContext } from './tiering-context.ts';
+
+/** Partitions whose copies are read back at once before an eviction. */
+const READ_BACK_LANES = 4;
+/** Further extents of a partition that are read back at once. */
+const READ_BACK_AHEAD = 3;
+/** After a failed request, the next read-back waits for this share of a round. */
+const RETRY_SHARE = 1 / 4;
+
+/** The sound blobs that have a range of the disk's records. */
+interface ReadBack {
+  readonly head: Head;
+  readonly base: Offset;
+  readonly end: Offset;
+  readonly blobs: ReadonlySet<string>;
+}
+
+/**
+ *     local retention would delete segments ──review──> queued ──readBack──> read ──evict──> deleted
+ *
+ * A read-back serves one eviction, at the next turn of the rounds. Nothing is remembered beyond that, or beyond the leadership.
+ */
+export class Evictions {
+  readonly #context: TieringContext;
+  readonly #queue = new Set<LedHead>();
+  readonly #read = new Map<LedHead, ReadBack>();
+  /** Damage has stopped these. They are read again when the head changes, and once in a round. */
+  readonly #stopped = new WeakMap<LedHead, { readonly head: Head; readonly untilMs: number }>();
+  #retryMs = 0;
+
+  constructor(context: TieringContext) {
+    this.#context = context;
+  }
+
+  /** Queues the partitions with segments to evict. */
+  review(leds: readonly LedHead[]): void {
+    const nowMs = this.#context.ports.clock.nowMs();
+    for (const led of this.#queue) if (!led.isCurrent) this.#queue.delete(led);
+    for (const led of this.#read.keys()) if (!led.isCurrent) this.#read.delete(led);
+    for (const led of leds) {
+      if (expiredEnd(led) <= led.partition.log.startOffset) continue;
+      const stop = this.#stopped.get(led);
+      const isStopped = stop !== undefined && nowMs < stop.untilMs && hasSameRecords(stop.head, led.head);
+      if (!isStopped && !led.hasUnsavedRepair && !this.#read.has(led)) this.#queue.add(led);
+    }
+  }
+
+  /** Reads some of the queued partitions. They share the blocks of their packs. */
+  async readBack(): Promise<void> {
+    const { ports, bucket, limits, failures } = this.#context;
+    if (this.#queue.size === 0 || ports.clock.nowMs() < this.#retryMs) return;
+    const probe = new Probe(ports, bucket, limits);
+    const budget = { bytes: COMMIT_ROUNDS * limits.roundBytes };
+    const left = [...this.#queue].reverse();
+    const lane = async (): Promise<void> => {
+      for (let led = left.pop(); led !== undefined && budget.bytes > 0; led = left.pop()) {
+        try {
+          if (led.isReady) await this.#readOne(probe, led, budget);
+        } catch (error) {
+          failures.note('reads', error);
+          budget.bytes = 0;
+          this.#retryMs = ports.clock.nowMs() + RETRY_SHARE * limits.roundMs;
+        }
+        this.#queue.delete(led);
+      }
+    };
+    await Promise.all(Array.from({ length: READ_BACK_LANES }, lane));
+  }
+
+  /** Must not run beside a round, which may be about to replace the blobs that were read. */
+  async evict(): Promise<void> {
+    for (const [led, read] of this.#read) {
+      const { head } = led;
+      const end = await this.#unchangedEnd(head, read).catch((error: unknown) => {
+        this.#context.failures.log('records are not evicted yet', led.partition, expected(error).message);
+        return read.base;
+      });
+      this.#read.delete(led);
+      const { log, history } = led.partition;
+      const isSame = led.isReady && hasSameRecords(head, led.head) && read.base <= log.startOffset;
+      if (isSame && !led.hasUnsavedRepair) history.evictBelow(expiredEnd(led, end));
+    }
+  }
+
+  async #readOne(probe: Probe, led: LedHead, budget: { bytes: number }): Promise<void> {
+    const { ports, limits } = this.#context;
+    const [{ head }, base] = [led, led.partition.log.startOffset];
+    const range = { base, end: expiredEnd(led) };
+    const blobs = new Set<string>();
+    let [end, isSound] = [base, true];
+    for await (const { at, next, loss, suspect } of inspect(probe, head, { range, ahead: READ_BACK_AHEAD })) {
+      if (suspect !== undefined) led.suspect([suspect]);
+      isSound &&= loss === undefined;
+      if (isSound && at !== undefined) blobs.add(nameOf(at));
+      if (isSound) end = Math.max(end, next);
+      budget.bytes -= at?.bytes ?? 0;
+      // Less than a segment could not be evicted.
+      if (!led.isReady || (budget.bytes <= 0 && (!isSound || expiredEnd(led, end) > base))) break;
+    }
+    if (!isSound) this.#stopped.set(led, { head, untilMs: ports.clock.nowMs() + limits.roundMs });
+    this.#read.set(led, { head, base, end: Math.min(end, range.end), blobs });
+  }
+
+  /** A merge or a compaction may have replaced some of the blobs meanwhile. */
+  async #unchangedEnd(head: Head, read: ReadBack): Promise<Offset> {
+    if (hasSameRecords(head, read.head) || read.end <= read.base) return read.end;
+    for await (const { at, base } of new RemoteLog(this.#context.cache, head).extents(
+      read.base,
+      ({ base }) => base < read.end,
+    ))
+      if (at === undefined || !read.blobs.has(nameOf(at))) return base;
+    return Math.min(read.end, head.end);
+  }
+}
+
+/** Returns the local start that the local retention asks for, as far as saved heads and known damage allow it. */
+function expiredEnd({ bounds, unrepaired, partition: { log } }: LedHead, end: Offset = Infinity): Offset {
+  const damage = unrepaired.find((each) => each.end > log.startOffset);
+  const endMax = Math.min(bounds.safeEnd, damage?.base ?? Infinity, end);
+  return endMax <= log.startOffset ? log.startOffset : log.retainedFrom(log.config, endMax);
+}

@@ -1,0 +1,81 @@
+import type { Offset } from '@moldau/base';
+import type { TopicConfig } from '@moldau/metadata';
+import type { Partition } from '../broker-view.ts';
+import type { Head } from '../formats/partition-manifest.ts';
+import type { RemoteLog } from '../reads/remote-log.ts';
+import { retainedExtents } from './tree/retention.ts';
+
+const LIMITS = ['retentionMs', 'retentionBytes', 'localRetentionMs', 'localRetentionBytes'] as const;
+
+type Kept = Awaited<ReturnType<typeof retainedExtents>>;
+
+/**
+ * What a leader knows of the records that every disk of its partition should have. Without a local retention these are
+ * all. Otherwise it asks the bucket's tree, but only while a replica may lack some.
+ *
+ *     unknown ──measured──> short ──refilled, or the records expire──> whole ──a limit changes──> unknown
+ *
+ * A whole log stays whole, since only retention raises its start. Extents and segments age a little differently, so a
+ * leader that asked again would download what it has just evicted.
+ */
+export class KeptRecords {
+  /** Monotonic time before which the tree is not asked again. */
+  dueMs = 0;
+  readonly #partition: Partition;
+  #config: TopicConfig;
+  #measured: Kept | undefined;
+  #isWhole = false;
+
+  constructor(partition: Partition) {
+    this.#partition = partition;
+    this.#config = partition.config;
+  }
+
+  /** Whether the leader has all that local retention keeps. Only then does it evict, and do the followers take its start. */
+  get isWhole(): boolean {
+    return this.#isWhole && this.#hasLimitsOf(this.#config);
+  }
+
+  /** Whether the disks may give up records before the bucket does. */
+  get hasLocalRetention(): boolean {
+    const { retentionMs, retentionBytes, localRetentionMs, localRetentionBytes } = this.#partition.config;
+    return localRetentionMs !== retentionMs || localRetentionBytes !== retentionBytes;
+  }
+
+  /** Undefined while it is unknown. See {@link retainedExtents}. */
+  of({ start }: Head): Kept | undefined {
+    const kept = this.hasLocalRetention ? this.#measured : { start, keepFrom: start };
+    return kept && { start: Math.max(kept.start, start), keepFrom: Math.max(kept.keepFrom, start) };
+  }
+
+  /** Called after each change of the head, the configs or the measure, and after a refill. */
+  update(head: Head): void {
+    const { config, log } = this.#partition;
+    if (!this.#hasLimitsOf(this.#config)) [this.#measured, this.#isWhole, this.dueMs] = [undefined, false, 0];
+    this.#config = config;
+    if (this.#isWhole || head.end < 0) return;
+    const hasEnough = config.localRetentionBytes >= 0 && log.bytesFrom(log.startOffset) >= config.localRetentionBytes;
+    this.#isWhole = log.startOffset <= (this.of(head)?.keepFrom ?? head.start) || (this.hasLocalRetention && hasEnough);
+  }
+
+  /** Whether a replica starts above what is known to be enough. */
+  isInDoubt(head: Head): boolean {
+    const { log, leader } = this.#partition;
+    if (!this.hasLocalRetention) return false;
+    const enough: Offset = Math.max(log.startOffset, this.of(head)?.keepFrom ?? 0);
+    return !this.isWhole || leader?.reportedStarts().some(({ startOffset }) => startOffset > enough) === true;
+  }
+
+  async measure(remote: RemoteLog, wallMs: number): Promise<void> {
+    const { config, log } = this.#partition;
+    if (!this.hasLocalRetention) return;
+    const job = { config: log.config, nowMs: log.ageNowMs, wallMs, laterBytes: log.bytesFrom(remote.head.end) };
+    const measured = await retainedExtents(remote, job);
+    if (this.#hasLimitsOf(config)) this.#measured = measured;
+  }
+
+  #hasLimitsOf(other: TopicConfig): boolean {
+    const { config } = this.#partition;
+    return config === other || LIMITS.every((name) => config[name] === other[name]);
+  }
+}

@@ -1,0 +1,77 @@
+import { type Offset, RequestError } from '@moldau/base';
+import type { OpenHead } from '../broker-view.ts';
+import { DamagedRange, RemoteLog } from '../reads/remote-log.ts';
+import { expected } from './failures.ts';
+import type { LedHead } from './led-manifest.ts';
+import { noteDamage, type TieringContext } from './tiering-context.ts';
+
+/** Returns the present head as the history of its partition uses it; undefined before the first commit. */
+export function openHead(context: TieringContext, led: LedHead): OpenHead | undefined {
+  const { head, partition } = led;
+  if (head.end < 0) return undefined;
+  const ask = async <T>(call: (remote: RemoteLog) => Promise<T>): Promise<T> => {
+    try {
+      return await confirmingDamage(context, led, new RemoteLog(context.cache, head), call);
+    } catch (cause) {
+      if (cause instanceof DamagedRange) throw new RequestError('CORRUPT_MESSAGE', cause.message, { cause });
+      if (!(cause instanceof RequestError)) context.failures.note('reads', cause);
+      throw new RequestError('OFFSET_NOT_AVAILABLE', expected(cause).message, { cause });
+    }
+  };
+  return {
+    ...head,
+    ...led.bounds,
+    damagedOffsets: () => led.damagedOffsets,
+    keepFrom: led.isMismatched ? undefined : led.kept.of(head)?.keepFrom,
+    isWhole: led.kept.isWhole,
+    // The start and the epochs of another history must not apply to the log.
+    ...(led.isMismatched && { start: Math.min(head.start, partition.log.startOffset), epochs: [] }),
+    read: async (from, limits) => {
+      const read = await ask((remote) => remote.read(from, limits));
+      // The operator may have put the object back.
+      if (led.damage !== undefined && led.damage.base <= from && from < led.damage.end) {
+        led.suspect([{ base: from, end: from + 1 }]);
+        led.damage = undefined;
+      }
+      return read;
+    },
+    offsetForTimestamp: (timestampMs, from) => ask((remote) => remote.offsetForTimestamp(timestampMs, from)),
+    maxTimestamp: () => ask((remote) => remote.maxTimestamp()),
+    timeAt: async (offset) => (await ask((remote) => remote.timeAt(offset))) ?? -1,
+    deleteBelow: (offset) => deleteBelow(context, led, offset),
+  };
+}
+
+/** The sweep may have deleted what an old head names. So damage counts only if the keeper's head leads to it too. */
+async function confirmingDamage<T>(
+  context: TieringContext,
+  led: LedHead,
+  remote: RemoteLog,
+  call: (remote: RemoteLog) => Promise<T>,
+): Promise<T> {
+  try {
+    return await call(remote);
+  } catch (error) {
+    if (!(error instanceof DamagedRange) || error.message === led.damage?.message) throw error;
+  }
+  if (!(await context.commits.reopen(led)) || led.head.start > remote.head.start || led.head.end < remote.head.end)
+    throw new RequestError('OFFSET_NOT_AVAILABLE', 'the history has changed during the read');
+  try {
+    return await call(new RemoteLog(context.cache, led.head));
+  } catch (error) {
+    if (error instanceof DamagedRange) noteDamage(context, led, error);
+    throw error;
+  }
+}
+
+async function deleteBelow({ commits, freeze }: TieringContext, led: LedHead, offset: Offset): Promise<void> {
+  while (freeze.isOn) await freeze.wait();
+  if (led.isMismatched)
+    throw new RequestError('KAFKA_STORAGE_ERROR', 'the log differs from its copy in object storage; see `moldau why`');
+  led.wantedStart = Math.max(led.wantedStart, offset);
+  const failure = await commits.sync().then(() => led.failure, expected);
+  if (!led.isCurrent) throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'the leadership has ended; try again');
+  if (led.head.start >= offset) return;
+  const reason = failure?.message ?? 'the keeper has changed';
+  throw new RequestError('REQUEST_TIMED_OUT', `the new start is not stored yet (${reason}); try again`);
+}

@@ -1,0 +1,170 @@
+import { ObjectStoreError, RequestError } from '@moldau/base';
+import { isInternalTopic } from '@moldau/metadata';
+import { BlobWriter } from '../formats/blob-writer.ts';
+import { MissingSecret } from '../formats/bucket.ts';
+import type { Head } from '../formats/partition-manifest.ts';
+import { DamagedRange, RemoteLog } from '../reads/remote-log.ts';
+import { expected } from './failures.ts';
+import type { LedHead } from './led-manifest.ts';
+import type { HeadChange } from './manifest-commits.ts';
+import { retained, retainedOnDisk } from './retention.ts';
+import { noteDamage, type TieringContext } from './tiering-context.ts';
+import type { LocalLog } from './tree/local-batches.ts';
+import { performCut } from './tree/truncation.ts';
+import { isRepackDue, upload } from './tree/upload.ts';
+
+/** Partitions on which a round works at once. Each may hold a few extents in memory. */
+const LANES = 4;
+/** A round commits after this multiple of `roundBytes`, so that a failure undoes little. */
+export const COMMIT_ROUNDS = 4;
+/** Time for which damage stops the cut of a restored or forked partition. */
+const CUT_DAMAGE_WAIT_MS = 60_000;
+
+/** Commits the higher starts that retention demands. Puts nothing, so it also works while puts fail. */
+export async function retentionRound(context: TieringContext, leds: readonly LedHead[]): Promise<void> {
+  const { commits, freeze } = context;
+  for (const led of leds) led.failure = undefined;
+  // These need no bucket.
+  const onDisk = leds
+    .filter((led) => led.isReady)
+    .map((led) => ({ led, base: led.head, next: retainedOnDisk(led, led.head) }))
+    .filter(({ base, next }) => next.start > base.start);
+  if (!freeze.isOn && onDisk.length > 0) await commits.commit(onDisk);
+  const { changes, outage } = await gather(
+    context,
+    leds.toReversed(),
+    () => true,
+    (led) => retained(context, led),
+  );
+  if (!freeze.isOn) await commits.commit(changes);
+  if (outage !== undefined) throw outage;
+}
+
+/**
+ * Uploads what waits, and writes old packs again.
+ *
+ * @param sealsOnly for an early round, which writes only full extents
+ */
+export async function uploadRound(
+  context: TieringContext,
+  leds: readonly LedHead[],
+  sealsOnly: boolean,
+): Promise<void> {
+  const { limits, ports, cache, commits } = context;
+  const wallMs = Math.floor(ports.clock.wallMs());
+  const commitBytes = COMMIT_ROUNDS * limits.roundBytes;
+  // Neither a backlog nor the packs of a day may keep the other partitions waiting.
+  const busy = leds.filter(({ waitingBytes }) => waitingBytes >= limits.extentBytes);
+  const bytesMax = Math.max(2 * limits.extentBytes, commitBytes / Math.max(busy.length, 1));
+  let repackBytes = sealsOnly ? 0 : commitBytes;
+  const mustRepack = ({ head }: LedHead): boolean => repackBytes > 0 && isRepackDue(head, limits, wallMs);
+  const left = (sealsOnly ? busy : leds.filter((led) => led.uploadEnd > led.head.end || mustRepack(led))).toReversed();
+  while (left.some((led) => led.isReady)) {
+    const out = await newWriter(context);
+    const work = (led: LedHead): Promise<Head> => {
+      const repacks = mustRepack(led);
+      if (repacks) repackBytes -= Math.min(led.head.bytes, limits.extentBytes);
+      const end = Math.min(led.uploadEnd, led.partition.log.damagedAt ?? Infinity);
+      const job = { out, log: logOf(led), config: led.config, end, bytesMax, wallMs, sealsOnly, repacks };
+      return upload(new RemoteLog(cache, led.head), { ...job, onDamage: (damage) => noteDamage(context, led, damage) });
+    };
+    const { changes, outage } = await gather(context, left, () => out.bytes < commitBytes && !out.hasFailed, work);
+    await out.finish();
+    await commits.commit(changes, out.generation);
+    if (outage !== undefined) throw outage;
+  }
+}
+
+/** Performs the pending cuts of restored and forked partitions. They share a pack. */
+export async function cutRound(context: TieringContext, leds: readonly LedHead[]): Promise<void> {
+  const { limits, ports, cache, commits } = context;
+  const left = leds.filter((led) => led.needsCut).reverse();
+  while (left.length > 0) {
+    const out = await newWriter(context);
+    const job = { out, checksum: ports.checksum, wallMs: Math.floor(ports.clock.wallMs()) };
+    const goesOn = (): boolean => out.bytes < COMMIT_ROUNDS * limits.roundBytes && !out.hasFailed;
+    const { changes, outage } = await gather(context, left, goesOn, (led) => {
+      const onLoss = givesUpDamage(led, ports.clock.nowMs())
+        ? (lost: DamagedRange) => noteDamage(context, led, lost)
+        : undefined;
+      // Other records will get the offsets after the cut.
+      return performCut(new RemoteLog(cache, { ...led.head, evictedTimes: undefined }), { ...job, onLoss });
+    });
+    await out.finish();
+    await commits.commit(changes, out.generation);
+    if (outage !== undefined) throw outage;
+  }
+}
+
+/** Consumers get an error for lost records. A coordinator would go on without them, so there the operator decides. */
+function givesUpDamage({ failure, waiting, partition }: LedHead, nowMs: number): boolean {
+  return (
+    failure instanceof DamagedRange &&
+    nowMs - waiting.sinceMs >= CUT_DAMAGE_WAIT_MS &&
+    !isInternalTopic(partition.topic)
+  );
+}
+
+/** Returns a writer of the current generation, once a catalog has proved that bucket and secret are the keeper's. */
+export async function newWriter(context: TieringContext): Promise<BlobWriter> {
+  const { ports, bucket, commits, heads, limits } = context;
+  const answers = await commits.refresh();
+  await heads.prove(answers);
+  return new BlobWriter(ports, bucket, { ...answers, hasCopies: context.hasCopies() }, limits);
+}
+
+/**
+ * Takes partitions from the end of `left` while `goesOn`, and returns their changes. The failure of one partition does
+ * not hold up the others. An outage ends the work, since each of them would wait for it.
+ */
+export async function gather(
+  { failures }: TieringContext,
+  left: LedHead[],
+  goesOn: () => boolean,
+  work: (led: LedHead) => Promise<Head>,
+): Promise<{ changes: HeadChange[]; outage: Error | undefined }> {
+  const changes: HeadChange[] = [];
+  let outage: Error | undefined;
+  const take = (): LedHead | undefined => (outage === undefined && goesOn() ? left.pop() : undefined);
+  const lane = async (): Promise<void> => {
+    for (let led = take(); led !== undefined; led = take()) {
+      if (!(led.isAdopting ? led.needsCut : led.isReady)) continue;
+      const base = led.head;
+      try {
+        const next = await work(led);
+        if (next !== base) changes.push({ led, base, next });
+      } catch (error) {
+        led.failure = expected(error);
+        if (error instanceof ObjectStoreError && error.mayPass) outage = error;
+        else if (error instanceof ObjectStoreError || error instanceof MissingSecret) failures.note('reads', error);
+        else if (led.isCurrent && led.head === base)
+          failures.log('a partition cannot update its copy in object storage', led.partition, led.failure.message);
+      }
+    }
+  };
+  await Promise.all(Array.from({ length: LANES }, lane));
+  return { changes, outage };
+}
+
+/** Returns the log for one upload. Its reads end with the leadership, after which it may get other records. */
+export function logOf(led: LedHead): LocalLog {
+  const { log } = led.partition;
+  const read: LocalLog['read'] = async (from, limits) => {
+    const result = await log.read(from, limits);
+    if (led.isCurrent) return result;
+    result.release();
+    throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'the leadership has ended');
+  };
+  const { startOffset, compactedEnd, epochs, highWatermark, lastStableOffset } = log;
+  return {
+    read,
+    startOffset,
+    compactedEnd,
+    epochs,
+    highWatermark,
+    lastStableOffset,
+    get endOffset() {
+      return log.endOffset;
+    },
+  };
+}

@@ -1,0 +1,141 @@
+import { type Clock, getOrCreate, type NodeId, ObjectStoreError } from '@moldau/base';
+import { aboutBroker, isInternalTopic, type ProblemKind, problemOf } from '@moldau/metadata';
+import type { ClusterProblem } from '@moldau/proto';
+import { MissingSecret } from '../formats/bucket.ts';
+import { DamagedRange } from '../reads/remote-log.ts';
+import type { Failures } from './failures.ts';
+import type { LedHead } from './led-manifest.ts';
+
+/** A new keeper, or an adoption, may take this long without being a problem. */
+const PATIENCE_MS = 15_000;
+/** Uploads are behind when records have waited for this many rounds. */
+const BEHIND_ROUNDS = 10;
+
+interface TieringFacts {
+  readonly nodeId: NodeId;
+  readonly hasStorage: boolean;
+  readonly roundMs: number;
+  readonly failures: Failures;
+}
+
+type Finding = Pick<ClusterProblem, 'summary' | 'cause' | 'nextStep'> & { readonly kind: ProblemKind };
+
+/** Returns one problem for an outage, and one for each kind of trouble in each topic. */
+export function tieringProblems(clock: Clock, leds: readonly LedHead[], facts: TieringFacts): ClusterProblem[] {
+  if (leds.length === 0) return [];
+  const outage = outageOf(clock, facts);
+  const behindMs = outage === undefined ? Math.max(BEHIND_ROUNDS * facts.roundMs, 2 * PATIENCE_MS) : Infinity;
+  const found = new Map<string, { finding: Finding; topic: string; partitions: number[] }>();
+  for (const led of leds) {
+    const { topic, partition } = led.partition;
+    const finding = findingOf(led, { waitedMs: clock.nowMs() - led.waiting.sinceMs, behindMs });
+    if (finding === undefined) continue;
+    getOrCreate(found, `${finding.kind} ${topic}`, () => ({ finding, topic, partitions: [] })).partitions.push(
+      partition,
+    );
+  }
+  const problems = [...found.values()].map(({ finding, topic, partitions }) =>
+    problemOf(finding.kind, {
+      ...finding,
+      subject: { kind: 'topic', name: topic },
+      nodeIds: [facts.nodeId],
+      topics: [{ topic, partitions }],
+    }),
+  );
+  return outage === undefined ? problems : [outage, ...problems];
+}
+
+export function mismatchOf({ head, key }: LedHead): string {
+  return `the bucket has partition ${key.partition} up to offset ${head.end - 1}, and the leader has lost some of these records`;
+}
+
+function outageOf(clock: Clock, { nodeId, hasStorage, failures }: TieringFacts): ClusterProblem | undefined {
+  const summary = `broker ${nodeId} cannot use object storage, so its disks fill and readers of old records wait`;
+  const problem = (fields: Partial<ClusterProblem>): ClusterProblem =>
+    problemOf('storage-unavailable', { ...aboutBroker(nodeId), summary, ...fields });
+  if (!hasStorage)
+    return problem({ cause: 'its settings name no object storage', nextStep: 'give it those of the other brokers' });
+  for (const { error, sinceMs } of failures.current.values()) {
+    const lastedMs = clock.nowMs() - sinceMs;
+    const fields = { cause: error.message, sinceMs: Math.round(clock.wallMs() - lastedMs) };
+    if (error instanceof MissingSecret) return problem({ ...fields, nextStep: 'add the secret to its settings' });
+    if (error instanceof ObjectStoreError)
+      return problem({ ...fields, nextStep: 'check the bucket, its credentials and the network to it' });
+    if (lastedMs >= PATIENCE_MS)
+      return problem({
+        ...fields,
+        nextStep: 'check that __tier_state has a leader, and that all brokers reach one bucket',
+      });
+  }
+  return undefined;
+}
+
+function findingOf(led: LedHead, { waitedMs, behindMs }: { waitedMs: number; behindMs: number }): Finding | undefined {
+  const { topic, partition, log } = led.partition;
+  if (led.isAdopting) {
+    if (waitedMs < PATIENCE_MS) return undefined;
+    if (led.download !== undefined && led.failure === undefined) {
+      return {
+        kind: 'storage-adopting',
+        summary: `partitions of ${topic} serve nobody until they have downloaded their records from object storage`,
+        cause: `partition ${partition} has reached offset ${log.endOffset} of ${led.head.end}`,
+        nextStep: 'wait',
+      };
+    }
+    return {
+      kind: 'storage-adopting',
+      summary: `partitions of ${topic} serve nobody until they have compared their logs with object storage`,
+      cause: led.failure?.message ?? 'the keeper or the bucket has not answered',
+      nextStep: adoptionRemedy(led),
+    };
+  }
+  if (led.isMismatched) {
+    return {
+      kind: 'storage-mismatch',
+      summary: `${topic} differs from its copy in object storage, so uploads, retention and eviction have stopped`,
+      cause: mismatchOf(led),
+      nextStep: 'run `moldau storage adopt`, which keeps the records in the bucket and discards those on the disks',
+    };
+  }
+  const damage = led.failure instanceof DamagedRange ? led.failure : led.damage;
+  if (damage !== undefined && damage.end > led.head.start) {
+    return {
+      kind: 'storage-damaged',
+      summary: `records of ${topic} are damaged in object storage`,
+      cause: `in partition ${partition}, ${damage.message}`,
+      nextStep: damageRemedy(led, damage),
+    };
+  }
+  if (waitedMs < behindMs) return undefined;
+  const usual = log.damagedAt === undefined ? 'more records wait than the bucket takes' : 'the log is damaged';
+  return {
+    kind: 'storage-behind',
+    summary: `the uploads of ${topic} are behind, so the disks keep more of it`,
+    cause: led.failure?.message ?? usual,
+    nextStep:
+      'wait if tiering was just switched on; otherwise check the log of the broker and its network to the bucket',
+  };
+}
+
+/** Never advises to delete what a disk has. */
+function damageRemedy({ head, partition: { log, config, leader } }: LedHead, { base, end }: DamagedRange): string {
+  const lostEnd = Math.min(end, log.startOffset);
+  const isEvicted = Math.max(base, head.start) < lostEnd;
+  // Followers keep their records while the leader is short.
+  const longer = [...(leader?.reportedStarts() ?? [])].find(({ startOffset }) => startOffset < lostEnd);
+  if (isEvicted && longer !== undefined)
+    return `broker ${longer.brokerId} has records that the leader lacks, and uploads them again if it leads: make it the first replica with \`moldau reassign\`, and run \`moldau leader elect\``;
+  if (isEvicted)
+    return `put back an earlier version of the object, or give up all records below offset ${lostEnd} with \`moldau topic delete-records\``;
+  if (config.isCopyDisabled)
+    return 'the disks have these records; set remote.log.copy.disable=false to upload them again';
+  return 'wait: the disks have these records, and keep them until the broker has uploaded them again';
+}
+
+function adoptionRemedy({ failure, head, partition: { topic } }: LedHead): string {
+  if (failure instanceof DamagedRange && isInternalTopic(topic))
+    return `put the object back; or, once its other partitions serve, set remote.log.delete.on.disable=true and switch remote.storage.enable of ${topic} off and on. Only the groups of the damaged partitions lose offsets`;
+  if (failure instanceof DamagedRange && head.cut !== undefined)
+    return 'put the object back; after a minute the partition serves without the damaged records';
+  return 'mend object storage; or switch tiering off, which gives up the records in the bucket';
+}

@@ -1,0 +1,222 @@
+import { concatBytes, type Offset, type Ports, yieldToIo } from '@moldau/base';
+import {
+  AbortedBatches,
+  type CompactionConfig,
+  cleanedBatch,
+  enterKeys,
+  KeyDigest,
+  OffsetMap,
+  SweptTransactions,
+  TombstoneGuard,
+} from '@moldau/log';
+import {
+  type BatchHeader,
+  batchEndOffset,
+  isControl,
+  isProducerReset,
+  parseBatchHeader,
+  splitBatches,
+} from '@moldau/records';
+import type { BlobWriter } from '../../formats/blob-writer.ts';
+import { indexOf } from '../../formats/extent-index.ts';
+import type { Head } from '../../formats/partition-manifest.ts';
+import {
+  agesFromMs,
+  bytesOf,
+  type Entry,
+  joined,
+  looseIndex,
+  mayJoin,
+  type RemoteConfig,
+} from '../../formats/tree-entry.ts';
+import type { RemoteLog } from '../../reads/remote-log.ts';
+import type { LocalLog } from './local-batches.ts';
+import { grouped, type Piece, writeExtent, writeRoot } from './tree-writing.ts';
+
+/** A compaction lets the event loop do other work after this many bytes. */
+const SLICE_BYTES = 64 * 1024;
+
+type CompactionPorts = Pick<Ports, 'checksum' | 'compression' | 'random' | 'timers'>;
+
+export interface CompactionStep {
+  readonly out: BlobWriter;
+  readonly log: Pick<LocalLog, 'startOffset' | 'compactedEnd'>;
+  readonly config: RemoteConfig & { readonly compaction: CompactionConfig };
+  /** Time of the age clock. */
+  readonly nowMs: number;
+  /** The step subtracts what it reads, and begins no extent when nothing is left. */
+  readonly budget: { bytes: number };
+}
+
+/** Returns the offset below which a compaction is due, by the rules of the log; undefined if none is. */
+export async function compactionEnd(
+  remote: RemoteLog,
+  { dirtyRatioMin, lagMsMin, lagMsMax }: CompactionConfig,
+  nowMs: number,
+): Promise<Offset | undefined> {
+  const { start, stableEnd, compactedEnd, firstCopyEnd } = remote.head;
+  const from = Math.max(start, compactedEnd);
+  if (from >= stableEnd) return undefined;
+  const young = await remote.firstExtent(from, (entry) => lagMsMin > 0 && agesFromMs(entry, nowMs) > nowMs - lagMsMin);
+  const end = Math.min(stableEnd, young?.base ?? stableEnd);
+  if (from >= end) return undefined;
+  const all = (await remote.entriesSplitAt([start, from, end])).filter(({ base }) => base < end);
+  const dirty = all.filter((entry) => entry.end > from);
+  // Eviction waits for the compaction of the first copy.
+  const isOverdue =
+    (from < firstCopyEnd && firstCopyEnd <= end) || dirty.some((each) => each.oldestMs < nowMs - lagMsMax);
+  return isOverdue || bytesOf(dirty) > dirtyRatioMin * bytesOf(all) ? end : undefined;
+}
+
+/**
+ * One compaction of the bucket's copy. It maps the keys of the new records, and then replaces the extents from the oldest
+ * on. So the earlier values of a key are gone before its tombstone is.
+ *
+ * It works in steps. Each has a writer and a commit of its own, so no object waits for a commit while sweeps pass.
+ * Uploads and retention may change the head between steps. After a step that was not committed, it must not go on.
+ */
+export class RemoteCompaction {
+  readonly #ports: CompactionPorts;
+  readonly #map: OffsetMap;
+  readonly #guard: TombstoneGuard;
+  #transactions = new SweptTransactions();
+  readonly #dirtyStart: Offset;
+  /** Lowered if the map becomes full. */
+  #end: Offset;
+  #mappedEnd: Offset;
+  #cleanedEnd: Offset = 0;
+
+  constructor(ports: CompactionPorts, { head, blobs }: RemoteLog, end: Offset) {
+    this.#ports = ports;
+    this.#dirtyStart = Math.max(head.start, head.compactedEnd);
+    this.#mappedEnd = this.#dirtyStart;
+    this.#end = end;
+    const newMap = (keysMax: number): OffsetMap =>
+      new OffsetMap(KeyDigest.random(ports.random), { bytesMax: blobs.limits.mapBytes, keysMax });
+    this.#map = newMap(end - this.#dirtyStart);
+    this.#guard = new TombstoneGuard(this.#dirtyStart, newMap);
+  }
+
+  /** Base offset of the first batch that could not be compacted. The tombstones after it stay. */
+  get uncompactable(): Offset | undefined {
+    return this.#guard.uncompactable;
+  }
+
+  get isDone(): boolean {
+    return this.#cleanedEnd >= this.#end;
+  }
+
+  /** Returns the head to commit, or the same head if the step has changed nothing. */
+  async step(remote: RemoteLog, step: CompactionStep): Promise<Head> {
+    for await (const piece of this.#pieces(remote, this.#mappedEnd, step)) await this.#enter(remote, piece);
+    const pieces: Piece[] = [];
+    for await (const piece of this.#pieces(remote, this.#cleanedEnd, step))
+      pieces.push(await this.#clean(remote, piece, step));
+    this.#cleanedEnd = Math.max(this.#cleanedEnd, remote.head.start);
+    if (this.isDone && this.#guard.isCollecting) {
+      this.#guard.beginSecondPass();
+      this.#transactions = new SweptTransactions();
+      this.#cleanedEnd = 0;
+    }
+    const cleaned = await replaced(remote, pieces, step);
+    const head = cleaned === remote.head ? cleaned : { ...cleaned, wholeFrom: Math.max(cleaned.wholeFrom, this.#end) };
+    return this.isDone ? { ...head, compactedEnd: Math.max(head.compactedEnd, this.#end) } : head;
+  }
+
+  async *#pieces(remote: RemoteLog, from: Offset, { budget }: CompactionStep): AsyncGenerator<Piece> {
+    for await (const entry of remote.extents(from, ({ base }) => Math.max(base, from) < this.#end)) {
+      if (budget.bytes <= 0) return;
+      budget.bytes -= entry.bytes;
+      yield { ...entry, batches: await remote.batches(entry) };
+    }
+  }
+
+  async #enter(remote: RemoteLog, piece: Piece): Promise<void> {
+    const aborted = await this.#abortedIn(remote, piece);
+    for await (const { batch, header } of this.#batches(piece, this.#mappedEnd)) {
+      if (header.baseOffset >= this.#end) break;
+      if (isControl(header) || aborted.has(header)) continue;
+      this.#end = (await enterKeys(this.#ports, this.#map, { batch, header, from: this.#dirtyStart })) ?? this.#end;
+    }
+    this.#mappedEnd = piece.end;
+  }
+
+  async #clean(remote: RemoteLog, piece: Piece, { log, config, nowMs }: CompactionStep): Promise<Piece> {
+    const aborted = await this.#abortedIn(remote, piece);
+    const rules = {
+      map: this.#map,
+      mapEnd: this.#end,
+      guard: this.#guard,
+      nowMs,
+      // Another leader judges the horizon, and this clock may be behind.
+      tombstoneMs: config.compaction.tombstoneMs + Math.max(agesFromMs(piece, nowMs) - nowMs, 0),
+      // A consumer may read a value from the disk, and look for its tombstone here after an eviction.
+      cleanableEnd: Math.max(log.startOffset, log.compactedEnd),
+      // A history must not end in a gap, and an adopting log continues at the stable end.
+      // The followers of a refilled log learn where an epoch begins from its first batch.
+      isNeeded: (header: BatchHeader) =>
+        batchEndOffset(header) >= this.#end ||
+        isProducerReset(header) ||
+        remote.head.epochs.slice(1).some(({ startOffset }) => startOffset === header.baseOffset),
+      isAborted: (header: BatchHeader) => aborted.has(header),
+      isSwept: (marker: BatchHeader) => this.#transactions.isSwept(marker),
+    };
+    const parts: Uint8Array[] = [];
+    let [isChanged, maxTimestamp] = [false, -1];
+    for await (const { batch, header } of this.#batches(piece, remote.head.start)) {
+      // A merge may have joined batches of an earlier step to this extent.
+      const isDue = batchEndOffset(header) > this.#cleanedEnd && header.baseOffset < this.#end;
+      const isFromLeader = header.baseOffset >= this.#dirtyStart;
+      const kept = isDue ? await cleanedBatch(this.#ports, batch, header, { ...rules, isFromLeader }) : batch;
+      isChanged ||= kept !== batch;
+      if (kept === undefined) continue;
+      if (isDue) this.#transactions.keep(header);
+      const keptHeader = kept === batch ? header : parseBatchHeader(kept);
+      if (keptHeader.recordCount > 0) maxTimestamp = Math.max(maxTimestamp, keptHeader.maxTimestamp);
+      parts.push(kept);
+    }
+    this.#cleanedEnd = piece.end;
+    if (!isChanged) return piece;
+    const batches = concatBytes(parts);
+    const first = indexOf(batches).aborted.reduce((min, { firstOffset }) => Math.min(min, firstOffset), Infinity);
+    const abortedFrom = first === Infinity ? undefined : first;
+    return { ...piece, at: undefined, batches, bytes: batches.length, maxTimestamp, abortedFrom };
+  }
+
+  async #abortedIn(remote: RemoteLog, { base, end }: Entry): Promise<AbortedBatches> {
+    return new AbortedBatches(await remote.aborted({ from: base, to: end }));
+  }
+
+  async *#batches({ batches }: Piece, from: Offset): AsyncGenerator<{ batch: Uint8Array; header: BatchHeader }> {
+    let pauseAt = 0;
+    for (const { header, position } of splitBatches(batches)) {
+      if (batchEndOffset(header) <= from) continue;
+      if (position >= pauseAt) {
+        await yieldToIo(this.#ports.timers);
+        pauseAt = position + SLICE_BYTES;
+      }
+      yield { batch: batches.subarray(position, position + header.sizeBytes), header };
+    }
+  }
+}
+
+/** Returns the head with these neighbours in place of their extents. Small ones are joined. */
+async function replaced(remote: RemoteLog, pieces: readonly Piece[], step: CompactionStep): Promise<Head> {
+  const { head, blobs } = remote;
+  if (pieces.every(({ at }) => at !== undefined)) return head;
+  const { base, end } = joined(pieces);
+  const old = await remote.entriesSplitAt([head.start, base, end]);
+  const looseFrom = old[looseIndex(old)]?.base ?? Infinity;
+  const joins = (earlier: Entry, later: Entry): boolean =>
+    earlier.bytes === 0 ||
+    (earlier.bytes + later.bytes < blobs.limits.extentBytes && mayJoin({ earlier, later }, step.config, step.nowMs));
+  const entries = old.filter((entry) => entry.end <= base);
+  for (const group of grouped(pieces, joins)) {
+    const place = joined(group).end > looseFrom ? 'packed' : 'alone';
+    const isSame = group.length === 1 && group[0]?.at !== undefined;
+    entries.push(...(isSame ? group : await writeExtent(step.out, group, place, step.log.startOffset)));
+  }
+  entries.push(...old.filter((entry) => entry.base >= end));
+  const root = await writeRoot(step.out, blobs, { entries, open: (await remote.root()).open });
+  return { ...head, root, bytes: bytesOf(entries) };
+}

@@ -1,0 +1,82 @@
+import { concatBytes, type Offset } from '@moldau/base';
+import { TierPage, TierRoot } from '@moldau/proto';
+import type { BlobWriter } from '../../formats/blob-writer.ts';
+import type { Pointer } from '../../formats/object-key.ts';
+import { asDelta } from '../../formats/second-copy.ts';
+import { type Entry, joined, looseIndex } from '../../formats/tree-entry.ts';
+import type { Blobs } from '../../reads/blob-cache.ts';
+
+/** An extent in memory. It has no pointer if it is new or changed. */
+export interface Piece extends Entry {
+  readonly batches: Uint8Array;
+}
+
+/** Splits neighbours into groups. `joins` gets the group so far as one entry. */
+export function grouped<T extends Entry>(entries: readonly T[], joins: (earlier: Entry, later: T) => boolean): T[][] {
+  const groups: { whole: Entry; readonly members: T[] }[] = [];
+  for (const entry of entries) {
+    const last = groups.at(-1);
+    if (last !== undefined && joins(last.whole, entry)) {
+      last.whole = joined([last.whole, entry]);
+      last.members.push(entry);
+    } else groups.push({ whole: entry, members: [entry] });
+  }
+  return groups.map(({ members }) => members);
+}
+
+/**
+ * Writes the pieces as one extent; none if there are no pieces.
+ *
+ * @param localStart the disks have given up the records below this offset, so a new copy of them is read back
+ */
+export async function writeExtent(
+  out: BlobWriter,
+  pieces: readonly Piece[],
+  place: 'packed' | 'alone',
+  localStart: Offset = 0,
+): Promise<Entry[]> {
+  const [first, second] = pieces;
+  if (first === undefined) return [];
+  const batches = second === undefined ? first.batches : concatBytes(pieces.map((piece) => piece.batches));
+  const at = await out[place]('extent', batches, { isSole: first.base < localStart });
+  return [{ ...joined(pieces.map(({ batches: _, ...entry }) => entry)), at }];
+}
+
+export async function writePage(out: BlobWriter, blobs: Blobs, entries: readonly Entry[]): Promise<Pointer> {
+  const page = TierPage.encode({ entries });
+  const at = await out.twice('page', page, 'alone');
+  blobs.remember(at, page);
+  return at;
+}
+
+/**
+ * Writes the root. A page replaces each full run of entries of one height before the loose extents.
+ *
+ * @param earlier the root from which the entries were taken, if its pack may stay as long as the new one
+ */
+export async function writeRoot(
+  out: BlobWriter,
+  blobs: Blobs,
+  { entries, open }: TierRoot,
+  earlier?: { readonly at: Pointer; readonly root: TierRoot },
+): Promise<Pointer> {
+  const { pageEntries } = blobs.limits;
+  const loose = looseIndex(entries);
+  const paged: Entry[] = [];
+  const isFull = (height: number): boolean =>
+    paged.length >= pageEntries && paged.slice(-pageEntries).every((each) => each.height === height);
+  for (const entry of entries.slice(0, loose)) {
+    paged.push(entry);
+    for (let { height } = entry; isFull(height); height++) {
+      const children = paged.splice(-pageEntries);
+      paged.push({ ...joined(children), at: await writePage(out, blobs, children), height: height + 1 });
+    }
+  }
+  const root = { entries: [...paged, ...entries.slice(loose)], open };
+  const plain = TierRoot.encode(root);
+  const delta = out.hasCopies ? asDelta(root, earlier) : undefined;
+  const at =
+    delta === undefined ? await out.twice('root', plain, 'packed') : { ...(await out.packed('root', plain)), ...delta };
+  blobs.remember(at, plain);
+  return at;
+}

@@ -1,0 +1,112 @@
+import { assert, type Offset, type ProducerId } from '@moldau/base';
+import { abortedBy, EpochHistory } from '@moldau/log';
+import type { TierRoot, TierTransaction } from '@moldau/proto';
+import { batchEndOffset, isControl, isProducerReset, isTransactional, splitBatches } from '@moldau/records';
+import type { Head } from '../../formats/partition-manifest.ts';
+import type { Entry } from '../../formats/tree-entry.ts';
+import type { LocalLog } from './local-batches.ts';
+import type { Piece } from './tree-writing.ts';
+
+/** Leader epochs that a head keeps, so that its size is bounded. */
+const EPOCHS_MAX = 64;
+
+/** Follows the batches after a head's end, and derives their entries and what the next head says about them. */
+export class UploadScan {
+  /** Whether compaction has removed records from the added batches, or between them. */
+  hasGaps = false;
+  readonly #start: Offset;
+  readonly #nowMs: number;
+  /** First offsets, ascending. */
+  readonly #open: Map<ProducerId, Offset>;
+  readonly #epochs = new EpochHistory();
+  #end: Offset;
+  #newestMs: number;
+  #producerIdMax: ProducerId;
+
+  constructor(head: Head, { entries, open }: TierRoot, wallMs: number) {
+    this.#start = head.start;
+    // A leader whose clock is behind must not make records look old to its successor.
+    this.#nowMs = Math.max(wallMs, entries.at(-1)?.newestMs ?? 0);
+    this.#open = new Map(open.map(({ producerId, firstOffset }) => [producerId, firstOffset]));
+    this.#epochs.replaceWith(head.epochs);
+    this.#end = head.end;
+    this.#newestMs = head.newestMs;
+    this.#producerIdMax = head.producerIdMax;
+  }
+
+  get end(): Offset {
+    return this.#end;
+  }
+
+  get open(): TierTransaction[] {
+    return Array.from(this.#open, ([producerId, firstOffset]) => ({ producerId, firstOffset }));
+  }
+
+  get facts(): Pick<Head, 'end' | 'stableEnd' | 'newestMs' | 'epochs' | 'producerIdMax'> {
+    return {
+      end: this.#end,
+      stableEnd: Math.max(this.#start, this.#openFrom),
+      newestMs: this.#newestMs,
+      epochs: this.#epochs.entries.slice(-EPOCHS_MAX),
+      producerIdMax: this.#producerIdMax,
+    };
+  }
+
+  add(batches: Uint8Array): Piece {
+    const piece = { ...this.#nextEntry(), batches, bytes: batches.length, newestMs: 0 };
+    for (const { header, position } of splitBatches(batches)) {
+      const { producerId, baseOffset, maxTimestamp } = header;
+      assert(batchEndOffset(header) > this.#end, 'a batch is uploaded once', { baseOffset, end: this.#end });
+      this.#epochs.note(header.leaderEpoch, baseOffset, this.#end);
+      this.hasGaps ||= batchEndOffset(header) - this.#end > header.recordCount;
+      this.#end = batchEndOffset(header);
+      const timeMs = maxTimestamp < 0 ? this.#nowMs : Math.min(maxTimestamp, this.#nowMs);
+      piece.oldestMs = Math.min(piece.oldestMs, timeMs);
+      piece.newestMs = Math.max(piece.newestMs, timeMs);
+      if (header.recordCount > 0) piece.maxTimestamp = Math.max(piece.maxTimestamp, maxTimestamp);
+      const aborted = abortedBy(batches, header, position);
+      if (aborted !== undefined) piece.abortedFrom = Math.min(piece.abortedFrom ?? Infinity, aborted.firstOffset);
+      this.#producerIdMax = isProducerReset(header) ? -1 : Math.max(this.#producerIdMax, producerId);
+      if (isProducerReset(header)) this.#open.clear();
+      else if (isControl(header)) this.#open.delete(producerId);
+      else if (isTransactional(header) && !this.#open.has(producerId)) this.#open.set(producerId, baseOffset);
+    }
+    this.#newestMs = Math.max(this.#newestMs, piece.newestMs, piece.maxTimestamp);
+    return { ...piece, end: this.#end };
+  }
+
+  /** Returns the entry for the offsets before the start of the log, which no disk has any more. */
+  lose({ startOffset, epochs }: LocalLog): Entry {
+    // The markers of the open transactions may be lost too. Their records must not be read as committed.
+    const abortedFrom = this.#open.size > 0 ? this.#openFrom : undefined;
+    const entry = { ...this.#nextEntry(), end: startOffset, abortedFrom };
+    this.#open.clear();
+    this.#end = startOffset;
+    this.#newestMs = Math.max(this.#newestMs, this.#nowMs);
+    // An epoch that begins at the end says that the one before the end is unknown.
+    if (epochs.latest > this.#epochs.latest) this.#epochs.begin(epochs.latest, startOffset);
+    return entry;
+  }
+
+  /**
+   * Ends the transactions that the log does not know. One whose records were deleted and whose marker was lost would
+   * otherwise hold the stable end for ever.
+   */
+  agreeWith({ startOffset, highWatermark, lastStableOffset }: LocalLog): void {
+    if (highWatermark !== this.#end || lastStableOffset <= startOffset) return;
+    if (lastStableOffset === this.#end) this.#open.clear();
+    // The same producer may have begun another one.
+    for (const [producerId, first] of this.#open) this.#open.set(producerId, Math.max(first, lastStableOffset));
+  }
+
+  get #openFrom(): Offset {
+    return this.#open.values().next().value ?? this.#end;
+  }
+
+  #nextEntry(): Entry {
+    const [base, nowMs] = [this.#end, this.#nowMs];
+    const times = { maxTimestamp: -1, oldestMs: nowMs, newestMs: nowMs, uploadedMs: nowMs };
+    const transactions = { abortedFrom: undefined, openFrom: this.#openFrom };
+    return { at: undefined, height: 0, base, end: base, bytes: 0, ...times, ...transactions };
+  }
+}

@@ -1,0 +1,62 @@
+/** Before a fork or a deletion, the keeper has the leaders upload all that they have. */
+import { type Ports, type RpcHandler, sleep, unaryHandler } from '@moldau/base';
+import { type LeaderEnd, TierUploadsService } from '@moldau/proto';
+import type { Partition } from '../broker-view.ts';
+import type { Closures } from './closures.ts';
+import type { Failures } from './failures.ts';
+import type { LedHead } from './led-manifest.ts';
+import { mismatchOf } from './tiering-problems.ts';
+
+/** Time for which a fork or a deletion waits for the markers of open transactions. */
+const MARKERS_WAIT_MS = 1000;
+const MARKERS_POLL_MS = 20;
+
+interface Uploader {
+  readonly failures: Failures;
+  readonly closures: Closures;
+  all(): readonly LedHead[];
+  /** Has the next round, which begins now if none runs, upload these partitions. */
+  hurry(leds: readonly LedHead[]): void;
+}
+
+export function uploadHandlers({ clock, timers }: Ports, { failures, closures, all, hurry }: Uploader): RpcHandler[] {
+  const ledsOf = (tierIds: readonly string[]): LedHead[] => {
+    const wanted = new Set(tierIds);
+    return all().filter(({ key }) => wanted.has(key.tierId));
+  };
+  return [
+    unaryHandler(TierUploadsService.uploadNow, async ({ tierIds, awaitsMarkers, closureId, closureMs }) => {
+      const [leds, startMs] = [ledsOf(tierIds), clock.nowMs()];
+      if (closureMs > 0) closures.begin(partitionsOf(leds), { id: closureId, ms: closureMs });
+      const logs = leds.map(({ partition: { log } }) => ({ log, end: log.endOffset }));
+      const isUndecided = (): boolean => logs.some(({ log, end }) => log.lastStableOffset < end);
+      while (awaitsMarkers && isUndecided() && clock.nowMs() < startMs + MARKERS_WAIT_MS)
+        await sleep(timers, MARKERS_POLL_MS);
+      hurry(leds.filter((led) => led.isReady && led.uploadEnd > led.head.end));
+      return { ends: leds.filter(({ isCurrent }) => isCurrent).map((led) => endOf(led, failures)) };
+    }),
+    unaryHandler(TierUploadsService.reopen, async ({ tierIds, closureId }) => {
+      closures.cancel(partitionsOf(ledsOf(tierIds)), closureId);
+      return {};
+    }),
+  ];
+}
+
+function partitionsOf(leds: readonly LedHead[]): Partition[] {
+  return leds.map(({ partition }) => partition);
+}
+
+function endOf(led: LedHead, { current }: Failures): LeaderEnd {
+  const { key, leaderEpoch, partition } = led;
+  const { log, config, leader } = partition;
+  const isKnown = led.isAdopting ? led.isOpen : led.isReady && partition.servesAsLeader();
+  // The high watermark of a new leader may be below acknowledged records.
+  const end = config.isCopyDisabled ? led.head.end : log.endOffset;
+  const failure = led.failure ?? current.values().next().value?.error;
+  const usual = leader?.hasMinIsr === false ? 'too few replicas are in sync' : 'its upload takes longer';
+  const obstacle = led.isMismatched ? mismatchOf(led) : (failure?.message ?? usual);
+  // The transactions of a mirror's copy are those of another cluster.
+  const open = config.mirrorState === 'mirroring' ? [] : log.openTransactions;
+  const openProducerIds = open.map(({ producerId }) => producerId);
+  return { ...key, leaderEpoch, end: isKnown ? end : undefined, obstacle, openProducerIds };
+}

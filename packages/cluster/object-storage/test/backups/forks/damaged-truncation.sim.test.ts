@@ -1,0 +1,66 @@
+import { present } from '@moldau/base';
+import { OFFSETS_TOPIC } from '@moldau/coordinators';
+import { topicByName } from '@moldau/metadata';
+import { expect, test } from 'vitest';
+import { objectKey } from '../../../src/formats/object-key.ts';
+import { RestoreWorld } from '../restore/restore-world.ts';
+import { ForkWorld } from './fork-world.ts';
+
+test('damaged roots: a restored topic serves after a minute, and the other groups survive the remedy for one', async () => {
+  const old = await RestoreWorld.original('damaged');
+  await old.settle(old.admin.alterGroupOffsets('h', [{ topic: 't', partition: 0, offset: 9n }]));
+  await old.point();
+  for (const name of ['t', OFFSETS_TOPIC]) {
+    const { heads } = present(old.broker(1).keeper.shards.get(0), 'the keeper').state;
+    const root = present(heads.get(`head/${topicByName(old.image, name)?.tierId}/0`)?.head?.root, 'a root');
+    old.bucket.objects.get(objectKey(root))?.fill(0, root.position, root.position + root.bytes);
+  }
+  old.destroy();
+  const fresh = await RestoreWorld.empty('fresh', { beside: old });
+  await fresh.settle(fresh.request(old));
+  await fresh.run(65_000);
+  fresh.topicId = old.topicId;
+  expect(await fresh.problems()).toEqual(
+    expect.arrayContaining([
+      expect.objectContaining({ kind: 'storage-damaged', cause: expect.stringContaining('offsets 0 to 29') }),
+      expect.objectContaining({ kind: 'storage-adopting', nextStep: expect.stringContaining('off and on') }),
+    ]),
+  );
+  await fresh.write(['new=1']);
+  expect([await fresh.read(), await fresh.read(31)]).toEqual([['damage'], ['new=1']]);
+
+  for (const [setting, value] of [
+    ['remote.log.delete.on.disable', 'true'],
+    ['remote.storage.enable', 'false'],
+    ['remote.storage.enable', 'true'],
+  ] as const)
+    await fresh.settle(fresh.admin.alterConfigs([{ type: 'topic', name: OFFSETS_TOPIC, setting, value }]));
+  const warnings = [expect.stringMatching(/damaged.*: t-0 \(offsets 0 to 29\)/)];
+  expect(await fresh.restored()).toMatchObject({ warnings });
+  await fresh.run(2000);
+  await fresh.restart(1);
+  expect(await fresh.restored()).toMatchObject({ warnings });
+  const offsets = await fresh.settle(Promise.all(['g', 'h'].map((group) => fresh.admin.listGroupOffsets(group))));
+  expect(offsets).toMatchObject([[{ offset: 7n }], []]);
+});
+
+test('damaged roots: the stopped sweep names a deleted topic, and goes on when that expires', async () => {
+  const world = await ForkWorld.tiered('deleted', { 'undelete.retention.ms': '20000' });
+  await world.write(['a=1']);
+  await world.delete('t');
+  const { keeper } = world.broker(world.keeperId);
+  const [kept] = present(keeper.shards.get(0), 'the keeper').state.heads.values();
+  const key = objectKey(present(kept?.head?.root, 'a root'));
+  world.bucket.objects.get(key)?.fill(0);
+  const [{ expiresMs = 0 } = {}] = await world.settle(world.admin.listDeletedTopics());
+  await world.until(() => keeper.problems().length > 1);
+  expect(keeper.problems()).toMatchObject([
+    {
+      cause: expect.stringContaining('partition 0 of the deleted topic t,'),
+      nextStep: expect.stringContaining('wait until the topic expires'),
+    },
+    { kind: 'backup-damaged' },
+  ]);
+  await world.run(expiresMs - world.nowMs + 5000);
+  expect([keeper.problems(), world.objects]).toEqual([[], []]);
+});

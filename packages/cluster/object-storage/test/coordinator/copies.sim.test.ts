@@ -1,0 +1,86 @@
+/** Two worlds with one seed have the same disks, hosts and ids. They take turns at one bucket. */
+import { ControllerService } from '@moldau/proto';
+import { expect, test } from 'vitest';
+import { headOf, KeeperWorld, SAVE_MS } from './coordinator-world.ts';
+
+const SWEEP_MS = 240 * SAVE_MS;
+/** A new keeper deletes nothing for this time. */
+const WAIT_MS = SWEEP_MS / 12;
+
+/** Returns a cluster with one saved head, shortly before its first sweep that could delete that head's root. */
+async function cluster() {
+  const world = await KeeperWorld.opened({ replicas: [1], tuning: { sweepMs: SWEEP_MS } });
+  const head = headOf(await world.upload(10));
+  await world.run(2 * SWEEP_MS - 5 * SAVE_MS);
+  return { world, head };
+}
+
+function handOver(from: KeeperWorld, to: KeeperWorld): void {
+  to.bucket.objects.clear();
+  for (const [key, bytes] of from.bucket.objects) to.bucket.objects.set(key, bytes);
+}
+
+async function runBoth(first: KeeperWorld, second: KeeperWorld, ms: number): Promise<void> {
+  for (let passed = 0; passed < ms; passed += SAVE_MS) {
+    await first.run(SAVE_MS);
+    handOver(first, second);
+    await second.run(SAVE_MS);
+    handOver(second, first);
+  }
+}
+
+function deleteKeys(world: KeeperWorld, part: string): void {
+  for (const key of [...world.bucket.objects.keys()]) if (key.includes(part)) world.bucket.objects.delete(key);
+}
+
+const pinsOf = (world: KeeperWorld) => [...world.bucket.objects.keys()].filter((key) => key.includes('/pins/'));
+
+test('copies: an exact copy that saves first deletes nothing, and the original can take its store back', async () => {
+  const [{ world: original, head }, { world: copy }] = [await cluster(), await cluster()];
+  const { storeId } = original.controller.image;
+  expect(copy.controller.image.storeId).toBe(storeId);
+  await copy.ask(ControllerService.deleteTopics, { names: ['t'], topicIds: [] });
+  await copy.start(1);
+  // The copy's sweep is due, and the original is off for half of the wait.
+  await copy.run(WAIT_MS / 2);
+  handOver(copy, original);
+  await runBoth(original, copy, 2 * WAIT_MS);
+  expect(original.hasRoot(head)).toBe(true);
+  const nextStep = expect.stringContaining(`${storeId}/pins/${storeId}-0000000000-`);
+  expect(original.problems).toMatchObject([{ kind: 'catalog-not-saved', nextStep }]);
+  expect(copy.problems).toMatchObject([{ kind: 'sweep-stopped', nextStep }]);
+
+  deleteKeys(original, '/catalogs/');
+  await original.run(2 * SAVE_MS);
+  deleteKeys(original, `/pins/${storeId}-0000000000-`);
+  await original.run(SWEEP_MS);
+  expect([original.problems, pinsOf(original), original.hasRoot(head)]).toEqual([[], [], true]);
+  await original.destroyKeepers();
+  expect(headOf(await original.openHead()).end).toBe(10);
+});
+
+test('copies: an idle original notices within the wait that its catalog was replaced', async () => {
+  const open = () => KeeperWorld.opened({ replicas: [1], tuning: { sweepMs: SWEEP_MS } });
+  const [original, copy] = [await open(), await open()];
+  await copy.start(1);
+  await copy.upload(10);
+  await copy.run(2 * SAVE_MS);
+  handOver(copy, original);
+  await original.run(WAIT_MS / 2);
+  expect(pinsOf(original)).toHaveLength(2);
+});
+
+test('copies: a keeper that was replaced does not take its successor for another cluster', async () => {
+  const world = await KeeperWorld.opened();
+  await world.upload(10);
+  // The old keeper's saves fail until the new one has saved.
+  const heal = world.bucket.inject({ kind: 'unavailable', client: 'broker-1' });
+  await world.run(3 * SAVE_MS);
+  heal();
+  world.bucket.inject({ kind: 'slow', client: 'broker-1', operation: 'list', delayMs: 3 * SAVE_MS });
+  await world.run(1.5 * SAVE_MS);
+  world.moveKeeper(2);
+  await world.upload(20);
+  await world.run(20 * SAVE_MS);
+  expect([world.problems, pinsOf(world).filter((key) => !key.includes('-end-'))]).toEqual([[], []]);
+});

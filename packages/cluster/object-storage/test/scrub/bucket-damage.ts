@@ -1,0 +1,48 @@
+import { present } from '@moldau/base';
+import { ApiService, type ClusterProblem, DescribeProblemsRequest } from '@moldau/proto';
+import { Bucket } from '../../src/formats/bucket.ts';
+import { TIER_LIMITS_DEFAULT } from '../../src/formats/limits.ts';
+import { objectKey, type Pointer } from '../../src/formats/object-key.ts';
+import type { Head } from '../../src/formats/partition-manifest.ts';
+import type { Entry } from '../../src/formats/tree-entry.ts';
+import { BlobCache } from '../../src/reads/blob-cache.ts';
+import { RemoteLog } from '../../src/reads/remote-log.ts';
+import type { TieredWorld } from '../support/tiered-world.ts';
+
+export function keeperOf(world: TieredWorld) {
+  return present(world.broker(world.keeperId).keeper.shards.get(0), 'the keeper');
+}
+
+/** The keeper's head of partition 0; by default, of the world's topic. */
+export function headOf(world: TieredWorld, tierId = world.led.tierId): Head {
+  return present(keeperOf(world).state.heads.get(`head/${tierId}/0`)?.head, 'a head');
+}
+
+/** Reads the tree with an empty cache. */
+export function remoteOf(world: TieredWorld, head = headOf(world)): RemoteLog {
+  const bucket = new Bucket(world.client, present(world.storageOf(world.client, 99), 'the storage'));
+  return new RemoteLog(new BlobCache(world.client, bucket, TIER_LIMITS_DEFAULT), head);
+}
+
+export function extentsOf(world: TieredWorld, head = headOf(world)): Promise<Entry[]> {
+  const all = async (): Promise<Entry[]> => {
+    const entries: Entry[] = [];
+    for await (const entry of remoteOf(world, head).extents(0)) entries.push(entry);
+    return entries;
+  };
+  return world.settle(all());
+}
+
+/** Flips a bit of the blob. A second call undoes that. */
+export function flip(world: TieredWorld, blob: Pointer | undefined): void {
+  const at = present(blob, 'a blob');
+  const object = present(world.bucket.objects.get(objectKey(at)), 'its object');
+  object[at.position + 30] = (object[at.position + 30] ?? 0) ^ 1;
+}
+
+/** Those of the bucket, the sweep and the backups. */
+export async function bucketProblems(world: TieredWorld): Promise<ClusterProblem[]> {
+  const request = DescribeProblemsRequest.create({});
+  const { problems } = await world.call(ApiService.describeProblems, request, `broker-${world.keeperId}:19100`);
+  return problems.filter(({ kind }) => /^(storage|backup|sweep|scrub|catalog)-/.test(kind));
+}
