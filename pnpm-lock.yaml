@@ -411,13 +411,13 @@ importers:
         version: link:../metadata
       '@moldau/registry-client':
         specifier: workspace:*
-        version: link:../../libraries/registry-client
+        version: link:../../foundation/registry-client
       '@moldau/s3':
         specifier: workspace:*
         version: link:../../foundation/s3
       '@moldau/schemas':
         specifier: workspace:*
-        version: link:../../libraries/schemas
+        version: link:../../foundation/schemas
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
@@ -529,7 +529,7 @@ importers:
         version: link:../../foundation/records
       '@moldau/registry-client':
         specifier: workspace:*
-        version: link:../registry-client
+        version: link:../../foundation/registry-client
     devDependencies:
       '@moldau/bench':
         specifier: workspace:*
@@ -553,23 +553,23 @@ importers:
         specifier: workspace:*
         version: link:../testing
 
-  packages/libraries/registry-client:
+  packages/foundation/registry-client:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
-        version: link:../../foundation/base
+        version: link:../base
       '@moldau/host':
         specifier: workspace:*
-        version: link:../../foundation/host
+        version: link:../host
 
-  packages/libraries/schemas:
+  packages/foundation/schemas:
     dependencies:
       '@bufbuild/protobuf':
         specifier: 'catalog:'
         version: 2.17.0
       '@moldau/base':
         specifier: workspace:*
-        version: link:../../foundation/base
+        version: link:../base
       '@moldau/registry-client':
         specifier: workspace:*
         version: link:../registry-client
@@ -661,10 +661,10 @@ importers:
         version: link:../http
       '@moldau/registry-client':
         specifier: workspace:*
-        version: link:../../libraries/registry-client
+        version: link:../../foundation/registry-client
       '@moldau/schemas':
         specifier: workspace:*
-        version: link:../../libraries/schemas
+        version: link:../../foundation/schemas
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
@@ -740,7 +740,7 @@ importers:
         version: link:../mirror
       '@moldau/registry-client':
         specifier: workspace:*
-        version: link:../../libraries/registry-client
+        version: link:../../foundation/registry-client
       '@moldau/streams':
         specifier: workspace:*
         version: link:../../libraries/streams
@@ -774,7 +774,7 @@ importers:
         version: link:../gateway
       '@moldau/schemas':
         specifier: workspace:*
-        version: link:../../libraries/schemas
+        version: link:../../foundation/schemas
       preact:
         specifier: 'catalog:'
         version: 10.29.8
@@ -789,7 +789,7 @@ importers:
         version: 8.0.0
       '@moldau/admin-plans':
         specifier: workspace:*
-        version: link:../../tools/admin-plans
+        version: link:../../libraries/admin-plans
       '@moldau/base':
         specifier: workspace:*
         version: link:../../foundation/base
@@ -807,10 +807,10 @@ importers:
         version: link:../../foundation/records
       '@moldau/registry-client':
         specifier: workspace:*
-        version: link:../../libraries/registry-client
+        version: link:../../foundation/registry-client
       '@moldau/schemas':
         specifier: workspace:*
-        version: link:../../libraries/schemas
+        version: link:../../foundation/schemas
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
@@ -893,10 +893,10 @@ importers:
         version: link:../http
       '@moldau/registry-client':
         specifier: workspace:*
-        version: link:../../libraries/registry-client
+        version: link:../../foundation/registry-client
       '@moldau/schemas':
         specifier: workspace:*
-        version: link:../../libraries/schemas
+        version: link:../../foundation/schemas
       '@moldau/shapes':
         specifier: workspace:*
         version: link:../../foundation/shapes
@@ -911,14 +911,14 @@ importers:
         specifier: workspace:*
         version: link:../../libraries/testing
 
-  packages/tools/admin-plans:
+  packages/libraries/admin-plans:
     dependencies:
       '@moldau/base':
         specifier: workspace:*
         version: link:../../foundation/base
       '@moldau/client':
         specifier: workspace:*
-        version: link:../../libraries/client
+        version: link:../client
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../../cluster/metadata
@@ -930,7 +930,7 @@ importers:
     dependencies:
       '@moldau/admin-plans':
         specifier: workspace:*
-        version: link:../admin-plans
+        version: link:../../libraries/admin-plans
       '@moldau/base':
         specifier: workspace:*
         version: link:../../foundation/base
@@ -984,10 +984,10 @@ importers:
         version: link:../../services/registry
       '@moldau/registry-client':
         specifier: workspace:*
-        version: link:../../libraries/registry-client
+        version: link:../../foundation/registry-client
       '@moldau/schemas':
         specifier: workspace:*
-        version: link:../../libraries/schemas
+        version: link:../../foundation/schemas
       '@moldau/server':
         specifier: workspace:*
         version: link:../../cluster/server
@@ -1293,13 +1293,13 @@ importers:
         version: link:../packages/services/registry
       '@moldau/registry-client':
         specifier: workspace:*
-        version: link:../packages/libraries/registry-client
+        version: link:../packages/foundation/registry-client
       '@moldau/s3':
         specifier: workspace:*
         version: link:../packages/foundation/s3
       '@moldau/schemas':
         specifier: workspace:*
-        version: link:../packages/libraries/schemas
+        version: link:../packages/foundation/schemas
       '@moldau/server':
         specifier: workspace:*
         version: link:../packages/cluster/server
