@@ -37,7 +37,9 @@ const { hasChecks, projects, simulation } = tier;
 const vitestArguments = isWhole ? projects.map((project) => `--project=${project}`) : selection;
 const parts: Tally[] = [];
 if (hasChecks) parts.push(await countPart('the checks', async () => countChecks(await runChecks())));
+const stopDownloads = !stopped && isWhole && projects.includes('process') ? startDownloads() : undefined;
 if (!stopped) parts.push(await countPart('the tests', () => runTests(vitestArguments)));
+stopDownloads?.();
 if (!stopped && isWhole && simulation) parts.push(await countPart('the simulation', () => runSeeds(simulation)));
 if (stopped) parts.push({ passed: 0, failed: 1, failures: ['the run was stopped'] });
 const { lines, hasPassed } = verdict(parts, isCi && isWhole ? ALLOWED_SKIPS : undefined);
@@ -50,6 +52,20 @@ function countChecks(results: readonly CheckResult[]): Tally {
     passed: results.length - bad.length,
     failed: bad.length,
     failures: bad.map(({ name, output }) => `check ${name}: ${output.trimEnd().split('\n').at(-1)}`),
+  };
+}
+
+/** Starts the downloads in a process group of their own. Returns a function that ends those that still run. */
+function startDownloads(): () => void {
+  const program = path.join(root, 'test-e2e/downloads.ts');
+  const child = spawn(process.execPath, [program], {
+    cwd: root,
+    stdio: ['ignore', 'inherit', 'inherit'],
+    detached: true,
+  });
+  return () => {
+    const { pid, exitCode, signalCode } = child;
+    if (pid !== undefined && exitCode === null && signalCode === null) process.kill(-pid, 'SIGTERM');
   };
 }
 

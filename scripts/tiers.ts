@@ -22,7 +22,7 @@ export const SYSTEM_PACKAGES_FLAG = '--install-system-packages';
 /** Returns the text that tells the user what the projects `process` and `kubernetes` install. */
 export function installNotice(mayInstallSystemPackages: boolean): string {
   const system = 'docker.io and iproute2 of Debian, if they are missing and this is root';
-  return `The tests download what they need into node_modules/.cache and dist/versions, once:
+  return `The tests download what they need once, into ~/.cache/moldau/downloads or TEST_DOWNLOADS_DIR:
   npm          Kafka clients, package managers, bundlers, Jest, Bun, Deno, versions of Node,
                the dependencies of three old versions of Moldau
   PyPI         Kafka clients, pyarrow, fastavro, kubernetes-validate

@@ -28,7 +28,7 @@ beforeAll(async () => {
     missing = npm.missing;
     return;
   }
-  const folder = path.join(npm.folder, 'node_modules/kafkajs');
+  const folder = path.join(npm.folder, '../node_modules/kafkajs');
   const { main } = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'));
   kafkajs = (await import(pathToFileURL(path.join(folder, main)).href)).default;
 }, 180_000);

@@ -6,9 +6,17 @@ import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { cached } from './support/installed.ts';
+import { required } from './support/installed.ts';
 import { IS_NIGHTLY } from './support/tier.ts';
 import { type Options, Running, run } from './support/user-program.ts';
+import {
+  INSTALLERS,
+  type Installer,
+  installInstaller,
+  installUserTools,
+  nodes,
+  runTool,
+} from './support/user-tools.ts';
 
 /*
  * Moldau as its users install it: into an empty folder, from packed files or from git, with npm and with pnpm. Its
@@ -20,32 +28,9 @@ const PROGRAMS = fileURLToPath(new URL('install', import.meta.url));
 /** Programs for bundlers, Jest, Bun and Deno. */
 const RUNTIME_PROGRAMS = fileURLToPath(new URL('runtimes', import.meta.url));
 const TSC = path.join(ROOT, 'node_modules/typescript/bin/tsc');
-/** The version with which the checkout installs its dependencies. */
-const PNPM = /PNPM_VERSION = '(.+)'/.exec(readFileSync(path.join(ROOT, 'scripts/bootstrap.mjs'), 'utf8'))?.[1];
 const INSTALL_TIMEOUT_MS = 300_000;
 const RUN_TIMEOUT_MS = 120_000;
 
-/** The package of each installer, its command, and the flags that it needs for a git address. */
-const INSTALLERS = {
-  'npm 10': { spec: 'npm@10.9.11', command: ['npm', 'install', '--no-audit', '--no-fund'], git: [] },
-  'npm 11': { spec: 'npm@11.21.3', command: ['npm', 'install', '--no-audit', '--no-fund'], git: [] },
-  'npm 12': { spec: 'npm@12.2.3', command: ['npm', 'install', '--no-audit', '--no-fund'], git: ['--allow-git=all'] },
-  pnpm: { spec: `pnpm@${PNPM}`, command: ['pnpm', 'add'], git: ['--allow-build=moldau@ADDRESS#COMMIT'] },
-} as const;
-type Installer = keyof typeof INSTALLERS;
-/** The Nodes that install, and the oldest ones for clients, for a cluster and for a Connect worker. 24 is this one. */
-const NODES = { '20': '20.20.2', '22': '22.24.0', '22.12': '22.12.0', '22.15': '22.15.0', '22.16': '22.16.0' } as const;
-const NODE_PACKAGE = `node-${process.platform}-${process.arch}`;
-const BUN = `@oven/bun-${process.platform}-${process.arch === 'arm64' ? 'aarch64' : 'x64'}`;
-const DENO = `@deno/${process.platform}-${process.arch}${process.platform === 'linux' ? '-glibc' : ''}`;
-/** The package of each tool, and its command below node_modules. */
-const TOOLS = {
-  esbuild: { spec: 'esbuild@0.28.2', command: '.bin/esbuild' },
-  vite: { spec: 'vite@8.3.8', command: '.bin/vite' },
-  jest: { spec: 'jest@30.5.2', command: '.bin/jest' },
-  bun: { spec: `${BUN}@1.5.0`, command: `${BUN}/bin/bun` },
-  deno: { spec: `${DENO}@2.9.6`, command: `${DENO}/deno` },
-} as const;
 /** Prefix of the libraries in programs. */
 const WAYS = { packed: '@moldau/', git: 'moldau/' } as const;
 type Way = keyof typeof WAYS;
@@ -86,15 +71,6 @@ const COMMAND = path.join('node_modules', '.bin', 'moldau');
 const scratch = mkdtempSync(path.join(tmpdir(), 'moldau-install-'));
 /** The `moldau` commands of all installations share the pinned Node that the first one fetches. */
 const SHARED_CACHE = { XDG_CACHE_HOME: path.join(scratch, 'cache') };
-/** Folders with a `node` binary. */
-const nodes: Record<keyof typeof NODES | '24', string> = {
-  '20': nodeFolder('20'),
-  '22': nodeFolder('22'),
-  '22.12': nodeFolder('22.12'),
-  '22.15': nodeFolder('22.15'),
-  '22.16': nodeFolder('22.16'),
-  '24': path.dirname(process.execPath),
-};
 /** Sources of each way to install. */
 const sources: Record<Way, readonly string[]> = { packed: [], git: [] };
 let commit = '';
@@ -102,16 +78,11 @@ let commit = '';
 beforeAll(async () => {
   const packages = path.join(scratch, 'packages');
   mkdirSync(packages);
-  const cells = [...Object.values(SAMPLE), ...(IS_NIGHTLY ? OTHER_CELLS : [])];
-  const specs = new Set([
-    ...Object.values(NODES).map((version) => `${NODE_PACKAGE}@${version}`),
-    ...cells.map(({ installer }) => INSTALLERS[installer].spec),
-    ...Object.values(TOOLS).map(({ spec }) => spec),
-  ]);
-  await Promise.all([
+  const [tools] = await Promise.all([
+    installUserTools(),
     run(process.execPath, [path.join(ROOT, 'scripts/pack.ts'), packages]),
-    ...[...specs].map(download),
   ]);
+  for (const tool of tools) required(tool);
   sources.packed = readdirSync(packages).map((file) => path.join(packages, file));
 
   // The current state of the checkout, committed or not.
@@ -354,7 +325,7 @@ async function install({ installer, way, node }: Cell, folder: string, more: rea
   writeFileSync(path.join(folder, 'package.json'), '{}');
   const { spec, command, git } = INSTALLERS[installer];
   const [program, ...args] = command;
-  const options = { cwd: folder, node: nodes[node], installer: path.join(modulesOf(spec), '.bin') };
+  const options = { cwd: folder, node: nodes[node], installer: required(await installInstaller(installer)) };
   expect(await run(program, ['--version'], options)).toBe(`${spec.split('@')[1]}\n`);
   const flags = git.map((flag) => flag.replace('ADDRESS#COMMIT', `${sources.git}#${commit}`));
   await run(program, [...args, ...(way === 'git' ? flags : []), ...sources[way], ...more], options);
@@ -375,28 +346,6 @@ async function probe({ way, node }: Cell, cwd: string): Promise<void> {
   const said = run('node', ['--input-type=module', '--eval', program], options);
   if (node === '20') await expect(said).rejects.toThrow('needs Node 22.15 or newer, and this is 20.20.2');
   else expect(await said).toMatch(/^offset 0n$/m);
-}
-
-function nodeFolder(name: keyof typeof NODES): string {
-  return path.join(modulesOf(`${NODE_PACKAGE}@${NODES[name]}`), NODE_PACKAGE, 'bin');
-}
-
-/** Runs a tool on the pinned Node. */
-function runTool(name: keyof typeof TOOLS, args: readonly string[], options: Options): Promise<string> {
-  const { spec, command } = TOOLS[name];
-  return run(path.join(modulesOf(spec), command), args, { node: nodes['24'], ...options });
-}
-
-/** Returns the node_modules with one package of the registry, which {@link download} fills. */
-function modulesOf(spec: string): string {
-  return path.join(ROOT, 'node_modules/.cache/install', spec, 'node_modules');
-}
-
-/** Later runs use the package again. */
-async function download(spec: string): Promise<void> {
-  await cached(path.dirname(modulesOf(spec)), async (folder) => {
-    await run('npm', ['install', '--no-audit', '--no-fund', '--prefix', folder, spec], { cwd: folder });
-  });
 }
 
 /** Copies programs into an installation, with the imports of its way. */

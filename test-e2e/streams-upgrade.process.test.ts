@@ -1,4 +1,4 @@
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
@@ -6,6 +6,7 @@ import { createClient } from '@moldau/client';
 import { int64, string, topic, windowed } from '@moldau/streams';
 import { startCluster } from '@moldau/testing';
 import { expect, onTestFinished, test } from 'vitest';
+import { required, withPrograms } from './support/installed.ts';
 import { installOld, LEVEL_9_COMMIT } from './support/old-version.ts';
 import { until } from './support/until.ts';
 import { Running } from './support/user-program.ts';
@@ -19,8 +20,9 @@ test('streams: old and new instances share an application, and each window is em
   const old = await installOld(LEVEL_9_COMMIT);
   if (old.missing !== undefined) return context.skip(`commit ${LEVEL_9_COMMIT} cannot be installed: ${old.missing}`);
   // There the same program imports the old packages.
-  const oldProgram = path.join(old.folder, 'test-e2e/upgraded-instance.ts');
-  copyFileSync(NEW_PROGRAM, oldProgram);
+  const oldTests = { folder: path.join(old.folder, 'test-e2e') };
+  const copied = required(await withPrograms(oldTests, { 'instance.ts': readFileSync(NEW_PROGRAM, 'utf8') }));
+  const oldProgram = path.join(copied, 'instance.ts');
   const data = mkdtempSync(path.join(tmpdir(), 'moldau-streams-upgrade-'));
   onTestFinished(() => rmSync(data, { recursive: true }));
   const cluster = await startCluster({ topics: [ORDERS, TOTALS] });

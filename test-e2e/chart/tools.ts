@@ -2,13 +2,11 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { fileURLToPath } from 'node:url';
-import { ensureInstalled } from '@moldau/harness';
+import { downloadFolder, ensureInstalled } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
 import { installConda } from '../support/conda.ts';
 import { cached, type Installed, step } from '../support/installed.ts';
 
-const CACHE = fileURLToPath(new URL('../../node_modules/.cache/chart', import.meta.url));
 const HELM_VERSION = '4.2.0';
 const VALIDATE_VERSION = '1.37.0';
 
@@ -45,7 +43,7 @@ export async function findHelm(): Promise<Program> {
 
 /** The package contains the schemas of Kubernetes, so it needs no cluster. */
 export async function findKubernetesValidate(): Promise<Program> {
-  const found = await cached(path.join(CACHE, `kubernetes-validate-${VALIDATE_VERSION}`), async (folder) => {
+  const found = await cached(downloadFolder('kubernetes-validate', [VALIDATE_VERSION]), async (folder) => {
     await step('python3', ['-m', 'venv', folder]);
     const wanted = ['--quiet', '--only-binary', ':all:', `kubernetes-validate==${VALIDATE_VERSION}`];
     await step(path.join(folder, 'bin/python'), ['-m', 'pip', 'install', ...wanted]);

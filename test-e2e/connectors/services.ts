@@ -1,4 +1,4 @@
-/** Installs and starts the servers that the connectors for services are tested with. */
+/** Starts the servers that the connectors for services are tested with. */
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -7,39 +7,17 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { fileURLToPath } from 'node:url';
 import { inspect } from 'node:util';
-import { SEAWEED } from '@moldau/bench';
 import { initAuthority } from '@moldau/cli/authority';
 import type { DriverOptions } from '@moldau/connect';
 import { killOnExit } from '@moldau/harness';
 import { findFreePorts } from '@moldau/local-cluster';
 import { afterAll } from 'vitest';
-import { installConda } from '../support/conda.ts';
-import { unpackDebian } from '../support/debian.ts';
-import { cached, type Installed, step } from '../support/installed.ts';
 import { until } from '../support/until.ts';
-
-const CACHE = fileURLToPath(new URL('../../node_modules/.cache/services', import.meta.url));
-/** Readers of Parquet and Avro that share no code with the writers. */
-const PYPI = ['pyarrow==27.0.0', 'fastavro==1.12.1', 'cramjam==2.11.0'];
+import { installServices } from './install.ts';
 
 export const { debian, python, seaweed } = await installServices();
 export const certificates: Certificates = await makeCertificates();
-
-async function installServices(): Promise<Record<'debian' | 'python' | 'seaweed', Installed>> {
-  const [debian, python, seaweed] = await Promise.all([
-    cached(path.join(CACHE, 'debian'), (folder) =>
-      unpackDebian(folder, ['mosquitto', 'mosquitto-clients', 'redis-server', 'redis-tools']),
-    ),
-    cached(path.join(CACHE, 'readers'), async (folder) => {
-      await step('python3', ['-m', 'venv', folder]);
-      await step(path.join(folder, 'bin/pip'), ['install', '-q', '--no-compile', '--only-binary', ':all:', ...PYPI]);
-    }),
-    installConda(SEAWEED.name, SEAWEED.packages),
-  ]);
-  return { debian, python, seaweed };
-}
 
 /** Returns the environment of a program that was unpacked with its libraries. */
 export function debianEnv(folder: string): Record<string, string> {

@@ -1,16 +1,12 @@
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { fileURLToPath } from 'node:url';
 import { type Browser, chromium } from 'playwright-core';
-import { unpackDebian } from '../support/debian.ts';
-import { cached, type Installed, step } from '../support/installed.ts';
+import { installDebian } from '../support/debian.ts';
+import { type Installed, step } from '../support/installed.ts';
 
-const CACHE = fileURLToPath(new URL('../../node_modules/.cache/chromium', import.meta.url));
 const PACKAGES = ['chromium-headless-shell', 'chromium-common', 'fonts-inter', 'fonts-dejavu-core'];
 const PROGRAM = 'usr/lib/chromium/chromium-headless-shell';
-/** A bare machine downloads more than 100 MB in one step. No timeout of a test runs meanwhile. */
-const INSTALL_STEP_MS = 600_000;
 
 export const PHONE = { width: 390, height: 844 } as const;
 export const DESKTOP = { width: 1360, height: 850 } as const;
@@ -20,8 +16,7 @@ export const DESKTOP = { width: 1360, height: 850 } as const;
  * page has the same layout on every machine.
  */
 export function installChromium(): Promise<Installed> {
-  return cached(CACHE, async (folder) => {
-    await unpackDebian(folder, PACKAGES, INSTALL_STEP_MS);
+  return installDebian('chromium', PACKAGES, async (folder) => {
     const fonts = '<dir prefix="relative">usr/share/fonts</dir>';
     const cache = `<cachedir>${path.join(folder, 'font-cache')}</cachedir>`;
     writeFileSync(path.join(folder, 'fonts.conf'), `<fontconfig>${fonts}${cache}</fontconfig>`);

@@ -1,22 +1,19 @@
-import { createHash } from 'node:crypto';
-import { copyFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { ensureJars, KAFKA_VERSION } from '@moldau/harness';
+import { downloadFolder, ensureJars, KAFKA_VERSION } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
-import { unpackDebian } from '../support/debian.ts';
-import { cached, type Installed, STEP_TIMEOUT_MS, StepError, step } from '../support/installed.ts';
+import { installDebian } from '../support/debian.ts';
+import { cached, type Installed, programsIn, step, withPrograms } from '../support/installed.ts';
 import type { Command } from './client-process.ts';
 
 /*
- * Installs third-party clients, each from its own registry with its ordinary tool, into a cache that git ignores. A
+ * Installs third-party clients, each from its own registry with its ordinary tool, into the cache of downloads. A
  * client that cannot be installed is reported with the reason, and is not a failure: a machine need not have Python or
  * Debian's tools.
  */
 
-const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const CACHE = path.join(ROOT, 'node_modules/.cache/interop');
 /** The programs that drive the clients. */
 export const PROGRAMS: string = fileURLToPath(new URL('clients', import.meta.url));
 
@@ -56,29 +53,27 @@ export interface InstalledClients {
 export async function installClients(): Promise<InstalledClients> {
   const [python, npm, debian, java] = await Promise.all([
     installPythonClients(),
-    cached(folderOf('npm', NPM), installNpm),
+    installNpmClients(),
     installKcat(),
     installJava(),
   ]);
-  // These programs import the clients by name, so they must be in the folder with the installed packages.
-  if (npm.missing === undefined) {
-    for (const file of readdirSync(PROGRAMS).filter((name) => name.endsWith('.mjs'))) {
-      copyFileSync(path.join(PROGRAMS, file), path.join(npm.folder, file));
-    }
-  }
   return { python, npm, debian, java };
 }
 
 export function installPythonClients(): Promise<Installed> {
-  return cached(folderOf('python', PYPI), installPython);
+  return cached(downloadFolder('python', PYPI), installPython);
 }
 
 export function installKcat(): Promise<Installed> {
-  return cached(folderOf('debian', DEBIAN), installDebian);
+  return installDebian('kcat', DEBIAN, async (folder) => {
+    const kcat = kcatIn(folder);
+    await step(kcat.program, ['-V'], kcat.env);
+  });
 }
 
-export function folderOf(kind: string, packages: readonly string[]): string {
-  return path.join(CACHE, `${kind}-${createHash('sha256').update(packages.join(' ')).digest('hex').slice(0, 12)}`);
+/** Returns a folder with our programs, whose parent has the `node_modules` with the clients. */
+async function installNpmClients(): Promise<Installed> {
+  return await withPrograms(await cached(downloadFolder('npm', NPM), installNpm), programsIn(PROGRAMS, '.mjs'));
 }
 
 /** `modules` must import. */
@@ -107,12 +102,6 @@ async function installNpm(folder: string): Promise<void> {
   await step(process.execPath, [file]);
 }
 
-async function installDebian(folder: string): Promise<void> {
-  await unpackDebian(folder, DEBIAN);
-  const kcat = kcatIn(folder);
-  await step(kcat.program, ['-V'], kcat.env);
-}
-
 export function installJava(): Promise<Installed> {
   return installJars({ name: 'kafka-tools', packages: MAVEN }, PROGRAMS);
 }
@@ -122,19 +111,22 @@ export function installKafkaStreams(): Promise<Installed> {
   return installJars({ name: 'kafka-streams', packages: MAVEN_STREAMS }, programs);
 }
 
-/** Installs the jars and compiles our programs, each time, because they may have changed. */
+/** Installs the jars, and compiles our programs once for each content. */
 export async function installJars(
   wanted: { name: string; packages: readonly string[] },
   programs: string,
 ): Promise<Installed> {
   try {
-    const jars = await ensureJars({ ...wanted, signal: AbortSignal.timeout(STEP_TIMEOUT_MS) });
-    const folder = path.resolve(path.dirname(jars), '..');
-    const sources = readdirSync(programs).flatMap((name) => (name.endsWith('.java') ? path.join(programs, name) : []));
-    await step('javac', ['-cp', jars, '-d', path.join(folder, 'classes'), ...sources]);
-    return { folder };
+    const jars = path.dirname(await ensureJars({ ...wanted, signal: new AbortController().signal }));
+    const sources = programsIn(programs, '.java');
+    return await withPrograms({ folder: path.dirname(jars) }, sources, async (folder) => {
+      symlinkSync(jars, path.join(folder, 'jars'));
+      const files = Object.keys(sources).map((name) => path.join(folder, name));
+      const quick = '-J-XX:TieredStopAtLevel=1';
+      await step('javac', [quick, '-cp', path.join(jars, '*'), '-d', path.join(folder, 'classes'), ...files]);
+    });
   } catch (error) {
-    if (!(error instanceof DevError || error instanceof StepError)) throw error;
+    if (!(error instanceof DevError)) throw error;
     return { missing: error.message };
   }
 }

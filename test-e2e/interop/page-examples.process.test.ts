@@ -1,9 +1,9 @@
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { execPath } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Installed } from '../support/installed.ts';
+import { type Installed, withPrograms } from '../support/installed.ts';
 import { START_TIMEOUT_MS, until } from '../support/until.ts';
 import { ClientProcess, type Command } from './client-process.ts';
 import { installClients, kcatIn, pythonIn } from './install.ts';
@@ -76,8 +76,8 @@ describe('kafka-clients.md', () => {
   });
 
   test('JavaScript: produces, and consumes in a group', async (context) => {
-    const file = path.join(folderOf(context, installed.npm), 'example.mjs');
-    writeFileSync(file, block('js'));
+    const example = await withPrograms(installed.npm, { 'example.mjs': block('js') });
+    const file = path.join(folderOf(context, example), 'example.mjs');
     await says({ program: execPath, first: [file], env: {} }, ['dobrý den']);
   });
 });

@@ -88,7 +88,7 @@ export class CommandProcess {
     argv: readonly string[],
     options: { readonly detached?: boolean; readonly file?: string; readonly stdout?: number } = {},
   ) {
-    const file = path.join(ROOT, options.file ?? 'packages/tools/cli/src/main.ts');
+    const file = path.resolve(ROOT, options.file ?? 'packages/tools/cli/src/main.ts');
     this.child = spawn(process.execPath, [file, ...argv], {
       stdio: ['pipe', options.stdout ?? 'pipe', 'pipe'],
       detached: options.detached ?? false,

@@ -17,7 +17,6 @@ import {
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { fileURLToPath } from 'node:url';
 import { configOf, RetriableError } from '@moldau/connect';
 import { killOnExit } from '@moldau/harness';
 import { findFreePorts } from '@moldau/local-cluster';
@@ -25,11 +24,10 @@ import { CONNECTION_FIELDS, openDatabase } from '../../packages/services/connect
 import type { Cell, Database } from '../../packages/services/connectors/src/sql/database.ts';
 import { SET_TEXT_FORMS } from '../../packages/services/connectors/src/sql/drivers/postgres.ts';
 import { installConda } from './conda.ts';
-import { unpackDebian } from './debian.ts';
-import { cached, type Installed } from './installed.ts';
+import { installDebian } from './debian.ts';
+import type { Installed } from './installed.ts';
 import { until } from './until.ts';
 
-const CACHE = fileURLToPath(new URL('../../node_modules/.cache', import.meta.url));
 export const USER = 'moldau';
 export const PASSWORD = 'se cret';
 /** The servers refuse to run as root. */
@@ -40,7 +38,7 @@ const UNUSED = /\/(doc|man|locale|bitcode|libLLVM[^/]*|libz3[^/]*|include)$/;
 /** Returns the folder that has `usr/lib/postgresql`. */
 export async function installPostgres(): Promise<Installed> {
   if (postgresPrograms('/') !== undefined) return { folder: '/' };
-  return cached(path.join(CACHE, 'postgresql'), (folder) => unpackDebian(folder, ['?name("^postgresql-[0-9]+$")']));
+  return installDebian('postgresql', ['?name("^postgresql-[0-9]+$")']);
 }
 
 /** Returns the folder that has `bin/initdb`. */
@@ -50,12 +48,12 @@ export function installPostgres18(): Promise<Installed> {
 
 /** Returns the folder that has `usr/sbin/pgbouncer`. */
 export function installPgBouncer(): Promise<Installed> {
-  return cached(path.join(CACHE, 'pgbouncer'), (folder) => unpackDebian(folder, ['pgbouncer']));
+  return installDebian('pgbouncer', ['pgbouncer']);
 }
 
 /** Returns the folder that has `usr/sbin/mariadbd`. */
 export function installMariadb(): Promise<Installed> {
-  return cached(path.join(CACHE, 'mariadb'), (folder) => unpackDebian(folder, ['mariadb-server-core']));
+  return installDebian('mariadb', ['mariadb-server-core']);
 }
 
 /** Opens a connection with the settings of the SQL connectors. Its session has times in ISO 8601 and UTC. */

@@ -1,34 +1,52 @@
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { withLock } from '@moldau/harness';
+import { downloadFolder, fillOnce } from '@moldau/harness';
 
-/** Timeout of one step of one tool. All installs run at the same time, so this also limits the total wait. */
+/** Timeout of one step of one tool. */
 export const STEP_TIMEOUT_MS = 150_000;
 const WORDS_KEPT = 300;
 
 /** A folder with the installed packages, or the reason why there is none. */
 export type Installed = { readonly folder: string; readonly missing?: never } | { readonly missing: string };
 
-/** Fills the folder unless that has been completed before. Test files that run at the same time take turns. */
-export function cached(folder: string, install: (folder: string) => Promise<void>): Promise<Installed> {
-  return withLock(`${folder}.lock`, () => fill(folder, install));
-}
-
-async function fill(folder: string, install: (folder: string) => Promise<void>): Promise<Installed> {
-  const complete = path.join(folder, '.complete');
-  if (existsSync(complete)) return { folder };
-  rmSync(folder, { recursive: true, force: true });
-  mkdirSync(folder, { recursive: true });
+/** Fills the folder, usually a `downloadFolder`, unless that has been completed before. Callers take turns. */
+export async function cached(folder: string, install: (folder: string) => Promise<void>): Promise<Installed> {
   try {
-    await install(folder);
+    await fillOnce(folder, () => install(folder));
+    return { folder };
   } catch (error) {
     if (!(error instanceof StepError)) throw error;
+    process.stderr.write(`cannot install ${folder}: ${error.message}\n`);
     return { missing: error.message };
   }
-  writeFileSync(complete, '');
-  return { folder };
+}
+
+/**
+ * Returns a new folder inside an installed one, with programs that import its packages. Each content has a folder of its
+ * own, because other checkouts share the cache.
+ *
+ * @param programs texts by the names of their files
+ * @param build runs once, after the files have been written
+ */
+export async function withPrograms(
+  installed: Installed,
+  programs: Readonly<Record<string, string>>,
+  build?: (folder: string) => Promise<void>,
+): Promise<Installed> {
+  if (installed.missing !== undefined) return installed;
+  const name = path.basename(downloadFolder('programs', Object.entries(programs).flat()));
+  return await cached(path.join(installed.folder, name), async (folder) => {
+    for (const [file, text] of Object.entries(programs)) writeFileSync(path.join(folder, file), text);
+    await build?.(folder);
+  });
+}
+
+/** Returns the texts of the folder's files with this ending, by their names. */
+export function programsIn(folder: string, ending: string): Record<string, string> {
+  const names = readdirSync(folder).filter((name) => name.endsWith(ending));
+  return Object.fromEntries(names.map((name) => [name, readFileSync(path.join(folder, name), 'utf8')]));
 }
 
 /** Returns the folder. @throws StepError if there is none */

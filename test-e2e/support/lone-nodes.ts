@@ -15,7 +15,7 @@ export class LoneNodes {
   /**
    * Runs `moldau server --config FILE` with a file that has these properties.
    *
-   * @param checkout another version of this project, relative to this one
+   * @param checkout the folder of another version of this project
    */
   start(
     name: string,

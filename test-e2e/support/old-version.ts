@@ -2,6 +2,7 @@ import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
+import { downloadFolder } from '@moldau/harness';
 import { cached, type Installed, step } from './installed.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -21,14 +22,14 @@ export function commandIn(checkout: string): string {
   );
 }
 
-/** Relative to the checkout. Not in node_modules, where Node runs no TypeScript. */
+/** Returns the folder of an old version. It must not be below a node_modules, where Node runs no TypeScript. */
 export function folderOf(commit: string): string {
-  return path.join('dist/versions', commit);
+  return downloadFolder(`moldau-${commit}`, []);
 }
 
 /** Installs an old version with its own bootstrap, which uses the package manager's cache. */
 export function installOld(commit: string = OLD_COMMIT): Promise<Installed> {
-  return cached(path.join(ROOT, folderOf(commit)), async (folder) => {
+  return cached(folderOf(commit), async (folder) => {
     await extractCommit(commit, folder);
     await step(process.execPath, [path.join(folder, 'scripts/bootstrap.mjs'), 'moldau', '--help']);
   });

@@ -4,10 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { unpackDebian } from './debian.ts';
-import { cached, type Installed, STEP_TIMEOUT_MS, step } from './installed.ts';
-
-const CACHE = fileURLToPath(new URL('../../node_modules/.cache/promtool', import.meta.url));
+import { installDebian } from './debian.ts';
+import { type Installed, STEP_TIMEOUT_MS, step } from './installed.ts';
 
 /** The alert rules and the dashboard. */
 export const MONITORING: string = fileURLToPath(new URL('../../deploy/chart/monitoring', import.meta.url));
@@ -17,11 +15,10 @@ export async function installPromtool(): Promise<Installed> {
   const folders = (process.env['PATH'] ?? '').split(path.delimiter);
   const found = folders.find((folder) => existsSync(path.join(folder, 'promtool')));
   if (found !== undefined) return { folder: found };
-  const installed = await cached(CACHE, async (folder) => {
-    // The tool has its own package only in newer releases. A pattern that matches nothing is not an error.
-    await unpackDebian(folder, ['?or(?exact-name(prometheus),?exact-name(promtool))']);
-    await step(path.join(folder, 'usr/bin/promtool'), ['--version']);
-  });
+  // The tool has its own package only in newer releases. A pattern that matches nothing is not an error.
+  const installed = await installDebian('promtool', ['?or(?exact-name(prometheus),?exact-name(promtool))'], (folder) =>
+    step(path.join(folder, 'usr/bin/promtool'), ['--version']),
+  );
   return installed.missing === undefined ? { folder: path.join(installed.folder, 'usr/bin') } : installed;
 }
 

@@ -1,9 +1,10 @@
-import { copyFileSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { cached, type Installed, step } from '../../support/installed.ts';
+import { downloadFolder } from '@moldau/harness';
+import { cached, type Installed, programsIn, step, withPrograms } from '../../support/installed.ts';
 import type { Command } from '../client-process.ts';
-import { folderOf, installFromNpm, installJars, installPython, javaIn, pythonIn } from '../install.ts';
+import { installFromNpm, installJars, installPython, javaIn, pythonIn } from '../install.ts';
 
 const PROGRAMS = import.meta.dirname;
 const PYPI = ['confluent-kafka[avro,json,protobuf]==2.16.1'];
@@ -20,9 +21,9 @@ export type ClientName = 'confluent-js' | 'kafkajs' | 'confluent-python' | 'conf
 /** Returns the command of each client's program, or the reason why it could not be installed. */
 export async function installRegistryClients(): Promise<Record<ClientName, Command | string>> {
   const [confluent, kafkajs, python, java] = await Promise.all([
-    cached(folderOf('npm', [CONFLUENT_JS]), installConfluentJs),
-    cached(folderOf('npm', [KAFKAJS]), (folder) => installFromNpm(folder, [KAFKAJS])),
-    cached(folderOf('python', PYPI), (folder) => installPython(folder, PYPI, PYTHON_MODULES.join())),
+    cached(downloadFolder('npm', [CONFLUENT_JS]), installConfluentJs).then(withOurPrograms),
+    cached(downloadFolder('npm', [KAFKAJS]), (folder) => installFromNpm(folder, [KAFKAJS])).then(withOurPrograms),
+    cached(downloadFolder('python', PYPI), (folder) => installPython(folder, PYPI, PYTHON_MODULES.join())),
     installJars({ name: 'registry-client', packages: MAVEN }, PROGRAMS),
   ]);
   const commandOf = (installed: Installed, command: (folder: string) => Command): Command | string =>
@@ -52,8 +53,10 @@ async function installConfluentJs(folder: string): Promise<void> {
   );
 }
 
-/** A program imports its client from the folder in which it is. */
+function withOurPrograms(installed: Installed): Promise<Installed> {
+  return withPrograms(installed, programsIn(PROGRAMS, '.mjs'));
+}
+
 function nodeIn(folder: string, file: string): Command {
-  copyFileSync(path.join(PROGRAMS, file), path.join(folder, file));
   return { program: process.execPath, first: [path.join(folder, file)], env: {} };
 }

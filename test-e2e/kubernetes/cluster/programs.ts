@@ -2,10 +2,9 @@ import { mkdirSync, symlinkSync } from 'node:fs';
 import { machine } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { folderOf } from '../../interop/install.ts';
 import { installConda } from '../../support/conda.ts';
-import { unpackDebian } from '../../support/debian.ts';
-import { cached, required } from '../../support/installed.ts';
+import { debianFolder, installDebian } from '../../support/debian.ts';
+import { required } from '../../support/installed.ts';
 
 const CONDA = [
   ...['server', 'node', 'client'].map((part) => `kubernetes-${part}=1.34.3`),
@@ -24,14 +23,14 @@ const DEBIAN = [
   'procps',
   'curl',
 ];
-const UNPACKED = folderOf('kubernetes', DEBIAN);
+const UNPACKED = debianFolder('kubernetes', DEBIAN);
 export const CNI_PLUGINS: string = path.join(UNPACKED, 'usr/lib/cni');
 
 /** Downloads the programs of a cluster, once. Returns the variables with which they run. @throws StepError */
 export async function installPrograms(): Promise<Record<string, string>> {
   const [conda] = await Promise.all([
     installConda('kubernetes', CONDA).then(required),
-    cached(UNPACKED, unpack).then(required),
+    installDebian('kubernetes', DEBIAN, linkIptables).then(required),
   ]);
   const unpacked = (...folders: string[]): string[] => folders.map((folder) => path.join(UNPACKED, folder));
   const libraries = `lib/${machine()}-linux-gnu`;
@@ -43,9 +42,8 @@ export async function installPrograms(): Promise<Record<string, string>> {
   };
 }
 
-async function unpack(folder: string): Promise<void> {
-  await unpackDebian(folder, DEBIAN);
-  // An installation would make these links. The legacy variant needs less of the kernel.
+/** Makes the links that an installation would make. The legacy variant needs less of the kernel. */
+async function linkIptables(folder: string): Promise<void> {
   mkdirSync(path.join(folder, 'bin'), { recursive: true });
   for (const name of ['iptables', 'ip6tables'].flatMap((tool) => [tool, `${tool}-save`, `${tool}-restore`])) {
     symlinkSync('../usr/sbin/xtables-legacy-multi', path.join(folder, 'bin', name));

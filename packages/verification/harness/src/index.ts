@@ -1,4 +1,5 @@
 export { activeController, ensureTopic, type PartitionFacts, partitionsOf } from './cluster-facts.ts';
+export { DOWNLOADS, downloadFolder, fillOnce } from './download-cache.ts';
 export { ensureConda, ensureInstalled, ensureJars, KAFKA_VERSION } from './installed.ts';
 export { killOnExit } from './kill-on-exit.ts';
 export { withLock } from './lock.ts';

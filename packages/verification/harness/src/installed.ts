@@ -1,17 +1,15 @@
-import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { DevError } from '@moldau/local-cluster';
+import { DOWNLOADS, downloadFolder, fillOnce } from './download-cache.ts';
 import { withLock } from './lock.ts';
 import { runTool } from './tool.ts';
 
 /*
- * Third-party programs. Each is installed from its own registry with its usual tool, at an exact version, into a cache
- * that git ignores.
+ * Third-party programs. Each is installed from its own registry with its usual tool, at an exact version, into the
+ * cache of downloads.
  */
 
-/** Cache in the project in which the command runs. */
-const CACHE = path.resolve('node_modules/.cache/programs');
 /** Version of all Kafka packages. */
 export const KAFKA_VERSION = '4.4.0';
 /** Long, because compiling Go modules takes minutes on a busy machine. */
@@ -40,30 +38,19 @@ export async function ensureInstalled(
   { name, packages, signal }: Installation,
   install: (folder: string, step: InstallStep) => Promise<void>,
 ): Promise<string> {
-  const hash = createHash('sha256').update(packages.join(' ')).digest('hex').slice(0, 12);
-  const folder = path.join(CACHE, `${name}-${hash}`);
-  const complete = path.join(folder, '.complete');
-  if (existsSync(complete)) return folder;
-  // One lock for all programs, because two runs of Maven would also write to the same repository.
-  await withLock(
-    path.join(CACHE, 'lock'),
-    async () => {
-      if (existsSync(complete)) return;
-      rmSync(folder, { recursive: true, force: true });
-      mkdirSync(folder, { recursive: true });
-      try {
-        await install(folder, async (program, argv, env = {}) => {
-          process.stderr.write(`installing: ${program} ${argv.join(' ')}\n`);
-          await runTool({ program, argv, directory: folder, env, deadlineMs: INSTALL_DEADLINE_MS, signal });
-        });
-      } catch (error) {
-        if (!(error instanceof DevError)) throw error;
-        throw new DevError(`installation failed: ${error.message}`);
-      }
-      writeFileSync(complete, '');
-    },
-    signal,
-  );
+  const folder = downloadFolder(name, packages);
+  const step: InstallStep = async (program, argv, env = {}) => {
+    process.stderr.write(`installing: ${program} ${argv.join(' ')}\n`);
+    const run = () => runTool({ program, argv, directory: folder, env, deadlineMs: INSTALL_DEADLINE_MS, signal });
+    // Runs of one tool take turns, because they write to the same cache, such as Maven's repository.
+    await withLock(path.join(DOWNLOADS, `${path.basename(program)}.lock`), run, signal);
+  };
+  try {
+    await fillOnce(folder, () => install(folder, step), signal);
+  } catch (error) {
+    if (!(error instanceof DevError)) throw error;
+    throw new DevError(`installation failed: ${error.message}`);
+  }
   return folder;
 }
 

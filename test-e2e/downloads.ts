@@ -1,0 +1,41 @@
+/**
+ * Downloads what `npm run test:e2e` needs. That command runs this program beside its first tests, so that
+ * later ones need not wait for the network. Each test still asks for what it needs, and reports a download that fails.
+ */
+import process from 'node:process';
+import { findHelm, findKubernetesValidate } from './chart/tools.ts';
+import { installServices } from './connectors/install.ts';
+import { installChromium } from './console/chromium.ts';
+import { installClients, installKafkaStreams } from './interop/install.ts';
+import { installRegistryClients } from './interop/registry/install.ts';
+import { installMariadb, installPgBouncer, installPostgres, installPostgres18 } from './support/databases.ts';
+import { installOld, LEVEL_9_COMMIT, LEVEL_16_COMMIT, OLD_COMMIT } from './support/old-version.ts';
+import { installPromtool } from './support/promtool.ts';
+import { installUserTools } from './support/user-tools.ts';
+
+/** Roughly in the order in which the tests need them. */
+const waiting: (() => Promise<unknown>)[] = [
+  installPostgres,
+  installPostgres18,
+  installMariadb,
+  installPgBouncer,
+  installServices,
+  installUserTools,
+  installClients,
+  installChromium,
+  ...[LEVEL_16_COMMIT, LEVEL_9_COMMIT, OLD_COMMIT].map((commit) => () => installOld(commit)),
+  findHelm,
+  findKubernetesValidate,
+  installPromtool,
+  installKafkaStreams,
+  installRegistryClients,
+];
+/** Unpacking needs the processor. With more at once, the steps of a busy machine would reach their timeouts. */
+const AT_ONCE = 2;
+
+await Promise.all(
+  Array.from({ length: AT_ONCE }, async () => {
+    for (let install = waiting.shift(); install !== undefined; install = waiting.shift()) await install();
+  }),
+);
+process.stdout.write(`the downloads have ended after ${process.uptime().toFixed(0)} s\n`);
