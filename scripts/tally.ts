@@ -1,4 +1,5 @@
 import type { AllowedSkip } from './allowed-skips.ts';
+import type { FileTime } from './times.ts';
 
 /** Result of one part of the run. */
 export interface Tally {
@@ -7,6 +8,7 @@ export interface Tally {
   /** Failed tests with their reasons, for the end of the output. Of a long run often only that is kept. */
   readonly failures: readonly string[];
   readonly skips?: readonly Skip[];
+  readonly fileTimes?: readonly FileTime[] | undefined;
 }
 
 interface Skip {
@@ -33,6 +35,7 @@ export async function countPart(what: string, run: () => Promise<Tally>): Promis
 export interface Report {
   readonly testResults: readonly FileResult[];
   readonly unhandledErrors?: readonly string[];
+  readonly fileTimes?: readonly FileTime[];
 }
 
 export interface FileResult {
@@ -69,7 +72,7 @@ export function countTests(report: unknown, exitCode: number): Tally {
       .filter(({ status }) => status === 'skipped')
       .map(({ fullName, note = '' }) => ({ file: name, test: fullName, note })),
   );
-  return { passed, failed: failures.length, failures, skips };
+  return { passed, failed: failures.length, failures, skips, fileTimes: isReport(report) ? report.fileTimes : [] };
 }
 
 /**

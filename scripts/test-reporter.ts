@@ -5,6 +5,7 @@
 import { writeFileSync } from 'node:fs';
 import type { Reporter, SerializedError, TestModule, Vitest } from 'vitest/node';
 import type { FileResult, Report } from './tally.ts';
+import type { FileTime } from './times.ts';
 
 // biome-ignore lint/style/noDefaultExport: Vitest loads a reporter as the default export
 export default class TestReporter implements Reporter {
@@ -16,7 +17,11 @@ export default class TestReporter implements Reporter {
   }
 
   onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]): void {
-    const report: Report = { testResults: modules.map(resultOf), unhandledErrors: unhandled.map(textOf) };
+    const report: Report = {
+      testResults: modules.map(resultOf),
+      unhandledErrors: unhandled.map(textOf),
+      fileTimes: modules.map(timeOf),
+    };
     writeFileSync(this.#file, JSON.stringify(report));
   }
 }
@@ -32,6 +37,15 @@ function resultOf(module: TestModule): FileResult {
       const note = result.state === 'skipped' ? result.note : undefined;
       return { status: result.state, fullName: test.fullName, note, failureMessages: result.errors?.map(textOf) ?? [] };
     }),
+  };
+}
+
+function timeOf(module: TestModule): FileTime {
+  const { setupDuration, collectDuration, duration } = module.diagnostic();
+  return {
+    file: module.relativeModuleId,
+    project: module.project.name,
+    ms: setupDuration + collectDuration + duration,
   };
 }
 

@@ -1,7 +1,8 @@
 /**
  * Runs one tier of tests: `node scripts/test.ts TIER [ARGUMENTS]`. Arguments go to Vitest and select among the tests of
  * all tiers (`npm test -- --project unit packages/cluster/raft`). The last line is `N passed, N failed, N skipped`: the
- * tests by Vitest's results, plus one for each check and each seed. The lines before it list the skips and failures.
+ * tests by Vitest's results, plus one for each check and each seed. The lines before it list the times, the
+ * skips and the failures.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -12,6 +13,7 @@ import { ALLOWED_SKIPS } from './allowed-skips.ts';
 import { type CheckResult, root, runChecks } from './check.ts';
 import { countClosingLine, countPart, countTests, type Tally, verdict } from './tally.ts';
 import { installNotice, SYSTEM_PACKAGES_FLAG, TIERS } from './tiers.ts';
+import { type PartTime, startTiming, timeLines } from './times.ts';
 
 /** After a stop signal the running part is stopped and no other one starts. The result line is still printed. */
 let stopped = false;
@@ -36,15 +38,23 @@ if (name !== 'quick') process.stdout.write(installNotice(mayInstall));
 const { hasChecks, projects, simulation } = tier;
 const vitestArguments = isWhole ? projects.map((project) => `--project=${project}`) : selection;
 const parts: Tally[] = [];
-if (hasChecks) parts.push(await countPart('the checks', async () => countChecks(await runChecks())));
+const times: PartTime[] = [];
+if (hasChecks) await runPart('the checks', async () => countChecks(await runChecks()));
 const stopDownloads = !stopped && isWhole && projects.includes('process') ? startDownloads() : undefined;
-if (!stopped) parts.push(await countPart('the tests', () => runTests(vitestArguments)));
+if (!stopped) await runPart('the tests', () => runTests(vitestArguments));
 stopDownloads?.();
-if (!stopped && isWhole && simulation) parts.push(await countPart('the simulation', () => runSeeds(simulation)));
+if (!stopped && isWhole && simulation) await runPart('the simulation', () => runSeeds(simulation));
 if (stopped) parts.push({ passed: 0, failed: 1, failures: ['the run was stopped'] });
 const { lines, hasPassed } = verdict(parts, isCi && isWhole ? ALLOWED_SKIPS : undefined);
-process.stdout.write(`${lines.join('\n')}\n`);
+const fileTimes = parts.flatMap((part) => part.fileTimes ?? []);
+process.stdout.write(`${[...timeLines(times, fileTimes), ...lines].join('\n')}\n`);
 process.exitCode = hasPassed ? 0 : 1;
+
+async function runPart(what: string, run: () => Promise<Tally>): Promise<void> {
+  const stopTiming = startTiming(what);
+  parts.push(await countPart(what, run));
+  times.push(stopTiming());
+}
 
 function countChecks(results: readonly CheckResult[]): Tally {
   const bad = results.filter((check) => !check.passed);

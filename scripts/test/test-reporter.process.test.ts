@@ -7,7 +7,7 @@ import { root } from '../check.ts';
 import { countTests } from '../tally.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
-test('test reporter: each failure has its reason', () => {
+test('test reporter: each failure has its reason, and each file its time', () => {
   using tree = new MadeUpTree({
     'a.test.js':
       "test('good', () => {}); test('left', (t) => t.skip('why')); test('bad', () => { throw Error('in test'); });",
@@ -19,8 +19,11 @@ test('test reporter: each failure has its reason', () => {
   const options = ['--globals', `--reporter=${path.join(root, 'scripts/test-reporter.ts')}`, `--outputFile=${report}`];
   const vitest = path.join(root, 'node_modules/vitest/vitest.mjs');
   const { status } = spawnSync(process.execPath, [vitest, 'run', ...options], { cwd: tree.root });
-  const { passed, failures, skips } = countTests(JSON.parse(readFileSync(report, 'utf8')), status ?? 1);
+  const { passed, failures, skips, fileTimes } = countTests(JSON.parse(readFileSync(report, 'utf8')), status ?? 1);
   expect(passed).toBe(2);
+  // A file that cannot be loaded has no time.
+  const timed = fileTimes?.filter(({ ms }) => ms > 0).map(({ file }) => file);
+  expect(timed?.sort()).toEqual(['a.test.js', 'b.test.js', 'd.test.js']);
   expect(skips).toContainEqual(expect.objectContaining({ test: 'left', note: 'why' }));
   expect(failures.map((failure) => /Error: in (\w+)/.exec(failure)?.[1]).sort()).toEqual([
     'file',
