@@ -1,11 +1,17 @@
-import { mkdtemp, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { partitionKey } from '@moldau/client';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { RealCluster } from './real-cluster.ts';
 import { Collector, jsonOf } from './run-command.ts';
+
+async function folderOfTest(): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'moldau-seek-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  return folder;
+}
 
 /** `orders` with 3 and 1 records, and two empty groups with committed offsets: `idle` and `busy`. */
 async function withGroups(): Promise<RealCluster> {
@@ -147,7 +153,7 @@ describe('group seek', () => {
 
   test('--to-file: a malformed line is rejected before any offset changes', async () => {
     const cluster = await withGroups();
-    const directory = await mkdtemp(join(tmpdir(), 'moldau-seek-'));
+    const directory = await folderOfTest();
     const good = join(directory, 'good');
     await writeFile(good, '# where it was\norders 0 2\n\norders,1,0\n');
     expect((await cluster.run(['group', 'seek', 'idle', '--to-file', good, '-y'])).code).toBe(0);
@@ -169,7 +175,7 @@ describe('group seek', () => {
     ['a spreadsheet, in UTF-16', '\ufefftopic;partition;offset\r\n"orders";0;2;\r\n;;\r\norders;1;0\r\n'],
   ])('--to-file: reads %s', async (_, text) => {
     const cluster = await withGroups();
-    const file = join(await mkdtemp(join(tmpdir(), 'moldau-seek-')), 'places');
+    const file = join(await folderOfTest(), 'places');
     await writeFile(file, text, text.startsWith('\ufeff') ? 'utf16le' : 'utf8');
     expect(await cluster.run(['group', 'seek', 'idle', '--to-file', file, '-y'])).toMatchObject({ code: 0 });
     expect(await offsetsOf(cluster, 'idle')).toEqual({ 'orders/0': 2, 'orders/1': 0 });
@@ -183,7 +189,7 @@ describe('group seek', () => {
   ])('--to-file: a file with %s is rejected', async (_, text, ...messages) => {
     const cluster = await withGroups();
     const before = await offsetsOf(cluster, 'idle');
-    const file = join(await mkdtemp(join(tmpdir(), 'moldau-seek-')), 'places');
+    const file = join(await folderOfTest(), 'places');
     await writeFile(file, text);
     const { code, err } = await cluster.run(['group', 'seek', 'idle', '--to-file', file, '-y']);
     expect(code).toBe(2);

@@ -1,7 +1,7 @@
-import { mkdir, mkdtemp, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { bootstrapAddresses } from '../src/connection/bootstrap.ts';
 import { translateKafkaOptions } from '../src/input/kafka-words.ts';
 import type { CliIo } from '../src/io.ts';
@@ -36,6 +36,7 @@ describe('console tools of Kafka', () => {
 
 test('bootstrap: the Kafka listener of a local broker becomes its gRPC address; other addresses stay', async () => {
   const directory = await mkdtemp(join(tmpdir(), 'moldau-cli-'));
+  onTestFinished(() => rm(directory, { recursive: true }));
   const node = join(directory, '.moldau', 'broker-1');
   await mkdir(node, { recursive: true });
   const info = {
