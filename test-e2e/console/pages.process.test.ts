@@ -3,6 +3,7 @@ import { streams, topic } from '@moldau/streams';
 import { startCluster } from '@moldau/testing';
 import { describe, expect, test } from 'vitest';
 import { moldau } from '../support/command.ts';
+import { IS_NIGHTLY } from '../support/tier.ts';
 import { until } from '../support/until.ts';
 import { accessibilityFaults, browserOfFile, overflowOnPhone } from './browser.ts';
 import { PHONE } from './chromium.ts';
@@ -92,6 +93,9 @@ const PAGES: readonly (readonly [address: string, text: string, ...buttons: stri
   ['/nothing', 'no page at this address'],
 ];
 
+/** A check of accessibility takes about a second. So every third page gets one, and all pages at night. */
+const ACCESSIBILITY_STRIDE = IS_NIGHTLY ? 1 : 3;
+
 describe('console pages', () => {
   test('each is accessible in both themes, fits a phone, and shows odd names as text', {
     timeout: 600_000,
@@ -99,12 +103,12 @@ describe('console pages', () => {
     const page = await open(context, site.url);
     await using stack = new AsyncDisposableStack();
     await plantOddNames(stack);
-    for (const [address, text, ...buttons] of PAGES) {
+    for (const [index, [address, text, ...buttons]] of PAGES.entries()) {
       await visit(page, '/menu');
       await shown(page, 'No such page');
       await visit(page, address);
       await shown(page, text);
-      expect.soft(await accessibilityFaults(page), address).toEqual([]);
+      if (index % ACCESSIBILITY_STRIDE === 0) expect.soft(await accessibilityFaults(page), address).toEqual([]);
       expect.soft(await overflowOnPhone(page), address).toBe(0);
       expect(await page.locator('#planted').count(), address).toBe(0);
       expect(await page.locator('body').textContent(), address).not.toContain('\u202e');

@@ -1,16 +1,20 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { env } from 'node:process';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 
 /** The run takes half a minute on an idle machine. On a busy one, each node starts more slowly. */
 const TIMEOUT_MS = 300_000;
 
-test.each([
+const MODES: readonly (readonly [string, readonly string[]])[] = [
   ['follower, leader and controller killed', []],
-  ['the same, restarted by the supervisor', ['--supervised']],
   ['all brokers killed at once', ['--all-at-once']],
-])(
+  ['follower, leader and controller killed, and restarted by the supervisor', ['--supervised']],
+];
+
+// The last mode differs from the first one only in who restarts a node.
+test.each(env['TEST_TIER'] === 'nightly' ? MODES : MODES.slice(0, -1))(
   'failover: no acknowledged record is lost with %s',
   async (_, options) => {
     const file = fileURLToPath(new URL('../src/failover/main.ts', import.meta.url));

@@ -8,13 +8,13 @@ import { runJobs } from '../../src/command/pool.ts';
 const folder = mkdtempSync(path.join(tmpdir(), 'moldau-pool-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** Exits at seed 1, loops forever at seed 2, and answers all other seeds. */
+/** Exits at seed 1, blocks forever at seed 2, and answers all other seeds. */
 const entry = path.join(folder, 'worker.mjs');
 writeFileSync(
   entry,
   `process.on('message', (job) => {
   if (job.seed === 1) process.exit(7);
-  if (job.seed === 2) for (;;);
+  if (job.seed === 2) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
   process.send({ job, durationMs: 0, result: { seed: job.seed } });
 });
 process.on('disconnect', () => process.exit(0));
