@@ -18,7 +18,6 @@ const SMOKE = ['command-line', 'killed-cluster', 'page-programs'].map((name) => 
 /** Tests of real processes that check a rate or a short deadline. */
 const TIMED = [
   'packages/foundation/host/test/grpc/rpc',
-  'packages/verification/chaos/test/failover',
   'test-e2e/hostile-bytes',
   'test-e2e/interop/client-quotas',
   'test-e2e/overload/overload',
@@ -27,12 +26,23 @@ const TIMED = [
 /** One file at a time, after all others: a loaded machine would make their deadlines meaningless. */
 const ALONE = { fileParallelism: false, sequence: { groupOrder: 1 } };
 
-/** Vitest starts large files first. These files are small and take minutes, so the run would end with one busy core. */
-const LONG = /\/(containers|chaos|services|databases)\.process\.test\.ts$/;
+/** The files that take longest. Vitest starts large files first, so the run could end with one of these alone. */
+const LONG = [
+  'containers.process',
+  'install.process',
+  'rolling-upgrade.process',
+  'kafka-clients.process',
+  'databases.process',
+  'services.process',
+  'chaos.process',
+  'catching-tests.slow',
+  'planted/seeds.slow',
+  'copied-disks.slow',
+].map((name) => `/${name}.test.ts`);
 
 class LongFilesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const rank = ({ moduleId }: TestSpecification): number => (LONG.test(moduleId) ? 0 : 1);
+    const rank = ({ moduleId }: TestSpecification): number => (LONG.some((end) => moduleId.endsWith(end)) ? 0 : 1);
     return (await super.sort(files)).sort((a, b) => rank(a) - rank(b));
   }
 }
@@ -40,6 +50,9 @@ class LongFilesFirst extends BaseSequencer {
 const REAL_PROCESSES = {
   setupFiles,
   globalSetup: 'scripts/test-setup.mjs',
+  // Each file loads the product anew. Node does that itself, with its compile cache, in half of Vite's time.
+  // Only the console's pages need Vite, for their JSX.
+  server: { deps: { external: [/\/packages\/[^/]+\/(?!console-ui\/)[^/]+\/src\//] } },
   // The commands that tests start must not find the profiles or the cluster of the person who runs the tests.
   env: {
     MOLDAU_CONFIG_DIR: path.join(import.meta.dirname, 'node_modules/.cache/no-profiles'),
@@ -73,7 +86,7 @@ export default defineConfig({
       },
       { test: { ...IN_PROCESS, name: 'sim', include: testFiles('.sim') } },
       { test: { ...IN_PROCESS, name: 'slow', include: testFiles('.slow') } },
-      { test: { ...REAL_PROCESSES, ...ALONE, name: 'smoke', include: SMOKE } },
+      { test: { ...REAL_PROCESSES, name: 'smoke', include: SMOKE } },
       {
         test: {
           ...REAL_PROCESSES,

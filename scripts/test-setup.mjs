@@ -3,6 +3,7 @@ import process from 'node:process';
 import { ensureBuilt } from './bootstrap.mjs';
 import { BUILDS } from './builds.mjs';
 
-export function setup() {
-  return ensureBuilt(BUILDS.pages, () => process.execPath);
+export async function setup() {
+  await ensureBuilt(BUILDS.pages, () => process.execPath);
+  if (process.env.TEST_BUILT === 'true') await ensureBuilt(BUILDS.lib, () => process.execPath);
 }

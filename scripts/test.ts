@@ -6,7 +6,7 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { constants, tmpdir } from 'node:os';
+import { availableParallelism, constants, tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { ALLOWED_SKIPS } from './allowed-skips.ts';
@@ -33,10 +33,14 @@ const isWhole = selection.length === 0;
 const isCi = process.env['CI'] === 'true';
 const mayInstall = isCi || given.includes(SYSTEM_PACKAGES_FLAG);
 Object.assign(process.env, { TEST_TIER: name, TEST_SYSTEM_PACKAGES: String(mayInstall) });
+// See test-e2e/support/programs.ts.
+if (isWhole && tier.projects.includes('process')) process.env['TEST_BUILT'] ??= 'true';
 if (name !== 'quick') process.stdout.write(installNotice(mayInstall));
 
-const { hasChecks, projects, simulation } = tier;
-const vitestArguments = isWhole ? projects.map((project) => `--project=${project}`) : selection;
+const { hasChecks, projects, filesPerCore = 1, simulation } = tier;
+const vitestArguments = isWhole
+  ? [`--maxWorkers=${filesPerCore * availableParallelism()}`, ...projects.map((project) => `--project=${project}`)]
+  : selection;
 const parts: Tally[] = [];
 const times: PartTime[] = [];
 if (hasChecks) await runPart('the checks', async () => countChecks(await runChecks()));

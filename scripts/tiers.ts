@@ -2,6 +2,8 @@
 export interface Tier {
   readonly hasChecks: boolean;
   readonly projects: readonly string[];
+  /** Test files that run at the same time for each core, in a run of the whole tier. Default 1. */
+  readonly filesPerCore?: number;
   /** Arguments of the simulator, if the tier runs it after the tests. */
   readonly simulation?: readonly string[];
 }
@@ -11,7 +13,8 @@ const E2E = ['slow', 'process', 'timed'];
 
 export const TIERS: Readonly<Record<string, Tier>> = {
   quick: { hasChecks: true, projects: QUICK },
-  e2e: { hasChecks: false, projects: E2E, simulation: ['--ci'] },
+  // Tests of real processes wait for about half of their time.
+  e2e: { hasChecks: false, projects: E2E, filesPerCore: 2, simulation: ['--ci'] },
   kubernetes: { hasChecks: false, projects: ['kubernetes'] },
   nightly: { hasChecks: true, projects: [...QUICK, ...E2E, 'kubernetes'], simulation: ['--nightly'] },
 };

@@ -5,6 +5,7 @@ import { PassThrough, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { type CliIo, run } from '@moldau/cli';
 import { createClient } from '@moldau/client';
+import { COMMAND_FILE } from './programs.ts';
 import { until } from './until.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -88,7 +89,7 @@ export class CommandProcess {
     argv: readonly string[],
     options: { readonly detached?: boolean; readonly file?: string; readonly stdout?: number } = {},
   ) {
-    const file = path.resolve(ROOT, options.file ?? 'packages/tools/cli/src/main.ts');
+    const file = path.resolve(ROOT, options.file ?? COMMAND_FILE);
     this.child = spawn(process.execPath, [file, ...argv], {
       stdio: ['pipe', options.stdout ?? 'pipe', 'pipe'],
       detached: options.detached ?? false,

@@ -2,7 +2,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { initAuthority, lockedNodeSettings } from '@moldau/cli/authority';
-import { findFreePorts, HOST, LocalCluster, type LocalClusterOptions } from '@moldau/local-cluster';
+import { HOST, LocalCluster, type LocalClusterOptions } from '@moldau/local-cluster';
+import { freePort } from './ports.ts';
+import { NODE_FILE } from './programs.ts';
 
 /** Real processes with the settings of `moldau security init`. The super user is the certificate of `admin`. */
 export interface LockedCluster {
@@ -28,13 +30,14 @@ export async function startLockedCluster(
   const directory = path.join(data, 'security');
   await initAuthority({ directory, users });
   // One range for all ports, so that they differ: first those for SSL, then the usual ones.
-  const ports = await findFreePorts(4 * brokers + 2 * controllers);
-  const sslBootstrap = ports.splice(0, brokers).map((port) => `${HOST}:${port}`);
+  const first = await freePort(4 * brokers + 2 * controllers);
+  const sslBootstrap = Array.from({ length: brokers }, (_, index) => `${HOST}:${first + index}`);
   const local = await LocalCluster.start({
     data,
     brokers,
     controllers,
-    port: ports[0],
+    port: first + brokers,
+    entryFile: NODE_FILE,
     restart: false,
     settings: new Map([...lockedNodeSettings(path.join(directory, 'nodes/localhost')), ...settings]),
     settingsOf: ({ role, id, grpcPort, kafkaPort }) => {

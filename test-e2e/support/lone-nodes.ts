@@ -1,11 +1,12 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { findFreePorts } from '@moldau/local-cluster';
 import { type NodeInfo, readNodeInfo } from '@moldau/server';
 import { CommandProcess } from './command.ts';
 import { commandIn } from './old-version.ts';
 import { until } from './until.ts';
+
+export { freePort } from './ports.ts';
 
 /** Runs single nodes in one temporary directory. `close` ends all processes and deletes the directory. */
 export class LoneNodes {
@@ -55,16 +56,6 @@ export class LoneNodes {
     for (const command of this.#commands.splice(0)) await command.kill();
     rmSync(this.root, { recursive: true, maxRetries: 20, retryDelay: 100 });
   }
-}
-
-/**
- * Returns the first of `count` consecutive free ports. The voters of a quorum must be configured before it starts, so
- * the system cannot choose their ports.
- */
-export async function freePort(count = 1): Promise<number> {
-  const [first] = await findFreePorts(count);
-  if (first === undefined) throw new Error('count must be at least 1');
-  return first;
 }
 
 /** Properties of a node that is broker and controller and forms a cluster by itself. */

@@ -4,6 +4,8 @@ import path from 'node:path';
 import { type Client, createClient, type PartitionDescription, string } from '@moldau/client';
 import { HOST, LocalCluster, type LocalClusterOptions } from '@moldau/local-cluster';
 import { type Envelope, envelopeOf, moldau, type Said } from './command.ts';
+import { freePort } from './ports.ts';
+import { NODE_FILE } from './programs.ts';
 import { until } from './until.ts';
 
 /** A cluster of real processes on free ports, with a client. */
@@ -20,11 +22,13 @@ export class TestCluster {
 
   static async start(options: Partial<LocalClusterOptions> = {}): Promise<TestCluster> {
     const data = mkdtempSync(path.join(tmpdir(), 'moldau-e2e-'));
+    const { brokers = 1, controllers = 1 } = options;
     const local = await LocalCluster.start({
       data,
-      brokers: 1,
-      controllers: 1,
-      port: 0,
+      brokers,
+      controllers,
+      port: await freePort(3 * brokers + 2 * controllers),
+      entryFile: NODE_FILE,
       restart: false,
       ...options,
     });

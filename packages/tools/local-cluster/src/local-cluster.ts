@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { exponentialBackoffMs } from '@moldau/base';
-import { readNodeInfo } from '@moldau/server';
+import { readNodeInfo, SERVER_ENTRY_FILE } from '@moldau/server';
 import {
   type ClusterIdentity,
   type ClusterOptions,
@@ -35,6 +35,8 @@ export interface LocalClusterOptions extends ClusterOptions {
   readonly settingsOf?: (node: NodePlan, plan: readonly NodePlan[]) => ReadonlyMap<string, string>;
   /** Arguments for Node, before the server's own, for example `--import FILE`. */
   readonly nodeArguments?: readonly string[];
+  /** The file that each node runs, for example that of a build. Default: the server of this installation. */
+  readonly entryFile?: string;
 }
 
 /** Long enough for the cluster to notice that the node is gone. */
@@ -118,14 +120,14 @@ export class LocalCluster {
     if (node.pid !== undefined) throw new DevError(`${node.plan.name} is already running (pid ${node.pid})`);
     this.#cancelRestart(node.plan.name);
     this.#startedAtMs.set(node.plan.name, performance.now());
-    const { settings = [], settingsOf, nodeArguments = [] } = this.#options;
+    const { settings = [], settingsOf, nodeArguments = [], entryFile = SERVER_ENTRY_FILE } = this.#options;
     node.start(
       nodeProperties(node.plan, {
         identity: this.identity,
         plan: this.plan,
         settings: new Map([...settings, ...(settingsOf?.(node.plan, this.plan) ?? [])]),
       }),
-      nodeArguments,
+      [...nodeArguments, entryFile],
     );
   }
 

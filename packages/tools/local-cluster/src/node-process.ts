@@ -3,7 +3,6 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { assert } from '@moldau/base';
-import { SERVER_ENTRY_FILE } from '@moldau/server';
 import type { NodePlan } from './cluster-plan.ts';
 import { NodeLog } from './node-log.ts';
 
@@ -64,8 +63,12 @@ export class NodeProcess {
     return this.#log?.tail ?? '';
   }
 
-  /** Starts the node with this configuration, which is saved in its directory. */
-  start(properties: string, nodeArguments: readonly string[]): void {
+  /**
+   * Starts the node with this configuration, which is saved in its directory.
+   *
+   * @param program the arguments for Node, of which the last one is the entry file
+   */
+  start(properties: string, program: readonly string[]): void {
     assert(this.#child === undefined, 'a node must be stopped before it is started', { name: this.plan.name });
     const { directory } = this.plan;
     mkdirSync(directory, { recursive: true });
@@ -73,7 +76,7 @@ export class NodeProcess {
     // A restart needs no disk space if the file is unchanged. On a full disk, rewriting it would leave an empty file.
     if (!existsSync(file) || readFileSync(file, 'utf8') !== properties) writeFileSync(file, properties);
     const log = new NodeLog(path.join(directory, 'node.log'), this.#onError);
-    const child = spawn(process.execPath, [...nodeArguments, SERVER_ENTRY_FILE, '--config', file], {
+    const child = spawn(process.execPath, [...program, '--config', file], {
       // Has its own process group, because Ctrl-C goes to the supervisor, which then stops the nodes in the right
       // order.
       detached: true,
