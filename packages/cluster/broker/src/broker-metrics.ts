@@ -1,7 +1,7 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
 import type { GroupCoordinator, TransactionCoordinator } from '@moldau/coordinators';
 import { isReassigning, replicationFactor } from '@moldau/metadata';
-import type { Keeper, Tiering } from '@moldau/object-storage';
+import type { StorageCoordinator, Tiering } from '@moldau/object-storage';
 import type { AuditLog } from './access/audit/audit-log.ts';
 import type { LoginGate } from './access/authentication/login-gate.ts';
 import type { ClientQuotaManager } from './access/quotas/client-quota-manager.ts';
@@ -29,7 +29,7 @@ export function* brokerSamples(of: {
   readonly kafka: KafkaCounters;
   readonly groups: GroupCoordinator;
   readonly transactions: TransactionCoordinator;
-  readonly keeper: Keeper;
+  readonly storageCoordinator: StorageCoordinator;
   readonly share: ShareDelivery;
   readonly series: BrokerSeries;
   readonly outages: number;
@@ -128,7 +128,7 @@ export function* brokerSamples(of: {
   yield* counters.grpcProduceDurations.samples({ protocol: 'grpc', request: 'Produce' });
   yield* of.groups.samples();
   yield* of.transactions.samples();
-  yield* of.keeper.samples();
+  yield* of.storageCoordinator.samples();
   yield gauge(
     'moldau_broker_coordinators_out_of_service',
     'Partitions whose coordinator cannot apply its stored records',

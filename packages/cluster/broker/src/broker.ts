@@ -2,13 +2,13 @@ import type { BrokerEpoch, Logger, MetricsSource, NodeId, PartitionId, Ports, Pr
 import {
   Coordinators,
   type GroupCoordinator,
-  type KeeperMetadata,
   outageProblem,
   type ShareStateCoordinator,
+  type StorageMetadata,
   type TransactionCoordinator,
 } from '@moldau/coordinators';
 import { brokerDynamicConfig, type ClusterImage, zonesIn } from '@moldau/metadata';
-import { type Keeper, StorageCoordination, Tiering } from '@moldau/object-storage';
+import { StorageCoordination, type StorageCoordinator, Tiering } from '@moldau/object-storage';
 import { ControllerService, type MayStopResponse } from '@moldau/proto';
 import { AuditLog } from './access/audit/audit-log.ts';
 import { createAuthentication } from './access/authentication/authentication.ts';
@@ -77,7 +77,7 @@ export class Broker {
   /** Coordinator of the delivery state of share groups. */
   readonly shareStates: ShareStateCoordinator;
   /** Keeper of the heads of tiered partitions. */
-  readonly keeper: Keeper;
+  readonly storageCoordinator: StorageCoordinator;
   /** Delivers records to share groups. */
   readonly share: ShareDelivery;
   /** Receives the events of the data directories. */
@@ -167,7 +167,7 @@ export class Broker {
     const proposer = new IsrProposer({ nodeId, clock, timers, logger, link, turn, brokerEpoch, counters, patienceMs });
     const producerIds = new ProducerIds(link, nodeId, brokerEpoch, () => image().restoreId);
     const controllers = { observer, link };
-    const metadata: KeeperMetadata = {
+    const metadata: StorageMetadata = {
       image,
       createTopics: (request, timeoutMs) =>
         changeMetadata(controllers, ControllerService.createTopics, request, timeoutMs),
@@ -222,11 +222,11 @@ export class Broker {
     const moves: DiskMoves = new DiskMoves(opened.ledger.unfinished, () => parts, isServing);
     const cordons: Cordons = new Cordons(() => parts);
     const { transactions } = coordinators;
-    const { heads } = storageCoordination.keeper;
+    const storageClient = storageCoordination.coordinator.client;
     const tiering: Tiering<Partition> = new Tiering(ports, logger, {
       nodeId,
       storage: config.objectStorage,
-      heads,
+      coordinator: storageClient,
       transactions,
       image,
       controllers: {
@@ -338,7 +338,7 @@ export class Broker {
       quotas: clientQuotas,
       observer,
       link,
-      heads,
+      storageClient,
       departures,
       producerIds,
       groups: (caller) => new ClientGroups(coordinators.groups, authorizer.admit(caller)),
@@ -353,7 +353,7 @@ export class Broker {
       replicas,
       directories,
       series,
-      keeper: storageCoordination.keeper,
+      storageCoordinator: storageCoordination.coordinator,
       tiering,
       timeline,
       workReports,
@@ -405,7 +405,7 @@ export class Broker {
     this.groups = coordinators.groups;
     this.transactions = coordinators.transactions;
     this.shareStates = coordinators.shareStates;
-    this.keeper = storageCoordination.keeper;
+    this.storageCoordinator = storageCoordination.coordinator;
     this.share = share;
     this.metrics = {
       samples: () => this.#samples(),
@@ -511,7 +511,7 @@ export class Broker {
       kafka: this.#listeners.kafkaCounters,
       groups: this.groups,
       transactions: this.transactions,
-      keeper: this.keeper,
+      storageCoordinator: this.storageCoordinator,
       outages: coordinators.outages().length,
       validation: requests.validation,
       logins: authentication.gate,

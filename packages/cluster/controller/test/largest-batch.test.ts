@@ -34,7 +34,7 @@ function largest(replicationFactor: number): ClusterImage {
           partitionEpoch: 0,
           addingReplicas: [],
           removingReplicas: [],
-          isAdopting: false,
+          isRecoveringFromBucket: false,
         },
       },
     }),

@@ -451,7 +451,7 @@ describe('leader election', () => {
             leader: undefined,
             replicas: undefined,
             bumpLeaderEpoch: false,
-            isAdopting: undefined,
+            isRecoveringFromBucket: undefined,
             moved: undefined,
             addingReplicas: undefined,
             removingReplicas: undefined,

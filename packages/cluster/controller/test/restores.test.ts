@@ -1,15 +1,15 @@
 import { type ClusterImage, encodeBatch, storeRecord, TIER_STATE_TOPIC } from '@moldau/metadata';
-import { Acl, BeginRestoreRequest, type KeeperFence, NewTopic, TopicFromHeads } from '@moldau/proto';
+import { Acl, BeginRestoreRequest, NewTopic, type StorageCoordinatorFence, TopicFromManifests } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { beginRestore, continueRestore, createFromHeads } from '../src/managers/restores.ts';
 import { resetStore } from '../src/managers/tiers.ts';
 import { createTopics, deleteTopics } from '../src/managers/topics.ts';
 import { apply, cluster, context, registration, state } from './images.ts';
 
-const fence = { storeId: 's', leaderEpoch: 0, catalog: 'c' };
+const fence = { storeId: 's', leaderEpoch: 0, clusterManifest: 'c' };
 const ID = 'x'.repeat(22);
 
-function withKeeper(): ClusterImage {
+function withStorageCoordinator(): ClusterImage {
   let image = apply(cluster(0), [
     { record: { kind: 'featureLevel', value: { name: 'metadata.version', level: 16 } } },
     storeRecord({ ...fence, restoreId: '', isRestoring: false }),
@@ -29,8 +29,12 @@ function withKeeper(): ClusterImage {
   );
 }
 
-function create(image: ClusterImage, given: Partial<TopicFromHeads> = {}, other: Partial<KeeperFence> = {}) {
-  const topic = TopicFromHeads.create({
+function create(
+  image: ClusterImage,
+  given: Partial<TopicFromManifests> = {},
+  other: Partial<StorageCoordinatorFence> = {},
+) {
+  const topic = TopicFromManifests.create({
     name: 't',
     topicId: ID,
     tierId: ID,
@@ -49,27 +53,31 @@ function begin(image: ClusterImage, configs: Record<string, string> = {}): Clust
 }
 
 test('topics from heads: a late request creates nothing, and a repeated one succeeds', () => {
-  const image = withKeeper();
-  expect(() => create(image, {}, { catalog: 'b' })).toThrow('another catalog');
+  const image = withStorageCoordinator();
+  expect(() => create(image, {}, { clusterManifest: 'b' })).toThrow('another catalog');
   expect(() => create(image, {}, { leaderEpoch: 1 })).toThrow('another leader');
   expect(() => create(image, {}, { storeId: 'old' })).toThrow('another store');
   expect(() => create(image, { name: '__consumer_offsets' })).toThrow('belongs to the brokers');
   const after = apply(image, create(image));
   expect(after.topics.get(ID)).toMatchObject({
     tierId: ID,
-    partitions: [{ isAdopting: true, leaderEpoch: 8, isr: { length: 1 } }],
+    partitions: [{ isRecoveringFromBucket: true, leaderEpoch: 8, isr: { length: 1 } }],
   });
-  expect(create(after, {}, { catalog: 'b' })).toEqual([]);
+  expect(create(after, {}, { clusterManifest: 'b' })).toEqual([]);
 });
 
 test('topics from heads: one may exceed the limit of a request, and the largest fits into a log entry', () => {
   const partitions = 7500;
-  const records = create(withKeeper(), { partitions, replicationFactor: 2, leaderEpochs: Array(partitions).fill(1e9) });
+  const records = create(withStorageCoordinator(), {
+    partitions,
+    replicationFactor: 2,
+    leaderEpochs: Array(partitions).fill(1e9),
+  });
   expect(10 * encodeBatch(records, 0).length).toBeLessThan(16 * 1024 * 1024);
 });
 
 test('restore: nobody else creates or deletes topics until its last step, or a reset', () => {
-  const image = begin(withKeeper());
+  const image = begin(withStorageCoordinator());
   expect(() => create(image)).toThrow('being restored');
   expect(() => deleteTopics(image, { names: ['t'], topicIds: [] })).toThrow('being restored');
   expect(() => continueRestore(image, { fence, records: [storeRecord(image)], isLast: false })).toThrow('adds only');
@@ -81,12 +89,12 @@ test('restore: nobody else creates or deletes topics until its last step, or a r
 });
 
 test('restore: a cluster config that does not fit refuses it', () => {
-  expect(() => begin(withKeeper(), { 'min.insync.zones': '2' })).toThrow('does not fit');
+  expect(() => begin(withStorageCoordinator(), { 'min.insync.zones': '2' })).toThrow('does not fit');
 });
 
 test('restore: a repeated step adds no ACL twice', () => {
   const value = Acl.create({ resourceType: 'topic', resourceName: 't', patternType: 'literal', principal: 'User:a' });
   const request = { fence, records: [{ record: { kind: 'acl', value } }], isLast: false } as const;
   const step = (image: ClusterImage): ClusterImage => apply(image, continueRestore(image, request).records);
-  expect(step(step(begin(withKeeper()))).acls.size).toBe(1);
+  expect(step(step(begin(withStorageCoordinator()))).acls.size).toBe(1);
 });

@@ -204,9 +204,9 @@ describe('adoption', () => {
     const { outcomes } = each.take(beginAdoption(each.image, { partitions }));
     expect(outcomes[0]?.message).toContain(isTiered ? 'no leader' : 'not tiered');
     each.take(electLeaders(each.image, { partitions, unclean: true }, context()));
-    expect(each.state.isAdopting).toBe(isTiered);
+    expect(each.state.isRecoveringFromBucket).toBe(isTiered);
     each.alter(OFF);
-    expect(each.state.isAdopting).toBe(false);
+    expect(each.state.isRecoveringFromBucket).toBe(false);
   });
 
   test('the leader stays alone in a new epoch until it has finished in that epoch', () => {
@@ -217,12 +217,12 @@ describe('adoption', () => {
     for (const _ of ['first', 'repeated']) each.take(beginAdoption(each.image, { partitions }));
     each.take(finishAdoption(each.image, { partitions: [before] }));
     each.image = decodeSnapshot(encodeSnapshot(each.image));
-    expect(each.state).toMatchObject({ leader, isr: [leader], elr: [], leaderEpoch: 1, isAdopting: true });
+    expect(each.state).toMatchObject({ leader, isr: [leader], elr: [], leaderEpoch: 1, isRecoveringFromBucket: true });
     const mayGrow = () =>
       judgeAlterPartition(each.image, leader, { ...each.state, isr: [...each.image.brokers.values()] }).ok;
     expect(mayGrow()).toBe(false);
     each.take(finishAdoption(each.image, { partitions: [each.state] }));
-    expect([each.state.isAdopting, mayGrow()]).toEqual([false, true]);
+    expect([each.state.isRecoveringFromBucket, mayGrow()]).toEqual([false, true]);
   });
 });
 
@@ -265,7 +265,7 @@ describe('the switch of backups', () => {
       partitionChanges([PartitionChangeRecord.create({ topicId, leader: -1, isr: { brokerIds: [] } })]),
     );
     each.take(electLeaders(each.image, { partitions: [{ topic: GROUPS, partition: 0 }], unclean: true }, context()));
-    expect(topicByName(each.image, GROUPS)?.partitions[0]?.isAdopting).toBe(false);
+    expect(topicByName(each.image, GROUPS)?.partitions[0]?.isRecoveringFromBucket).toBe(false);
     expect(['', tierId]).not.toContain(topicByName(each.image, GROUPS)?.tierId);
   });
 

@@ -30,7 +30,7 @@ export type { ModernHeartbeat } from './groups/modern/modern-group.ts';
 export { fromAssignment, type ModernGroupType, toAssignment } from './groups/modern/modern-records.ts';
 export { OFFSETS_TOPIC } from './groups/offsets-topic.ts';
 export { decodeGroupRecord, encodeGroupRecord, type GroupRecord } from './groups/records.ts';
-export type { KeeperMetadata } from './runtime/broker-access.ts';
+export type { StorageMetadata } from './runtime/broker-access.ts';
 export { BrokerChannels, identifyHandler } from './runtime/broker-channels.ts';
 export type { KeyAndValue, RecordFormat, TransactionProducer } from './runtime/coordinator-log.ts';
 export { type CoordinatorOutage, outageProblem } from './runtime/coordinator-outage.ts';

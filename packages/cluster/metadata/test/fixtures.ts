@@ -115,7 +115,7 @@ export function partitionState(
     partitionEpoch: 0,
     addingReplicas: [],
     removingReplicas: [],
-    isAdopting: false,
+    isRecoveringFromBucket: false,
     ...fields,
   };
 }

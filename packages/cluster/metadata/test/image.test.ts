@@ -57,7 +57,7 @@ describe('cluster image', () => {
             leader: undefined,
             replicas: undefined,
             bumpLeaderEpoch: false,
-            isAdopting: undefined,
+            isRecoveringFromBucket: undefined,
             moved: undefined,
             addingReplicas: undefined,
             removingReplicas: undefined,
@@ -85,7 +85,7 @@ describe('cluster image', () => {
       leader: undefined,
       replicas: undefined,
       bumpLeaderEpoch: false,
-      isAdopting: undefined,
+      isRecoveringFromBucket: undefined,
       moved: undefined,
       addingReplicas: undefined,
       removingReplicas: undefined,
@@ -130,7 +130,7 @@ describe('cluster image', () => {
           leader: 1,
           replicas: undefined,
           bumpLeaderEpoch: false,
-          isAdopting: undefined,
+          isRecoveringFromBucket: undefined,
           moved: undefined,
           addingReplicas: undefined,
           removingReplicas: undefined,
@@ -219,7 +219,7 @@ function play(
                         leader: 1 + value,
                         replicas: undefined,
                         bumpLeaderEpoch: false,
-                        isAdopting: undefined,
+                        isRecoveringFromBucket: undefined,
                         moved: undefined,
                         addingReplicas: undefined,
                         removingReplicas: undefined,
@@ -297,12 +297,12 @@ test('metadata: snapshot and store keep each change of the catalog and of a tier
   const saved = new MetadataStore(store);
   let image = example();
   await saved.replace(image);
-  const facts = ({ storeId, catalog, topics, restoreId, isRestoring }: ClusterImage) =>
-    `${storeId} ${catalog} ${topics.get('T1')?.tierId}${isRestoring ? restoreId : ''}`;
+  const facts = ({ storeId, clusterManifest, topics, restoreId, isRestoring }: ClusterImage) =>
+    `${storeId} ${clusterManifest} ${topics.get('T1')?.tierId}${isRestoring ? restoreId : ''}`;
   for (const [change, expected] of [
-    [{ kind: 'store', value: { storeId: 's', catalog: '', restoreId: '', isRestoring: false } }, 's  '],
+    [{ kind: 'store', value: { storeId: 's', clusterManifest: '', restoreId: '', isRestoring: false } }, 's  '],
     [{ kind: 'tier', value: { topicId: 'T1', tierId: 'a' } }, 's  a'],
-    [{ kind: 'store', value: { storeId: 's', catalog: 'c', restoreId: 'r', isRestoring: true } }, 's c ar'],
+    [{ kind: 'store', value: { storeId: 's', clusterManifest: 'c', restoreId: 'r', isRestoring: true } }, 's c ar'],
     [{ kind: 'tier', value: { topicId: 'T1', tierId: '' } }, 's c r'],
   ] as const) {
     const next = step(image, { record: change });

@@ -23,7 +23,7 @@ export interface Partition {
   /** Undefined unless the broker leads the partition. */
   readonly leader: PartitionLeader | undefined;
   /** Whether this replica is elected, and stays idle until its log agrees with the bucket. */
-  readonly isAdopting: boolean;
+  readonly isRecoveringFromBucket: boolean;
   /** Whether a truncation or reset is being written. The log must not be changed until it has ended. */
   readonly isChanging: boolean;
   /** Set while the topic is being deleted. The partition then rejects batches. */
@@ -49,11 +49,11 @@ export interface PartitionLeader {
 interface History {
   /** No disk needs the records below this offset. */
   readonly deletedBelow: Offset;
-  /** See {@link OpenHead.keepFrom}. */
+  /** See {@link OpenManifest.keepFrom}. */
   readonly keepFrom: Offset | undefined;
   /** Whether this replica is known to lack records that its disk should keep. */
   readonly isShort: boolean;
-  setHead(head: OpenHead | undefined): void;
+  setManifest(manifest: OpenManifest | undefined): void;
   /** Deletes the local records below this offset. Their copy in the bucket must just have been read back. */
   evictBelow(offset: Offset): void;
 }
@@ -62,7 +62,7 @@ interface History {
  * One committed state of the bucket's copy, as the leader has it. It never changes. Every call has a deadline, and fails
  * with a RequestError: CORRUPT_MESSAGE for damage, and any other code if a later call may succeed.
  */
-export interface OpenHead {
+export interface OpenManifest {
   /** The log start offset. */
   readonly start: Offset;
   /** The bucket has the batches below this offset. Equals `start` if it has none. */
@@ -90,7 +90,7 @@ export interface OpenHead {
   maxTimestamp(): Promise<number>;
   /** Returns about the time of the record at this offset, without a download of records; -1 if it is unknown. */
   timeAt(offset: Offset): Promise<number>;
-  /** Commits a log start offset of at least this one. Resolves after {@link History.setHead} has got it. */
+  /** Commits a log start offset of at least this one. Resolves after {@link History.setManifest} has got it. */
   deleteBelow(offset: Offset): Promise<void>;
 }
 

@@ -1,8 +1,8 @@
 export { notKept } from './backups/forks/deleted-topics.ts';
 export { changesValidation } from './backups/topic-template.ts';
-export type { OpenHead } from './broker-view.ts';
-export type { Heads } from './coordinator/coordinator-client.ts';
-export type { Keeper } from './coordinator/storage-coordinator.ts';
+export type { OpenManifest } from './broker-view.ts';
+export type { StorageCoordinatorClient } from './coordinator/coordinator-client.ts';
+export type { StorageCoordinator } from './coordinator/storage-coordinator.ts';
 export { objectKey } from './formats/object-key.ts';
 export { StorageCoordination } from './storage-coordination.ts';
 export { Tiering } from './tiering.ts';

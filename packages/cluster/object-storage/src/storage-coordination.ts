@@ -1,5 +1,5 @@
 import { type NodeId, type ObjectStorage, type Ports, type RpcHandler, unaryHandler } from '@moldau/base';
-import type { Coordinators, KeeperMetadata } from '@moldau/coordinators';
+import type { Coordinators, StorageMetadata } from '@moldau/coordinators';
 import { identifyHandler } from '@moldau/coordinators';
 import { BackupKeeperService, type DiskPlace } from '@moldau/proto';
 import { coordinationHandlers } from './backups/forks/coordination-handlers.ts';
@@ -7,7 +7,7 @@ import { forkHandlers } from './backups/forks/fork-handlers.ts';
 import { RestorePoints } from './backups/points/restore-points.ts';
 import { restoreHandlers } from './backups/restore/restore-handlers.ts';
 import { isOfCluster, placesOf } from './coordinator/disk-places.ts';
-import { Keeper } from './coordinator/storage-coordinator.ts';
+import { StorageCoordinator } from './coordinator/storage-coordinator.ts';
 import { addScrub } from './scrub/scrub-handlers.ts';
 
 /** What the broker provides. */
@@ -15,7 +15,7 @@ interface BrokerServices {
   readonly nodeId: NodeId;
   /** The bucket. Without one no topic can be tiered. */
   readonly storage: ObjectStorage | undefined;
-  readonly metadata: KeeperMetadata;
+  readonly metadata: StorageMetadata;
   readonly hasAuthorizer: boolean;
   /** Returns the data directories that are online. */
   readonly directories: () => Parameters<typeof placesOf>[2];
@@ -23,7 +23,7 @@ interface BrokerServices {
 
 /** Wires the storage coordinator of one broker with its tasks: the scrub, restore points, restores and forks. */
 export class StorageCoordination {
-  readonly keeper: Keeper;
+  readonly coordinator: StorageCoordinator;
   readonly #handlers: readonly RpcHandler[];
 
   constructor(ports: Ports, coordinators: Coordinators, broker: BrokerServices) {
@@ -33,14 +33,14 @@ export class StorageCoordination {
       const address = metadata.image().brokers.get(nodeId)?.grpcAddress;
       return address === undefined ? [] : await placesOf(ports, address, broker.directories());
     };
-    this.keeper = new Keeper({ ...ports, nodeId, metadata, ownPlaces, storage }, channels);
-    coordinators.add(this.keeper.shards);
-    const scrub = addScrub(this.keeper);
-    const points = this.keeper.addTask((keeper) => new RestorePoints(keeper, channels, scrub.of(keeper)));
+    this.coordinator = new StorageCoordinator({ ...ports, nodeId, metadata, ownPlaces, storage }, channels);
+    coordinators.add(this.coordinator.shards);
+    const scrub = addScrub(this.coordinator);
+    const points = this.coordinator.addTask((active) => new RestorePoints(active, channels, scrub.of(active)));
     this.#handlers = [
       scrub.handler,
-      ...restoreHandlers(this.keeper, broker.hasAuthorizer),
-      ...forkHandlers(this.keeper, channels, scrub.of),
+      ...restoreHandlers(this.coordinator, broker.hasAuthorizer),
+      ...forkHandlers(this.coordinator, channels, scrub.of),
       ...coordinationHandlers({ ...ports, metadata, transactions, groups, groupSettings, shareStates }),
       unaryHandler(BackupKeeperService.createBackup, async ({ metadataOffset }) => ({
         point: await (await points(metadataOffset)).create(),
@@ -51,6 +51,6 @@ export class StorageCoordination {
 
   /** Returns the gRPC handlers for the calls of other brokers. */
   handlers(): RpcHandler[] {
-    return [...this.keeper.handlers(), ...this.#handlers];
+    return [...this.coordinator.handlers(), ...this.#handlers];
   }
 }

@@ -4,7 +4,7 @@ import { allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
 import { type ClusterProblem, ControllerService, type PointStepRequest, PointStepResponse } from '@moldau/proto';
 import { PointSteps, pointFailure } from './backups/points/point-steps.ts';
 import type { ControllerAccess, Partition } from './broker-view.ts';
-import type { Heads } from './coordinator/coordinator-client.ts';
+import type { StorageCoordinatorClient } from './coordinator/coordinator-client.ts';
 import { Bucket } from './formats/bucket.ts';
 import { TIER_LIMITS_DEFAULT, type TierLimits } from './formats/limits.ts';
 import { BlobCache } from './reads/blob-cache.ts';
@@ -14,12 +14,17 @@ import { Closures } from './uploads/closures.ts';
 import { Compactions } from './uploads/compactions.ts';
 import { Evictions } from './uploads/evictions.ts';
 import { expected, Failures } from './uploads/failures.ts';
-import { LedHead } from './uploads/led-manifest.ts';
-import { HeadCommits } from './uploads/manifest-commits.ts';
-import { openHead } from './uploads/open-manifest.ts';
-import { adopt, adoptKeeperLog, chooseWholeDownloads, prepareAdoptions } from './uploads/recovery.ts';
+import { LedManifest } from './uploads/led-manifest.ts';
+import { ManifestCommits } from './uploads/manifest-commits.ts';
+import { openManifest } from './uploads/open-manifest.ts';
+import {
+  chooseWholeDownloads,
+  prepareRecoveries,
+  recoverCoordinatorLog,
+  recoverFromBucket,
+} from './uploads/recovery.ts';
 import { Repairs } from './uploads/repairs.ts';
-import { cutRound, retentionRound, uploadRound } from './uploads/rounds.ts';
+import { retentionRound, truncationRound, uploadRound } from './uploads/rounds.ts';
 import type { TieringContext } from './uploads/tiering-context.ts';
 import { tieringSamples } from './uploads/tiering-metrics.ts';
 import { mismatchOf, tieringProblems } from './uploads/tiering-problems.ts';
@@ -30,12 +35,12 @@ const TICK_MS_MAX = 500;
 /** A failed round is tried this often within the interval of rounds. */
 const RETRIES_PER_ROUND = 4;
 /** Partitions that adopt at once, and that one request to the controller names. */
-const ADOPTIONS_MAX = 64;
+const RECOVERIES_MAX = 64;
 
 interface TieringOptions<P extends Partition> extends RefillOptions<P> {
   readonly replica: (topicId: TopicId, partition: PartitionId) => P | undefined;
   readonly storage: ObjectStorage | undefined;
-  readonly heads: Heads;
+  readonly coordinator: StorageCoordinatorClient;
   readonly transactions: TransactionCoordinator;
   readonly image: () => ClusterImage;
   readonly controllers: ControllerAccess;
@@ -62,7 +67,7 @@ export class Tiering<P extends Partition = Partition> {
   readonly #failures: Failures;
   readonly #closures: Closures;
   readonly #work: Work<P> | undefined;
-  readonly #leds = new Map<Partition, LedHead>();
+  readonly #leds = new Map<Partition, LedManifest>();
   readonly #running = new Set<Task>();
   #point: PointSteps | undefined;
   #timer: Timer | undefined;
@@ -70,7 +75,7 @@ export class Tiering<P extends Partition = Partition> {
   #isClosed = false;
 
   constructor(ports: Ports, logger: Logger, options: TieringOptions<P>) {
-    const { storage, heads } = options;
+    const { storage, coordinator } = options;
     const limits = { ...TIER_LIMITS_DEFAULT, ...storage?.tuning };
     const failures = new Failures(ports, logger);
     this.#ports = ports;
@@ -80,18 +85,21 @@ export class Tiering<P extends Partition = Partition> {
     this.#closures = new Closures({ ...ports, logger }, options);
     if (storage === undefined) return;
     const bucket = new Bucket(ports, storage);
-    const commits = new HeadCommits(heads, { all: () => this.#tiered(), changed: (led) => this.#publish(led) });
+    const commits = new ManifestCommits(coordinator, {
+      all: () => this.#tiered(),
+      changed: (led) => this.#publish(led),
+    });
     const context = {
       ports,
       limits,
       bucket,
       cache: new BlobCache(ports, bucket, limits),
-      heads,
+      coordinator,
       commits,
       failures,
       freeze: new Hold(ports),
       hasCopies: () => allowsSecondCopies(options.image().features),
-      publish: (led: LedHead) => this.#publish(led),
+      publish: (led: LedManifest) => this.#publish(led),
     };
     const plans = new RefillPlans(context, ({ topicId, partition }) => {
       const replica = options.replica(topicId, partition);
@@ -120,9 +128,9 @@ export class Tiering<P extends Partition = Partition> {
       return;
     }
     this.#leds.delete(partition);
-    if (!partition.isAdopting && (partition.leader === undefined || partition.tierId === '')) return;
-    const led = new LedHead(partition, this.#ports.clock.nowMs());
-    if (known?.isAdopting && known.key.tierId === partition.tierId) led.damage = known.damage;
+    if (!partition.isRecoveringFromBucket && (partition.leader === undefined || partition.tierId === '')) return;
+    const led = new LedManifest(partition, this.#ports.clock.nowMs());
+    if (known?.isRecoveringFromBucket && known.key.tierId === partition.tierId) led.damage = known.damage;
     this.#leds.set(partition, led);
     this.#tickAfter(0);
   }
@@ -141,7 +149,7 @@ export class Tiering<P extends Partition = Partition> {
   }
 
   handlers(): RpcHandler[] {
-    const hurry = (leds: readonly LedHead[]): void => {
+    const hurry = (leds: readonly LedManifest[]): void => {
       for (const led of leds) led.isHurried = true;
       if (leds.length > 0) this.#tickAfter(0);
     };
@@ -182,16 +190,16 @@ export class Tiering<P extends Partition = Partition> {
     this.#closures.stop();
   }
 
-  #tiered(): LedHead[] {
+  #tiered(): LedManifest[] {
     return [...this.#leds.values()].filter(({ key, isCurrent }) => key.tierId !== '' && isCurrent);
   }
 
-  #publish(led: LedHead): void {
+  #publish(led: LedManifest): void {
     this.#point?.uploads.changed(led);
-    if (this.#work === undefined || this.#isClosed || led.isAdopting) return;
+    if (this.#work === undefined || this.#isClosed || led.isRecoveringFromBucket) return;
     const { partition } = led;
-    led.kept.update(led.head);
-    partition.history.setHead(openHead(this.#work.context, led));
+    led.kept.update(led.manifest);
+    partition.history.setManifest(openManifest(this.#work.context, led));
     if (led.isMismatched)
       this.#failures.log('a log differs from its copy in object storage', partition, mismatchOf(led));
   }
@@ -207,8 +215,8 @@ export class Tiering<P extends Partition = Partition> {
     for (const [partition, led] of this.#leds) {
       if (!led.isCurrent) this.#leds.delete(partition);
       else if (led.key.tierId === '')
-        this.#run('keeper log', () => this.#adoptAll([led], () => adoptKeeperLog(this.#ports, led)));
-      else if (!led.isAdopting && led.head.end >= Math.min(led.waiting.end, led.uploadEnd))
+        this.#run('keeper log', () => this.#recoverAll([led], () => recoverCoordinatorLog(this.#ports, led)));
+      else if (!led.isRecoveringFromBucket && led.manifest.end >= Math.min(led.waiting.end, led.uploadEnd))
         led.waiting = { end: led.uploadEnd, sinceMs: nowMs };
     }
     if (this.#leds.size === 0) current.clear();
@@ -222,8 +230,8 @@ export class Tiering<P extends Partition = Partition> {
     const leds = this.#tiered();
     if (leds.every((led) => led.isOpen && led.wanted === undefined)) current.delete('heads');
     else this.#run('sync', () => context.commits.sync().catch((error: unknown) => this.#failures.note('heads', error)));
-    const adopting = leds.filter((led) => led.isAdopting && led.isOpen);
-    if (adopting.length > 0) this.#run('adoption', () => this.#adoptions(context, adopting));
+    const recovering = leds.filter((led) => led.isRecoveringFromBucket && led.isOpen);
+    if (recovering.length > 0) this.#run('adoption', () => this.#recoveries(context, recovering));
     const ready = leds.filter((led) => led.isReady);
     evictions.review(leds);
     if (ready.length === 0) return;
@@ -239,7 +247,7 @@ export class Tiering<P extends Partition = Partition> {
     work().then(() => this.#running.delete(task), this.#ports.stopProcess);
   }
 
-  async #round({ context, compactions, evictions, repairs }: Work<P>, leds: LedHead[]): Promise<void> {
+  async #round({ context, compactions, evictions, repairs }: Work<P>, leds: LedManifest[]): Promise<void> {
     await evictions.evict();
     const { clock } = this.#ports;
     const { roundMs, roundBytes, extentBytes } = this.#limits;
@@ -278,30 +286,31 @@ export class Tiering<P extends Partition = Partition> {
     }
   }
 
-  async #adoptions(context: TieringContext, leds: LedHead[]): Promise<void> {
-    await cutRound(context, leds.sort(byKey)).catch((error: unknown) => this.#failures.note('reads', error));
+  async #recoveries(context: TieringContext, leds: LedManifest[]): Promise<void> {
+    await truncationRound(context, leds.sort(byKey)).catch((error: unknown) => this.#failures.note('reads', error));
     chooseWholeDownloads(context, leds);
     // A log that needs nothing from the bucket is adopted even if no catalog can be saved.
-    await prepareAdoptions(context, leds).catch((error: unknown) => this.#failures.note('reads', error));
-    while (leds.length > 0) await this.#adoptAll(leds.splice(0, ADOPTIONS_MAX), (led) => adopt(context, led));
+    await prepareRecoveries(context, leds).catch((error: unknown) => this.#failures.note('reads', error));
+    while (leds.length > 0)
+      await this.#recoverAll(leds.splice(0, RECOVERIES_MAX), (led) => recoverFromBucket(context, led));
   }
 
   /** The next tick tries again with those that the metadata still marks. */
-  async #adoptAll(leds: readonly LedHead[], adoptOne: (led: LedHead) => Promise<boolean>): Promise<void> {
-    const fail = (led: LedHead, error: unknown): [] => {
+  async #recoverAll(leds: readonly LedManifest[], recoverOne: (led: LedManifest) => Promise<boolean>): Promise<void> {
+    const fail = (led: LedManifest, error: unknown): [] => {
       led.failure = expected(error);
       if (led.isCurrent) this.#failures.log('a partition waits for its adoption', led.partition, led.failure.message);
       return [];
     };
     const attempts = leds.map((led) =>
-      adoptOne(led).then(
+      recoverOne(led).then(
         (isDone) => (isDone ? [led] : []),
         (error: unknown) => fail(led, error),
       ),
     );
-    const adopted = (await Promise.all(attempts)).flat().filter((led) => led.isCurrent);
-    if (adopted.length === 0) return;
-    const partitions = adopted.map(({ partition: { topicId, partition }, leaderEpoch }) => ({
+    const recovered = (await Promise.all(attempts)).flat().filter((led) => led.isCurrent);
+    if (recovered.length === 0) return;
+    const partitions = recovered.map(({ partition: { topicId, partition }, leaderEpoch }) => ({
       topicId,
       partition,
       leaderEpoch,
@@ -309,12 +318,12 @@ export class Tiering<P extends Partition = Partition> {
     try {
       await this.#options.controllers.changeMetadata(ControllerService.finishAdoption, { partitions });
     } catch (error) {
-      for (const led of adopted) fail(led, error);
+      for (const led of recovered) fail(led, error);
     }
   }
 }
 
-function byKey({ key: left }: LedHead, { key: right }: LedHead): number {
+function byKey({ key: left }: LedManifest, { key: right }: LedManifest): number {
   if (left.tierId === right.tierId) return left.partition - right.partition;
   return left.tierId < right.tierId ? -1 : 1;
 }

@@ -56,7 +56,7 @@ export interface StorageTuning extends TierLimits {
   /** Interval between the catalogs. Default 1 min. */
   readonly saveMs: number;
   /** Interval between the sweeps. Default 6 h. */
-  readonly sweepMs: number;
+  readonly garbageCollectionMs: number;
   /** Interval between the beginnings of two scrubs. Default 7 days. */
   readonly scrubMs: number;
   /** Most that a scrub downloads. Default 8 MiB. */

@@ -63,7 +63,7 @@ test('optional fields: an absent field differs from 0 and from an empty message'
             leader: 0,
             replicas: undefined,
             bumpLeaderEpoch: false,
-            isAdopting: undefined,
+            isRecoveringFromBucket: undefined,
             moved: undefined,
             addingReplicas: undefined,
             removingReplicas: undefined,

@@ -31,7 +31,7 @@ import { GuaranteeViolation, runUntilContent } from './world/guarantee.ts';
 import { livenessProblems } from './world/liveness.ts';
 import { openTransactionsOf } from './world/observe/backup-ghosts.ts';
 import { LEDGER_TOPIC } from './world/observe/transaction-ghosts.ts';
-import { awaitSweep, unusedObjects } from './world/tier-liveness.ts';
+import { awaitGarbageCollection, unusedObjects } from './world/tier-liveness.ts';
 import { World } from './world/world.ts';
 import type { WorldBucket } from './world/world-bucket.ts';
 
@@ -102,7 +102,7 @@ export class BackupRun {
     const world = new World(restoredOptions(first.options), first.hasPlantedBug, { first, remains });
     const point = await this.#restoreUnderFaults(world);
     if (forksForeign) await runErrand(world, 'forker', (errand) => forkForeign(errand, first.ghost, point));
-    if (ending === 'drill') await awaitDrillSweeps({ first, second: world });
+    if (ending === 'drill') await awaitDrillGarbageCollections({ first, second: world });
     if (ending === 'retirement') await retire(world, point.image.storeId);
     await awaitWhole(world);
     await useHeirs(world);
@@ -166,20 +166,25 @@ async function awaitPoint(world: World, afterMs: number): Promise<void> {
 }
 
 /** Runs until the second cluster has replaced its first pin, and the first has swept by the new one. */
-async function awaitDrillSweeps({ first, second }: Readonly<Record<'first' | 'second', World>>): Promise<void> {
+async function awaitDrillGarbageCollections({
+  first,
+  second,
+}: Readonly<Record<'first' | 'second', World>>): Promise<void> {
   const pins = [...first.ghost.bucket.keys].filter((key) => key.includes('/pins/'));
   await runUntilContent(second, WAIT_MS_MAX, function* () {
     if (pins.some((key) => first.ghost.bucket.keys.has(key))) yield 'the first pin stays';
     if (first.ghost.backup.saved.length > 0) yield 'the restore points stay';
   });
   const { tierCoverage } = first.ghost;
-  const end = tierCoverage.sweeps + DRILL_SWEEPS;
-  await runUntilContent(first, WAIT_MS_MAX, () => (tierCoverage.sweeps < end ? ['the sweeps have ended'] : []));
+  const end = tierCoverage.garbageCollections + DRILL_SWEEPS;
+  await runUntilContent(first, WAIT_MS_MAX, () =>
+    tierCoverage.garbageCollections < end ? ['the sweeps have ended'] : [],
+  );
 }
 
 async function retire(world: World, storeId: string): Promise<void> {
   await runErrand(world, 'retirer', ({ client }) => client.admin().retireStore(storeId, { force: true }));
-  await awaitSweep(
+  await awaitGarbageCollection(
     world,
     unusedObjects(world).filter((key) => key.startsWith(`${storeId}/objects/`)),
   );

@@ -120,7 +120,7 @@ const CALM_FAULT_SHARE = 0.15;
 /** Share of seeds that inject `crash-after-truncation`, and no other kind. */
 const TRUNCATION_SHARE = 0.05;
 /** The share of tiered seeds, where its election makes a replica adopt records that it never had. */
-const ADOPTION_SHARE = 0.06;
+const BUCKET_RECOVERY_SHARE = 0.06;
 /** Shares of seeds with server-side assignment, and with a share group. */
 const ASSIGNED_SHARE = 0.6;
 const SHARED_SHARE = 0.6;
@@ -300,7 +300,7 @@ function drawFaults(
   isTiered: boolean,
 ): ReadonlyMap<FaultKind, number> {
   const share = isTiered && new SimRandom(seed).fork('calm').chance(0.5) ? CALM_FAULT_SHARE : FAULT_SHARE;
-  const truncationShare = isTiered ? ADOPTION_SHARE : TRUNCATION_SHARE;
+  const truncationShare = isTiered ? BUCKET_RECOVERY_SHARE : TRUNCATION_SHARE;
   const draws = (isTiered ? TIERED_FAULT_KINDS : FAULT_KINDS).map((kind) => {
     // Each kind has its own random source, so that leaving one out or adding a new one does not change the others.
     const own = new SimRandom(seed).fork(`faults ${kind}`);

@@ -38,7 +38,7 @@ import { groupDifferences, groupsInMemory } from './world/group-replay.ts';
 import { shareDifferences, sharesInMemory } from './world/group-share-replay.ts';
 import { GuaranteeViolation, runUntilContent } from './world/guarantee.ts';
 import { livenessProblems } from './world/liveness.ts';
-import { awaitCopies, awaitSweep, awaitUploads, unusedObjects } from './world/tier-liveness.ts';
+import { awaitCopies, awaitGarbageCollection, awaitUploads, unusedObjects } from './world/tier-liveness.ts';
 import { COMPACTED_TOPIC, Topics } from './world/topics.ts';
 import { forgottenTransactions, openTransactions } from './world/transaction-state.ts';
 import { ROUND_UPTIME_AFTER_MS, World } from './world/world.ts';
@@ -220,7 +220,7 @@ async function runWorld(world: World): Promise<void> {
   noteCrossedEnds(world);
   await readBack(world, context, options.kafkaFinalReader);
   await backups?.settle();
-  await awaitSweep(world, garbage);
+  await awaitGarbageCollection(world, garbage);
   if (options.tiering !== undefined) await readBack(world, context, !options.kafkaFinalReader);
   // A member that is still there would be expelled while the brokers stop, and only one broker would write that to its
   // log.

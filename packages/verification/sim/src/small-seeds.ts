@@ -49,7 +49,7 @@ export function smaller(options: SimOptions): SimOptions {
     ...(tiering && {
       tiering: {
         ...tiering,
-        sweepMs: Math.round(tiering.sweepMs / DENSER),
+        garbageCollectionMs: Math.round(tiering.garbageCollectionMs / DENSER),
         repackMs: Math.round(tiering.repackMs / DENSER),
       },
     }),

@@ -36,16 +36,16 @@ export const TIER_SUMS_MIN = {
   raisedStarts: 3,
   /** Heads that began for a log with records. */
   firstCopies: 7,
-  savedCatalogs: 90,
+  savedClusterManifests: 90,
   /** Times at which a disk was the first to give up uploaded records. */
   evictions: 20,
   /** Records that a consumer got after their eviction. */
   remoteReads: 30,
-  adoptions: 0.1,
+  bucketRecoveries: 0.1,
   /** Adoptions that replaced the log. */
-  adoptedHistories: 0.1,
+  recoveredHistories: 0.1,
   switchesOff: 5,
-  sweeps: 30,
+  garbageCollections: 30,
   sweptObjects: 60,
   points: 20,
   /** Points that began between the first fault and the healing. */
@@ -100,7 +100,7 @@ export function drawTuning(seed: number): StorageTuning {
     readAhead: between(1, 4),
     mapBytes: between(200, 2_000),
     saveMs: between(200, 900),
-    sweepMs: between(1_000, 3_000),
+    garbageCollectionMs: between(1_000, 3_000),
     scrubMs: between(3_000, 20_000),
     scrubBytesPerSecond: 8 * 1024 * 1024,
   };

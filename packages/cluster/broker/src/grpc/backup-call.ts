@@ -1,6 +1,6 @@
 import { type MetadataOffset, RequestError, type RpcContext, type UnaryMethod } from '@moldau/base';
 import { allowsBackups, type ClusterImage, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
-import type { Heads } from '@moldau/object-storage';
+import type { StorageCoordinatorClient } from '@moldau/object-storage';
 import { ControllerService, type MadeTopicResponse } from '@moldau/proto';
 import { type Access, enforce } from '../access/authorization/access.ts';
 import type { Action, ClusterAction } from '../access/authorization/permissions.ts';
@@ -11,7 +11,7 @@ import type { Services } from '../requests/services.ts';
 import { chargeMutations } from './forwarded-requests.ts';
 
 /** Longest wait for the keeper. A restore point may have to wait for a round of uploads. */
-const KEEPER_TIMEOUT_MS_MAX = 600_000;
+const STORAGE_COORDINATOR_TIMEOUT_MS_MAX = 600_000;
 
 export interface Versioned {
   readonly metadataOffset: MetadataOffset;
@@ -22,14 +22,14 @@ export class BackupCall {
   readonly access: Access;
   readonly #requests: Services['requests'];
   readonly #services: Services;
-  readonly #heads: Heads;
+  readonly #storageClient: StorageCoordinatorClient;
   readonly #context: RpcContext;
 
-  constructor(services: Services, heads: Heads, context: RpcContext) {
+  constructor(services: Services, storageClient: StorageCoordinatorClient, context: RpcContext) {
     this.access = services.authorizer.admit(context);
     this.#requests = services.requests;
     this.#services = services;
-    this.#heads = heads;
+    this.#storageClient = storageClient;
     this.#context = context;
   }
 
@@ -43,7 +43,7 @@ export class BackupCall {
   }
 
   /** Asking the keeper would create its topic, which a mere look at a cluster without backups must not do. */
-  hasKeeper(): boolean {
+  hasStorageCoordinator(): boolean {
     checkCurrent(this.#requests.isCurrent);
     const image = this.#requests.image();
     return allowsBackups(image.features) && image.storeId !== '' && topicByName(image, TIER_STATE_TOPIC) !== undefined;
@@ -60,14 +60,14 @@ export class BackupCall {
     method: UnaryMethod<Request, Response>,
     request: Request,
   ): Promise<Response> {
-    const metadataOffset = this.hasKeeper()
+    const metadataOffset = this.hasStorageCoordinator()
       ? this.#requests.image().offset
       : (await changeMetadata(this.#services, ControllerService.openStore, {})).metadataOffset;
     const timeoutMs = Math.min(
       Math.max(this.#context.deadlineMs - this.#requests.clock.nowMs(), 1),
-      KEEPER_TIMEOUT_MS_MAX,
+      STORAGE_COORDINATOR_TIMEOUT_MS_MAX,
     );
-    return await this.#heads.call(method, { ...request, metadataOffset }, timeoutMs);
+    return await this.#storageClient.call(method, { ...request, metadataOffset }, timeoutMs);
   }
 
   /** Only the keeper knows the number of partitions. So the quota is charged with one before, and with the rest after. */

@@ -4,9 +4,9 @@ import { counted, RequestError, RpcError } from '@moldau/base';
 import { CLUSTER_RESOURCE } from '@moldau/metadata';
 import { changesValidation, notKept } from '@moldau/object-storage';
 import {
+  BackupKeeperService as Coordinator,
   type DeletedTopicInfo,
   type ForkTopicRequest,
-  BackupKeeperService as Keeper,
   type ListDeletedTopicsRequest,
   type ListDeletedTopicsResponse,
   type MadeTopicResponse,
@@ -49,7 +49,7 @@ export async function forkTopic(call: BackupCall, given: ForkTopicRequest): Prom
   const acls = point === undefined || point.isCurrent ? call.image.acls.matching('topic', source) : point.acls?.acls;
   const past = new PastAccess(access, source, acls);
   const warnings = needsThePast(call, request, { past, isSuperseded: point?.isSuperseded === true });
-  const made = await call.makeTopic('forkTopic', `topic ${name} from ${source}`, Keeper.forkTopic, request);
+  const made = await call.makeTopic('forkTopic', `topic ${name} from ${source}`, Coordinator.forkTopic, request);
   return { ...made, warnings: [...made.warnings, ...warnings] };
 }
 
@@ -71,7 +71,7 @@ export async function undeleteTopic(call: BackupCall, request: UndeleteTopicRequ
     );
   // With the id, the keeper takes the topic that was authorized.
   const chosen = { ...request, topicId: info.topicId };
-  const made = await call.makeTopic('undeleteTopic', `topic ${name} from ${source}`, Keeper.undeleteTopic, chosen);
+  const made = await call.makeTopic('undeleteTopic', `topic ${name} from ${source}`, Coordinator.undeleteTopic, chosen);
   return { ...made, warnings: [...made.warnings, ...warnings] };
 }
 
@@ -79,7 +79,7 @@ export async function listDeletedTopics(
   call: BackupCall,
   request: ListDeletedTopicsRequest,
 ): Promise<ListDeletedTopicsResponse> {
-  const all = call.hasKeeper() ? await keptTopics(call, request) : [];
+  const all = call.hasStorageCoordinator() ? await keptTopics(call, request) : [];
   return { topics: all.filter(({ past }) => past.isVisible).map(({ info }) => info) };
 }
 
@@ -95,9 +95,9 @@ export async function purgeDeletedTopic(
   if (found === undefined || !(found.past.isVisible || found.past.allows('purgeTopic'))) throw notKept(request);
   enforce(found.past.rejection('purgeTopic'));
   return await call
-    .change('purgeTopic', `topic ${request.name}`, Keeper.purgeDeletedTopic, request)
+    .change('purgeTopic', `topic ${request.name}`, Coordinator.purgeDeletedTopic, request)
     .catch((error: unknown) => {
-      if (!isUnknownToKeeper(error)) throw error;
+      if (!isUnknownToStorageCoordinator(error)) throw error;
       throw new RequestError(
         'UNSUPPORTED_VERSION',
         'The storage coordinator runs an older version. Upgrade all brokers first.',
@@ -135,7 +135,7 @@ function needsThePast(
 
 /** Returns the deleted topics of the name, or without one all. The oldest comes first. */
 async function keptTopics(call: BackupCall, { metadataOffset, name }: ListDeletedTopicsRequest): Promise<Kept[]> {
-  const list = await call.ask(Keeper.listDeletedTopics, { metadataOffset, name });
+  const list = await call.ask(Coordinator.listDeletedTopics, { metadataOffset, name });
   const acls = new Map(list.acls.map((each) => [each.topicId, each.acls?.acls]));
   // An older keeper lists all names, and no ACLs.
   return list.topics
@@ -154,14 +154,14 @@ function choose(all: readonly Kept[], { name, topicId }: UndeleteTopicRequest): 
 }
 
 async function describePointSource(call: BackupCall, request: ForkTopicRequest): Promise<PointSource> {
-  return await call.ask(Keeper.describePointSource, request).catch((error: unknown) => {
-    if (isUnknownToKeeper(error)) return PointSource.create({});
+  return await call.ask(Coordinator.describePointSource, request).catch((error: unknown) => {
+    if (isUnknownToStorageCoordinator(error)) return PointSource.create({});
     if (request.hidesBackups && error instanceof RequestError && error.code === 'RESOURCE_NOT_FOUND')
       throw new RequestError(error.code, 'There is no such restore point. Ask an administrator for its id.');
     throw error;
   });
 }
 
-function isUnknownToKeeper(error: unknown): boolean {
+function isUnknownToStorageCoordinator(error: unknown): boolean {
   return error instanceof RequestError && error.cause instanceof RpcError && error.cause.code === 'unimplemented';
 }

@@ -39,19 +39,19 @@ function storedOf(
   name: Pick<StoredPartition, 'topic' | 'partition' | 'leaderEpoch'>,
   replica: Partition | undefined,
 ): StoredPartition | undefined {
-  const head = replica?.history.head;
-  if (!isLedHere(replica) || head === undefined) return undefined;
+  const manifest = replica?.history.manifest;
+  if (!isLedHere(replica) || manifest === undefined) return undefined;
   const { log, history, leader, nodeId } = replica;
   const starts = [{ brokerId: nodeId, startOffset: log.startOffset }, ...leader.reportedStarts()];
   return {
     ...name,
     startOffset: history.knownStart(),
     localStartOffset: log.startOffset,
-    uploadedEndOffset: head.end,
+    uploadedEndOffset: manifest.end,
     endOffset: log.highWatermark,
-    bucketBytes: head.bytes,
+    bucketBytes: manifest.bytes,
     localBytes: log.sizeBytes,
-    damagedOffsets: head.damagedOffsets(),
+    damagedOffsets: manifest.damagedOffsets(),
     replicas: starts.map(({ brokerId, startOffset }) => ({
       brokerId,
       localStartOffset: startOffset,

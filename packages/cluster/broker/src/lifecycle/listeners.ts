@@ -83,7 +83,7 @@ export class Listeners {
       ...grpcHandlers(services, ports.timers),
       ...coordinators.handlers(),
       ...this.#parts.storageCoordination.handlers(),
-      ...backupHandlers(services, services.heads),
+      ...backupHandlers(services, services.storageClient),
       transactionJoinHandler(coordinators.transactions),
       unaryHandler(PointBrokerService.stepPoint, (request) => this.#parts.tiering.stepPoint(request)),
       ...this.#parts.tiering.handlers(),

@@ -7,7 +7,7 @@ import {
   type ReadLimits,
   type ReadResult,
 } from '@moldau/log';
-import type { OpenHead } from '@moldau/object-storage';
+import type { OpenManifest } from '@moldau/object-storage';
 import type { Push } from '@moldau/proto';
 import type { ReadBudgets } from './disk-reads.ts';
 
@@ -35,7 +35,7 @@ export class History {
   readonly #log: PartitionLog;
   readonly #clock: Clock;
   readonly #owner: { historyChanged(): void };
-  #head: OpenHead | undefined;
+  #manifest: OpenManifest | undefined;
   /** What a follower has last heard from its leader. */
   #told: Pick<Push, 'logStart' | 'keepFrom'> | undefined;
   /** The fetch that began a download may have ended. The next one must learn of the damage without another. */
@@ -57,14 +57,14 @@ export class History {
   }
 
   /** Only the leader of a tiered partition has one, after it has opened it. */
-  get head(): OpenHead | undefined {
-    return this.#head;
+  get manifest(): OpenManifest | undefined {
+    return this.#manifest;
   }
 
   /** The log start offset. Undefined if the bucket may have earlier records than the log, and no head is open. */
   get startOffset(): Offset | undefined {
     const { startOffset } = this.#log;
-    if (this.#head !== undefined) return Math.min(this.#head.start, startOffset);
+    if (this.#manifest !== undefined) return Math.min(this.#manifest.start, startOffset);
     return startOffset === 0 || !this.isTiered ? startOffset : undefined;
   }
 
@@ -75,12 +75,12 @@ export class History {
   get deletedBelow(): Offset {
     const { startOffset } = this.#log;
     if (this.#told !== undefined) return this.#told.logStart;
-    return this.#head?.isWhole ? startOffset : (this.startOffset ?? 0);
+    return this.#manifest?.isWhole ? startOffset : (this.startOffset ?? 0);
   }
 
-  /** See {@link OpenHead.keepFrom}. */
+  /** See {@link OpenManifest.keepFrom}. */
   get keepFrom(): Offset | undefined {
-    const keepFrom = (this.#told ?? this.#head)?.keepFrom;
+    const keepFrom = (this.#told ?? this.#manifest)?.keepFrom;
     return keepFrom === undefined ? undefined : Math.max(keepFrom, this.deletedBelow);
   }
 
@@ -92,7 +92,7 @@ export class History {
   /** The epochs with which the leader compares the log of a follower, which may begin before its own. */
   get epochs(): LogEpochs {
     const { epochs, startOffset, endOffset } = this.#log;
-    if (this.#head === undefined || this.#head.end < startOffset) return epochs;
+    if (this.#manifest === undefined || this.#manifest.end < startOffset) return epochs;
     const all = this.#allEpochs();
     return { latest: all.latest, entries: all.entries, endOffsetFor: (epoch) => all.endOffsetFor(epoch, endOffset) };
   }
@@ -104,7 +104,7 @@ export class History {
   /** See {@link LogEpochs.endOffsetFor}. An epoch before all known ones ends where they begin. */
   endOffsetFor(epoch: LeaderEpoch): ReturnType<LogEpochs['endOffsetFor']> {
     const { epochs, endOffset } = this.#log;
-    if (this.#head === undefined || epoch >= (epochs.entries[0]?.epoch ?? 0)) return epochs.endOffsetFor(epoch);
+    if (this.#manifest === undefined || epoch >= (epochs.entries[0]?.epoch ?? 0)) return epochs.endOffsetFor(epoch);
     return this.#allEpochs().endOffsetFor(epoch, endOffset);
   }
 
@@ -114,10 +114,10 @@ export class History {
   }
 
   /** Takes the newest head of the current leadership, or none. The log follows its start and its bounds. */
-  setHead(head: OpenHead | undefined): void {
-    this.#head = head;
+  setManifest(manifest: OpenManifest | undefined): void {
+    this.#manifest = manifest;
     // The log evicts nothing by itself: see `evictBelow`.
-    this.#log.setBounds(head && { evictableEnd: 0, cleanableEnd: head.cleanableEnd });
+    this.#log.setBounds(manifest && { evictableEnd: 0, cleanableEnd: manifest.cleanableEnd });
     this.followStart();
     this.#owner.historyChanged();
   }
@@ -131,7 +131,8 @@ export class History {
 
   /** Raises the local start to the head's, as far as the high watermark allows. */
   followStart(): void {
-    if (this.#head !== undefined) this.#log.advanceStartOffset(Math.min(this.#head.start, this.#log.highWatermark));
+    if (this.#manifest !== undefined)
+      this.#log.advanceStartOffset(Math.min(this.#manifest.start, this.#log.highWatermark));
   }
 
   /** Raises the local start, up to the safe end. The bucket's copy of these records must just have been read back. */
@@ -172,7 +173,7 @@ export class History {
 
   /** Whether a read of the bucket would fail at once. */
   get isUnavailable(): boolean {
-    return this.#head === undefined || this.#clock.nowMs() < (this.#pause?.endMs ?? Number.NEGATIVE_INFINITY);
+    return this.#manifest === undefined || this.#clock.nowMs() < (this.#pause?.endMs ?? Number.NEGATIVE_INFINITY);
   }
 
   /** See {@link PartitionLog.read}. A read of evicted records returns at least one batch. @throws HistoryUnavailable */
@@ -201,11 +202,11 @@ export class History {
     for (let from = fromOffset; ; ) {
       from = Math.max(from, timestampMs > this.#evictedTimestampMax ? this.#log.startOffset : this.knownStart());
       if (this.isEvicted(from)) {
-        const head = this.#headWith(from);
-        const found = await bucketReads.run(() => this.#ask(() => head.offsetForTimestamp(timestampMs, from)));
+        const manifest = this.#headWith(from);
+        const found = await bucketReads.run(() => this.#ask(() => manifest.offsetForTimestamp(timestampMs, from)));
         if (from < this.knownStart()) continue;
         if (found !== undefined) return found;
-        from = Math.min(head.end, this.#log.startOffset);
+        from = Math.min(manifest.end, this.#log.startOffset);
       } else {
         const found = await diskReads.run(() => this.#log.offsetForTimestamp(timestampMs, from));
         // The log skips what was evicted during its search.
@@ -218,38 +219,38 @@ export class History {
   async maxTimestamp(): Promise<number> {
     const { maxTimestamp, startOffset } = this.#log;
     if (!this.isEvicted(startOffset - 1) || maxTimestamp > this.#evictedTimestampMax) return maxTimestamp;
-    const head = this.#openHead();
-    return Math.max(maxTimestamp, await this.#ask(() => head.maxTimestamp()));
+    const manifest = this.#openManifest();
+    return Math.max(maxTimestamp, await this.#ask(() => manifest.maxTimestamp()));
   }
 
   /** Returns about the time of an evicted record; -1 if it is unknown. @throws RequestError */
   async timeAt(offset: Offset): Promise<number> {
-    const head = this.#headWith(offset);
-    return await this.#ask(() => head.timeAt(offset));
+    const manifest = this.#headWith(offset);
+    return await this.#ask(() => manifest.timeAt(offset));
   }
 
   /** Returns the log start offset. @throws HistoryUnavailable */
   knownStart(): Offset {
-    return this.startOffset ?? this.#openHead().start;
+    return this.startOffset ?? this.#openManifest().start;
   }
 
   /** Returns the end of the bucket's copy; undefined if it has no records. @throws HistoryUnavailable */
   uploadedEnd(): Offset | undefined {
     if (!this.isTiered) return undefined;
-    const { start, end } = this.#openHead();
+    const { start, end } = this.#openManifest();
     return end > start ? end : undefined;
   }
 
   /** No evicted record has a higher timestamp. */
   get #evictedTimestampMax(): number {
-    const times = this.#head?.evictedTimes;
+    const times = this.#manifest?.evictedTimes;
     return times !== undefined && times.end >= this.#log.startOffset ? times.maxTimestamp : Infinity;
   }
 
   #allEpochs(): EpochHistory {
     const { entries } = this.#log.epochs;
     const [first] = entries;
-    const older = (this.#head?.epochs ?? []).filter(
+    const older = (this.#manifest?.epochs ?? []).filter(
       ({ epoch, startOffset }) => first === undefined || (epoch <= first.epoch && startOffset < first.startOffset),
     );
     const all = new EpochHistory();
@@ -260,7 +261,7 @@ export class History {
   async #commitStart(offset: Offset): Promise<void> {
     this.#deletionCount++;
     try {
-      await this.#openHead().deleteBelow(offset);
+      await this.#openManifest().deleteBelow(offset);
     } catch (cause) {
       if (!(cause instanceof RequestError)) throw cause;
       throw new RequestError('REQUEST_TIMED_OUT', `the deletion is not confirmed: ${cause.message}`, { cause });
@@ -272,10 +273,14 @@ export class History {
   async #readEvicted(from: Offset, limits: ReadLimits): Promise<ReadResult> {
     const damage = this.#damageAt(from);
     if (damage !== undefined) throw damage;
-    const head = this.#headWith(from);
-    const end = Math.min(limits.end, this.#log.startOffset, limits.withAborted === true ? head.stableEnd : head.end);
+    const manifest = this.#headWith(from);
+    const end = Math.min(
+      limits.end,
+      this.#log.startOffset,
+      limits.withAborted === true ? manifest.stableEnd : manifest.end,
+    );
     if (end <= from && from < limits.end) throw new HistoryUnavailable('the end of a transaction is not uploaded yet');
-    const asked = this.#ask(() => head.read(from, { ...limits, end, minOneBatch: true }));
+    const asked = this.#ask(() => manifest.read(from, { ...limits, end, minOneBatch: true }));
     const read = await (this.budgetFor(from) === 'cacheReads' ? asked : this.#downloaded(from, asked));
     const isDeleted = !this.isEvicted(from);
     if (!isDeleted && (read.bytes > 0 || end === limits.end)) return read;
@@ -284,7 +289,7 @@ export class History {
     return await this.read(isDeleted ? from : end, { ...limits, minOneBatch: true });
   }
 
-  async #downloaded(from: Offset, asked: ReturnType<OpenHead['read']>): Promise<ReadResult> {
+  async #downloaded(from: Offset, asked: ReturnType<OpenManifest['read']>): Promise<ReadResult> {
     this.#downloading ??= new Set();
     this.#downloading.add(from);
     try {
@@ -306,15 +311,15 @@ export class History {
     return this.#damage?.from === offset && this.#clock.nowMs() < this.#damage.endMs ? this.#damage.error : undefined;
   }
 
-  #openHead(): OpenHead {
-    if (this.#head === undefined) throw new HistoryUnavailable('the leader has not read its state yet');
-    return this.#head;
+  #openManifest(): OpenManifest {
+    if (this.#manifest === undefined) throw new HistoryUnavailable('the leader has not read its state yet');
+    return this.#manifest;
   }
 
-  #headWith(offset: Offset): OpenHead {
-    const head = this.#openHead();
-    if (offset >= head.end) throw new HistoryUnavailable(`the bucket does not have offset ${offset} yet`);
-    return head;
+  #headWith(offset: Offset): OpenManifest {
+    const manifest = this.#openManifest();
+    if (offset >= manifest.end) throw new HistoryUnavailable(`the bucket does not have offset ${offset} yet`);
+    return manifest;
   }
 
   async #ask<T>(call: () => Promise<T>): Promise<T> {

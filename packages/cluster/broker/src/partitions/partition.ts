@@ -99,7 +99,7 @@ export class Partition implements TurnTask {
   #role: PartitionRole = IDLE;
   #ledSinceMs = 0;
   #tierId = '';
-  #isAdopting = false;
+  #isRecoveringFromBucket = false;
   #broadcastEnd: Offset = 0;
   #broadcastStart: Offset = 0;
   #changing = false;
@@ -156,9 +156,9 @@ export class Partition implements TurnTask {
   }
 
   /** Whether this replica is elected, and stays idle until its log agrees with the bucket. */
-  get isAdopting(): boolean {
+  get isRecoveringFromBucket(): boolean {
     // A change of role waits for a running reset, while the state may not.
-    return this.#isAdopting && this.#state.isAdopting && this.#state.leader === this.nodeId;
+    return this.#isRecoveringFromBucket && this.#state.isRecoveringFromBucket && this.#state.leader === this.nodeId;
   }
 
   /** What the topic requires of the ISR. */
@@ -243,10 +243,10 @@ export class Partition implements TurnTask {
    */
   sparesLogOf(brokerId: NodeId, { startOffset, endOffset }: FollowerLog): boolean {
     const { history, log, leader } = this;
-    if (!history.isTiered || history.head?.isWhole || this.mayBeElected(brokerId)) return false;
+    if (!history.isTiered || history.manifest?.isWhole || this.mayBeElected(brokerId)) return false;
     const hasOlder = startOffset < Math.min(endOffset, log.startOffset);
     if (!hasOlder || endOffset <= (history.keepFrom ?? history.deletedBelow)) return false;
-    const isOpening = history.head === undefined && this.#context.clock.nowMs() < this.#ledSinceMs + OPENING_MS;
+    const isOpening = history.manifest === undefined && this.#context.clock.nowMs() < this.#ledSinceMs + OPENING_MS;
     return isOpening || (leader?.hasMinIsr === true && this.isr.length > 1);
   }
 
@@ -273,12 +273,12 @@ export class Partition implements TurnTask {
   setTierId(tierId: string): void {
     if (tierId === this.#tierId) return;
     this.#tierId = tierId;
-    if (this.#role.kind !== 'follower') this.history.setHead(undefined);
+    if (this.#role.kind !== 'follower') this.history.setManifest(undefined);
   }
 
   adopt(): void {
     this.stepDown();
-    this.#isAdopting = true;
+    this.#isRecoveringFromBucket = true;
   }
 
   /** Begins to lead in the leader epoch of the metadata. */
@@ -316,11 +316,11 @@ export class Partition implements TurnTask {
   }
 
   stepDown(): void {
-    this.#isAdopting = false;
+    this.#isRecoveringFromBucket = false;
     if (this.#role.kind === 'idle') return;
     this.#role = IDLE;
     this.history.setTold(undefined);
-    if (this.history.isTiered) this.history.setHead(undefined);
+    if (this.history.isTiered) this.history.setManifest(undefined);
     this.acks.drain((wait) => wait.answerTo.produced(wait, this, 'NOT_LEADER_OR_FOLLOWER'));
     this.deletions.drain((wait) => wait.failed('NOT_LEADER_OR_FOLLOWER'));
     for (const reader of [...(this.#followers ?? []), ...(this.#consumers ?? [])]) reader.leadershipEnded();

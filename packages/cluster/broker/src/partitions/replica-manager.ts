@@ -279,7 +279,7 @@ export class ReplicaManager {
     const wasOfTier = isOfTier(partition);
     partition.setTierId(topicById(image, state.topicId)?.tierId ?? '');
     partition.update(state, config);
-    if (state.leader === this.#nodeId && state.isAdopting) {
+    if (state.leader === this.#nodeId && state.isRecoveringFromBucket) {
       if (partition.role.kind === 'follower') this.#events.unfollows(partition);
       partition.adopt();
     } else if (state.leader === this.#nodeId) {
@@ -494,8 +494,8 @@ export class ReplicaManager {
   }
 }
 
-function isOfTier({ tierId, isAdopting }: Partition): boolean {
-  return tierId !== '' || isAdopting;
+function isOfTier({ tierId, isRecoveringFromBucket }: Partition): boolean {
+  return tierId !== '' || isRecoveringFromBucket;
 }
 
 function toLogConfig(image: ClusterImage, topic: string, config: TopicConfig): LogConfig {

@@ -2,7 +2,7 @@ import { counted, getOrCreate, type NodeId, type Offset, type Ports, type Produc
 import { type Coordinators, OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import type { LogDirectory } from '@moldau/log';
 import { bySeverity, type ClusterImage, normalWaitMs, topicByName } from '@moldau/metadata';
-import type { Keeper, Tiering } from '@moldau/object-storage';
+import type { StorageCoordinator, Tiering } from '@moldau/object-storage';
 import type { BlockedPartition, Findings, FindTransactionsResponse } from '@moldau/proto';
 import type { MeasuredLag } from '../lag/group-lag.ts';
 import type { Partition } from '../partitions/partition.ts';
@@ -26,7 +26,7 @@ export interface WatchedParts {
   readonly replicas: ReplicaManager;
   readonly directories: { readonly online: readonly LogDirectory[] };
   readonly series: SeriesView;
-  readonly keeper: Pick<Keeper, 'problems'>;
+  readonly storageCoordinator: Pick<StorageCoordinator, 'problems'>;
   readonly tiering: Pick<Tiering, 'problems'>;
   readonly timeline: BrokerTimeline;
   readonly workReports: ReportsView;
@@ -108,7 +108,7 @@ export class OwnFindings {
     return {
       problems: [
         ...[...this.#disks.values()].flatMap(({ problem }) => problem ?? []),
-        ...this.#parts.keeper.problems(),
+        ...this.#parts.storageCoordinator.problems(),
         ...this.#parts.tiering.problems().sort(bySeverity).slice(0, FINDINGS_MAX),
         ...problems.slice(0, FINDINGS_MAX),
       ],

@@ -1,4 +1,4 @@
-import type { Heads } from '@moldau/object-storage';
+import type { StorageCoordinatorClient } from '@moldau/object-storage';
 import type { AuditLog } from '../access/audit/audit-log.ts';
 import type { Authentication } from '../access/authentication/authentication.ts';
 import type { Caller } from '../access/authorization/access.ts';
@@ -26,7 +26,7 @@ export interface Services {
   readonly quotas: ClientQuotaManager;
   readonly observer: MetadataObserver;
   readonly link: ControllerLink;
-  readonly heads: Heads;
+  readonly storageClient: StorageCoordinatorClient;
   readonly departures: Departures;
   readonly producerIds: ProducerIds;
   readonly groups: GroupsOf;

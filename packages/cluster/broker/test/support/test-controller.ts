@@ -137,7 +137,7 @@ export class TestController {
             partitionEpoch: 0,
             addingReplicas: [],
             removingReplicas: [],
-            isAdopting: false,
+            isRecoveringFromBucket: false,
           },
         },
       });
@@ -241,7 +241,7 @@ const NO_CHANGE = {
   leader: undefined,
   replicas: undefined,
   bumpLeaderEpoch: false,
-  isAdopting: undefined,
+  isRecoveringFromBucket: undefined,
   moved: undefined,
   addingReplicas: undefined,
   removingReplicas: undefined,

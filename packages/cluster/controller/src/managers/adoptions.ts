@@ -27,12 +27,18 @@ export function beginAdoption(image: ClusterImage, request: BeginAdoptionRequest
       return rejection('INVALID_REQUEST', `Topic ${topic.name} is not tiered, so the bucket has nothing to adopt.`);
     if (state.leader === NO_LEADER)
       return rejection('LEADER_NOT_AVAILABLE', 'It has no leader. Start its brokers, or request an unclean election.');
-    if (state.isAdopting) return OK;
+    if (state.isRecoveringFromBucket) return OK;
     const { topicId, partition, isr, elr, leader } = state;
     const ineligible = [...isr, ...elr].filter((id) => id !== leader);
     const context = partitionContext(image, topic.name, electable(image));
     const change = changePartition(state, { election: 'when-needed', ineligible }, context);
-    return PartitionChangeRecord.create({ ...change, topicId, partition, bumpLeaderEpoch: true, isAdopting: true });
+    return PartitionChangeRecord.create({
+      ...change,
+      topicId,
+      partition,
+      bumpLeaderEpoch: true,
+      isRecoveringFromBucket: true,
+    });
   });
 }
 
@@ -41,12 +47,12 @@ export function finishAdoption(image: ClusterImage, request: FinishAdoptionReque
     const state = partitionOf(image, topicId, partition);
     if (state === undefined) return rejection('UNKNOWN_TOPIC_ID', 'The partition no longer exists.');
     if (state.leaderEpoch !== leaderEpoch) return rejection('FENCED_LEADER_EPOCH', 'The leader epoch has ended.');
-    return state.isAdopting ? adoptionEnd(state) : OK;
+    return state.isRecoveringFromBucket ? bucketRecoveryEnd(state) : OK;
   });
 }
 
 /** Only the leader has the adopted records, so no other replica stays eligible. */
-export function adoptionEnd({ topicId, partition, leader }: PartitionState): PartitionChangeRecord {
+export function bucketRecoveryEnd({ topicId, partition, leader }: PartitionState): PartitionChangeRecord {
   const elr = leader === NO_LEADER ? undefined : { brokerIds: [] };
-  return PartitionChangeRecord.create({ topicId, partition, elr, isAdopting: false });
+  return PartitionChangeRecord.create({ topicId, partition, elr, isRecoveringFromBucket: false });
 }

@@ -42,7 +42,9 @@ export function backupChanges(after: ClusterImage, changes: readonly ConfigChang
     return topics
       .filter(
         ({ name, tierId, partitions }) =>
-          isGroupsTopic(name) && tierId !== '' && !partitions.some(({ isAdopting }) => isAdopting),
+          isGroupsTopic(name) &&
+          tierId !== '' &&
+          !partitions.some(({ isRecoveringFromBucket }) => isRecoveringFromBucket),
       )
       .map(({ name }) => set(name));
   }

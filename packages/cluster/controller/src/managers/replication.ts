@@ -113,7 +113,7 @@ export function electLeaders(
   const elections = decideEach(request.partitions, (name) => {
     const [topic, change] = [topicByName(image, name.topic), electUnclean(image, name)];
     if (topic === undefined || topic.tierId === '' || 'errorCode' in change) return change;
-    if (!beginsNewHistory(image, topic)) return { ...change, isAdopting: true };
+    if (!beginsNewHistory(image, topic)) return { ...change, isRecoveringFromBucket: true };
     renewed.add(topic.topicId);
     return change;
   });
@@ -122,7 +122,9 @@ export function electLeaders(
 
 /** An adoption would make groups wait for keeper and bucket. After a restore, though, a follower may have nothing yet. */
 function beginsNewHistory({ restoreId }: ClusterImage, { name, partitions }: TopicImage): boolean {
-  return isGroupsTopic(name) && restoreId === '' && !partitions.some(({ isAdopting }) => isAdopting);
+  return (
+    isGroupsTopic(name) && restoreId === '' && !partitions.some(({ isRecoveringFromBucket }) => isRecoveringFromBucket)
+  );
 }
 
 function electPreferred(image: ClusterImage, name: PartitionName): PartitionChangeRecord | Outcome {

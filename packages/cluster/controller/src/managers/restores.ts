@@ -19,22 +19,22 @@ import {
   ConfigChange,
   type ContinueRestoreRequest,
   type CreateFromHeadsRequest,
-  type KeeperChangeResponse,
-  KeeperFence,
   type MetadataRecord,
+  type StorageChangeResponse,
+  StorageCoordinatorFence,
 } from '@moldau/proto';
 import { alterConfigs } from './configs.ts';
 import type { Decision, DecisionContext } from './decision.ts';
-import { checkKeeper, newStoreId } from './tiers.ts';
-import { checkNotRestoring, planFromHeads } from './topics.ts';
+import { checkStorageCoordinator, newStoreId } from './tiers.ts';
+import { checkNotRestoring, planFromManifests } from './topics.ts';
 
 /** Topics that the refusal of a restore names. */
 const NAMED_TOPICS_MAX = 10;
 
-type KeeperDecision = Decision<KeeperChangeResponse>;
+type StorageDecision = Decision<StorageChangeResponse>;
 
 /** Gives the cluster a store, and so a keeper, before its first tiered topic. @throws RequestError */
-export function openStore(image: ClusterImage, { random }: DecisionContext): KeeperDecision {
+export function openStore(image: ClusterImage, { random }: DecisionContext): StorageDecision {
   checkLevel(image);
   const mismatch = storeMismatch(image);
   if (mismatch !== undefined)
@@ -47,7 +47,7 @@ export function createFromHeads(
   image: ClusterImage,
   { fence, topics, isOfRestore }: CreateFromHeadsRequest,
   context: DecisionContext,
-): KeeperDecision {
+): StorageDecision {
   const missing = topics.filter(({ topicId }) => !image.topics.has(topicId));
   if (missing.length === 0) return decided([]);
   checkFence(image, fence);
@@ -56,7 +56,7 @@ export function createFromHeads(
   const internal = isOfRestore ? undefined : missing.find(({ name }) => isInternalTopic(name));
   if (internal !== undefined)
     throw new RequestError('INVALID_TOPIC_EXCEPTION', `${internal.name} belongs to the brokers. Choose another name.`);
-  return decided(planFromHeads(image, missing, context));
+  return decided(planFromManifests(image, missing, context));
 }
 
 /** @throws RequestError */
@@ -64,7 +64,7 @@ export function beginRestore(
   image: ClusterImage,
   request: BeginRestoreRequest,
   context: DecisionContext,
-): KeeperDecision {
+): StorageDecision {
   const { restoreId } = request;
   const validateOnly = restoreId === '';
   if (!validateOnly && image.restoreId === restoreId) return decided([]);
@@ -94,8 +94,8 @@ export function beginRestore(
 export function continueRestore(
   image: ClusterImage,
   { fence, records, isLast }: ContinueRestoreRequest,
-): KeeperDecision {
-  checkKeeper(image, fence ?? KeeperFence.create({}));
+): StorageDecision {
+  checkStorageCoordinator(image, fence ?? StorageCoordinatorFence.create({}));
   if (!image.isRestoring) return decided([]);
   if (!records.every(isSetting))
     throw new RequestError('INVALID_REQUEST', 'A restore adds only ACLs, users, quotas and configs of groups.');
@@ -118,10 +118,10 @@ function checkEmpty({ restoreId, topics }: ClusterImage): void {
 }
 
 /** The keeper gives up heads after a further save. A late request must then create no topic for them. */
-function checkFence(image: ClusterImage, fence: KeeperFence = KeeperFence.create({})): void {
+function checkFence(image: ClusterImage, fence: StorageCoordinatorFence = StorageCoordinatorFence.create({})): void {
   checkLevel(image);
-  checkKeeper(image, fence);
-  if (fence.catalog !== image.catalog)
+  checkStorageCoordinator(image, fence);
+  if (fence.clusterManifest !== image.clusterManifest)
     throw new RequestError('COORDINATOR_LOAD_IN_PROGRESS', 'The keeper has saved another catalog since; try again.');
 }
 
@@ -136,6 +136,6 @@ function isSetting({ record }: MetadataRecord): boolean {
   return record?.kind === 'acl' || record?.kind === 'scramCredential' || record?.kind === 'clientQuota';
 }
 
-function decided(records: readonly MetadataRecord[]): KeeperDecision {
+function decided(records: readonly MetadataRecord[]): StorageDecision {
   return { records, respond: (metadataOffset) => ({ metadataOffset }) };
 }

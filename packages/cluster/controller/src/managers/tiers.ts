@@ -18,13 +18,13 @@ import {
 import type {
   ConfirmKeeperRequest,
   ConfirmKeeperResponse,
-  KeeperFence,
   MetadataRecord,
   ResetStoreRequest,
   ResetStoreResponse,
+  StorageCoordinatorFence,
 } from '@moldau/proto';
 import { TIERING } from '@moldau/settings';
-import { adoptionEnd } from './adoptions.ts';
+import { bucketRecoveryEnd } from './adoptions.ts';
 import { type Decision, type DecisionContext, partitionChanges } from './decision.ts';
 
 /**
@@ -84,7 +84,7 @@ export function tierChanges(image: ClusterImage, name: string, random: Random): 
   if (topic === undefined || topicConfig(image, name).isTiered === (topic.tierId !== '')) return [];
   const { topicId, tierId, partitions } = topic;
   if (tierId === '') return [newTier(topicId, random)];
-  const ended = partitions.filter(({ isAdopting }) => isAdopting).map(adoptionEnd);
+  const ended = partitions.filter(({ isRecoveringFromBucket }) => isRecoveringFromBucket).map(bucketRecoveryEnd);
   return [{ record: { kind: 'tier', value: { topicId, tierId: '' } } }, ...partitionChanges(ended)];
 }
 
@@ -109,7 +109,7 @@ export function resetStore(
   const tiered = [...image.topics.values()].filter(({ tierId }) => tierId !== '');
   return {
     records: [
-      storeRecord({ ...image, storeId, catalog: '', isRestoring: false }),
+      storeRecord({ ...image, storeId, clusterManifest: '', isRestoring: false }),
       ...tiered.map(({ topicId }) => newTier(topicId, random)),
     ],
     respond: (metadataOffset) => ({ metadataOffset, storeId }),
@@ -118,18 +118,18 @@ export function resetStore(
 
 /** @throws RequestError when the keeper or its store has been replaced */
 export function confirmKeeper(image: ClusterImage, request: ConfirmKeeperRequest): Decision<ConfirmKeeperResponse> {
-  checkKeeper(image, request);
+  checkStorageCoordinator(image, request);
   // A late request must not name a catalog that the next save has deleted.
-  const isSaved = request.catalog !== '' && request.previous === image.catalog;
-  const { catalog } = isSaved ? request : image;
+  const isSaved = request.clusterManifest !== '' && request.previous === image.clusterManifest;
+  const { clusterManifest } = isSaved ? request : image;
   return {
-    records: isSaved ? [storeRecord({ ...image, catalog })] : [],
-    respond: (metadataOffset) => ({ metadataOffset, catalog }),
+    records: isSaved ? [storeRecord({ ...image, clusterManifest })] : [],
+    respond: (metadataOffset) => ({ metadataOffset, clusterManifest }),
   };
 }
 
 /** @throws RequestError when the keeper or its store has been replaced */
-export function checkKeeper(image: ClusterImage, { storeId, leaderEpoch }: KeeperFence): void {
+export function checkStorageCoordinator(image: ClusterImage, { storeId, leaderEpoch }: StorageCoordinatorFence): void {
   checkStore(image, storeId);
   if (topicByName(image, TIER_STATE_TOPIC)?.partitions[0]?.leaderEpoch !== leaderEpoch)
     throw new RequestError('FENCED_LEADER_EPOCH', `${TIER_STATE_TOPIC} has another leader now.`);

@@ -51,7 +51,7 @@ import type {
   NewTopic,
   Outcome,
   ReplicaAssignment,
-  TopicFromHeads,
+  TopicFromManifests,
 } from '@moldau/proto';
 import { configProblem, integerValue, keptValue, TIERING } from '@moldau/settings';
 import { isTieredForBackups } from './backup-switch.ts';
@@ -102,9 +102,9 @@ export function createTopics(
 }
 
 /** The keeper bounds the request, which may be one topic of any size. @throws RequestError */
-export function planFromHeads(
+export function planFromManifests(
   image: ClusterImage,
-  topics: readonly TopicFromHeads[],
+  topics: readonly TopicFromManifests[],
   context: DecisionContext,
 ): MetadataRecord[] {
   const budget = new PartitionBudget(image, context, PARTITIONS_MAX);
@@ -177,7 +177,7 @@ class TakenNames {
   }
 }
 
-interface Adoption {
+interface BucketRecovery {
   readonly leaderEpoch: number;
   readonly minimum: InSyncMinimum;
 }
@@ -192,7 +192,7 @@ interface PlannedTopic {
 /** @throws RequestError */
 function planTopic(
   image: ClusterImage,
-  topic: NewTopic & Partial<TopicFromHeads>,
+  topic: NewTopic & Partial<TopicFromManifests>,
   budget: PartitionBudget,
   random: Random,
 ): PlannedTopic {
@@ -228,7 +228,7 @@ function planTopic(
     topic.assignments.length > 0 ? explicitAssignment(image, topic) : automaticAssignment(image, zoned, budget, random);
   checkPlacementZones(image, zoned, placement);
   budget.take(placement.length);
-  const adoptions = topic.leaderEpochs?.map((leaderEpoch) => ({ leaderEpoch, minimum: zoned }));
+  const recoveries = topic.leaderEpochs?.map((leaderEpoch) => ({ leaderEpoch, minimum: zoned }));
   const topicId = topic.topicId ?? randomUuid(random);
   const configs = values.map(
     ({ name, value }): MetadataRecord => ({
@@ -239,7 +239,7 @@ function planTopic(
     records: [
       { record: { kind: 'topic', value: { topicId, name: topic.name } } },
       ...placement.map((ids, index) =>
-        partitionRecord(image, { topicId, partition: index, adoption: adoptions?.[index] }, ids, random),
+        partitionRecord(image, { topicId, partition: index, recovery: recoveries?.[index] }, ids, random),
       ),
       ...configs,
       ...(inForce(TIERING) === 'true' ? [newTier(topicId, random, topic.tierId)] : []),
@@ -366,18 +366,18 @@ function inOrder(
  */
 function partitionRecord(
   image: ClusterImage,
-  { topicId, partition, adoption }: { topicId: string; partition: number; adoption?: Adoption | undefined },
+  { topicId, partition, recovery }: { topicId: string; partition: number; recovery?: BucketRecovery | undefined },
   ids: readonly NodeId[],
   random: Random,
 ): MetadataRecord {
-  const isAdopting = adoption !== undefined;
-  const isr = ids.filter((id) => isActive(image.brokers.get(id))).slice(0, isAdopting ? 1 : undefined);
+  const isRecoveringFromBucket = recovery !== undefined;
+  const isr = ids.filter((id) => isActive(image.brokers.get(id))).slice(0, isRecoveringFromBucket ? 1 : undefined);
   const replicas = ids.map((brokerId) => ({
     brokerId,
     directoryId: directoryForReplica(image.brokers.get(brokerId)?.directories ?? []),
     incarnationId: randomUuid(random),
   }));
-  const hasElr = isAdopting && !meetsMinimum(isr, { replicas, addingReplicas: [] }, adoption.minimum);
+  const hasElr = isRecoveringFromBucket && !meetsMinimum(isr, { replicas, addingReplicas: [] }, recovery.minimum);
   return {
     record: {
       kind: 'partition',
@@ -388,11 +388,11 @@ function partitionRecord(
         isr,
         elr: hasElr ? ids.filter((id) => !isr.includes(id)) : [],
         leader: isr[0] ?? NO_LEADER,
-        leaderEpoch: adoption?.leaderEpoch ?? 0,
+        leaderEpoch: recovery?.leaderEpoch ?? 0,
         partitionEpoch: 0,
         addingReplicas: [],
         removingReplicas: [],
-        isAdopting,
+        isRecoveringFromBucket,
       },
     },
   };

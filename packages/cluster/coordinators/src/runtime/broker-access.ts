@@ -45,7 +45,7 @@ export interface MetadataAccess {
 }
 
 /** What the keeper of tiered partitions needs besides. */
-export interface KeeperMetadata extends MetadataAccess {
+export interface StorageMetadata extends MetadataAccess {
   /** Asks the active controller. @throws RequestError */
   askController<Request, Response>(method: UnaryMethod<Request, Response>, request: Request): Promise<Response>;
   /** Resolves with whether {@link image} has reached the offset in time. */

@@ -51,7 +51,7 @@ export interface ClusterImage {
   /** Names the cluster's part of the bucket. Empty until the first topic is tiered. */
   readonly storeId: string;
   /** Name of the store's last saved catalog; empty before the first. */
-  readonly catalog: string;
+  readonly clusterManifest: string;
   /** Empty unless a restore has begun in this cluster. */
   readonly restoreId: string;
   /** Whether that restore has still to create topics. */
@@ -91,7 +91,7 @@ export const EMPTY_IMAGE: ClusterImage = {
   epoch: 0,
   clusterId: '',
   storeId: '',
-  catalog: '',
+  clusterManifest: '',
   restoreId: '',
   isRestoring: false,
   features: new Map(),

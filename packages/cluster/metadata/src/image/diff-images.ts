@@ -24,7 +24,7 @@ export function diffImages(before: ClusterImage, after: ClusterImage): ClusterDe
   for (const topic of before.topics.values()) if (!after.topics.has(topic.topicId)) topicsDeleted.push(topic);
   return {
     clusterIdChanged: before.clusterId !== after.clusterId,
-    storeChanged: (['storeId', 'catalog', 'restoreId', 'isRestoring'] as const).some(
+    storeChanged: (['storeId', 'clusterManifest', 'restoreId', 'isRestoring'] as const).some(
       (key) => before[key] !== after[key],
     ),
     features: changedKeys(before.features, after.features),

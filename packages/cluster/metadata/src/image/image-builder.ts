@@ -205,7 +205,7 @@ export class ImageBuilder {
       epoch: this.#at.epoch,
       clusterId: this.#clusterId,
       storeId: this.#store.storeId,
-      catalog: this.#store.catalog,
+      clusterManifest: this.#store.clusterManifest,
       restoreId: this.#store.restoreId,
       isRestoring: this.#store.isRestoring,
       features: this.#features ?? this.#base.features,
@@ -373,7 +373,7 @@ export class ImageBuilder {
       partitionEpoch: record.partitionEpoch,
       addingReplicas: trimmed(record.addingReplicas),
       removingReplicas: trimmed(record.removingReplicas),
-      isAdopting: record.isAdopting,
+      isRecoveringFromBucket: record.isRecoveringFromBucket,
     });
     changed.add(record.partition);
   }
@@ -393,7 +393,7 @@ export class ImageBuilder {
       partitionEpoch: before.partitionEpoch + 1,
       addingReplicas: change.addingReplicas?.brokerIds ?? before.addingReplicas,
       removingReplicas: change.removingReplicas?.brokerIds ?? before.removingReplicas,
-      isAdopting: change.isAdopting ?? before.isAdopting,
+      isRecoveringFromBucket: change.isRecoveringFromBucket ?? before.isRecoveringFromBucket,
     };
     changed.add(change.partition);
   }

@@ -54,7 +54,7 @@ export interface PartitionState {
   /** Brokers whose replicas a reassignment removes when all others are in sync. */
   readonly removingReplicas: readonly NodeId[];
   /** Whether the leader must make its log agree with the bucket before it serves. No other replica is in the ISR. */
-  readonly isAdopting: boolean;
+  readonly isRecoveringFromBucket: boolean;
 }
 
 export function hasReplica(partition: PartitionState, brokerId: NodeId): boolean {

@@ -120,8 +120,8 @@ export function featureRecord(name: string, level: number): MetadataRecord {
   return { record: { kind: 'featureLevel', value: { name, level } } };
 }
 
-export function storeRecord({ storeId, catalog, restoreId, isRestoring }: StoreRecord): MetadataRecord {
-  return { record: { kind: 'store', value: { storeId, catalog, restoreId, isRestoring } } };
+export function storeRecord({ storeId, clusterManifest, restoreId, isRestoring }: StoreRecord): MetadataRecord {
+  return { record: { kind: 'store', value: { storeId, clusterManifest, restoreId, isRestoring } } };
 }
 
 export function topicRecords({ topicId, name, tierId }: TopicImage): MetadataRecord[] {

@@ -37,7 +37,7 @@ export function judgeAlterPartition(
   if (!item.isr.every(({ brokerId, brokerEpoch }) => isEligibleMember(image, brokerId, brokerEpoch)))
     return rejection('INELIGIBLE_REPLICA');
   if (isr.some((id) => isReplicaOffline(partition, id))) return rejection('INELIGIBLE_REPLICA');
-  if (partition.isAdopting && isr.length > 1) return rejection('INELIGIBLE_REPLICA');
+  if (partition.isRecoveringFromBucket && isr.length > 1) return rejection('INELIGIBLE_REPLICA');
   return { ok: true, partition, isr };
 }
 

@@ -90,7 +90,7 @@ function decide(
       : inOrder(partition.isr, order, target);
   const isEnough = meetsMinimum(isr, wanted.assignment, context);
   const elr = elected.unclean || isEnough ? [] : known.filter((id) => !isr.includes(id));
-  const { topicId, leaderEpoch, partitionEpoch, isAdopting } = partition;
+  const { topicId, leaderEpoch, partitionEpoch, isRecoveringFromBucket } = partition;
   const { leader } = elected;
   return {
     topicId,
@@ -103,7 +103,7 @@ function decide(
     partitionEpoch,
     addingReplicas,
     removingReplicas,
-    isAdopting,
+    isRecoveringFromBucket,
   };
 }
 
@@ -166,7 +166,7 @@ function toRecord(
     moved,
     addingReplicas: addingChanged ? { brokerIds: after.addingReplicas } : undefined,
     removingReplicas: removingChanged ? { brokerIds: after.removingReplicas } : undefined,
-    isAdopting: undefined,
+    isRecoveringFromBucket: undefined,
   };
 }
 

@@ -1,11 +1,11 @@
 import { type ErrorCode, RequestError, randomUuid, sleep, type UnaryMethod } from '@moldau/base';
-import type { KeeperChangeResponse, KeeperFence } from '@moldau/proto';
+import type { StorageChangeResponse, StorageCoordinatorFence } from '@moldau/proto';
 import { METADATA_WAIT_MS } from '../coordinator/coordinator-context.ts';
-import { type HeadRecord, noteChange } from '../coordinator/coordinator-records.ts';
-import { HEADS_PER_WRITE_MAX } from '../coordinator/coordinator-state.ts';
-import type { ActiveKeeper } from '../coordinator/coordinator-task.ts';
+import { entryChange, type ManifestRecord } from '../coordinator/coordinator-records.ts';
+import { MANIFESTS_PER_WRITE_MAX } from '../coordinator/coordinator-state.ts';
+import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
 import { Duty } from '../coordinator/duty.ts';
-import type { NoteKind } from '../formats/manifest-entries.ts';
+import type { EntryKind } from '../formats/manifest-entries.ts';
 
 /** Attempts of the keeper at a request to the controller. */
 const ASKS_MAX = 5;
@@ -17,33 +17,37 @@ const PASSING: readonly ErrorCode[] = ['COORDINATOR_LOAD_IN_PROGRESS', 'NOT_CONT
  * a request only until the next catalog. So after a failure or a crash, one save decides the outcome.
  */
 export class Proposals<Value> {
-  readonly #keeper: ActiveKeeper;
-  readonly #kind: NoteKind<Value>;
+  readonly #coordinator: ActiveCoordinator;
+  readonly #kind: EntryKind<Value>;
   readonly #isInForce: (id: string) => boolean;
   readonly #running = new Set<string>();
   readonly #tidying: Duty;
 
   /** @param isInForce whether the metadata needs the note */
-  constructor(keeper: ActiveKeeper, kind: NoteKind<Value>, isInForce: (id: string) => boolean = () => false) {
-    this.#keeper = keeper;
+  constructor(
+    coordinator: ActiveCoordinator,
+    kind: EntryKind<Value>,
+    isInForce: (id: string) => boolean = () => false,
+  ) {
+    this.#coordinator = coordinator;
     this.#kind = kind;
     this.#isInForce = isInForce;
-    this.#tidying = new Duty(keeper.context, `end of a ${kind.name}`, { msMin: 500, msMax: 30_000 });
+    this.#tidying = new Duty(coordinator.context, `end of a ${kind.name}`, { msMin: 500, msMax: 30_000 });
   }
 
   /** Note and heads enter the state in this tick, so no catalog has only some. @throws RequestError, errors of the storage */
-  async propose(value: Value, heads: readonly HeadRecord[], ask: (id: string) => Promise<void>): Promise<void> {
-    const keeper = this.#keeper;
-    const id = randomUuid(keeper.context.random);
-    const { recoveryId } = keeper.state.summary;
+  async propose(value: Value, manifests: readonly ManifestRecord[], ask: (id: string) => Promise<void>): Promise<void> {
+    const coordinator = this.#coordinator;
+    const id = randomUuid(coordinator.context.random);
+    const { recoveryId } = coordinator.state.summary;
     this.#running.add(id);
     try {
-      const writes = [keeper.store([noteChange(this.#kind, id, value)])];
-      for (let at = 0; at < heads.length; at += HEADS_PER_WRITE_MAX)
-        writes.push(keeper.store(heads.slice(at, at + HEADS_PER_WRITE_MAX)));
+      const writes = [coordinator.store([entryChange(this.#kind, id, value)])];
+      for (let at = 0; at < manifests.length; at += MANIFESTS_PER_WRITE_MAX)
+        writes.push(coordinator.store(manifests.slice(at, at + MANIFESTS_PER_WRITE_MAX)));
       await Promise.all(writes);
-      await keeper.save();
-      if (keeper.state.summary.recoveryId !== recoveryId)
+      await coordinator.save();
+      if (coordinator.state.summary.recoveryId !== recoveryId)
         throw new RequestError('NOT_COORDINATOR', 'the keeper has returned to an earlier catalog; try again');
       await ask(id);
     } finally {
@@ -53,26 +57,26 @@ export class Proposals<Value> {
 
   runDue(): void {
     const isOver = (id: string): boolean => !this.#running.has(id) && !this.#isInForce(id);
-    const over = [...this.#keeper.state.notesOf(this.#kind).keys()].filter(isOver);
+    const over = [...this.#coordinator.state.entriesOf(this.#kind).keys()].filter(isOver);
     if (over.length === 0) return;
     this.#tidying.run(async () => {
-      await this.#keeper.save();
-      await this.#keeper.store(over.filter(isOver).map((id) => noteChange(this.#kind, id, undefined)));
+      await this.#coordinator.save();
+      await this.#coordinator.store(over.filter(isOver).map((id) => entryChange(this.#kind, id, undefined)));
     });
   }
 }
 
 /** Resolves when this broker's metadata has the change. @throws RequestError */
-export async function askAsKeeper<Request>(
-  keeper: ActiveKeeper,
-  method: UnaryMethod<Request, KeeperChangeResponse>,
-  requestWith: (fence: KeeperFence) => Request,
+export async function askAsCoordinator<Request>(
+  coordinator: ActiveCoordinator,
+  method: UnaryMethod<Request, StorageChangeResponse>,
+  requestWith: (fence: StorageCoordinatorFence) => Request,
 ): Promise<void> {
-  const { metadata, timers } = keeper.context;
+  const { metadata, timers } = coordinator.context;
   const { storeId } = metadata.image();
   for (let attempt = 1; ; attempt++) {
-    keeper.checkReady();
-    const fence = { storeId, leaderEpoch: keeper.leaderEpoch, catalog: metadata.image().catalog };
+    coordinator.checkReady();
+    const fence = { storeId, leaderEpoch: coordinator.leaderEpoch, clusterManifest: metadata.image().clusterManifest };
     try {
       const { metadataOffset } = await metadata.askController(method, requestWith(fence));
       if (await metadata.awaitOffset(metadataOffset, METADATA_WAIT_MS)) return;

@@ -1,9 +1,9 @@
 import { randomUuid, type TopicId } from '@moldau/base';
-import { ControllerService, NewTopicsNote } from '@moldau/proto';
+import { ControllerService, NewTopicsEntry } from '@moldau/proto';
 import { MIRROR_CONFIGS, TIERING } from '@moldau/settings';
-import type { ActiveKeeper } from '../coordinator/coordinator-task.ts';
-import type { Head } from '../formats/partition-manifest.ts';
-import { askAsKeeper, Proposals } from './proposals.ts';
+import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
+import type { PartitionManifest } from '../formats/partition-manifest.ts';
+import { askAsCoordinator, Proposals } from './proposals.ts';
 
 /** A cut appends batches, so the topic is no copy of a mirror's source any more. The throttles name other replicas. */
 const UNPORTABLE: ReadonlySet<string> = new Set([
@@ -12,7 +12,7 @@ const UNPORTABLE: ReadonlySet<string> = new Set([
   'follower.replication.throttled.replicas',
 ]);
 
-export interface TopicOfHeads {
+export interface TopicOfManifests {
   readonly name: string;
   /** Default: a new one. */
   readonly topicId?: TopicId;
@@ -20,23 +20,23 @@ export interface TopicOfHeads {
   /** -1 for the cluster's default. */
   readonly replicationFactor: number;
   /** One for each partition, with its cut. */
-  readonly heads: readonly Head[];
+  readonly manifests: readonly PartitionManifest[];
   /** For a topic without heads, which starts empty. */
   readonly partitions?: number;
 }
 
 /** Makes topics whose partitions adopt the given heads. Its owner calls {@link runDue}. */
 export class TopicMaker {
-  readonly #keeper: ActiveKeeper;
+  readonly #coordinator: ActiveCoordinator;
   readonly #isOfRestore: boolean;
-  readonly #proposals: Proposals<NewTopicsNote>;
+  readonly #proposals: Proposals<NewTopicsEntry>;
 
   /** A keeper has one maker for each purpose. */
-  constructor(keeper: ActiveKeeper, purpose: 'fork' | 'restore') {
-    this.#keeper = keeper;
+  constructor(coordinator: ActiveCoordinator, purpose: 'fork' | 'restore') {
+    this.#coordinator = coordinator;
     this.#isOfRestore = purpose === 'restore';
-    const kind = { name: `${purpose}-topics`, codec: NewTopicsNote, keeps: ({ tierIds }: NewTopicsNote) => tierIds };
-    this.#proposals = new Proposals(keeper, kind);
+    const kind = { name: `${purpose}-topics`, codec: NewTopicsEntry, keeps: ({ tierIds }: NewTopicsEntry) => tierIds };
+    this.#proposals = new Proposals(coordinator, kind);
   }
 
   /**
@@ -44,25 +44,29 @@ export class TopicMaker {
    *
    * @throws RequestError, and errors of the storage
    */
-  async make(wanted: readonly TopicOfHeads[]): Promise<TopicId[]> {
-    const { random } = this.#keeper.context;
+  async make(wanted: readonly TopicOfManifests[]): Promise<TopicId[]> {
+    const { random } = this.#coordinator.context;
     const topics = wanted.map(
-      ({ topicId = randomUuid(random), heads, configs, partitions = heads.length, ...rest }) => ({
+      ({ topicId = randomUuid(random), manifests, configs, partitions = manifests.length, ...rest }) => ({
         ...rest,
         topicId,
-        heads,
+        manifests,
         partitions,
-        tierId: heads.length > 0 ? randomUuid(random) : '',
-        configs: heads.length > 0 ? new Map(configs).set(TIERING, 'true') : configs,
-        leaderEpochs: heads.map(({ leaderEpoch }) => leaderEpoch + 1),
+        tierId: manifests.length > 0 ? randomUuid(random) : '',
+        configs: manifests.length > 0 ? new Map(configs).set(TIERING, 'true') : configs,
+        leaderEpochs: manifests.map(({ leaderEpoch }) => leaderEpoch + 1),
       }),
     );
-    const records = topics.flatMap(({ tierId, heads }) =>
-      heads.map((head, partition) => ({ tierId, partition, head })),
+    const records = topics.flatMap(({ tierId, manifests }) =>
+      manifests.map((manifest, partition) => ({ tierId, partition, manifest })),
     );
     const isOfRestore = this.#isOfRestore;
     await this.#proposals.propose({ tierIds: topics.map(({ tierId }) => tierId) }, records, () =>
-      askAsKeeper(this.#keeper, ControllerService.createFromHeads, (fence) => ({ fence, topics, isOfRestore })),
+      askAsCoordinator(this.#coordinator, ControllerService.createFromHeads, (fence) => ({
+        fence,
+        topics,
+        isOfRestore,
+      })),
     );
     return topics.map(({ topicId }) => topicId);
   }

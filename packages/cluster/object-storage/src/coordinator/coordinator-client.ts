@@ -1,9 +1,9 @@
 import { type LeaderEpoch, type Offset, present, RequestError, RpcError, type UnaryMethod } from '@moldau/base';
 import type { BrokerChannels, InternalTopic } from '@moldau/coordinators';
 import {
-  type HeadError,
-  type HeadItem,
-  type HeadsResponse,
+  type ManifestError,
+  type ManifestItem,
+  type ManifestsResponse,
   type SavedEnds,
   type SuspectsResponse,
   TierKeeperService,
@@ -11,20 +11,20 @@ import {
   type TierSuspect,
 } from '@moldau/proto';
 import { DamagedBlob } from '../formats/bucket.ts';
-import { readCatalogPart } from '../formats/cluster-manifests.ts';
-import { type Head, NEW_HEAD } from '../formats/partition-manifest.ts';
-import { type KeeperContext, METADATA_WAIT_MS, storeAccess, WRITE_TIMEOUT_MS } from './coordinator-context.ts';
-import type { HeadKey } from './coordinator-records.ts';
-import { HEADS_PER_WRITE_MAX } from './coordinator-state.ts';
+import { readClusterManifestPart } from '../formats/cluster-manifests.ts';
+import { NEW_MANIFEST, type PartitionManifest } from '../formats/partition-manifest.ts';
+import { type CoordinatorContext, folderAccess, METADATA_WAIT_MS, WRITE_TIMEOUT_MS } from './coordinator-context.ts';
+import type { ManifestKey } from './coordinator-records.ts';
+import { MANIFESTS_PER_WRITE_MAX } from './coordinator-state.ts';
 
 /** Longer than the keeper's own waits. */
 const CALL_TIMEOUT_MS = METADATA_WAIT_MS + WRITE_TIMEOUT_MS + 1000;
 /** A save may wait for another, and each makes four requests to the bucket or more. */
 const SAVE_TIMEOUT_MS = 30_000;
 
-type HeadAnswer =
-  | { readonly head: Head; readonly saved: SavedEnds | undefined }
-  | { readonly error: Exclude<HeadError, 'unspecified'> };
+type ManifestAnswer =
+  | { readonly manifest: PartitionManifest; readonly saved: SavedEnds | undefined }
+  | { readonly error: Exclude<ManifestError, 'unspecified'> };
 
 /** A place in `__tier_state`. */
 interface Position {
@@ -36,34 +36,34 @@ interface Position {
  * A head that was answered `at` is saved once `savedAt` reaches that, with the same epoch and `recoveryId`. In another
  * epoch an unsaved head may have gone back, and must be opened again.
  */
-export interface HeadAnswers
-  extends Pick<HeadsResponse, 'store' | 'generation' | 'secretId' | 'catalog' | 'recoveryId'> {
+export interface ManifestAnswers
+  extends Pick<ManifestsResponse, 'folder' | 'generation' | 'secretId' | 'clusterManifest' | 'recoveryId'> {
   readonly at: Position;
   readonly savedAt: Position | undefined;
-  readonly answers: readonly HeadAnswer[];
+  readonly answers: readonly ManifestAnswer[];
 }
 
 /**
  * A broker's client of the keeper. The first call creates `__tier_state`. Calls are tried once, and throw a RequestError
  * when their outcome is unknown.
  */
-export class Heads {
-  readonly #context: KeeperContext;
+export class StorageCoordinatorClient {
+  readonly #context: CoordinatorContext;
   readonly #channels: BrokerChannels;
   readonly #topic: InternalTopic;
-  #provenStore: string | undefined;
+  #provenFolder: string | undefined;
 
-  constructor(context: KeeperContext, channels: BrokerChannels, topic: InternalTopic) {
+  constructor(context: CoordinatorContext, channels: BrokerChannels, topic: InternalTopic) {
     this.#context = context;
     this.#channels = channels;
     this.#topic = topic;
   }
 
   /** Returns the heads, and makes all commits on their way fail. A new head has the end -1. */
-  open(items: readonly { readonly key: HeadKey; readonly leaderEpoch: LeaderEpoch }[]): Promise<HeadAnswers> {
+  open(items: readonly { readonly key: ManifestKey; readonly leaderEpoch: LeaderEpoch }[]): Promise<ManifestAnswers> {
     const sent = items.map(({ key, leaderEpoch }) => ({
       ...key,
-      head: { ...NEW_HEAD, leaderEpoch },
+      manifest: { ...NEW_MANIFEST, leaderEpoch },
       generation: undefined,
     }));
     return this.#send('openHeads', sent);
@@ -71,14 +71,18 @@ export class Heads {
 
   /** A head has the version that it replaces. `generation` is the lowest of its new objects. Without items it only asks. */
   commit(
-    items: readonly { readonly key: HeadKey; readonly head: Head; readonly generation?: number | undefined }[],
-  ): Promise<HeadAnswers> {
-    const sent = items.map(({ key, head, generation }) => ({ ...key, head, generation }));
+    items: readonly {
+      readonly key: ManifestKey;
+      readonly manifest: PartitionManifest;
+      readonly generation?: number | undefined;
+    }[],
+  ): Promise<ManifestAnswers> {
+    const sent = items.map(({ key, manifest, generation }) => ({ ...key, manifest, generation }));
     return this.#send('commitHeads', sent);
   }
 
   /** Has a catalog saved now. The keeper may have changed, so only `savedAt` tells which heads it has. */
-  async save(): Promise<HeadAnswers> {
+  async save(): Promise<ManifestAnswers> {
     return toAnswers(await this.call(TierKeeperService.saveHeads, {}, SAVE_TIMEOUT_MS));
   }
 
@@ -99,29 +103,29 @@ export class Heads {
    *
    * @throws RequestError, DamagedBlob, MissingSecret, ObjectStoreError
    */
-  async prove({ store, catalog }: Pick<HeadAnswers, 'store' | 'catalog'>): Promise<void> {
-    if (this.#provenStore === store) return;
-    const access = storeAccess(this.#context, store);
+  async prove({ folder, clusterManifest }: Pick<ManifestAnswers, 'folder' | 'clusterManifest'>): Promise<void> {
+    if (this.#provenFolder === folder) return;
+    const access = folderAccess(this.#context, folder);
     const read = async (name: string): Promise<unknown> =>
-      readCatalogPart(access, name || (await this.save()).catalog, 0);
+      readClusterManifestPart(access, name || (await this.save()).clusterManifest, 0);
     try {
-      await read(catalog);
+      await read(clusterManifest);
     } catch (error) {
       if (!(error instanceof DamagedBlob)) throw error;
       // The next save may have deleted it.
-      await read((await this.commit([])).catalog);
+      await read((await this.commit([])).clusterManifest);
     }
-    this.#provenStore = store;
+    this.#provenFolder = folder;
   }
 
-  async #send(method: 'openHeads' | 'commitHeads', all: readonly HeadItem[]): Promise<HeadAnswers> {
-    const from = (at: number): Promise<HeadsResponse> => {
-      const request = { metadataOffset: this.#topic.image.offset, items: all.slice(at, at + HEADS_PER_WRITE_MAX) };
+  async #send(method: 'openHeads' | 'commitHeads', all: readonly ManifestItem[]): Promise<ManifestAnswers> {
+    const from = (at: number): Promise<ManifestsResponse> => {
+      const request = { metadataOffset: this.#topic.image.offset, items: all.slice(at, at + MANIFESTS_PER_WRITE_MAX) };
       return this.call(TierKeeperService[method], request, CALL_TIMEOUT_MS);
     };
     let last = await from(0);
     const results = [...last.results];
-    for (let at = HEADS_PER_WRITE_MAX; at < all.length; at += HEADS_PER_WRITE_MAX) {
+    for (let at = MANIFESTS_PER_WRITE_MAX; at < all.length; at += MANIFESTS_PER_WRITE_MAX) {
       const next = await from(at);
       if (next.epoch !== last.epoch || next.recoveryId !== last.recoveryId)
         throw new RequestError('NOT_COORDINATOR', 'the keeper has changed during the request');
@@ -150,9 +154,9 @@ export class Heads {
   }
 }
 
-function toAnswers({ epoch, offset, savedOffset, results, ...terms }: HeadsResponse): HeadAnswers {
-  const answers = results.map(({ error, head, saved }) =>
-    error === 'unspecified' ? { head: present(head, 'the head of an answer'), saved } : { error },
+function toAnswers({ epoch, offset, savedOffset, results, ...terms }: ManifestsResponse): ManifestAnswers {
+  const answers = results.map(({ error, manifest, saved }) =>
+    error === 'unspecified' ? { manifest: present(manifest, 'the head of an answer'), saved } : { error },
   );
   const savedAt = savedOffset === undefined ? undefined : { epoch, offset: savedOffset };
   return { ...terms, at: { epoch, offset }, savedAt, answers };

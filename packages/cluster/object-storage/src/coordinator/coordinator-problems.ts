@@ -7,15 +7,15 @@ import {
   storeMismatch,
   TIER_STATE_TOPIC,
 } from '@moldau/metadata';
-import type { ClusterProblem, DeletedNote, HeadItem } from '@moldau/proto';
+import type { ClusterProblem, DeletedTopicEntry, ManifestItem } from '@moldau/proto';
 import { CLAIM_CONFIG } from '@moldau/settings';
 import { DamagedBlob, MissingSecret } from '../formats/bucket.ts';
-import { ForeignStore, OvertakenCatalog } from '../formats/cluster-manifests.ts';
-import { DELETED_NOTES } from '../formats/manifest-entries.ts';
+import { ForeignFolder, OvertakenManifest } from '../formats/cluster-manifests.ts';
+import { DELETED_TOPIC_ENTRIES } from '../formats/manifest-entries.ts';
 import { DamagedPoint, DamagedTree } from '../garbage-collection/marking.ts';
 import { UnreadablePin } from '../garbage-collection/pins.ts';
-import { ContestedStore, rivalPrefix } from '../garbage-collection/rivals.ts';
-import type { KeeperShard } from './coordinator-shard.ts';
+import { ContestedFolder, rivalPrefix } from '../garbage-collection/rivals.ts';
+import type { CoordinatorShard } from './coordinator-shard.ts';
 import { tieredTopics } from './coordinator-state.ts';
 import { CopiedDisks } from './disk-places.ts';
 import type { Duty } from './duty.ts';
@@ -23,10 +23,10 @@ import type { Duty } from './duty.ts';
 const RESET = '`moldau storage reset` starts anew, and gives up the records that are only in the bucket';
 
 /** Of the duties, only the first that fails is reported: each needs the one before. */
-export function keeperProblems(
+export function coordinatorProblems(
   nodeId: NodeId,
   image: ClusterImage,
-  { duties, replica }: KeeperShard,
+  { duties, replica }: CoordinatorShard,
 ): ClusterProblem[] {
   if (replica.log.damagedAt !== undefined) return [damagedLogProblem(nodeId)];
   const topics = tieredTopics(image);
@@ -37,7 +37,7 @@ export function keeperProblems(
     const topic = damaged && topics.get(damaged.tierId);
     const place = topic && { topics: [{ topic: topic.name, partitions: [damaged.partition] }], partitionCount: 1 };
     const fields = { summary: `broker ${nodeId} ${summary}`, cause: error.message, nextStep: remedyOf(error) };
-    const deleted = damaged && ofDeletedTopic(error, damaged, duties.state.notesOf(DELETED_NOTES));
+    const deleted = damaged && ofDeletedTopic(error, damaged, duties.state.entriesOf(DELETED_TOPIC_ENTRIES));
     return problemOf(kind, { ...fields, sinceMs, ...aboutBroker(nodeId), ...(place ?? deleted) });
   };
   const ofDuty = duties.isReady
@@ -45,7 +45,7 @@ export function keeperProblems(
         'catalog-not-saved',
         duties.saving,
         'cannot save the catalog of the bucket, so disks keep all new records',
-      ) ?? failed('sweep-stopped', duties.sweeping, 'deletes no unused objects from the bucket'))
+      ) ?? failed('sweep-stopped', duties.collectingGarbage, 'deletes no unused objects from the bucket'))
     : failed('catalog-unreadable', duties.starting, 'cannot read the catalog that says which records the bucket has');
   const cause = topics.size > 0 ? storeMismatch(image) : undefined;
   const summary = 'not all brokers can read the history of tiered topics';
@@ -60,15 +60,15 @@ export function keeperProblems(
 /** Nobody can delete the damaged records of a deleted topic. */
 function ofDeletedTopic(
   error: Error,
-  { tierId, partition }: HeadItem,
-  notes: ReadonlyMap<string, DeletedNote>,
+  { tierId, partition }: ManifestItem,
+  entries: ReadonlyMap<string, DeletedTopicEntry>,
 ): Partial<ClusterProblem> | undefined {
-  const note = [...notes.values()].find((each) => each.tierId === tierId);
-  if (note?.template === undefined) return undefined;
+  const entry = [...entries.values()].find((each) => each.tierId === tierId);
+  if (entry?.template === undefined) return undefined;
   return {
     // This hides the cause from those who may not see the topic.
-    topics: [{ topic: note.template.name, partitions: [] }],
-    cause: `in partition ${partition} of the deleted topic ${note.template.name}, ${error.message}`,
+    topics: [{ topic: entry.template.name, partitions: [] }],
+    cause: `in partition ${partition} of the deleted topic ${entry.template.name}, ${error.message}`,
     nextStep:
       'put the object back, or wait until the topic expires, which `moldau topic list --deleted` shows; restore points count until they expire',
   };
@@ -97,11 +97,11 @@ function remedyOf(error: Error): string {
   if (error instanceof DamagedBlob) return `check the broker's bucket, or put the object back; otherwise ${RESET}`;
   if (error instanceof CopiedDisks)
     return `if the disks were moved and the old ones will never run again, confirm that with \`moldau cluster config set ${CLAIM_CONFIG.name}=${error.claim}\`. In a copy never do that: there ${RESET}`;
-  if (error instanceof ContestedStore)
-    return `find the other cluster, which reports catalog-not-saved. If this one is the copy, ${RESET}. Otherwise stop or reset the other, and then delete ${rivalPrefix(error.store)}* from the bucket`;
-  if (error instanceof OvertakenCatalog)
-    return `if this cluster runs on copied or older disks, ${RESET}. If it is the original, stop the copy for good, and delete ${error.store}/catalogs/ from the bucket. When the original saves again, delete ${rivalPrefix(error.store)}* too`;
-  if (error instanceof ForeignStore)
+  if (error instanceof ContestedFolder)
+    return `find the other cluster, which reports catalog-not-saved. If this one is the copy, ${RESET}. Otherwise stop or reset the other, and then delete ${rivalPrefix(error.folder)}* from the bucket`;
+  if (error instanceof OvertakenManifest)
+    return `if this cluster runs on copied or older disks, ${RESET}. If it is the original, stop the copy for good, and delete ${error.folder}/catalogs/ from the bucket. When the original saves again, delete ${rivalPrefix(error.folder)}* too`;
+  if (error instanceof ForeignFolder)
     return `check the broker's bucket, and its right to delete; in a cluster that runs on copied disks, ${RESET}`;
   return "check the bucket, and the broker's credentials and network";
 }

@@ -1,72 +1,78 @@
 import { deferred, type ErrorCode, type Offset, RequestError } from '@moldau/base';
 import { Shard, type ShardPartition } from '@moldau/coordinators';
-import { type HeadItem, HeadResult, type HeadsResponse, type KeeperSummary } from '@moldau/proto';
-import { chosenSecretId, type KeeperContext, WRITE_TIMEOUT_MS } from './coordinator-context.ts';
-import { KeeperDuties } from './coordinator-duties.ts';
+import { type ManifestItem, ManifestResult, type ManifestsResponse, type StorageSummary } from '@moldau/proto';
+import { type CoordinatorContext, chosenSecretId, WRITE_TIMEOUT_MS } from './coordinator-context.ts';
+import { CoordinatorDuties } from './coordinator-duties.ts';
 import {
-  type HeadRecord,
-  headName,
-  KEEPER_RECORDS,
-  type KeeperChange,
-  type KeeperRecord,
+  type ManifestRecord,
+  manifestName,
+  STORAGE_RECORDS,
+  type StateChange,
+  type StorageRecord,
   withNewVersion,
 } from './coordinator-records.ts';
-import { KeeperState } from './coordinator-state.ts';
-import type { KeeperTask, KeeperTaskMaker } from './coordinator-task.ts';
+import { CoordinatorState } from './coordinator-state.ts';
+import type { CoordinatorTask, CoordinatorTaskMaker } from './coordinator-task.ts';
 
 /**
  * The keeper during one leader epoch of this broker. The state in memory has all appended changes. A response waits until
  * the changes before it are replicated.
  */
-export class KeeperShard extends Shard<KeeperRecord> {
-  state: KeeperState = new KeeperState();
-  readonly duties: KeeperDuties;
-  readonly #tasks: readonly KeeperTask[];
-  readonly #context: KeeperContext;
+export class CoordinatorShard extends Shard<StorageRecord> {
+  state: CoordinatorState = new CoordinatorState();
+  readonly duties: CoordinatorDuties;
+  readonly #tasks: readonly CoordinatorTask[];
+  readonly #context: CoordinatorContext;
   readonly #unanswered = new Set<(error?: ErrorCode) => void>();
 
-  constructor(context: KeeperContext, of: ShardPartition, makers: readonly KeeperTaskMaker[]) {
-    super(context, KEEPER_RECORDS, of);
+  constructor(context: CoordinatorContext, of: ShardPartition, makers: readonly CoordinatorTaskMaker[]) {
+    super(context, STORAGE_RECORDS, of);
     this.#context = context;
-    this.duties = new KeeperDuties(context, this);
+    this.duties = new CoordinatorDuties(context, this);
     this.#tasks = makers.map((make) => make(this.duties));
   }
 
   /** In the order of their makers. None unless the keeper is ready. */
-  get tasks(): readonly KeeperTask[] {
+  get tasks(): readonly CoordinatorTask[] {
     return this.duties.isReady ? this.#tasks : [];
   }
 
   get size(): number {
-    return this.state.heads.size;
+    return this.state.manifests.size;
   }
 
   /** The items must have different keys. @throws RequestError; the changes may still be stored */
-  async answer(verb: 'open' | 'commit', items: readonly HeadItem[]): Promise<HeadsResponse> {
+  async answer(verb: 'open' | 'commit', items: readonly ManifestItem[]): Promise<ManifestsResponse> {
     const image = this.#context.metadata.image();
     const { saved } = this.duties;
-    const records: HeadRecord[] = [];
+    const records: ManifestRecord[] = [];
     const results = items.map((item) => {
       const decided = this.state.decide(image, verb, item);
-      if (typeof decided === 'string') return HeadResult.create({ error: decided });
-      const head = withNewVersion(decided, this.#context.random);
-      records.push({ tierId: item.tierId, partition: item.partition, head });
-      const old = saved?.heads.get(headName(item))?.head;
+      if (typeof decided === 'string') return ManifestResult.create({ error: decided });
+      const manifest = withNewVersion(decided, this.#context.random);
+      records.push({ tierId: item.tierId, partition: item.partition, manifest });
+      const old = saved?.manifests.get(manifestName(item))?.manifest;
       const ends = old && {
-        stableEnd: Math.min(old.stableEnd, head.stableEnd),
-        compactedEnd: Math.min(old.compactedEnd, head.compactedEnd),
+        stableEnd: Math.min(old.stableEnd, manifest.stableEnd),
+        compactedEnd: Math.min(old.compactedEnd, manifest.compactedEnd),
       };
-      return HeadResult.create({ head, saved: ends });
+      return ManifestResult.create({ manifest, saved: ends });
     });
-    const { store, generation, recoveryId } = this.state.summary;
-    const terms = { store, generation, recoveryId, secretId: chosenSecretId(this.#context), catalog: image.catalog };
+    const { folder, generation, recoveryId } = this.state.summary;
+    const terms = {
+      folder,
+      generation,
+      recoveryId,
+      secretId: chosenSecretId(this.#context),
+      clusterManifest: image.clusterManifest,
+    };
     // Rejections need no write: the leader opens the head again.
     const offset = records.length === 0 ? this.log.endOffset : await this.write(records, {});
     return { ...terms, epoch: this.leaderEpoch, offset, savedOffset: saved?.offset, results };
   }
 
   /** Changes the state at once. Resolves with the end of the write when it is replicated. @throws RequestError */
-  write(changes: readonly KeeperChange[], change: Partial<KeeperSummary>): Promise<Offset> {
+  write(changes: readonly StateChange[], change: Partial<StorageSummary>): Promise<Offset> {
     const records = [
       ...changes,
       { summary: { ...this.state.summary, ...change, digest: this.state.digestAfter(changes) } },
@@ -98,12 +104,12 @@ export class KeeperShard extends Shard<KeeperRecord> {
     // Each save drops the heads of deleted topics.
   }
 
-  protected replayed(record: KeeperRecord): void {
+  protected replayed(record: StorageRecord): void {
     this.state.apply(record);
   }
 
   protected loaded(): void {
-    this.#context.logger.info('heads of tiered partitions are loaded', { heads: this.size, bytes: this.log.bytes });
+    this.#context.logger.info('heads of tiered partitions are loaded', { manifests: this.size, bytes: this.log.bytes });
     this.sweep(this.#context.clock.nowMs());
   }
 
@@ -114,6 +120,6 @@ export class KeeperShard extends Shard<KeeperRecord> {
 
   protected dropState(): void {
     for (const respond of this.#unanswered) respond('NOT_COORDINATOR');
-    this.state = new KeeperState();
+    this.state = new CoordinatorState();
   }
 }

@@ -5,12 +5,12 @@
  */
 import { bytesEqual, DiskError, type NodeId, type Ports, parseAddress, RpcError, utf8Encode } from '@moldau/base';
 import { type ClusterImage, clusterConfigValue, noticesCopiedDisks } from '@moldau/metadata';
-import { CoordinationService, type DiskPlace, type PlacesNote, type Registration } from '@moldau/proto';
+import { CoordinationService, type DiskPlace, type PlacesEntry, type Registration } from '@moldau/proto';
 import { CLAIM_CONFIG } from '@moldau/settings';
-import { ForeignStore } from '../formats/cluster-manifests.ts';
-import { PLACES_NOTES } from '../formats/manifest-entries.ts';
-import { noteChange } from './coordinator-records.ts';
-import type { ActiveKeeper } from './coordinator-task.ts';
+import { ForeignFolder } from '../formats/cluster-manifests.ts';
+import { PLACES_ENTRIES } from '../formats/manifest-entries.ts';
+import { entryChange } from './coordinator-records.ts';
+import type { ActiveCoordinator } from './coordinator-task.ts';
 import { Duty } from './duty.ts';
 
 /** Time for which the keeper waits for a broker to tell where its disks are. */
@@ -18,10 +18,10 @@ const ASK_TIMEOUT_MS = 1000;
 /** Data directories whose places the keeper notes. They take up to 512 KiB. */
 const PLACES_MAX = 1500;
 const REFRESH = { msMin: 1000, msMax: 60_000 };
-const NOTE_ID = 'disks';
+const ENTRY_ID = 'disks';
 
 /** The disks may be a copy, and the original may still need the store. */
-export class CopiedDisks extends ForeignStore {
+export class CopiedDisks extends ForeignFolder {
   /** The value of `remote.log.storage.claim` that confirms a move. */
   readonly claim: string;
 
@@ -33,22 +33,22 @@ export class CopiedDisks extends ForeignStore {
 
 /** The check of one keeper. */
 export class DiskPlaces {
-  readonly #keeper: ActiveKeeper;
+  readonly #coordinator: ActiveCoordinator;
   readonly #refreshing: Duty;
   #isOriginal = false;
   /** The registrations at which all brokers have answered. */
   #surveyed: ClusterImage['brokers'] | undefined;
 
-  constructor(keeper: ActiveKeeper) {
-    this.#keeper = keeper;
-    this.#refreshing = new Duty(keeper.context, 'places of the disks', REFRESH);
+  constructor(coordinator: ActiveCoordinator) {
+    this.#coordinator = coordinator;
+    this.#refreshing = new Duty(coordinator.context, 'places of the disks', REFRESH);
   }
 
   /** Must precede each save. @throws CopiedDisks, RequestError, ObjectStoreError */
   async check(): Promise<void> {
     if (this.#isOriginal || !noticesCopiedDisks(this.#image.features)) return;
-    const known = this.#note;
-    if (known === undefined || !(await this.#keeper.context.ownPlaces()).some((place) => isKnown(place, known)))
+    const known = this.#entry;
+    if (known === undefined || !(await this.#coordinator.context.ownPlaces()).some((place) => isKnown(place, known)))
       await this.#survey();
     this.#isOriginal = true;
   }
@@ -56,26 +56,26 @@ export class DiskPlaces {
   /** Keeps the note up to date. */
   runDue(): void {
     const { features, brokers } = this.#image;
-    const isChecked = this.#keeper.savedNotes !== undefined && noticesCopiedDisks(features);
-    if (isChecked && (brokers !== this.#surveyed || this.#note === undefined))
+    const isChecked = this.#coordinator.savedEntries !== undefined && noticesCopiedDisks(features);
+    if (isChecked && (brokers !== this.#surveyed || this.#entry === undefined))
       this.#refreshing.run(() => this.#survey(), REFRESH.msMin);
   }
 
   get #image(): ClusterImage {
-    return this.#keeper.context.metadata.image();
+    return this.#coordinator.context.metadata.image();
   }
 
-  get #note(): PlacesNote | undefined {
-    return this.#keeper.state.notesOf(PLACES_NOTES).get(NOTE_ID);
+  get #entry(): PlacesEntry | undefined {
+    return this.#coordinator.state.entriesOf(PLACES_ENTRIES).get(ENTRY_ID);
   }
 
   async #survey(): Promise<void> {
-    const { context } = this.#keeper;
+    const { context } = this.#coordinator;
     const { brokers } = this.#image;
     const others = [...brokers.values()].filter(({ brokerId, fenced }) => !fenced && brokerId !== context.nodeId);
     const answers = await Promise.all([context.ownPlaces(), ...others.map(({ brokerId }) => this.#ask(brokerId))]);
     const found = { places: answers.flat(), bucketCreated: (await context.storage?.store.identify?.())?.created ?? '' };
-    const known = this.#note;
+    const known = this.#entry;
     if (!this.#isOriginal && known !== undefined && looksCopied(found, known)) {
       const claims = found.places.map((place) => claimOf(context, place));
       const claimed = clusterConfigValue(this.#image, CLAIM_CONFIG.name);
@@ -87,16 +87,16 @@ export class DiskPlaces {
     );
     const all = new Map([...(known?.places ?? []), ...found.places].map((place) => [place.directoryId, place]));
     const places = [...all.values()].filter(({ directoryId }) => registered.has(directoryId)).slice(0, PLACES_MAX);
-    const note = { places, bucketCreated: found.bucketCreated };
-    if (known === undefined || !bytesEqual(PLACES_NOTES.codec.encode(note), PLACES_NOTES.codec.encode(known)))
-      await this.#keeper.store([noteChange(PLACES_NOTES, NOTE_ID, note)]);
+    const entry = { places, bucketCreated: found.bucketCreated };
+    if (known === undefined || !bytesEqual(PLACES_ENTRIES.codec.encode(entry), PLACES_ENTRIES.codec.encode(known)))
+      await this.#coordinator.store([entryChange(PLACES_ENTRIES, ENTRY_ID, entry)]);
     this.#isOriginal = true;
     if (answers.every((answer) => answer.length > 0)) this.#surveyed = brokers;
   }
 
   /** A broker that does not answer is asked again later. */
   async #ask(brokerId: NodeId): Promise<readonly DiskPlace[]> {
-    const { channels, logger, nodeId } = this.#keeper.context;
+    const { channels, logger, nodeId } = this.#coordinator.context;
     const request = { asker: this.#image.brokers.get(nodeId) };
     try {
       const answer = await channels
@@ -136,7 +136,7 @@ export async function placesOf(
 }
 
 /** A new directory proves nothing. With another directory as its bucket, a copy cannot reach the original's store. */
-function looksCopied(found: PlacesNote, known: PlacesNote): boolean {
+function looksCopied(found: PlacesEntry, known: PlacesEntry): boolean {
   const [now, before] = [found.bucketCreated, known.bucketCreated];
   if (now !== '' && before !== '' && now !== before) return false;
   const ids = new Set(known.places.map(({ directoryId }) => directoryId));
@@ -144,7 +144,7 @@ function looksCopied(found: PlacesNote, known: PlacesNote): boolean {
   return again.length > 0 && !again.some((place) => isKnown(place, known));
 }
 
-function isKnown({ directoryId, host, created, inode }: DiskPlace, { places }: PlacesNote): boolean {
+function isKnown({ directoryId, host, created, inode }: DiskPlace, { places }: PlacesEntry): boolean {
   const known = places.find((each) => each.directoryId === directoryId);
   if (known?.host !== host) return false;
   // Some file systems give out other numbers after each mount, and a new one gives out the same numbers again.

@@ -1,6 +1,6 @@
 import { type BackoffBounds, exponentialBackoffMs, RequestError } from '@moldau/base';
 import { isStorageError } from '../formats/storage-error.ts';
-import type { KeeperContext } from './coordinator-context.ts';
+import type { CoordinatorContext } from './coordinator-context.ts';
 
 /** Failures in a row from which a duty of the keeper is a problem. */
 const REPORTED_FAILURES_MIN = 3;
@@ -14,13 +14,13 @@ interface Failure {
 
 /** Work of the keeper in the background. It runs once at a time, and waits longer after each failure. */
 export class Duty {
-  readonly #context: KeeperContext;
+  readonly #context: CoordinatorContext;
   readonly #name: string;
   readonly #retry: BackoffBounds;
   #nextMs = -Infinity;
   #failure: Failure | undefined;
 
-  constructor(context: KeeperContext, name: string, retry: BackoffBounds) {
+  constructor(context: CoordinatorContext, name: string, retry: BackoffBounds) {
     this.#context = context;
     this.#name = name;
     this.#retry = retry;

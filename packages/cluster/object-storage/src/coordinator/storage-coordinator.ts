@@ -11,16 +11,16 @@ import {
 import type { BrokerChannels } from '@moldau/coordinators';
 import { InternalTopic, type InternalTopicDefinition, Shards } from '@moldau/coordinators';
 import { TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
-import { type ClusterProblem, type HeadsRequest, type HeadsResponse, TierKeeperService } from '@moldau/proto';
+import { type ClusterProblem, type ManifestsRequest, type ManifestsResponse, TierKeeperService } from '@moldau/proto';
 import { Bucket } from '../formats/bucket.ts';
 import { isStorageError } from '../formats/storage-error.ts';
-import { Heads } from './coordinator-client.ts';
-import { type KeeperContext, METADATA_WAIT_MS } from './coordinator-context.ts';
-import { keeperProblems } from './coordinator-problems.ts';
-import { headName } from './coordinator-records.ts';
-import { KeeperShard } from './coordinator-shard.ts';
-import { HEADS_PER_WRITE_MAX } from './coordinator-state.ts';
-import type { ActiveKeeper, KeeperTask, KeeperTaskMaker } from './coordinator-task.ts';
+import { StorageCoordinatorClient } from './coordinator-client.ts';
+import { type CoordinatorContext, METADATA_WAIT_MS } from './coordinator-context.ts';
+import { coordinatorProblems } from './coordinator-problems.ts';
+import { manifestName } from './coordinator-records.ts';
+import { CoordinatorShard } from './coordinator-shard.ts';
+import { MANIFESTS_PER_WRITE_MAX } from './coordinator-state.ts';
+import type { ActiveCoordinator, CoordinatorTask, CoordinatorTaskMaker } from './coordinator-task.ts';
 
 const START_POLL_MS = 20;
 
@@ -37,24 +37,24 @@ const TOPIC: InternalTopicDefinition = {
 };
 
 /** Keeps the heads of all tiered partitions while this broker leads `__tier_state`. */
-export class Keeper {
-  readonly shards: Shards<KeeperShard>;
+export class StorageCoordinator {
+  readonly shards: Shards<CoordinatorShard>;
   /** This broker's client of the keeper, wherever that runs. */
-  readonly heads: Heads;
-  readonly #context: KeeperContext;
-  readonly #makers: KeeperTaskMaker[] = [];
+  readonly client: StorageCoordinatorClient;
+  readonly #context: CoordinatorContext;
+  readonly #makers: CoordinatorTaskMaker[] = [];
 
-  constructor(given: Omit<KeeperContext, 'counts' | 'bucket' | 'channels'>, channels: BrokerChannels) {
-    const counts = { saves: 0, recoveries: 0, sweeps: 0, deletedObjects: 0, failures: 0 };
+  constructor(given: Omit<CoordinatorContext, 'counts' | 'bucket' | 'channels'>, channels: BrokerChannels) {
+    const counts = { saves: 0, recoveries: 0, garbageCollections: 0, deletedObjects: 0, failures: 0 };
     const context = { ...given, channels, counts, bucket: given.storage && new Bucket(given, given.storage) };
     const topic = new InternalTopic(context.metadata, TOPIC);
     this.#context = context;
-    this.heads = new Heads(context, channels, topic);
+    this.client = new StorageCoordinatorClient(context, channels, topic);
     this.shards = new Shards({
       clock: context.clock,
       topic,
       expiryCheckMs: Infinity,
-      create: (of) => new KeeperShard(context, of, this.#makers),
+      create: (of) => new CoordinatorShard(context, of, this.#makers),
     });
   }
 
@@ -62,7 +62,9 @@ export class Keeper {
    * Gives each keeper on this broker a task. Returns a function that finds the current one for a request. That waits a
    * moment for the sender's metadata and for a keeper that starts, and throws a RequestError without one.
    */
-  addTask<Task extends KeeperTask>(make: KeeperTaskMaker<Task>): (metadataOffset: MetadataOffset) => Promise<Task> {
+  addTask<Task extends CoordinatorTask>(
+    make: CoordinatorTaskMaker<Task>,
+  ): (metadataOffset: MetadataOffset) => Promise<Task> {
     const index = this.#makers.push(make) - 1;
     return async (metadataOffset) => {
       await this.#awaitStart(metadataOffset);
@@ -71,7 +73,7 @@ export class Keeper {
   }
 
   /** For a request that needs no task; waits and throws likewise. */
-  async active(metadataOffset: MetadataOffset): Promise<ActiveKeeper> {
+  async active(metadataOffset: MetadataOffset): Promise<ActiveCoordinator> {
     await this.#awaitStart(metadataOffset);
     return this.#shard().duties;
   }
@@ -95,7 +97,7 @@ export class Keeper {
   problems(): ClusterProblem[] {
     const shard = this.shards.get(0);
     if (shard === undefined || shard.hasEnded || shard.duties.isNeedless) return [];
-    const own = keeperProblems(this.#context.nodeId, this.#context.metadata.image(), shard);
+    const own = coordinatorProblems(this.#context.nodeId, this.#context.metadata.image(), shard);
     return [...own, ...shard.tasks.flatMap((task) => task.problems?.() ?? [])];
   }
 
@@ -114,7 +116,7 @@ export class Keeper {
       'Times that a catalog replaced an incomplete __tier_state',
       counts.recoveries,
     );
-    yield counter(`${prefix}_sweeps_total`, 'Finished searches for unused objects', counts.sweeps);
+    yield counter(`${prefix}_sweeps_total`, 'Finished searches for unused objects', counts.garbageCollections);
     yield counter(`${prefix}_deleted_objects_total`, 'Unused objects that were deleted', counts.deletedObjects);
     yield counter(
       `${prefix}_failures_total`,
@@ -124,9 +126,9 @@ export class Keeper {
     for (const task of this.shards.get(0)?.tasks ?? []) yield* task.samples?.() ?? [];
   }
 
-  async #answer(verb: 'open' | 'commit', { metadataOffset, items }: HeadsRequest): Promise<HeadsResponse> {
-    if (items.length > HEADS_PER_WRITE_MAX || new Set(items.map(headName)).size < items.length)
-      throw new RequestError('INVALID_REQUEST', `a request names at most ${HEADS_PER_WRITE_MAX} heads, each once`);
+  async #answer(verb: 'open' | 'commit', { metadataOffset, items }: ManifestsRequest): Promise<ManifestsResponse> {
+    if (items.length > MANIFESTS_PER_WRITE_MAX || new Set(items.map(manifestName)).size < items.length)
+      throw new RequestError('INVALID_REQUEST', `a request names at most ${MANIFESTS_PER_WRITE_MAX} heads, each once`);
     await this.#awaitStart(metadataOffset);
     return this.#shard().answer(verb, items);
   }
@@ -146,7 +148,7 @@ export class Keeper {
   }
 
   /** @throws RequestError */
-  #shard(): KeeperShard {
+  #shard(): CoordinatorShard {
     const shard = this.shards.of('');
     if (typeof shard === 'string') throw new RequestError(shard, `this broker does not serve ${TIER_STATE_TOPIC} now`);
     if (shard.duties.isReady) return shard;

@@ -8,7 +8,7 @@ const PUTS_MAX = 16;
 
 /** What the keeper prescribes for new objects. */
 interface WriteTerms {
-  readonly store: string;
+  readonly folder: string;
   readonly generation: number;
   readonly secretId: number;
   /** Whether the level of `metadata.version` allows second copies. */
@@ -105,12 +105,12 @@ export class BlobWriter {
   }
 
   #pointer(plain: Uint8Array, isPack: boolean, previous?: Pointer): Pointer {
-    const { store, generation } = this.#terms;
+    const { folder, generation } = this.#terms;
     const id = previous?.id ?? randomUuid(this.#ports.random);
     const position = previous === undefined ? 0 : previous.position + previous.bytes;
     const bytes = plain.length + BLOB_OVERHEAD_BYTES;
     this.#bytes += bytes;
-    return { store, generation, id, position, bytes, isPack, copy: undefined, delta: undefined };
+    return { folder, generation, id, position, bytes, isPack, copy: undefined, delta: undefined };
   }
 
   #put(blobs: Blob[]): void {

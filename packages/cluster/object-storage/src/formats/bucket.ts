@@ -29,7 +29,7 @@ import { StorageError } from './storage-error.ts';
 
 type Operation = Exclude<keyof ObjectStore, 'identify'>;
 
-const KINDS = { extent: 1, page: 2, root: 3, catalog: 4, point: 5 } as const;
+const KINDS = { extent: 1, page: 2, root: 3, 'cluster manifest': 4, point: 5 } as const;
 export type BlobKind = keyof typeof KINDS;
 
 const VERSION = 1;

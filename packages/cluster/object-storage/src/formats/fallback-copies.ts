@@ -4,65 +4,73 @@
  * does not mark are deleted.
  */
 import { JobQueue, OBJECT_KEYS_MAX } from '@moldau/base';
-import { CatalogPart } from '@moldau/proto';
+import { ClusterManifestPart } from '@moldau/proto';
 import { DamagedBlob, MissingSecret } from './bucket.ts';
-import type { Catalog, StoreAccess } from './cluster-manifests.ts';
-import { LENDER_NOTES, POINT_NOTES } from './manifest-entries.ts';
+import type { ClusterManifest, FolderAccess } from './cluster-manifests.ts';
+import { LENDER_ENTRIES, POINT_ENTRIES } from './manifest-entries.ts';
 
 /** Spares of restore points that are read at a time. */
-const SPARE_READS_MAX = 16;
-const SPARE_KEY = /\/spares\/(\d{12}-[\w-]{22})-(\w+)$/;
+const FALLBACK_READS_MAX = 16;
+const FALLBACK_KEY = /\/spares\/(\d{12}-[\w-]{22})-(\w+)$/;
 
-type Spare = Readonly<Record<'key' | 'catalog' | 'point', string>>;
+type FallbackCopy = Readonly<Record<'key' | 'clusterManifest' | 'point', string>>;
 
 /** Leaves spares of exactly the points of this saved catalog. @throws MissingSecret, ObjectStoreError */
-export async function renewSpares(
-  access: StoreAccess,
-  { notes, generation }: Catalog,
+export async function renewFallbackCopies(
+  access: FolderAccess,
+  { entries, generation }: ClusterManifest,
   { name, secretId }: { readonly name: string; readonly secretId: number },
 ): Promise<void> {
-  const { store, bucket } = access;
-  const spares = await listSpares(access);
-  const points = new Map(notes.filter(({ kind }) => kind === POINT_NOTES.name).map((note) => [note.id, note]));
-  const outdated = spares.filter(({ point }) => !points.has(point));
-  for (const { point } of spares) points.delete(point);
-  const lenders = notes.filter(({ kind }) => kind === LENDER_NOTES.name);
-  for (const [id, note] of points) {
-    const key = `${store}/spares/${name}-${id}`;
-    const plain = CatalogPart.encode(CatalogPart.create({ generation, notes: [note, ...lenders] }));
-    await bucket.put(key, await bucket.seal('catalog', plain, { key, position: 0, secretId }));
+  const { folder, bucket } = access;
+  const fallbacks = await listFallbackCopies(access);
+  const points = new Map(entries.filter(({ kind }) => kind === POINT_ENTRIES.name).map((entry) => [entry.id, entry]));
+  const outdated = fallbacks.filter(({ point }) => !points.has(point));
+  for (const { point } of fallbacks) points.delete(point);
+  const lenders = entries.filter(({ kind }) => kind === LENDER_ENTRIES.name);
+  for (const [id, entry] of points) {
+    const key = `${folder}/spares/${name}-${id}`;
+    const plain = ClusterManifestPart.encode(ClusterManifestPart.create({ generation, entries: [entry, ...lenders] }));
+    await bucket.put(key, await bucket.seal('cluster manifest', plain, { key, position: 0, secretId }));
   }
-  await deleteSpares(access, outdated);
+  await deleteFallbackCopies(access, outdated);
 }
 
 /** The oldest first. @throws ObjectStoreError */
-export async function listSpares({ store, bucket }: StoreAccess): Promise<Spare[]> {
-  const spares: Spare[] = [];
-  for await (const keys of bucket.keyPages(`${store}/spares/`)) {
+export async function listFallbackCopies({ folder, bucket }: FolderAccess): Promise<FallbackCopy[]> {
+  const fallbacks: FallbackCopy[] = [];
+  for await (const keys of bucket.keyPages(`${folder}/spares/`)) {
     for (const key of keys) {
-      const [, catalog = '', point] = SPARE_KEY.exec(key) ?? [];
-      if (point !== undefined) spares.push({ key, catalog, point });
+      const [, clusterManifest = '', point] = FALLBACK_KEY.exec(key) ?? [];
+      if (point !== undefined) fallbacks.push({ key, clusterManifest, point });
     }
   }
-  return spares;
+  return fallbacks;
 }
 
 /** Returns the readable ones, and the errors of the others. @throws ObjectStoreError */
-export function readSpares({ bucket }: StoreAccess, spares: readonly Spare[]): Promise<(CatalogPart | Error)[]> {
-  const reads = new JobQueue(SPARE_READS_MAX);
-  const read = async (key: string): Promise<CatalogPart | Error> => {
+export function readFallbackCopies(
+  { bucket }: FolderAccess,
+  fallbacks: readonly FallbackCopy[],
+): Promise<(ClusterManifestPart | Error)[]> {
+  const reads = new JobQueue(FALLBACK_READS_MAX);
+  const read = async (key: string): Promise<ClusterManifestPart | Error> => {
     try {
-      return CatalogPart.decode(await bucket.open('catalog', await bucket.get(key), { key, position: 0 }));
+      return ClusterManifestPart.decode(
+        await bucket.open('cluster manifest', await bucket.get(key), { key, position: 0 }),
+      );
     } catch (error) {
       if (error instanceof DamagedBlob || error instanceof MissingSecret) return error;
       throw error;
     }
   };
-  return Promise.all(spares.map(({ key }) => reads.run(() => read(key))));
+  return Promise.all(fallbacks.map(({ key }) => reads.run(() => read(key))));
 }
 
 /** @throws ObjectStoreError */
-export async function deleteSpares({ bucket }: StoreAccess, spares: readonly Spare[]): Promise<void> {
-  const keys = spares.map(({ key }) => key);
+export async function deleteFallbackCopies(
+  { bucket }: FolderAccess,
+  fallbacks: readonly FallbackCopy[],
+): Promise<void> {
+  const keys = fallbacks.map(({ key }) => key);
   while (keys.length > 0) await bucket.delete(keys.splice(0, OBJECT_KEYS_MAX));
 }

@@ -1,8 +1,8 @@
-import type { KeeperNote, MessageCodec } from '@moldau/proto';
-import { DeletedNote, LenderNote, PlacesNote, PointNote, RestoreNote, ScrubNote } from '@moldau/proto';
+import type { ManifestEntry, MessageCodec } from '@moldau/proto';
+import { DeletedTopicEntry, LenderEntry, PlacesEntry, PointEntry, RestoreEntry, ScrubEntry } from '@moldau/proto';
 
 /** A kind of record that the keeper stores besides heads, in its log and in its catalogs. */
-export interface NoteKind<Value> {
+export interface EntryKind<Value> {
   /** Stored, and without a slash. */
   readonly name: string;
   readonly codec: MessageCodec<Value>;
@@ -10,18 +10,21 @@ export interface NoteKind<Value> {
   readonly keeps?: (value: Value) => readonly string[];
 }
 
-export const POINT_NOTES: NoteKind<PointNote> = { name: 'point', codec: PointNote };
-export const LENDER_NOTES: NoteKind<LenderNote> = { name: 'lender', codec: LenderNote };
-export const PLACES_NOTES: NoteKind<PlacesNote> = { name: 'places', codec: PlacesNote };
-export const RESTORE_NOTES: NoteKind<RestoreNote> = { name: 'restore', codec: RestoreNote };
-export const SCRUB_NOTES: NoteKind<ScrubNote> = { name: 'scrub', codec: ScrubNote };
-export const DELETED_NOTES: NoteKind<DeletedNote> = {
+export const POINT_ENTRIES: EntryKind<PointEntry> = { name: 'point', codec: PointEntry };
+export const LENDER_ENTRIES: EntryKind<LenderEntry> = { name: 'lender', codec: LenderEntry };
+export const PLACES_ENTRIES: EntryKind<PlacesEntry> = { name: 'places', codec: PlacesEntry };
+export const RESTORE_ENTRIES: EntryKind<RestoreEntry> = { name: 'restore', codec: RestoreEntry };
+export const SCRUB_ENTRIES: EntryKind<ScrubEntry> = { name: 'scrub', codec: ScrubEntry };
+export const DELETED_TOPIC_ENTRIES: EntryKind<DeletedTopicEntry> = {
   name: 'deleted',
-  codec: DeletedNote,
+  codec: DeletedTopicEntry,
   keeps: ({ tierId }) => [tierId],
 };
 
 /** Returns the notes of one kind, by their id. */
-export function notesOf<Value>({ name, codec }: NoteKind<Value>, notes: Iterable<KeeperNote>): Map<string, Value> {
-  return new Map([...notes].filter(({ kind }) => kind === name).map(({ id, value }) => [id, codec.decode(value)]));
+export function entriesOf<Value>(
+  { name, codec }: EntryKind<Value>,
+  entries: Iterable<ManifestEntry>,
+): Map<string, Value> {
+  return new Map([...entries].filter(({ kind }) => kind === name).map(({ id, value }) => [id, codec.decode(value)]));
 }

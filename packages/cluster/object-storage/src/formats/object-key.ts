@@ -2,13 +2,13 @@ import type { TierPointer } from '@moldau/proto';
 
 export type Pointer = TierPointer;
 
-export function objectsPrefix(store: string): string {
-  return `${store}/objects/`;
+export function objectsPrefix(folder: string): string {
+  return `${folder}/objects/`;
 }
 
 /** Keys sort by their generation. */
-export function objectKey({ store, generation, id }: Pick<Pointer, 'store' | 'generation' | 'id'>): string {
-  return `${objectsPrefix(store)}${String(generation).padStart(10, '0')}-${id}`;
+export function objectKey({ folder, generation, id }: Pick<Pointer, 'folder' | 'generation' | 'id'>): string {
+  return `${objectsPrefix(folder)}${String(generation).padStart(10, '0')}-${id}`;
 }
 
 /** Returns undefined for a key that {@link objectKey} has not made. */

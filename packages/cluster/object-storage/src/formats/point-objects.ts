@@ -1,34 +1,34 @@
 import { concatBytes } from '@moldau/base';
-import { type KeeperNote, type PointNote, PointPart } from '@moldau/proto';
+import { type ManifestEntry, type PointEntry, PointPart } from '@moldau/proto';
 import type { BlobWriter } from './blob-writer.ts';
 import type { Bucket } from './bucket.ts';
-import { notesOf, POINT_NOTES } from './manifest-entries.ts';
+import { entriesOf, POINT_ENTRIES } from './manifest-entries.ts';
 import { objectKey, type Pointer } from './object-key.ts';
 import { readEitherWay } from './second-copy.ts';
 
 /** Heads in one blob of a restore point, and as many topics that are left out. */
-const POINT_HEADS_MAX = 5000;
+const POINT_MANIFESTS_MAX = 5000;
 /** Metadata in one blob of a restore point. */
 const POINT_METADATA_BYTES_MAX = 4 * 1024 * 1024;
 
 /** Returns the restore points among the notes of a catalog, oldest first. */
-export function pointsOf(notes: Iterable<KeeperNote>): PointNote[] {
-  return [...notesOf(POINT_NOTES, notes).values()].sort((left, right) => left.sequence - right.sequence);
+export function pointsOf(entries: Iterable<ManifestEntry>): PointEntry[] {
+  return [...entriesOf(POINT_ENTRIES, entries).values()].sort((left, right) => left.sequence - right.sequence);
 }
 
 /** Resolves with the parts when they are stored. @throws MissingSecret, ObjectStoreError */
-export async function writePoint(out: BlobWriter, { heads, metadata, leftOut }: PointPart): Promise<Pointer[]> {
+export async function writePoint(out: BlobWriter, { manifests, metadata, leftOut }: PointPart): Promise<Pointer[]> {
   const count = Math.max(
-    Math.max(heads.length, leftOut.length) / POINT_HEADS_MAX,
+    Math.max(manifests.length, leftOut.length) / POINT_MANIFESTS_MAX,
     metadata.length / POINT_METADATA_BYTES_MAX,
   );
   const parts: Pointer[] = [];
   for (let part = 0; part < count; part++) {
     const range = (size: number): [number, number] => [part * size, (part + 1) * size];
     const plain = PointPart.encode({
-      heads: heads.slice(...range(POINT_HEADS_MAX)),
+      manifests: manifests.slice(...range(POINT_MANIFESTS_MAX)),
       metadata: metadata.subarray(...range(POINT_METADATA_BYTES_MAX)),
-      leftOut: leftOut.slice(...range(POINT_HEADS_MAX)),
+      leftOut: leftOut.slice(...range(POINT_MANIFESTS_MAX)),
     });
     parts.push(await out.twice('point', plain, 'packed'));
   }
@@ -37,7 +37,7 @@ export async function writePoint(out: BlobWriter, { heads, metadata, leftOut }: 
 }
 
 /** Returns the whole content of a point. @throws DamagedBlob, MissingSecret, ObjectStoreError */
-export async function readPoint(bucket: Bucket, point: Pick<PointNote, 'parts'>): Promise<PointPart> {
+export async function readPoint(bucket: Bucket, point: Pick<PointEntry, 'parts'>): Promise<PointPart> {
   const parts: PointPart[] = [];
   const read = async (at: Pointer): Promise<Uint8Array> => {
     const { position, bytes } = at;
@@ -46,7 +46,7 @@ export async function readPoint(bucket: Bucket, point: Pick<PointNote, 'parts'>)
   };
   for (const at of point.parts) parts.push(PointPart.decode(await readEitherWay(at, read)));
   return {
-    heads: parts.flatMap(({ heads }) => heads),
+    manifests: parts.flatMap(({ manifests }) => manifests),
     metadata: concatBytes(parts.map(({ metadata }) => metadata)),
     leftOut: parts.flatMap(({ leftOut }) => leftOut),
   };

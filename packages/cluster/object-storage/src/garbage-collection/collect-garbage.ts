@@ -3,24 +3,29 @@
  * a recent generation. So what is garbage by a saved catalog stays garbage, however late it is deleted.
  */
 import { OBJECT_KEYS_MAX, type Ports } from '@moldau/base';
-import { type Catalog, deleteRetiredCatalogs, isRetired, type StoreAccess } from '../formats/cluster-manifests.ts';
-import { deleteSpares, listSpares } from '../formats/fallback-copies.ts';
-import { LENDER_NOTES, notesOf } from '../formats/manifest-entries.ts';
+import {
+  type ClusterManifest,
+  deleteRetiredManifests,
+  type FolderAccess,
+  isRetired,
+} from '../formats/cluster-manifests.ts';
+import { deleteFallbackCopies, listFallbackCopies } from '../formats/fallback-copies.ts';
+import { entriesOf, LENDER_ENTRIES } from '../formats/manifest-entries.ts';
 import { generationOf, objectKey, objectsPrefix } from '../formats/object-key.ts';
 import { KeyFilter } from './key-filter.ts';
 import { mark } from './marking.ts';
 import { listPins, putPin, readPins } from './pins.ts';
 
-type SweepPorts = Pick<Ports, 'timers' | 'random' | 'checksum'>;
+type CollectionPorts = Pick<Ports, 'timers' | 'random' | 'checksum'>;
 
-interface SweepEvents {
+interface CollectionEvents {
   /** Called between requests. May throw, which ends the sweep. */
   readonly check: () => void;
   readonly deleted: (count: number) => void;
 }
 
 /** The objects of a store below a generation. */
-interface Objects extends StoreAccess {
+interface Objects extends FolderAccess {
   readonly generationEnd: number;
 }
 
@@ -43,53 +48,55 @@ export function generationMin({ generation }: { readonly generation: number }): 
  * @param catalog must be saved
  * @throws DamagedTree, DamagedPoint, UnreadablePin, MissingSecret, ObjectStoreError
  */
-export async function sweep(
-  ports: SweepPorts,
-  { store: owner, bucket }: StoreAccess,
-  catalog: Catalog,
-  events: SweepEvents,
+export async function collectGarbage(
+  ports: CollectionPorts,
+  { folder: owner, bucket }: FolderAccess,
+  clusterManifest: ClusterManifest,
+  events: CollectionEvents,
 ): Promise<void> {
-  const generation = generationMin(catalog);
-  const own = { store: owner, bucket, generationEnd: generation };
-  const lenders = notesOf(LENDER_NOTES, catalog.notes);
+  const generation = generationMin(clusterManifest);
+  const own = { folder: owner, bucket, generationEnd: generation };
+  const lenders = entriesOf(LENDER_ENTRIES, clusterManifest.entries);
   const loans = new Map<string, Loan>();
-  for (const [store, { generationEnd }] of lenders) {
-    const old = (await listPins({ store, bucket })).filter((pin) => pin.owner === owner && pin.generation < generation);
+  for (const [folder, { generationEnd }] of lenders) {
+    const old = (await listPins({ folder, bucket })).filter(
+      (pin) => pin.owner === owner && pin.generation < generation,
+    );
     if (old.length === 0) continue;
-    const used = KeyFilter.empty(await countOf({ store, bucket, generationEnd }, events), ports.random);
-    loans.set(store, { oldPins: old.slice(0, OBJECT_KEYS_MAX).map(({ key }) => key), used, isUsed: false });
+    const used = KeyFilter.empty(await countOf({ folder, bucket, generationEnd }, events), ports.random);
+    loans.set(folder, { oldPins: old.slice(0, OBJECT_KEYS_MAX).map(({ key }) => key), used, isUsed: false });
   }
   const count = await countOf(own, events);
   if (count > 0 || loans.size > 0) {
     const used = KeyFilter.empty(count, ports.random);
-    await mark(ports, bucket, catalog, (at) => {
+    await mark(ports, bucket, clusterManifest, (at) => {
       events.check();
-      if (at.store === owner && at.generation < generation) used.add(objectKey(at));
-      const loan = loans.get(at.store);
+      if (at.folder === owner && at.generation < generation) used.add(objectKey(at));
+      const loan = loans.get(at.folder);
       if (loan === undefined) return;
       loan.used.add(objectKey(at));
       loan.isUsed = true;
     });
     await deleteUnused(ports, own, used, events);
   }
-  for (const [store, { oldPins, used, isUsed }] of loans) {
-    if (isUsed) await putPin(ports, { store, bucket }, { owner, generation, filter: used.bytes });
+  for (const [folder, { oldPins, used, isUsed }] of loans) {
+    if (isUsed) await putPin(ports, { folder, bucket }, { owner, generation, filter: used.bytes });
     await bucket.delete(oldPins);
   }
-  for (const store of lenders.keys()) {
-    if (!(await isRetired({ store, bucket }))) continue;
+  for (const folder of lenders.keys()) {
+    if (!(await isRetired({ folder, bucket }))) continue;
     // If the last catalog gets lost, nothing must list the points any more.
-    await deleteSpares({ store, bucket }, await listSpares({ store, bucket }));
-    await deleteRetiredCatalogs({ store, bucket });
-    await deleteUnused(ports, { store, bucket, generationEnd: Infinity }, undefined, events);
+    await deleteFallbackCopies({ folder, bucket }, await listFallbackCopies({ folder, bucket }));
+    await deleteRetiredManifests({ folder, bucket });
+    await deleteUnused(ports, { folder, bucket, generationEnd: Infinity }, undefined, events);
   }
 }
 
 async function deleteUnused(
-  ports: SweepPorts,
+  ports: CollectionPorts,
   objects: Objects,
   used: KeyFilter | undefined,
-  events: SweepEvents,
+  events: CollectionEvents,
 ): Promise<void> {
   const isPinned = await readPins(ports, objects);
   for await (const keys of keysOf(objects, events)) {
@@ -99,14 +106,14 @@ async function deleteUnused(
   }
 }
 
-async function countOf(objects: Objects, events: SweepEvents): Promise<number> {
+async function countOf(objects: Objects, events: CollectionEvents): Promise<number> {
   let count = 0;
   for await (const keys of keysOf(objects, events)) count += keys.length;
   return count;
 }
 
-async function* keysOf({ store, bucket, generationEnd }: Objects, events: SweepEvents): AsyncGenerator<string[]> {
-  for await (const keys of bucket.keyPages(objectsPrefix(store))) {
+async function* keysOf({ folder, bucket, generationEnd }: Objects, events: CollectionEvents): AsyncGenerator<string[]> {
+  for await (const keys of bucket.keyPages(objectsPrefix(folder))) {
     events.check();
     yield keys.filter((key) => (generationOf(key) ?? Infinity) < generationEnd);
   }

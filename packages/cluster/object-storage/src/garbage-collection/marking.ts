@@ -1,9 +1,9 @@
 import type { Offset, Ports } from '@moldau/base';
-import type { HeadItem, PointNote } from '@moldau/proto';
+import type { ManifestItem, PointEntry } from '@moldau/proto';
 import { type Bucket, DamagedBlob } from '../formats/bucket.ts';
-import type { Catalog } from '../formats/cluster-manifests.ts';
+import type { ClusterManifest } from '../formats/cluster-manifests.ts';
 import { TIER_LIMITS_DEFAULT } from '../formats/limits.ts';
-import { notesOf, RESTORE_NOTES } from '../formats/manifest-entries.ts';
+import { entriesOf, RESTORE_ENTRIES } from '../formats/manifest-entries.ts';
 import { nameOf, type Pointer } from '../formats/object-key.ts';
 import { pointsOf, readPoint } from '../formats/point-objects.ts';
 import { withCopy } from '../formats/second-copy.ts';
@@ -17,9 +17,9 @@ const CACHE_BYTES = 32 * 1024 * 1024;
 
 /** The root or a page of this partition is damaged, so any object may belong to it. */
 export class DamagedTree extends DamagedBlob {
-  readonly of: HeadItem;
+  readonly of: ManifestItem;
 
-  constructor(of: HeadItem, cause: DamagedBlob) {
+  constructor(of: ManifestItem, cause: DamagedBlob) {
     super(cause.message, { cause });
     this.of = of;
   }
@@ -27,7 +27,7 @@ export class DamagedTree extends DamagedBlob {
 
 /** A restore point or one of its trees is damaged, so any object may belong to it. */
 export class DamagedPoint extends DamagedBlob {
-  constructor({ id }: PointNote, cause: DamagedBlob) {
+  constructor({ id }: PointEntry, cause: DamagedBlob) {
     super(`in the restore point ${id}, ${cause.message}`, { cause });
   }
 }
@@ -40,17 +40,17 @@ export class DamagedPoint extends DamagedBlob {
 export async function mark(
   ports: Pick<Ports, 'timers'>,
   bucket: Bucket,
-  { heads, notes }: Catalog,
+  { manifests, entries }: ClusterManifest,
   visit: (at: Pointer) => void,
 ): Promise<void> {
   const walker = new Walker(new BlobCache(ports, bucket, { ...TIER_LIMITS_DEFAULT, cacheBytes: CACHE_BYTES }), visit);
-  await walker.walk(heads);
-  const restored = [...notesOf(RESTORE_NOTES, notes).values()].flatMap(({ point }) => point ?? []);
-  const points = new Map([...pointsOf(notes).reverse(), ...restored].map((point) => [point.parts[0]?.id, point]));
+  await walker.walk(manifests);
+  const restored = [...entriesOf(RESTORE_ENTRIES, entries).values()].flatMap(({ point }) => point ?? []);
+  const points = new Map([...pointsOf(entries).reverse(), ...restored].map((point) => [point.parts[0]?.id, point]));
   for (const point of points.values()) {
     for (const at of point.parts.flatMap(withCopy)) visit(at);
     try {
-      await walker.walk((await readPoint(bucket, point)).heads);
+      await walker.walk((await readPoint(bucket, point)).manifests);
     } catch (error) {
       throw error instanceof DamagedBlob ? new DamagedPoint(point, error) : error;
     }
@@ -71,11 +71,13 @@ class Walker {
   }
 
   /** Reads the roots in the order of their packs, so that one request serves many partitions. */
-  async walk(heads: readonly HeadItem[]): Promise<void> {
+  async walk(manifests: readonly ManifestItem[]): Promise<void> {
     const trees = new Map(
-      heads
-        .flatMap((item) => (item.head?.root === undefined ? [] : { item, head: item.head, root: item.head.root }))
-        .map((tree) => [`${tree.root.id}@${tree.root.position}/${tree.head.start}`, tree]),
+      manifests
+        .flatMap((item) =>
+          item.manifest?.root === undefined ? [] : { item, manifest: item.manifest, root: item.manifest.root },
+        )
+        .map((tree) => [`${tree.root.id}@${tree.root.position}/${tree.manifest.start}`, tree]),
     );
     const waiting = [...trees]
       .flatMap(([name, tree]) => (this.#lastTrees.has(name) ? [] : tree))
@@ -84,7 +86,7 @@ class Walker {
     const walk = async (): Promise<void> => {
       for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
         try {
-          await new RemoteLog(this.#blobs, next.head).walk(this.#visit, (page, from) => this.#enters(page, from));
+          await new RemoteLog(this.#blobs, next.manifest).walk(this.#visit, (page, from) => this.#enters(page, from));
         } catch (error) {
           waiting.length = 0;
           throw error instanceof DamagedBlob ? new DamagedTree(next.item, error) : error;

@@ -16,7 +16,7 @@ import {
 } from '@moldau/base';
 import { TierPin } from '@moldau/proto';
 import { DamagedBlob } from '../formats/bucket.ts';
-import { isRetired, type StoreAccess } from '../formats/cluster-manifests.ts';
+import { type FolderAccess, isRetired } from '../formats/cluster-manifests.ts';
 import { generationOf } from '../formats/object-key.ts';
 import { StorageError } from '../formats/storage-error.ts';
 import { KeyFilter } from './key-filter.ts';
@@ -43,23 +43,23 @@ export class UnreadablePin extends StorageError {
 /** Puts two objects, whose keys differ in their last letter. Either holds all. @throws ObjectStoreError */
 export async function putPin(
   { checksum, random }: Pick<Ports, 'checksum' | 'random'>,
-  { store, bucket }: StoreAccess,
+  { folder, bucket }: FolderAccess,
   { owner, generation, ...held }: PinName & Partial<TierPin>,
 ): Promise<void> {
-  const key = `${store}/pins/${owner}-${String(generation).padStart(10, '0')}-${randomUuid(random).slice(0, -1)}`;
+  const key = `${folder}/pins/${owner}-${String(generation).padStart(10, '0')}-${randomUuid(random).slice(0, -1)}`;
   const body = TierPin.encode(TierPin.create(held));
   const parts = [new ByteWriter(4).uint32(checksum.crc32c(body)).finish(), body];
   for (const twin of ['A', 'Q']) await bucket.put(key + twin, parts);
 }
 
 /** @throws ObjectStoreError */
-export async function listPins(access: StoreAccess): Promise<ListedPin[]> {
+export async function listPins(access: FolderAccess): Promise<ListedPin[]> {
   return pinsAmong(await listKeys(access));
 }
 
-async function listKeys({ store, bucket }: StoreAccess): Promise<string[]> {
+async function listKeys({ folder, bucket }: FolderAccess): Promise<string[]> {
   const all: string[] = [];
-  for await (const keys of bucket.keyPages(`${store}/pins/`)) all.push(...keys);
+  for await (const keys of bucket.keyPages(`${folder}/pins/`)) all.push(...keys);
   return all;
 }
 
@@ -78,10 +78,10 @@ function pinsAmong(keys: readonly string[]): ListedPin[] {
  */
 async function withWholeLists<T>(
   { random }: Pick<Ports, 'random'>,
-  access: StoreAccess,
+  access: FolderAccess,
   work: (list: () => Promise<ListedPin[]>) => Promise<T>,
 ): Promise<T> {
-  const ends = `${access.store}/pins/${LIST_END}`;
+  const ends = `${access.folder}/pins/${LIST_END}`;
   const own = ends + randomUuid(random);
   // Those of sweeps that have failed go too. A sweep of another cluster that still runs then begins again.
   const leftovers = new Set([own]);
@@ -107,21 +107,21 @@ async function withWholeLists<T>(
  */
 export function readPins(
   ports: Pick<Ports, 'checksum' | 'random'>,
-  access: StoreAccess,
+  access: FolderAccess,
 ): Promise<(key: string) => boolean> {
   return withWholeLists(ports, access, (list) => readListed(ports, access, list));
 }
 
 async function readListed(
   ports: Pick<Ports, 'checksum'>,
-  access: StoreAccess,
+  access: FolderAccess,
   list: () => Promise<ListedPin[]>,
 ): Promise<(key: string) => boolean> {
   const read = new Map<string, (key: string) => boolean>();
   let unread = await list();
   for (let lists = 1; lists < PIN_LISTS_MAX; lists++) {
     for (const { key, owner } of unread) {
-      if (await isRetired({ ...access, store: owner })) await access.bucket.delete([key]);
+      if (await isRetired({ ...access, folder: owner })) await access.bucket.delete([key]);
       else {
         const pin = await readPin(ports, access, key);
         if (pin !== undefined) read.set(twinsOf(key), holds(pin));
@@ -141,7 +141,7 @@ function twinsOf(key: string): string {
 /** Returns undefined for a pin that is gone or damaged. The next list tells which. */
 async function readPin(
   { checksum }: Pick<Ports, 'checksum'>,
-  { bucket }: StoreAccess,
+  { bucket }: FolderAccess,
   key: string,
 ): Promise<TierPin | undefined> {
   try {

@@ -1,14 +1,14 @@
 import type { Offset } from '@moldau/base';
 import { splitBatches } from '@moldau/records';
-import type { Head } from '../formats/partition-manifest.ts';
+import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { DamagedRange, type RemoteLog } from './remote-log.ts';
 
 /** Returns the highest timestamp below the local start, for the head. Downloads at most the extent that spans that start. */
-export async function evictedTimes(remote: RemoteLog, end: Offset): Promise<Head['evictedTimes']> {
-  const { head } = remote;
-  if (end <= head.start || end > head.end) return undefined;
+export async function evictedTimes(remote: RemoteLog, end: Offset): Promise<PartitionManifest['evictedTimes']> {
+  const { manifest } = remote;
+  if (end <= manifest.start || end > manifest.end) return undefined;
   let maxTimestamp = -1;
-  for (const entry of await remote.entriesSplitAt([head.start, end])) {
+  for (const entry of await remote.entriesSplitAt([manifest.start, end])) {
     if (entry.base >= end || entry.maxTimestamp <= maxTimestamp) continue;
     try {
       const batches = entry.end > end ? splitBatches(await remote.batches(entry)) : undefined;

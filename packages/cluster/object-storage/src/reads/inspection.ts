@@ -1,9 +1,9 @@
 /** Reads the blobs of a tree back from the bucket: before an eviction, and for the scrub. */
 import type { Offset } from '@moldau/base';
 import { nameOf, type Pointer } from '../formats/object-key.ts';
-import type { Head } from '../formats/partition-manifest.ts';
+import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { hasSecondWay, isUnreadable } from '../formats/second-copy.ts';
-import type { Entry } from '../formats/tree-entry.ts';
+import type { TreeEntry } from '../formats/tree-entry.ts';
 import type { Probe } from './probe.ts';
 import { firstOf, type OffsetRange, overlaps } from './ranges.ts';
 import { DamagedRange, leaveToReader, RemoteLog } from './remote-log.ts';
@@ -26,19 +26,26 @@ interface InspectionJob {
   /** Extents that are downloaded while the one before them is. Default 0. */
   readonly ahead?: number;
   /** What this head reaches too is left out. */
-  readonly except?: Head | undefined;
+  readonly except?: PartitionManifest | undefined;
 }
 
 /** Yields the root, and the pages and extents in the range, in order. @throws ObjectStoreError */
-export async function* inspect(probe: Probe, head: Head, job: InspectionJob): AsyncGenerator<Inspected, undefined> {
-  const { root, start } = head;
+export async function* inspect(
+  probe: Probe,
+  manifest: PartitionManifest,
+  job: InspectionJob,
+): AsyncGenerator<Inspected, undefined> {
+  const { root, start } = manifest;
   const { except, wantsCopies = false, ahead = 0 } = job;
-  const range = { base: Math.max(job.range.base, start), end: Math.min(job.range.end, head.cut?.end ?? head.end) };
+  const range = {
+    base: Math.max(job.range.base, start),
+    end: Math.min(job.range.end, manifest.truncation?.end ?? manifest.end),
+  };
   if (root === undefined || range.base >= range.end) return;
   if (except?.root !== undefined && nameOf(except.root) === nameOf(root) && except.start <= start) return;
-  const remote = new RemoteLog(probe.blobs, head);
-  const stack: Entry[] = [];
-  const enter = async (at: Pointer, covered: OffsetRange, page?: Entry): Promise<Inspected> => {
+  const remote = new RemoteLog(probe.blobs, manifest);
+  const stack: TreeEntry[] = [];
+  const enter = async (at: Pointer, covered: OffsetRange, page?: TreeEntry): Promise<Inspected> => {
     const here = { base: Math.max(covered.base, range.base), end: covered.end };
     const children = await entriesOf(remote, page);
     if (children instanceof DamagedRange) return { at, next: covered.end, loss: children, suspect: firstOf(here) };
@@ -48,7 +55,7 @@ export async function* inspect(probe: Probe, head: Head, job: InspectionJob): As
       (await probe.faultOf(at, page ? 'page' : 'root')) !== undefined;
     return { at, next: here.base, suspect: isWeak ? firstOf(here) : undefined };
   };
-  yield await enter(root, { base: start, end: head.end });
+  yield await enter(root, { base: start, end: manifest.end });
   for (let entry = stack.pop(); entry !== undefined; entry = stack.pop()) {
     const { at, height, end } = entry;
     const kept = { base: Math.max(entry.base, start), end };
@@ -65,28 +72,29 @@ export async function* inspect(probe: Probe, head: Head, job: InspectionJob): As
 }
 
 /** Returns the entries of the page, or of the root; or the damage that hides them. @throws ObjectStoreError */
-export async function entriesOf(remote: RemoteLog, page?: Entry): Promise<readonly Entry[] | DamagedRange> {
+export async function entriesOf(remote: RemoteLog, page?: TreeEntry): Promise<readonly TreeEntry[] | DamagedRange> {
   try {
     return page === undefined ? (await remote.root()).entries : await remote.children(page);
   } catch (error) {
     if (!isUnreadable(error)) throw error;
-    const { start, end } = remote.head;
+    const { start, end } = remote.manifest;
     const reason = error instanceof DamagedRange ? error.reason : error.message;
     return new DamagedRange({ base: Math.max(page?.base ?? 0, start), end: page?.end ?? end }, reason);
   }
 }
 
 /** Returns undefined for a sound extent. @throws ObjectStoreError */
-export async function lossOf(probe: Probe, extent: Entry): Promise<DamagedRange | undefined> {
+export async function lossOf(probe: Probe, extent: TreeEntry): Promise<DamagedRange | undefined> {
   if (extent.at === undefined) return new DamagedRange(extent);
   const fault = await probe.faultOf(extent.at, 'extent');
   return fault === undefined ? undefined : new DamagedRange(extent, fault);
 }
 
 /** Whether an inspection of this tree reads the entry's blob, and all that lies below it. */
-async function reaches(remote: RemoteLog, { at, height, base, end }: Entry): Promise<boolean> {
-  const { start, cut } = remote.head;
-  if (at === undefined || end > (cut?.end ?? Infinity) || (height > 0 ? base < start : end <= start)) return false;
+async function reaches(remote: RemoteLog, { at, height, base, end }: TreeEntry): Promise<boolean> {
+  const { start, truncation } = remote.manifest;
+  if (at === undefined || end > (truncation?.end ?? Infinity) || (height > 0 ? base < start : end <= start))
+    return false;
   for (let entries = await entriesOf(remote); !(entries instanceof DamagedRange); ) {
     const found = entries.find((each) => each.end >= end);
     if (found?.at !== undefined && nameOf(found.at) === nameOf(at)) return true;

@@ -12,10 +12,10 @@ import { batchEndOffset, parseBatchHeader, splitBatches } from '@moldau/records'
 import { type BlobKind, DamagedBlob } from '../formats/bucket.ts';
 import { indexOf } from '../formats/extent-index.ts';
 import type { Pointer } from '../formats/object-key.ts';
-import type { Head } from '../formats/partition-manifest.ts';
+import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { withCopy } from '../formats/second-copy.ts';
 import { isStorageError } from '../formats/storage-error.ts';
-import { bytesOf, type Entry } from '../formats/tree-entry.ts';
+import { bytesOf, type TreeEntry } from '../formats/tree-entry.ts';
 import type { Blobs } from './blob-cache.ts';
 
 /** Downloads that one read begins ahead. So a reader gets further ahead the longer it goes on. */
@@ -28,7 +28,7 @@ export class DamagedRange extends DamagedBlob {
   readonly reason: string;
 
   constructor(
-    { base, end }: Pick<Entry, 'base' | 'end'>,
+    { base, end }: Pick<TreeEntry, 'base' | 'end'>,
     reason = 'the disks lost them before their upload, or a restore or fork has found them damaged',
   ) {
     super(`the offsets ${base} to ${end - 1} cannot be read from object storage: ${reason}`);
@@ -41,11 +41,11 @@ export class DamagedRange extends DamagedBlob {
 /** The records that one head reaches. Methods throw DamagedRange, MissingSecret or ObjectStoreError. */
 export class RemoteLog {
   readonly blobs: Blobs;
-  readonly head: Head;
+  readonly manifest: PartitionManifest;
 
-  constructor(blobs: Blobs, head: Head) {
+  constructor(blobs: Blobs, manifest: PartitionManifest) {
     this.blobs = blobs;
-    this.head = head;
+    this.manifest = manifest;
   }
 
   /**
@@ -53,8 +53,8 @@ export class RemoteLog {
    * of the gap at `from`, if there is one. `aborted` lacks the transactions whose markers follow the head's end.
    */
   async read(from: Offset, limits: ReadLimits): Promise<ReadResult & { readonly extentEnd?: Offset }> {
-    assert(from >= this.head.start, 'a read begins at or above the start', { from, start: this.head.start });
-    const end = Math.min(limits.end, this.head.end);
+    assert(from >= this.manifest.start, 'a read begins at or above the start', { from, start: this.manifest.start });
+    const end = Math.min(limits.end, this.manifest.end);
     for await (const entry of this.extents(from, ({ base }) => base < end)) {
       const wasCached = entry.at !== undefined && this.blobs.has(entry.at);
       const { plain, end: release } = await fromBucket(entry, (at) => this.blobs.hold(at));
@@ -84,7 +84,7 @@ export class RemoteLog {
 
   /** Finds the first record at or after `from` whose timestamp is at or above `timestampMs`. */
   async offsetForTimestamp(timestampMs: number, from: Offset): Promise<FoundByTimestamp | undefined> {
-    const fromOffset = Math.max(from, this.head.start);
+    const fromOffset = Math.max(from, this.manifest.start);
     for await (const entry of this.extents(fromOffset, ({ maxTimestamp }) => maxTimestamp >= timestampMs)) {
       const extent = await this.batches(entry);
       for (const { header, position } of splitBatches(extent)) {
@@ -98,12 +98,12 @@ export class RemoteLog {
 
   /** Highest timestamp of the batches from the start on; -1 if there is none. */
   async maxTimestamp(): Promise<number> {
-    const [first, ...later] = await this.entriesFrom(this.head.start);
+    const [first, ...later] = await this.entriesFrom(this.manifest.start);
     const max = Math.max(-1, ...later.map(({ maxTimestamp }) => maxTimestamp));
     if (first === undefined || first.maxTimestamp <= max) return max;
-    if (first.base >= this.head.start) return first.maxTimestamp;
+    if (first.base >= this.manifest.start) return first.maxTimestamp;
     return splitBatches(await this.batches(first))
-      .filter(({ header }) => header.recordCount > 0 && batchEndOffset(header) > this.head.start)
+      .filter(({ header }) => header.recordCount > 0 && batchEndOffset(header) > this.manifest.start)
       .reduce((highest, { header }) => Math.max(highest, header.maxTimestamp), max);
   }
 
@@ -117,7 +117,7 @@ export class RemoteLog {
 
   /** Visits the root, and the pages and extents from the start on. Downloads no extent, and only the pages that it `enters`. */
   async walk(visit: (at: Pointer) => void, enters?: (page: Pointer, from: Offset) => boolean): Promise<void> {
-    const { root, start } = this.head;
+    const { root, start } = this.manifest;
     if (root === undefined) return;
     for (const each of withCopy(root)) visit(each);
     await this.firstExtent(start, ({ at, height, base }) => {
@@ -128,31 +128,34 @@ export class RemoteLog {
   }
 
   /** Yields the extents that end after `from`. Leaves out each extent, and each whole page, that does not match. */
-  async *extents(from: Offset, matches: (entry: Entry) => boolean = () => true): AsyncGenerator<Entry, undefined> {
+  async *extents(
+    from: Offset,
+    matches: (entry: TreeEntry) => boolean = () => true,
+  ): AsyncGenerator<TreeEntry, undefined> {
     const stack = (await this.root()).entries.toReversed();
     for (let entry = stack.pop(); entry !== undefined; entry = stack.pop()) {
-      if (entry.end <= Math.max(from, this.head.start) || !matches(entry)) continue;
+      if (entry.end <= Math.max(from, this.manifest.start) || !matches(entry)) continue;
       if (entry.height === 0) yield entry;
       else stack.push(...(await this.children(entry)).toReversed());
     }
   }
 
-  async firstExtent(from: Offset, matches?: (entry: Entry) => boolean): Promise<Entry | undefined> {
+  async firstExtent(from: Offset, matches?: (entry: TreeEntry) => boolean): Promise<TreeEntry | undefined> {
     return (await this.extents(from, matches).next()).value;
   }
 
   /** Returns the fewest entries that cover the offsets from here on. Only an extent may begin before the offset. */
-  async entriesFrom(offset: Offset): Promise<Entry[]> {
+  async entriesFrom(offset: Offset): Promise<TreeEntry[]> {
     return (await this.entriesSplitAt([offset])).filter(({ end }) => end > offset);
   }
 
   /** Returns the root's entries from the start on, with the content in place of each page that spans one of the offsets. */
-  async entriesSplitAt(offsets: readonly Offset[]): Promise<Entry[]> {
-    const entries: Entry[] = [];
+  async entriesSplitAt(offsets: readonly Offset[]): Promise<TreeEntry[]> {
+    const entries: TreeEntry[] = [];
     const stack = (await this.root()).entries.toReversed();
     for (let entry = stack.pop(); entry !== undefined; entry = stack.pop()) {
       const { base, end, height } = entry;
-      if (end <= this.head.start) continue;
+      if (end <= this.manifest.start) continue;
       if (height === 0 || !offsets.some((offset) => base < offset && offset < end)) entries.push(entry);
       else stack.push(...(await this.children(entry)).toReversed());
     }
@@ -165,21 +168,21 @@ export class RemoteLog {
   }
 
   async root(): Promise<TierRoot> {
-    const { root: at, start: base, end } = this.head;
+    const { root: at, start: base, end } = this.manifest;
     return at === undefined
       ? TierRoot.create({})
       : this.blobs.decoded(TierRoot, await this.#blob({ at, base, end }, 'root'));
   }
 
-  async children(page: Entry): Promise<readonly Entry[]> {
+  async children(page: TreeEntry): Promise<readonly TreeEntry[]> {
     return this.blobs.decoded(TierPage, await this.#blob(page, 'page')).entries;
   }
 
-  async batches(extent: Entry): Promise<Uint8Array> {
+  async batches(extent: TreeEntry): Promise<Uint8Array> {
     return within(extent, await this.#blob(extent, 'extent'));
   }
 
-  #blob(entry: Pick<Entry, 'at' | 'base' | 'end'>, kind: BlobKind): Promise<Uint8Array> {
+  #blob(entry: Pick<TreeEntry, 'at' | 'base' | 'end'>, kind: BlobKind): Promise<Uint8Array> {
     return fromBucket(entry, (at) => this.blobs.get(at, kind));
   }
 
@@ -194,7 +197,10 @@ export class RemoteLog {
   }
 }
 
-async function fromBucket<T>(entry: Pick<Entry, 'at' | 'base' | 'end'>, get: (at: Pointer) => Promise<T>): Promise<T> {
+async function fromBucket<T>(
+  entry: Pick<TreeEntry, 'at' | 'base' | 'end'>,
+  get: (at: Pointer) => Promise<T>,
+): Promise<T> {
   if (entry.at === undefined) throw new DamagedRange(entry);
   try {
     return await get(entry.at);
@@ -204,7 +210,7 @@ async function fromBucket<T>(entry: Pick<Entry, 'at' | 'base' | 'end'>, get: (at
 }
 
 /** A repair may have ended the entry before its blob ends, and the operator may have put that blob back. */
-function within({ bytes, end }: Entry, blob: Uint8Array): Uint8Array {
+function within({ bytes, end }: TreeEntry, blob: Uint8Array): Uint8Array {
   if (blob.length === bytes) return blob;
   return blob.subarray(0, splitBatches(blob).find(({ header }) => batchEndOffset(header) > end)?.position);
 }

@@ -1,6 +1,6 @@
 import type { Offset } from '@moldau/base';
-import type { Head } from '../formats/partition-manifest.ts';
-import type { Entry } from '../formats/tree-entry.ts';
+import type { PartitionManifest } from '../formats/partition-manifest.ts';
+import type { TreeEntry } from '../formats/tree-entry.ts';
 import type { Blobs } from './blob-cache.ts';
 import { DamagedRange, RemoteLog } from './remote-log.ts';
 
@@ -28,7 +28,7 @@ interface Found {
   readonly index: number;
   readonly remote: RemoteLog;
   /** An extent, or the damage of a root or page. */
-  readonly range: Entry | DamagedRange;
+  readonly range: TreeEntry | DamagedRange;
 }
 
 /**
@@ -37,14 +37,14 @@ interface Found {
  * @param blobs must have nothing cached
  * @throws MissingSecret, ObjectStoreError
  */
-export async function verifyHeads(
+export async function verifyManifests(
   blobs: Blobs,
-  heads: readonly Head[],
+  manifests: readonly PartitionManifest[],
   from: VerifyCursor,
   goesOn: () => boolean,
 ): Promise<Verified> {
   const verified: Verified = { next: from, bytes: 0, extents: 0, damages: [] };
-  const all = rangesOf(blobs, heads, from);
+  const all = rangesOf(blobs, manifests, from);
   const lane = async (): Promise<void> => {
     do {
       const found = (await all.next()).value;
@@ -65,10 +65,14 @@ export async function verifyHeads(
   return verified;
 }
 
-async function* rangesOf(blobs: Blobs, heads: readonly Head[], from: VerifyCursor): AsyncGenerator<Found, undefined> {
-  for (const [index, head] of heads.entries()) {
+async function* rangesOf(
+  blobs: Blobs,
+  manifests: readonly PartitionManifest[],
+  from: VerifyCursor,
+): AsyncGenerator<Found, undefined> {
+  for (const [index, manifest] of manifests.entries()) {
     if (index < from.index) continue;
-    const [remote, end] = [new RemoteLog(blobs, head), head.cut?.end ?? head.end];
+    const [remote, end] = [new RemoteLog(blobs, manifest), manifest.truncation?.end ?? manifest.end];
     for (let offset = index === from.index ? from.offset : 0; offset < end; ) {
       const range = await remote.firstExtent(offset).catch(damageOf);
       if (range === undefined) break;

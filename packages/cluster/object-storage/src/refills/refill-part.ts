@@ -1,6 +1,6 @@
 import type { Offset } from '@moldau/base';
 import type { RefillPart } from '@moldau/log';
-import type { Entry } from '../formats/tree-entry.ts';
+import type { TreeEntry } from '../formats/tree-entry.ts';
 import { DamagedRange, type RemoteLog } from '../reads/remote-log.ts';
 import { isInPeriod, writtenMsOf } from '../uploads/tree/retention.ts';
 
@@ -20,7 +20,7 @@ interface PartJob {
  */
 export async function refillPart(remote: RemoteLog, job: PartJob): Promise<RefillPart> {
   const { from, log } = job;
-  const extents: Entry[] = [];
+  const extents: TreeEntry[] = [];
   let [start, bytes] = [log.end, 0];
   for await (const entry of extentsBackwards(remote, from, log.end)) {
     const [last] = extents;
@@ -33,10 +33,10 @@ export async function refillPart(remote: RemoteLog, job: PartJob): Promise<Refil
   const pieces = extents
     .toReversed()
     .map((entry) => ({ writtenMs: writtenMsOf(entry, job.wallMs), read: () => remote.batches(entry) }));
-  return { start: Math.max(start, from), bytes, epochs: remote.head.epochs, pieces };
+  return { start: Math.max(start, from), bytes, epochs: remote.manifest.epochs, pieces };
 }
 
-async function* extentsBackwards(remote: RemoteLog, from: Offset, end: Offset): AsyncGenerator<Entry> {
+async function* extentsBackwards(remote: RemoteLog, from: Offset, end: Offset): AsyncGenerator<TreeEntry> {
   const stack = from < end ? [...(await remote.root()).entries] : [];
   for (let entry = stack.pop(); entry !== undefined && entry.end > from; entry = stack.pop()) {
     if (entry.base >= end) continue;

@@ -3,10 +3,10 @@ import { RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { type PlanRefillRequest, type RefillPlan, TierRefillsService } from '@moldau/proto';
 import { RemoteLog } from '../reads/remote-log.ts';
 import { expected } from '../uploads/failures.ts';
-import type { LedHead } from '../uploads/led-manifest.ts';
+import type { LedManifest } from '../uploads/led-manifest.ts';
 import type { TieringContext } from '../uploads/tiering-context.ts';
 
-type FindLed = (replica: Pick<PlanRefillRequest, 'topicId' | 'partition'>) => LedHead | undefined;
+type FindLed = (replica: Pick<PlanRefillRequest, 'topicId' | 'partition'>) => LedManifest | undefined;
 
 export class RefillPlans {
   readonly #context: TieringContext;
@@ -27,10 +27,10 @@ export class RefillPlans {
   }
 
   /** Measures the partitions of which a replica may be short, each at most once in a round. */
-  async measureDoubted(leds: readonly LedHead[]): Promise<void> {
+  async measureDoubted(leds: readonly LedManifest[]): Promise<void> {
     const { ports, limits, failures } = this.#context;
     for (const led of leds) {
-      if (!led.isReady || ports.clock.nowMs() < led.kept.dueMs || !led.kept.isInDoubt(led.head)) continue;
+      if (!led.isReady || ports.clock.nowMs() < led.kept.dueMs || !led.kept.isInDoubt(led.manifest)) continue;
       led.kept.dueMs = ports.clock.nowMs() + limits.roundMs;
       await this.#measure(led).catch((error: unknown) => {
         const { message } = expected(error);
@@ -42,23 +42,23 @@ export class RefillPlans {
   /** Throws the errors of the bucket, and RequestError. */
   async plan(request: PlanRefillRequest): Promise<RefillPlan> {
     await this.#measure(this.#ledOf(request));
-    const { head, kept, partition } = this.#ledOf(request);
-    const range = kept.of(head);
+    const { manifest, kept, partition } = this.#ledOf(request);
+    const range = kept.of(manifest);
     if (range === undefined) throw new RequestError('OFFSET_NOT_AVAILABLE', 'the local retention has just changed');
     // The first copy may have values whose tombstones another replica has removed.
-    if (partition.config.isCompacted && Math.max(head.compactedEnd, head.start) < head.firstCopyEnd)
+    if (partition.config.isCompacted && Math.max(manifest.compactedEnd, manifest.start) < manifest.firstCopyEnd)
       throw new RequestError('OFFSET_NOT_AVAILABLE', 'the copy in object storage waits for its first compaction');
-    return { head, ...range };
+    return { manifest, ...range };
   }
 
-  async #measure(led: LedHead): Promise<void> {
+  async #measure(led: LedManifest): Promise<void> {
     const { cache, ports, publish } = this.#context;
     if (!led.kept.hasLocalRetention) return;
-    await led.kept.measure(new RemoteLog(cache, led.head), ports.clock.wallMs());
+    await led.kept.measure(new RemoteLog(cache, led.manifest), ports.clock.wallMs());
     if (led.isCurrent) publish(led);
   }
 
-  #ledOf(request: PlanRefillRequest): LedHead {
+  #ledOf(request: PlanRefillRequest): LedManifest {
     const led = this.#find(request);
     if (led?.leaderEpoch !== request.leaderEpoch || led.key.tierId !== request.tierId || !led.isReady)
       throw new RequestError('OFFSET_NOT_AVAILABLE', 'the leader does not know yet what object storage has');

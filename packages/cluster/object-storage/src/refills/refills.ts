@@ -194,13 +194,18 @@ export class Refills<P extends Partition> {
     const { role, tierId, history, log } = partition;
     const open = async (range: { start: Offset; end: Offset }): Promise<RefillPart | undefined> => {
       const plan = await this.#planOf(partition);
-      const head = present(plan.head, 'the head of a plan');
+      const manifest = present(plan.manifest, 'the head of a plan');
       const from = Math.max(plan.start, history.deletedBelow, damagedEnd);
       if (range.start <= Math.max(plan.keepFrom, from)) return undefined;
-      if (range.end > head.end)
+      if (range.end > manifest.end)
         throw new RequestError('OFFSET_NOT_AVAILABLE', `object storage does not have offset ${range.end - 1} yet`);
       const sizes = { bytesMax: PART_ROUNDS * limits.roundBytes, segmentMsMax: log.config.segmentMsMax };
-      return await refillPart(new RemoteLog(cache, head), { from, log: range, ...sizes, wallMs: ports.clock.wallMs() });
+      return await refillPart(new RemoteLog(cache, manifest), {
+        from,
+        log: range,
+        ...sizes,
+        wallMs: ports.clock.wallMs(),
+      });
     };
     return directory.refill(log, {
       open,

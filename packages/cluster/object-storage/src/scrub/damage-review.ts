@@ -1,11 +1,11 @@
 /** Suspects are only hints. A review finds out which heads and restore points really have damage there. */
 import { type ClusterImage, decodeSnapshot } from '@moldau/metadata';
-import type { HeadItem, PointNote, PointOmission, TierSuspect } from '@moldau/proto';
-import { headName } from '../coordinator/coordinator-records.ts';
+import type { ManifestItem, PointEntry, PointOmission, TierSuspect } from '@moldau/proto';
+import { manifestName } from '../coordinator/coordinator-records.ts';
 import { tieredTopics } from '../coordinator/coordinator-state.ts';
-import type { ActiveKeeper } from '../coordinator/coordinator-task.ts';
-import { POINT_NOTES } from '../formats/manifest-entries.ts';
-import type { Head } from '../formats/partition-manifest.ts';
+import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
+import { POINT_ENTRIES } from '../formats/manifest-entries.ts';
+import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { readPoint } from '../formats/point-objects.ts';
 import { isUnreadable } from '../formats/second-copy.ts';
 import { inspect } from '../reads/inspection.ts';
@@ -19,7 +19,7 @@ const DAMAGED_TOPICS_MAX = 10;
 
 export interface Review {
   /** The suspects at which a current head needs a repair, with the records that cannot be read. */
-  readonly ofHeads: ReadonlyMap<TierSuspect, DamagedRange | undefined>;
+  readonly ofManifests: ReadonlyMap<TierSuspect, DamagedRange | undefined>;
   /** By id, also the sound ones. The empty topic stands for the point's own objects. */
   readonly ofPoints: ReadonlyMap<string, readonly PointOmission[]>;
   /** The suspects that explain some of this. */
@@ -28,26 +28,31 @@ export interface Review {
 
 /** @throws ObjectStoreError, RequestError */
 export async function review(
-  keeper: ActiveKeeper,
+  coordinator: ActiveCoordinator,
   reads: ScrubReads,
   { suspects, wantsCopies }: { readonly suspects: readonly TierSuspect[]; readonly wantsCopies: boolean },
 ): Promise<Review> {
   const probe = reads.newProbe();
-  const ofHeads = new Map<TierSuspect, DamagedRange | undefined>();
+  const ofManifests = new Map<TierSuspect, DamagedRange | undefined>();
   for (const suspect of suspects) {
-    const found = await lookAt(probe, keeper.state.heads.get(headName(suspect))?.head, suspect, wantsCopies);
-    if (found !== undefined) ofHeads.set(suspect, found.loss);
+    const found = await lookAt(
+      probe,
+      coordinator.state.manifests.get(manifestName(suspect))?.manifest,
+      suspect,
+      wantsCopies,
+    );
+    if (found !== undefined) ofManifests.set(suspect, found.loss);
     await reads.pace();
   }
-  const confirmed = new Set(ofHeads.keys());
+  const confirmed = new Set(ofManifests.keys());
   const ofPoints = new Map<string, readonly PointOmission[]>();
-  const damageOf = async (point: PointNote): Promise<readonly PointOmission[]> => {
-    const { heads, metadata } = await readPoint(reads.bucket, point);
-    const losses = await lossesIn(probe, heads, suspects, () => reads.pace());
+  const damageOf = async (point: PointEntry): Promise<readonly PointOmission[]> => {
+    const { manifests, metadata } = await readPoint(reads.bucket, point);
+    const losses = await lossesIn(probe, manifests, suspects, () => reads.pace());
     for (const suspect of losses.keys()) confirmed.add(suspect);
     return losses.size === 0 ? [] : damagedTopics(decodeSnapshot(metadata), losses);
   };
-  for (const point of keeper.state.notesOf(POINT_NOTES).values()) {
+  for (const point of coordinator.state.entriesOf(POINT_ENTRIES).values()) {
     const damaged = await damageOf(point).catch((error: unknown) => {
       if (!isUnreadable(error)) throw error;
       return [{ topic: '', reason: error.message }];
@@ -55,22 +60,22 @@ export async function review(
     ofPoints.set(point.id, damaged);
     await reads.pace();
   }
-  return { ofHeads, ofPoints, confirmed };
+  return { ofManifests, ofPoints, confirmed };
 }
 
 /** Returns one loss in each of the first few topics that have some at the suspects. @throws ObjectStoreError */
 export async function lossesIn(
   probe: Probe,
-  items: readonly HeadItem[],
+  items: readonly ManifestItem[],
   suspects: readonly TierSuspect[],
   pace?: () => Promise<void>,
 ): Promise<Map<TierSuspect, DamagedRange>> {
-  const heads = new Map(items.map((each) => [headName(each), each.head]));
+  const manifests = new Map(items.map((each) => [manifestName(each), each.manifest]));
   const losses = new Map<TierSuspect, DamagedRange>();
   for (const suspect of suspects) {
     if (losses.size === DAMAGED_TOPICS_MAX) break;
     if ([...losses.keys()].some(({ tierId }) => tierId === suspect.tierId)) continue;
-    const { loss } = (await lookAt(probe, heads.get(headName(suspect)), suspect, false)) ?? {};
+    const { loss } = (await lookAt(probe, manifests.get(manifestName(suspect)), suspect, false)) ?? {};
     if (loss !== undefined) losses.set(suspect, loss);
     await pace?.();
   }
@@ -91,15 +96,15 @@ export function lossText({ partition }: Pick<TierSuspect, 'partition'>, { messag
 /** Reads the way to the suspect's first offset. Returns undefined if all of it is sound. */
 async function lookAt(
   probe: Probe,
-  head: Head | undefined,
+  manifest: PartitionManifest | undefined,
   { base, end }: TierSuspect,
   wantsCopies: boolean,
 ): Promise<{ readonly loss: DamagedRange | undefined } | undefined> {
-  if (head === undefined) return undefined;
+  if (manifest === undefined) return undefined;
   // An extent or a page reaches beyond the offset that stands for it.
-  const range = firstOf({ base: Math.max(base, head.start), end });
+  const range = firstOf({ base: Math.max(base, manifest.start), end });
   let isWeak = false;
-  for await (const { loss, suspect } of inspect(probe, head, { range, wantsCopies })) {
+  for await (const { loss, suspect } of inspect(probe, manifest, { range, wantsCopies })) {
     if (loss !== undefined) return { loss };
     isWeak ||= suspect !== undefined;
   }

@@ -1,16 +1,16 @@
 import { present, type RpcHandler, unaryHandler } from '@moldau/base';
 import { TierScrubService } from '@moldau/proto';
-import type { ActiveKeeper } from '../coordinator/coordinator-task.ts';
-import type { Keeper } from '../coordinator/storage-coordinator.ts';
+import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
+import type { StorageCoordinator } from '../coordinator/storage-coordinator.ts';
 import { Scrub } from './scrub.ts';
 
 /** Gives each keeper a scrub. Tasks that are added later find theirs with `of`. */
-export function addScrub(keeper: Keeper): {
+export function addScrub(coordinator: StorageCoordinator): {
   readonly handler: RpcHandler;
-  readonly of: (active: ActiveKeeper) => Scrub;
+  readonly of: (active: ActiveCoordinator) => Scrub;
 } {
-  const scrubs = new WeakMap<ActiveKeeper, Scrub>();
-  const current = keeper.addTask((active) => {
+  const scrubs = new WeakMap<ActiveCoordinator, Scrub>();
+  const current = coordinator.addTask((active) => {
     const scrub = new Scrub(active);
     scrubs.set(active, scrub);
     return scrub;

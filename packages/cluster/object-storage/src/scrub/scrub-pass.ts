@@ -1,15 +1,15 @@
 /** One pass of the scrub reads all that the heads reach, and then what each restore point has beyond the next newer one. */
-import { type HeadItem, type PointNote, ScrubCursor, type TierSuspect } from '@moldau/proto';
-import { type HeadKey, headName } from '../coordinator/coordinator-records.ts';
-import type { ActiveKeeper } from '../coordinator/coordinator-task.ts';
-import { POINT_NOTES } from '../formats/manifest-entries.ts';
-import type { Head } from '../formats/partition-manifest.ts';
+import { type ManifestItem, type PointEntry, ScrubCursor, type TierSuspect } from '@moldau/proto';
+import { type ManifestKey, manifestName } from '../coordinator/coordinator-records.ts';
+import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
+import { POINT_ENTRIES } from '../formats/manifest-entries.ts';
+import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { readPoint } from '../formats/point-objects.ts';
 import { isUnreadable } from '../formats/second-copy.ts';
 import { inspect } from '../reads/inspection.ts';
 import type { ScrubReads } from './scrub-reads.ts';
 
-type Heads = ReadonlyMap<string, Pick<HeadItem, 'tierId' | 'partition' | 'head'>>;
+type Manifests = ReadonlyMap<string, Pick<ManifestItem, 'tierId' | 'partition' | 'manifest'>>;
 
 interface StepJob {
   /** Whether pages should have second copies. */
@@ -21,17 +21,19 @@ interface StepJob {
 
 /** Reads on from the cursor, and gets further in each call. Returns undefined after the end. @throws ObjectStoreError, RequestError */
 export async function scrubStep(
-  keeper: ActiveKeeper,
+  coordinator: ActiveCoordinator,
   reads: ScrubReads,
   from: ScrubCursor,
   job: StepJob,
 ): Promise<ScrubCursor | undefined> {
   const probe = reads.newProbe();
-  const points = [...keeper.state.notesOf(POINT_NOTES).values()].sort((left, right) => right.sequence - left.sequence);
-  const headsOf = async (point: PointNote | undefined): Promise<Heads> => {
-    if (point === undefined) return keeper.state.heads;
+  const points = [...coordinator.state.entriesOf(POINT_ENTRIES).values()].sort(
+    (left, right) => right.sequence - left.sequence,
+  );
+  const manifestsOf = async (point: PointEntry | undefined): Promise<Manifests> => {
+    if (point === undefined) return coordinator.state.manifests;
     try {
-      return new Map((await readPoint(reads.bucket, point)).heads.map((each) => [headName(each), each]));
+      return new Map((await readPoint(reads.bucket, point)).manifests.map((each) => [manifestName(each), each]));
     } catch (error) {
       if (!isUnreadable(error)) throw error;
       job.onUnreadablePoint();
@@ -39,35 +41,37 @@ export async function scrubStep(
     }
   };
   const sources = [undefined, ...points];
-  let newer: Heads | undefined;
+  let newer: Manifests | undefined;
   for (const [index, point] of sources.entries()) {
     const sequence = point?.sequence;
     if ((sequence ?? Infinity) > (from.sequence ?? Infinity)) continue;
     const first = sequence === from.sequence ? from : ScrubCursor.create({ sequence });
     if (first !== from && !job.goesOn()) return first;
-    if (point !== undefined) newer ??= await headsOf(sources[index - 1]);
-    const heads = await headsOf(point);
-    for (const key of [...heads.values()].filter((each) => byKey(each, first) >= 0).sort(byKey)) {
+    if (point !== undefined) newer ??= await manifestsOf(sources[index - 1]);
+    const manifests = await manifestsOf(point);
+    for (const key of [...manifests.values()].filter((each) => byKey(each, first) >= 0).sort(byKey)) {
       const { tierId, partition } = key;
       // The current head, whose objects no sweep has deleted.
-      const head: Head | undefined = heads.get(headName(key))?.head;
+      const manifest: PartitionManifest | undefined = manifests.get(manifestName(key))?.manifest;
       const range = { base: byKey(key, first) === 0 ? first.offset : 0, end: Infinity };
       const rules =
-        point === undefined ? { wantsCopies: job.wantsCopies } : { except: newer?.get(headName(key))?.head };
-      for await (const { next, suspect } of head === undefined ? [] : inspect(probe, head, { range, ...rules })) {
+        point === undefined ? { wantsCopies: job.wantsCopies } : { except: newer?.get(manifestName(key))?.manifest };
+      for await (const { next, suspect } of manifest === undefined
+        ? []
+        : inspect(probe, manifest, { range, ...rules })) {
         if (suspect !== undefined) job.onSuspect({ tierId, partition, ...suspect });
         await reads.pace();
-        if (next > Math.max(range.base, head?.start ?? 0) && !job.goesOn())
+        if (next > Math.max(range.base, manifest?.start ?? 0) && !job.goesOn())
           return { sequence, tierId, partition, offset: next };
       }
     }
     await reads.pace();
-    newer = heads;
+    newer = manifests;
   }
   return undefined;
 }
 
-function byKey(left: HeadKey, right: HeadKey): number {
+function byKey(left: ManifestKey, right: ManifestKey): number {
   if (left.tierId === right.tierId) return left.partition - right.partition;
   return left.tierId < right.tierId ? -1 : 1;
 }

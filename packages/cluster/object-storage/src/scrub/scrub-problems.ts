@@ -1,9 +1,9 @@
 import { counted, getOrCreate, type NodeId } from '@moldau/base';
 import { aboutBroker, problemOf } from '@moldau/metadata';
 import type { ClusterProblem, PointOmission } from '@moldau/proto';
-import type { KeeperState } from '../coordinator/coordinator-state.ts';
+import type { CoordinatorState } from '../coordinator/coordinator-state.ts';
 import type { Duty } from '../coordinator/duty.ts';
-import { DELETED_NOTES } from '../formats/manifest-entries.ts';
+import { DELETED_TOPIC_ENTRIES } from '../formats/manifest-entries.ts';
 import { lossText, type Review } from './damage-review.ts';
 
 /** Returns one problem for each topic. @param damaged the points with damage, oldest first */
@@ -29,12 +29,12 @@ export function pointProblems(
 }
 
 /** Leaders report the damage of living topics. */
-export function deletedTopicProblems(state: KeeperState, { ofHeads }: Review): ClusterProblem[] {
+export function deletedTopicProblems(state: CoordinatorState, { ofManifests }: Review): ClusterProblem[] {
   const losses = new Map(
-    [...ofHeads].flatMap(([{ tierId, partition }, loss]) => (loss ? [[tierId, { partition, loss }] as const] : [])),
+    [...ofManifests].flatMap(([{ tierId, partition }, loss]) => (loss ? [[tierId, { partition, loss }] as const] : [])),
   );
   if (losses.size === 0) return [];
-  return [...state.notesOf(DELETED_NOTES).values()].flatMap(({ tierId, template }) => {
+  return [...state.entriesOf(DELETED_TOPIC_ENTRIES).values()].flatMap(({ tierId, template }) => {
     const found = losses.get(tierId);
     if (found === undefined || template === undefined) return [];
     return problemOf('backup-damaged', {

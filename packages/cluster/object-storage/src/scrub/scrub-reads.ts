@@ -1,5 +1,5 @@
 import { WorkRate } from '@moldau/log';
-import type { ActiveKeeper } from '../coordinator/coordinator-task.ts';
+import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
 import type { Bucket } from '../formats/bucket.ts';
 import { TIER_LIMITS_DEFAULT } from '../formats/limits.ts';
 import { Probe } from '../reads/probe.ts';
@@ -10,22 +10,22 @@ const SCRUB_REQUEST_BYTES_MIN = 256 * 1024;
 /** The scrub's own access to the bucket, which counts its downloads and keeps them to the rate. */
 export class ScrubReads {
   readonly bucket: Bucket;
-  readonly #keeper: ActiveKeeper;
+  readonly #coordinator: ActiveCoordinator;
   readonly #rate: WorkRate;
   #paid = { requests: 0, bytes: 0 };
 
-  constructor(keeper: ActiveKeeper, bucket: Bucket, bytesPerSecond: number) {
+  constructor(coordinator: ActiveCoordinator, bucket: Bucket, bytesPerSecond: number) {
     this.bucket = bucket;
-    this.#keeper = keeper;
-    this.#rate = new WorkRate(keeper.context, () => {
+    this.#coordinator = coordinator;
+    this.#rate = new WorkRate(coordinator.context, () => {
       // This ends a long pause.
-      keeper.checkReady();
+      coordinator.checkReady();
       return bytesPerSecond;
     });
   }
 
   newProbe(): Probe {
-    const { context } = this.#keeper;
+    const { context } = this.#coordinator;
     return new Probe(context, this.bucket, { ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning });
   }
 
@@ -35,6 +35,6 @@ export class ScrubReads {
     const cost = Math.max(bytes - this.#paid.bytes, (requests - this.#paid.requests) * SCRUB_REQUEST_BYTES_MIN);
     this.#paid = { requests, bytes };
     await this.#rate.throttle(cost);
-    this.#keeper.checkReady();
+    this.#coordinator.checkReady();
   }
 }

@@ -2,19 +2,19 @@ import { counter, exponentialBackoffMs, gauge, type MetricSample } from '@moldau
 import { allowsSecondCopies, type ClusterImage } from '@moldau/metadata';
 import {
   type ClusterProblem,
-  type HeadItem,
+  type ManifestItem,
   type PointOmission,
   ScrubCursor,
-  ScrubNote,
+  ScrubEntry,
   type SuspectsResponse,
   type TierSuspect,
 } from '@moldau/proto';
-import { headName, type KeeperChange, noteChange } from '../coordinator/coordinator-records.ts';
-import type { ActiveKeeper, KeeperTask } from '../coordinator/coordinator-task.ts';
+import { entryChange, manifestName, type StateChange } from '../coordinator/coordinator-records.ts';
+import type { ActiveCoordinator, CoordinatorTask } from '../coordinator/coordinator-task.ts';
 import { Duty } from '../coordinator/duty.ts';
 import { Bucket } from '../formats/bucket.ts';
 import { TIER_LIMITS_DEFAULT } from '../formats/limits.ts';
-import { POINT_NOTES, SCRUB_NOTES } from '../formats/manifest-entries.ts';
+import { POINT_ENTRIES, SCRUB_ENTRIES } from '../formats/manifest-entries.ts';
 import type { Pointer } from '../formats/object-key.ts';
 import { pointsOf } from '../formats/point-objects.ts';
 import { DamagedTree } from '../garbage-collection/marking.ts';
@@ -39,14 +39,14 @@ const REVIEW_ROUNDS_MAX = 60;
  * Reads the bucket at a bounded rate, and knows what is damaged. Its work is a sequence of steps of a pass, each about as
  * long as a round, and of reviews. Leaders fetch the suspects of current heads, and repair them.
  */
-export class Scrub implements KeeperTask {
-  readonly #keeper: ActiveKeeper;
+export class Scrub implements CoordinatorTask {
+  readonly #coordinator: ActiveCoordinator;
   readonly #tuning: typeof SCRUB_DEFAULT & { readonly roundMs: number };
   readonly #reads: ScrubReads | undefined;
   readonly #duty: Duty;
   /** Unix time at which this keeper began. */
   readonly #sinceMs: number;
-  #known: Omit<ScrubNote, 'suspects'> | undefined;
+  #known: Omit<ScrubEntry, 'suspects'> | undefined;
   /** By partition and first offset. */
   readonly #suspects = new Map<string, TierSuspect>();
   readonly #unreviewed = new Set<string>();
@@ -55,14 +55,15 @@ export class Scrub implements KeeperTask {
   #reviewMs = Infinity;
   #reviewCount = 0;
   #droppedCount = 0;
-  #sweepError: Error | undefined;
+  #garbageCollectionError: Error | undefined;
 
-  constructor(keeper: ActiveKeeper) {
-    const { context } = keeper;
-    this.#keeper = keeper;
+  constructor(coordinator: ActiveCoordinator) {
+    const { context } = coordinator;
+    this.#coordinator = coordinator;
     this.#tuning = { ...SCRUB_DEFAULT, ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning };
     const { roundMs, scrubBytesPerSecond } = this.#tuning;
-    this.#reads = context.storage && new ScrubReads(keeper, new Bucket(context, context.storage), scrubBytesPerSecond);
+    this.#reads =
+      context.storage && new ScrubReads(coordinator, new Bucket(context, context.storage), scrubBytesPerSecond);
     this.#duty = new Duty(context, 'scrub', { msMin: roundMs / 4, msMax: 4 * roundMs });
     this.#sinceMs = Math.floor(context.clock.wallMs());
   }
@@ -70,10 +71,10 @@ export class Scrub implements KeeperTask {
   runDue(): void {
     const reads = this.#reads;
     if (reads === undefined) return;
-    const { clock } = this.#keeper.context;
+    const { clock } = this.#coordinator.context;
     const { scrubMs } = this.#tuning;
     const { beganMs, cursor } = this.#progress;
-    this.#noteSweepError();
+    this.#noteGarbageCollectionError();
     // A wrong clock only makes a scrub early.
     const isDue =
       Math.abs(clock.wallMs() - (beganMs || this.#sinceMs)) >= (beganMs ? scrubMs : Math.min(scrubMs, FIRST_SCRUB_MS));
@@ -85,24 +86,24 @@ export class Scrub implements KeeperTask {
   exchange(found: readonly TierSuspect[]): SuspectsResponse {
     for (const suspect of found) this.#suspect(suspect);
     if (found.length > 0) this.#reviewSoon();
-    return { reviewId: this.#review?.id ?? 0, suspects: [...(this.#review?.ofHeads.keys() ?? [])] };
+    return { reviewId: this.#review?.id ?? 0, suspects: [...(this.#review?.ofManifests.keys() ?? [])] };
   }
 
   /** Returns the known damage that a new point has. @throws ObjectStoreError */
-  async damageIn(image: ClusterImage, heads: readonly HeadItem[]): Promise<PointOmission[]> {
+  async damageIn(image: ClusterImage, manifests: readonly ManifestItem[]): Promise<PointOmission[]> {
     const current = [...this.#suspects].filter(
-      ([name, each]) => this.#unreviewed.has(name) || this.#review?.ofHeads.get(each),
+      ([name, each]) => this.#unreviewed.has(name) || this.#review?.ofManifests.get(each),
     );
     if (this.#reads === undefined || current.length === 0 || !this.#hasLevel) return [];
     if (current.length > NEW_POINT_SUSPECTS_MAX)
       this.#reviewMs = Math.min(this.#reviewMs, this.#nowMs + this.#tuning.roundMs);
     const suspects = current.slice(0, NEW_POINT_SUSPECTS_MAX).map(([, each]) => each);
-    return damagedTopics(image, await lossesIn(this.#reads.newProbe(), heads, suspects));
+    return damagedTopics(image, await lossesIn(this.#reads.newProbe(), manifests, suspects));
   }
 
   /** Whether the last review could not read some records of this history. */
   hasLossIn(tierId: string): boolean {
-    return [...(this.#review?.ofHeads ?? [])].some(
+    return [...(this.#review?.ofManifests ?? [])].some(
       ([suspect, loss]) => suspect.tierId === tierId && loss !== undefined,
     );
   }
@@ -115,7 +116,7 @@ export class Scrub implements KeeperTask {
   }
 
   problems(): ClusterProblem[] {
-    const { context, state } = this.#keeper;
+    const { context, state } = this.#coordinator;
     const deleted = this.#review === undefined ? [] : deletedTopicProblems(state, this.#review);
     return [
       ...stoppedProblems(context.nodeId, this.#duty),
@@ -127,7 +128,7 @@ export class Scrub implements KeeperTask {
   *samples(): Iterable<MetricSample> {
     if (this.#reads === undefined) return;
     const { requests, bytes } = this.#reads.bucket.counts.get;
-    const ageMs = this.#keeper.context.clock.wallMs() - (this.#progress.coveredMs || this.#sinceMs);
+    const ageMs = this.#coordinator.context.clock.wallMs() - (this.#progress.coveredMs || this.#sinceMs);
     const prefix = 'moldau_storage_scrub';
     yield counter(`${prefix}_requests_total`, 'Downloads of the scrub; on the leader of __tier_state', requests);
     yield counter(`${prefix}_bytes_total`, 'Bytes that the scrub has downloaded', bytes);
@@ -144,18 +145,18 @@ export class Scrub implements KeeperTask {
   }
 
   get #nowMs(): number {
-    return this.#keeper.context.clock.nowMs();
+    return this.#coordinator.context.clock.nowMs();
   }
 
   get #hasLevel(): boolean {
-    return allowsSecondCopies(this.#keeper.context.metadata.image().features);
+    return allowsSecondCopies(this.#coordinator.context.metadata.image().features);
   }
 
   /** Continues where the keeper before has stopped. Its log is loaded only after the constructor. */
-  get #progress(): Omit<ScrubNote, 'suspects'> {
+  get #progress(): Omit<ScrubEntry, 'suspects'> {
     if (this.#known !== undefined) return this.#known;
-    const { state } = this.#keeper;
-    const { suspects, ...known } = state.notesOf(SCRUB_NOTES).get('') ?? ScrubNote.create({});
+    const { state } = this.#coordinator;
+    const { suspects, ...known } = state.entriesOf(SCRUB_ENTRIES).get('') ?? ScrubEntry.create({});
     this.#known = known;
     for (const suspect of suspects) this.#suspect(suspect);
     if (this.#suspects.size > 0 || this.#damagedPoints.size > 0) this.#reviewSoon();
@@ -164,7 +165,7 @@ export class Scrub implements KeeperTask {
 
   /** Oldest first. */
   get #damagedPoints(): Map<string, readonly PointOmission[]> {
-    const points = [...this.#keeper.state.notesOf(POINT_NOTES).values()].sort(
+    const points = [...this.#coordinator.state.entriesOf(POINT_ENTRIES).values()].sort(
       (left, right) => left.sequence - right.sequence,
     );
     const all = points.map(({ id, damaged }) => [id, this.#review?.ofPoints.get(id) ?? damaged] as const);
@@ -172,16 +173,16 @@ export class Scrub implements KeeperTask {
   }
 
   async #step(reads: ScrubReads): Promise<void> {
-    const { clock, logger } = this.#keeper.context;
+    const { clock, logger } = this.#coordinator.context;
     const { cursor: from, ...times } = this.#progress;
     const beganMs = from === undefined ? Math.floor(clock.wallMs()) : times.beganMs;
     const endMs = this.#nowMs + this.#tuning.roundMs;
     let [hasFound, last]: [boolean, TierSuspect | undefined] = [false, undefined];
-    const cursor = await scrubStep(this.#keeper, reads, from ?? ScrubCursor.create({}), {
+    const cursor = await scrubStep(this.#coordinator, reads, from ?? ScrubCursor.create({}), {
       wantsCopies: this.#hasLevel,
       goesOn: () => this.#nowMs < Math.min(endMs, this.#reviewMs),
       onSuspect: (suspect) => {
-        const isNext = last !== undefined && headName(last) === headName(suspect) && last.end === suspect.base;
+        const isNext = last !== undefined && manifestName(last) === manifestName(suspect) && last.end === suspect.base;
         last = isNext && last !== undefined ? { ...last, end: suspect.end } : suspect;
         hasFound = this.#suspect(last) || hasFound;
       },
@@ -200,10 +201,13 @@ export class Scrub implements KeeperTask {
   }
 
   async #reviewAll(reads: ScrubReads): Promise<void> {
-    const { context } = this.#keeper;
+    const { context } = this.#coordinator;
     const { roundMs } = this.#tuning;
     const [looked, unreviewed] = [new Map(this.#suspects), new Set(this.#unreviewed)];
-    const found = await review(this.#keeper, reads, { suspects: [...looked.values()], wantsCopies: this.#hasLevel });
+    const found = await review(this.#coordinator, reads, {
+      suspects: [...looked.values()],
+      wantsCopies: this.#hasLevel,
+    });
     for (const name of unreviewed) this.#unreviewed.delete(name);
     for (const [name, suspect] of looked)
       if (!found.confirmed.has(suspect) && this.#suspects.get(name) === suspect) this.#suspects.delete(name);
@@ -211,31 +215,31 @@ export class Scrub implements KeeperTask {
     const restMs = exponentialBackoffMs({ msMin: roundMs, msMax: REVIEW_ROUNDS_MAX * roundMs }, ++this.#reviewCount);
     const isOver = this.#suspects.size === 0 && this.#damagedPoints.size === 0;
     if (this.#unreviewed.size === 0) this.#reviewMs = isOver ? Infinity : this.#nowMs + restMs;
-    const changed = pointsOf(this.#keeper.state.notes.values()).flatMap((point) => {
+    const changed = pointsOf(this.#coordinator.state.entries.values()).flatMap((point) => {
       const damaged = found.ofPoints.get(point.id) ?? point.damaged;
       return JSON.stringify(damaged) === JSON.stringify(point.damaged)
         ? []
-        : noteChange(POINT_NOTES, point.id, { ...point, damaged });
+        : entryChange(POINT_ENTRIES, point.id, { ...point, damaged });
     });
     await this.#store(changed);
   }
 
   /** Below the level, the next keeper begins anew. */
-  async #store(changes: readonly KeeperChange[]): Promise<void> {
+  async #store(changes: readonly StateChange[]): Promise<void> {
     if (!this.#hasLevel) return;
-    const note = { ...this.#progress, suspects: [...this.#suspects.values()] };
-    await this.#keeper.store([...changes, noteChange(SCRUB_NOTES, '', note)]);
+    const entry = { ...this.#progress, suspects: [...this.#suspects.values()] };
+    await this.#coordinator.store([...changes, entryChange(SCRUB_ENTRIES, '', entry)]);
   }
 
   /** Returns whether the next review has something new to look at. */
   #suspect(suspect: TierSuspect): boolean {
-    const name = `${headName(suspect)}/${suspect.base}`;
+    const name = `${manifestName(suspect)}/${suspect.base}`;
     const known = this.#suspects.get(name);
     if (known === undefined && this.#suspects.size >= SUSPECTS_MAX) {
       this.#droppedCount++;
       return false;
     }
-    if (known !== undefined && known.end >= suspect.end && this.#review?.ofHeads.has(known)) return false;
+    if (known !== undefined && known.end >= suspect.end && this.#review?.ofManifests.has(known)) return false;
     this.#suspects.set(name, { ...suspect, end: Math.max(suspect.end, known?.end ?? 0) });
     this.#unreviewed.add(name);
     return true;
@@ -246,10 +250,10 @@ export class Scrub implements KeeperTask {
   }
 
   /** The sweep reads roots and pages more often than the scrub. */
-  #noteSweepError(): void {
-    const error = this.#keeper.sweepError;
-    if (error === this.#sweepError) return;
-    this.#sweepError = error;
+  #noteGarbageCollectionError(): void {
+    const error = this.#coordinator.garbageCollectionError;
+    if (error === this.#garbageCollectionError) return;
+    this.#garbageCollectionError = error;
     if (!(error instanceof DamagedTree && error.cause instanceof DamagedRange)) return;
     const { tierId, partition } = error.of;
     if (this.#suspect({ tierId, partition, ...firstOf(error.cause) })) this.#reviewSoon();

@@ -1,8 +1,8 @@
 import { UNCOMPACTABLE_EVENT } from '@moldau/log';
-import type { Head } from '../formats/partition-manifest.ts';
+import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { DamagedRange, RemoteLog } from '../reads/remote-log.ts';
-import { hasSameRecords, type LedHead } from './led-manifest.ts';
-import type { HeadChange } from './manifest-commits.ts';
+import { hasSameRecords, type LedManifest } from './led-manifest.ts';
+import type { ManifestChange } from './manifest-commits.ts';
 import { newWriter } from './rounds.ts';
 import { noteDamage, type TieringContext } from './tiering-context.ts';
 import { type CompactionStep, compactionEnd, RemoteCompaction } from './tree/remote-compaction.ts';
@@ -11,26 +11,30 @@ import { type CompactionStep, compactionEnd, RemoteCompaction } from './tree/rem
 export class Compactions {
   readonly #context: TieringContext;
   /** Only the first can have a running compaction, and so a map of keys. */
-  readonly #queue = new Set<LedHead>();
+  readonly #queue = new Set<LedManifest>();
 
   constructor(context: TieringContext) {
     this.#context = context;
   }
 
   /** Queues a partition once in each period of merges, and whenever it has grown by an extent. */
-  consider(leds: readonly LedHead[]): void {
+  consider(leds: readonly LedManifest[]): void {
     const { limits, ports } = this.#context;
     const wallMs = ports.clock.wallMs();
     for (const led of leds) {
-      const { head, considered, config } = led;
-      const dirtyStart = Math.max(head.start, head.compactedEnd);
-      if (config.compaction === undefined || head.stableEnd < head.firstCopyEnd || dirtyStart >= head.stableEnd)
+      const { manifest, considered, config } = led;
+      const dirtyStart = Math.max(manifest.start, manifest.compactedEnd);
+      if (
+        config.compaction === undefined ||
+        manifest.stableEnd < manifest.firstCopyEnd ||
+        dirtyStart >= manifest.stableEnd
+      )
         continue;
       const periodMs = Math.min(limits.mergeMs, config.compaction.lagMsMax);
       const isDue =
         considered === undefined ||
         Math.floor(considered.wallMs / periodMs) !== Math.floor(wallMs / periodMs) ||
-        head.bytes >= considered.bytes + limits.extentBytes;
+        manifest.bytes >= considered.bytes + limits.extentBytes;
       if (isDue) this.#queue.add(led);
     }
   }
@@ -41,10 +45,10 @@ export class Compactions {
     const { commits, limits, ports } = this.#context;
     const out = await newWriter(this.#context);
     const budget = { bytes: limits.roundBytes / 2 };
-    const changes: HeadChange[] = [];
+    const changes: ManifestChange[] = [];
     for (const led of this.#queue) {
       if (budget.bytes <= 0 || out.hasFailed) break;
-      const base = led.head;
+      const base = led.manifest;
       const next = await this.#stepOne(led, { out, budget }).catch((error: unknown) => {
         led.compaction = undefined;
         if (error instanceof DamagedRange) {
@@ -79,17 +83,20 @@ export class Compactions {
   }
 
   /** Returns undefined if the next round should try again. */
-  async #stepOne(led: LedHead, shared: Pick<CompactionStep, 'out' | 'budget'>): Promise<Head | undefined> {
+  async #stepOne(
+    led: LedManifest,
+    shared: Pick<CompactionStep, 'out' | 'budget'>,
+  ): Promise<PartitionManifest | undefined> {
     const { cache, ports } = this.#context;
     const { log } = led.partition;
     const { compaction } = led.config;
     if (compaction === undefined || !led.isCurrent || led.isMismatched) led.compaction = undefined;
     if (compaction === undefined || !led.isReady) return undefined;
-    const [remote, nowMs] = [new RemoteLog(cache, led.head), log.ageNowMs];
+    const [remote, nowMs] = [new RemoteLog(cache, led.manifest), log.ageNowMs];
     if (led.compaction === undefined) {
       const end = await compactionEnd(remote, compaction, nowMs);
-      if (end === undefined) return remote.head;
-      if (!hasSameRecords(remote.head, led.head)) return undefined;
+      if (end === undefined) return remote.manifest;
+      if (!hasSameRecords(remote.manifest, led.manifest)) return undefined;
       led.compaction = new RemoteCompaction(ports, remote, end);
     }
     return await led.compaction.step(remote, { ...shared, log, config: { ...led.config, compaction }, nowMs });

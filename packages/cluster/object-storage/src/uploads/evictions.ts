@@ -1,12 +1,12 @@
 /** A disk gives up records only after their copy in the bucket was read back. */
 import type { Offset } from '@moldau/base';
 import { nameOf } from '../formats/object-key.ts';
-import type { Head } from '../formats/partition-manifest.ts';
+import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { inspect } from '../reads/inspection.ts';
 import { Probe } from '../reads/probe.ts';
 import { RemoteLog } from '../reads/remote-log.ts';
 import { expected } from './failures.ts';
-import { hasSameRecords, type LedHead } from './led-manifest.ts';
+import { hasSameRecords, type LedManifest } from './led-manifest.ts';
 import { COMMIT_ROUNDS } from './rounds.ts';
 import type { TieringContext } from './tiering-context.ts';
 
@@ -19,7 +19,7 @@ const RETRY_SHARE = 1 / 4;
 
 /** The sound blobs that have a range of the disk's records. */
 interface ReadBack {
-  readonly head: Head;
+  readonly manifest: PartitionManifest;
   readonly base: Offset;
   readonly end: Offset;
   readonly blobs: ReadonlySet<string>;
@@ -32,10 +32,10 @@ interface ReadBack {
  */
 export class Evictions {
   readonly #context: TieringContext;
-  readonly #queue = new Set<LedHead>();
-  readonly #read = new Map<LedHead, ReadBack>();
+  readonly #queue = new Set<LedManifest>();
+  readonly #read = new Map<LedManifest, ReadBack>();
   /** Damage has stopped these. They are read again when the head changes, and once in a round. */
-  readonly #stopped = new WeakMap<LedHead, { readonly head: Head; readonly untilMs: number }>();
+  readonly #stopped = new WeakMap<LedManifest, { readonly manifest: PartitionManifest; readonly untilMs: number }>();
   #retryMs = 0;
 
   constructor(context: TieringContext) {
@@ -43,14 +43,14 @@ export class Evictions {
   }
 
   /** Queues the partitions with segments to evict. */
-  review(leds: readonly LedHead[]): void {
+  review(leds: readonly LedManifest[]): void {
     const nowMs = this.#context.ports.clock.nowMs();
     for (const led of this.#queue) if (!led.isCurrent) this.#queue.delete(led);
     for (const led of this.#read.keys()) if (!led.isCurrent) this.#read.delete(led);
     for (const led of leds) {
       if (expiredEnd(led) <= led.partition.log.startOffset) continue;
       const stop = this.#stopped.get(led);
-      const isStopped = stop !== undefined && nowMs < stop.untilMs && hasSameRecords(stop.head, led.head);
+      const isStopped = stop !== undefined && nowMs < stop.untilMs && hasSameRecords(stop.manifest, led.manifest);
       if (!isStopped && !led.hasUnsavedRepair && !this.#read.has(led)) this.#queue.add(led);
     }
   }
@@ -80,25 +80,25 @@ export class Evictions {
   /** Must not run beside a round, which may be about to replace the blobs that were read. */
   async evict(): Promise<void> {
     for (const [led, read] of this.#read) {
-      const { head } = led;
-      const end = await this.#unchangedEnd(head, read).catch((error: unknown) => {
+      const { manifest } = led;
+      const end = await this.#unchangedEnd(manifest, read).catch((error: unknown) => {
         this.#context.failures.log('records are not evicted yet', led.partition, expected(error).message);
         return read.base;
       });
       this.#read.delete(led);
       const { log, history } = led.partition;
-      const isSame = led.isReady && hasSameRecords(head, led.head) && read.base <= log.startOffset;
+      const isSame = led.isReady && hasSameRecords(manifest, led.manifest) && read.base <= log.startOffset;
       if (isSame && !led.hasUnsavedRepair) history.evictBelow(expiredEnd(led, end));
     }
   }
 
-  async #readOne(probe: Probe, led: LedHead, budget: { bytes: number }): Promise<void> {
+  async #readOne(probe: Probe, led: LedManifest, budget: { bytes: number }): Promise<void> {
     const { ports, limits } = this.#context;
-    const [{ head }, base] = [led, led.partition.log.startOffset];
+    const [{ manifest }, base] = [led, led.partition.log.startOffset];
     const range = { base, end: expiredEnd(led) };
     const blobs = new Set<string>();
     let [end, isSound] = [base, true];
-    for await (const { at, next, loss, suspect } of inspect(probe, head, { range, ahead: READ_BACK_AHEAD })) {
+    for await (const { at, next, loss, suspect } of inspect(probe, manifest, { range, ahead: READ_BACK_AHEAD })) {
       if (suspect !== undefined) led.suspect([suspect]);
       isSound &&= loss === undefined;
       if (isSound && at !== undefined) blobs.add(nameOf(at));
@@ -107,24 +107,24 @@ export class Evictions {
       // Less than a segment could not be evicted.
       if (!led.isReady || (budget.bytes <= 0 && (!isSound || expiredEnd(led, end) > base))) break;
     }
-    if (!isSound) this.#stopped.set(led, { head, untilMs: ports.clock.nowMs() + limits.roundMs });
-    this.#read.set(led, { head, base, end: Math.min(end, range.end), blobs });
+    if (!isSound) this.#stopped.set(led, { manifest, untilMs: ports.clock.nowMs() + limits.roundMs });
+    this.#read.set(led, { manifest, base, end: Math.min(end, range.end), blobs });
   }
 
   /** A merge or a compaction may have replaced some of the blobs meanwhile. */
-  async #unchangedEnd(head: Head, read: ReadBack): Promise<Offset> {
-    if (hasSameRecords(head, read.head) || read.end <= read.base) return read.end;
-    for await (const { at, base } of new RemoteLog(this.#context.cache, head).extents(
+  async #unchangedEnd(manifest: PartitionManifest, read: ReadBack): Promise<Offset> {
+    if (hasSameRecords(manifest, read.manifest) || read.end <= read.base) return read.end;
+    for await (const { at, base } of new RemoteLog(this.#context.cache, manifest).extents(
       read.base,
       ({ base }) => base < read.end,
     ))
       if (at === undefined || !read.blobs.has(nameOf(at))) return base;
-    return Math.min(read.end, head.end);
+    return Math.min(read.end, manifest.end);
   }
 }
 
 /** Returns the local start that the local retention asks for, as far as saved heads and known damage allow it. */
-function expiredEnd({ bounds, unrepaired, partition: { log } }: LedHead, end: Offset = Infinity): Offset {
+function expiredEnd({ bounds, unrepaired, partition: { log } }: LedManifest, end: Offset = Infinity): Offset {
   const damage = unrepaired.find((each) => each.end > log.startOffset);
   const endMax = Math.min(bounds.safeEnd, damage?.base ?? Infinity, end);
   return endMax <= log.startOffset ? log.startOffset : log.retainedFrom(log.config, endMax);

@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/base';
 import type { TopicConfig } from '@moldau/metadata';
 import type { Partition } from '../broker-view.ts';
-import type { Head } from '../formats/partition-manifest.ts';
+import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import type { RemoteLog } from '../reads/remote-log.ts';
 import { retainedExtents } from './tree/retention.ts';
 
@@ -43,33 +43,34 @@ export class KeptRecords {
   }
 
   /** Undefined while it is unknown. See {@link retainedExtents}. */
-  of({ start }: Head): Kept | undefined {
+  of({ start }: PartitionManifest): Kept | undefined {
     const kept = this.hasLocalRetention ? this.#measured : { start, keepFrom: start };
     return kept && { start: Math.max(kept.start, start), keepFrom: Math.max(kept.keepFrom, start) };
   }
 
   /** Called after each change of the head, the configs or the measure, and after a refill. */
-  update(head: Head): void {
+  update(manifest: PartitionManifest): void {
     const { config, log } = this.#partition;
     if (!this.#hasLimitsOf(this.#config)) [this.#measured, this.#isWhole, this.dueMs] = [undefined, false, 0];
     this.#config = config;
-    if (this.#isWhole || head.end < 0) return;
+    if (this.#isWhole || manifest.end < 0) return;
     const hasEnough = config.localRetentionBytes >= 0 && log.bytesFrom(log.startOffset) >= config.localRetentionBytes;
-    this.#isWhole = log.startOffset <= (this.of(head)?.keepFrom ?? head.start) || (this.hasLocalRetention && hasEnough);
+    this.#isWhole =
+      log.startOffset <= (this.of(manifest)?.keepFrom ?? manifest.start) || (this.hasLocalRetention && hasEnough);
   }
 
   /** Whether a replica starts above what is known to be enough. */
-  isInDoubt(head: Head): boolean {
+  isInDoubt(manifest: PartitionManifest): boolean {
     const { log, leader } = this.#partition;
     if (!this.hasLocalRetention) return false;
-    const enough: Offset = Math.max(log.startOffset, this.of(head)?.keepFrom ?? 0);
+    const enough: Offset = Math.max(log.startOffset, this.of(manifest)?.keepFrom ?? 0);
     return !this.isWhole || leader?.reportedStarts().some(({ startOffset }) => startOffset > enough) === true;
   }
 
   async measure(remote: RemoteLog, wallMs: number): Promise<void> {
     const { config, log } = this.#partition;
     if (!this.hasLocalRetention) return;
-    const job = { config: log.config, nowMs: log.ageNowMs, wallMs, laterBytes: log.bytesFrom(remote.head.end) };
+    const job = { config: log.config, nowMs: log.ageNowMs, wallMs, laterBytes: log.bytesFrom(remote.manifest.end) };
     const measured = await retainedExtents(remote, job);
     if (this.#hasLimitsOf(config)) this.#measured = measured;
   }

@@ -1,14 +1,14 @@
 import type { LeaderEpoch, Offset } from '@moldau/base';
 import type { Partition, PartitionLeader } from '../broker-view.ts';
-import type { HeadKey } from '../coordinator/coordinator-records.ts';
-import { continues, emptyAt, type Head, NEW_HEAD, startingAt } from '../formats/partition-manifest.ts';
+import type { ManifestKey } from '../coordinator/coordinator-records.ts';
+import { continues, emptyAt, NEW_MANIFEST, type PartitionManifest, startingAt } from '../formats/partition-manifest.ts';
 import type { RemoteConfig } from '../formats/tree-entry.ts';
 import { type OffsetRange, united } from '../reads/ranges.ts';
 import type { DamagedRange } from '../reads/remote-log.ts';
 import { KeptRecords } from './kept-records.ts';
 import type { RemoteCompaction } from './tree/remote-compaction.ts';
 
-type SavedEnds = Pick<Head, 'stableEnd' | 'compactedEnd'>;
+type SavedEnds = Pick<PartitionManifest, 'stableEnd' | 'compactedEnd'>;
 
 const NOTHING_SAVED: SavedEnds = { stableEnd: 0, compactedEnd: 0 };
 
@@ -20,14 +20,14 @@ const NOTHING_SAVED: SavedEnds = { stableEnd: 0, compactedEnd: 0 };
  *
  * A stale head still serves readers.
  */
-export class LedHead {
+export class LedManifest {
   readonly partition: Partition;
-  readonly key: HeadKey;
+  readonly key: ManifestKey;
   readonly leaderEpoch: LeaderEpoch;
   readonly kept: KeptRecords;
   /** Whether the partition had never had a record when this leadership began. */
   readonly beganEmpty: boolean;
-  head: Head = NEW_HEAD;
+  manifest: PartitionManifest = NEW_MANIFEST;
   isOpen = false;
   /** The log does not continue the head. Nothing is committed or evicted then. */
   isMismatched = false;
@@ -46,7 +46,7 @@ export class LedHead {
   /** Whether an adoption downloads all batches of this resident partition; undefined until that is decided. */
   isSmall: boolean | undefined;
   /** An adoption has emptied the log for the batches of this head, and may have appended some. */
-  download: { readonly head: Head; readonly from: Offset } | undefined;
+  download: { readonly manifest: PartitionManifest; readonly from: Offset } | undefined;
   /** The records below this offset have waited for their upload since this monotonic time. */
   waiting: { readonly end: Offset; readonly sinceMs: number };
   /** Why the last upload or adoption has failed. */
@@ -69,17 +69,17 @@ export class LedHead {
     this.kept = new KeptRecords(partition);
     this.waiting = { end: partition.highWatermark, sinceMs: nowMs };
     this.#leader = partition.leader;
-    this.beganEmpty = !this.isAdopting && partition.log.endOffset === 0;
+    this.beganEmpty = !this.isRecoveringFromBucket && partition.log.endOffset === 0;
   }
 
-  get isAdopting(): boolean {
+  get isRecoveringFromBucket(): boolean {
     return this.#leader === undefined;
   }
 
   get isCurrent(): boolean {
-    const { tierId, leader, state, isAdopting } = this.partition;
+    const { tierId, leader, state, isRecoveringFromBucket } = this.partition;
     const isSame = tierId === this.key.tierId && state.leaderEpoch === this.leaderEpoch;
-    return isSame && leader === this.#leader && isAdopting === this.isAdopting;
+    return isSame && leader === this.#leader && isRecoveringFromBucket === this.isRecoveringFromBucket;
   }
 
   /** Whether a round may change the head. */
@@ -87,8 +87,8 @@ export class LedHead {
     return this.#mayCommit && !this.#beginsAgain;
   }
 
-  get needsCut(): boolean {
-    return this.isCurrent && this.isOpen && this.isAdopting && this.head.cut !== undefined;
+  get needsTruncation(): boolean {
+    return this.isCurrent && this.isOpen && this.isRecoveringFromBucket && this.manifest.truncation !== undefined;
   }
 
   get config(): RemoteConfig {
@@ -102,31 +102,31 @@ export class LedHead {
 
   /** The batches below this offset are to be uploaded. */
   get uploadEnd(): Offset {
-    return this.partition.config.isCopyDisabled ? this.head.end : this.partition.highWatermark;
+    return this.partition.config.isCopyDisabled ? this.manifest.end : this.partition.highWatermark;
   }
 
   /** Size of the batches that wait for their upload, estimated from the log's mean size of a record. */
   get waitingBytes(): number {
     const { log } = this.partition;
-    const records = this.uploadEnd - Math.max(this.head.end, log.startOffset);
+    const records = this.uploadEnd - Math.max(this.manifest.end, log.startOffset);
     return records <= 0 ? 0 : Math.ceil((records * log.sizeBytes) / (log.endOffset - log.startOffset));
   }
 
   /** What the disks may give up. */
   get bounds(): { readonly safeEnd: Offset; readonly cleanableEnd: Offset } {
-    const { head, saved } = this;
+    const { manifest, saved } = this;
     const { isResident, isCopyDisabled, isCompacted } = this.partition.config;
     // A first copy may begin again, from the disks.
-    if (this.isMismatched || saved.stableEnd < head.firstCopyEnd) return { safeEnd: 0, cleanableEnd: 0 };
-    const isUncompacted = isCompacted && Math.max(saved.compactedEnd, head.start) < head.firstCopyEnd;
+    if (this.isMismatched || saved.stableEnd < manifest.firstCopyEnd) return { safeEnd: 0, cleanableEnd: 0 };
+    const isUncompacted = isCompacted && Math.max(saved.compactedEnd, manifest.start) < manifest.firstCopyEnd;
     // The start may lie within a batch, where no replica can begin.
-    const isHeld = isResident || isCopyDisabled || isUncompacted || saved.stableEnd <= head.start;
+    const isHeld = isResident || isCopyDisabled || isUncompacted || saved.stableEnd <= manifest.start;
     return { safeEnd: isHeld || !this.kept.isWhole ? 0 : saved.stableEnd, cleanableEnd: saved.compactedEnd };
   }
 
   get damagedOffsets(): number {
     const ranges = this.damage === undefined ? this.unrepaired : [...this.unrepaired, this.damage];
-    let [count, counted] = [0, this.head.start];
+    let [count, counted] = [0, this.manifest.start];
     for (const { base, end } of ranges.toSorted((left, right) => left.base - right.base)) {
       count += Math.max(end - Math.max(base, counted), 0);
       counted = Math.max(counted, end);
@@ -139,45 +139,46 @@ export class LedHead {
   }
 
   /** The head to commit without a round, if there is one. */
-  get wanted(): Head | undefined {
+  get wanted(): PartitionManifest | undefined {
     if (!this.#mayCommit) return undefined;
-    const { head, wantedStart } = this;
+    const { manifest, wantedStart } = this;
     const { startOffset, endOffset } = this.partition.log;
-    if (this.#beginsAgain) return { ...emptyAt(head, Math.max(startOffset, wantedStart)), firstCopyEnd: endOffset };
+    if (this.#beginsAgain) return { ...emptyAt(manifest, Math.max(startOffset, wantedStart)), firstCopyEnd: endOffset };
     // The records that the first leader had beyond this log were never replicated.
-    if (head.firstCopyEnd > endOffset) return { ...startingAt(head, wantedStart), firstCopyEnd: endOffset };
-    return wantedStart > head.start ? startingAt(head, wantedStart) : undefined;
+    if (manifest.firstCopyEnd > endOffset) return { ...startingAt(manifest, wantedStart), firstCopyEnd: endOffset };
+    return wantedStart > manifest.start ? startingAt(manifest, wantedStart) : undefined;
   }
 
-  opened(head: Head, saved: SavedEnds | undefined): void {
+  opened(manifest: PartitionManifest, saved: SavedEnds | undefined): void {
     const { log, config } = this.partition;
     // Replicas may have compacted differently before tiering began. So a first copy must come from one of them.
-    const mayBeForeign = this.head.end < 0 || this.#beginsAgain || head.end < this.head.end;
-    const mayDiffer = mayBeForeign && head.root !== undefined && (config.isCompacted || log.compactedEnd > 0);
-    if (!hasSameRecords(head, this.head)) this.compaction = undefined;
-    this.committed(head, saved);
-    this.#beginsAgain = head.end < 0 || (head.end < head.firstCopyEnd && (mayDiffer || log.startOffset > head.end));
-    this.isMismatched = !this.isAdopting && !continues(log, head);
+    const mayBeForeign = this.manifest.end < 0 || this.#beginsAgain || manifest.end < this.manifest.end;
+    const mayDiffer = mayBeForeign && manifest.root !== undefined && (config.isCompacted || log.compactedEnd > 0);
+    if (!hasSameRecords(manifest, this.manifest)) this.compaction = undefined;
+    this.committed(manifest, saved);
+    this.#beginsAgain =
+      manifest.end < 0 || (manifest.end < manifest.firstCopyEnd && (mayDiffer || log.startOffset > manifest.end));
+    this.isMismatched = !this.isRecoveringFromBucket && !continues(log, manifest);
     this.measured = undefined;
     this.failure = undefined;
   }
 
-  committed(head: Head, saved: SavedEnds | undefined): void {
-    this.head = head;
+  committed(manifest: PartitionManifest, saved: SavedEnds | undefined): void {
+    this.manifest = manifest;
     this.saved = saved ?? NOTHING_SAVED;
     this.isOpen = true;
     this.#beginsAgain = false;
-    this.wantedStart = Math.max(this.wantedStart, head.start);
-    if (this.damage !== undefined && this.damage.end <= head.start)
-      this.damage = this.unrepaired.find(({ end }) => end > head.start);
+    this.wantedStart = Math.max(this.wantedStart, manifest.start);
+    if (this.damage !== undefined && this.damage.end <= manifest.start)
+      this.damage = this.unrepaired.find(({ end }) => end > manifest.start);
   }
 
   get #mayCommit(): boolean {
-    return this.isCurrent && this.isOpen && !this.isAdopting && !this.isMismatched;
+    return this.isCurrent && this.isOpen && !this.isRecoveringFromBucket && !this.isMismatched;
   }
 }
 
 /** Whether the heads differ at most in their start. Work that began on one is then valid for the other. */
-export function hasSameRecords(left: Head, right: Head): boolean {
+export function hasSameRecords(left: PartitionManifest, right: PartitionManifest): boolean {
   return left.end === right.end && left.root?.id === right.root?.id && left.root?.position === right.root?.position;
 }

@@ -1,30 +1,33 @@
 import { JobQueue, present, RequestError } from '@moldau/base';
-import type { HeadAnswers, Heads } from '../coordinator/coordinator-client.ts';
-import { type Head, startingAt } from '../formats/partition-manifest.ts';
-import { hasSameRecords, type LedHead } from './led-manifest.ts';
+import type { ManifestAnswers, StorageCoordinatorClient } from '../coordinator/coordinator-client.ts';
+import { type PartitionManifest, startingAt } from '../formats/partition-manifest.ts';
+import { hasSameRecords, type LedManifest } from './led-manifest.ts';
 
-export interface HeadChange {
-  readonly led: LedHead;
+export interface ManifestChange {
+  readonly led: LedManifest;
   /** The head from which `next` was derived. */
-  readonly base: Head;
-  readonly next: Head;
+  readonly base: PartitionManifest;
+  readonly next: PartitionManifest;
 }
 
 /**
  * A broker's calls to the keeper, one at a time. None waits for the bucket, so DeleteRecords and openings pass a round
  * that is putting its objects. Methods throw if the keeper does not answer.
  */
-export class HeadCommits {
-  readonly #heads: Heads;
-  readonly #all: () => readonly LedHead[];
-  readonly #changed: (led: LedHead) => void;
+export class ManifestCommits {
+  readonly #coordinator: StorageCoordinatorClient;
+  readonly #all: () => readonly LedManifest[];
+  readonly #changed: (led: LedManifest) => void;
   readonly #queue = new JobQueue(1);
-  readonly #doubted = new Set<LedHead>();
-  #last: HeadAnswers | undefined;
+  readonly #doubted = new Set<LedManifest>();
+  #last: ManifestAnswers | undefined;
   #nextSync: Promise<void> | undefined;
 
-  constructor(heads: Heads, owner: { all: () => readonly LedHead[]; changed: (led: LedHead) => void }) {
-    this.#heads = heads;
+  constructor(
+    coordinator: StorageCoordinatorClient,
+    owner: { all: () => readonly LedManifest[]; changed: (led: LedManifest) => void },
+  ) {
+    this.#coordinator = coordinator;
     this.#all = owner.all;
     this.#changed = owner.changed;
   }
@@ -38,24 +41,24 @@ export class HeadCommits {
       const closed = this.#all().filter((led) => !led.isOpen || this.#doubted.has(led));
       this.#doubted.clear();
       await this.#call(closed, 'opened', () =>
-        this.#heads.open(closed.map(({ key, leaderEpoch }) => ({ key, leaderEpoch }))),
+        this.#coordinator.open(closed.map(({ key, leaderEpoch }) => ({ key, leaderEpoch }))),
       );
-      await this.#commit(this.#all().flatMap((led) => (led.wanted === undefined ? [] : { led, head: led.wanted })));
+      await this.#commit(this.#all().flatMap((led) => (led.wanted === undefined ? [] : { led, manifest: led.wanted })));
     });
     return this.#nextSync;
   }
 
   /** Returns whether the keeper has confirmed the head after this call. */
-  async reopen(led: LedHead): Promise<boolean> {
+  async reopen(led: LedManifest): Promise<boolean> {
     this.#doubted.add(led);
     await this.sync();
     return led.isCurrent && led.isOpen;
   }
 
   /** Asks for the generation, and for what is saved. */
-  refresh(): Promise<HeadAnswers> {
+  refresh(): Promise<ManifestAnswers> {
     return this.#queue.run(async () => {
-      const answers = await this.#heads.commit([]);
+      const answers = await this.#coordinator.commit([]);
       this.#take([], 'committed', answers);
       return answers;
     });
@@ -66,27 +69,30 @@ export class HeadCommits {
    *
    * @param generation that of the new objects, if there are any
    */
-  commit(changes: readonly HeadChange[], generation?: number): Promise<LedHead[]> {
+  commit(changes: readonly ManifestChange[], generation?: number): Promise<LedManifest[]> {
     return this.#queue.run(async () => {
       const items = changes
-        .filter(({ led, base }) => led.isCurrent && led.isOpen && hasSameRecords(base, led.head))
-        .map(({ led, next }) => ({ led, head: { ...startingAt(next, led.wantedStart), version: led.head.version } }));
+        .filter(({ led, base }) => led.isCurrent && led.isOpen && hasSameRecords(base, led.manifest))
+        .map(({ led, next }) => ({
+          led,
+          manifest: { ...startingAt(next, led.wantedStart), version: led.manifest.version },
+        }));
       await this.#commit(items, generation);
       return items.flatMap(({ led }) => (led.isOpen ? led : []));
     });
   }
 
-  #commit(items: readonly { led: LedHead; head: Head }[], generation?: number): Promise<void> {
+  #commit(items: readonly { led: LedManifest; manifest: PartitionManifest }[], generation?: number): Promise<void> {
     const leds = items.map(({ led }) => led);
     return this.#call(leds, 'committed', () =>
-      this.#heads.commit(items.map(({ led, head }) => ({ key: led.key, head, generation }))),
+      this.#coordinator.commit(items.map(({ led, manifest }) => ({ key: led.key, manifest, generation }))),
     );
   }
 
   async #call(
-    leds: readonly LedHead[],
+    leds: readonly LedManifest[],
     event: 'opened' | 'committed',
-    send: () => Promise<HeadAnswers>,
+    send: () => Promise<ManifestAnswers>,
   ): Promise<void> {
     try {
       if (leds.length > 0) this.#take(leds, event, await send());
@@ -97,14 +103,14 @@ export class HeadCommits {
     }
   }
 
-  #take(leds: readonly LedHead[], event: 'opened' | 'committed', answers: HeadAnswers): void {
+  #take(leds: readonly LedManifest[], event: 'opened' | 'committed', answers: ManifestAnswers): void {
     const { at, savedAt, recoveryId } = answers;
-    const isSameKeeper = this.#last?.at.epoch === at.epoch && this.#last.recoveryId === recoveryId;
+    const isSameCoordinator = this.#last?.at.epoch === at.epoch && this.#last.recoveryId === recoveryId;
     this.#last = answers;
     for (const led of this.#all()) {
-      if (!isSameKeeper) [led.isOpen, led.unsavedAt] = [false, undefined];
+      if (!isSameCoordinator) [led.isOpen, led.unsavedAt] = [false, undefined];
       if (led.unsavedAt === undefined || savedAt?.epoch !== at.epoch || savedAt.offset < led.unsavedAt) continue;
-      [led.saved, led.unsavedAt] = [led.head, undefined];
+      [led.saved, led.unsavedAt] = [led.manifest, undefined];
       this.#changed(led);
     }
     for (const [index, led] of leds.entries()) {
@@ -115,7 +121,7 @@ export class HeadCommits {
         led.failure = new RequestError('NOT_COORDINATOR', `the keeper rejects the head (${answer.error})`);
         continue;
       }
-      led[event](answer.head, answer.saved);
+      led[event](answer.manifest, answer.saved);
       led.unsavedAt = at.offset;
       this.#changed(led);
     }

@@ -1,17 +1,17 @@
 import { type Offset, RequestError } from '@moldau/base';
-import type { OpenHead } from '../broker-view.ts';
+import type { OpenManifest } from '../broker-view.ts';
 import { DamagedRange, RemoteLog } from '../reads/remote-log.ts';
 import { expected } from './failures.ts';
-import type { LedHead } from './led-manifest.ts';
+import type { LedManifest } from './led-manifest.ts';
 import { noteDamage, type TieringContext } from './tiering-context.ts';
 
 /** Returns the present head as the history of its partition uses it; undefined before the first commit. */
-export function openHead(context: TieringContext, led: LedHead): OpenHead | undefined {
-  const { head, partition } = led;
-  if (head.end < 0) return undefined;
+export function openManifest(context: TieringContext, led: LedManifest): OpenManifest | undefined {
+  const { manifest, partition } = led;
+  if (manifest.end < 0) return undefined;
   const ask = async <T>(call: (remote: RemoteLog) => Promise<T>): Promise<T> => {
     try {
-      return await confirmingDamage(context, led, new RemoteLog(context.cache, head), call);
+      return await confirmingDamage(context, led, new RemoteLog(context.cache, manifest), call);
     } catch (cause) {
       if (cause instanceof DamagedRange) throw new RequestError('CORRUPT_MESSAGE', cause.message, { cause });
       if (!(cause instanceof RequestError)) context.failures.note('reads', cause);
@@ -19,13 +19,13 @@ export function openHead(context: TieringContext, led: LedHead): OpenHead | unde
     }
   };
   return {
-    ...head,
+    ...manifest,
     ...led.bounds,
     damagedOffsets: () => led.damagedOffsets,
-    keepFrom: led.isMismatched ? undefined : led.kept.of(head)?.keepFrom,
+    keepFrom: led.isMismatched ? undefined : led.kept.of(manifest)?.keepFrom,
     isWhole: led.kept.isWhole,
     // The start and the epochs of another history must not apply to the log.
-    ...(led.isMismatched && { start: Math.min(head.start, partition.log.startOffset), epochs: [] }),
+    ...(led.isMismatched && { start: Math.min(manifest.start, partition.log.startOffset), epochs: [] }),
     read: async (from, limits) => {
       const read = await ask((remote) => remote.read(from, limits));
       // The operator may have put the object back.
@@ -45,7 +45,7 @@ export function openHead(context: TieringContext, led: LedHead): OpenHead | unde
 /** The sweep may have deleted what an old head names. So damage counts only if the keeper's head leads to it too. */
 async function confirmingDamage<T>(
   context: TieringContext,
-  led: LedHead,
+  led: LedManifest,
   remote: RemoteLog,
   call: (remote: RemoteLog) => Promise<T>,
 ): Promise<T> {
@@ -54,24 +54,28 @@ async function confirmingDamage<T>(
   } catch (error) {
     if (!(error instanceof DamagedRange) || error.message === led.damage?.message) throw error;
   }
-  if (!(await context.commits.reopen(led)) || led.head.start > remote.head.start || led.head.end < remote.head.end)
+  if (
+    !(await context.commits.reopen(led)) ||
+    led.manifest.start > remote.manifest.start ||
+    led.manifest.end < remote.manifest.end
+  )
     throw new RequestError('OFFSET_NOT_AVAILABLE', 'the history has changed during the read');
   try {
-    return await call(new RemoteLog(context.cache, led.head));
+    return await call(new RemoteLog(context.cache, led.manifest));
   } catch (error) {
     if (error instanceof DamagedRange) noteDamage(context, led, error);
     throw error;
   }
 }
 
-async function deleteBelow({ commits, freeze }: TieringContext, led: LedHead, offset: Offset): Promise<void> {
+async function deleteBelow({ commits, freeze }: TieringContext, led: LedManifest, offset: Offset): Promise<void> {
   while (freeze.isOn) await freeze.wait();
   if (led.isMismatched)
     throw new RequestError('KAFKA_STORAGE_ERROR', 'the log differs from its copy in object storage; see `moldau why`');
   led.wantedStart = Math.max(led.wantedStart, offset);
   const failure = await commits.sync().then(() => led.failure, expected);
   if (!led.isCurrent) throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'the leadership has ended; try again');
-  if (led.head.start >= offset) return;
+  if (led.manifest.start >= offset) return;
   const reason = failure?.message ?? 'the keeper has changed';
   throw new RequestError('REQUEST_TIMED_OUT', `the new start is not stored yet (${reason}); try again`);
 }

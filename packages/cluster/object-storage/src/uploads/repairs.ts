@@ -1,12 +1,12 @@
 /** A leader checks where the bucket seems damaged, and uploads again what its disk has of that. */
 import { counter, getOrCreate, type MetricSample } from '@moldau/base';
 import type { SuspectsResponse, TierSuspect } from '@moldau/proto';
-import type { Head } from '../formats/partition-manifest.ts';
+import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { Probe } from '../reads/probe.ts';
 import { firstOf, type OffsetRange } from '../reads/ranges.ts';
 import { DamagedRange, RemoteLog } from '../reads/remote-log.ts';
 import { expected } from './failures.ts';
-import type { LedHead } from './led-manifest.ts';
+import type { LedManifest } from './led-manifest.ts';
 import { COMMIT_ROUNDS, gather, logOf, newWriter } from './rounds.ts';
 import type { TieringContext } from './tiering-context.ts';
 import { type Repaired, repair } from './tree/repair.ts';
@@ -31,7 +31,7 @@ interface Result extends Repaired {
 
 export class Repairs {
   readonly #context: TieringContext;
-  readonly #attempts = new WeakMap<LedHead, Attempts>();
+  readonly #attempts = new WeakMap<LedManifest, Attempts>();
   #unreported: TierSuspect[] = [];
   #exchangeMs = 0;
   #count = 0;
@@ -42,7 +42,7 @@ export class Repairs {
   }
 
   /** Runs within a round. @throws if the keeper or the bucket does not answer */
-  async step(leds: readonly LedHead[]): Promise<void> {
+  async step(leds: readonly LedManifest[]): Promise<void> {
     const { ports, bucket, limits, cache, commits, failures } = this.#context;
     const nowMs = ports.clock.nowMs();
     const left = leds.filter((led) => this.#isDue(led, nowMs)).reverse();
@@ -53,17 +53,17 @@ export class Repairs {
       probe: new Probe(ports, bucket, limits),
       budget: { bytes: COMMIT_ROUNDS * limits.roundBytes },
     };
-    const results = new Map<LedHead, Result>();
-    const work = async (led: LedHead): Promise<Head> => {
-      const { head, suspects: noted, unrepaired, partition } = led;
-      const suspects = [...noted, ...unrepaired.map((each) => firstIn(head, each))];
+    const results = new Map<LedManifest, Result>();
+    const work = async (led: LedManifest): Promise<PartitionManifest> => {
+      const { manifest, suspects: noted, unrepaired, partition } = led;
+      const suspects = [...noted, ...unrepaired.map((each) => firstIn(manifest, each))];
       this.#attemptsOf(led).restsUntilMs = nowMs + limits.roundMs;
       const mayUpload = !partition.config.isCopyDisabled && partition.log.damagedAt === undefined;
       const log = mayUpload ? logOf(led) : { ...logOf(led), startOffset: Infinity };
       const job = { ...shared, log, suspects, isCompacted: partition.config.isCompacted };
-      const repaired = await repair(new RemoteLog(cache, head), job);
-      results.set(led, { ...repaired, noted, isChanged: repaired.head !== head });
-      return repaired.head;
+      const repaired = await repair(new RemoteLog(cache, manifest), job);
+      results.set(led, { ...repaired, noted, isChanged: repaired.manifest !== manifest });
+      return repaired.manifest;
     };
     const { changes, outage } = await gather(
       this.#context,
@@ -89,18 +89,18 @@ export class Repairs {
   }
 
   /** Tells the keeper of damage, which restore points may have too, and learns what its scrub has found. */
-  async exchange(leds: readonly LedHead[]): Promise<void> {
-    const { ports, limits, heads, failures } = this.#context;
+  async exchange(leds: readonly LedManifest[]): Promise<void> {
+    const { ports, limits, coordinator, failures } = this.#context;
     if (ports.clock.nowMs() < this.#exchangeMs) return;
     this.#exchangeMs = ports.clock.nowMs() + limits.roundMs;
     try {
       const unsaved = leds.filter((led) => led.hasUnsavedRepair);
       const commitCount = this.#commitCount;
       const found = [...this.#unreported];
-      const response = await heads.exchangeSuspects(found);
+      const response = await coordinator.exchangeSuspects(found);
       this.#unreported = this.#unreported.slice(found.length);
       if (response !== undefined) this.#take(leds, response);
-      if (unsaved.length > 0) await heads.save();
+      if (unsaved.length > 0) await coordinator.save();
       // The catalog may lack a repair that was committed meanwhile.
       if (this.#commitCount === commitCount) for (const led of unsaved) led.hasUnsavedRepair = false;
     } catch (error) {
@@ -115,7 +115,7 @@ export class Repairs {
     yield counter('moldau_storage_repairs_total', 'Damaged ranges in the bucket that were uploaded again', this.#count);
   }
 
-  #take(leds: readonly LedHead[], { reviewId, suspects }: SuspectsResponse): void {
+  #take(leds: readonly LedManifest[], { reviewId, suspects }: SuspectsResponse): void {
     const byName = new Map<string, TierSuspect[]>();
     for (const each of suspects) getOrCreate(byName, `${each.tierId}/${each.partition}`, () => []).push(each);
     for (const led of leds) {
@@ -125,21 +125,21 @@ export class Repairs {
       // Below level 17, a new keeper knows nothing.
       if (ranges.length === 0) this.#report(led, led.unrepaired);
       // An object may have been put back.
-      led.suspect([...ranges, ...led.unrepaired.map((each) => firstIn(led.head, each))]);
+      led.suspect([...ranges, ...led.unrepaired.map((each) => firstIn(led.manifest, each))]);
     }
   }
 
-  #isDue(led: LedHead, nowMs: number): boolean {
+  #isDue(led: LedManifest, nowMs: number): boolean {
     const attempts = this.#attempts.get(led);
     const met = [led.damage, led.failure]
       .filter((each) => each instanceof DamagedRange)
       .filter((each) => each !== attempts?.confirmed);
-    if (met.length > 0) led.suspect(met.map((each) => firstIn(led.head, each)));
+    if (met.length > 0) led.suspect(met.map((each) => firstIn(led.manifest, each)));
     if (led.suspects.length === 0) return false;
     return led.isReady && nowMs >= (attempts?.restsUntilMs ?? 0);
   }
 
-  #settle(led: LedHead, { replaced, remaining, uncheckedFrom, noted }: Result): void {
+  #settle(led: LedManifest, { replaced, remaining, uncheckedFrom, noted }: Result): void {
     const attempts = this.#attemptsOf(led);
     const known = led.unrepaired;
     this.#count += replaced.length;
@@ -161,18 +161,18 @@ export class Repairs {
       this.#context.failures.log('records in object storage are damaged', led.partition, led.damage.message);
   }
 
-  #report({ key, head }: LedHead, ranges: readonly OffsetRange[]): void {
+  #report({ key, manifest }: LedManifest, ranges: readonly OffsetRange[]): void {
     const room = REPORTED_RANGES_MAX - this.#unreported.length;
-    this.#unreported.push(...ranges.slice(0, room).map((each) => ({ ...key, ...firstIn(head, each) })));
+    this.#unreported.push(...ranges.slice(0, room).map((each) => ({ ...key, ...firstIn(manifest, each) })));
   }
 
-  #attemptsOf(led: LedHead): Attempts {
+  #attemptsOf(led: LedManifest): Attempts {
     const attempts = this.#attempts.get(led) ?? { restsUntilMs: 0 };
     this.#attempts.set(led, attempts);
     return attempts;
   }
 }
 
-function firstIn({ start }: Head, { base, end }: OffsetRange): OffsetRange {
+function firstIn({ start }: PartitionManifest, { base, end }: OffsetRange): OffsetRange {
   return firstOf({ base: Math.max(base, start), end });
 }

@@ -1,22 +1,26 @@
 /** Retention of a tiered partition. The segments of the leader decide, as in any other. The tree stands in for evicted ones. */
 
-import { type Head, startingAt } from '../formats/partition-manifest.ts';
+import { type PartitionManifest, startingAt } from '../formats/partition-manifest.ts';
 import { evictedTimes } from '../reads/evicted-times.ts';
 import { RemoteLog } from '../reads/remote-log.ts';
-import type { LedHead } from './led-manifest.ts';
+import type { LedManifest } from './led-manifest.ts';
 import type { TieringContext } from './tiering-context.ts';
 import { evictedRetainedFrom } from './tree/retention.ts';
 
 /** Returns the head without the records that have expired on the disk, unless earlier ones are in the bucket. */
-export function retainedOnDisk({ partition: { log }, config, kept }: LedHead, head: Head): Head {
+export function retainedOnDisk(
+  { partition: { log }, config, kept }: LedManifest,
+  manifest: PartitionManifest,
+): PartitionManifest {
   // Without a local retention, a log gives up only what has expired for good.
-  const isFirst = head.root === undefined || head.start >= log.startOffset || (kept.isWhole && !kept.hasLocalRetention);
-  return isFirst ? startingAt(head, log.retainedFrom(config)) : head;
+  const isFirst =
+    manifest.root === undefined || manifest.start >= log.startOffset || (kept.isWhole && !kept.hasLocalRetention);
+  return isFirst ? startingAt(manifest, log.retainedFrom(config)) : manifest;
 }
 
 /** Returns the head without all expired records, with its exact size, and with the times of the evicted ones. */
-export async function retained({ cache, ports }: TieringContext, led: LedHead): Promise<Head> {
-  const { head: base, measured } = led;
+export async function retained({ cache, ports }: TieringContext, led: LedManifest): Promise<PartitionManifest> {
+  const { manifest: base, measured } = led;
   const { log } = led.partition;
   const config = { ...log.config, ...led.config };
   const job = { config, nowMs: log.ageNowMs, wallMs: ports.clock.wallMs(), laterBytes: log.bytesFrom(base.end) };
@@ -25,12 +29,12 @@ export async function retained({ cache, ports }: TieringContext, led: LedHead): 
   const isSettled = log.startOffset <= base.start || (isSmall && isYoung && base.evictedTimes?.end === log.startOffset);
   if (base.root === undefined || (measured?.start === base.start && isSettled)) return base;
   const { start, firstMs } = await evictedRetainedFrom(new RemoteLog(cache, base), log.startOffset, job);
-  const head = retainedOnDisk(led, startingAt(base, start));
-  const remote = new RemoteLog(cache, head);
-  const bytes = await remote.bytesFrom(head.start);
-  const isSame = head.start === base.start && bytes === base.bytes;
+  const manifest = retainedOnDisk(led, startingAt(base, start));
+  const remote = new RemoteLog(cache, manifest);
+  const bytes = await remote.bytesFrom(manifest.start);
+  const isSame = manifest.start === base.start && bytes === base.bytes;
   const isKnown = isSame && base.evictedTimes?.end === log.startOffset;
   const times = isKnown ? base.evictedTimes : await evictedTimes(remote, log.startOffset);
-  led.measured = { start: head.start, firstMs };
-  return isSame && times === base.evictedTimes ? base : { ...head, bytes, evictedTimes: times };
+  led.measured = { start: manifest.start, firstMs };
+  return isSame && times === base.evictedTimes ? base : { ...manifest, bytes, evictedTimes: times };
 }

@@ -2,15 +2,15 @@ import { ObjectStoreError, RequestError } from '@moldau/base';
 import { isInternalTopic } from '@moldau/metadata';
 import { BlobWriter } from '../formats/blob-writer.ts';
 import { MissingSecret } from '../formats/bucket.ts';
-import type { Head } from '../formats/partition-manifest.ts';
+import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { DamagedRange, RemoteLog } from '../reads/remote-log.ts';
 import { expected } from './failures.ts';
-import type { LedHead } from './led-manifest.ts';
-import type { HeadChange } from './manifest-commits.ts';
+import type { LedManifest } from './led-manifest.ts';
+import type { ManifestChange } from './manifest-commits.ts';
 import { retained, retainedOnDisk } from './retention.ts';
 import { noteDamage, type TieringContext } from './tiering-context.ts';
 import type { LocalLog } from './tree/local-batches.ts';
-import { performCut } from './tree/truncation.ts';
+import { performTruncation } from './tree/truncation.ts';
 import { isRepackDue, upload } from './tree/upload.ts';
 
 /** Partitions on which a round works at once. Each may hold a few extents in memory. */
@@ -18,16 +18,16 @@ const LANES = 4;
 /** A round commits after this multiple of `roundBytes`, so that a failure undoes little. */
 export const COMMIT_ROUNDS = 4;
 /** Time for which damage stops the cut of a restored or forked partition. */
-const CUT_DAMAGE_WAIT_MS = 60_000;
+const TRUNCATION_DAMAGE_WAIT_MS = 60_000;
 
 /** Commits the higher starts that retention demands. Puts nothing, so it also works while puts fail. */
-export async function retentionRound(context: TieringContext, leds: readonly LedHead[]): Promise<void> {
+export async function retentionRound(context: TieringContext, leds: readonly LedManifest[]): Promise<void> {
   const { commits, freeze } = context;
   for (const led of leds) led.failure = undefined;
   // These need no bucket.
   const onDisk = leds
     .filter((led) => led.isReady)
-    .map((led) => ({ led, base: led.head, next: retainedOnDisk(led, led.head) }))
+    .map((led) => ({ led, base: led.manifest, next: retainedOnDisk(led, led.manifest) }))
     .filter(({ base, next }) => next.start > base.start);
   if (!freeze.isOn && onDisk.length > 0) await commits.commit(onDisk);
   const { changes, outage } = await gather(
@@ -47,7 +47,7 @@ export async function retentionRound(context: TieringContext, leds: readonly Led
  */
 export async function uploadRound(
   context: TieringContext,
-  leds: readonly LedHead[],
+  leds: readonly LedManifest[],
   sealsOnly: boolean,
 ): Promise<void> {
   const { limits, ports, cache, commits } = context;
@@ -57,16 +57,21 @@ export async function uploadRound(
   const busy = leds.filter(({ waitingBytes }) => waitingBytes >= limits.extentBytes);
   const bytesMax = Math.max(2 * limits.extentBytes, commitBytes / Math.max(busy.length, 1));
   let repackBytes = sealsOnly ? 0 : commitBytes;
-  const mustRepack = ({ head }: LedHead): boolean => repackBytes > 0 && isRepackDue(head, limits, wallMs);
-  const left = (sealsOnly ? busy : leds.filter((led) => led.uploadEnd > led.head.end || mustRepack(led))).toReversed();
+  const mustRepack = ({ manifest }: LedManifest): boolean => repackBytes > 0 && isRepackDue(manifest, limits, wallMs);
+  const left = (
+    sealsOnly ? busy : leds.filter((led) => led.uploadEnd > led.manifest.end || mustRepack(led))
+  ).toReversed();
   while (left.some((led) => led.isReady)) {
     const out = await newWriter(context);
-    const work = (led: LedHead): Promise<Head> => {
+    const work = (led: LedManifest): Promise<PartitionManifest> => {
       const repacks = mustRepack(led);
-      if (repacks) repackBytes -= Math.min(led.head.bytes, limits.extentBytes);
+      if (repacks) repackBytes -= Math.min(led.manifest.bytes, limits.extentBytes);
       const end = Math.min(led.uploadEnd, led.partition.log.damagedAt ?? Infinity);
       const job = { out, log: logOf(led), config: led.config, end, bytesMax, wallMs, sealsOnly, repacks };
-      return upload(new RemoteLog(cache, led.head), { ...job, onDamage: (damage) => noteDamage(context, led, damage) });
+      return upload(new RemoteLog(cache, led.manifest), {
+        ...job,
+        onDamage: (damage) => noteDamage(context, led, damage),
+      });
     };
     const { changes, outage } = await gather(context, left, () => out.bytes < commitBytes && !out.hasFailed, work);
     await out.finish();
@@ -76,9 +81,9 @@ export async function uploadRound(
 }
 
 /** Performs the pending cuts of restored and forked partitions. They share a pack. */
-export async function cutRound(context: TieringContext, leds: readonly LedHead[]): Promise<void> {
+export async function truncationRound(context: TieringContext, leds: readonly LedManifest[]): Promise<void> {
   const { limits, ports, cache, commits } = context;
-  const left = leds.filter((led) => led.needsCut).reverse();
+  const left = leds.filter((led) => led.needsTruncation).reverse();
   while (left.length > 0) {
     const out = await newWriter(context);
     const job = { out, checksum: ports.checksum, wallMs: Math.floor(ports.clock.wallMs()) };
@@ -88,7 +93,7 @@ export async function cutRound(context: TieringContext, leds: readonly LedHead[]
         ? (lost: DamagedRange) => noteDamage(context, led, lost)
         : undefined;
       // Other records will get the offsets after the cut.
-      return performCut(new RemoteLog(cache, { ...led.head, evictedTimes: undefined }), { ...job, onLoss });
+      return performTruncation(new RemoteLog(cache, { ...led.manifest, evictedTimes: undefined }), { ...job, onLoss });
     });
     await out.finish();
     await commits.commit(changes, out.generation);
@@ -97,19 +102,19 @@ export async function cutRound(context: TieringContext, leds: readonly LedHead[]
 }
 
 /** Consumers get an error for lost records. A coordinator would go on without them, so there the operator decides. */
-function givesUpDamage({ failure, waiting, partition }: LedHead, nowMs: number): boolean {
+function givesUpDamage({ failure, waiting, partition }: LedManifest, nowMs: number): boolean {
   return (
     failure instanceof DamagedRange &&
-    nowMs - waiting.sinceMs >= CUT_DAMAGE_WAIT_MS &&
+    nowMs - waiting.sinceMs >= TRUNCATION_DAMAGE_WAIT_MS &&
     !isInternalTopic(partition.topic)
   );
 }
 
 /** Returns a writer of the current generation, once a catalog has proved that bucket and secret are the keeper's. */
 export async function newWriter(context: TieringContext): Promise<BlobWriter> {
-  const { ports, bucket, commits, heads, limits } = context;
+  const { ports, bucket, commits, coordinator, limits } = context;
   const answers = await commits.refresh();
-  await heads.prove(answers);
+  await coordinator.prove(answers);
   return new BlobWriter(ports, bucket, { ...answers, hasCopies: context.hasCopies() }, limits);
 }
 
@@ -119,17 +124,17 @@ export async function newWriter(context: TieringContext): Promise<BlobWriter> {
  */
 export async function gather(
   { failures }: TieringContext,
-  left: LedHead[],
+  left: LedManifest[],
   goesOn: () => boolean,
-  work: (led: LedHead) => Promise<Head>,
-): Promise<{ changes: HeadChange[]; outage: Error | undefined }> {
-  const changes: HeadChange[] = [];
+  work: (led: LedManifest) => Promise<PartitionManifest>,
+): Promise<{ changes: ManifestChange[]; outage: Error | undefined }> {
+  const changes: ManifestChange[] = [];
   let outage: Error | undefined;
-  const take = (): LedHead | undefined => (outage === undefined && goesOn() ? left.pop() : undefined);
+  const take = (): LedManifest | undefined => (outage === undefined && goesOn() ? left.pop() : undefined);
   const lane = async (): Promise<void> => {
     for (let led = take(); led !== undefined; led = take()) {
-      if (!(led.isAdopting ? led.needsCut : led.isReady)) continue;
-      const base = led.head;
+      if (!(led.isRecoveringFromBucket ? led.needsTruncation : led.isReady)) continue;
+      const base = led.manifest;
       try {
         const next = await work(led);
         if (next !== base) changes.push({ led, base, next });
@@ -137,7 +142,7 @@ export async function gather(
         led.failure = expected(error);
         if (error instanceof ObjectStoreError && error.mayPass) outage = error;
         else if (error instanceof ObjectStoreError || error instanceof MissingSecret) failures.note('reads', error);
-        else if (led.isCurrent && led.head === base)
+        else if (led.isCurrent && led.manifest === base)
           failures.log('a partition cannot update its copy in object storage', led.partition, led.failure.message);
       }
     }
@@ -147,7 +152,7 @@ export async function gather(
 }
 
 /** Returns the log for one upload. Its reads end with the leadership, after which it may get other records. */
-export function logOf(led: LedHead): LocalLog {
+export function logOf(led: LedManifest): LocalLog {
   const { log } = led.partition;
   const read: LocalLog['read'] = async (from, limits) => {
     const result = await log.read(from, limits);

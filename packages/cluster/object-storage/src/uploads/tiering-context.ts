@@ -1,13 +1,13 @@
 import type { Ports } from '@moldau/base';
 import type { Hold } from '@moldau/coordinators';
-import type { Heads } from '../coordinator/coordinator-client.ts';
+import type { StorageCoordinatorClient } from '../coordinator/coordinator-client.ts';
 import type { Bucket } from '../formats/bucket.ts';
 import type { TierLimits } from '../formats/limits.ts';
 import type { BlobCache } from '../reads/blob-cache.ts';
 import type { DamagedRange } from '../reads/remote-log.ts';
 import type { Failures } from './failures.ts';
-import type { LedHead } from './led-manifest.ts';
-import type { HeadCommits } from './manifest-commits.ts';
+import type { LedManifest } from './led-manifest.ts';
+import type { ManifestCommits } from './manifest-commits.ts';
 
 /** What the parts of tiering share on a broker with object storage. */
 export interface TieringContext {
@@ -15,20 +15,20 @@ export interface TieringContext {
   readonly limits: TierLimits;
   readonly bucket: Bucket;
   readonly cache: BlobCache;
-  readonly heads: Heads;
-  readonly commits: HeadCommits;
+  readonly coordinator: StorageCoordinatorClient;
+  readonly commits: ManifestCommits;
   readonly failures: Failures;
   /** Keeps the log starts in place while a restore point may need the records. */
   readonly freeze: Hold;
   /** Whether the level of `metadata.version` allows second copies. */
   readonly hasCopies: () => boolean;
   /** Tells the partition what has changed besides the head. */
-  readonly publish: (led: LedHead) => void;
+  readonly publish: (led: LedManifest) => void;
 }
 
-export function noteDamage({ failures }: TieringContext, led: LedHead, damage: DamagedRange): void {
+export function noteDamage({ failures }: TieringContext, led: LedManifest, damage: DamagedRange): void {
   // The records may have been deleted while they were read.
-  if (!led.isCurrent || damage.end <= led.head.start) return;
+  if (!led.isCurrent || damage.end <= led.manifest.start) return;
   led.damage = damage;
   failures.log('records in object storage are damaged', led.partition, damage.message);
 }

@@ -1,11 +1,15 @@
 import { counter, gauge, getOrCreate, type MetricSample } from '@moldau/base';
 import type { Bucket } from '../formats/bucket.ts';
-import type { LedHead } from './led-manifest.ts';
+import type { LedManifest } from './led-manifest.ts';
 
 const REMOTE = 'kafka_server_brokertopicmetrics_remote';
 
 /** Kafka's metrics of tiering. Requests have no topic, because topics share their packs. */
-export function* tieringSamples({ counts }: Bucket, leds: readonly LedHead[], nowMs: number): Iterable<MetricSample> {
+export function* tieringSamples(
+  { counts }: Bucket,
+  leds: readonly LedManifest[],
+  nowMs: number,
+): Iterable<MetricSample> {
   yield counter(`${REMOTE}copyrequests_total`, 'Uploads to object storage', counts.put.requests);
   yield counter(`${REMOTE}copyerrors_total`, 'Uploads that failed', counts.put.errors);
   yield counter(`${REMOTE}copybytes_total`, 'Bytes uploaded', counts.put.bytes);
@@ -17,9 +21,9 @@ export function* tieringSamples({ counts }: Bucket, leds: readonly LedHead[], no
   for (const led of leds) {
     const sums = getOrCreate(topics, led.partition.topic, () => ({ lagBytes: 0, bytes: 0, damaged: 0 }));
     sums.lagBytes += led.waitingBytes;
-    sums.bytes += led.head.bytes;
+    sums.bytes += led.manifest.bytes;
     sums.damaged += led.damagedOffsets;
-    if (led.uploadEnd > led.head.end) sinceMs = Math.min(sinceMs, led.waiting.sinceMs);
+    if (led.uploadEnd > led.manifest.end) sinceMs = Math.min(sinceMs, led.waiting.sinceMs);
   }
   const lagHelp = 'Longest time for which records are known to have waited for their upload';
   yield gauge('moldau_storage_upload_lag_seconds', lagHelp, Math.round(nowMs - sinceMs) / 1000);

@@ -4,7 +4,7 @@ import type { ClusterProblem } from '@moldau/proto';
 import { MissingSecret } from '../formats/bucket.ts';
 import { DamagedRange } from '../reads/remote-log.ts';
 import type { Failures } from './failures.ts';
-import type { LedHead } from './led-manifest.ts';
+import type { LedManifest } from './led-manifest.ts';
 
 /** A new keeper, or an adoption, may take this long without being a problem. */
 const PATIENCE_MS = 15_000;
@@ -21,7 +21,7 @@ interface TieringFacts {
 type Finding = Pick<ClusterProblem, 'summary' | 'cause' | 'nextStep'> & { readonly kind: ProblemKind };
 
 /** Returns one problem for an outage, and one for each kind of trouble in each topic. */
-export function tieringProblems(clock: Clock, leds: readonly LedHead[], facts: TieringFacts): ClusterProblem[] {
+export function tieringProblems(clock: Clock, leds: readonly LedManifest[], facts: TieringFacts): ClusterProblem[] {
   if (leds.length === 0) return [];
   const outage = outageOf(clock, facts);
   const behindMs = outage === undefined ? Math.max(BEHIND_ROUNDS * facts.roundMs, 2 * PATIENCE_MS) : Infinity;
@@ -45,8 +45,8 @@ export function tieringProblems(clock: Clock, leds: readonly LedHead[], facts: T
   return outage === undefined ? problems : [outage, ...problems];
 }
 
-export function mismatchOf({ head, key }: LedHead): string {
-  return `the bucket has partition ${key.partition} up to offset ${head.end - 1}, and the leader has lost some of these records`;
+export function mismatchOf({ manifest, key }: LedManifest): string {
+  return `the bucket has partition ${key.partition} up to offset ${manifest.end - 1}, and the leader has lost some of these records`;
 }
 
 function outageOf(clock: Clock, { nodeId, hasStorage, failures }: TieringFacts): ClusterProblem | undefined {
@@ -70,15 +70,18 @@ function outageOf(clock: Clock, { nodeId, hasStorage, failures }: TieringFacts):
   return undefined;
 }
 
-function findingOf(led: LedHead, { waitedMs, behindMs }: { waitedMs: number; behindMs: number }): Finding | undefined {
+function findingOf(
+  led: LedManifest,
+  { waitedMs, behindMs }: { waitedMs: number; behindMs: number },
+): Finding | undefined {
   const { topic, partition, log } = led.partition;
-  if (led.isAdopting) {
+  if (led.isRecoveringFromBucket) {
     if (waitedMs < PATIENCE_MS) return undefined;
     if (led.download !== undefined && led.failure === undefined) {
       return {
         kind: 'storage-adopting',
         summary: `partitions of ${topic} serve nobody until they have downloaded their records from object storage`,
-        cause: `partition ${partition} has reached offset ${log.endOffset} of ${led.head.end}`,
+        cause: `partition ${partition} has reached offset ${log.endOffset} of ${led.manifest.end}`,
         nextStep: 'wait',
       };
     }
@@ -86,7 +89,7 @@ function findingOf(led: LedHead, { waitedMs, behindMs }: { waitedMs: number; beh
       kind: 'storage-adopting',
       summary: `partitions of ${topic} serve nobody until they have compared their logs with object storage`,
       cause: led.failure?.message ?? 'the keeper or the bucket has not answered',
-      nextStep: adoptionRemedy(led),
+      nextStep: recoveryRemedy(led),
     };
   }
   if (led.isMismatched) {
@@ -98,7 +101,7 @@ function findingOf(led: LedHead, { waitedMs, behindMs }: { waitedMs: number; beh
     };
   }
   const damage = led.failure instanceof DamagedRange ? led.failure : led.damage;
-  if (damage !== undefined && damage.end > led.head.start) {
+  if (damage !== undefined && damage.end > led.manifest.start) {
     return {
       kind: 'storage-damaged',
       summary: `records of ${topic} are damaged in object storage`,
@@ -118,9 +121,12 @@ function findingOf(led: LedHead, { waitedMs, behindMs }: { waitedMs: number; beh
 }
 
 /** Never advises to delete what a disk has. */
-function damageRemedy({ head, partition: { log, config, leader } }: LedHead, { base, end }: DamagedRange): string {
+function damageRemedy(
+  { manifest, partition: { log, config, leader } }: LedManifest,
+  { base, end }: DamagedRange,
+): string {
   const lostEnd = Math.min(end, log.startOffset);
-  const isEvicted = Math.max(base, head.start) < lostEnd;
+  const isEvicted = Math.max(base, manifest.start) < lostEnd;
   // Followers keep their records while the leader is short.
   const longer = [...(leader?.reportedStarts() ?? [])].find(({ startOffset }) => startOffset < lostEnd);
   if (isEvicted && longer !== undefined)
@@ -132,10 +138,10 @@ function damageRemedy({ head, partition: { log, config, leader } }: LedHead, { b
   return 'wait: the disks have these records, and keep them until the broker has uploaded them again';
 }
 
-function adoptionRemedy({ failure, head, partition: { topic } }: LedHead): string {
+function recoveryRemedy({ failure, manifest, partition: { topic } }: LedManifest): string {
   if (failure instanceof DamagedRange && isInternalTopic(topic))
     return `put the object back; or, once its other partitions serve, set remote.log.delete.on.disable=true and switch remote.storage.enable of ${topic} off and on. Only the groups of the damaged partitions lose offsets`;
-  if (failure instanceof DamagedRange && head.cut !== undefined)
+  if (failure instanceof DamagedRange && manifest.truncation !== undefined)
     return 'put the object back; after a minute the partition serves without the damaged records';
   return 'mend object storage; or switch tiering off, which gives up the records in the bucket';
 }

@@ -4,7 +4,7 @@ import { type LeaderEnd, TierUploadsService } from '@moldau/proto';
 import type { Partition } from '../broker-view.ts';
 import type { Closures } from './closures.ts';
 import type { Failures } from './failures.ts';
-import type { LedHead } from './led-manifest.ts';
+import type { LedManifest } from './led-manifest.ts';
 import { mismatchOf } from './tiering-problems.ts';
 
 /** Time for which a fork or a deletion waits for the markers of open transactions. */
@@ -14,13 +14,13 @@ const MARKERS_POLL_MS = 20;
 interface Uploader {
   readonly failures: Failures;
   readonly closures: Closures;
-  all(): readonly LedHead[];
+  all(): readonly LedManifest[];
   /** Has the next round, which begins now if none runs, upload these partitions. */
-  hurry(leds: readonly LedHead[]): void;
+  hurry(leds: readonly LedManifest[]): void;
 }
 
 export function uploadHandlers({ clock, timers }: Ports, { failures, closures, all, hurry }: Uploader): RpcHandler[] {
-  const ledsOf = (tierIds: readonly string[]): LedHead[] => {
+  const ledsOf = (tierIds: readonly string[]): LedManifest[] => {
     const wanted = new Set(tierIds);
     return all().filter(({ key }) => wanted.has(key.tierId));
   };
@@ -32,7 +32,7 @@ export function uploadHandlers({ clock, timers }: Ports, { failures, closures, a
       const isUndecided = (): boolean => logs.some(({ log, end }) => log.lastStableOffset < end);
       while (awaitsMarkers && isUndecided() && clock.nowMs() < startMs + MARKERS_WAIT_MS)
         await sleep(timers, MARKERS_POLL_MS);
-      hurry(leds.filter((led) => led.isReady && led.uploadEnd > led.head.end));
+      hurry(leds.filter((led) => led.isReady && led.uploadEnd > led.manifest.end));
       return { ends: leds.filter(({ isCurrent }) => isCurrent).map((led) => endOf(led, failures)) };
     }),
     unaryHandler(TierUploadsService.reopen, async ({ tierIds, closureId }) => {
@@ -42,16 +42,16 @@ export function uploadHandlers({ clock, timers }: Ports, { failures, closures, a
   ];
 }
 
-function partitionsOf(leds: readonly LedHead[]): Partition[] {
+function partitionsOf(leds: readonly LedManifest[]): Partition[] {
   return leds.map(({ partition }) => partition);
 }
 
-function endOf(led: LedHead, { current }: Failures): LeaderEnd {
+function endOf(led: LedManifest, { current }: Failures): LeaderEnd {
   const { key, leaderEpoch, partition } = led;
   const { log, config, leader } = partition;
-  const isKnown = led.isAdopting ? led.isOpen : led.isReady && partition.servesAsLeader();
+  const isKnown = led.isRecoveringFromBucket ? led.isOpen : led.isReady && partition.servesAsLeader();
   // The high watermark of a new leader may be below acknowledged records.
-  const end = config.isCopyDisabled ? led.head.end : log.endOffset;
+  const end = config.isCopyDisabled ? led.manifest.end : log.endOffset;
   const failure = led.failure ?? current.values().next().value?.error;
   const usual = leader?.hasMinIsr === false ? 'too few replicas are in sync' : 'its upload takes longer';
   const obstacle = led.isMismatched ? mismatchOf(led) : (failure?.message ?? usual);

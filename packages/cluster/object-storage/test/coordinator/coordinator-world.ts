@@ -3,16 +3,16 @@ import { BrokerWorld } from '@moldau/broker/test-support';
 import { isActive, type PartitionState, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
 import { type ClusterProblem, ControllerService, PartitionChangeRecord, TierRoot } from '@moldau/proto';
 import { SimObjectStore, SimRandom } from '@moldau/sim-host';
-import type { HeadAnswers, Heads } from '../../src/coordinator/coordinator-client.ts';
-import type { HeadKey } from '../../src/coordinator/coordinator-records.ts';
+import type { ManifestAnswers, StorageCoordinatorClient } from '../../src/coordinator/coordinator-client.ts';
+import type { ManifestKey } from '../../src/coordinator/coordinator-records.ts';
 import { BlobWriter } from '../../src/formats/blob-writer.ts';
 import { Bucket } from '../../src/formats/bucket.ts';
 import { TIER_LIMITS_DEFAULT } from '../../src/formats/limits.ts';
 import { objectKey } from '../../src/formats/object-key.ts';
-import type { Head } from '../../src/formats/partition-manifest.ts';
+import type { PartitionManifest } from '../../src/formats/partition-manifest.ts';
 
 export const SAVE_MS = 1000;
-export const SWEEP_MS = 4000;
+export const GARBAGE_COLLECTION_MS = 4000;
 /** It has no replica, and sends the requests of the test. */
 const CALLER = 4;
 /** The tiered topic lies on a broker that does not exist, so that the test can act as its leader. */
@@ -27,15 +27,20 @@ interface Setup {
 }
 
 /** Real keepers with the real controller, and a simulated bucket. */
-export class KeeperWorld extends BrokerWorld {
+export class CoordinatorWorld extends BrokerWorld {
   readonly bucket: SimObjectStore = this.newBucket();
   topicId = '';
   #tuning: Partial<StorageTuning> = {};
 
-  static async opened({ seed = 1, replicas = [1, 2, 3], partitions = 2, tuning }: Setup = {}): Promise<KeeperWorld> {
-    const world = new KeeperWorld(seed);
+  static async opened({
+    seed = 1,
+    replicas = [1, 2, 3],
+    partitions = 2,
+    tuning,
+  }: Setup = {}): Promise<CoordinatorWorld> {
+    const world = new CoordinatorWorld(seed);
     const { controller } = world;
-    world.#tuning = { saveMs: SAVE_MS, sweepMs: SWEEP_MS, ...tuning };
+    world.#tuning = { saveMs: SAVE_MS, garbageCollectionMs: GARBAGE_COLLECTION_MS, ...tuning };
     await world.settle(controller.open());
     controller.setMetadataVersion(15);
     for (const id of [...replicas, CALLER]) await world.start(id);
@@ -43,12 +48,12 @@ export class KeeperWorld extends BrokerWorld {
     const absent = Array.from({ length: partitions }, () => [ABSENT]);
     world.topicId = controller.createTopic('t', absent);
     await world.configure({ 'remote.storage.enable': 'true' });
-    await world.until(() => controller.image.catalog !== '');
+    await world.until(() => controller.image.clusterManifest !== '');
     return world;
   }
 
-  get heads(): Heads {
-    return this.broker(CALLER).keeper.heads;
+  get coordinator(): StorageCoordinatorClient {
+    return this.broker(CALLER).storageCoordinator.client;
   }
 
   /** The partition of `__tier_state`. */
@@ -57,7 +62,7 @@ export class KeeperWorld extends BrokerWorld {
   }
 
   get problems(): ClusterProblem[] {
-    return this.broker(this.state.leader).keeper.problems();
+    return this.broker(this.state.leader).storageCoordinator.problems();
   }
 
   newBucket(): SimObjectStore {
@@ -86,7 +91,7 @@ export class KeeperWorld extends BrokerWorld {
   }
 
   /** Gives all replicas of `__tier_state` empty disks, and elects one. */
-  async destroyKeepers(of: Parameters<KeeperWorld['start']>[1] = {}): Promise<void> {
+  async destroyCoordinators(of: Parameters<CoordinatorWorld['start']>[1] = {}): Promise<void> {
     const ids = this.state.replicas.map(({ brokerId }) => brokerId);
     for (const id of ids) this.stop(id);
     for (const id of ids) await this.start(id, { ...of, isWiped: true });
@@ -94,7 +99,7 @@ export class KeeperWorld extends BrokerWorld {
     await this.ask(ControllerService.electLeaders, { partitions, unclean: true });
   }
 
-  moveKeeper(id: number): void {
+  moveCoordinator(id: number): void {
     this.controller.moveLeader(this.state.topicId, 0, id);
   }
 
@@ -115,15 +120,15 @@ export class KeeperWorld extends BrokerWorld {
     await this.run(50);
   }
 
-  key(partition = 0): HeadKey {
+  key(partition = 0): ManifestKey {
     return { tierId: topicByName(this.controller.image, 't')?.tierId ?? '', partition };
   }
 
   /** Repeats the call until a keeper answers. */
-  async call(send: (heads: Heads) => Promise<HeadAnswers>): Promise<HeadAnswers> {
+  async call(send: (client: StorageCoordinatorClient) => Promise<ManifestAnswers>): Promise<ManifestAnswers> {
     for (let attempt = 0; ; attempt++) {
       try {
-        return await this.settle(send(this.heads));
+        return await this.settle(send(this.coordinator));
       } catch (error) {
         if (!(error instanceof RequestError) || attempt === 100) throw error;
       }
@@ -131,27 +136,30 @@ export class KeeperWorld extends BrokerWorld {
     }
   }
 
-  openHead(key: HeadKey = this.key(), leaderEpoch = 0): Promise<HeadAnswers> {
-    return this.call((heads) => heads.open([{ key, leaderEpoch }]));
+  openManifest(key: ManifestKey = this.key(), leaderEpoch = 0): Promise<ManifestAnswers> {
+    return this.call((client) => client.open([{ key, leaderEpoch }]));
   }
 
   /** Opens the head and puts a root. Returns the commit that makes the head end there. */
-  async prepare(end: number, key: HeadKey = this.key()): Promise<Parameters<Heads['commit']>[0][0]> {
-    const opened = await this.openHead(key);
+  async prepare(
+    end: number,
+    key: ManifestKey = this.key(),
+  ): Promise<Parameters<StorageCoordinatorClient['commit']>[0][0]> {
+    const opened = await this.openManifest(key);
     const secrets = ['first', 'second'].map((text) => storageSecret(this.client.crypto, text));
     const bucket = new Bucket(this.client, { store: this.bucket.connect(this.client.timers, 'test'), secrets });
     const writer = new BlobWriter(this.client, bucket, { ...opened, hasCopies: false }, TIER_LIMITS_DEFAULT);
     const root = await writer.packed('root', TierRoot.encode(TierRoot.create({})));
     await this.settle(writer.finish());
-    return { key, head: { ...headOf(opened), root, end, stableEnd: end }, generation: root.generation };
+    return { key, manifest: { ...manifestOf(opened), root, end, stableEnd: end }, generation: root.generation };
   }
 
-  async upload(end: number, key?: HeadKey): Promise<HeadAnswers> {
+  async upload(end: number, key?: ManifestKey): Promise<ManifestAnswers> {
     const item = await this.prepare(end, key);
-    return this.call((heads) => heads.commit([item]));
+    return this.call((client) => client.commit([item]));
   }
 
-  hasRoot({ root }: Head): boolean {
+  hasRoot({ root }: PartitionManifest): boolean {
     return root !== undefined && this.bucket.objects.has(objectKey(root));
   }
 
@@ -160,7 +168,7 @@ export class KeeperWorld extends BrokerWorld {
   }
 }
 
-export function headOf({ answers: [answer] }: HeadAnswers): Head {
+export function manifestOf({ answers: [answer] }: ManifestAnswers): PartitionManifest {
   if (answer === undefined || 'error' in answer) throw new Error(`the keeper has answered ${answer?.error}`);
-  return answer.head;
+  return answer.manifest;
 }

@@ -45,7 +45,7 @@ test('history: it outlives the disks of all brokers', async () => {
 test("history: after damage in the keeper's only replica it is adopted, and leaders restore what was not saved", async () => {
   const world = new TieredWorld('damaged keeper');
   await world.begin(EVICTING, [[1, 2]]);
-  const keeperTopicId = world.controller.createTopic(TIER_STATE_TOPIC, [[3]], { 'cleanup.policy': 'compact' });
+  const stateTopicId = world.controller.createTopic(TIER_STATE_TOPIC, [[3]], { 'cleanup.policy': 'compact' });
   await world.configure({ 'remote.storage.enable': 'true' });
   await world.write(OLD);
   await world.evicted();
@@ -56,15 +56,17 @@ test("history: after damage in the keeper's only replica it is adopted, and lead
   await world.settle(world.broker(3).close());
   world.kill(3);
   const { disk } = world.node(3);
-  const segment = disk.files().find(({ path }) => path.includes(keeperTopicId) && path.endsWith('.log'));
+  const segment = disk.files().find(({ path }) => path.includes(stateTopicId) && path.endsWith('.log'));
   disk.flipBit(present(segment, 'a segment').path, 1100);
   world.bucket.heal();
   await world.startBroker(3);
   await world.run(5000);
-  expect(world.broker(3).keeper.problems()).toMatchObject([{ nextStep: expect.stringContaining('storage adopt') }]);
+  expect(world.broker(3).storageCoordinator.problems()).toMatchObject([
+    { nextStep: expect.stringContaining('storage adopt') },
+  ]);
   await world.beginAdoption(TIER_STATE_TOPIC);
   expect(await readLater(world, 3)).toEqual([...OLD.slice(3), 'unsaved=1', ...NEW]);
-  expect([world.led.history.head?.start, world.broker(3).keeper.problems()]).toEqual([3, []]);
+  expect([world.led.history.manifest?.start, world.broker(3).storageCoordinator.problems()]).toEqual([3, []]);
 });
 
 test('history: a reset gives up the evicted records, and tiering goes on in a new store', async () => {
@@ -74,5 +76,5 @@ test('history: a reset gives up the evicted records, and tiering goes on in a ne
   world.bucket.objects.clear();
   const { storeId } = await world.call(ControllerService.resetStore, world.controller.image, world.controller.address);
   expect(await readLater(world, OLD.length)).toEqual(NEW);
-  expect(world.led.history.head).toMatchObject({ start: OLD.length, root: { store: storeId } });
+  expect(world.led.history.manifest).toMatchObject({ start: OLD.length, root: { folder: storeId } });
 });

@@ -1,22 +1,31 @@
 import { ObjectStoreError, present, pureChecksum, sleep, storageSecret } from '@moldau/base';
-import { CatalogPart, HeadItem, KeeperNote, PointNote, PointPart, TierEntry, TierPage, TierRoot } from '@moldau/proto';
+import {
+  ClusterManifestPart,
+  ManifestEntry,
+  ManifestItem,
+  PointEntry,
+  PointPart,
+  TierEntry,
+  TierPage,
+  TierRoot,
+} from '@moldau/proto';
 import { Scheduler, SimObjectStore, SimProcess, SimRandom, SimTimers, simCrypto } from '@moldau/sim-host';
 import { expect, test, vi } from 'vitest';
 import { BlobWriter } from '../../src/formats/blob-writer.ts';
 import { Bucket } from '../../src/formats/bucket.ts';
-import { listStores, STORES_MAX, viewStore } from '../../src/formats/cluster-folders.ts';
+import { FOLDERS_MAX, listFolders, viewFolder } from '../../src/formats/cluster-folders.ts';
 import {
-  checkSoleCatalog,
-  ForeignStore,
-  nextCatalogName,
-  putCatalog,
-  putLastCatalog,
+  checkSoleClusterManifest,
+  ForeignFolder,
+  nextClusterManifestName,
+  putClusterManifest,
+  putRetiredManifest,
 } from '../../src/formats/cluster-manifests.ts';
 import { TIER_LIMITS_DEFAULT } from '../../src/formats/limits.ts';
 import { objectKey, type Pointer } from '../../src/formats/object-key.ts';
-import { NEW_HEAD } from '../../src/formats/partition-manifest.ts';
+import { NEW_MANIFEST } from '../../src/formats/partition-manifest.ts';
 import { writePoint } from '../../src/formats/point-objects.ts';
-import { sweep } from '../../src/garbage-collection/collect-garbage.ts';
+import { collectGarbage } from '../../src/garbage-collection/collect-garbage.ts';
 import { KeyFilter } from '../../src/garbage-collection/key-filter.ts';
 import { listPins, putPin } from '../../src/garbage-collection/pins.ts';
 
@@ -28,9 +37,9 @@ function setUp(seed = 1) {
   const store = new SimObjectStore(scheduler, random.fork('bucket'));
   const secret = storageSecret(ports.crypto, 'secret');
   const port = store.connect(timers);
-  const access = { store: 'own', bucket: new Bucket(ports, { store: port, secrets: [secret] }) };
+  const access = { folder: 'own', bucket: new Bucket(ports, { store: port, secrets: [secret] }) };
   const settle = <T>(promise: Promise<T>) => scheduler.settle(promise, { eventsMax: 1_000_000 });
-  const write = async <T>(work: (out: BlobWriter) => Promise<T>, terms = { store: 'own', generation: 1 }) => {
+  const write = async <T>(work: (out: BlobWriter) => Promise<T>, terms = { folder: 'own', generation: 1 }) => {
     const out = new BlobWriter(
       ports,
       access.bucket,
@@ -41,12 +50,14 @@ function setUp(seed = 1) {
     await settle(out.finish());
     return written;
   };
-  const sweepBy = (roots: readonly Pointer[], start = 0, notes: KeeperNote[] = []) => {
-    const heads = roots.map((root) => HeadItem.create({ head: { ...NEW_HEAD, root, start, end: 4 } }));
+  const collectGarbageBy = (roots: readonly Pointer[], start = 0, entries: ManifestEntry[] = []) => {
+    const manifests = roots.map((root) => ManifestItem.create({ manifest: { ...NEW_MANIFEST, root, start, end: 4 } }));
     const events = { check: () => undefined, deleted: () => undefined };
-    return settle(sweep(ports, access, CatalogPart.create({ generation: 3, heads, notes }), events));
+    return settle(
+      collectGarbage(ports, access, ClusterManifestPart.create({ generation: 3, manifests, entries }), events),
+    );
   };
-  return { ...ports, store, port, access, secretId: secret.id, settle, write, sweepBy };
+  return { ...ports, store, port, access, secretId: secret.id, settle, write, collectGarbageBy };
 }
 
 const extent = (out: BlobWriter) => out.alone('extent', new Uint8Array(1));
@@ -66,8 +77,10 @@ test('catalogs: of clusters with copies of the same disks, only one ever sweeps'
   for (let seed = 0; seed < 100; seed++) {
     const { access, random, secretId, settle, store, timers, write } = setUp(seed);
     await write(extent);
-    const first = nextCatalogName('', random);
-    await settle(putCatalog(access, CatalogPart.create({}), { previous: '', name: first, tried: [], secretId }));
+    const first = nextClusterManifestName('', random);
+    await settle(
+      putClusterManifest(access, ClusterManifestPart.create({}), { previous: '', name: first, tried: [], secretId }),
+    );
     store.pageKeys = 1 + (seed % 3);
     for (const kind of ['late', 'lost-response', 'slow', 'denied'] as const)
       store.inject({ kind, probability: 0.04, delayMs: 300 });
@@ -77,17 +90,22 @@ test('catalogs: of clusters with copies of the same disks, only one ever sweeps'
       for (let round = 0; round < 6; round++) {
         await sleep(timers, random.between(0, 200));
         try {
-          const name = nextCatalogName(previous, random);
+          const name = nextClusterManifestName(previous, random);
           tried.push(name);
-          const outdated = await putCatalog(access, CatalogPart.create({}), { previous, name, tried, secretId });
+          const outdated = await putClusterManifest(access, ClusterManifestPart.create({}), {
+            previous,
+            name,
+            tried,
+            secretId,
+          });
           [previous, tried] = [name, []];
           // The controller takes its time.
           await sleep(timers, random.between(0, 200));
           await access.bucket.delete(outdated);
-          await checkSoleCatalog(access, name);
+          await checkSoleClusterManifest(access, name);
           sweepers.add(id);
         } catch (error) {
-          if (!(error instanceof ForeignStore || error instanceof ObjectStoreError)) throw error;
+          if (!(error instanceof ForeignFolder || error instanceof ObjectStoreError)) throw error;
         }
       }
     };
@@ -102,39 +120,39 @@ test('catalogs: of clusters with copies of the same disks, only one ever sweeps'
 test('catalogs: one whose put may still arrive is not saved', async () => {
   const { access, random, secretId, settle, store } = setUp();
   store.inject({ kind: 'late', operation: 'put', count: 1, delayMs: 5000 });
-  const save = { previous: '', name: nextCatalogName('', random), tried: [], secretId };
-  await expect(settle(putCatalog(access, CatalogPart.create({}), save))).rejects.toThrow('late');
+  const save = { previous: '', name: nextClusterManifestName('', random), tried: [], secretId };
+  await expect(settle(putClusterManifest(access, ClusterManifestPart.create({}), save))).rejects.toThrow('late');
 });
 
 test('sweep: it deletes orphans and what lies below the start, but nothing recent, unknown or of another store', async () => {
-  const { store, sweepBy, write } = setUp();
+  const { store, collectGarbageBy, write } = setUp();
   store.pageKeys = 2;
   const { root, pages, extents } = await write(writeTree);
   await write(extent);
-  const recent = await write(extent, { store: 'own', generation: 2 });
-  const foreign = await write(extent, { store: 'own2', generation: 1 });
+  const recent = await write(extent, { folder: 'own', generation: 2 });
+  const foreign = await write(extent, { folder: 'own2', generation: 1 });
   store.objects.set('own/objects/notes', new Uint8Array(1));
-  await sweepBy([root], 3);
+  await collectGarbageBy([root], 3);
   const kept = [root, pages[1], ...extents.slice(3), recent, foreign].map(objectKey);
   expect(new Set(store.objects.keys())).toEqual(new Set([...kept, 'own/objects/notes']));
 });
 
 test.for(['missing', 'unavailable'] as const)('sweep: nothing is deleted while a page is %s', async (kind) => {
-  const { store, sweepBy, write } = setUp();
+  const { store, collectGarbageBy, write } = setUp();
   const { root, pages } = await write(writeTree);
   await write(extent);
   store.inject({ kind, keyPart: pages[1].id });
-  await expect(sweepBy([root])).rejects.toThrow(kind);
+  await expect(collectGarbageBy([root])).rejects.toThrow(kind);
   expect(store.requests.delete).toBe(0);
 });
 
 test('sweep: 1,000 partitions take as many requests as 10', async () => {
   const requestsFor = async (length: number) => {
-    const { store, sweepBy, write } = setUp();
+    const { store, collectGarbageBy, write } = setUp();
     const plain = TierRoot.encode(TierRoot.create({}));
     const round = (out: BlobWriter) => Promise.all(Array.from({ length }, () => out.packed('root', plain)));
     await write(round);
-    await sweepBy(await write(round));
+    await collectGarbageBy(await write(round));
     return store.requests;
   };
   for (const count of [10, 1000]) expect(await requestsFor(count)).toEqual({ put: 3, list: 4, get: 1, delete: 2 });
@@ -154,27 +172,27 @@ test('sweep: a stored filter keeps its meaning', () => {
   expect(filter.bytes.subarray(8).join()).toMatchInlineSnapshot(`"32,32,0,2,2,2,34,32"`);
 });
 
-function pointNote(id: string, parts: readonly Pointer[] = []) {
-  return KeeperNote.create({ kind: 'point', id, value: PointNote.encode(PointNote.create({ id, parts })) });
+function pointEntry(id: string, parts: readonly Pointer[] = []) {
+  return ManifestEntry.create({ kind: 'point', id, value: PointEntry.encode(PointEntry.create({ id, parts })) });
 }
 
 test('sweep: a point keeps what the head has passed, also within a shared page, and a damaged one keeps all', async () => {
-  const { store, sweepBy, write } = setUp();
+  const { store, collectGarbageBy, write } = setUp();
   const { root, extents } = await write(writeTree);
-  const heads = [HeadItem.create({ head: { ...NEW_HEAD, root, start: 1, end: 4 } })];
-  const parts = await write((out) => writePoint(out, PointPart.create({ heads })));
+  const manifests = [ManifestItem.create({ manifest: { ...NEW_MANIFEST, root, start: 1, end: 4 } })];
+  const parts = await write((out) => writePoint(out, PointPart.create({ manifests })));
   const before = [...store.objects.keys()];
   const heal = store.inject({ kind: 'missing', keyPart: parts[0]?.id ?? '' });
-  await expect(sweepBy([root], 3, [pointNote('p', parts)])).rejects.toThrow('in the restore point p');
+  await expect(collectGarbageBy([root], 3, [pointEntry('p', parts)])).rejects.toThrow('in the restore point p');
   heal();
-  await sweepBy([root], 3, [pointNote('p', parts)]);
+  await collectGarbageBy([root], 3, [pointEntry('p', parts)]);
   expect(before.filter((key) => !store.objects.has(key))).toEqual(extents.slice(0, 1).map(objectKey));
 });
 
 test('pins: one that passes to another owner during a list still holds', async () => {
   for (let seed = 0; seed < 40; seed++) {
     const world = setUp(seed);
-    const { access, settle, store, sweepBy, timers, write } = world;
+    const { access, settle, store, collectGarbageBy, timers, write } = world;
     const kept = objectKey(await write(extent));
     const pin = (owner: string, generationEnd: number) =>
       putPin(world, access, { owner, generation: 1, generationEnd });
@@ -185,34 +203,34 @@ test('pins: one that passes to another owner during a list still holds', async (
     const handover = sleep(timers, seed * 10)
       .then(() => pin('a', 2))
       .then(() => access.bucket.delete(old));
-    await sweepBy([]);
+    await collectGarbageBy([]);
     await settle(handover);
     expect(store.objects.has(kept), `seed ${seed}`).toBe(true);
   }
 });
 
 test('pins: a damaged one stops the sweep until its owner is retired', async () => {
-  const { access, settle, store, sweepBy, write } = setUp();
+  const { access, settle, store, collectGarbageBy, write } = setUp();
   const kept = objectKey(await write(extent));
   store.objects.set(`own/pins/other-0000000001-${'x'.repeat(22)}`, new Uint8Array(9));
-  await expect(sweepBy([])).rejects.toThrow('damaged');
+  await expect(collectGarbageBy([])).rejects.toThrow('damaged');
   expect(store.objects.has(kept)).toBe(true);
-  await settle(putLastCatalog({ ...access, store: 'other' }));
-  await sweepBy([]);
+  await settle(putRetiredManifest({ ...access, folder: 'other' }));
+  await collectGarbageBy([]);
   expect([...store.objects.keys()].filter((key) => key.startsWith('own/'))).toEqual([]);
 });
 
 test.each([0, 1, 2, 3])(
   'pins: one lost or damaged object neither frees what it holds nor stops the sweep; %s',
   async (index) => {
-    const { access, settle, store, sweepBy, write, ...ports } = setUp();
+    const { access, settle, store, collectGarbageBy, write, ...ports } = setUp();
     await write(extent);
     const held = [...store.objects.keys()];
     await settle(putPin(ports, access, { owner: 'other', generation: 1, generationEnd: 1000 }));
     const key = present([...store.objects.keys()].filter((each) => each.includes('/pins/'))[index % 2], 'a pin');
     if (index < 2) store.objects.delete(key);
     else store.objects.set(key, new Uint8Array(9));
-    await sweepBy([]);
+    await collectGarbageBy([]);
     expect([...store.objects.keys()]).toEqual(expect.arrayContaining(held));
   },
 );
@@ -220,15 +238,17 @@ test.each([0, 1, 2, 3])(
 test('stores: a point counts only if all newest catalogs list it', async () => {
   const { access, random, secretId, settle } = setUp();
   const put = async (previous: string, ids: string) => {
-    const name = nextCatalogName(previous, random);
-    const notes = [...ids].map((id) => pointNote(id));
-    await settle(putCatalog(access, CatalogPart.create({ notes }), { previous, name, tried: [], secretId }));
+    const name = nextClusterManifestName(previous, random);
+    const entries = [...ids].map((id) => pointEntry(id));
+    await settle(
+      putClusterManifest(access, ClusterManifestPart.create({ entries }), { previous, name, tried: [], secretId }),
+    );
     return name;
   };
   const first = await put('', 'ab');
   await put(first, 'bcd');
   await put(first, 'ce');
-  expect((await settle(viewStore(access))).points).toMatchObject([{ id: 'c' }]);
+  expect((await settle(viewFolder(access))).points).toMatchObject([{ id: 'c' }]);
 });
 
 test('stores: the search takes a request for each folder, whatever its size', async () => {
@@ -237,9 +257,9 @@ test('stores: the search takes a request for each folder, whatever its size', as
   for (const id of [...ids, 'other'])
     for (let at = 0; at < 9; at++) store.objects.set(`${id}/objects/${at}`, new Uint8Array(1));
   store.pageKeys = 2;
-  expect([await settle(listStores(access.bucket)), store.requests.list]).toEqual([ids, 5]);
-  for (let at = 0; at < STORES_MAX; at++) store.objects.set(`${at}/x`, new Uint8Array(1));
-  expect(await settle(listStores(access.bucket))).toBeUndefined();
+  expect([await settle(listFolders(access.bucket)), store.requests.list]).toEqual([ids, 5]);
+  for (let at = 0; at < FOLDERS_MAX; at++) store.objects.set(`${at}/x`, new Uint8Array(1));
+  expect(await settle(listFolders(access.bucket))).toBeUndefined();
 });
 
 test.for([
@@ -249,7 +269,7 @@ test.for([
   ['always the first page', (keys: readonly string[]) => ({ keys: keys.slice(0, 1), hasMore: true })],
 ] as const)('pins: nothing is deleted after a list that is %s', async ([, falsify]) => {
   const world = setUp();
-  const { access, port, settle, store, sweepBy, write } = world;
+  const { access, port, settle, store, collectGarbageBy, write } = world;
   await write(extent);
   await settle(putPin(world, access, { owner: 'a', generation: 1, generationEnd: 1 }));
   await settle(putPin(world, access, { owner: 'b', generation: 1, generationEnd: 2 }));
@@ -257,28 +277,30 @@ test.for([
   vi.spyOn(port, 'list').mockImplementation(async (prefix, after) =>
     prefix.endsWith('/pins/') ? falsify((await list(prefix)).keys) : await list(prefix, after),
   );
-  await expect(sweepBy([])).rejects.toThrow(ObjectStoreError);
+  await expect(collectGarbageBy([])).rejects.toThrow(ObjectStoreError);
   expect([...store.objects.keys()]).toEqual(before);
 });
 
 test('catalogs: that of another cluster survives a list that has missed it', async () => {
   const { access, port, random, secretId, settle, write } = setUp();
   await write(extent);
-  const [theirs, previous] = [nextCatalogName('', random), nextCatalogName('', random)];
-  await settle(putCatalog(access, CatalogPart.create({}), { previous: '', name: theirs, tried: [], secretId }));
+  const [theirs, previous] = [nextClusterManifestName('', random), nextClusterManifestName('', random)];
+  await settle(
+    putClusterManifest(access, ClusterManifestPart.create({}), { previous: '', name: theirs, tried: [], secretId }),
+  );
   vi.spyOn(port, 'list').mockResolvedValueOnce({ keys: [], hasMore: false });
-  const save = { previous, name: nextCatalogName(previous, random), tried: [], secretId };
-  await expect(settle(putCatalog(access, CatalogPart.create({}), save))).rejects.toThrow(ForeignStore);
-  await settle(checkSoleCatalog(access, theirs));
+  const save = { previous, name: nextClusterManifestName(previous, random), tried: [], secretId };
+  await expect(settle(putClusterManifest(access, ClusterManifestPart.create({}), save))).rejects.toThrow(ForeignFolder);
+  await settle(checkSoleClusterManifest(access, theirs));
 });
 
 test('folder markers are neither stores nor objects', async () => {
   const { access, port, random, secretId, settle, store } = setUp();
   store.objects.set('own/objects/', new Uint8Array());
-  const previous = nextCatalogName('', random);
-  const save = { previous, name: nextCatalogName(previous, random), tried: [], secretId };
-  await expect(settle(putCatalog(access, CatalogPart.create({}), save))).rejects.toThrow('has nothing');
+  const previous = nextClusterManifestName('', random);
+  const save = { previous, name: nextClusterManifestName(previous, random), tried: [], secretId };
+  await expect(settle(putClusterManifest(access, ClusterManifestPart.create({}), save))).rejects.toThrow('has nothing');
   const list = vi.spyOn(port, 'list').mockRejectedValue(new Error('the list goes on'));
   list.mockResolvedValueOnce({ keys: [''], hasMore: false });
-  expect(await settle(listStores(access.bucket))).toEqual([]);
+  expect(await settle(listFolders(access.bucket))).toEqual([]);
 });

@@ -5,7 +5,7 @@ import { SHARE_STATE_TOPIC } from '@moldau/coordinators';
 import { listOffsets, offsetForLeaderEpoch } from '@moldau/kafka-protocol';
 import { ApiService, CoordinationService, MirrorApiService, ShareApiService } from '@moldau/proto';
 import { describe, expect, test, vi } from 'vitest';
-import { EvictedWorld, KEEPER, offsetsOf, range, recordAt } from '../support/evicted-world.ts';
+import { COORDINATOR, EvictedWorld, offsetsOf, range, recordAt } from '../support/evicted-world.ts';
 
 const NOT_AVAILABLE = { errorCode: errorNumber('OFFSET_NOT_AVAILABLE') };
 const TIMED_OUT = { errorCode: errorNumber('REQUEST_TIMED_OUT') };
@@ -20,12 +20,12 @@ async function filled(seed: string): Promise<EvictedWorld> {
 
 /** Begins the outage, and lets the other replica lead. Returns the function that ends it. */
 async function outage(world: EvictedWorld, kind: (typeof OUTAGES)[number]): Promise<() => Promise<void>> {
-  if (kind === 'the keeper is down') world.kill(KEEPER);
+  if (kind === 'the keeper is down') world.kill(COORDINATOR);
   else if (kind === 'the bucket fails') world.bucket.inject({ kind: 'unavailable', keyPart: 'objects/' });
   else world.bucket.inject({ kind: 'slow', keyPart: 'objects/', delayMs: 20_000 });
   await world.failOver();
   return async () => {
-    if (kind === 'the keeper is down') await world.startBroker(KEEPER);
+    if (kind === 'the keeper is down') await world.startBroker(COORDINATOR);
     world.bucket.heal();
     await world.run(21_000);
   };
@@ -83,7 +83,7 @@ describe('fetch of evicted records', () => {
     const world = await EvictedWorld.open('interrupted', { 'local.retention.bytes': '1000000' });
     await world.send(range(0, 30).map((offset) => recordAt(offset)));
     const { history, log } = world.led;
-    await world.until(() => history.head?.safeEnd === 30 && log.memoryStart > 5);
+    await world.until(() => history.manifest?.safeEnd === 30 && log.memoryStart > 5);
     const reading = history.read(5, { maxBytes: 1, end: 30, minOneBatch: true });
     const searching = history.offsetForTimestamp(
       { diskReads: new DiskReads(), bucketReads: new DiskReads() },
@@ -283,8 +283,8 @@ describe('offsets of a tiered partition', () => {
     await world.failOver();
     await world.send([recordAt(30), recordAt(31)]);
     await world.evictedBelow(32);
-    for (const id of [1, 2, KEEPER]) world.kill(id);
-    for (const id of [1, 2, KEEPER]) await world.startBroker(id);
+    for (const id of [1, 2, COORDINATOR]) world.kill(id);
+    for (const id of [1, 2, COORDINATOR]) await world.startBroker(id);
     await world.run(20_000);
     expect(await world.listOffset(world.leader, world.topicId, -2)).toMatchObject({ offset: 0, leaderEpoch: 0 });
     const request = { topics: [{ topic: 't', partitions: [{ partition: 0, leaderEpoch: 0 }] }] };
@@ -304,11 +304,11 @@ describe('offsets of a tiered partition', () => {
   test('DeleteRecords needs the keeper but not the bucket, and answers with the log start', async () => {
     const world = await filled('delete');
     await addLocal(world, 35);
-    world.kill(KEEPER);
+    world.kill(COORDINATOR);
     expect(await world.deleteBelow(5)).toMatchObject(TIMED_OUT);
     world.bucket.heal();
     world.bucket.inject({ kind: 'unavailable', operation: 'put', keyPart: 'objects/' });
-    await world.startBroker(KEEPER);
+    await world.startBroker(COORDINATOR);
     await world.run(20_000);
     const heal = world.bucket.inject({ kind: 'unavailable' });
     expect(await world.deleteBelow(12)).toMatchObject({ errorCode: 0, logStartOffset: 12 });
@@ -403,10 +403,10 @@ test('mirror: a tiered copy names its evicted last batch, follows the start, and
     lastBatch: { baseOffset: 29 },
   });
   expect(await append(30, [], 5)).toMatchObject({ errorCode: 0, logStartOffset: 5 });
-  world.kill(KEEPER);
+  world.kill(COORDINATOR);
   expect(await append(30, [30], 8)).toMatchObject({ errorCode: 0, logStartOffset: 5, endOffset: 31 });
   expect(await append(31, [50], 50)).toMatchObject(TIMED_OUT);
-  await world.startBroker(KEEPER);
+  await world.startBroker(COORDINATOR);
   await world.run(20_000);
   expect(await append(31, [50], 50)).toMatchObject({ errorCode: 0, endOffset: 51 });
   await world.evictedBelow(51);

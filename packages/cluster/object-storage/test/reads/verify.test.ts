@@ -1,18 +1,18 @@
 import { ObjectStoreError, present } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { objectKey, type Pointer } from '../../src/formats/object-key.ts';
-import { type Head, NEW_HEAD } from '../../src/formats/partition-manifest.ts';
-import { type VerifyCursor, verifyHeads } from '../../src/reads/verify.ts';
-import { withCut } from '../../src/uploads/tree/truncation.ts';
+import { NEW_MANIFEST, type PartitionManifest } from '../../src/formats/partition-manifest.ts';
+import { type VerifyCursor, verifyManifests } from '../../src/reads/verify.ts';
+import { withTruncation } from '../../src/uploads/tree/truncation.ts';
 import { inWorld, type TreeWorld } from '../support/tree-world.ts';
 
-async function verify(world: TreeWorld, heads: readonly Head[]) {
+async function verify(world: TreeWorld, manifests: readonly PartitionManifest[]) {
   const all = { calls: 0, bytes: 0, damages: [] as string[] };
   for (let from: VerifyCursor | undefined = { index: 0, offset: 0 }; from !== undefined; all.calls++) {
     world.forget();
-    const { next, bytes, damages }: Awaited<ReturnType<typeof verifyHeads>> = await verifyHeads(
+    const { next, bytes, damages }: Awaited<ReturnType<typeof verifyManifests>> = await verifyManifests(
       world.cache,
-      heads,
+      manifests,
       from,
       () => false,
     );
@@ -27,18 +27,18 @@ test('verify: short steps read each extent once, and name all damage before the 
   inWorld({}, async (world) => {
     world.hasCopies = false;
     await world.fill(2);
-    const early = world.head;
+    const early = world.manifest;
     await world.fill(18);
-    const { head } = world;
-    const bytes = head.bytes + early.bytes;
-    expect(await verify(world, [head, NEW_HEAD, early])).toEqual({ calls: 3, bytes, damages: [] });
+    const { manifest } = world;
+    const bytes = manifest.bytes + early.bytes;
+    expect(await verify(world, [manifest, NEW_MANIFEST, early])).toEqual({ calls: 3, bytes, damages: [] });
 
     const [extents, { entries }] = [await world.extents(), await world.remote.root()];
     const lost: (Pointer | undefined)[] = [early.root, entries[0]?.at, extents[12]?.at, extents[19]?.at];
     for (const at of lost) world.store.objects.delete(objectKey(present(at, 'a pointer')));
-    const { damages } = await verify(world, [early, withCut(head, { end: 19 })]);
+    const { damages } = await verify(world, [early, withTruncation(manifest, { end: 19 })]);
     expect(damages).toEqual(['0: 0-2', '1: 0-9', '1: 12-13']);
 
     world.store.inject({ kind: 'denied' });
-    await expect(verify(world, [head])).rejects.toThrow(ObjectStoreError);
+    await expect(verify(world, [manifest])).rejects.toThrow(ObjectStoreError);
   }));

@@ -3,31 +3,31 @@ import { ApiService, type ClusterProblem, DescribeProblemsRequest } from '@molda
 import { Bucket } from '../../src/formats/bucket.ts';
 import { TIER_LIMITS_DEFAULT } from '../../src/formats/limits.ts';
 import { objectKey, type Pointer } from '../../src/formats/object-key.ts';
-import type { Head } from '../../src/formats/partition-manifest.ts';
-import type { Entry } from '../../src/formats/tree-entry.ts';
+import type { PartitionManifest } from '../../src/formats/partition-manifest.ts';
+import type { TreeEntry } from '../../src/formats/tree-entry.ts';
 import { BlobCache } from '../../src/reads/blob-cache.ts';
 import { RemoteLog } from '../../src/reads/remote-log.ts';
 import type { TieredWorld } from '../support/tiered-world.ts';
 
-export function keeperOf(world: TieredWorld) {
-  return present(world.broker(world.keeperId).keeper.shards.get(0), 'the keeper');
+export function coordinatorOf(world: TieredWorld) {
+  return present(world.broker(world.coordinatorId).storageCoordinator.shards.get(0), 'the keeper');
 }
 
 /** The keeper's head of partition 0; by default, of the world's topic. */
-export function headOf(world: TieredWorld, tierId = world.led.tierId): Head {
-  return present(keeperOf(world).state.heads.get(`head/${tierId}/0`)?.head, 'a head');
+export function manifestOf(world: TieredWorld, tierId = world.led.tierId): PartitionManifest {
+  return present(coordinatorOf(world).state.manifests.get(`head/${tierId}/0`)?.manifest, 'a head');
 }
 
 /** Reads the tree with an empty cache. */
-export function remoteOf(world: TieredWorld, head = headOf(world)): RemoteLog {
+export function remoteOf(world: TieredWorld, manifest = manifestOf(world)): RemoteLog {
   const bucket = new Bucket(world.client, present(world.storageOf(world.client, 99), 'the storage'));
-  return new RemoteLog(new BlobCache(world.client, bucket, TIER_LIMITS_DEFAULT), head);
+  return new RemoteLog(new BlobCache(world.client, bucket, TIER_LIMITS_DEFAULT), manifest);
 }
 
-export function extentsOf(world: TieredWorld, head = headOf(world)): Promise<Entry[]> {
-  const all = async (): Promise<Entry[]> => {
-    const entries: Entry[] = [];
-    for await (const entry of remoteOf(world, head).extents(0)) entries.push(entry);
+export function extentsOf(world: TieredWorld, manifest = manifestOf(world)): Promise<TreeEntry[]> {
+  const all = async (): Promise<TreeEntry[]> => {
+    const entries: TreeEntry[] = [];
+    for await (const entry of remoteOf(world, manifest).extents(0)) entries.push(entry);
     return entries;
   };
   return world.settle(all());
@@ -43,6 +43,6 @@ export function flip(world: TieredWorld, blob: Pointer | undefined): void {
 /** Those of the bucket, the sweep and the backups. */
 export async function bucketProblems(world: TieredWorld): Promise<ClusterProblem[]> {
   const request = DescribeProblemsRequest.create({});
-  const { problems } = await world.call(ApiService.describeProblems, request, `broker-${world.keeperId}:19100`);
+  const { problems } = await world.call(ApiService.describeProblems, request, `broker-${world.coordinatorId}:19100`);
   return problems.filter(({ kind }) => /^(storage|backup|sweep|scrub|catalog)-/.test(kind));
 }

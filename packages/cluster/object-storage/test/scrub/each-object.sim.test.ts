@@ -2,17 +2,17 @@ import { present } from '@moldau/base';
 import { topicByName } from '@moldau/metadata';
 import { expect, test } from 'vitest';
 import { objectKey } from '../../src/formats/object-key.ts';
-import type { Entry } from '../../src/formats/tree-entry.ts';
-import { RestoreWorld, SWEEP_MS } from '../backups/restore/restore-world.ts';
+import type { TreeEntry } from '../../src/formats/tree-entry.ts';
+import { GARBAGE_COLLECTION_MS, RestoreWorld } from '../backups/restore/restore-world.ts';
 import { EVICTING, numbered } from '../support/tiered-world.ts';
-import { bucketProblems, extentsOf, headOf, keeperOf } from './bucket-damage.ts';
+import { bucketProblems, coordinatorOf, extentsOf, manifestOf } from './bucket-damage.ts';
 
 const SETUP = { level: 17, tuning: { scrubMs: 1e9, mergeMs: 1e9, pageEntries: 2 } };
 const TOPICS = { t: EVICTING, kept: {}, gone: { 'undelete.retention.ms': '600000' } };
 const RECORDS = numbered(12);
 
 /** The same seed makes the same bucket: extents, pages and packs of three topics, two points, spares and the catalog. */
-async function smallBucket(): Promise<{ world: RestoreWorld; extents: Map<string, Entry[]> }> {
+async function smallBucket(): Promise<{ world: RestoreWorld; extents: Map<string, TreeEntry[]> }> {
   const world = await RestoreWorld.empty('each object', SETUP);
   await world.set({ 'backup.enable': 'true', 'backup.interval.ms': '3600000', 'backup.retention.ms': '0' });
   const specs = Object.entries(TOPICS).map(([name, configs]) => ({
@@ -29,13 +29,13 @@ async function smallBucket(): Promise<{ world: RestoreWorld; extents: Map<string
     }
     await world.point();
   }
-  const extents = new Map<string, Entry[]>();
+  const extents = new Map<string, TreeEntry[]>();
   for (const { name } of specs)
-    extents.set(name, await extentsOf(world, headOf(world, topicByName(world.image, name)?.tierId)));
+    extents.set(name, await extentsOf(world, manifestOf(world, topicByName(world.image, name)?.tierId)));
   await world.settle(world.admin.deleteTopics(['gone']));
   await turnTo(world, 't');
   await world.evicted();
-  await world.run(3 * SWEEP_MS);
+  await world.run(3 * GARBAGE_COLLECTION_MS);
   return { world, extents };
 }
 
@@ -45,7 +45,7 @@ async function turnTo(world: RestoreWorld, topic: string): Promise<void> {
 }
 
 /** Expects every record outside the extent. */
-async function expectRecords(world: RestoreWorld, topic: string, lost: Entry | undefined): Promise<void> {
+async function expectRecords(world: RestoreWorld, topic: string, lost: TreeEntry | undefined): Promise<void> {
   await turnTo(world, topic);
   const { base = 0, end = 0 } = lost ?? {};
   const read = async (from: number): Promise<string[]> =>
@@ -85,8 +85,8 @@ test('one object: its loss or damage costs only its own records, and none that a
     }
     await world.point();
     // The restored cluster has pinned the generations before.
-    const generation = keeperOf(world).state.summary.generation + 2;
-    const garbage = objectKey({ store: world.image.storeId, generation, id: 'A'.repeat(22) });
+    const generation = coordinatorOf(world).state.summary.generation + 2;
+    const garbage = objectKey({ folder: world.image.storeId, generation, id: 'A'.repeat(22) });
     world.bucket.objects.set(garbage, new Uint8Array(1));
     await world.until(() => !world.bucket.objects.has(garbage));
     await world.restart(1);

@@ -4,13 +4,13 @@ import { present } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { objectKey } from '../../src/formats/object-key.ts';
 import { numbered, type TieredWorld, tieredWorld } from '../support/tiered-world.ts';
-import { extentsOf, flip, headOf } from './bucket-damage.ts';
+import { extentsOf, flip, manifestOf } from './bucket-damage.ts';
 
 const KEEPING = { 'retention.ms': '-1', 'segment.bytes': '1000' };
 const EVICT = { 'local.retention.bytes': '0' };
 
 async function filled(seed: string, configs: Record<string, string> = KEEPING): Promise<TieredWorld> {
-  const world = await tieredWorld(seed, { configs, tuning: { sweepMs: 60_000 } });
+  const world = await tieredWorld(seed, { configs, tuning: { garbageCollectionMs: 60_000 } });
   await world.write(numbered(22));
   await world.uploaded();
   await world.run(1000);
@@ -42,7 +42,7 @@ test.each([
   ['the disk', 2],
 ])('read-back: a lost root is made again from %s', async (_, leader) => {
   const world = await filled('root');
-  world.bucket.objects.delete(objectKey(present(headOf(world).root, 'a root')));
+  world.bucket.objects.delete(objectKey(present(manifestOf(world).root, 'a root')));
   if (leader !== 1) await world.moveLeader(leader);
   expect(await evictedRecords(world)).toEqual(numbered(22));
 });
@@ -73,7 +73,7 @@ test('read-back: the advice for a lost root spares the records on the disk, and 
   const world = await filled('advice', { ...KEEPING, 'local.retention.bytes': '2000' });
   const { startOffset } = world.led.log;
   expect(startOffset).toBeGreaterThan(0);
-  world.bucket.objects.delete(objectKey(present(headOf(world).root, 'a root')));
+  world.bucket.objects.delete(objectKey(present(manifestOf(world).root, 'a root')));
   await world.moveLeader(2);
   await world.write(numbered(8, 'm'));
   await world.run(2000);

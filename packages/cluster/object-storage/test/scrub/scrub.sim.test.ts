@@ -1,9 +1,9 @@
 import { present, type StorageTuning } from '@moldau/base';
 import { expect, test } from 'vitest';
-import { POINT_NOTES, SCRUB_NOTES } from '../../src/formats/manifest-entries.ts';
+import { POINT_ENTRIES, SCRUB_ENTRIES } from '../../src/formats/manifest-entries.ts';
 import { RECORDS, RestoreWorld } from '../backups/restore/restore-world.ts';
 import { EVICTING, numbered } from '../support/tiered-world.ts';
-import { bucketProblems, extentsOf, flip, headOf, keeperOf, remoteOf } from './bucket-damage.ts';
+import { bucketProblems, coordinatorOf, extentsOf, flip, manifestOf, remoteOf } from './bucket-damage.ts';
 
 const SCRUB_MS = 3000;
 const FAST = { scrubMs: SCRUB_MS, scrubBytesPerSecond: 1e9 };
@@ -26,14 +26,14 @@ async function backedUp(
 }
 
 function damagedTopics(world: RestoreWorld, id: string): string[] | undefined {
-  return keeperOf(world)
-    .state.notesOf(POINT_NOTES)
+  return coordinatorOf(world)
+    .state.entriesOf(POINT_ENTRIES)
     .get(id)
     ?.damaged.map(({ topic }) => topic);
 }
 
 function newestPoint(world: RestoreWorld): string {
-  return present([...keeperOf(world).state.notesOf(POINT_NOTES).keys()].at(-1), 'a point');
+  return present([...coordinatorOf(world).state.entriesOf(POINT_ENTRIES).keys()].at(-1), 'a point');
 }
 
 async function damagedOffsets(world: RestoreWorld): Promise<number | undefined> {
@@ -55,7 +55,7 @@ test.each([16, 17])('scrub: at level %s the disk repairs damage, and only the ol
   const next = await world.point();
   expect([damagedTopics(world, old), damagedTopics(world, next)]).toEqual([level === 17 ? ['t'] : [], []]);
   expect(await world.settle(world.admin.verifyBackup({ pointId: next }))).toMatchObject({ damageCount: 0 });
-  expect(keeperOf(world).state.notesOf(SCRUB_NOTES).size).toBe(level === 17 ? 1 : 0);
+  expect(coordinatorOf(world).state.entriesOf(SCRUB_ENTRIES).size).toBe(level === 17 ? 1 : 0);
 });
 
 test('scrub: damage that no disk can repair is known across a restart, until the object is put back', async () => {
@@ -108,10 +108,14 @@ test('scrub: it reads what only a deleted topic or an old point reaches', async 
 
 test('scrub: it keeps to its rate, and goes on after a restart where it was', async () => {
   // One request a second.
-  const world = await backedUp('slow', {}, { scrubMs: 1000, scrubBytesPerSecond: 256 * 1024, sweepMs: 1e9 });
+  const world = await backedUp(
+    'slow',
+    {},
+    { scrubMs: 1000, scrubBytesPerSecond: 256 * 1024, garbageCollectionMs: 1e9 },
+  );
   await world.write(numbered(100, 'm'));
   await world.uploaded();
-  const progress = () => keeperOf(world).state.notesOf(SCRUB_NOTES).get('');
+  const progress = () => coordinatorOf(world).state.entriesOf(SCRUB_ENTRIES).get('');
   const beforeGets = world.bucket.requests.get;
   await world.run(20_000);
   expect(world.bucket.requests.get - beforeGets).toBeGreaterThan(10);
@@ -130,7 +134,7 @@ test('scrub: pages from before level 17 get their second copies, and so does one
   const world = await backedUp('upgrade', EVICTING, { level: 16 });
   await world.evicted();
   const page = async () => (await world.settle(remoteOf(world).root())).entries.find(({ height }) => height > 0)?.at;
-  expect([await page(), headOf(world).root]).toMatchObject([
+  expect([await page(), manifestOf(world).root]).toMatchObject([
     { copy: undefined },
     { copy: undefined, delta: undefined },
   ]);
@@ -158,7 +162,7 @@ test('scrub: a compacted topic is repaired from the disk, and is compacted and e
   const world = await backedUp('compacted', { 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0.01' });
   const updates = RECORDS.slice(0, 10).map((pair) => pair.replaceAll('v', 'w'));
   await world.write(updates);
-  await world.until(() => headOf(world).compactedEnd === world.led.log.endOffset);
+  await world.until(() => manifestOf(world).compactedEnd === world.led.log.endOffset);
   flip(world, (await extentsOf(world))[1]?.at);
   await world.run(2 * SCRUB_MS);
   await world.configure({ 'local.retention.bytes': '0' });

@@ -6,9 +6,9 @@ import { expect } from 'vitest';
 import { EVICTING, TieredWorld } from './tiered-world.ts';
 
 /** Leads the state of the tiers and no other partition, so that the keeper can fail alone. */
-export const KEEPER = 3;
+export const COORDINATOR = 3;
 /** No sweep or merge adds to the requests of the readers. */
-const TUNING = { sweepMs: 1e9, mergeMs: 1e9 };
+const TUNING = { garbageCollectionMs: 1e9, mergeMs: 1e9 };
 
 interface Fetched {
   readonly error: string | undefined;
@@ -31,7 +31,7 @@ export class EvictedWorld extends TieredWorld {
       { ...EVICTING, 'min.insync.replicas': '1', ...configs },
       range(0, partitions).map(() => [1, 2]),
     );
-    world.controller.createTopic(TIER_STATE_TOPIC, [[KEEPER]], { 'cleanup.policy': 'compact' });
+    world.controller.createTopic(TIER_STATE_TOPIC, [[COORDINATOR]], { 'cleanup.policy': 'compact' });
     await world.configure({ 'remote.storage.enable': 'true' });
     await world.uploaded();
     return world;

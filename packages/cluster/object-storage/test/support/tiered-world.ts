@@ -23,7 +23,14 @@ import {
 import { BatchBuilder, isControl, readBatchRecords, splitBatches } from '@moldau/records';
 import { SimObjectStore, SimRandom } from '@moldau/sim-host';
 
-const TUNING = { roundMs: 400, saveMs: 400, sweepMs: 2000, mergeMs: 2000, extentBytes: 1000, pageEntries: 3 };
+const TUNING = {
+  roundMs: 400,
+  saveMs: 400,
+  garbageCollectionMs: 2000,
+  mergeMs: 2000,
+  extentBytes: 1000,
+  pageEntries: 3,
+};
 /** Disks keep nothing that the bucket has. */
 export const EVICTING = { 'retention.ms': '-1', 'local.retention.bytes': '0', 'segment.bytes': '1000' };
 
@@ -71,7 +78,7 @@ export class TieredWorld extends BrokerWorld {
     return partitionOf(this.controller.image, this.topicId, 0)?.leader ?? -1;
   }
 
-  get keeperId(): number {
+  get coordinatorId(): number {
     return topicByName(this.controller.image, TIER_STATE_TOPIC)?.partitions[0]?.leader ?? -1;
   }
 
@@ -90,7 +97,7 @@ export class TieredWorld extends BrokerWorld {
   }
 
   uploaded(): Promise<void> {
-    return this.until(() => this.led.history.head?.end === this.led.log.endOffset);
+    return this.until(() => this.led.history.manifest?.end === this.led.log.endOffset);
   }
 
   evicted(): Promise<void> {

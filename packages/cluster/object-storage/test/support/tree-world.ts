@@ -18,15 +18,15 @@ import { BlobWriter } from '../../src/formats/blob-writer.ts';
 import { Bucket } from '../../src/formats/bucket.ts';
 import { TIER_LIMITS_DEFAULT, type TierLimits } from '../../src/formats/limits.ts';
 import { objectKey } from '../../src/formats/object-key.ts';
-import { emptyAt, type Head, NEW_HEAD } from '../../src/formats/partition-manifest.ts';
-import type { Entry, RemoteConfig } from '../../src/formats/tree-entry.ts';
+import { emptyAt, NEW_MANIFEST, type PartitionManifest } from '../../src/formats/partition-manifest.ts';
+import type { RemoteConfig, TreeEntry } from '../../src/formats/tree-entry.ts';
 import { BlobCache } from '../../src/reads/blob-cache.ts';
 import { Probe } from '../../src/reads/probe.ts';
 import type { OffsetRange } from '../../src/reads/ranges.ts';
 import { type DamagedRange, RemoteLog } from '../../src/reads/remote-log.ts';
 import { type CompactionStep, compactionEnd, RemoteCompaction } from '../../src/uploads/tree/remote-compaction.ts';
 import { type Repaired, repair } from '../../src/uploads/tree/repair.ts';
-import { performCut, withCut } from '../../src/uploads/tree/truncation.ts';
+import { performTruncation, withTruncation } from '../../src/uploads/tree/truncation.ts';
 import { isRepackDue, upload } from '../../src/uploads/tree/upload.ts';
 
 /** A few batches fill an extent, and a few extents a page. */
@@ -86,7 +86,7 @@ export class TreeWorld {
   readonly bucket: Bucket;
   readonly damages: DamagedRange[] = [];
   cache: BlobCache;
-  head: Head = emptyAt(NEW_HEAD, 0);
+  manifest: PartitionManifest = emptyAt(NEW_MANIFEST, 0);
   config: RemoteConfig = { retentionMs: -1, retentionBytes: -1, compaction: undefined };
   nowMs: number;
   hasCopies = true;
@@ -104,7 +104,7 @@ export class TreeWorld {
   }
 
   get remote(): RemoteLog {
-    return new RemoteLog(this.cache, this.head);
+    return new RemoteLog(this.cache, this.manifest);
   }
 
   /** Empties the cache, as a change of the leader does. */
@@ -144,7 +144,7 @@ export class TreeWorld {
 
   upload({ bytesMax = Infinity, sealsOnly = false } = {}): Promise<void> {
     const { log, config, nowMs: wallMs } = this;
-    const repacks = isRepackDue(this.head, this.cache.limits, wallMs);
+    const repacks = isRepackDue(this.manifest, this.cache.limits, wallMs);
     const job = { log, config, wallMs, repacks, bytesMax, sealsOnly, end: log.highWatermark };
     return this.#commit((out) => upload(this.remote, { ...job, out, onDamage: (each) => this.damages.push(each) }));
   }
@@ -164,9 +164,14 @@ export class TreeWorld {
   }
 
   /** Replaces the head by that of a fork. The log does not follow. */
-  cut(at: Parameters<typeof withCut>[1], onLoss?: (lost: DamagedRange) => void): Promise<void> {
-    this.head = { ...withCut(this.head, at), leaderEpoch: Math.max(this.head.leaderEpoch, this.log.epochs.latest) + 1 };
-    return this.#commit((out) => performCut(this.remote, { out, checksum: pureChecksum, wallMs: this.nowMs, onLoss }));
+  truncation(at: Parameters<typeof withTruncation>[1], onLoss?: (lost: DamagedRange) => void): Promise<void> {
+    this.manifest = {
+      ...withTruncation(this.manifest, at),
+      leaderEpoch: Math.max(this.manifest.leaderEpoch, this.log.epochs.latest) + 1,
+    };
+    return this.#commit((out) =>
+      performTruncation(this.remote, { out, checksum: pureChecksum, wallMs: this.nowMs, onLoss }),
+    );
   }
 
   async repair(suspects: readonly OffsetRange[]): Promise<Repaired | undefined> {
@@ -175,17 +180,17 @@ export class TreeWorld {
     let repaired: Repaired | undefined;
     await this.#commit(async (out) => {
       repaired = await repair(this.remote, { ...job, out, budget: { bytes: Infinity } });
-      return repaired.head;
+      return repaired.manifest;
     });
     return repaired;
   }
 
   evict(): void {
-    this.log.advanceStartOffset(this.head.stableEnd);
+    this.log.advanceStartOffset(this.manifest.stableEnd);
   }
 
   /** Deletes all objects that the head does not reach. */
-  async sweep(): Promise<void> {
+  async collectGarbage(): Promise<void> {
     const garbage = new Set(this.store.objects.keys());
     await this.remote.walk((at) => {
       garbage.delete(objectKey(at));
@@ -193,15 +198,15 @@ export class TreeWorld {
     for (const key of garbage) this.store.objects.delete(key);
   }
 
-  async extents(): Promise<Entry[]> {
-    const entries: Entry[] = [];
+  async extents(): Promise<TreeEntry[]> {
+    const entries: TreeEntry[] = [];
     for await (const entry of this.remote.extents(0)) entries.push(entry);
     return entries;
   }
 
   /** Reads the bucket as a consumer does. */
-  async rows({ from = this.head.start, maxBytes = 150, withAborted = false } = {}): Promise<Row[]> {
-    const end = withAborted ? this.head.stableEnd : this.head.end;
+  async rows({ from = this.manifest.start, maxBytes = 150, withAborted = false } = {}): Promise<Row[]> {
+    const end = withAborted ? this.manifest.stableEnd : this.manifest.end;
     const rows: Row[] = [];
     for (let next = from; next < end; ) {
       const read = await this.remote.read(next, { maxBytes, end, minOneBatch: true, withAborted });
@@ -227,17 +232,17 @@ export class TreeWorld {
     return rows.filter(({ offset }) => offset >= from);
   }
 
-  async #commit(change: (out: BlobWriter) => Promise<Head>): Promise<void> {
+  async #commit(change: (out: BlobWriter) => Promise<PartitionManifest>): Promise<void> {
     const terms = {
-      store: 'store',
+      folder: 'store',
       generation: 1,
       secretId: storageSecret(this.ports.crypto, 'secret').id,
       hasCopies: this.hasCopies,
     };
     const out = new BlobWriter(this.ports, this.bucket, terms, this.cache.limits);
-    const head = await change(out);
+    const manifest = await change(out);
     await out.finish();
-    this.head = head;
+    this.manifest = manifest;
   }
 
   #replicate(result: { readonly kind: string }): void {

@@ -5,21 +5,24 @@ const COMPACTED = { 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0
 const EVICTING = { ...COMPACTED, 'local.retention.bytes': '0' };
 
 function compacted(world: TieredWorld): Promise<void> {
-  return world.until(() => world.led.history.head?.cleanableEnd === world.led.log.endOffset);
+  return world.until(() => world.led.history.manifest?.cleanableEnd === world.led.log.endOffset);
 }
 
 test('tiered compaction: it outlives several sweeps while uploads go on, and leaves the last values', async () => {
-  const world = await tieredWorld('long', { configs: EVICTING, tuning: { roundBytes: 1000, sweepMs: 500 } });
+  const world = await tieredWorld('long', {
+    configs: EVICTING,
+    tuning: { roundBytes: 1000, garbageCollectionMs: 500 },
+  });
   const all = numbered(100);
   await world.write(all);
   await compacted(world);
   const changed = all.filter((_, index) => index % 5 === 0).map((pair) => `${pair.slice(0, 5)}new`);
   await world.write(changed);
-  await world.until(() => (world.led.history.head?.bytes ?? 0) > 20_000);
-  await world.until(() => (world.led.history.head?.bytes ?? 0) < 21_000);
+  await world.until(() => (world.led.history.manifest?.bytes ?? 0) > 20_000);
+  await world.until(() => (world.led.history.manifest?.bytes ?? 0) < 21_000);
   await world.write(['z=1']);
   await world.uploaded();
-  expect(world.led.history.head?.cleanableEnd).toBe(100);
+  expect(world.led.history.manifest?.cleanableEnd).toBe(100);
   await compacted(world);
   await world.evicted();
   await world.run(2000);
@@ -31,7 +34,7 @@ test('tiered compaction: without local retention the bucket is compacted, and th
   const world = await tieredWorld('resident', { configs: COMPACTED });
   await world.write([...numbered(10), ...numbered(10)]);
   await compacted(world);
-  expect(world.led.history.head).toMatchObject({ bytes: 2000, safeEnd: 0 });
+  expect(world.led.history.manifest).toMatchObject({ bytes: 2000, safeEnd: 0 });
 });
 
 test('tiered compaction: a new leader begins the first copy again, and nothing is evicted before it is compacted', async () => {
@@ -39,13 +42,13 @@ test('tiered compaction: a new leader begins the first copy again, and nothing i
   await world.begin(COMPACTED);
   await world.write(['a=1', ...numbered(60), 'a']);
   await world.configure({ 'local.retention.bytes': '0', 'remote.storage.enable': 'true' });
-  await world.until(() => (world.led.history.head?.end ?? 0) > 0);
+  await world.until(() => (world.led.history.manifest?.end ?? 0) > 0);
   world.bucket.inject({ kind: 'denied', keyPart: 'objects' });
   await world.run(1500);
   await world.moveLeader(2);
-  await world.until(() => world.led.history.head?.end === 0);
+  await world.until(() => world.led.history.manifest?.end === 0);
   world.bucket.heal();
   await world.until(() => world.led.log.startOffset > 0);
-  expect(world.led.history.head?.cleanableEnd).toBe(62);
+  expect(world.led.history.manifest?.cleanableEnd).toBe(62);
   expect(await world.read()).toEqual([...numbered(60), 'a']);
 });

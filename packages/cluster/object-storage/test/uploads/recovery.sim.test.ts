@@ -118,7 +118,7 @@ test('adoption: a leader that has lost records unnoticed uploads nothing, until 
   await world.write(numbered(9, 'x'));
   await world.run(5000);
   expect(await world.problems()).toMatchObject([{ kind: 'storage-mismatch' }]);
-  expect(world.led.history.head).toMatchObject({ end: 6, safeEnd: 0 });
+  expect(world.led.history.manifest).toMatchObject({ end: 6, safeEnd: 0 });
   expect(await world.read()).toEqual(numbered(9, 'x'));
   await world.beginAdoption();
   await world.served();

@@ -94,7 +94,7 @@ test.each([
   await world.run(2000);
   world.bucket.inject({ kind: 'unavailable' });
   for (const id of [1, 2, 3]) await world.restart(id);
-  await world.until(() => world.led.history.head !== undefined);
+  await world.until(() => world.led.history.manifest !== undefined);
   const offsets: number[] = [];
   for (const timestampMs of [1020, 1027, 2000, -3, -2, -1]) offsets.push(await offsetAt(world, timestampMs));
   expect(offsets).toEqual([20, 27, -1, 34, start, 35]);

@@ -57,7 +57,7 @@ test('uploads: nothing is evicted before a catalog has the head, or while copyin
   world.bucket.heal();
   await world.write(numbered(5));
   await world.run(3000);
-  expect(world.led.history.head).toMatchObject({ end: 10, safeEnd: 0 });
+  expect(world.led.history.manifest).toMatchObject({ end: 10, safeEnd: 0 });
   await world.configure({ 'remote.log.copy.disable': 'false', 'local.retention.bytes': '0' });
   await world.evicted();
   expect(await world.read()).toHaveLength(15);
@@ -65,7 +65,7 @@ test('uploads: nothing is evicted before a catalog has the head, or while copyin
 
 test('uploads: a broker that has another bucket under the same name puts nothing into it', async () => {
   const world = await tieredWorld('private disk');
-  const id = world.keeperId === 2 ? 3 : 2;
+  const id = world.coordinatorId === 2 ? 3 : 2;
   const other = new SimObjectStore(world.scheduler, new SimRandom(1));
   const { storageOf } = world;
   world.storageOf = (ports) => ({ ...present(storageOf(ports, id), 'storage'), store: other.connect(ports.timers) });
@@ -109,10 +109,10 @@ test('uploads: enough waiting bytes start a round early, which takes only full e
   await world.run(1000);
   await world.write(numbered(14));
   await world.run(2000);
-  expect(world.led.history.head?.end).toBe(0);
+  expect(world.led.history.manifest?.end).toBe(0);
   await world.write(numbered(3));
   await world.run(2000);
-  expect(world.led.history.head?.end).toBe(15);
+  expect(world.led.history.manifest?.end).toBe(15);
 });
 
 test('uploads: a slow bucket is a problem of the topic, and objects that sweeps have passed are put again', async () => {
@@ -158,10 +158,10 @@ test('retention: bytes on both disk and bucket count once, whatever failed and w
   await world.uploaded();
   await world.moveLeader(2);
   await world.run(2000);
-  expect(world.led.history.head).toMatchObject({ start: 0, bytes: 6000 });
+  expect(world.led.history.manifest).toMatchObject({ start: 0, bytes: 6000 });
   await world.write(numbered(10));
   await world.run(2000);
-  expect(world.led.history.head).toMatchObject({ start: 10, bytes: 6000 });
+  expect(world.led.history.manifest).toMatchObject({ start: 10, bytes: 6000 });
   expect([1, 2, 3].map((id) => world.replica(id, world.topicId)?.startOffset)).toEqual([10, 10, 10]);
 });
 
@@ -184,7 +184,7 @@ test('retention: records from the year 2100 are evicted and expire, and so do th
 test.each([7, 13])(
   'DeleteRecords: below %i, it passes a round that waits for the bucket, and lasts',
   async (offset) => {
-    const world = await tieredWorld('delete', { tuning: { sweepMs: 60_000 } });
+    const world = await tieredWorld('delete', { tuning: { garbageCollectionMs: 60_000 } });
     await world.write(numbered(10));
     await world.evicted();
     world.bucket.inject({ kind: 'slow', operation: 'put', keyPart: 'objects', delayMs: 3000 });
@@ -192,7 +192,7 @@ test.each([7, 13])(
     await world.run(600);
     world.bucket.heal();
     expect(await world.deleteBelow(offset)).toMatchObject({ errorCode: 0, logStartOffset: offset });
-    expect(world.led.history.head?.end).toBeLessThan(20);
+    expect(world.led.history.manifest?.end).toBeLessThan(20);
     await world.evicted();
     await world.moveLeader(2);
     await world.uploaded();
@@ -227,7 +227,7 @@ test('damage: lost objects are reported with their offsets, and DeleteRecords le
 });
 
 test('damage: one bad download is none', async () => {
-  const world = await tieredWorld('bad get', { tuning: { sweepMs: 60_000 } });
+  const world = await tieredWorld('bad get', { tuning: { garbageCollectionMs: 60_000 } });
   await world.write(numbered(10));
   await world.evicted();
   world.bucket.inject({ kind: 'missing', operation: 'get', keyPart: 'objects', count: 1 });

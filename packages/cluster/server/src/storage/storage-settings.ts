@@ -44,7 +44,7 @@ export function storageConfig(settings: Settings): StorageConfig | undefined {
       roundMs,
       saveMs: roundMs,
       cacheBytes: settings.integer('remote.log.storage.cache.bytes'),
-      sweepMs: settings.integer('remote.log.storage.sweep.interval.ms'),
+      garbageCollectionMs: settings.integer('remote.log.storage.sweep.interval.ms'),
       scrubMs: settings.integer('remote.log.storage.scrub.interval.ms'),
       scrubBytesPerSecond: settings.integer('remote.log.storage.scrub.max.bytes.per.second'),
     },

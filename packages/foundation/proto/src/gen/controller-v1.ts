@@ -1825,21 +1825,21 @@ export interface ConfirmKeeperRequest {
   /** Of `__tier_state`. */
   readonly leaderEpoch: number;
   /** Becomes the saved catalog if that is still `previous`. Empty: nothing changes. */
-  readonly catalog: string;
+  readonly clusterManifest: string;
   readonly previous: string;
 }
 export const ConfirmKeeperRequest: MessageCodec<ConfirmKeeperRequest> = messageCodec<ConfirmKeeperRequest>({
-  empty: () => ({ storeId: '', leaderEpoch: 0, catalog: '', previous: '' }),
+  empty: () => ({ storeId: '', leaderEpoch: 0, clusterManifest: '', previous: '' }),
   write(w, m) {
     if (m.storeId !== '') w.uint32(10).string(m.storeId);
     if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
-    if (m.catalog !== '') w.uint32(26).string(m.catalog);
+    if (m.clusterManifest !== '') w.uint32(26).string(m.clusterManifest);
     if (m.previous !== '') w.uint32(34).string(m.previous);
   },
   read(r, end) {
     let storeId: string = '';
     let leaderEpoch: number = 0;
-    let catalog: string = '';
+    let clusterManifest: string = '';
     let previous: string = '';
     while (r.pos < end) {
       const tag = r.uint32();
@@ -1851,7 +1851,7 @@ export const ConfirmKeeperRequest: MessageCodec<ConfirmKeeperRequest> = messageC
           leaderEpoch = r.int32();
           break;
         case 26:
-          catalog = r.string();
+          clusterManifest = r.string();
           break;
         case 34:
           previous = r.string();
@@ -1860,24 +1860,24 @@ export const ConfirmKeeperRequest: MessageCodec<ConfirmKeeperRequest> = messageC
           r.skipType(tag & 7);
       }
     }
-    return { storeId, leaderEpoch, catalog, previous };
+    return { storeId, leaderEpoch, clusterManifest, previous };
   },
 });
 
 export interface ConfirmKeeperResponse {
   readonly metadataOffset: number;
   /** The saved catalog after this request. */
-  readonly catalog: string;
+  readonly clusterManifest: string;
 }
 export const ConfirmKeeperResponse: MessageCodec<ConfirmKeeperResponse> = messageCodec<ConfirmKeeperResponse>({
-  empty: () => ({ metadataOffset: 0, catalog: '' }),
+  empty: () => ({ metadataOffset: 0, clusterManifest: '' }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
-    if (m.catalog !== '') w.uint32(18).string(m.catalog);
+    if (m.clusterManifest !== '') w.uint32(18).string(m.clusterManifest);
   },
   read(r, end) {
     let metadataOffset: number = 0;
-    let catalog: string = '';
+    let clusterManifest: string = '';
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1885,13 +1885,13 @@ export const ConfirmKeeperResponse: MessageCodec<ConfirmKeeperResponse> = messag
           metadataOffset = int64Read(r);
           break;
         case 18:
-          catalog = r.string();
+          clusterManifest = r.string();
           break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { metadataOffset, catalog };
+    return { metadataOffset, clusterManifest };
   },
 });
 
@@ -1913,10 +1913,10 @@ export const OpenStoreRequest: MessageCodec<OpenStoreRequest> = messageCodec<Ope
   },
 });
 
-export interface KeeperChangeResponse {
+export interface StorageChangeResponse {
   readonly metadataOffset: number;
 }
-export const KeeperChangeResponse: MessageCodec<KeeperChangeResponse> = messageCodec<KeeperChangeResponse>({
+export const StorageChangeResponse: MessageCodec<StorageChangeResponse> = messageCodec<StorageChangeResponse>({
   empty: () => ({ metadataOffset: 0 }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
@@ -1938,23 +1938,23 @@ export const KeeperChangeResponse: MessageCodec<KeeperChangeResponse> = messageC
 });
 
 /** What must still be current when the controller decides. */
-export interface KeeperFence {
+export interface StorageCoordinatorFence {
   readonly storeId: string;
   /** Of `__tier_state`. */
   readonly leaderEpoch: number;
-  readonly catalog: string;
+  readonly clusterManifest: string;
 }
-export const KeeperFence: MessageCodec<KeeperFence> = messageCodec<KeeperFence>({
-  empty: () => ({ storeId: '', leaderEpoch: 0, catalog: '' }),
+export const StorageCoordinatorFence: MessageCodec<StorageCoordinatorFence> = messageCodec<StorageCoordinatorFence>({
+  empty: () => ({ storeId: '', leaderEpoch: 0, clusterManifest: '' }),
   write(w, m) {
     if (m.storeId !== '') w.uint32(10).string(m.storeId);
     if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
-    if (m.catalog !== '') w.uint32(26).string(m.catalog);
+    if (m.clusterManifest !== '') w.uint32(26).string(m.clusterManifest);
   },
   read(r, end) {
     let storeId: string = '';
     let leaderEpoch: number = 0;
-    let catalog: string = '';
+    let clusterManifest: string = '';
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1965,40 +1965,40 @@ export const KeeperFence: MessageCodec<KeeperFence> = messageCodec<KeeperFence>(
           leaderEpoch = r.int32();
           break;
         case 26:
-          catalog = r.string();
+          clusterManifest = r.string();
           break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { storeId, leaderEpoch, catalog };
+    return { storeId, leaderEpoch, clusterManifest };
   },
 });
 
 export interface CreateFromHeadsRequest {
-  readonly fence: KeeperFence | undefined;
-  readonly topics: readonly TopicFromHeads[];
+  readonly fence: StorageCoordinatorFence | undefined;
+  readonly topics: readonly TopicFromManifests[];
   readonly isOfRestore: boolean;
 }
 export const CreateFromHeadsRequest: MessageCodec<CreateFromHeadsRequest> = messageCodec<CreateFromHeadsRequest>({
   empty: () => ({ fence: undefined, topics: [], isOfRestore: false }),
   write(w, m) {
-    if (m.fence !== undefined) writeNested(w, 10, KeeperFence, m.fence);
-    for (const item of m.topics) writeNested(w, 18, TopicFromHeads, item);
+    if (m.fence !== undefined) writeNested(w, 10, StorageCoordinatorFence, m.fence);
+    for (const item of m.topics) writeNested(w, 18, TopicFromManifests, item);
     if (m.isOfRestore !== false) w.uint32(24).bool(m.isOfRestore);
   },
   read(r, end) {
-    let fence: KeeperFence | undefined = undefined;
-    const topics: TopicFromHeads[] = [];
+    let fence: StorageCoordinatorFence | undefined = undefined;
+    const topics: TopicFromManifests[] = [];
     let isOfRestore: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
-          fence = readNested(r, KeeperFence);
+          fence = readNested(r, StorageCoordinatorFence);
           break;
         case 18:
-          topics.push(readNested(r, TopicFromHeads));
+          topics.push(readNested(r, TopicFromManifests));
           break;
         case 24:
           isOfRestore = r.bool();
@@ -2011,7 +2011,7 @@ export const CreateFromHeadsRequest: MessageCodec<CreateFromHeadsRequest> = mess
   },
 });
 
-export interface TopicFromHeads {
+export interface TopicFromManifests {
   readonly name: string;
   readonly topicId: string;
   /** Of the heads, which the saved catalog has. Empty for a topic that starts without records. */
@@ -2023,7 +2023,7 @@ export interface TopicFromHeads {
   /** The first one of each partition with a head. */
   readonly leaderEpochs: readonly number[];
 }
-export const TopicFromHeads: MessageCodec<TopicFromHeads> = messageCodec<TopicFromHeads>({
+export const TopicFromManifests: MessageCodec<TopicFromManifests> = messageCodec<TopicFromManifests>({
   empty: () => ({ name: '', topicId: '', tierId: '', partitions: 0, replicationFactor: 0, configs: new Map(), leaderEpochs: [] }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
@@ -2082,7 +2082,7 @@ export const TopicFromHeads: MessageCodec<TopicFromHeads> = messageCodec<TopicFr
 });
 
 export interface BeginRestoreRequest {
-  readonly fence: KeeperFence | undefined;
+  readonly fence: StorageCoordinatorFence | undefined;
   /** Empty: the request is only checked. */
   readonly restoreId: string;
   /** Of the cluster. */
@@ -2092,13 +2092,13 @@ export interface BeginRestoreRequest {
 export const BeginRestoreRequest: MessageCodec<BeginRestoreRequest> = messageCodec<BeginRestoreRequest>({
   empty: () => ({ fence: undefined, restoreId: '', configs: new Map(), nextProducerId: 0 }),
   write(w, m) {
-    if (m.fence !== undefined) writeNested(w, 10, KeeperFence, m.fence);
+    if (m.fence !== undefined) writeNested(w, 10, StorageCoordinatorFence, m.fence);
     if (m.restoreId !== '') w.uint32(18).string(m.restoreId);
     for (const [key, value] of m.configs) w.uint32(26).fork().uint32(10).string(key).uint32(18).string(value).ldelim();
     if (m.nextProducerId !== 0) int64Write(w.uint32(32), m.nextProducerId);
   },
   read(r, end) {
-    let fence: KeeperFence | undefined = undefined;
+    let fence: StorageCoordinatorFence | undefined = undefined;
     let restoreId: string = '';
     const configs: Map<string, string> = new Map();
     let nextProducerId: number = 0;
@@ -2106,7 +2106,7 @@ export const BeginRestoreRequest: MessageCodec<BeginRestoreRequest> = messageCod
       const tag = r.uint32();
       switch (tag) {
         case 10:
-          fence = readNested(r, KeeperFence);
+          fence = readNested(r, StorageCoordinatorFence);
           break;
         case 18:
           restoreId = r.string();
@@ -2127,7 +2127,7 @@ export const BeginRestoreRequest: MessageCodec<BeginRestoreRequest> = messageCod
 
 export interface ContinueRestoreRequest {
   /** Its catalog does not matter. */
-  readonly fence: KeeperFence | undefined;
+  readonly fence: StorageCoordinatorFence | undefined;
   /** ACLs, credentials, quotas and configs of groups. */
   readonly records: readonly MetadataRecord[];
   readonly isLast: boolean;
@@ -2135,19 +2135,19 @@ export interface ContinueRestoreRequest {
 export const ContinueRestoreRequest: MessageCodec<ContinueRestoreRequest> = messageCodec<ContinueRestoreRequest>({
   empty: () => ({ fence: undefined, records: [], isLast: false }),
   write(w, m) {
-    if (m.fence !== undefined) writeNested(w, 10, KeeperFence, m.fence);
+    if (m.fence !== undefined) writeNested(w, 10, StorageCoordinatorFence, m.fence);
     for (const item of m.records) writeNested(w, 18, MetadataRecord, item);
     if (m.isLast !== false) w.uint32(24).bool(m.isLast);
   },
   read(r, end) {
-    let fence: KeeperFence | undefined = undefined;
+    let fence: StorageCoordinatorFence | undefined = undefined;
     const records: MetadataRecord[] = [];
     let isLast: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
-          fence = readNested(r, KeeperFence);
+          fence = readNested(r, StorageCoordinatorFence);
           break;
         case 18:
           records.push(readNested(r, MetadataRecord));
@@ -4010,11 +4010,11 @@ export const ControllerService: {
   /** Confirms that the sender still leads `__tier_state`, and may record its new catalog. */
   readonly confirmKeeper: UnaryMethod<ConfirmKeeperRequest, ConfirmKeeperResponse>;
   /** Draws a store id, unless the cluster has one. */
-  readonly openStore: UnaryMethod<OpenStoreRequest, KeeperChangeResponse>;
+  readonly openStore: UnaryMethod<OpenStoreRequest, StorageChangeResponse>;
   /** The keeper sends these three. Each takes effect whole or not at all, and may be repeated. */
-  readonly createFromHeads: UnaryMethod<CreateFromHeadsRequest, KeeperChangeResponse>;
-  readonly beginRestore: UnaryMethod<BeginRestoreRequest, KeeperChangeResponse>;
-  readonly continueRestore: UnaryMethod<ContinueRestoreRequest, KeeperChangeResponse>;
+  readonly createFromHeads: UnaryMethod<CreateFromHeadsRequest, StorageChangeResponse>;
+  readonly beginRestore: UnaryMethod<BeginRestoreRequest, StorageChangeResponse>;
+  readonly continueRestore: UnaryMethod<ContinueRestoreRequest, StorageChangeResponse>;
   /** Answered by any quorum node. */
   readonly describeQuorum: UnaryMethod<DescribeQuorumRequest, DescribeQuorumResponse>;
   readonly addVoter: UnaryMethod<AddVoterRequest, AddVoterResponse>;
@@ -4048,10 +4048,10 @@ export const ControllerService: {
   renewLeaders: { kind: 'unary', path: '/moldau.controller.v1.Controller/RenewLeaders', request: RenewLeadersRequest, response: AdoptionResponse },
   resetStore: { kind: 'unary', path: '/moldau.controller.v1.Controller/ResetStore', request: ResetStoreRequest, response: ResetStoreResponse },
   confirmKeeper: { kind: 'unary', path: '/moldau.controller.v1.Controller/ConfirmKeeper', request: ConfirmKeeperRequest, response: ConfirmKeeperResponse },
-  openStore: { kind: 'unary', path: '/moldau.controller.v1.Controller/OpenStore', request: OpenStoreRequest, response: KeeperChangeResponse },
-  createFromHeads: { kind: 'unary', path: '/moldau.controller.v1.Controller/CreateFromHeads', request: CreateFromHeadsRequest, response: KeeperChangeResponse },
-  beginRestore: { kind: 'unary', path: '/moldau.controller.v1.Controller/BeginRestore', request: BeginRestoreRequest, response: KeeperChangeResponse },
-  continueRestore: { kind: 'unary', path: '/moldau.controller.v1.Controller/ContinueRestore', request: ContinueRestoreRequest, response: KeeperChangeResponse },
+  openStore: { kind: 'unary', path: '/moldau.controller.v1.Controller/OpenStore', request: OpenStoreRequest, response: StorageChangeResponse },
+  createFromHeads: { kind: 'unary', path: '/moldau.controller.v1.Controller/CreateFromHeads', request: CreateFromHeadsRequest, response: StorageChangeResponse },
+  beginRestore: { kind: 'unary', path: '/moldau.controller.v1.Controller/BeginRestore', request: BeginRestoreRequest, response: StorageChangeResponse },
+  continueRestore: { kind: 'unary', path: '/moldau.controller.v1.Controller/ContinueRestore', request: ContinueRestoreRequest, response: StorageChangeResponse },
   describeQuorum: { kind: 'unary', path: '/moldau.controller.v1.Controller/DescribeQuorum', request: DescribeQuorumRequest, response: DescribeQuorumResponse },
   addVoter: { kind: 'unary', path: '/moldau.controller.v1.Controller/AddVoter', request: AddVoterRequest, response: AddVoterResponse },
   removeVoter: { kind: 'unary', path: '/moldau.controller.v1.Controller/RemoveVoter', request: RemoveVoterRequest, response: RemoveVoterResponse },

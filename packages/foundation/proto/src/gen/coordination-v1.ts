@@ -147,12 +147,12 @@ export const DiskPlace: MessageCodec<DiskPlace> = messageCodec<DiskPlace>({
 });
 
 /** The keeper's note of where the disks were. From level 17 of metadata.version on. */
-export interface PlacesNote {
+export interface PlacesEntry {
   readonly places: readonly DiskPlace[];
   /** If the bucket is a directory, the time of its creation; or empty. */
   readonly bucketCreated: string;
 }
-export const PlacesNote: MessageCodec<PlacesNote> = messageCodec<PlacesNote>({
+export const PlacesEntry: MessageCodec<PlacesEntry> = messageCodec<PlacesEntry>({
   empty: () => ({ places: [], bucketCreated: '' }),
   write(w, m) {
     for (const item of m.places) writeNested(w, 10, DiskPlace, item);

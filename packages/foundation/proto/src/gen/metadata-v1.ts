@@ -747,23 +747,23 @@ export const TopicRecord: MessageCodec<TopicRecord> = messageCodec<TopicRecord>(
 export interface StoreRecord {
   readonly storeId: string;
   /** Name of the last saved catalog; empty before the first. */
-  readonly catalog: string;
+  readonly clusterManifest: string;
   /** Names the keeper's note of the restore; empty unless one has begun. From level 16 of metadata.version on. */
   readonly restoreId: string;
   /** The restore has not created all topics yet. */
   readonly isRestoring: boolean;
 }
 export const StoreRecord: MessageCodec<StoreRecord> = messageCodec<StoreRecord>({
-  empty: () => ({ storeId: '', catalog: '', restoreId: '', isRestoring: false }),
+  empty: () => ({ storeId: '', clusterManifest: '', restoreId: '', isRestoring: false }),
   write(w, m) {
     if (m.storeId !== '') w.uint32(10).string(m.storeId);
-    if (m.catalog !== '') w.uint32(18).string(m.catalog);
+    if (m.clusterManifest !== '') w.uint32(18).string(m.clusterManifest);
     if (m.restoreId !== '') w.uint32(26).string(m.restoreId);
     if (m.isRestoring !== false) w.uint32(32).bool(m.isRestoring);
   },
   read(r, end) {
     let storeId: string = '';
-    let catalog: string = '';
+    let clusterManifest: string = '';
     let restoreId: string = '';
     let isRestoring: boolean = false;
     while (r.pos < end) {
@@ -773,7 +773,7 @@ export const StoreRecord: MessageCodec<StoreRecord> = messageCodec<StoreRecord>(
           storeId = r.string();
           break;
         case 18:
-          catalog = r.string();
+          clusterManifest = r.string();
           break;
         case 26:
           restoreId = r.string();
@@ -785,7 +785,7 @@ export const StoreRecord: MessageCodec<StoreRecord> = messageCodec<StoreRecord>(
           r.skipType(tag & 7);
       }
     }
-    return { storeId, catalog, restoreId, isRestoring };
+    return { storeId, clusterManifest, restoreId, isRestoring };
   },
 });
 
@@ -868,10 +868,10 @@ export interface PartitionRecord {
    */
   readonly removingReplicas: readonly number[];
   /** The leader must make its log agree with the bucket before it serves. From level 15 of metadata.version on. */
-  readonly isAdopting: boolean;
+  readonly isRecoveringFromBucket: boolean;
 }
 export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<PartitionRecord>({
-  empty: () => ({ topicId: '', partition: 0, replicas: [], isr: [], elr: [], leader: 0, leaderEpoch: 0, partitionEpoch: 0, addingReplicas: [], removingReplicas: [], isAdopting: false }),
+  empty: () => ({ topicId: '', partition: 0, replicas: [], isr: [], elr: [], leader: 0, leaderEpoch: 0, partitionEpoch: 0, addingReplicas: [], removingReplicas: [], isRecoveringFromBucket: false }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -899,7 +899,7 @@ export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<Parti
       for (const item of m.removingReplicas) w.int32(item);
       w.ldelim();
     }
-    if (m.isAdopting !== false) w.uint32(88).bool(m.isAdopting);
+    if (m.isRecoveringFromBucket !== false) w.uint32(88).bool(m.isRecoveringFromBucket);
   },
   read(r, end) {
     let topicId: string = '';
@@ -912,7 +912,7 @@ export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<Parti
     let partitionEpoch: number = 0;
     const addingReplicas: number[] = [];
     const removingReplicas: number[] = [];
-    let isAdopting: boolean = false;
+    let isRecoveringFromBucket: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -959,13 +959,13 @@ export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<Parti
           for (const until = lengthDelimitedEnd(r); r.pos < until; ) removingReplicas.push(r.int32());
           break;
         case 88:
-          isAdopting = r.bool();
+          isRecoveringFromBucket = r.bool();
           break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, replicas, isr, elr, leader, leaderEpoch, partitionEpoch, addingReplicas, removingReplicas, isAdopting };
+    return { topicId, partition, replicas, isr, elr, leader, leaderEpoch, partitionEpoch, addingReplicas, removingReplicas, isRecoveringFromBucket };
   },
 });
 
@@ -1028,10 +1028,10 @@ export interface PartitionChangeRecord {
   readonly moved: ReplicaDirectory | undefined;
   readonly addingReplicas: BrokerList | undefined;
   readonly removingReplicas: BrokerList | undefined;
-  readonly isAdopting: boolean | undefined;
+  readonly isRecoveringFromBucket: boolean | undefined;
 }
 export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messageCodec<PartitionChangeRecord>({
-  empty: () => ({ topicId: '', partition: 0, isr: undefined, elr: undefined, leader: undefined, replicas: undefined, bumpLeaderEpoch: false, moved: undefined, addingReplicas: undefined, removingReplicas: undefined, isAdopting: undefined }),
+  empty: () => ({ topicId: '', partition: 0, isr: undefined, elr: undefined, leader: undefined, replicas: undefined, bumpLeaderEpoch: false, moved: undefined, addingReplicas: undefined, removingReplicas: undefined, isRecoveringFromBucket: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -1043,7 +1043,7 @@ export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messag
     if (m.moved !== undefined) writeNested(w, 66, ReplicaDirectory, m.moved);
     if (m.addingReplicas !== undefined) writeNested(w, 74, BrokerList, m.addingReplicas);
     if (m.removingReplicas !== undefined) writeNested(w, 82, BrokerList, m.removingReplicas);
-    if (m.isAdopting !== undefined) w.uint32(88).bool(m.isAdopting);
+    if (m.isRecoveringFromBucket !== undefined) w.uint32(88).bool(m.isRecoveringFromBucket);
   },
   read(r, end) {
     let topicId: string = '';
@@ -1056,7 +1056,7 @@ export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messag
     let moved: ReplicaDirectory | undefined = undefined;
     let addingReplicas: BrokerList | undefined = undefined;
     let removingReplicas: BrokerList | undefined = undefined;
-    let isAdopting: boolean | undefined = undefined;
+    let isRecoveringFromBucket: boolean | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1091,13 +1091,13 @@ export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messag
           removingReplicas = readNested(r, BrokerList);
           break;
         case 88:
-          isAdopting = r.bool();
+          isRecoveringFromBucket = r.bool();
           break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, isr, elr, leader, replicas, bumpLeaderEpoch, moved, addingReplicas, removingReplicas, isAdopting };
+    return { topicId, partition, isr, elr, leader, replicas, bumpLeaderEpoch, moved, addingReplicas, removingReplicas, isRecoveringFromBucket };
   },
 });
 

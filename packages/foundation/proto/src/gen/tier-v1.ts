@@ -10,8 +10,8 @@ import { Acl } from './metadata-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
-export type HeadError = 'unspecified' | 'unknown-tier' | 'fenced' | 'stale-version' | 'old-generation';
-export const headErrorCodec: EnumCodec<HeadError> = enumCodec([[0, 'unspecified'], [1, 'unknown-tier'], [2, 'fenced'], [3, 'stale-version'], [4, 'old-generation']]);
+export type ManifestError = 'unspecified' | 'unknown-tier' | 'fenced' | 'stale-version' | 'old-generation';
+export const manifestErrorCodec: EnumCodec<ManifestError> = enumCodec([[0, 'unspecified'], [1, 'unknown-tier'], [2, 'fenced'], [3, 'stale-version'], [4, 'old-generation']]);
 
 export type PointStep = 'unspecified' | 'prepare' | 'hold' | 'mark' | 'release' | 'collect' | 'end';
 export const pointStepCodec: EnumCodec<PointStep> = enumCodec([[0, 'unspecified'], [1, 'prepare'], [2, 'hold'], [3, 'mark'], [4, 'release'], [5, 'collect'], [6, 'end']]);
@@ -117,12 +117,12 @@ export const PointSource: MessageCodec<PointSource> = messageCodec<PointSource>(
   },
 });
 
-export interface KeeperDeleteRequest {
+export interface TierDeleteRequest {
   readonly metadataOffset: number;
   readonly names: readonly string[];
   readonly topicIds: readonly string[];
 }
-export const KeeperDeleteRequest: MessageCodec<KeeperDeleteRequest> = messageCodec<KeeperDeleteRequest>({
+export const TierDeleteRequest: MessageCodec<TierDeleteRequest> = messageCodec<TierDeleteRequest>({
   empty: () => ({ metadataOffset: 0, names: [], topicIds: [] }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
@@ -750,10 +750,10 @@ export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptSha
 });
 
 /** A note of the keeper, under `TOPIC_ID/INDEX`. The parts of a deleted topic add up to its `GroupPositions`. */
-export interface PositionsNote {
+export interface PositionsEntry {
   readonly part: Uint8Array;
 }
-export const PositionsNote: MessageCodec<PositionsNote> = messageCodec<PositionsNote>({
+export const PositionsEntry: MessageCodec<PositionsEntry> = messageCodec<PositionsEntry>({
   empty: () => ({ part: NO_BYTES }),
   write(w, m) {
     if (m.part.length > 0) w.uint32(10).bytes(m.part);
@@ -857,7 +857,7 @@ export const TopicTemplate: MessageCodec<TopicTemplate> = messageCodec<TopicTemp
 });
 
 /** A note of the keeper, under the topic's id. It is written before the deletion, so the topic may still exist. */
-export interface DeletedNote {
+export interface DeletedTopicEntry {
   readonly tierId: string;
   readonly template: TopicTemplate | undefined;
   readonly deletedMs: number;
@@ -866,10 +866,10 @@ export interface DeletedNote {
   readonly expiresAgeMs: number;
   /** Absent if an older version has deleted the topic, or if they were too many. */
   readonly acls: TopicAcls | undefined;
-  /** The number of its `PositionsNote`s. Absent below level 17 of `metadata.version`. */
+  /** The number of its `PositionsEntry`s. Absent below level 17 of `metadata.version`. */
   readonly positionsParts: number | undefined;
 }
-export const DeletedNote: MessageCodec<DeletedNote> = messageCodec<DeletedNote>({
+export const DeletedTopicEntry: MessageCodec<DeletedTopicEntry> = messageCodec<DeletedTopicEntry>({
   empty: () => ({ tierId: '', template: undefined, deletedMs: 0, expiresMs: 0, expiresAgeMs: 0, acls: undefined, positionsParts: undefined }),
   write(w, m) {
     if (m.tierId !== '') w.uint32(10).string(m.tierId);
@@ -920,20 +920,20 @@ export const DeletedNote: MessageCodec<DeletedNote> = messageCodec<DeletedNote>(
   },
 });
 
-export interface HeadsRequest {
+export interface ManifestsRequest {
   /** Of the sender. The keeper waits a moment for its own metadata to reach it. */
   readonly metadataOffset: number;
-  readonly items: readonly HeadItem[];
+  readonly items: readonly ManifestItem[];
 }
-export const HeadsRequest: MessageCodec<HeadsRequest> = messageCodec<HeadsRequest>({
+export const ManifestsRequest: MessageCodec<ManifestsRequest> = messageCodec<ManifestsRequest>({
   empty: () => ({ metadataOffset: 0, items: [] }),
   write(w, m) {
     if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
-    for (const item of m.items) writeNested(w, 18, HeadItem, item);
+    for (const item of m.items) writeNested(w, 18, ManifestItem, item);
   },
   read(r, end) {
     let metadataOffset: number = 0;
-    const items: HeadItem[] = [];
+    const items: ManifestItem[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -941,7 +941,7 @@ export const HeadsRequest: MessageCodec<HeadsRequest> = messageCodec<HeadsReques
           metadataOffset = int64Read(r);
           break;
         case 18:
-          items.push(readNested(r, HeadItem));
+          items.push(readNested(r, ManifestItem));
           break;
         default:
           r.skipType(tag & 7);
@@ -951,25 +951,25 @@ export const HeadsRequest: MessageCodec<HeadsRequest> = messageCodec<HeadsReques
   },
 });
 
-export interface HeadItem {
+export interface ManifestItem {
   readonly tierId: string;
   readonly partition: number;
-  readonly head: TierHead | undefined;
+  readonly manifest: TierManifest | undefined;
   /** The lowest generation of the objects that the head before does not reach. Absent if there are none. */
   readonly generation: number | undefined;
 }
-export const HeadItem: MessageCodec<HeadItem> = messageCodec<HeadItem>({
-  empty: () => ({ tierId: '', partition: 0, head: undefined, generation: undefined }),
+export const ManifestItem: MessageCodec<ManifestItem> = messageCodec<ManifestItem>({
+  empty: () => ({ tierId: '', partition: 0, manifest: undefined, generation: undefined }),
   write(w, m) {
     if (m.tierId !== '') w.uint32(10).string(m.tierId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
-    if (m.head !== undefined) writeNested(w, 26, TierHead, m.head);
+    if (m.manifest !== undefined) writeNested(w, 26, TierManifest, m.manifest);
     if (m.generation !== undefined) w.uint32(32).uint32(m.generation);
   },
   read(r, end) {
     let tierId: string = '';
     let partition: number = 0;
-    let head: TierHead | undefined = undefined;
+    let manifest: TierManifest | undefined = undefined;
     let generation: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
@@ -981,7 +981,7 @@ export const HeadItem: MessageCodec<HeadItem> = messageCodec<HeadItem>({
           partition = r.int32();
           break;
         case 26:
-          head = readNested(r, TierHead);
+          manifest = readNested(r, TierManifest);
           break;
         case 32:
           generation = r.uint32();
@@ -990,7 +990,7 @@ export const HeadItem: MessageCodec<HeadItem> = messageCodec<HeadItem>({
           r.skipType(tag & 7);
       }
     }
-    return { tierId, partition, head, generation };
+    return { tierId, partition, manifest, generation };
   },
 });
 
@@ -1012,13 +1012,13 @@ export const SaveHeadsRequest: MessageCodec<SaveHeadsRequest> = messageCodec<Sav
   },
 });
 
-export interface HeadsResponse {
+export interface ManifestsResponse {
   /** Store, generation and secret for new objects. */
-  readonly store: string;
+  readonly folder: string;
   readonly generation: number;
   readonly secretId: number;
   /** Name of the saved catalog; empty before the first. */
-  readonly catalog: string;
+  readonly clusterManifest: string;
   /** Changes when the keeper replaces its state by a catalog. All heads must then be opened again. */
   readonly recoveryId: number;
   /** Leader epoch and end of `__tier_state` after this request. */
@@ -1026,36 +1026,36 @@ export interface HeadsResponse {
   readonly offset: number;
   /** The end up to which this keeper has saved. Absent before its first catalog. */
   readonly savedOffset: number | undefined;
-  readonly results: readonly HeadResult[];
+  readonly results: readonly ManifestResult[];
 }
-export const HeadsResponse: MessageCodec<HeadsResponse> = messageCodec<HeadsResponse>({
-  empty: () => ({ store: '', generation: 0, secretId: 0, catalog: '', recoveryId: 0, epoch: 0, offset: 0, savedOffset: undefined, results: [] }),
+export const ManifestsResponse: MessageCodec<ManifestsResponse> = messageCodec<ManifestsResponse>({
+  empty: () => ({ folder: '', generation: 0, secretId: 0, clusterManifest: '', recoveryId: 0, epoch: 0, offset: 0, savedOffset: undefined, results: [] }),
   write(w, m) {
-    if (m.store !== '') w.uint32(10).string(m.store);
+    if (m.folder !== '') w.uint32(10).string(m.folder);
     if (m.generation !== 0) w.uint32(16).uint32(m.generation);
     if (m.secretId !== 0) w.uint32(24).uint32(m.secretId);
-    if (m.catalog !== '') w.uint32(34).string(m.catalog);
+    if (m.clusterManifest !== '') w.uint32(34).string(m.clusterManifest);
     if (m.recoveryId !== 0) w.uint32(40).uint32(m.recoveryId);
     if (m.epoch !== 0) w.uint32(48).int32(m.epoch);
     if (m.offset !== 0) int64Write(w.uint32(56), m.offset);
     if (m.savedOffset !== undefined) int64Write(w.uint32(64), m.savedOffset);
-    for (const item of m.results) writeNested(w, 74, HeadResult, item);
+    for (const item of m.results) writeNested(w, 74, ManifestResult, item);
   },
   read(r, end) {
-    let store: string = '';
+    let folder: string = '';
     let generation: number = 0;
     let secretId: number = 0;
-    let catalog: string = '';
+    let clusterManifest: string = '';
     let recoveryId: number = 0;
     let epoch: number = 0;
     let offset: number = 0;
     let savedOffset: number | undefined = undefined;
-    const results: HeadResult[] = [];
+    const results: ManifestResult[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
-          store = r.string();
+          folder = r.string();
           break;
         case 16:
           generation = r.uint32();
@@ -1064,7 +1064,7 @@ export const HeadsResponse: MessageCodec<HeadsResponse> = messageCodec<HeadsResp
           secretId = r.uint32();
           break;
         case 34:
-          catalog = r.string();
+          clusterManifest = r.string();
           break;
         case 40:
           recoveryId = r.uint32();
@@ -1079,41 +1079,41 @@ export const HeadsResponse: MessageCodec<HeadsResponse> = messageCodec<HeadsResp
           savedOffset = int64Read(r);
           break;
         case 74:
-          results.push(readNested(r, HeadResult));
+          results.push(readNested(r, ManifestResult));
           break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { store, generation, secretId, catalog, recoveryId, epoch, offset, savedOffset, results };
+    return { folder, generation, secretId, clusterManifest, recoveryId, epoch, offset, savedOffset, results };
   },
 });
 
-export interface HeadResult {
-  readonly error: HeadError;
-  readonly head: TierHead | undefined;
+export interface ManifestResult {
+  readonly error: ManifestError;
+  readonly manifest: TierManifest | undefined;
   /** Absent unless this keeper has saved a head of the partition. */
   readonly saved: SavedEnds | undefined;
 }
-export const HeadResult: MessageCodec<HeadResult> = messageCodec<HeadResult>({
-  empty: () => ({ error: headErrorCodec.empty, head: undefined, saved: undefined }),
+export const ManifestResult: MessageCodec<ManifestResult> = messageCodec<ManifestResult>({
+  empty: () => ({ error: manifestErrorCodec.empty, manifest: undefined, saved: undefined }),
   write(w, m) {
-    if (m.error !== headErrorCodec.empty) w.uint32(8).int32(headErrorCodec.number(m.error));
-    if (m.head !== undefined) writeNested(w, 18, TierHead, m.head);
+    if (m.error !== manifestErrorCodec.empty) w.uint32(8).int32(manifestErrorCodec.number(m.error));
+    if (m.manifest !== undefined) writeNested(w, 18, TierManifest, m.manifest);
     if (m.saved !== undefined) writeNested(w, 26, SavedEnds, m.saved);
   },
   read(r, end) {
-    let error: HeadError = headErrorCodec.empty;
-    let head: TierHead | undefined = undefined;
+    let error: ManifestError = manifestErrorCodec.empty;
+    let manifest: TierManifest | undefined = undefined;
     let saved: SavedEnds | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 8:
-          error = headErrorCodec.name(r.int32());
+          error = manifestErrorCodec.name(r.int32());
           break;
         case 18:
-          head = readNested(r, TierHead);
+          manifest = readNested(r, TierManifest);
           break;
         case 26:
           saved = readNested(r, SavedEnds);
@@ -1122,7 +1122,7 @@ export const HeadResult: MessageCodec<HeadResult> = messageCodec<HeadResult>({
           r.skipType(tag & 7);
       }
     }
-    return { error, head, saved };
+    return { error, manifest, saved };
   },
 });
 
@@ -1158,44 +1158,44 @@ export const SavedEnds: MessageCodec<SavedEnds> = messageCodec<SavedEnds>({
 });
 
 /** The last record of each write to `__tier_state`. */
-export interface KeeperSummary {
+export interface StorageSummary {
   /** Empty during a recovery. */
-  readonly store: string;
+  readonly folder: string;
   readonly generation: number;
   /** Unix time at which the generation began. */
   readonly generationMs: number;
   /** The sweep of this generation has not finished. */
-  readonly isSweeping: boolean;
+  readonly isCollectingGarbage: boolean;
   readonly recoveryId: number;
   /** The heads descend from each of these catalogs: the saved one, and the last attempts at the next. */
-  readonly catalogs: readonly string[];
+  readonly clusterManifests: readonly string[];
   /** Sum of the versions of all heads and notes, modulo 2^32. */
   readonly digest: number;
 }
-export const KeeperSummary: MessageCodec<KeeperSummary> = messageCodec<KeeperSummary>({
-  empty: () => ({ store: '', generation: 0, generationMs: 0, isSweeping: false, recoveryId: 0, catalogs: [], digest: 0 }),
+export const StorageSummary: MessageCodec<StorageSummary> = messageCodec<StorageSummary>({
+  empty: () => ({ folder: '', generation: 0, generationMs: 0, isCollectingGarbage: false, recoveryId: 0, clusterManifests: [], digest: 0 }),
   write(w, m) {
-    if (m.store !== '') w.uint32(10).string(m.store);
+    if (m.folder !== '') w.uint32(10).string(m.folder);
     if (m.generation !== 0) w.uint32(16).uint32(m.generation);
     if (m.generationMs !== 0) int64Write(w.uint32(24), m.generationMs);
-    if (m.isSweeping !== false) w.uint32(32).bool(m.isSweeping);
+    if (m.isCollectingGarbage !== false) w.uint32(32).bool(m.isCollectingGarbage);
     if (m.recoveryId !== 0) w.uint32(40).uint32(m.recoveryId);
-    for (const item of m.catalogs) w.uint32(50).string(item);
+    for (const item of m.clusterManifests) w.uint32(50).string(item);
     if (m.digest !== 0) w.uint32(56).uint32(m.digest);
   },
   read(r, end) {
-    let store: string = '';
+    let folder: string = '';
     let generation: number = 0;
     let generationMs: number = 0;
-    let isSweeping: boolean = false;
+    let isCollectingGarbage: boolean = false;
     let recoveryId: number = 0;
-    const catalogs: string[] = [];
+    const clusterManifests: string[] = [];
     let digest: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
-          store = r.string();
+          folder = r.string();
           break;
         case 16:
           generation = r.uint32();
@@ -1204,13 +1204,13 @@ export const KeeperSummary: MessageCodec<KeeperSummary> = messageCodec<KeeperSum
           generationMs = int64Read(r);
           break;
         case 32:
-          isSweeping = r.bool();
+          isCollectingGarbage = r.bool();
           break;
         case 40:
           recoveryId = r.uint32();
           break;
         case 50:
-          catalogs.push(r.string());
+          clusterManifests.push(r.string());
           break;
         case 56:
           digest = r.uint32();
@@ -1219,12 +1219,12 @@ export const KeeperSummary: MessageCodec<KeeperSummary> = messageCodec<KeeperSum
           r.skipType(tag & 7);
       }
     }
-    return { store, generation, generationMs, isSweeping, recoveryId, catalogs, digest };
+    return { folder, generation, generationMs, isCollectingGarbage, recoveryId, clusterManifests, digest };
   },
 });
 
 /** What the keeper stores besides heads, such as a restore point. From level 16 of metadata.version on. */
-export interface KeeperNote {
+export interface ManifestEntry {
   readonly kind: string;
   readonly id: string;
   /** Drawn at each change. */
@@ -1233,7 +1233,7 @@ export interface KeeperNote {
   /** The heads of these tier ids stay, even if no topic has them. */
   readonly tierIds: readonly string[];
 }
-export const KeeperNote: MessageCodec<KeeperNote> = messageCodec<KeeperNote>({
+export const ManifestEntry: MessageCodec<ManifestEntry> = messageCodec<ManifestEntry>({
   empty: () => ({ kind: '', id: '', version: 0, value: NO_BYTES, tierIds: [] }),
   write(w, m) {
     if (m.kind !== '') w.uint32(10).string(m.kind);
@@ -1275,35 +1275,35 @@ export const KeeperNote: MessageCodec<KeeperNote> = messageCodec<KeeperNote>({
 });
 
 /** One blob of a catalog. The first is the object STORE/catalogs/NAME, further ones are NAME-1 and so on. */
-export interface CatalogPart {
+export interface ClusterManifestPart {
   readonly partCount: number;
   readonly generation: number;
   readonly generationMs: number;
-  readonly heads: readonly HeadItem[];
-  readonly topics: readonly CatalogTopic[];
+  readonly manifests: readonly ManifestItem[];
+  readonly topics: readonly ClusterManifestTopic[];
   /** Those of restore points and lenders are all in the first part. */
-  readonly notes: readonly KeeperNote[];
+  readonly entries: readonly ManifestEntry[];
   /** Unix time. 0 in the catalogs of versions without backups. */
   readonly savedMs: number;
 }
-export const CatalogPart: MessageCodec<CatalogPart> = messageCodec<CatalogPart>({
-  empty: () => ({ partCount: 0, generation: 0, generationMs: 0, heads: [], topics: [], notes: [], savedMs: 0 }),
+export const ClusterManifestPart: MessageCodec<ClusterManifestPart> = messageCodec<ClusterManifestPart>({
+  empty: () => ({ partCount: 0, generation: 0, generationMs: 0, manifests: [], topics: [], entries: [], savedMs: 0 }),
   write(w, m) {
     if (m.partCount !== 0) w.uint32(8).uint32(m.partCount);
     if (m.generation !== 0) w.uint32(16).uint32(m.generation);
     if (m.generationMs !== 0) int64Write(w.uint32(24), m.generationMs);
-    for (const item of m.heads) writeNested(w, 34, HeadItem, item);
-    for (const item of m.topics) writeNested(w, 42, CatalogTopic, item);
-    for (const item of m.notes) writeNested(w, 50, KeeperNote, item);
+    for (const item of m.manifests) writeNested(w, 34, ManifestItem, item);
+    for (const item of m.topics) writeNested(w, 42, ClusterManifestTopic, item);
+    for (const item of m.entries) writeNested(w, 50, ManifestEntry, item);
     if (m.savedMs !== 0) int64Write(w.uint32(56), m.savedMs);
   },
   read(r, end) {
     let partCount: number = 0;
     let generation: number = 0;
     let generationMs: number = 0;
-    const heads: HeadItem[] = [];
-    const topics: CatalogTopic[] = [];
-    const notes: KeeperNote[] = [];
+    const manifests: ManifestItem[] = [];
+    const topics: ClusterManifestTopic[] = [];
+    const entries: ManifestEntry[] = [];
     let savedMs: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
@@ -1318,13 +1318,13 @@ export const CatalogPart: MessageCodec<CatalogPart> = messageCodec<CatalogPart>(
           generationMs = int64Read(r);
           break;
         case 34:
-          heads.push(readNested(r, HeadItem));
+          manifests.push(readNested(r, ManifestItem));
           break;
         case 42:
-          topics.push(readNested(r, CatalogTopic));
+          topics.push(readNested(r, ClusterManifestTopic));
           break;
         case 50:
-          notes.push(readNested(r, KeeperNote));
+          entries.push(readNested(r, ManifestEntry));
           break;
         case 56:
           savedMs = int64Read(r);
@@ -1333,19 +1333,19 @@ export const CatalogPart: MessageCodec<CatalogPart> = messageCodec<CatalogPart>(
           r.skipType(tag & 7);
       }
     }
-    return { partCount, generation, generationMs, heads, topics, notes, savedMs };
+    return { partCount, generation, generationMs, manifests, topics, entries, savedMs };
   },
 });
 
 /** With it, the bucket alone tells whose records it has. */
-export interface CatalogTopic {
+export interface ClusterManifestTopic {
   readonly tierId: string;
   readonly topicId: string;
   readonly name: string;
   /** Those that the topic sets itself. */
   readonly configs: ReadonlyMap<string, string>;
 }
-export const CatalogTopic: MessageCodec<CatalogTopic> = messageCodec<CatalogTopic>({
+export const ClusterManifestTopic: MessageCodec<ClusterManifestTopic> = messageCodec<ClusterManifestTopic>({
   empty: () => ({ tierId: '', topicId: '', name: '', configs: new Map() }),
   write(w, m) {
     if (m.tierId !== '') w.uint32(10).string(m.tierId);
@@ -1383,7 +1383,7 @@ export const CatalogTopic: MessageCodec<CatalogTopic> = messageCodec<CatalogTopi
 
 /** The place of a blob, in the object STORE/objects/GENERATION-ID. */
 export interface TierPointer {
-  readonly store: string;
+  readonly folder: string;
   readonly generation: number;
   readonly id: string;
   readonly position: number;
@@ -1396,9 +1396,9 @@ export interface TierPointer {
   readonly delta: TierRootDelta | undefined;
 }
 export const TierPointer: MessageCodec<TierPointer> = messageCodec<TierPointer>({
-  empty: () => ({ store: '', generation: 0, id: '', position: 0, bytes: 0, isPack: false, copy: undefined, delta: undefined }),
+  empty: () => ({ folder: '', generation: 0, id: '', position: 0, bytes: 0, isPack: false, copy: undefined, delta: undefined }),
   write(w, m) {
-    if (m.store !== '') w.uint32(10).string(m.store);
+    if (m.folder !== '') w.uint32(10).string(m.folder);
     if (m.generation !== 0) w.uint32(16).uint32(m.generation);
     if (m.id !== '') w.uint32(26).string(m.id);
     if (m.position !== 0) w.uint32(32).uint32(m.position);
@@ -1408,7 +1408,7 @@ export const TierPointer: MessageCodec<TierPointer> = messageCodec<TierPointer>(
     if (m.delta !== undefined) writeNested(w, 66, TierRootDelta, m.delta);
   },
   read(r, end) {
-    let store: string = '';
+    let folder: string = '';
     let generation: number = 0;
     let id: string = '';
     let position: number = 0;
@@ -1420,7 +1420,7 @@ export const TierPointer: MessageCodec<TierPointer> = messageCodec<TierPointer>(
       const tag = r.uint32();
       switch (tag) {
         case 10:
-          store = r.string();
+          folder = r.string();
           break;
         case 16:
           generation = r.uint32();
@@ -1447,7 +1447,7 @@ export const TierPointer: MessageCodec<TierPointer> = messageCodec<TierPointer>(
           r.skipType(tag & 7);
       }
     }
-    return { store, generation, id, position, bytes, isPack, copy, delta };
+    return { folder, generation, id, position, bytes, isPack, copy, delta };
   },
 });
 
@@ -1698,7 +1698,7 @@ export const TierEpoch: MessageCodec<TierEpoch> = messageCodec<TierEpoch>({
 });
 
 /** The only part of a partition's copy that changes. */
-export interface TierHead {
+export interface TierManifest {
   /** Drawn by the keeper at each change. */
   readonly version: number;
   readonly leaderEpoch: number;
@@ -1725,14 +1725,14 @@ export interface TierHead {
   /** -1 if no batch had a producer id. */
   readonly producerIdMax: number;
   /** Present until the first leader of a restored or forked partition has performed it. */
-  readonly cut: TierCut | undefined;
+  readonly truncation: TierTruncation | undefined;
   /** What the cut of this partition has given up because of damage. */
-  readonly lostAtCut: TierRange | undefined;
+  readonly lostAtTruncation: TierRange | undefined;
   /** Lets a lookup by time skip the evicted records without the bucket. Older versions drop it, and the next round adds it. */
   readonly evictedTimes: TierTimes | undefined;
 }
-export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
-  empty: () => ({ version: 0, leaderEpoch: 0, root: undefined, start: 0, end: 0, stableEnd: 0, compactedEnd: 0, wholeFrom: 0, firstCopyEnd: 0, bytes: 0, newestMs: 0, packedMs: 0, epochs: [], producerIdMax: 0, cut: undefined, lostAtCut: undefined, evictedTimes: undefined }),
+export const TierManifest: MessageCodec<TierManifest> = messageCodec<TierManifest>({
+  empty: () => ({ version: 0, leaderEpoch: 0, root: undefined, start: 0, end: 0, stableEnd: 0, compactedEnd: 0, wholeFrom: 0, firstCopyEnd: 0, bytes: 0, newestMs: 0, packedMs: 0, epochs: [], producerIdMax: 0, truncation: undefined, lostAtTruncation: undefined, evictedTimes: undefined }),
   write(w, m) {
     if (m.version !== 0) int64Write(w.uint32(8), m.version);
     if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
@@ -1748,8 +1748,8 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
     if (m.packedMs !== 0) int64Write(w.uint32(88), m.packedMs);
     for (const item of m.epochs) writeNested(w, 98, TierEpoch, item);
     if (m.producerIdMax !== 0) int64Write(w.uint32(104), m.producerIdMax);
-    if (m.cut !== undefined) writeNested(w, 122, TierCut, m.cut);
-    if (m.lostAtCut !== undefined) writeNested(w, 138, TierRange, m.lostAtCut);
+    if (m.truncation !== undefined) writeNested(w, 122, TierTruncation, m.truncation);
+    if (m.lostAtTruncation !== undefined) writeNested(w, 138, TierRange, m.lostAtTruncation);
     if (m.evictedTimes !== undefined) writeNested(w, 146, TierTimes, m.evictedTimes);
   },
   read(r, messageEnd) {
@@ -1767,8 +1767,8 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
     let packedMs: number = 0;
     const epochs: TierEpoch[] = [];
     let producerIdMax: number = 0;
-    let cut: TierCut | undefined = undefined;
-    let lostAtCut: TierRange | undefined = undefined;
+    let truncation: TierTruncation | undefined = undefined;
+    let lostAtTruncation: TierRange | undefined = undefined;
     let evictedTimes: TierTimes | undefined = undefined;
     while (r.pos < messageEnd) {
       const tag = r.uint32();
@@ -1816,10 +1816,10 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
           producerIdMax = int64Read(r);
           break;
         case 122:
-          cut = readNested(r, TierCut);
+          truncation = readNested(r, TierTruncation);
           break;
         case 138:
-          lostAtCut = readNested(r, TierRange);
+          lostAtTruncation = readNested(r, TierRange);
           break;
         case 146:
           evictedTimes = readNested(r, TierTimes);
@@ -1828,7 +1828,7 @@ export const TierHead: MessageCodec<TierHead> = messageCodec<TierHead>({
           r.skipType(tag & 7);
       }
     }
-    return { version, leaderEpoch, root, start, end, stableEnd, compactedEnd, wholeFrom, firstCopyEnd, bytes, newestMs, packedMs, epochs, producerIdMax, cut, lostAtCut, evictedTimes };
+    return { version, leaderEpoch, root, start, end, stableEnd, compactedEnd, wholeFrom, firstCopyEnd, bytes, newestMs, packedMs, epochs, producerIdMax, truncation, lostAtTruncation, evictedTimes };
   },
 });
 
@@ -1894,13 +1894,13 @@ export const TierRange: MessageCodec<TierRange> = messageCodec<TierRange>({
 });
 
 /** Where a new partition leaves the history of another. Without a field, that is the end of the head. */
-export interface TierCut {
+export interface TierTruncation {
   /** The end of a batch. */
   readonly end: number | undefined;
   /** The history ends before its first batch with a later timestamp. */
   readonly timeMs: number | undefined;
 }
-export const TierCut: MessageCodec<TierCut> = messageCodec<TierCut>({
+export const TierTruncation: MessageCodec<TierTruncation> = messageCodec<TierTruncation>({
   empty: () => ({ end: undefined, timeMs: undefined }),
   write(w, m) {
     if (m.end !== undefined) int64Write(w.uint32(8), m.end);
@@ -2091,24 +2091,24 @@ export interface PointPartition {
   readonly partition: number;
   readonly leaderEpoch: number;
   /** With its cut. */
-  readonly head: TierHead | undefined;
+  readonly manifest: TierManifest | undefined;
   /** Why there is no head. */
   readonly omission: string;
 }
 export const PointPartition: MessageCodec<PointPartition> = messageCodec<PointPartition>({
-  empty: () => ({ tierId: '', partition: 0, leaderEpoch: 0, head: undefined, omission: '' }),
+  empty: () => ({ tierId: '', partition: 0, leaderEpoch: 0, manifest: undefined, omission: '' }),
   write(w, m) {
     if (m.tierId !== '') w.uint32(10).string(m.tierId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
     if (m.leaderEpoch !== 0) w.uint32(24).int32(m.leaderEpoch);
-    if (m.head !== undefined) writeNested(w, 34, TierHead, m.head);
+    if (m.manifest !== undefined) writeNested(w, 34, TierManifest, m.manifest);
     if (m.omission !== '') w.uint32(42).string(m.omission);
   },
   read(r, end) {
     let tierId: string = '';
     let partition: number = 0;
     let leaderEpoch: number = 0;
-    let head: TierHead | undefined = undefined;
+    let manifest: TierManifest | undefined = undefined;
     let omission: string = '';
     while (r.pos < end) {
       const tag = r.uint32();
@@ -2123,7 +2123,7 @@ export const PointPartition: MessageCodec<PointPartition> = messageCodec<PointPa
           leaderEpoch = r.int32();
           break;
         case 34:
-          head = readNested(r, TierHead);
+          manifest = readNested(r, TierManifest);
           break;
         case 42:
           omission = r.string();
@@ -2132,12 +2132,12 @@ export const PointPartition: MessageCodec<PointPartition> = messageCodec<PointPa
           r.skipType(tag & 7);
       }
     }
-    return { tierId, partition, leaderEpoch, head, omission };
+    return { tierId, partition, leaderEpoch, manifest, omission };
   },
 });
 
 /** What the keeper and its catalogs have of a restore point. */
-export interface PointNote {
+export interface PointEntry {
   /** Twelve random hexadecimal digits. */
   readonly id: string;
   /** The ms for which keepers have run since the first point. Order and age go by it, because a clock may be wrong. */
@@ -2159,7 +2159,7 @@ export interface PointNote {
   /** The first few included topics with records that cannot be read. The scrub keeps it current, from level 17 on. */
   readonly damaged: readonly PointOmission[];
 }
-export const PointNote: MessageCodec<PointNote> = messageCodec<PointNote>({
+export const PointEntry: MessageCodec<PointEntry> = messageCodec<PointEntry>({
   empty: () => ({ id: '', sequence: 0, timeMs: 0, clusterId: '', parts: [], topicCount: 0, partitionCount: 0, bytes: 0, leftOutCount: 0, leftOut: [], isRequested: false, damaged: [] }),
   write(w, m) {
     if (m.id !== '') w.uint32(10).string(m.id);
@@ -2238,27 +2238,27 @@ export const PointNote: MessageCodec<PointNote> = messageCodec<PointNote>({
 /** The content of a point is the concatenation of its parts. */
 export interface PointPart {
   /** One for each partition of each included topic, under the tier id that the metadata names. */
-  readonly heads: readonly HeadItem[];
+  readonly manifests: readonly ManifestItem[];
   /** A snapshot of the cluster's metadata. */
   readonly metadata: Uint8Array;
   readonly leftOut: readonly PointOmission[];
 }
 export const PointPart: MessageCodec<PointPart> = messageCodec<PointPart>({
-  empty: () => ({ heads: [], metadata: NO_BYTES, leftOut: [] }),
+  empty: () => ({ manifests: [], metadata: NO_BYTES, leftOut: [] }),
   write(w, m) {
-    for (const item of m.heads) writeNested(w, 10, HeadItem, item);
+    for (const item of m.manifests) writeNested(w, 10, ManifestItem, item);
     if (m.metadata.length > 0) w.uint32(18).bytes(m.metadata);
     for (const item of m.leftOut) writeNested(w, 26, PointOmission, item);
   },
   read(r, end) {
-    const heads: HeadItem[] = [];
+    const manifests: ManifestItem[] = [];
     let metadata: Uint8Array = NO_BYTES;
     const leftOut: PointOmission[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
-          heads.push(readNested(r, HeadItem));
+          manifests.push(readNested(r, ManifestItem));
           break;
         case 18:
           metadata = r.ownBytes();
@@ -2270,7 +2270,7 @@ export const PointPart: MessageCodec<PointPart> = messageCodec<PointPart>({
           r.skipType(tag & 7);
       }
     }
-    return { heads, metadata, leftOut };
+    return { manifests, metadata, leftOut };
   },
 });
 
@@ -2349,27 +2349,27 @@ export const PlanRefillRequest: MessageCodec<PlanRefillRequest> = messageCodec<P
 });
 
 export interface RefillPlan {
-  readonly head: TierHead | undefined;
+  readonly manifest: TierManifest | undefined;
   /** The replica copies the records from this offset on, unless it starts at `keep_from` or below. */
   readonly start: number;
   readonly keepFrom: number;
 }
 export const RefillPlan: MessageCodec<RefillPlan> = messageCodec<RefillPlan>({
-  empty: () => ({ head: undefined, start: 0, keepFrom: 0 }),
+  empty: () => ({ manifest: undefined, start: 0, keepFrom: 0 }),
   write(w, m) {
-    if (m.head !== undefined) writeNested(w, 10, TierHead, m.head);
+    if (m.manifest !== undefined) writeNested(w, 10, TierManifest, m.manifest);
     if (m.start !== 0) int64Write(w.uint32(16), m.start);
     if (m.keepFrom !== 0) int64Write(w.uint32(24), m.keepFrom);
   },
   read(r, end) {
-    let head: TierHead | undefined = undefined;
+    let manifest: TierManifest | undefined = undefined;
     let start: number = 0;
     let keepFrom: number = 0;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
-          head = readNested(r, TierHead);
+          manifest = readNested(r, TierManifest);
           break;
         case 16:
           start = int64Read(r);
@@ -2381,7 +2381,7 @@ export const RefillPlan: MessageCodec<RefillPlan> = messageCodec<RefillPlan>({
           r.skipType(tag & 7);
       }
     }
-    return { head, start, keepFrom };
+    return { manifest, start, keepFrom };
   },
 });
 
@@ -2419,11 +2419,11 @@ export const TierPin: MessageCodec<TierPin> = messageCodec<TierPin>({
 });
 
 /** Its id is a store in which this one may have pins, or which it has retired. */
-export interface LenderNote {
+export interface LenderEntry {
   /** All borrowed objects are of lower generations. */
   readonly generationEnd: number;
 }
-export const LenderNote: MessageCodec<LenderNote> = messageCodec<LenderNote>({
+export const LenderEntry: MessageCodec<LenderEntry> = messageCodec<LenderEntry>({
   empty: () => ({ generationEnd: 0 }),
   write(w, m) {
     if (m.generationEnd !== 0) w.uint32(8).uint32(m.generationEnd);
@@ -2445,10 +2445,10 @@ export const LenderNote: MessageCodec<LenderNote> = messageCodec<LenderNote>({
 });
 
 /** The controller may still create topics for these heads. */
-export interface NewTopicsNote {
+export interface NewTopicsEntry {
   readonly tierIds: readonly string[];
 }
-export const NewTopicsNote: MessageCodec<NewTopicsNote> = messageCodec<NewTopicsNote>({
+export const NewTopicsEntry: MessageCodec<NewTopicsEntry> = messageCodec<NewTopicsEntry>({
   empty: () => ({ tierIds: [] }),
   write(w, m) {
     for (const item of m.tierIds) w.uint32(10).string(item);
@@ -2470,35 +2470,35 @@ export const NewTopicsNote: MessageCodec<NewTopicsNote> = messageCodec<NewTopics
 });
 
 /** Its id is the restore id of the metadata. */
-export interface RestoreNote {
-  readonly store: string;
+export interface RestoreEntry {
+  readonly folder: string;
   /** Without parts once the restore is done. */
-  readonly point: PointNote | undefined;
+  readonly point: PointEntry | undefined;
   /** Of the point, when the restore began. */
   readonly ageMs: number;
   readonly warnings: readonly string[];
 }
-export const RestoreNote: MessageCodec<RestoreNote> = messageCodec<RestoreNote>({
-  empty: () => ({ store: '', point: undefined, ageMs: 0, warnings: [] }),
+export const RestoreEntry: MessageCodec<RestoreEntry> = messageCodec<RestoreEntry>({
+  empty: () => ({ folder: '', point: undefined, ageMs: 0, warnings: [] }),
   write(w, m) {
-    if (m.store !== '') w.uint32(10).string(m.store);
-    if (m.point !== undefined) writeNested(w, 18, PointNote, m.point);
+    if (m.folder !== '') w.uint32(10).string(m.folder);
+    if (m.point !== undefined) writeNested(w, 18, PointEntry, m.point);
     if (m.ageMs !== 0) int64Write(w.uint32(24), m.ageMs);
     for (const item of m.warnings) w.uint32(34).string(item);
   },
   read(r, end) {
-    let store: string = '';
-    let point: PointNote | undefined = undefined;
+    let folder: string = '';
+    let point: PointEntry | undefined = undefined;
     let ageMs: number = 0;
     const warnings: string[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
         case 10:
-          store = r.string();
+          folder = r.string();
           break;
         case 18:
-          point = readNested(r, PointNote);
+          point = readNested(r, PointEntry);
           break;
         case 24:
           ageMs = int64Read(r);
@@ -2510,7 +2510,7 @@ export const RestoreNote: MessageCodec<RestoreNote> = messageCodec<RestoreNote>(
           r.skipType(tag & 7);
       }
     }
-    return { store, point, ageMs, warnings };
+    return { folder, point, ageMs, warnings };
   },
 });
 
@@ -2620,7 +2620,7 @@ export const SuspectsResponse: MessageCodec<SuspectsResponse> = messageCodec<Sus
 });
 
 /** The keeper's note about its scrub. From level 17 of metadata.version on. */
-export interface ScrubNote {
+export interface ScrubEntry {
   /** When the last pass began. */
   readonly beganMs: number;
   /** Absent between two passes. */
@@ -2629,7 +2629,7 @@ export interface ScrubNote {
   readonly coveredMs: number;
   readonly suspects: readonly TierSuspect[];
 }
-export const ScrubNote: MessageCodec<ScrubNote> = messageCodec<ScrubNote>({
+export const ScrubEntry: MessageCodec<ScrubEntry> = messageCodec<ScrubEntry>({
   empty: () => ({ beganMs: 0, cursor: undefined, coveredMs: 0, suspects: [] }),
   write(w, m) {
     if (m.beganMs !== 0) int64Write(w.uint32(8), m.beganMs);
@@ -2739,9 +2739,9 @@ export const BackupKeeperService: {
 /** Served by the keeper. The broker that calls has authorized the client. */
 export const TierForksService: {
   /** Has the last records of the topics uploaded, keeps their heads, and asks the controller. */
-  readonly deleteTopics: UnaryMethod<KeeperDeleteRequest, DeleteTopicsResponse>;
+  readonly deleteTopics: UnaryMethod<TierDeleteRequest, DeleteTopicsResponse>;
 } = {
-  deleteTopics: { kind: 'unary', path: '/moldau.tier.v1.TierForks/DeleteTopics', request: KeeperDeleteRequest, response: DeleteTopicsResponse },
+  deleteTopics: { kind: 'unary', path: '/moldau.tier.v1.TierForks/DeleteTopics', request: TierDeleteRequest, response: DeleteTopicsResponse },
 };
 
 /** Served by every broker. */
@@ -2772,15 +2772,15 @@ export const TierCoordinationService: {
 
 export const TierKeeperService: {
   /** Returns the heads with new versions, so that commits on their way fail. Of an item's head, only the leader epoch counts. */
-  readonly openHeads: UnaryMethod<HeadsRequest, HeadsResponse>;
+  readonly openHeads: UnaryMethod<ManifestsRequest, ManifestsResponse>;
   /** Replaces the heads. An item's head has the version that it replaces. */
-  readonly commitHeads: UnaryMethod<HeadsRequest, HeadsResponse>;
+  readonly commitHeads: UnaryMethod<ManifestsRequest, ManifestsResponse>;
   /** Answers when a catalog has everything that was answered before. */
-  readonly saveHeads: UnaryMethod<SaveHeadsRequest, HeadsResponse>;
+  readonly saveHeads: UnaryMethod<SaveHeadsRequest, ManifestsResponse>;
 } = {
-  openHeads: { kind: 'unary', path: '/moldau.tier.v1.TierKeeper/OpenHeads', request: HeadsRequest, response: HeadsResponse },
-  commitHeads: { kind: 'unary', path: '/moldau.tier.v1.TierKeeper/CommitHeads', request: HeadsRequest, response: HeadsResponse },
-  saveHeads: { kind: 'unary', path: '/moldau.tier.v1.TierKeeper/SaveHeads', request: SaveHeadsRequest, response: HeadsResponse },
+  openHeads: { kind: 'unary', path: '/moldau.tier.v1.TierKeeper/OpenHeads', request: ManifestsRequest, response: ManifestsResponse },
+  commitHeads: { kind: 'unary', path: '/moldau.tier.v1.TierKeeper/CommitHeads', request: ManifestsRequest, response: ManifestsResponse },
+  saveHeads: { kind: 'unary', path: '/moldau.tier.v1.TierKeeper/SaveHeads', request: SaveHeadsRequest, response: ManifestsResponse },
 };
 
 /** The keeper takes all brokers through the steps of an attempt. An error ends it. */

@@ -65,9 +65,9 @@ export class DrillCluster {
   /** Kills brokers in turn with SIGKILL, the keeper first, and starts each again. */
   async killBrokers(bank: Bank, kills: number): Promise<void> {
     const [state] = await this.client.admin().describeTopics(['__tier_state']);
-    const keeperId = Math.max(1, state?.partitions[0]?.leaderId ?? 1);
+    const coordinatorId = Math.max(1, state?.partitions[0]?.leaderId ?? 1);
     for (let kill = 0; kill < kills; kill++) {
-      const name = String(((keeperId - 1 + kill) % this.local.bootstrap.length) + 1);
+      const name = String(((coordinatorId - 1 + kill) % this.local.bootstrap.length) + 1);
       await this.local.kill(name);
       this.local.start(name);
       await this.local.untilReady([name]);

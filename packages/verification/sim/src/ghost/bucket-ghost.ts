@@ -1,11 +1,11 @@
 import type { Offset } from '@moldau/base';
-import type { TierEntry, TierHead } from '@moldau/proto';
+import type { TierEntry, TierManifest } from '@moldau/proto';
 import type { ReplicaLog } from './replica-log.ts';
 
 /** A head, with what the simulator has found by following it through the bucket. */
 export interface BucketCopy {
   readonly tierId: string;
-  readonly head: TierHead;
+  readonly manifest: TierManifest;
   /** The records from the head's start on. */
   readonly log: ReplicaLog;
   readonly extents: readonly TierEntry[];
@@ -34,7 +34,7 @@ export class BucketGhost {
   /** Whether all objects were lost, and the store is not reset yet. Leaders then repair what they can. */
   isLost = false;
   /** Key of the catalog that the controllers name. */
-  catalog: string | undefined;
+  clusterManifest: string | undefined;
   /** Its heads that wait for their cut, or that a note keeps. */
   kept: readonly BucketCopy[] = [];
   /** What the healed cluster has not done in its time. */

@@ -146,7 +146,7 @@ export class PartitionGhost {
 
   /** Disks may evict the records below this offset. */
   get safeEnd(): Offset {
-    return this.saved?.head.stableEnd ?? 0;
+    return this.saved?.manifest.stableEnd ?? 0;
   }
 
   /** Returns the record that a replica has. Below the start of its log, it has those of the saved head. */
@@ -171,14 +171,14 @@ export class PartitionGhost {
   }
 
   /** Takes the records of another partition as its past. */
-  inherit({ head, log }: BucketCopy): void {
-    for (let offset = head.start; offset < head.end; offset++) {
+  inherit({ manifest, log }: BucketCopy): void {
+    for (let offset = manifest.start; offset < manifest.end; offset++) {
       const record = log.at(offset);
       if (record === undefined) this.#keyed.set(offset, { key: '', removableMs: 0 });
       else this.replicated(offset, record, 0);
     }
-    [this.firstOffset, this.committedEnd, this.inheritedEnd] = [head.start, head.end, head.end];
-    this.giveUpBelow(head.start);
+    [this.firstOffset, this.committedEnd, this.inheritedEnd] = [manifest.start, manifest.end, manifest.end];
+    this.giveUpBelow(manifest.start);
   }
 
   pastWithin({ start, end = Infinity }: { readonly start: Offset; readonly end?: Offset }): PastRecord[] {

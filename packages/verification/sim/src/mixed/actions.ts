@@ -111,7 +111,7 @@ async function undelete(stage: Stage): Promise<boolean> {
     isDone: () => ghost.topicIds.get(SHARED_TOPIC) !== topicId,
     codes: FORK_CODES,
   });
-  await awaitAdoptions(stage);
+  await awaitBucketRecoveries(stage);
   return true;
 }
 
@@ -135,7 +135,7 @@ async function fork(stage: Stage): Promise<boolean> {
         world.ring.add('forker', 'info', 'no fork', { err: expectMoldauError(world, error, FORK_CODES) }),
       );
   });
-  await awaitAdoptions(stage);
+  await awaitBucketRecoveries(stage);
   return ghost.topicIds.has(names.name);
 }
 
@@ -143,7 +143,7 @@ async function fork(stage: Stage): Promise<boolean> {
 async function loseBucket(stage: Stage): Promise<boolean> {
   const { world, random } = stage;
   const hasUploads = (): boolean => stage.partitions().some((each) => stage.lives(each).at(-1)?.safeEnd);
-  if (!(await world.runUntil(hasUploads, STEP_MS_MAX)) || !(await awaitAdoptions(stage))) return false;
+  if (!(await world.runUntil(hasUploads, STEP_MS_MAX)) || !(await awaitBucketRecoveries(stage))) return false;
   const { storeId } = imageOf(stage);
   world.bucket?.store.objects.clear();
   world.bucket?.ghosts.bucketLost();
@@ -194,8 +194,11 @@ async function electLaggingReplica(stage: Stage): Promise<boolean> {
   return true;
 }
 
-function awaitAdoptions(stage: Stage): Promise<boolean> {
-  return stage.world.runUntil(() => partitionsOf(imageOf(stage)).every(({ state }) => !state.isAdopting), STEP_MS_MAX);
+function awaitBucketRecoveries(stage: Stage): Promise<boolean> {
+  return stage.world.runUntil(
+    () => partitionsOf(imageOf(stage)).every(({ state }) => !state.isRecoveringFromBucket),
+    STEP_MS_MAX,
+  );
 }
 
 function anyPartition(stage: Stage): number {
@@ -216,5 +219,5 @@ function brokersOf({ replicas }: PartitionState): NodeId[] {
 }
 
 function isWhole(state: PartitionState): boolean {
-  return !isReassigning(state) && !state.isAdopting && state.isr.length === state.replicas.length;
+  return !isReassigning(state) && !state.isRecoveringFromBucket && state.isr.length === state.replicas.length;
 }

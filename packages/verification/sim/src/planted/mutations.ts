@@ -604,7 +604,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'head-ignores-version': [
     {
       file: 'cluster/object-storage/src/coordinator/coordinator-state.ts',
-      find: 'current?.version !== head.version',
+      find: 'current?.version !== manifest.version',
       replace: 'false',
     },
   ],
@@ -619,7 +619,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
     {
       file: 'cluster/object-storage/src/uploads/led-manifest.ts',
       find: 'this.saved = saved ?? NOTHING_SAVED',
-      replace: 'this.saved = head',
+      replace: 'this.saved = manifest',
     },
   ],
   'follower-evicts': [
@@ -628,15 +628,19 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'upload-to-log-end': [
     {
       file: 'cluster/object-storage/src/uploads/led-manifest.ts',
-      find: 'this.head.end : this.partition.highWatermark',
-      replace: 'this.head.end : this.partition.log.endOffset',
+      find: 'this.manifest.end : this.partition.highWatermark',
+      replace: 'this.manifest.end : this.partition.log.endOffset',
     },
   ],
   'commit-before-put': [
     { file: 'cluster/object-storage/src/formats/blob-writer.ts', find: 'await Promise.all(this.#puts);', replace: '' },
   ],
   'unclean-without-adoption': [
-    { file: 'cluster/controller/src/managers/replication.ts', find: 'isAdopting: true', replace: 'isAdopting: false' },
+    {
+      file: 'cluster/controller/src/managers/replication.ts',
+      find: 'isRecoveringFromBucket: true',
+      replace: 'isRecoveringFromBucket: false',
+    },
   ],
   'stable-end-ignores-transactions': [
     {
@@ -686,7 +690,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'time-search-ignores-bucket': [
     {
       file: 'cluster/broker/src/partitions/history.ts',
-      find: 'head.offsetForTimestamp(timestampMs, from)',
+      find: 'manifest.offsetForTimestamp(timestampMs, from)',
       replace: 'Promise.resolve()',
     },
   ],
@@ -694,7 +698,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
     {
       file: 'cluster/object-storage/src/uploads/manifest-commits.ts',
       find: '!led.isOpen || this.#doubted',
-      replace: 'led.head.end < 0 || this.#doubted',
+      replace: 'led.manifest.end < 0 || this.#doubted',
     },
   ],
   'failed-get-reads-as-gap': [
@@ -737,14 +741,14 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'point-takes-short-head': [
     {
       file: 'cluster/object-storage/src/backups/points/point-uploads.ts',
-      find: 'led.head.end >= end',
+      find: 'led.manifest.end >= end',
       replace: 'true',
     },
   ],
   'sweep-ignores-points': [
     {
       file: 'cluster/object-storage/src/garbage-collection/marking.ts',
-      find: 'await walker.walk((await readPoint(bucket, point)).heads);',
+      find: 'await walker.walk((await readPoint(bucket, point)).manifests);',
       replace: '',
     },
   ],
@@ -817,8 +821,8 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'groups-are-not-downloaded': [
     {
       file: 'cluster/object-storage/src/uploads/recovery.ts',
-      find: 'isWhole ? head.start : head.stableEnd',
-      replace: 'head.stableEnd',
+      find: 'isWhole ? manifest.start : manifest.stableEnd',
+      replace: 'manifest.stableEnd',
     },
   ],
 };

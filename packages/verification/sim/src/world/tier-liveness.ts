@@ -32,7 +32,7 @@ export function awaitCopies(world: World): Promise<void> {
 }
 
 /** Runs until these objects are deleted or in use. @throws InvariantViolation */
-export function awaitSweep(world: World, garbage: readonly string[]): Promise<void> {
+export function awaitGarbageCollection(world: World, garbage: readonly string[]): Promise<void> {
   return awaitNone(world, 'garbage', () => unusedObjects(world).filter((key) => garbage.includes(key)));
 }
 
@@ -42,7 +42,7 @@ export function unusedObjects({ ghost, watch }: World): string[] {
   if ([...ghost.condemned].some((name) => newestImage(watch.observation)?.topicIds.has(name))) return [];
   const all = [...ghost.partitions.values(), ...ghost.unsettled.values()];
   const holders = [...all.flatMap(({ uploaded }) => uploaded ?? []), ...ghost.bucket.kept, ...ghost.backup.saved];
-  const used = new Set([ghost.bucket.catalog, ...holders.flatMap(({ objects }) => [...objects])]);
+  const used = new Set([ghost.bucket.clusterManifest, ...holders.flatMap(({ objects }) => [...objects])]);
   const isSpare = (key: string): boolean =>
     key.includes('/spares/') && ghost.backup.saved.some(({ id }) => key.endsWith(id));
   return [...ghost.bucket.keys].filter((key) => !used.has(key) && !isSpare(key) && !key.startsWith('probes/'));
@@ -58,7 +58,7 @@ function* lateUploads({ ghost, watch, nowMs }: World, dueEndOf: DueEnd): Iterabl
     const topic = image.topics.get(topicId)?.name ?? '';
     const name = `${topic}/${state.partition}`;
     const dueEnd = dueEndOf({ topic, key, committedEnd, nowMs });
-    if ((saved?.head.end ?? 0) < dueEnd) yield `${name} is saved up to ${saved?.head.end} of ${dueEnd}`;
+    if ((saved?.manifest.end ?? 0) < dueEnd) yield `${name} is saved up to ${saved?.manifest.end} of ${dueEnd}`;
     if (topicConfig(image, topic).localRetentionBytes !== 0 || safeEnd < committedEnd) continue;
     for (const brokerId of state.isr) {
       const { startOffset } = ghost.log(brokerId, key);

@@ -1,6 +1,6 @@
 import { pureChecksum, utf8Encode } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
-import { TierHead } from '@moldau/proto';
+import { TierManifest } from '@moldau/proto';
 import { assignBatch, BatchBuilder, markerBatch, producerResetBatch } from '@moldau/records';
 import type { GroupPosition, Origin, PointCut, PointGhost } from '../../src/ghost/backup-ghost.ts';
 import type { BucketCopy } from '../../src/ghost/bucket-ghost.ts';
@@ -45,7 +45,7 @@ function copyOf(words: string, start = 0): BucketCopy {
   }
   return {
     tierId: 'tier',
-    head: TierHead.create({ start, end: log.endOffset }),
+    manifest: TierManifest.create({ start, end: log.endOffset }),
     log,
     extents: [],
     objects: new Set(),
@@ -113,7 +113,7 @@ function outlasted(answered: Partial<GroupPosition>, deleted: readonly string[])
 }
 
 /** The source is a fork that adopted these records during the point. */
-function adopting(words: string): Harm {
+function recovering(words: string): Harm {
   return (ghost) => {
     const known = replicate(ghost, KEY, words);
     [known.bornMs, known.inheritedEnd] = [9, known.past.size];
@@ -177,8 +177,8 @@ export const BACKUP_STORIES: Readonly<Record<string, readonly Story[]>> = {
     ),
     exception(
       /lacks the records up to 4/,
-      [adopting('a b open |abort reset'), heir('a b open |abort reset')],
-      [adopting('a b abort abort |reset'), heir('a b |reset')],
+      [recovering('a b open |abort reset'), heir('a b open |abort reset')],
+      [recovering('a b abort abort |reset'), heir('a b |reset')],
     ),
   ],
   'backup/points-keep-coming': [

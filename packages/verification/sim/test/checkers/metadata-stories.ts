@@ -39,7 +39,7 @@ const change = (of: { readonly leader?: number; readonly isr?: readonly number[]
       addingReplicas: undefined,
       removingReplicas: undefined,
       bumpLeaderEpoch: false,
-      isAdopting: undefined,
+      isRecoveringFromBucket: undefined,
     },
   },
 });

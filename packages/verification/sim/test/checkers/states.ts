@@ -65,7 +65,7 @@ export function partition(options: Partial<PartitionState> = {}): PartitionState
     partitionEpoch: 7,
     addingReplicas: [],
     removingReplicas: [],
-    isAdopting: false,
+    isRecoveringFromBucket: false,
     ...options,
   };
 }

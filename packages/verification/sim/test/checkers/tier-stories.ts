@@ -1,5 +1,5 @@
 import { present } from '@moldau/base';
-import { TierHead } from '@moldau/proto';
+import { TierManifest } from '@moldau/proto';
 import type { BucketCopy } from '../../src/ghost/bucket-ghost.ts';
 import type { Ghost } from '../../src/ghost/ghost.ts';
 import type { PartitionGhost } from '../../src/ghost/partition-ghost.ts';
@@ -15,12 +15,12 @@ function fill(log: ReplicaLog, values: readonly string[]): ReplicaLog {
   return log;
 }
 
-function copy(values: readonly string[], own: Partial<TierHead> = {}): BucketCopy {
+function copy(values: readonly string[], own: Partial<TierManifest> = {}): BucketCopy {
   const end = values.length;
-  const head = TierHead.create({ end, stableEnd: end, epochs: [{ epoch: 5, startOffset: 0 }], ...own });
+  const manifest = TierManifest.create({ end, stableEnd: end, epochs: [{ epoch: 5, startOffset: 0 }], ...own });
   return {
     tierId: 'tier',
-    head,
+    manifest,
     log: fill(new ReplicaLog(), values),
     extents: [],
     objects: new Set(['pack']),
@@ -39,7 +39,7 @@ function tiered(harm?: Harm, view: Partial<ReplicaView> = {}): Observation {
   const log = fill(ghost.log(1, KEY), VALUES);
   for (const record of log.records()) known.replicated(record.offset, record, 0);
   log.advanceStart(1);
-  ghost.bucket.catalog = 'catalog';
+  ghost.bucket.clusterManifest = 'catalog';
   ghost.bucket.keys.add('catalog').add('pack');
   harm?.(known, ghost);
   const leader = replica(1, { role: 'leader', startOffset: 1, highWatermark: 3, endOffset: 3, ...view });

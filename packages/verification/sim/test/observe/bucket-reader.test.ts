@@ -1,5 +1,5 @@
 import { concatBytes } from '@moldau/base';
-import { TierEntry, TierHead, TierPointer, TierRoot } from '@moldau/proto';
+import { TierEntry, TierManifest, TierPointer, TierRoot } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { BucketReader } from '../../src/world/observe/bucket-reader.ts';
 import { batch } from '../checkers/states.ts';
@@ -14,7 +14,7 @@ function faultsOf(knowsRepairs: boolean, own: Partial<TierEntry> = {}): readonly
   reader.knowsRepairs = knowsRepairs;
   reader.blob = (pointer) =>
     pointer?.id === at.id ? concatBytes([FIRST, SECOND]) : TierRoot.encode({ entries: [entry], open: [] });
-  return reader.copy('tier', TierHead.create({ end: 1, root: TierPointer.create({ id: 'root' }) })).faults;
+  return reader.copy('tier', TierManifest.create({ end: 1, root: TierPointer.create({ id: 'root' }) })).faults;
 }
 
 test('bucket reader: only after damage may an entry end before its blob, and it must still describe its batches', () => {

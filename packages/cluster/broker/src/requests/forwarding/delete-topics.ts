@@ -10,7 +10,7 @@ import { APPLY_WAIT_MS, changeMetadata } from '../../controller-link/controller-
 import type { Forwarding } from './forward.ts';
 
 /** Longer than the keeper's waits for uploads, catalog and controller. */
-const KEEPER_DELETION_MS_MAX = 28_000;
+const TIERED_DELETION_MS_MAX = 28_000;
 
 /** Asks the keeper if a topic can be brought back, and else the controller. @throws RequestError as `askController` does */
 export async function deleteTopics(
@@ -18,15 +18,15 @@ export async function deleteTopics(
   request: DeleteTopicsRequest,
   timeoutMs: number | undefined,
 ): Promise<DeleteTopicsResponse> {
-  const { heads, observer } = services;
+  const { storageClient, observer } = services;
   const [kept] = topicsToKeep(observer.image, request);
   if (kept === undefined) return await changeMetadata(services, ControllerService.deleteTopics, request, timeoutMs);
   try {
     const metadataOffset = observer.image.offset;
-    const response = await heads.call(
+    const response = await storageClient.call(
       TierForksService.deleteTopics,
       { ...request, metadataOffset },
-      KEEPER_DELETION_MS_MAX,
+      TIERED_DELETION_MS_MAX,
     );
     await observer.awaitOffset(response.metadataOffset, APPLY_WAIT_MS);
     return response;

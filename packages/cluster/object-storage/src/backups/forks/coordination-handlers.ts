@@ -16,8 +16,8 @@ import type {
   AnyShard,
   GroupCoordinator,
   GroupSettings,
-  KeeperMetadata,
   Shards,
+  StorageMetadata,
   Transaction,
   TransactionCoordinator,
 } from '@moldau/coordinators';
@@ -49,7 +49,7 @@ const PENDING_WAIT_MS = 500;
 const PENDING_POLL_MS = 20;
 
 interface Parts extends Pick<Ports, 'clock' | 'timers'> {
-  readonly metadata: KeeperMetadata;
+  readonly metadata: StorageMetadata;
   readonly transactions: TransactionCoordinator;
   readonly groups: GroupCoordinator;
   readonly groupSettings: GroupSettings;

@@ -2,17 +2,17 @@
 import { concatBytes, present, quoted, RequestError, type TopicId } from '@moldau/base';
 import { type ClusterImage, isKeptAfterDeletion, type TopicImage, topicById, topicUndeleteMs } from '@moldau/metadata';
 import {
-  type DeletedNote,
+  type DeletedTopicEntry,
   type DeletedTopicList,
   GroupPositions,
-  PositionsNote,
+  PositionsEntry,
   TopicAcls,
   type TopicTemplate,
 } from '@moldau/proto';
-import { headName, type KeeperChange, noteChange, noteName } from '../../coordinator/coordinator-records.ts';
-import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
+import { entryChange, entryName, manifestName, type StateChange } from '../../coordinator/coordinator-records.ts';
+import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import { Duty } from '../../coordinator/duty.ts';
-import { DELETED_NOTES, type NoteKind } from '../../formats/manifest-entries.ts';
+import { DELETED_TOPIC_ENTRIES, type EntryKind } from '../../formats/manifest-entries.ts';
 import { templateOf } from '../topic-template.ts';
 
 /** Partitions of deleted topics whose heads the keeper has in memory. */
@@ -23,67 +23,67 @@ const DELETED_BYTES_MAX = 32 * 1024 * 1024;
 const PART_BYTES_MAX = 256 * 1024;
 const LAST_DATE_MS = 8.64e15;
 
-const POSITIONS_NOTES: NoteKind<PositionsNote> = { name: 'deleted-positions', codec: PositionsNote };
+const POSITIONS_ENTRIES: EntryKind<PositionsEntry> = { name: 'deleted-positions', codec: PositionsEntry };
 
-export type Deleted = DeletedNote & { readonly topicId: TopicId; readonly template: TopicTemplate };
+export type Deleted = DeletedTopicEntry & { readonly topicId: TopicId; readonly template: TopicTemplate };
 
 /** Methods throw RequestError. */
 export class DeletedTopics {
   /** Tier ids of the topics that are being deleted. Their notes do not end meanwhile. */
   readonly busy: Set<string> = new Set();
-  readonly #keeper: ActiveKeeper;
+  readonly #coordinator: ActiveCoordinator;
   readonly #expiring: Duty;
   readonly #returned = new Set<TopicId>();
 
-  constructor(keeper: ActiveKeeper) {
-    this.#keeper = keeper;
-    this.#expiring = new Duty(keeper.context, 'forget deleted topics', { msMin: 100, msMax: 5000 });
+  constructor(coordinator: ActiveCoordinator) {
+    this.#coordinator = coordinator;
+    this.#expiring = new Duty(coordinator.context, 'forget deleted topics', { msMin: 100, msMax: 5000 });
   }
 
   get #image(): ClusterImage {
-    return this.#keeper.context.metadata.image();
+    return this.#coordinator.context.metadata.image();
   }
 
-  get #notes(): ReadonlyMap<TopicId, DeletedNote> {
-    return this.#keeper.state.notesOf(DELETED_NOTES);
+  get #entries(): ReadonlyMap<TopicId, DeletedTopicEntry> {
+    return this.#coordinator.state.entriesOf(DELETED_TOPIC_ENTRIES);
   }
 
   runDue(): void {
-    const [image, wallMs] = [this.#image, this.#keeper.context.clock.wallMs()];
+    const [image, wallMs] = [this.#image, this.#coordinator.context.clock.wallMs()];
     const ended: TopicId[] = [];
-    for (const [topicId, { tierId, expiresMs, expiresAgeMs }] of this.#notes) {
+    for (const [topicId, { tierId, expiresMs, expiresAgeMs }] of this.#entries) {
       // After a deletion with an unknown outcome, the owner may have decided to erase the topic.
       const living = topicById(image, topicId);
       const isVoid = living !== undefined && (living.tierId !== tierId || !isKeptAfterDeletion(image, living));
-      const isOld = expiresMs <= wallMs && expiresAgeMs <= this.#keeper.ageMs;
+      const isOld = expiresMs <= wallMs && expiresAgeMs <= this.#coordinator.ageMs;
       if ((isVoid || this.#returned.has(topicId) || isOld) && !this.busy.has(tierId)) ended.push(topicId);
     }
     if (ended.length > 0) this.#expiring.run(() => this.forget(ended));
   }
 
   /** Whether there is a note. The topic may still exist. */
-  hasNote(topicId: TopicId): boolean {
-    return this.#notes.has(topicId);
+  hasEntry(topicId: TopicId): boolean {
+    return this.#entries.has(topicId);
   }
 
   /** Returns the deleted topics of a name, or without one all. The oldest comes first. */
   named(name: string): Deleted[] {
-    this.#keeper.checkReady();
-    return [...this.#notes]
+    this.#coordinator.checkReady();
+    return [...this.#entries]
       .filter(([, { template }]) => name === '' || template?.name === name)
       .filter(([topicId]) => topicById(this.#image, topicId) === undefined && !this.#returned.has(topicId))
-      .map(([topicId, note]) => ({ ...note, topicId, template: present(note.template, 'the template of a note') }))
+      .map(([topicId, entry]) => ({ ...entry, topicId, template: present(entry.template, 'the template of a note') }))
       .sort((left, right) => left.deletedMs - right.deletedMs);
   }
 
   list(wanted: string): DeletedTopicList {
     const deleted = this.named(wanted);
     const topics = deleted.map(
-      ({ template: { name, partitionCount: partitions }, tierId, positionsParts, ...note }) => {
+      ({ template: { name, partitionCount: partitions }, tierId, positionsParts, ...entry }) => {
         let bytes = 0;
         for (let partition = 0; partition < partitions; partition++)
-          bytes += this.#keeper.state.heads.get(headName({ tierId, partition }))?.head?.bytes ?? 0;
-        const { topicId, deletedMs, expiresMs } = note;
+          bytes += this.#coordinator.state.manifests.get(manifestName({ tierId, partition }))?.manifest?.bytes ?? 0;
+        const { topicId, deletedMs, expiresMs } = entry;
         return {
           name,
           topicId,
@@ -107,34 +107,34 @@ export class DeletedTopics {
 
   /** Returns undefined if they were not kept, or if a part is missing. */
   positionsOf({ topicId, positionsParts }: Deleted): GroupPositions | undefined {
-    const { notes } = this.#keeper.state;
+    const { entries } = this.#coordinator.state;
     const parts = partIds(topicId, positionsParts).flatMap(
-      (id) => notes.get(noteName({ kind: POSITIONS_NOTES.name, id })) ?? [],
+      (id) => entries.get(entryName({ kind: POSITIONS_ENTRIES.name, id })) ?? [],
     );
     if (parts.length !== positionsParts) return undefined;
-    return GroupPositions.decode(concatBytes(parts.map(({ value }) => PositionsNote.decode(value).part)));
+    return GroupPositions.decode(concatBytes(parts.map(({ value }) => PositionsEntry.decode(value).part)));
   }
 
   /** Stores the notes of topics that are about to be deleted. @param positions in the order of the topics */
   async keep(topics: readonly TopicImage[], positions: readonly GroupPositions[] | undefined): Promise<void> {
-    const [image, deletedMs] = [this.#image, Math.floor(this.#keeper.context.clock.wallMs())];
-    const changes = topics.flatMap((topic, at): KeeperChange[] => {
+    const [image, deletedMs] = [this.#image, Math.floor(this.#coordinator.context.clock.wallMs())];
+    const changes = topics.flatMap((topic, at): StateChange[] => {
       const { topicId, tierId, name } = topic;
       const expiresMs = Math.min(deletedMs + topicUndeleteMs(image, name), LAST_DATE_MS);
-      const times = { deletedMs, expiresMs, expiresAgeMs: this.#keeper.ageMs + (expiresMs - deletedMs) };
+      const times = { deletedMs, expiresMs, expiresAgeMs: this.#coordinator.ageMs + (expiresMs - deletedMs) };
       const matching = { acls: image.acls.matching('topic', name) };
       const acls = TopicAcls.encode(matching).length <= PART_BYTES_MAX ? matching : undefined;
       const bytes = positions?.[at] && GroupPositions.encode(positions[at]);
       const positionsParts = bytes && Math.ceil(bytes.length / PART_BYTES_MAX);
-      const note = { ...times, tierId, template: templateOf(image, topic), acls, positionsParts };
-      const earlier = partIds(topicId, this.#notes.get(topicId)?.positionsParts).slice(positionsParts);
+      const entry = { ...times, tierId, template: templateOf(image, topic), acls, positionsParts };
+      const earlier = partIds(topicId, this.#entries.get(topicId)?.positionsParts).slice(positionsParts);
       // In this order, every part has a note that counts it.
       return [
-        ...earlier.map((id) => noteChange(POSITIONS_NOTES, id, undefined)),
-        noteChange(DELETED_NOTES, topicId, note),
+        ...earlier.map((id) => entryChange(POSITIONS_ENTRIES, id, undefined)),
+        entryChange(DELETED_TOPIC_ENTRIES, topicId, entry),
         ...partIds(topicId, positionsParts).map((id, index) =>
-          noteChange(
-            POSITIONS_NOTES,
+          entryChange(
+            POSITIONS_ENTRIES,
             id,
             bytes && { part: bytes.subarray(index * PART_BYTES_MAX, (index + 1) * PART_BYTES_MAX) },
           ),
@@ -142,7 +142,7 @@ export class DeletedTopics {
       ];
     });
     this.#checkRoom(topics, changes);
-    await this.#keeper.store(changes);
+    await this.#coordinator.store(changes);
   }
 
   /** Ends the keeping of a topic that exists again. */
@@ -154,27 +154,27 @@ export class DeletedTopics {
   /** The next save drops the heads. */
   async forget(topicIds: readonly TopicId[]): Promise<void> {
     const changes = topicIds
-      .filter((topicId) => this.hasNote(topicId))
+      .filter((topicId) => this.hasEntry(topicId))
       .flatMap((topicId) => [
-        ...partIds(topicId, this.#notes.get(topicId)?.positionsParts).map((id) =>
-          noteChange(POSITIONS_NOTES, id, undefined),
+        ...partIds(topicId, this.#entries.get(topicId)?.positionsParts).map((id) =>
+          entryChange(POSITIONS_ENTRIES, id, undefined),
         ),
-        noteChange(DELETED_NOTES, topicId, undefined),
+        entryChange(DELETED_TOPIC_ENTRIES, topicId, undefined),
       ]);
-    await this.#keeper.store(changes);
+    await this.#coordinator.store(changes);
     for (const topicId of topicIds) this.#returned.delete(topicId);
   }
 
-  #checkRoom(topics: readonly TopicImage[], changes: readonly KeeperChange[]): void {
+  #checkRoom(topics: readonly TopicImage[], changes: readonly StateChange[]): void {
     const partitions = new Map(
-      [...this.#notes].map(([topicId, { template }]) => [topicId, template?.partitionCount ?? 0]),
+      [...this.#entries].map(([topicId, { template }]) => [topicId, template?.partitionCount ?? 0]),
     );
     for (const topic of topics) partitions.set(topic.topicId, topic.partitions.length);
-    const stored = [...this.#keeper.state.notes.values()].filter(({ kind }) =>
-      [DELETED_NOTES.name, POSITIONS_NOTES.name].includes(kind),
+    const stored = [...this.#coordinator.state.entries.values()].filter(({ kind }) =>
+      [DELETED_TOPIC_ENTRIES.name, POSITIONS_ENTRIES.name].includes(kind),
     );
-    const bytes = new Map(stored.map((note) => [noteName(note), note.value.length]));
-    for (const change of changes) if ('note' in change) bytes.set(noteName(change), change.note?.value.length ?? 0);
+    const bytes = new Map(stored.map((entry) => [entryName(entry), entry.value.length]));
+    for (const change of changes) if ('entry' in change) bytes.set(entryName(change), change.entry?.value.length ?? 0);
     const exceeds = (sizes: ReadonlyMap<string, number>, max: number): boolean =>
       [...sizes.values()].reduce((sum, size) => sum + size, 0) > max;
     const full = (limit: string): RequestError =>

@@ -12,7 +12,7 @@ import {
   type GroupPositions,
   type KeptTopic,
 } from '@moldau/proto';
-import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
+import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import { isStorageError } from '../../formats/storage-error.ts';
 import type { DeletedTopics } from './deleted-topics.ts';
 import type { Closure, Positions } from './group-positions.ts';
@@ -38,21 +38,21 @@ interface DeletionParts {
 }
 
 export class Deletions {
-  readonly #keeper: ActiveKeeper;
+  readonly #coordinator: ActiveCoordinator;
   readonly #parts: DeletionParts;
 
-  constructor(keeper: ActiveKeeper, parts: DeletionParts) {
-    this.#keeper = keeper;
+  constructor(coordinator: ActiveCoordinator, parts: DeletionParts) {
+    this.#coordinator = coordinator;
     this.#parts = parts;
   }
 
   get #image(): ClusterImage {
-    return this.#keeper.context.metadata.image();
+    return this.#coordinator.context.metadata.image();
   }
 
   /** @throws RequestError */
   async delete(request: DeleteTopicsRequest): Promise<DeleteTopicsResponse> {
-    const { clock, timers } = this.#keeper.context;
+    const { clock, timers } = this.#coordinator.context;
     const startMs = clock.nowMs();
     const topics = topicsToKeep(this.#image, request);
     // A deletion that fails must not open what another has closed.
@@ -75,11 +75,11 @@ export class Deletions {
     topics: readonly TopicImage[],
     startMs: number,
   ): Promise<DeleteTopicsResponse> {
-    const { logger, metadata, random } = this.#keeper.context;
+    const { logger, metadata, random } = this.#coordinator.context;
     const { deleted, uploads, positions } = this.#parts;
     const closureId = random.uint32();
     // An earlier deletion of a topic with a note may still reach the controller. It needs the note and a closure.
-    let toUndo = topics.filter(({ topicId }) => !deleted.hasNote(topicId));
+    let toUndo = topics.filter(({ topicId }) => !deleted.hasEntry(topicId));
     try {
       const { kept, reasonOf } = await this.#prepare(topics, { closureId, startMs });
       const response = await metadata
@@ -113,12 +113,12 @@ export class Deletions {
     topics: readonly TopicImage[],
     { closureId, startMs }: { readonly closureId: number; readonly startMs: number },
   ): Promise<{ kept: KeptTopic[]; reasonOf: (tierId: string) => string }> {
-    const { recoveryId } = this.#keeper.state.summary;
+    const { recoveryId } = this.#coordinator.state.summary;
     const { uploads, transactions } = this.#parts;
     const open = await uploads.reach({ tierIds: tierIdsOf(topics) }, startMs + LAST_UPLOAD_MS_MAX);
     const [closure, deadlineMs] = [
       { closureId, closureMs: CLOSURE_MS },
-      this.#keeper.context.clock.nowMs() + CLOSING_MS_MAX,
+      this.#coordinator.context.clock.nowMs() + CLOSING_MS_MAX,
     ];
     const closed = await transactions.settle(
       () => uploads.reach({ ...closure, tierIds: tierIdsOf(open.whole), awaitsMarkers: true }, deadlineMs),
@@ -127,7 +127,7 @@ export class Deletions {
     const isUndecided = (tierId: string): boolean => !closed.isSettled && closed.undecided.has(tierId);
     const ready = closed.whole.filter(({ tierId }) => !isUndecided(tierId));
     const unkept = await this.#keep(ready, closure);
-    if (this.#keeper.state.summary.recoveryId !== recoveryId)
+    if (this.#coordinator.state.summary.recoveryId !== recoveryId)
       throw new RequestError('NOT_COORDINATOR', 'the storage coordinator has changed; nothing was deleted');
     return {
       kept: (unkept === undefined ? ready : []).map(({ tierId, partitions }) => ({
@@ -144,7 +144,7 @@ export class Deletions {
   /** Returns why the notes are not in a catalog. */
   async #keep(topics: readonly TopicImage[], closure: Closure): Promise<string | undefined> {
     if (topics.length === 0) return undefined;
-    const { clock, timers } = this.#keeper.context;
+    const { clock, timers } = this.#coordinator.context;
     let positions: GroupPositions[] | undefined;
     try {
       const topicIds = topics.map(({ topicId }) => topicId);
@@ -157,7 +157,7 @@ export class Deletions {
     try {
       await this.#parts.deleted.keep(topics, positions);
       const late = (): Error => new RequestError('REQUEST_TIMED_OUT', 'the bucket does not answer');
-      await withTimeout(timers, this.#keeper.save(), { timeoutMs: SAVING_MS_MAX, late });
+      await withTimeout(timers, this.#coordinator.save(), { timeoutMs: SAVING_MS_MAX, late });
       return undefined;
     } catch (error) {
       if (!isStorageError(error) && !(error instanceof RequestError)) throw error;

@@ -1,8 +1,8 @@
 import { RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
 import { BackupKeeperService, TierForksService } from '@moldau/proto';
-import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
-import type { Keeper } from '../../coordinator/storage-coordinator.ts';
+import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
+import type { StorageCoordinator } from '../../coordinator/storage-coordinator.ts';
 import type { Scrub } from '../../scrub/scrub.ts';
 import { answering } from '../points/point-access.ts';
 import { verifyPoint } from '../points/verify-point.ts';
@@ -13,11 +13,11 @@ const READING_REQUESTS_MAX = 4;
 
 /** Gives the keeper its task, and returns the handlers for deletions, undeletes, forks and verifications. */
 export function forkHandlers(
-  keeper: Keeper,
+  coordinator: StorageCoordinator,
   channels: BrokerChannels,
-  scrubOf: (active: ActiveKeeper) => Scrub,
+  scrubOf: (active: ActiveCoordinator) => Scrub,
 ): RpcHandler[] {
-  const current = keeper.addTask((active) => new Forks(active, channels, scrubOf(active)));
+  const current = coordinator.addTask((active) => new Forks(active, channels, scrubOf(active)));
   let running = 0;
   const reading = async <T>(
     { metadataOffset }: { metadataOffset: number },
@@ -36,7 +36,7 @@ export function forkHandlers(
     unaryHandler(BackupKeeperService.forkTopic, (request) => reading(request, (forks) => forks.fork(request))),
     unaryHandler(BackupKeeperService.undeleteTopic, (request) => reading(request, (forks) => forks.undelete(request))),
     unaryHandler(BackupKeeperService.verifyBackup, (request) =>
-      reading(request, async () => verifyPoint((await keeper.active(request.metadataOffset)).context, request)),
+      reading(request, async () => verifyPoint((await coordinator.active(request.metadataOffset)).context, request)),
     ),
     unaryHandler(BackupKeeperService.listDeletedTopics, async ({ metadataOffset, name }) =>
       (await current(metadataOffset)).deleted.list(name),

@@ -1,12 +1,12 @@
 /** What a new topic would get from its heads. It is found out before the topic exists. */
 import { JobQueue, type Offset, type PartitionId } from '@moldau/base';
-import { type KeeperContext, storeAccess } from '../../coordinator/coordinator-context.ts';
+import { type CoordinatorContext, folderAccess } from '../../coordinator/coordinator-context.ts';
 import { TIER_LIMITS_DEFAULT } from '../../formats/limits.ts';
-import type { Head } from '../../formats/partition-manifest.ts';
+import type { PartitionManifest } from '../../formats/partition-manifest.ts';
 import { BlobCache } from '../../reads/blob-cache.ts';
 import { RemoteLog } from '../../reads/remote-log.ts';
 import { retainedExtents } from '../../uploads/tree/retention.ts';
-import { cutDropsEarlier, cutKeeps, cutMeetsDamage } from '../../uploads/tree/truncation.ts';
+import { truncationDropsEarlier, truncationKeeps, truncationMeetsDamage } from '../../uploads/tree/truncation.ts';
 import { RETURN_GRACE_MS, type Retention } from '../topic-template.ts';
 
 /** Trees that a fork reads at a time. */
@@ -35,12 +35,12 @@ export interface Finding {
  * @throws errors of the storage
  */
 export async function survey(
-  context: KeeperContext,
-  heads: readonly Head[],
+  context: CoordinatorContext,
+  manifests: readonly PartitionManifest[],
   { isCompacted, ...retention }: Retention & { readonly isCompacted: boolean },
 ): Promise<Finding[]> {
-  const isThorough = heads.length <= THOROUGH_PARTITIONS_MAX;
-  const isSmall = heads.reduce((sum, { bytes }) => sum + bytes, 0) <= TIER_LIMITS_DEFAULT.roundBytes;
+  const isThorough = manifests.length <= THOROUGH_PARTITIONS_MAX;
+  const isSmall = manifests.reduce((sum, { bytes }) => sum + bytes, 0) <= TIER_LIMITS_DEFAULT.roundBytes;
   const [blobs, queue] = [emptyCache(context), new JobQueue(SURVEYS_MAX)];
   const job = {
     config: retention,
@@ -49,39 +49,41 @@ export async function survey(
     laterBytes: 0,
   };
   let hasEnded = false;
-  const one = async (head: Head, partition: PartitionId): Promise<Finding[]> => {
+  const one = async (manifest: PartitionManifest, partition: PartitionId): Promise<Finding[]> => {
     if (hasEnded) return [];
-    const remote = new RemoteLog(blobs, head);
-    const isEmpty = !(await cutKeeps(remote, head.start + 1));
-    const lacksKeys = !(await cutKeeps(remote, compactionReach(head)));
-    const dropsEarlier = await cutDropsEarlier(remote, { isThorough });
-    const isChecked = isThorough || isSmall || (head.cut?.end ?? head.cut?.timeMs) === undefined;
+    const remote = new RemoteLog(blobs, manifest);
+    const isEmpty = !(await truncationKeeps(remote, manifest.start + 1));
+    const lacksKeys = !(await truncationKeeps(remote, compactionReach(manifest)));
+    const dropsEarlier = await truncationDropsEarlier(remote, { isThorough });
+    const isChecked = isThorough || isSmall || (manifest.truncation?.end ?? manifest.truncation?.timeMs) === undefined;
     return [
       {
         partition,
         lacksKeys,
         dropsEarlier,
         isEmpty,
-        isDamaged: isChecked ? await cutMeetsDamage(remote, { isWhole: isCompacted && isSmall }) : undefined,
-        expires: !isEmpty && (await retainedExtents(remote, job)).start > head.start,
+        isDamaged: isChecked ? await truncationMeetsDamage(remote, { isWhole: isCompacted && isSmall }) : undefined,
+        expires: !isEmpty && (await retainedExtents(remote, job)).start > manifest.start,
       },
     ];
   };
   try {
-    return (await Promise.all(heads.map((head, partition) => queue.run(() => one(head, partition))))).flat();
+    return (
+      await Promise.all(manifests.map((manifest, partition) => queue.run(() => one(manifest, partition))))
+    ).flat();
   } finally {
     hasEnded = true;
   }
 }
 
 /** Records below this offset may have replaced others. */
-export function compactionReach({ wholeFrom, compactedEnd }: Head): Offset {
+export function compactionReach({ wholeFrom, compactedEnd }: PartitionManifest): Offset {
   return Math.max(wholeFrom, compactedEnd);
 }
 
 /** @throws ObjectStoreError */
-export function emptyCache(context: KeeperContext): BlobCache {
-  return new BlobCache(context, storeAccess(context, '').bucket, {
+export function emptyCache(context: CoordinatorContext): BlobCache {
+  return new BlobCache(context, folderAccess(context, '').bucket, {
     ...TIER_LIMITS_DEFAULT,
     cacheBytes: REQUEST_CACHE_BYTES,
   });

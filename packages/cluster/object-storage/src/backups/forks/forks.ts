@@ -18,12 +18,12 @@ import {
   type TopicTemplate,
   type UndeleteTopicRequest,
 } from '@moldau/proto';
-import { headName } from '../../coordinator/coordinator-records.ts';
-import type { ActiveKeeper, KeeperTask } from '../../coordinator/coordinator-task.ts';
-import type { Head } from '../../formats/partition-manifest.ts';
+import { manifestName } from '../../coordinator/coordinator-records.ts';
+import type { ActiveCoordinator, CoordinatorTask } from '../../coordinator/coordinator-task.ts';
+import type { PartitionManifest } from '../../formats/partition-manifest.ts';
 import { pointsOf } from '../../formats/point-objects.ts';
 import type { Scrub } from '../../scrub/scrub.ts';
-import { withCut } from '../../uploads/tree/truncation.ts';
+import { withTruncation } from '../../uploads/tree/truncation.ts';
 import { findPoint, holdPoint, openPoint } from '../points/point-access.ts';
 import { TopicMaker } from '../topic-maker.ts';
 import {
@@ -49,7 +49,7 @@ interface Source {
   /** Whether the ends of the heads were chosen so that no key is lacking, or nothing later exists. */
   readonly isWhole: boolean;
   /** Returns heads that the sweep spares in this tick. @throws RequestError */
-  readonly heads: () => readonly Head[];
+  readonly manifests: () => readonly PartitionManifest[];
   readonly warnings: readonly string[];
   /** Warnings about what was asked for and is missing. */
   readonly omissions?: readonly string[];
@@ -58,29 +58,29 @@ interface Source {
 }
 
 /** Methods throw RequestError, and errors of the storage. */
-export class Forks implements KeeperTask {
+export class Forks implements CoordinatorTask {
   readonly deleted: DeletedTopics;
   readonly deletions: Deletions;
   readonly #positions: Positions;
-  readonly #keeper: ActiveKeeper;
+  readonly #coordinator: ActiveCoordinator;
   readonly #uploads: LastUploads;
   readonly #maker: TopicMaker;
   readonly #scrub: Scrub;
 
-  constructor(keeper: ActiveKeeper, channels: BrokerChannels, scrub: Scrub) {
-    this.#keeper = keeper;
+  constructor(coordinator: ActiveCoordinator, channels: BrokerChannels, scrub: Scrub) {
+    this.#coordinator = coordinator;
     this.#scrub = scrub;
-    this.#uploads = new LastUploads(keeper, channels);
-    this.#maker = new TopicMaker(keeper, 'fork');
-    this.deleted = new DeletedTopics(keeper);
-    const transactions = new OpenTransactions(keeper, channels);
-    this.#positions = new Positions(keeper, channels, transactions);
+    this.#uploads = new LastUploads(coordinator, channels);
+    this.#maker = new TopicMaker(coordinator, 'fork');
+    this.deleted = new DeletedTopics(coordinator);
+    const transactions = new OpenTransactions(coordinator, channels);
+    this.#positions = new Positions(coordinator, channels, transactions);
     const parts = { deleted: this.deleted, uploads: this.#uploads, transactions, positions: this.#positions };
-    this.deletions = new Deletions(keeper, parts);
+    this.deletions = new Deletions(coordinator, parts);
   }
 
   get #image(): ClusterImage {
-    return this.#keeper.context.metadata.image();
+    return this.#coordinator.context.metadata.image();
   }
 
   runDue(): void {
@@ -99,7 +99,8 @@ export class Forks implements KeeperTask {
     this.#check(request);
     const found = this.deleted.find({ name, topicId });
     const { template, deletedMs: asOfMs } = found;
-    const heads = (): Head[] => this.#headsOf(this.deleted.find({ name, topicId: found.topicId }).tierId, template);
+    const manifests = (): PartitionManifest[] =>
+      this.#manifestsOf(this.deleted.find({ name, topicId: found.topicId }).tierId, template);
     // Under another name it is a copy. Its maker must neither commit for other people's groups, nor end the keeping.
     const isReturn = request.name === name;
     const positions = isReturn ? this.deleted.positionsOf(found) : undefined;
@@ -108,7 +109,7 @@ export class Forks implements KeeperTask {
       omissions.push('It lacks the records since remote.log.copy.disable was set.');
     if (isReturn && positions === undefined && found.positionsParts !== undefined)
       omissions.push('The offsets of its groups are lost.');
-    const source = { template, asOfMs, isWhole: true, heads, warnings: [], omissions, positions };
+    const source = { template, asOfMs, isWhole: true, manifests, warnings: [], omissions, positions };
     const made = await this.#make(source, request);
     if (isReturn) this.deleted.returned(found.topicId);
     return made;
@@ -117,25 +118,27 @@ export class Forks implements KeeperTask {
   /** Resolves when no recovery can bring the note back. */
   async purge(request: PurgeDeletedTopicRequest): Promise<void> {
     await this.deleted.forget([this.deleted.find(request).topicId]);
-    await this.#keeper.save();
+    await this.#coordinator.save();
   }
 
   async describePointSource({ source, storeId, pointId }: ForkTopicRequest): Promise<PointSource> {
-    const { context } = this.#keeper;
-    const { note } = await findPoint(context, { store: storeId, point: pointId });
-    const point = await openPoint(context, note);
+    const { context } = this.#coordinator;
+    const { entry } = await findPoint(context, { folder: storeId, point: pointId });
+    const point = await openPoint(context, entry);
     const [then, now] = [topicByName(point.image, source), topicByName(this.#image, source)];
-    const stored = then !== undefined && then.tierId === now?.tierId ? point.heads.get(then.tierId) : undefined;
-    const isIntact = (old: Head, partition: number): boolean => {
-      const head = this.#keeper.state.heads.get(headName({ tierId: now?.tierId ?? '', partition }))?.head;
-      return head !== undefined && head.start <= old.start && compactionReach(head) <= compactionReach(old);
+    const stored = then !== undefined && then.tierId === now?.tierId ? point.manifests.get(then.tierId) : undefined;
+    const isIntact = (old: PartitionManifest, partition: number): boolean => {
+      const manifest = this.#coordinator.state.manifests.get(
+        manifestName({ tierId: now?.tierId ?? '', partition }),
+      )?.manifest;
+      return manifest !== undefined && manifest.start <= old.start && compactionReach(manifest) <= compactionReach(old);
     };
     return {
       acls: { acls: point.image.acls.matching('topic', source) },
       isCurrent: stored?.every(isIntact) === true,
       isSuperseded: this.deleted
         .named(source)
-        .some(({ topicId, deletedMs }) => topicId !== then?.topicId && deletedMs > note.timeMs),
+        .some(({ topicId, deletedMs }) => topicId !== then?.topicId && deletedMs > entry.timeMs),
     };
   }
 
@@ -157,25 +160,26 @@ export class Forks implements KeeperTask {
 
   async #living({ source, timeMs }: ForkTopicRequest): Promise<Source> {
     const { tierId } = this.#uploading(source);
-    const { clock } = this.#keeper.context;
+    const { clock } = this.#coordinator.context;
     const { whole, lacks } = await this.#uploads.reach(
       { tierIds: [tierId], awaitsMarkers: true },
       clock.nowMs() + LAST_UPLOAD_MS_MAX,
     );
     if (whole[0] === undefined) throw tryAgain(source, lacks.get(tierId) ?? 'it has been replaced');
     const template = templateOf(this.#image, whole[0]);
-    const { recoveryId } = this.#keeper.state.summary;
-    const heads = (): Head[] => {
-      const isSame = this.#uploading(source).tierId === tierId && this.#keeper.state.summary.recoveryId === recoveryId;
+    const { recoveryId } = this.#coordinator.state.summary;
+    const manifests = (): PartitionManifest[] => {
+      const isSame =
+        this.#uploading(source).tierId === tierId && this.#coordinator.state.summary.recoveryId === recoveryId;
       if (!isSame) throw tryAgain(source, 'its history has been replaced');
-      return this.#headsOf(tierId, template);
+      return this.#manifestsOf(tierId, template);
     };
     const isAhead = timeMs !== undefined && timeMs > clock.wallMs();
     return {
       template,
       asOfMs: undefined,
       isWhole: false,
-      heads,
+      manifests,
       warnings: isAhead ? ['The time is in the future.'] : [],
       omissions: this.#knownDamage(tierId),
     };
@@ -197,12 +201,12 @@ export class Forks implements KeeperTask {
   }
 
   async #inPoint({ source, storeId, pointId, timeMs = 0, hidesBackups }: ForkTopicRequest): Promise<Source> {
-    const { context } = this.#keeper;
-    const found = await findPoint(context, { store: storeId, point: pointId });
-    const { id, timeMs: asOfMs } = found.note;
-    const point = await openPoint(context, found.note);
+    const { context } = this.#coordinator;
+    const found = await findPoint(context, { folder: storeId, point: pointId });
+    const { id, timeMs: asOfMs } = found.entry;
+    const point = await openPoint(context, found.entry);
     const topic = topicByName(point.image, source);
-    const stored = topic && point.heads.get(topic.tierId);
+    const stored = topic && point.manifests.get(topic.tierId);
     if (topic === undefined || stored === undefined) {
       const reason = point.leftOut.find((each) => each.topic === source)?.reason ?? 'there was no such topic';
       throw new RequestError(
@@ -210,8 +214,8 @@ export class Forks implements KeeperTask {
         `The restore point ${id} lacks ${quoted(source)}: ${reason}.`,
       );
     }
-    const check = await holdPoint(this.#keeper, found);
-    const heads = (): readonly Head[] => {
+    const check = await holdPoint(this.#coordinator, found);
+    const manifests = (): readonly PartitionManifest[] => {
       check();
       return stored;
     };
@@ -220,12 +224,12 @@ export class Forks implements KeeperTask {
     const template = templateOf(point.image, topic);
     return {
       // The mirrors of another cluster do not concern this one.
-      template: { ...template, isReadOnly: template.isReadOnly && found.store === this.#image.storeId },
+      template: { ...template, isReadOnly: template.isReadOnly && found.folder === this.#image.storeId },
       asOfMs,
       isWhole: true,
-      heads,
+      manifests,
       warnings: [...damage, ...warnings],
-      omissions: found.note.damaged.some((each) => each.topic === source) ? [DAMAGED] : [],
+      omissions: found.entry.damaged.some((each) => each.topic === source) ? [DAMAGED] : [],
     };
   }
 
@@ -233,22 +237,23 @@ export class Forks implements KeeperTask {
     return this.#scrub.hasLossIn(tierId) ? [DAMAGED] : [];
   }
 
-  #headsOf(tierId: string, { name, partitionCount }: TopicTemplate): Head[] {
-    this.#keeper.checkReady();
+  #manifestsOf(tierId: string, { name, partitionCount }: TopicTemplate): PartitionManifest[] {
+    this.#coordinator.checkReady();
     return Array.from({ length: partitionCount }, (_, partition) => {
-      const head = this.#keeper.state.heads.get(headName({ tierId, partition }))?.head;
-      if (head === undefined) throw tryAgain(name, `the keeper has no head of partition ${partition}`);
-      return head;
+      const manifest = this.#coordinator.state.manifests.get(manifestName({ tierId, partition }))?.manifest;
+      if (manifest === undefined) throw tryAgain(name, `the keeper has no head of partition ${partition}`);
+      return manifest;
     });
   }
 
   async #make(source: Source, request: ForkTopicRequest): Promise<MadeTopicResponse> {
-    const { context } = this.#keeper;
+    const { context } = this.#coordinator;
     const { name, timeMs } = request;
     const { configs, retention, isCompacted } = configsFrom(this.#image, source.template, request.configs);
     const isChosen = [...source.template.cleanup.keys()].some((config) => request.configs.has(config));
-    const cutHeads = (): Head[] => source.heads().map((head) => withCut(head, { timeMs }));
-    const surveyed = cutHeads();
+    const truncatedManifests = (): PartitionManifest[] =>
+      source.manifests().map((manifest) => withTruncation(manifest, { timeMs }));
+    const surveyed = truncatedManifests();
     const retentionBytes = isChosen ? retention.retentionBytes : -1;
     const findings = await survey(context, surveyed, { ...retention, retentionBytes, isCompacted });
     const [warnings, omissions] = [[...source.warnings], [...(source.omissions ?? [])]];
@@ -263,15 +268,17 @@ export class Forks implements KeeperTask {
     // They come before the topic. A running consumer would otherwise find no offset, and begin at either end.
     if (positions !== undefined && !(await this.#restorePositions(topic, positions)))
       omissions.push('Some groups have no offsets in it: they have reached a limit, or have become share groups.');
-    const heads = cutHeads();
+    const manifests = truncatedManifests();
     if (timeMs !== undefined) {
-      const found = this.#checkTime({ ...request, timeMs }, heads, findings);
+      const found = this.#checkTime({ ...request, timeMs }, manifests, findings);
       warnings.push(...found.warnings);
       omissions.push(...found.omissions);
     }
-    const isPassed = (head: Head, partition: number): boolean =>
-      compactionReach(head) > (timeMs === undefined ? head.stableEnd : compactionReach(surveyed[partition] ?? head));
-    if (!source.isWhole && heads.some(isPassed)) throw tryAgain(request.source, 'its compaction is ahead of the fork');
+    const isPassed = (manifest: PartitionManifest, partition: number): boolean =>
+      compactionReach(manifest) >
+      (timeMs === undefined ? manifest.stableEnd : compactionReach(surveyed[partition] ?? manifest));
+    if (!source.isWhole && manifests.some(isPassed))
+      throw tryAgain(request.source, 'its compaction is ahead of the fork');
 
     const asOfMs = Math.min(source.asOfMs ?? Infinity, timeMs ?? Infinity);
     if (findings.some(({ expires }) => expires)) {
@@ -295,7 +302,7 @@ export class Forks implements KeeperTask {
         `It is read-only, as it was in its mirror. To write to it: moldau topic config unset ${name} mirror.state`,
       );
     }
-    await this.#maker.make([{ ...topic, configs, replicationFactor, heads }]);
+    await this.#maker.make([{ ...topic, configs, replicationFactor, manifests }]);
     if (positions !== undefined) await this.#confirmOffsets(topic, positions);
     if (topicConfig(this.#image, name).schemaRules !== undefined) {
       if (name !== request.source)
@@ -308,7 +315,7 @@ export class Forks implements KeeperTask {
     return {
       metadataOffset: this.#image.offset,
       topicId: topic.topicId,
-      partitions: heads.length,
+      partitions: manifests.length,
       warnings: [...omissions, ...warnings],
       hasGroupOffsets: positions !== undefined,
       isPartial: omissions.length > 0,
@@ -327,7 +334,7 @@ export class Forks implements KeeperTask {
   async #confirmOffsets(topic: { name: string; topicId: TopicId }, { offsets }: GroupPositions): Promise<void> {
     await this.#positions.restore(topic, { offsets, shareStates: [] }).catch((err: unknown) => {
       if (!(err instanceof RequestError)) throw err;
-      this.#keeper.context.logger.warn('the restored offsets of groups could not be checked', {
+      this.#coordinator.context.logger.warn('the restored offsets of groups could not be checked', {
         topic: topic.name,
         err,
       });
@@ -337,10 +344,10 @@ export class Forks implements KeeperTask {
   /** @throws RequestError if the history no longer shows the topic as it was */
   #checkTime(
     { source, storeId, timeMs, hidesBackups }: ForkTopicRequest & { timeMs: number },
-    heads: readonly Head[],
+    manifests: readonly PartitionManifest[],
     findings: readonly Finding[],
   ): { readonly warnings: string[]; readonly omissions: string[] } {
-    const point = pointsOf(storeId === '' && !hidesBackups ? (this.#keeper.savedNotes ?? []) : []).findLast(
+    const point = pointsOf(storeId === '' && !hidesBackups ? (this.#coordinator.savedEntries ?? []) : []).findLast(
       (each) => each.timeMs <= timeMs,
     );
     const remedy = `Choose a later time, or a restore point${point === undefined ? '' : `: the last one before is ${point.id}`}.`;
@@ -352,7 +359,7 @@ export class Forks implements KeeperTask {
       );
     const inSome = (matches: (finding: Finding) => boolean, fact: string): string[] => {
       const { length } = findings.filter(matches);
-      return length === 0 ? [] : [`In ${length} of ${heads.length} partitions, ${fact}.`];
+      return length === 0 ? [] : [`In ${length} of ${manifests.length} partitions, ${fact}.`];
     };
     const disorder = inSome(
       ({ dropsEarlier }) => dropsEarlier,
@@ -364,7 +371,7 @@ export class Forks implements KeeperTask {
         `${disorder[0] ?? `Topic ${source} has no records from before that time.`} ${remedy}`,
       );
     const isLost = ({ isEmpty, dropsEarlier, partition }: Finding): boolean =>
-      isEmpty && !dropsEarlier && heads[partition]?.start !== 0;
+      isEmpty && !dropsEarlier && manifests[partition]?.start !== 0;
     return { omissions: disorder, warnings: inSome(isLost, 'all records from before that time are already deleted') };
   }
 }

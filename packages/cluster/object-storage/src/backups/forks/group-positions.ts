@@ -20,7 +20,7 @@ import {
   KeptShareState,
   TierCoordinationService,
 } from '@moldau/proto';
-import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
+import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import { callCoordinator, partitionsByLeader } from './coordinator-calls.ts';
 import type { Look, OpenTransactions } from './open-transactions.ts';
 
@@ -43,18 +43,18 @@ interface NewTopic {
 }
 
 export class Positions {
-  readonly #keeper: ActiveKeeper;
+  readonly #coordinator: ActiveCoordinator;
   readonly #channels: BrokerChannels;
   readonly #transactions: OpenTransactions;
 
-  constructor(keeper: ActiveKeeper, channels: BrokerChannels, transactions: OpenTransactions) {
-    this.#keeper = keeper;
+  constructor(coordinator: ActiveCoordinator, channels: BrokerChannels, transactions: OpenTransactions) {
+    this.#coordinator = coordinator;
     this.#channels = channels;
     this.#transactions = transactions;
   }
 
   get #image(): ClusterImage {
-    return this.#keeper.context.metadata.image();
+    return this.#coordinator.context.metadata.image();
   }
 
   /** Stops the commits for the topics, and returns their last positions, in the same order. @throws RequestError */
@@ -95,7 +95,7 @@ export class Positions {
       ...pages(offsets, (each) => KeptOffset.encode(each)).map((part) => ({ offsets: part, shareStates: [] })),
       ...pages(shareStates, (each) => KeptShareState.encode(each)).map((part) => ({ offsets: [], shareStates: part })),
     ]) {
-      const answers = await this.#insist(this.#keeper.context.clock.nowMs() + RESTORE_MS_MAX, () =>
+      const answers = await this.#insist(this.#coordinator.context.clock.nowMs() + RESTORE_MS_MAX, () =>
         [...this.#byCoordinator(topic, page)].map(([brokerId, positions]) => {
           const request = { ...topic, positions, metadataOffset: this.#image.offset };
           return callCoordinator(this.#channels, brokerId, TierCoordinationService.restorePositions, request);
@@ -138,9 +138,9 @@ export class Positions {
 
   /** Repeats the calls until all succeed together. @throws RequestError */
   async #insist<Answer>(deadlineMs: number, call: () => Promise<Answer | RequestError>[]): Promise<Answer[]> {
-    const { clock, random, timers } = this.#keeper.context;
+    const { clock, random, timers } = this.#coordinator.context;
     for (const backoff = new Backoff(random, RETRY); ; await sleep(timers, backoff.next())) {
-      this.#keeper.checkReady();
+      this.#coordinator.checkReady();
       const answers = await Promise.all(call());
       const failure = answers.find((each) => each instanceof RequestError);
       if (!(failure instanceof RequestError)) return answers as Answer[];

@@ -2,9 +2,9 @@ import { Backoff, type NodeId, RpcError, sleep, type UnaryMethod } from '@moldau
 import type { BrokerChannels } from '@moldau/coordinators';
 import type { TopicImage } from '@moldau/metadata';
 import { type LeaderEnd, TierUploadsService, UploadNowRequest } from '@moldau/proto';
-import { headName } from '../../coordinator/coordinator-records.ts';
+import { manifestName } from '../../coordinator/coordinator-records.ts';
 import { tieredTopics } from '../../coordinator/coordinator-state.ts';
-import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
+import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import type { Look } from './open-transactions.ts';
 
 /** Time for which a fork or a deletion waits for the last records to reach the bucket. */
@@ -24,27 +24,30 @@ export interface Uploaded extends Look {
 
 /** The keeper's calls to the leaders of topics that are forked or deleted. */
 export class LastUploads {
-  readonly #keeper: ActiveKeeper;
+  readonly #coordinator: ActiveCoordinator;
   readonly #channels: BrokerChannels;
 
-  constructor(keeper: ActiveKeeper, channels: BrokerChannels) {
-    this.#keeper = keeper;
+  constructor(coordinator: ActiveCoordinator, channels: BrokerChannels) {
+    this.#coordinator = coordinator;
     this.#channels = channels;
   }
 
   /** Waits until the heads have all that the leaders had at this call, at most until the deadline. @throws RequestError */
   async reach(request: Partial<UploadNowRequest>, deadlineMs: number): Promise<Uploaded> {
-    const { clock, random, timers } = this.#keeper.context;
+    const { clock, random, timers } = this.#coordinator.context;
     const backoff = new Backoff(random, POLL);
     const targets = new Map<string, LeaderEnd>();
     const first = UploadNowRequest.create(request);
     for (let next = first; ; next = { ...first, awaitsMarkers: false }) {
       for (const { ends } of await this.#callLeaders(TierUploadsService.uploadNow, next)) {
         for (const answer of ends) {
-          const known = targets.get(headName(answer));
-          if (known === undefined || known.leaderEpoch < answer.leaderEpoch) targets.set(headName(answer), answer);
+          const known = targets.get(manifestName(answer));
+          if (known === undefined || known.leaderEpoch < answer.leaderEpoch) targets.set(manifestName(answer), answer);
           else if (known.leaderEpoch === answer.leaderEpoch)
-            targets.set(headName(answer), known.end === undefined ? answer : { ...known, obstacle: answer.obstacle });
+            targets.set(
+              manifestName(answer),
+              known.end === undefined ? answer : { ...known, obstacle: answer.obstacle },
+            );
         }
       }
       if (this.#compare(first.tierIds, targets).lacks.size > 0) await sleep(timers, backoff.next());
@@ -59,15 +62,15 @@ export class LastUploads {
   }
 
   #compare(tierIds: readonly string[], targets: ReadonlyMap<string, LeaderEnd>): Uploaded {
-    this.#keeper.checkReady();
+    this.#coordinator.checkReady();
     const topics = this.#topics(tierIds);
     const lacks = new Map<string, string>();
     for (const { tierId, partitions } of topics) {
       for (const { partition, leaderEpoch } of partitions.toReversed()) {
-        const name = headName({ tierId, partition });
-        const [target, head] = [targets.get(name), this.#keeper.state.heads.get(name)?.head];
+        const name = manifestName({ tierId, partition });
+        const [target, manifest] = [targets.get(name), this.#coordinator.state.manifests.get(name)?.manifest];
         if (target?.leaderEpoch !== leaderEpoch) lacks.set(tierId, `partition ${partition} has no leader that answers`);
-        else if ((head?.end ?? -1) < (target.end ?? Infinity))
+        else if ((manifest?.end ?? -1) < (target.end ?? Infinity))
           lacks.set(tierId, `the bucket lacks the last records of partition ${partition} (${target.obstacle})`);
       }
     }
@@ -75,7 +78,7 @@ export class LastUploads {
       ({ tierId, openProducerIds }) => !lacks.has(tierId) && openProducerIds.length > 0,
     );
     const open = ends.flatMap((end) =>
-      end.openProducerIds.map((id) => [`${headName(end)}/${end.leaderEpoch}/${id}`, id] as const),
+      end.openProducerIds.map((id) => [`${manifestName(end)}/${end.leaderEpoch}/${id}`, id] as const),
     );
     return {
       whole: topics.filter(({ tierId }) => !lacks.has(tierId)),
@@ -96,7 +99,7 @@ export class LastUploads {
         return channel === undefined ? [] : [await channel.call(method, request, { timeoutMs: LEADER_TIMEOUT_MS })];
       } catch (err) {
         if (!(err instanceof RpcError)) throw err;
-        this.#keeper.context.logger.debug('a leader does not answer the keeper', { peerId: brokerId, err });
+        this.#coordinator.context.logger.debug('a leader does not answer the keeper', { peerId: brokerId, err });
         return [];
       }
     };
@@ -104,7 +107,7 @@ export class LastUploads {
   }
 
   #topics(tierIds: readonly string[]): TopicImage[] {
-    const topics = tieredTopics(this.#keeper.context.metadata.image());
+    const topics = tieredTopics(this.#coordinator.context.metadata.image());
     return tierIds.flatMap((tierId) => topics.get(tierId) ?? []);
   }
 }

@@ -6,7 +6,7 @@ import { type ProducerId, RequestError } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
 import { TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import { TierCoordinationService } from '@moldau/proto';
-import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
+import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import { callCoordinator, partitionsByLeader } from './coordinator-calls.ts';
 
 /** What was found in logs that accept no new transactions. */
@@ -16,11 +16,11 @@ export interface Look {
 }
 
 export class OpenTransactions {
-  readonly #keeper: ActiveKeeper;
+  readonly #coordinator: ActiveCoordinator;
   readonly #channels: BrokerChannels;
 
-  constructor(keeper: ActiveKeeper, channels: BrokerChannels) {
-    this.#keeper = keeper;
+  constructor(coordinator: ActiveCoordinator, channels: BrokerChannels) {
+    this.#coordinator = coordinator;
     this.#channels = channels;
   }
 
@@ -38,14 +38,14 @@ export class OpenTransactions {
     for (;;) {
       const found = await look();
       const isSettled = [...found.open.keys()].every((key) => hanging.has(key));
-      if (isSettled || this.#keeper.context.clock.nowMs() >= deadlineMs) return { ...found, isSettled };
+      if (isSettled || this.#coordinator.context.clock.nowMs() >= deadlineMs) return { ...found, isSettled };
       if (await this.#abort([...new Set(found.open.values())], topics)) hanging = found.open;
     }
   }
 
   /** Returns whether every coordinator has finished these transactions. */
   async #abort(producerIds: readonly ProducerId[], topics: readonly string[]): Promise<boolean> {
-    const { metadata, logger } = this.#keeper.context;
+    const { metadata, logger } = this.#coordinator.context;
     const image = metadata.image();
     const calls = [...partitionsByLeader(image, TRANSACTIONS_TOPIC)].map(async ([brokerId, partitions]) => {
       const request = { metadataOffset: image.offset, partitions, producerIds, topics };

@@ -2,7 +2,7 @@ import { type NodeId, RequestError, RpcError, randomUuid } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
 import { BACKUP_PASSES } from '@moldau/metadata';
 import { PointBrokerService, PointStepRequest, type PointStepResponse } from '@moldau/proto';
-import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
+import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import {
   abandoned,
   checkLeaders,
@@ -36,7 +36,7 @@ export class PointAttempt {
   heldMs: number | undefined;
   /** What the current step waits for. */
   obstacle: string | undefined;
-  readonly #keeper: ActiveKeeper;
+  readonly #coordinator: ActiveCoordinator;
   readonly #channels: BrokerChannels;
   readonly #terms: AttemptTerms;
   readonly #id: string;
@@ -44,29 +44,29 @@ export class PointAttempt {
   /** A lenient attempt goes on without these brokers. */
   readonly #absent = new Set<NodeId>();
 
-  constructor(keeper: ActiveKeeper, channels: BrokerChannels, terms: AttemptTerms) {
-    this.#keeper = keeper;
+  constructor(coordinator: ActiveCoordinator, channels: BrokerChannels, terms: AttemptTerms) {
+    this.#coordinator = coordinator;
     this.#channels = channels;
     this.#terms = terms;
-    this.#id = randomUuid(keeper.context.random);
+    this.#id = randomUuid(coordinator.context.random);
   }
 
   /** @throws RequestError */
   async run(): Promise<TimedContent> {
     const { isLenient } = this.#terms;
     const check = isLenient ? checkRestored : checkLeaders;
-    const first = await this.#keeper.confirmedImage();
+    const first = await this.#coordinator.confirmedImage();
     check(first);
     this.#brokers = [...first.brokers.values()].flatMap(({ brokerId, fenced }) => (fenced ? [] : brokerId));
     try {
       await this.#all({ step: 'prepare', metadataOffset: first.offset });
       // Leaders may change during a long preparation.
-      const before = this.#keeper.context.metadata.image();
+      const before = this.#coordinator.context.metadata.image();
       check(before);
-      const timeMs = Math.floor(this.#keeper.context.clock.wallMs());
+      const timeMs = Math.floor(this.#coordinator.context.clock.wallMs());
       const { holds, releases } = await this.#mark();
       // A leader that this metadata still names was not deposed when it answered.
-      const image = await this.#keeper.confirmedImage();
+      const image = await this.#coordinator.confirmedImage();
       // A broker's commits were held only if it has taken part up to the release.
       const held = [...releases].map(([brokerId, { heldProducerIds }]) => ({
         coordinators: holds.get(brokerId)?.partitions ?? [],
@@ -75,7 +75,7 @@ export class PointAttempt {
       const heldProducers = heldProducersOf({ before, image }, held);
       if (heldProducers !== undefined && !isLenient) throw abandoned('a coordinator of transactions has changed');
       const collected = await this.#all({ step: 'collect', metadataOffset: image.offset, heldProducers });
-      const after = await this.#keeper.confirmedImage();
+      const after = await this.#coordinator.confirmedImage();
       const answers = {
         isLenient,
         partitions: [...collected.values()].flatMap(({ partitions }) => partitions),
@@ -90,7 +90,7 @@ export class PointAttempt {
   }
 
   async #mark(): Promise<Record<'holds' | 'releases', Answers>> {
-    const { clock } = this.#keeper.context;
+    const { clock } = this.#coordinator.context;
     const { holdMs, isLenient } = this.#terms;
     const beganMs = clock.nowMs();
     // A broker gets half of the time that is left. So the others can finish without it.
@@ -107,7 +107,7 @@ export class PointAttempt {
 
   /** Asks all brokers until none waits. Those that are ready are asked too, or they would give up. */
   async #all(request: Partial<PointStepRequest>, callMs = CALL_TIMEOUT_MS): Promise<Answers> {
-    const { clock } = this.#keeper.context;
+    const { clock } = this.#coordinator.context;
     const endMs = clock.nowMs() + this.#terms.stepMs;
     const answers = new Map<NodeId, PointStepResponse>();
     const ask = async (brokerId: NodeId): Promise<boolean> => {
@@ -124,7 +124,7 @@ export class PointAttempt {
     };
     const goOnWithout = (brokerId: NodeId, error: unknown): true => {
       if (!(this.#terms.isLenient && error instanceof RequestError)) throw error;
-      this.#keeper.context.logger.warn('a restore point goes on without a broker', { brokerId, err: error });
+      this.#coordinator.context.logger.warn('a restore point goes on without a broker', { brokerId, err: error });
       this.#absent.add(brokerId);
       answers.delete(brokerId);
       return true;
@@ -135,7 +135,7 @@ export class PointAttempt {
           .filter((brokerId) => !this.#absent.has(brokerId))
           .map((brokerId) => ask(brokerId).catch((error: unknown) => goOnWithout(brokerId, error))),
       );
-    while ((await round()).includes(false)) this.#keeper.checkReady();
+    while ((await round()).includes(false)) this.#coordinator.checkReady();
     this.obstacle = undefined;
     return answers;
   }

@@ -4,7 +4,7 @@
  */
 import { RequestError } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
-import type { ActiveKeeper } from '../../coordinator/coordinator-task.ts';
+import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import { isStorageError } from '../../formats/storage-error.ts';
 import { type AttemptTerms, PointAttempt, type TimedContent } from './point-attempt.ts';
 import { abandoned, isChosen } from './point-content.ts';
@@ -23,7 +23,7 @@ const LENIENT: AttemptTerms = { isLenient: true, holdMs: HOLD_MS_MAX, stepMs: TO
 export class PointAttempts {
   /** The one that runs, or the last. */
   current: PointAttempt | undefined;
-  readonly #keeper: ActiveKeeper;
+  readonly #coordinator: ActiveCoordinator;
   readonly #channels: BrokerChannels;
   #holdMs = HOLD_MS_MIN;
   /** Monotonic time of the first attempt since the last success. */
@@ -31,14 +31,14 @@ export class PointAttempts {
   /** The topics that the last point lacks because a lenient attempt has left them out. */
   #unhealthy: ReadonlySet<string> | undefined;
 
-  constructor(keeper: ActiveKeeper, channels: BrokerChannels) {
-    this.#keeper = keeper;
+  constructor(coordinator: ActiveCoordinator, channels: BrokerChannels) {
+    this.#coordinator = coordinator;
     this.#channels = channels;
   }
 
   /** @throws RequestError, errors of the storage */
   async run(): Promise<TimedContent> {
-    const { clock } = this.#keeper.context;
+    const { clock } = this.#coordinator.context;
     const sinceMs = this.#sinceMs ?? clock.nowMs();
     this.#sinceMs = sinceMs;
     const content = await this.#strict().catch((failure: unknown) => {
@@ -63,7 +63,7 @@ export class PointAttempts {
   async #afterWait(failure: RequestError): Promise<TimedContent> {
     // An outage of the whole bucket is no fault of any topic. The wait begins anew after it.
     this.#sinceMs = undefined;
-    await this.#keeper.save().catch((error: unknown) => {
+    await this.#coordinator.save().catch((error: unknown) => {
       throw isStorageError(error) ? abandoned(`${failure.message}, and the bucket fails too: ${error.message}`) : error;
     });
     const content = await this.#begin(LENIENT).run();
@@ -83,7 +83,7 @@ export class PointAttempts {
   }
 
   #begin(terms: AttemptTerms): PointAttempt {
-    this.current = new PointAttempt(this.#keeper, this.#channels, terms);
+    this.current = new PointAttempt(this.#coordinator, this.#channels, terms);
     return this.current;
   }
 }

@@ -16,19 +16,19 @@ import {
 } from '@moldau/metadata';
 import type {
   BackupPoint,
-  HeadItem,
+  ManifestItem,
   MetadataRecord,
-  PointNote,
+  PointEntry,
   PointOmission,
   PointPartition,
   PointProducers,
 } from '@moldau/proto';
 import { TIERING } from '@moldau/settings';
-import { headName } from '../../coordinator/coordinator-records.ts';
+import { manifestName } from '../../coordinator/coordinator-records.ts';
 
 export interface PointContent {
   readonly image: ClusterImage;
-  readonly heads: readonly HeadItem[];
+  readonly manifests: readonly ManifestItem[];
   /** Those that the operator has not chosen come first. */
   readonly leftOut: readonly PointOmission[];
 }
@@ -53,8 +53,8 @@ export function isChosen({ reason }: PointOmission): boolean {
 }
 
 /** Returns the point as the API shows it. */
-export function describePoint(note: PointNote): BackupPoint {
-  return { ...note, isLeftOutByChoice: note.leftOut.length > 0 && note.leftOut.every(isChosen) };
+export function describePoint(entry: PointEntry): BackupPoint {
+  return { ...entry, isLeftOutByChoice: entry.leftOut.length > 0 && entry.leftOut.every(isChosen) };
 }
 
 export function abandoned(reason: string): RequestError {
@@ -95,39 +95,44 @@ export function heldProducersOf(
 /** @throws RequestError */
 export function pointContent({ before, image, after }: Images, answers: PointAnswers): PointContent {
   checkRestored(image);
-  const byName = new Map(answers.partitions.map((each) => [headName(each), each]));
-  const heads: HeadItem[] = [];
+  const byName = new Map(answers.partitions.map((each) => [manifestName(each), each]));
+  const manifests: ManifestItem[] = [];
   const leftOut: PointOmission[] = [];
   const records: MetadataRecord[] = [];
   for (const topic of image.topics.values()) {
     const { name, tierId, topicId, partitions } = topic;
     if (isInternalTopic(name) && !isGroupsTopic(name)) continue;
     const found = partitions.flatMap((state) => {
-      const answer = byName.get(headName({ tierId, partition: state.partition }));
+      const answer = byName.get(manifestName({ tierId, partition: state.partition }));
       return answer !== undefined && isOfLeader(before, state, answer) ? answer : [];
     });
     const reason =
       knownOmission(image, topic) ??
-      found.find(({ head }) => head === undefined)?.omission ??
+      found.find(({ manifest }) => manifest === undefined)?.omission ??
       (answers.unmarked.has(name) ? 'a committed transaction cannot write its marker there' : undefined);
     if (reason !== undefined) leftOut.push({ topic: name, reason });
     else if (found.length === partitions.length)
-      for (const { partition, head } of found) heads.push({ tierId, partition, head, generation: undefined });
+      for (const { partition, manifest } of found)
+        manifests.push({ tierId, partition, manifest, generation: undefined });
     else if (!after.topics.has(topicId)) records.push({ record: { kind: 'removeTopic', value: { topicId } } });
     else if (answers.isLenient) leftOut.push({ topic: name, reason: silenceOf(topic, answers.absent) });
     else throw abandoned(`a leader of ${name} has changed`);
   }
   leftOut.sort((left, right) => Number(isChosen(left)) - Number(isChosen(right)));
   const batch = { version: METADATA_BATCH_VERSION, records, timestampMs: 0 };
-  return { image: applyBatch(image, batch, { offset: image.offset + 1, epoch: image.epoch }).image, heads, leftOut };
+  return {
+    image: applyBatch(image, batch, { offset: image.offset + 1, epoch: image.epoch }).image,
+    manifests,
+    leftOut,
+  };
 }
 
 /** Whether the stored parts of one point can stand for the other. */
 export function isSameContent(left: PointContent, right: PointContent): boolean {
-  const { offset, epoch, catalog } = left.image;
-  const others = Object.values({ ...left.image, ...right.image, offset, epoch, catalog });
-  const print = ({ heads, leftOut }: PointContent): string =>
-    JSON.stringify([heads.map(({ head }) => [head?.version, head?.cut?.end]), leftOut]);
+  const { offset, epoch, clusterManifest } = left.image;
+  const others = Object.values({ ...left.image, ...right.image, offset, epoch, clusterManifest });
+  const print = ({ manifests, leftOut }: PointContent): string =>
+    JSON.stringify([manifests.map(({ manifest }) => [manifest?.version, manifest?.truncation?.end]), leftOut]);
   return Object.values(left.image).every((part, index) => part === others[index]) && print(left) === print(right);
 }
 

@@ -1,4 +1,4 @@
-import type { PointNote } from '@moldau/proto';
+import type { PointEntry } from '@moldau/proto';
 import { isChosen } from './point-content.ts';
 
 const HOUR_MS = 3_600_000;
@@ -20,10 +20,10 @@ const THINNING = [
  * @param sequence that which a point would get now
  */
 export function expiredPoints(
-  points: readonly PointNote[],
+  points: readonly PointEntry[],
   sequence: number,
   { isEnabled, retentionMs }: { readonly isEnabled: boolean; readonly retentionMs: number },
-): PointNote[] {
+): PointEntry[] {
   const young = points.filter((point) => sequence - point.sequence < retentionMs);
   const kept = new Set([
     ...young.slice(-RECENT_POINTS_MAX),
@@ -33,7 +33,7 @@ export function expiredPoints(
       : []),
   ]);
   for (const { ageMs, periodMs } of THINNING) {
-    const best = new Map<number, PointNote>();
+    const best = new Map<number, PointEntry>();
     for (const point of young) {
       const period = Math.floor(point.sequence / periodMs);
       if (gapsOf(point) < gapsOf(best.get(period))) best.set(period, point);
@@ -43,6 +43,6 @@ export function expiredPoints(
   return points.filter((point) => !kept.has(point));
 }
 
-function gapsOf(point: PointNote | undefined): number {
+function gapsOf(point: PointEntry | undefined): number {
   return point === undefined ? Infinity : point.leftOutCount + point.damaged.length;
 }

@@ -4,10 +4,10 @@ import type { TransactionCoordinator } from '@moldau/coordinators';
 import { backupPass, type ClusterImage } from '@moldau/metadata';
 import { PointPartition, type PointStep, type PointStepRequest, type PointStepResponse } from '@moldau/proto';
 import type { ControllerAccess } from '../../broker-view.ts';
-import { emptyAt, NEW_HEAD } from '../../formats/partition-manifest.ts';
-import type { LedHead } from '../../uploads/led-manifest.ts';
+import { emptyAt, NEW_MANIFEST } from '../../formats/partition-manifest.ts';
+import type { LedManifest } from '../../uploads/led-manifest.ts';
 import type { TieringContext } from '../../uploads/tiering-context.ts';
-import { withCut } from '../../uploads/tree/truncation.ts';
+import { withTruncation } from '../../uploads/tree/truncation.ts';
 import { DecidedCommits, OpenProducers } from './point-transactions.ts';
 import { PointUploads } from './point-uploads.ts';
 
@@ -22,22 +22,22 @@ const MARKER_WAIT_MS_MAX = 2000;
 /** The share of the hold for which a lenient attempt waits for markers. The keeper waits for half of it. */
 const MARKER_WAIT_SHARE = 0.25;
 /** A broker gives up a restore point when the keeper has been silent for this long. */
-const KEEPER_SILENCE_MS_MAX = 10_000;
+const COORDINATOR_SILENCE_MS_MAX = 10_000;
 /** Heads of a restore point in one response. They take up to 1 MiB. */
-const POINT_PAGE_HEADS_MAX = 1000;
+const POINT_PAGE_MANIFESTS_MAX = 1000;
 /** A request that has waited this long is answered with what it waits for. */
 const ANSWER_MS = 1000;
 const UPLOAD_POLL_MS = 20;
 const MARKER_POLL_MS = 1;
 
-const EMPTY_HEAD = withCut(emptyAt(NEW_HEAD, 0), { end: 0 });
+const EMPTY_MANIFEST = withTruncation(emptyAt(NEW_MANIFEST, 0), { end: 0 });
 const ORDER: readonly PointStep[] = ['unspecified', 'prepare', 'hold', 'mark', 'release', 'collect'];
 
 interface PointParts {
   readonly transactions: Pick<TransactionCoordinator, 'hold' | 'shards'>;
   readonly controllers: ControllerAccess;
   readonly image: () => ClusterImage;
-  readonly all: () => readonly LedHead[];
+  readonly all: () => readonly LedManifest[];
   /** Starts a round for the pending uploads. */
   readonly wake: () => void;
 }
@@ -126,7 +126,7 @@ export class PointSteps {
     if (isNew && step !== ORDER[ORDER.indexOf(this.#step) + 1]) throw pointFailure('a request has come late');
     if (isNew) [this.#step, this.#stepBeganMs] = [step, clock.nowMs()];
     this.#silence?.cancel();
-    this.#silence = timers.after(KEEPER_SILENCE_MS_MAX, () => this.end());
+    this.#silence = timers.after(COORDINATOR_SILENCE_MS_MAX, () => this.end());
     return isNew;
   }
 
@@ -186,22 +186,22 @@ export class PointSteps {
         this.uploads.leaveOut(led, 'it has a transaction whose coordinator is not available');
       // These were created after their pass.
       const young = this.#parts.all().filter((led) => led.beganEmpty && !this.uploads.has(led));
-      const empty = young.map((led) => [led, { ...EMPTY_HEAD, leaderEpoch: led.leaderEpoch }] as const);
+      const empty = young.map((led) => [led, { ...EMPTY_MANIFEST, leaderEpoch: led.leaderEpoch }] as const);
       this.#collected = [...empty, ...this.uploads.results].map(([{ key, leaderEpoch }, result]) =>
         PointPartition.create({
           ...key,
           leaderEpoch,
-          ...(typeof result === 'string' ? { omission: result } : { head: result }),
+          ...(typeof result === 'string' ? { omission: result } : { manifest: result }),
         }),
       );
       this.#context.freeze.end();
     }
-    const end = request.index + POINT_PAGE_HEADS_MAX;
+    const end = request.index + POINT_PAGE_MANIFESTS_MAX;
     const partitions = this.#collected.slice(request.index, end);
     return { partitions, hasMore: end < this.#collected.length, hasCheckedProducers: heldProducers !== undefined };
   }
 
-  #passOf({ partition: { topic } }: LedHead): number {
+  #passOf({ partition: { topic } }: LedManifest): number {
     return getOrCreate(this.#passes, topic, () => backupPass(this.#parts.image(), topic));
   }
 
@@ -274,13 +274,13 @@ export function pointFailure(reason: string): RequestError {
 }
 
 /** Consumers may have read beyond the high watermark of a new leader. Returns a clause for users about the topic. */
-function doubtAboutEnd({ partition: { leader, partition } }: LedHead): string | undefined {
+function doubtAboutEnd({ partition: { leader, partition } }: LedManifest): string | undefined {
   if (leader?.reachedEpochStart !== false) return undefined;
   return leader.hasMinIsr
     ? `the new leader of partition ${partition} does not know its high watermark yet`
     : `partition ${partition} has too few in-sync replicas`;
 }
 
-function nameOf({ partition: { topic, partition } }: LedHead): string {
+function nameOf({ partition: { topic, partition } }: LedManifest): string {
   return `${topic}-${partition}`;
 }

@@ -1,7 +1,7 @@
 import type { Offset, ProducerId } from '@moldau/base';
 import type { TransactionCoordinator } from '@moldau/coordinators';
 import { PointPartition } from '@moldau/proto';
-import type { LedHead } from '../../uploads/led-manifest.ts';
+import type { LedManifest } from '../../uploads/led-manifest.ts';
 
 type Shard = NonNullable<ReturnType<TransactionCoordinator['shards']['get']>>;
 
@@ -51,17 +51,17 @@ function isReady({ shard, unmarked }: { readonly shard: Shard; readonly unmarked
  * marks, so each other partition has the marker too, or is noted. If the records follow the mark, the same is true in reverse.
  */
 export class OpenProducers {
-  readonly #heldAt: ReadonlyMap<LedHead, Offset>;
-  readonly #producers = new Map<LedHead, readonly ProducerId[]>();
+  readonly #heldAt: ReadonlyMap<LedManifest, Offset>;
+  readonly #producers = new Map<LedManifest, readonly ProducerId[]>();
 
   /** Must be created at the hold. */
-  constructor(leds: readonly LedHead[]) {
+  constructor(leds: readonly LedManifest[]) {
     this.#heldAt = new Map(leds.map((led) => [led, led.partition.highWatermark]));
   }
 
-  mark(led: LedHead): void {
+  mark(led: LedManifest): void {
     const { log } = led.partition;
-    if (led.isAdopting || !log.hasTransactions) return;
+    if (led.isRecoveringFromBucket || !log.hasTransactions) return;
     const heldAt = this.#heldAt.get(led) ?? 0;
     const open = log.producers.filter(
       ({ producerId, transactionStart }) => transactionStart >= 0 || log.lastMarkerEnd(producerId) > heldAt,
@@ -73,7 +73,7 @@ export class OpenProducers {
   }
 
   /** Returns the partitions with a transaction of another producer than these. */
-  withOthersThan(ids: readonly ProducerId[]): LedHead[] {
+  withOthersThan(ids: readonly ProducerId[]): LedManifest[] {
     const held = new Set(ids);
     return [...this.#producers].flatMap(([led, open]) => (open.every((id) => held.has(id)) ? [] : led));
   }

@@ -9,15 +9,15 @@ import {
   isInternalTopic,
   problemOf,
 } from '@moldau/metadata';
-import type { BackupPoint, ClusterProblem, PointNote } from '@moldau/proto';
-import { chosenSecretId, storeAccess } from '../../coordinator/coordinator-context.ts';
-import { noteChange } from '../../coordinator/coordinator-records.ts';
+import type { BackupPoint, ClusterProblem, PointEntry } from '@moldau/proto';
+import { chosenSecretId, folderAccess } from '../../coordinator/coordinator-context.ts';
+import { entryChange } from '../../coordinator/coordinator-records.ts';
 import { tieredTopics } from '../../coordinator/coordinator-state.ts';
-import type { ActiveKeeper, KeeperTask } from '../../coordinator/coordinator-task.ts';
+import type { ActiveCoordinator, CoordinatorTask } from '../../coordinator/coordinator-task.ts';
 import { Duty } from '../../coordinator/duty.ts';
 import { BlobWriter } from '../../formats/blob-writer.ts';
 import { TIER_LIMITS_DEFAULT } from '../../formats/limits.ts';
-import { POINT_NOTES } from '../../formats/manifest-entries.ts';
+import { POINT_ENTRIES } from '../../formats/manifest-entries.ts';
 import type { Pointer } from '../../formats/object-key.ts';
 import { pointsOf, writePoint } from '../../formats/point-objects.ts';
 import type { Scrub } from '../../scrub/scrub.ts';
@@ -35,8 +35,8 @@ const ID_BYTES = 6;
 const REQUEST_POLL_MS = 50;
 
 /** Makes the restore points, and deletes the old ones. */
-export class RestorePoints implements KeeperTask {
-  readonly #keeper: ActiveKeeper;
+export class RestorePoints implements CoordinatorTask {
+  readonly #coordinator: ActiveCoordinator;
   readonly #attempts: PointAttempts;
   readonly #scrub: Scrub;
   readonly #making: Duty;
@@ -48,18 +48,18 @@ export class RestorePoints implements KeeperTask {
   #expectedMs: number | undefined;
   #last: { readonly id: string; readonly content: PointContent; readonly secretId: number } | undefined;
   /** The point that is stored, but in no catalog yet. */
-  #unsaved: PointNote | undefined;
+  #unsaved: PointEntry | undefined;
   /** Attempts are numbered. A request needs one that begins after it. */
   #begun = 0;
   #wanted = 0;
-  #made: { readonly attempt: number; readonly point: PointNote } | undefined;
+  #made: { readonly attempt: number; readonly point: PointEntry } | undefined;
 
-  constructor(keeper: ActiveKeeper, channels: BrokerChannels, scrub: Scrub) {
-    const { context } = keeper;
+  constructor(coordinator: ActiveCoordinator, channels: BrokerChannels, scrub: Scrub) {
+    const { context } = coordinator;
     const { roundMs } = { ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning };
     const retry = { msMin: REST_MS, msMax: Math.max(roundMs / 2, 2 * HOLD_MS_MAX) };
-    this.#keeper = keeper;
-    this.#attempts = new PointAttempts(keeper, channels);
+    this.#coordinator = coordinator;
+    this.#attempts = new PointAttempts(coordinator, channels);
     this.#roundMs = roundMs;
     this.#scrub = scrub;
     this.#making = new Duty(context, 'restore point', retry);
@@ -67,7 +67,7 @@ export class RestorePoints implements KeeperTask {
   }
 
   runDue(): void {
-    const { context } = this.#keeper;
+    const { context } = this.#coordinator;
     const { isEnabled, intervalMs } = this.#config;
     const newest = this.#points.at(-1);
     const { isRestoring, topics } = context.metadata.image();
@@ -90,19 +90,19 @@ export class RestorePoints implements KeeperTask {
     const [wanted, known] = [this.#begun + 1, this.#making.lastError];
     this.#wanted = wanted;
     while (this.#made === undefined || this.#made.attempt < wanted) {
-      this.#keeper.checkReady();
+      this.#coordinator.checkReady();
       if (!this.#config.isEnabled)
         throw new RequestError('INVALID_REQUEST', 'Backups are off. Set the cluster config backup.enable=true.');
       const error = this.#making.lastError;
       if (error !== undefined && error !== known) throw abandoned(`no restore point can be made now: ${error.message}`);
-      await sleep(this.#keeper.context.timers, REQUEST_POLL_MS);
+      await sleep(this.#coordinator.context.timers, REQUEST_POLL_MS);
     }
     return describePoint(this.#made.point);
   }
 
   problems(): ClusterProblem[] {
     if (this.#expectedMs === undefined) return [];
-    const { clock, nodeId } = this.#keeper.context;
+    const { clock, nodeId } = this.#coordinator.context;
     const { newest, ageMs } = this.#saved;
     const cause =
       this.#attempts.current?.obstacle ?? this.#making.lastError?.message ?? 'the catalog of the bucket is not saved';
@@ -141,26 +141,28 @@ export class RestorePoints implements KeeperTask {
   }
 
   get #config(): BackupConfig {
-    return backupConfig(this.#keeper.context.metadata.image());
+    return backupConfig(this.#coordinator.context.metadata.image());
   }
 
-  get #points(): PointNote[] {
-    return [...this.#keeper.state.notesOf(POINT_NOTES).values()].sort((left, right) => left.sequence - right.sequence);
+  get #points(): PointEntry[] {
+    return [...this.#coordinator.state.entriesOf(POINT_ENTRIES).values()].sort(
+      (left, right) => left.sequence - right.sequence,
+    );
   }
 
   /** A point counts once a catalog has it. Before its first save, a keeper knows only its log. */
-  get #saved(): { readonly newest: PointNote | undefined; readonly ageMs: number; readonly count: number } {
-    const { context, savedNotes } = this.#keeper;
+  get #saved(): { readonly newest: PointEntry | undefined; readonly ageMs: number; readonly count: number } {
+    const { context, savedEntries } = this.#coordinator;
     const { clock } = context;
-    const points = savedNotes === undefined ? this.#points : pointsOf(savedNotes);
+    const points = savedEntries === undefined ? this.#points : pointsOf(savedEntries);
     const newest = points.at(-1);
     const ageMs = newest === undefined ? clock.nowMs() - (this.#expectedMs ?? 0) : clock.wallMs() - newest.timeMs;
     return { newest, ageMs: Math.max(ageMs, 0), count: points.length };
   }
 
   /** Returns the sequence that a point would get now. Without new points, nothing stores the time that keepers have run. */
-  #sequence(newest: PointNote | undefined): number {
-    const { clock } = this.#keeper.context;
+  #sequence(newest: PointEntry | undefined): number {
+    const { clock } = this.#coordinator.context;
     const { sequence = 0, timeMs = 0 } = newest ?? {};
     if (!this.#config.isEnabled) return sequence + Math.max(Math.floor(clock.wallMs()) - timeMs, 1);
     this.#sequenceBase = Math.max(this.#sequenceBase ?? -Infinity, sequence + 1 - Math.floor(clock.nowMs()));
@@ -170,36 +172,41 @@ export class RestorePoints implements KeeperTask {
   #expire(): Promise<void> {
     const points = this.#points;
     const expired = expiredPoints(points, this.#sequence(points.at(-1)), this.#config);
-    return this.#keeper.store(expired.map(({ id }) => noteChange(POINT_NOTES, id, undefined)));
+    return this.#coordinator.store(expired.map(({ id }) => entryChange(POINT_ENTRIES, id, undefined)));
   }
 
   async #make(): Promise<void> {
-    const keeper = this.#keeper;
+    const coordinator = this.#coordinator;
     // While no catalog can be saved, further points would hold commits in vain.
-    if (keeper.savedNotes === undefined) await keeper.save();
-    this.#unsaved ??= await keeper.betweenSweeps(() => this.#store());
-    await keeper.save();
+    if (coordinator.savedEntries === undefined) await coordinator.save();
+    this.#unsaved ??= await coordinator.betweenGarbageCollections(() => this.#store());
+    await coordinator.save();
     // Others trust only what all catalogs of the highest sequence list, and a failed one may share that of the first save.
     await this.#expire();
-    await keeper.save();
+    await coordinator.save();
     const point = this.#unsaved;
     this.#unsaved = undefined;
-    if (!keeper.state.notesOf(POINT_NOTES).has(point.id)) throw abandoned('the keeper has recovered');
+    if (!coordinator.state.entriesOf(POINT_ENTRIES).has(point.id)) throw abandoned('the keeper has recovered');
     this.#made = { attempt: this.#begun, point };
-    keeper.context.logger.info('a restore point is saved', { point: point.id, heldMs: this.#attempts.current?.heldMs });
+    coordinator.context.logger.info('a restore point is saved', {
+      point: point.id,
+      heldMs: this.#attempts.current?.heldMs,
+    });
   }
 
-  async #store(): Promise<PointNote> {
+  async #store(): Promise<PointEntry> {
     const isRequested = this.#wanted > this.#begun;
     this.#begun++;
-    const keeper = this.#keeper;
-    const { recoveryId } = keeper.state.summary;
+    const coordinator = this.#coordinator;
+    const { recoveryId } = coordinator.state.summary;
     const { timeMs, ...content } = await this.#attempts.run();
-    const secretId = chosenSecretId(keeper.context);
+    const secretId = chosenSecretId(coordinator.context);
     const parts = await this.#write(content, secretId);
-    const damaged = await this.#scrub.damageIn(content.image, content.heads);
-    if (keeper.state.summary.recoveryId !== recoveryId) throw abandoned('the keeper has recovered');
-    const id = Array.from(keeper.context.random.bytes(ID_BYTES), (byte) => byte.toString(16).padStart(2, '0')).join('');
+    const damaged = await this.#scrub.damageIn(content.image, content.manifests);
+    if (coordinator.state.summary.recoveryId !== recoveryId) throw abandoned('the keeper has recovered');
+    const id = Array.from(coordinator.context.random.bytes(ID_BYTES), (byte) =>
+      byte.toString(16).padStart(2, '0'),
+    ).join('');
     const point = {
       ...summaryOf(content),
       id,
@@ -210,19 +217,19 @@ export class RestorePoints implements KeeperTask {
       sequence: this.#sequence(this.#points.at(-1)),
     };
     this.#last = { id, content, secretId };
-    await keeper.store([noteChange(POINT_NOTES, id, point)]);
+    await coordinator.store([entryChange(POINT_ENTRIES, id, point)]);
     return point;
   }
 
   async #write(content: PointContent, secretId: number): Promise<readonly Pointer[]> {
-    const { context, state } = this.#keeper;
-    this.#keeper.checkReady();
+    const { context, state } = this.#coordinator;
+    this.#coordinator.checkReady();
     const last = this.#last;
     const isSame = last?.secretId === secretId && isSameContent(last.content, content);
-    const same = isSame ? state.notesOf(POINT_NOTES).get(last.id) : undefined;
+    const same = isSame ? state.entriesOf(POINT_ENTRIES).get(last.id) : undefined;
     // No sweep takes a catalog meanwhile, so the parts stay even if their point expires.
     if (same !== undefined && (await this.#scrub.areSound(same.parts))) return same.parts;
-    const { bucket } = storeAccess(context, state.summary.store);
+    const { bucket } = folderAccess(context, state.summary.folder);
     const hasCopies = allowsSecondCopies(content.image.features);
     const out = new BlobWriter(context, bucket, { ...state.summary, secretId, hasCopies }, TIER_LIMITS_DEFAULT);
     return await writePoint(out, { ...content, metadata: encodeSnapshot(content.image) });
@@ -231,15 +238,15 @@ export class RestorePoints implements KeeperTask {
 
 function summaryOf({
   image,
-  heads,
+  manifests,
   leftOut,
-}: PointContent): Omit<PointNote, 'id' | 'timeMs' | 'parts' | 'damaged' | 'sequence' | 'isRequested'> {
-  const ofUsers = heads.filter(({ tierId }) => !isInternalTopic(tieredTopics(image).get(tierId)?.name ?? ''));
+}: PointContent): Omit<PointEntry, 'id' | 'timeMs' | 'parts' | 'damaged' | 'sequence' | 'isRequested'> {
+  const ofUsers = manifests.filter(({ tierId }) => !isInternalTopic(tieredTopics(image).get(tierId)?.name ?? ''));
   return {
     clusterId: image.clusterId,
     topicCount: new Set(ofUsers.map(({ tierId }) => tierId)).size,
     partitionCount: ofUsers.length,
-    bytes: ofUsers.reduce((sum, { head }) => sum + (head?.bytes ?? 0), 0),
+    bytes: ofUsers.reduce((sum, { manifest }) => sum + (manifest?.bytes ?? 0), 0),
     leftOutCount: leftOut.length,
     leftOut: leftOut.slice(0, NAMED_OMISSIONS_MAX),
   };

@@ -1,7 +1,7 @@
 import { present, RequestError } from '@moldau/base';
 import type { VerifyBackupRequest, VerifyBackupResponse } from '@moldau/proto';
-import type { KeeperContext } from '../../coordinator/coordinator-context.ts';
-import { verifyHeads } from '../../reads/verify.ts';
+import type { CoordinatorContext } from '../../coordinator/coordinator-context.ts';
+import { verifyManifests } from '../../reads/verify.ts';
 import { emptyCache } from '../forks/fork-survey.ts';
 import { findPoint, openPoint } from './point-access.ts';
 import { describePoint } from './point-content.ts';
@@ -11,27 +11,30 @@ const VERIFY_STEP_MS = 2000;
 const CURSOR = /^(\d{1,9}):(\d{1,16}):(.+)$/;
 
 /** Reads the next part of a restore point. The cursor has all state. @throws RequestError, errors of the storage */
-export async function verifyPoint(context: KeeperContext, request: VerifyBackupRequest): Promise<VerifyBackupResponse> {
+export async function verifyPoint(
+  context: CoordinatorContext,
+  request: VerifyBackupRequest,
+): Promise<VerifyBackupResponse> {
   const [cursor = '', index = 0, offset = 0, point = request.pointId] = CURSOR.exec(request.cursor) ?? [];
   if (cursor !== request.cursor) throw new RequestError('INVALID_REQUEST', 'The cursor is not that of a response.');
-  const { store, note } = await findPoint(context, { store: request.storeId, point });
-  const { image, heads } = await openPoint(context, note);
+  const { folder, entry } = await findPoint(context, { folder: request.storeId, point });
+  const { image, manifests } = await openPoint(context, entry);
   const partitions = [...image.topics.values()].flatMap(({ name: topic, tierId }) =>
-    (heads.get(tierId) ?? []).map((head, partition) => ({ topic, partition, head })),
+    (manifests.get(tierId) ?? []).map((manifest, partition) => ({ topic, partition, manifest })),
   );
   const endMs = context.clock.nowMs() + VERIFY_STEP_MS;
-  const { next, bytes, extents, damages } = await verifyHeads(
+  const { next, bytes, extents, damages } = await verifyManifests(
     emptyCache(context),
-    partitions.map(({ head }) => head),
+    partitions.map(({ manifest }) => manifest),
     { index: Number(index), offset: Number(offset) },
     () => context.clock.nowMs() < endMs,
   );
   // The sweep may delete the objects of a point that has expired meanwhile.
-  if (damages.length > 0) await findPoint(context, { store, point: note.id });
+  if (damages.length > 0) await findPoint(context, { folder, point: entry.id });
   return {
-    pointId: note.id,
-    point: describePoint(note),
-    cursor: next === undefined ? '' : `${next.index}:${next.offset}:${note.id}`,
+    pointId: entry.id,
+    point: describePoint(entry),
+    cursor: next === undefined ? '' : `${next.index}:${next.offset}:${entry.id}`,
     bytes,
     blobs: extents,
     damages: damages.map((each) => {

@@ -26,7 +26,7 @@ import {
 import type { MetadataRecord } from '@moldau/proto';
 import { integerValue, listValue, SKIPPED_RECORDS, TOPIC_CONFIGS } from '@moldau/settings';
 import type { OpenPoint } from '../points/point-access.ts';
-import { portableConfigs, type TopicOfHeads } from '../topic-maker.ts';
+import { portableConfigs, type TopicOfManifests } from '../topic-maker.ts';
 import { retentionAfterReturn } from '../topic-template.ts';
 
 /** The old cluster has given out further producer ids after the point, and their producers may still run. */
@@ -45,7 +45,7 @@ export interface RestorePlan {
   /** ACLs come before users. */
   readonly settings: readonly MetadataRecord[];
   /** Those of coordinators come last: groups find no coordinator before, and none sees offsets of an unknown topic. */
-  readonly topics: readonly (TopicOfHeads & { readonly partitions: number })[];
+  readonly topics: readonly (TopicOfManifests & { readonly partitions: number })[];
   readonly warnings: readonly string[];
 }
 
@@ -150,7 +150,7 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
 }
 
 /** A config that was set at run time precedes one from a node's file. Of two alike, that of the new cluster counts. */
-function clusterConfigsOf({ image: old, heads }: OpenPoint, image: ClusterImage, warn: Warn): Map<string, string> {
+function clusterConfigsOf({ image: old, manifests }: OpenPoint, image: ClusterImage, warn: Warn): Map<string, string> {
   const of = (cluster: ClusterImage, type: 'cluster' | 'founding'): ReadonlyMap<string, string> =>
     valuesOf(cluster, { type, name: '' });
   const configs = new Map<string, string>();
@@ -170,8 +170,10 @@ function clusterConfigsOf({ image: old, heads }: OpenPoint, image: ClusterImage,
   // Any other offset will be that of a new record.
   const internal = [...old.topics.values()].filter(({ name }) => isInternalTopic(name));
   const skipped = internal.flatMap(({ name: topic, tierId }) =>
-    (heads.get(tierId) ?? []).flatMap(({ cut, end }, partition) => {
-      const offsets = [...skippedOffsets(old, { topic, partition })].filter((offset) => offset < (cut?.end ?? end));
+    (manifests.get(tierId) ?? []).flatMap(({ truncation, end }, partition) => {
+      const offsets = [...skippedOffsets(old, { topic, partition })].filter(
+        (offset) => offset < (truncation?.end ?? end),
+      );
       return skippedRecordsValue({ topic, partition }, offsets) || [];
     }),
   );
@@ -179,7 +181,7 @@ function clusterConfigsOf({ image: old, heads }: OpenPoint, image: ClusterImage,
 }
 
 /** @param target has the restored cluster configs */
-function topicsOf({ image: old, heads, leftOut }: OpenPoint, target: Target, warn: Warn): RestorePlan['topics'] {
+function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target, warn: Warn): RestorePlan['topics'] {
   const { image, ageMs } = target;
   const { brokers, zones } = roomOf(image);
   const otherDefaults = TOPIC_CONFIGS.filter(
@@ -210,16 +212,16 @@ function topicsOf({ image: old, heads, leftOut }: OpenPoint, target: Target, war
       warn(`This cluster has ${counted(brokers, 'broker')}, so these topics have fewer replicas`, name);
     const replicationFactor = Math.min(replicas, brokers);
     const configs = configsOf(name, Math.min(zones, replicationFactor));
-    const own = (heads.get(tierId) ?? []).map((head) => ({
-      ...head,
-      leaderEpoch: head.leaderEpoch + LEADER_EPOCH_GAP,
+    const own = (manifests.get(tierId) ?? []).map((manifest) => ({
+      ...manifest,
+      leaderEpoch: manifest.leaderEpoch + LEADER_EPOCH_GAP,
     }));
-    const topic = { name, configs, replicationFactor, partitions: partitions.length, heads: own };
+    const topic = { name, configs, replicationFactor, partitions: partitions.length, manifests: own };
     // Under a new id, the old offsets of groups do not apply.
-    if (topic.heads.length === 0) return topic;
+    if (topic.manifests.length === 0) return topic;
     const retentionMs = integerValue(topicConfigValue(old, name, 'retention.ms'));
     const deletes = listValue(topicConfigValue(old, name, 'cleanup.policy')).includes('delete') && retentionMs >= 0;
-    if (deletes && ageMs > retentionMs * EXPIRED_SHARE && topic.heads.some(({ bytes }) => bytes > 0)) {
+    if (deletes && ageMs > retentionMs * EXPIRED_SHARE && topic.manifests.some(({ bytes }) => bytes > 0)) {
       configs.set('retention.ms', String(retentionAfterReturn({ retentionMs, ageMs })));
       warn('Records would expire at once, so these topics have a higher retention.ms', name);
     }
@@ -227,7 +229,7 @@ function topicsOf({ image: old, heads, leftOut }: OpenPoint, target: Target, war
   };
   for (const { topic } of leftOut) warn('The point has left out these topics, which start empty', topic);
   return [...old.topics.values()]
-    .filter(({ name, tierId }) => !isInternalTopic(name) || heads.has(tierId))
+    .filter(({ name, tierId }) => !isInternalTopic(name) || manifests.has(tierId))
     .sort((left, right) => Number(isInternalTopic(left.name)) - Number(isInternalTopic(right.name)))
     .map(planned);
 }

@@ -16,20 +16,20 @@ import {
   type ClusterProblem,
   ControllerService,
   MetadataRecord,
-  type PointNote,
+  type PointEntry,
   type RestoreBackupRequest,
-  type RestoreNote,
+  type RestoreEntry,
   type RestoreProgress,
   type RestoreResponse,
 } from '@moldau/proto';
-import { noteChange } from '../../coordinator/coordinator-records.ts';
+import { entryChange } from '../../coordinator/coordinator-records.ts';
 import { tieredTopics } from '../../coordinator/coordinator-state.ts';
-import type { ActiveKeeper, KeeperTask } from '../../coordinator/coordinator-task.ts';
+import type { ActiveCoordinator, CoordinatorTask } from '../../coordinator/coordinator-task.ts';
 import { Duty } from '../../coordinator/duty.ts';
-import { RESTORE_NOTES } from '../../formats/manifest-entries.ts';
+import { RESTORE_ENTRIES } from '../../formats/manifest-entries.ts';
 import { findPoint, holdPoint, type OpenPoint, openPoint } from '../points/point-access.ts';
 import { describePoint } from '../points/point-content.ts';
-import { askAsKeeper, Proposals } from '../proposals.ts';
+import { askAsCoordinator, Proposals } from '../proposals.ts';
 import { TopicMaker } from '../topic-maker.ts';
 import { namesText, planRestore, type RestorePlan } from './restore-plan.ts';
 
@@ -43,33 +43,33 @@ const SLOW_MS = 30_000;
 /** Begins the warning by which a stored note tells of lost records. */
 const LOSS_WARNING = 'Objects were damaged, so these records are lost';
 
-type Note = RestoreNote & { readonly point: PointNote };
+type StoredRestore = RestoreEntry & { readonly point: PointEntry };
 
-export class Restore implements KeeperTask {
-  readonly #keeper: ActiveKeeper;
+export class Restore implements CoordinatorTask {
+  readonly #coordinator: ActiveCoordinator;
   readonly #hasAuthorizer: boolean;
-  readonly #proposals: Proposals<RestoreNote>;
+  readonly #proposals: Proposals<RestoreEntry>;
   readonly #maker: TopicMaker;
   readonly #duty: Duty;
   /** A repeated request waits for the first. */
   readonly #requests = new JobQueue(1);
   #step = 'reading the point';
-  #adopting = { count: 0, sinceMs: 0 };
+  #recovering = { count: 0, sinceMs: 0 };
 
-  constructor(keeper: ActiveKeeper, hasAuthorizer: boolean) {
-    this.#keeper = keeper;
+  constructor(coordinator: ActiveCoordinator, hasAuthorizer: boolean) {
+    this.#coordinator = coordinator;
     this.#hasAuthorizer = hasAuthorizer;
-    this.#proposals = new Proposals(keeper, RESTORE_NOTES, (id) => id === this.#image.restoreId);
-    this.#maker = new TopicMaker(keeper, 'restore');
-    this.#duty = new Duty(keeper.context, 'restore', { msMin: 250, msMax: 5000 });
+    this.#proposals = new Proposals(coordinator, RESTORE_ENTRIES, (id) => id === this.#image.restoreId);
+    this.#maker = new TopicMaker(coordinator, 'restore');
+    this.#duty = new Duty(coordinator.context, 'restore', { msMin: 250, msMax: 5000 });
   }
 
   /** @throws RequestError, errors of the storage */
   begin(request: RestoreBackupRequest): Promise<RestoreResponse> {
     return this.#requests.run(async () => {
-      await this.#keeper.confirmedImage();
-      const note = this.#note;
-      const isRepeated = note?.store === request.storeId && ['', note.point.id].includes(request.pointId);
+      await this.#coordinator.confirmedImage();
+      const entry = this.#entry;
+      const isRepeated = entry?.folder === request.storeId && ['', entry.point.id].includes(request.pointId);
       if (!isRepeated) await this.#begin(request);
       return this.describe();
     });
@@ -77,26 +77,26 @@ export class Restore implements KeeperTask {
 
   /** @throws RequestError */
   describe(): RestoreResponse {
-    this.#keeper.checkReady();
-    const [image, note] = [this.#image, this.#note];
-    if (note === undefined) return { metadataOffset: image.offset, restore: undefined };
+    this.#coordinator.checkReady();
+    const [image, entry] = [this.#image, this.#entry];
+    if (entry === undefined) return { metadataOffset: image.offset, restore: undefined };
     const progress = image.isRestoring
       ? { isDone: false, step: this.#step, problem: this.#duty.lastError?.message ?? '' }
-      : this.#adoptions(note);
-    const warnings = this.#warnings(note);
+      : this.#recoveries(entry);
+    const warnings = this.#warnings(entry);
     const hasLostRecords = warnings.some((warning) => warning.startsWith(LOSS_WARNING));
     return {
       metadataOffset: image.offset,
-      restore: { storeId: note.store, point: describePoint(note.point), warnings, hasLostRecords, ...progress },
+      restore: { storeId: entry.folder, point: describePoint(entry.point), warnings, hasLostRecords, ...progress },
     };
   }
 
   runDue(): void {
     this.#proposals.runDue();
     this.#maker.runDue();
-    const note = this.#note;
-    if (note === undefined || note.point.parts.length === 0) return;
-    this.#duty.run(() => (this.#image.isRestoring ? this.#continue(note) : this.#release(note)), WATCH_MS);
+    const entry = this.#entry;
+    if (entry === undefined || entry.point.parts.length === 0) return;
+    this.#duty.run(() => (this.#image.isRestoring ? this.#continue(entry) : this.#release(entry)), WATCH_MS);
   }
 
   problems(): ClusterProblem[] {
@@ -104,24 +104,26 @@ export class Restore implements KeeperTask {
     if (!this.#image.isRestoring || cause === undefined) return [];
     const summary = `the restore has failed at ${this.#step}, and is repeated; no topic can be created until it ends`;
     const nextStep = 'remove the cause, or restore into a new cluster';
-    return [problemOf('restore-stopped', { summary, cause, nextStep, ...aboutBroker(this.#keeper.context.nodeId) })];
+    return [
+      problemOf('restore-stopped', { summary, cause, nextStep, ...aboutBroker(this.#coordinator.context.nodeId) }),
+    ];
   }
 
   get #image(): ClusterImage {
-    return this.#keeper.context.metadata.image();
+    return this.#coordinator.context.metadata.image();
   }
 
-  get #note(): Note | undefined {
-    const note = this.#keeper.state.notesOf(RESTORE_NOTES).get(this.#image.restoreId);
-    return note && { ...note, point: present(note.point, 'the point of a restore') };
+  get #entry(): StoredRestore | undefined {
+    const entry = this.#coordinator.state.entriesOf(RESTORE_ENTRIES).get(this.#image.restoreId);
+    return entry && { ...entry, point: present(entry.point, 'the point of a restore') };
   }
 
-  async #begin({ storeId: store, pointId, partial, keepsProtection }: RestoreBackupRequest): Promise<void> {
-    const keeper = this.#keeper;
-    const { context } = keeper;
-    const found = await findPoint(context, { store, point: pointId });
-    const point = await openPoint(context, found.note);
-    if (found.store === this.#image.storeId || hasSameDisks(point.image, this.#image)) {
+  async #begin({ storeId: folder, pointId, partial, keepsProtection }: RestoreBackupRequest): Promise<void> {
+    const coordinator = this.#coordinator;
+    const { context } = coordinator;
+    const found = await findPoint(context, { folder, point: pointId });
+    const point = await openPoint(context, found.entry);
+    if (found.folder === this.#image.storeId || hasSameDisks(point.image, this.#image)) {
       const message =
         'The point is of this cluster. Restore it into a new one, or fork its topics with moldau topic fork.';
       throw new RequestError('INVALID_REQUEST', message);
@@ -137,27 +139,32 @@ export class Restore implements KeeperTask {
       const message = `The point has ${counted(point.image.acls.size, 'ACL')}, but this cluster has no authorizer, so every client could read and change all restored records. Start its nodes with authorizer.class.name, or accept that with --ignore-acls.`;
       throw new RequestError('INVALID_REQUEST', message);
     }
-    const ageMs = Math.max(Math.floor(context.clock.wallMs()) - found.note.timeMs, 0);
+    const ageMs = Math.max(Math.floor(context.clock.wallMs()) - found.entry.timeMs, 0);
     const { configs, nextProducerId, topics, ...plan } = this.#plan(point, ageMs);
     const warnings = [...found.warnings, ...plan.warnings];
     const tooLarge = topics.map(topicSizeProblem).find((problem) => problem !== undefined);
     if (tooLarge !== undefined) throw tooLarge;
     const ask = (restoreId: string): Promise<void> =>
-      askAsKeeper(keeper, ControllerService.beginRestore, (fence) => ({ fence, restoreId, configs, nextProducerId }));
+      askAsCoordinator(coordinator, ControllerService.beginRestore, (fence) => ({
+        fence,
+        restoreId,
+        configs,
+        nextProducerId,
+      }));
     // A refused restore leaves no pin.
     await ask('');
-    const checkHeld = await holdPoint(keeper, found);
+    const checkHeld = await holdPoint(coordinator, found);
     checkHeld();
-    await this.#proposals.propose({ store, point: found.note, ageMs, warnings }, [], ask);
-    context.logger.info('a restore has begun', { store, point: found.note.id, warnings: warnings.join(' ') });
+    await this.#proposals.propose({ folder, point: found.entry, ageMs, warnings }, [], ask);
+    context.logger.info('a restore has begun', { folder, point: found.entry.id, warnings: warnings.join(' ') });
   }
 
-  async #continue({ point, ageMs }: Note): Promise<void> {
-    const keeper = this.#keeper;
+  async #continue({ point, ageMs }: StoredRestore): Promise<void> {
+    const coordinator = this.#coordinator;
     const add = (records: readonly MetadataRecord[], isLast: boolean): Promise<void> =>
-      askAsKeeper(keeper, ControllerService.continueRestore, (fence) => ({ fence, records, isLast }));
+      askAsCoordinator(coordinator, ControllerService.continueRestore, (fence) => ({ fence, records, isLast }));
     this.#step = 'reading the point';
-    const { settings, topics } = this.#plan(await openPoint(keeper.context, point), ageMs);
+    const { settings, topics } = this.#plan(await openPoint(coordinator.context, point), ageMs);
     this.#step = 'adding ACLs, users and quotas';
     for (const step of splitBySize(settings, STEP_BYTES_MAX, (record) => MetadataRecord.encode(record).length))
       await add(step, false);
@@ -165,36 +172,36 @@ export class Restore implements KeeperTask {
     const missing = topics.filter(({ name }) => topicByName(this.#image, name) === undefined);
     for (const step of splitBySize(missing, STEP_BYTES_MAX, topicBytes)) await this.#maker.make(step);
     await add([], true);
-    keeper.context.logger.info('the restore has created all topics', { topics: topics.length });
+    coordinator.context.logger.info('the restore has created all topics', { topics: topics.length });
   }
 
   /** From now on the sweep ignores the point, and no later adoption counts as a part of the restore. */
-  async #release(note: Note): Promise<void> {
-    if (!this.#adoptions(note).isDone) return;
-    const released = { ...note, warnings: this.#warnings(note), point: { ...note.point, parts: [] } };
-    await this.#keeper.store([noteChange(RESTORE_NOTES, this.#image.restoreId, released)]);
+  async #release(entry: StoredRestore): Promise<void> {
+    if (!this.#recoveries(entry).isDone) return;
+    const released = { ...entry, warnings: this.#warnings(entry), point: { ...entry.point, parts: [] } };
+    await this.#coordinator.store([entryChange(RESTORE_ENTRIES, this.#image.restoreId, released)]);
   }
 
   /** Adds what the cuts have given up. A released note has that already. */
-  #warnings({ store, point, warnings }: Note): readonly string[] {
+  #warnings({ folder, point, warnings }: StoredRestore): readonly string[] {
     if (point.parts.length === 0) return warnings;
     const topics = tieredTopics(this.#image);
-    const losses = [...this.#keeper.state.heads.values()].flatMap(({ tierId, partition, head }) => {
-      const [topic, lost] = [topics.get(tierId), head?.lostAtCut];
+    const losses = [...this.#coordinator.state.manifests.values()].flatMap(({ tierId, partition, manifest }) => {
+      const [topic, lost] = [topics.get(tierId), manifest?.lostAtTruncation];
       return topic && lost ? `${topic.name}-${partition} (offsets ${lost.base} to ${lost.end - 1})` : [];
     });
     losses.push(...point.damaged.flatMap(({ topic }) => (topic === '' ? [] : `some of ${topic}`)));
     if (losses.length === 0) return warnings;
-    const advice = `For all damage, run moldau backup verify ${point.id} --store ${store}`;
+    const advice = `For all damage, run moldau backup verify ${point.id} --store ${folder}`;
     return [...warnings, `${LOSS_WARNING}, and consumers get an error there: ${namesText(losses)}. ${advice}.`];
   }
 
-  #adoptions({ point }: Note): Pick<RestoreProgress, 'isDone' | 'step' | 'problem'> {
+  #recoveries({ point }: StoredRestore): Pick<RestoreProgress, 'isDone' | 'step' | 'problem'> {
     const count = point.parts.length > 0 ? unopenedCount(this.#image) : 0;
     if (count === 0) return { isDone: true, step: '', problem: '' };
-    const nowMs = this.#keeper.context.clock.nowMs();
-    if (count !== this.#adopting.count) this.#adopting = { count, sinceMs: nowMs };
-    const isSlow = nowMs - this.#adopting.sinceMs > SLOW_MS;
+    const nowMs = this.#coordinator.context.clock.nowMs();
+    if (count !== this.#recovering.count) this.#recovering = { count, sinceMs: nowMs };
+    const isSlow = nowMs - this.#recovering.sinceMs > SLOW_MS;
     const problem = isSlow ? 'none has opened for a while; moldau why names the cause' : '';
     return { isDone: false, step: `opening ${counted(count, 'partition')}`, problem };
   }
@@ -209,7 +216,7 @@ function unopenedCount(image: ClusterImage): number {
   let count = 0;
   for (const { name, partitions } of image.topics.values()) {
     const minimum = inSyncMinimum(image, name);
-    for (const each of partitions) if (each.isAdopting || !meetsMinimum(each.isr, each, minimum)) count++;
+    for (const each of partitions) if (each.isRecoveringFromBucket || !meetsMinimum(each.isr, each, minimum)) count++;
   }
   return count;
 }

@@ -1,6 +1,6 @@
 import { byteLength, concatBytes, type Offset, RequestError } from '@moldau/base';
 import type { PartitionLog, ReadResult } from '@moldau/log';
-import type { Entry } from '../../formats/tree-entry.ts';
+import type { TreeEntry } from '../../formats/tree-entry.ts';
 import type { RemoteLog } from '../../reads/remote-log.ts';
 
 /** Size of one read from the log. It checks the batches, and must not stall the event loop. */
@@ -14,7 +14,7 @@ export type LocalLog = Pick<
 /** Returns a copy of the batches in the range, up to the first with which they reach the size. @throws RequestError */
 export async function localBatches(
   log: LocalLog,
-  { base, end, bytes }: Pick<Entry, 'base' | 'end' | 'bytes'>,
+  { base, end, bytes }: Pick<TreeEntry, 'base' | 'end' | 'bytes'>,
 ): Promise<Uint8Array> {
   const reads: ReadResult[] = [];
   try {
@@ -32,8 +32,8 @@ export async function localBatches(
 }
 
 /** Returns the batches of an extent: from the log if no compaction can have made the two copies differ. */
-export async function batchesOf(extent: Entry, remote: RemoteLog, log: LocalLog): Promise<Uint8Array> {
-  if (extent.base >= Math.max(log.startOffset, log.compactedEnd, remote.head.compactedEnd)) {
+export async function batchesOf(extent: TreeEntry, remote: RemoteLog, log: LocalLog): Promise<Uint8Array> {
+  if (extent.base >= Math.max(log.startOffset, log.compactedEnd, remote.manifest.compactedEnd)) {
     try {
       // A running compaction of either copy has not raised its compacted end yet.
       const batches = await localBatches(log, { ...extent, bytes: extent.bytes + 1 });

@@ -19,15 +19,15 @@ import {
 } from '@moldau/records';
 import type { BlobWriter } from '../../formats/blob-writer.ts';
 import { indexOf } from '../../formats/extent-index.ts';
-import type { Head } from '../../formats/partition-manifest.ts';
+import type { PartitionManifest } from '../../formats/partition-manifest.ts';
 import {
   agesFromMs,
   bytesOf,
-  type Entry,
   joined,
   looseIndex,
   mayJoin,
   type RemoteConfig,
+  type TreeEntry,
 } from '../../formats/tree-entry.ts';
 import type { RemoteLog } from '../../reads/remote-log.ts';
 import type { LocalLog } from './local-batches.ts';
@@ -54,7 +54,7 @@ export async function compactionEnd(
   { dirtyRatioMin, lagMsMin, lagMsMax }: CompactionConfig,
   nowMs: number,
 ): Promise<Offset | undefined> {
-  const { start, stableEnd, compactedEnd, firstCopyEnd } = remote.head;
+  const { start, stableEnd, compactedEnd, firstCopyEnd } = remote.manifest;
   const from = Math.max(start, compactedEnd);
   if (from >= stableEnd) return undefined;
   const young = await remote.firstExtent(from, (entry) => lagMsMin > 0 && agesFromMs(entry, nowMs) > nowMs - lagMsMin);
@@ -86,9 +86,9 @@ export class RemoteCompaction {
   #mappedEnd: Offset;
   #cleanedEnd: Offset = 0;
 
-  constructor(ports: CompactionPorts, { head, blobs }: RemoteLog, end: Offset) {
+  constructor(ports: CompactionPorts, { manifest, blobs }: RemoteLog, end: Offset) {
     this.#ports = ports;
-    this.#dirtyStart = Math.max(head.start, head.compactedEnd);
+    this.#dirtyStart = Math.max(manifest.start, manifest.compactedEnd);
     this.#mappedEnd = this.#dirtyStart;
     this.#end = end;
     const newMap = (keysMax: number): OffsetMap =>
@@ -107,20 +107,21 @@ export class RemoteCompaction {
   }
 
   /** Returns the head to commit, or the same head if the step has changed nothing. */
-  async step(remote: RemoteLog, step: CompactionStep): Promise<Head> {
+  async step(remote: RemoteLog, step: CompactionStep): Promise<PartitionManifest> {
     for await (const piece of this.#pieces(remote, this.#mappedEnd, step)) await this.#enter(remote, piece);
     const pieces: Piece[] = [];
     for await (const piece of this.#pieces(remote, this.#cleanedEnd, step))
       pieces.push(await this.#clean(remote, piece, step));
-    this.#cleanedEnd = Math.max(this.#cleanedEnd, remote.head.start);
+    this.#cleanedEnd = Math.max(this.#cleanedEnd, remote.manifest.start);
     if (this.isDone && this.#guard.isCollecting) {
       this.#guard.beginSecondPass();
       this.#transactions = new SweptTransactions();
       this.#cleanedEnd = 0;
     }
     const cleaned = await replaced(remote, pieces, step);
-    const head = cleaned === remote.head ? cleaned : { ...cleaned, wholeFrom: Math.max(cleaned.wholeFrom, this.#end) };
-    return this.isDone ? { ...head, compactedEnd: Math.max(head.compactedEnd, this.#end) } : head;
+    const manifest =
+      cleaned === remote.manifest ? cleaned : { ...cleaned, wholeFrom: Math.max(cleaned.wholeFrom, this.#end) };
+    return this.isDone ? { ...manifest, compactedEnd: Math.max(manifest.compactedEnd, this.#end) } : manifest;
   }
 
   async *#pieces(remote: RemoteLog, from: Offset, { budget }: CompactionStep): AsyncGenerator<Piece> {
@@ -157,13 +158,13 @@ export class RemoteCompaction {
       isNeeded: (header: BatchHeader) =>
         batchEndOffset(header) >= this.#end ||
         isProducerReset(header) ||
-        remote.head.epochs.slice(1).some(({ startOffset }) => startOffset === header.baseOffset),
+        remote.manifest.epochs.slice(1).some(({ startOffset }) => startOffset === header.baseOffset),
       isAborted: (header: BatchHeader) => aborted.has(header),
       isSwept: (marker: BatchHeader) => this.#transactions.isSwept(marker),
     };
     const parts: Uint8Array[] = [];
     let [isChanged, maxTimestamp] = [false, -1];
-    for await (const { batch, header } of this.#batches(piece, remote.head.start)) {
+    for await (const { batch, header } of this.#batches(piece, remote.manifest.start)) {
       // A merge may have joined batches of an earlier step to this extent.
       const isDue = batchEndOffset(header) > this.#cleanedEnd && header.baseOffset < this.#end;
       const isFromLeader = header.baseOffset >= this.#dirtyStart;
@@ -183,7 +184,7 @@ export class RemoteCompaction {
     return { ...piece, at: undefined, batches, bytes: batches.length, maxTimestamp, abortedFrom };
   }
 
-  async #abortedIn(remote: RemoteLog, { base, end }: Entry): Promise<AbortedBatches> {
+  async #abortedIn(remote: RemoteLog, { base, end }: TreeEntry): Promise<AbortedBatches> {
     return new AbortedBatches(await remote.aborted({ from: base, to: end }));
   }
 
@@ -201,13 +202,13 @@ export class RemoteCompaction {
 }
 
 /** Returns the head with these neighbours in place of their extents. Small ones are joined. */
-async function replaced(remote: RemoteLog, pieces: readonly Piece[], step: CompactionStep): Promise<Head> {
-  const { head, blobs } = remote;
-  if (pieces.every(({ at }) => at !== undefined)) return head;
+async function replaced(remote: RemoteLog, pieces: readonly Piece[], step: CompactionStep): Promise<PartitionManifest> {
+  const { manifest, blobs } = remote;
+  if (pieces.every(({ at }) => at !== undefined)) return manifest;
   const { base, end } = joined(pieces);
-  const old = await remote.entriesSplitAt([head.start, base, end]);
+  const old = await remote.entriesSplitAt([manifest.start, base, end]);
   const looseFrom = old[looseIndex(old)]?.base ?? Infinity;
-  const joins = (earlier: Entry, later: Entry): boolean =>
+  const joins = (earlier: TreeEntry, later: TreeEntry): boolean =>
     earlier.bytes === 0 ||
     (earlier.bytes + later.bytes < blobs.limits.extentBytes && mayJoin({ earlier, later }, step.config, step.nowMs));
   const entries = old.filter((entry) => entry.end <= base);
@@ -218,5 +219,5 @@ async function replaced(remote: RemoteLog, pieces: readonly Piece[], step: Compa
   }
   entries.push(...old.filter((entry) => entry.base >= end));
   const root = await writeRoot(step.out, blobs, { entries, open: (await remote.root()).open });
-  return { ...head, root, bytes: bytesOf(entries) };
+  return { ...manifest, root, bytes: bytesOf(entries) };
 }

@@ -6,9 +6,9 @@ import { type Offset, present } from '@moldau/base';
 import { TierRoot } from '@moldau/proto';
 import type { BlobWriter } from '../../formats/blob-writer.ts';
 import type { Pointer } from '../../formats/object-key.ts';
-import { emptyAt, type Head } from '../../formats/partition-manifest.ts';
+import { emptyAt, type PartitionManifest } from '../../formats/partition-manifest.ts';
 import { hasSecondWay } from '../../formats/second-copy.ts';
-import { bytesOf, type Entry, joined } from '../../formats/tree-entry.ts';
+import { bytesOf, joined, type TreeEntry } from '../../formats/tree-entry.ts';
 import { entriesOf, lossOf } from '../../reads/inspection.ts';
 import type { Probe } from '../../reads/probe.ts';
 import { type OffsetRange, overlaps } from '../../reads/ranges.ts';
@@ -30,7 +30,7 @@ interface RepairJob {
 
 export interface Repaired {
   /** The same head if there is nothing to commit. */
-  readonly head: Head;
+  readonly manifest: PartitionManifest;
   /** What the new head has again. */
   readonly replaced: readonly DamagedRange[];
   /** What the disk cannot replace. */
@@ -56,40 +56,47 @@ class Repair {
   constructor(remote: RemoteLog, job: RepairJob) {
     this.#remote = remote;
     this.#job = job;
-    this.#diskStart = Math.max(job.log.startOffset, remote.head.start);
+    this.#diskStart = Math.max(job.log.startOffset, remote.manifest.start);
   }
 
   async run(): Promise<Repaired> {
-    const head = await this.#head();
-    return { head, replaced: this.#replaced, remaining: this.#remaining, uncheckedFrom: this.#uncheckedFrom };
+    const manifest = await this.#manifest();
+    return { manifest, replaced: this.#replaced, remaining: this.#remaining, uncheckedFrom: this.#uncheckedFrom };
   }
 
-  async #head(): Promise<Head> {
-    const { head, blobs } = this.#remote;
+  async #manifest(): Promise<PartitionManifest> {
+    const { manifest, blobs } = this.#remote;
     const { out, log, isCompacted } = this.#job;
-    if (head.root === undefined) return head;
+    if (manifest.root === undefined) return manifest;
     const old = await entriesOf(this.#remote);
     if (old instanceof DamagedRange) {
-      const isOnDisk = this.#diskStart === head.start;
+      const isOnDisk = this.#diskStart === manifest.start;
       (isOnDisk ? this.#replaced : this.#remaining).push(old);
       // Ordinary uploads make the new copy, in bounded steps.
-      return isOnDisk ? { ...emptyAt(head, head.start), firstCopyEnd: log.endOffset } : head;
+      return isOnDisk ? { ...emptyAt(manifest, manifest.start), firstCopyEnd: log.endOffset } : manifest;
     }
-    const mayDiffer = isCompacted || Math.max(log.compactedEnd, head.compactedEnd, head.wholeFrom) > head.start;
+    const mayDiffer =
+      isCompacted || Math.max(log.compactedEnd, manifest.compactedEnd, manifest.wholeFrom) > manifest.start;
     const mended = await this.#each(old, (entry) => this.#mended(entry, mayDiffer));
     const isRenewed = mayDiffer && this.#replaced.length > 0;
     const entries = isRenewed ? await this.#each(mended, (entry) => this.#renewed(entry)) : mended;
-    if (entries === old && !(await this.#isWeak(head.root, 'root'))) return head;
+    if (entries === old && !(await this.#isWeak(manifest.root, 'root'))) return manifest;
     const root = await writeRoot(out, blobs, { entries, open: (await this.#remote.root()).open });
-    if (!isRenewed) return { ...head, root };
+    if (!isRenewed) return { ...manifest, root };
     // As after a first copy, nothing is evicted until the bucket's cleaner has seen the disk's records.
-    const compactedEnd = Math.min(head.compactedEnd, this.#diskStart);
-    const ends = { compactedEnd, firstCopyEnd: Math.max(head.firstCopyEnd, head.stableEnd) };
-    return { ...head, ...ends, root, bytes: bytesOf(entries), wholeFrom: Math.max(head.wholeFrom, log.endOffset) };
+    const compactedEnd = Math.min(manifest.compactedEnd, this.#diskStart);
+    const ends = { compactedEnd, firstCopyEnd: Math.max(manifest.firstCopyEnd, manifest.stableEnd) };
+    return {
+      ...manifest,
+      ...ends,
+      root,
+      bytes: bytesOf(entries),
+      wholeFrom: Math.max(manifest.wholeFrom, log.endOffset),
+    };
   }
 
   /** Checks the entry if it is suspect. If the copies may differ, it leaves the uploads to {@link #renewed}. */
-  async #mended(entry: Entry, mayDiffer: boolean): Promise<readonly Entry[]> {
+  async #mended(entry: TreeEntry, mayDiffer: boolean): Promise<readonly TreeEntry[]> {
     const { suspects, budget, probe } = this.#job;
     if (entry.base >= this.#uncheckedFrom || !suspects.some((each) => overlaps(each, entry))) return [entry];
     if (entry.height === 0 && budget.bytes <= 0) {
@@ -105,7 +112,7 @@ class Repair {
       return [isSound ? entry : await this.#page(entry, children)];
     }
     const from = this.#replaceableFrom(entry);
-    const base = Math.max(entry.base, this.#remote.head.start);
+    const base = Math.max(entry.base, this.#remote.manifest.start);
     if (base < from) this.#remaining.push(new DamagedRange({ base, end: from }, found.reason));
     if (from < entry.end) this.#replaced.push(new DamagedRange({ base: from, end: entry.end }, found.reason));
     return mayDiffer ? [entry] : await this.#fromDisk(entry);
@@ -115,9 +122,9 @@ class Repair {
    * Replaces all that the disk has. The cleaners of the two copies have removed different records, so one extent from the
    * disk could bring back a value whose tombstone the bucket no longer has.
    */
-  async #renewed(entry: Entry): Promise<readonly Entry[]> {
+  async #renewed(entry: TreeEntry): Promise<readonly TreeEntry[]> {
     if (entry.end <= this.#diskStart) return [entry];
-    const isDivided = Math.max(entry.base, this.#remote.head.start) < this.#diskStart;
+    const isDivided = Math.max(entry.base, this.#remote.manifest.start) < this.#diskStart;
     if (isDivided && entry.height === 0 && !this.#replaced.some((each) => overlaps(each, entry))) return [entry];
     const children = entry.height === 0 ? undefined : await entriesOf(this.#remote, entry);
     if (children === undefined || children instanceof DamagedRange) return await this.#fromDisk(entry);
@@ -125,22 +132,22 @@ class Repair {
   }
 
   /** Returns the end of the entry if the disk can replace nothing of it. */
-  #replaceableFrom({ base, end, height }: Entry): Offset {
-    const first = Math.max(base, this.#remote.head.start);
+  #replaceableFrom({ base, end, height }: TreeEntry): Offset {
+    const first = Math.max(base, this.#remote.manifest.start);
     if (first >= this.#diskStart) return first;
     // Only readers that know second copies ignore the batches after the end of an entry.
     return height === 0 && this.#job.out.hasCopies ? Math.min(this.#diskStart, end) : end;
   }
 
-  async #fromDisk(entry: Entry): Promise<readonly Entry[]> {
-    const { head, blobs } = this.#remote;
+  async #fromDisk(entry: TreeEntry): Promise<readonly TreeEntry[]> {
+    const { manifest, blobs } = this.#remote;
     const { out, log } = this.#job;
     const { end, uploadedMs } = entry;
     const from = this.#replaceableFrom(entry);
     if (from === end) return [entry];
-    const scan = new UploadScan({ ...head, end: from, epochs: [] }, TierRoot.create({}), entry.newestMs);
-    const isDivided = from > Math.max(entry.base, head.start);
-    const written: Entry[] = [];
+    const scan = new UploadScan({ ...manifest, end: from, epochs: [] }, TierRoot.create({}), entry.newestMs);
+    const isDivided = from > Math.max(entry.base, manifest.start);
+    const written: TreeEntry[] = [];
     for (let base = isDivided ? from : entry.base; base < end; ) {
       const bytes = entry.height === 0 ? Math.max(entry.bytes, blobs.limits.extentBytes) : blobs.limits.extentBytes;
       const batches = await localBatches(log, { base: scan.end, end, bytes });
@@ -164,17 +171,17 @@ class Repair {
     return [{ ...entry, end: from, bytes }, ...written];
   }
 
-  async #page({ height }: Entry, children: readonly Entry[]): Promise<Entry> {
+  async #page({ height }: TreeEntry, children: readonly TreeEntry[]): Promise<TreeEntry> {
     return { ...joined(children), height, at: await writePage(this.#job.out, this.#remote.blobs, children) };
   }
 
   /** Returns the same array if no entry has changed. Otherwise it lacks the deleted entries. */
   async #each(
-    entries: readonly Entry[],
-    change: (entry: Entry) => Promise<readonly Entry[]>,
-  ): Promise<readonly Entry[]> {
-    const kept = entries.filter(({ end }) => end > this.#remote.head.start);
-    const changed: Entry[] = [];
+    entries: readonly TreeEntry[],
+    change: (entry: TreeEntry) => Promise<readonly TreeEntry[]>,
+  ): Promise<readonly TreeEntry[]> {
+    const kept = entries.filter(({ end }) => end > this.#remote.manifest.start);
+    const changed: TreeEntry[] = [];
     for (const entry of kept) changed.push(...(await change(entry)));
     return changed.length === kept.length && changed.every((each, index) => each === kept[index]) ? entries : changed;
   }

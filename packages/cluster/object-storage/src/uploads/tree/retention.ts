@@ -1,7 +1,7 @@
 /** Applies the limits of retention to the bucket's copy. Writes nothing, and downloads no extent. */
 import type { Offset } from '@moldau/base';
 import type { LogConfig } from '@moldau/log';
-import type { Entry } from '../../formats/tree-entry.ts';
+import type { TreeEntry } from '../../formats/tree-entry.ts';
 import type { RemoteLog } from '../../reads/remote-log.ts';
 
 /** A timestamp that is further ahead of the wall clock is wrong. Within this time, the clock may be behind instead. */
@@ -20,7 +20,7 @@ interface RetentionJob {
 
 /** Neighbouring extents that a log would have in one segment. */
 interface Segment {
-  readonly first: Entry;
+  readonly first: TreeEntry;
   readonly end: Offset;
   readonly bytes: number;
   readonly newestMs: number;
@@ -35,10 +35,10 @@ export async function evictedRetainedFrom(
   localStart: Offset,
   job: RetentionJob & { readonly config: SegmentLimits },
 ): Promise<{ start: Offset; firstMs?: number }> {
-  const { head } = remote;
-  const end = Math.max(head.start, Math.min(localStart, head.end));
-  if (isOld(head.newestMs, job)) return { start: end };
-  let [start, bytes] = [head.start, await remote.bytesFrom(head.start)];
+  const { manifest } = remote;
+  const end = Math.max(manifest.start, Math.min(localStart, manifest.end));
+  if (isOld(manifest.newestMs, job)) return { start: end };
+  let [start, bytes] = [manifest.start, await remote.bytesFrom(manifest.start)];
   for await (const segment of segmentsBelow(remote, end, { ...job.config, wallMs: job.wallMs })) {
     bytes -= segment.bytes;
     if (!isEnough(bytes, job) && !isOld(segment.newestMs, job)) return { start, firstMs: segment.newestMs };
@@ -55,17 +55,17 @@ export async function retainedExtents(
   remote: RemoteLog,
   job: RetentionJob,
 ): Promise<{ start: Offset; keepFrom: Offset }> {
-  const { head } = remote;
-  let bytes = await remote.bytesFrom(head.start);
-  const first = await remote.firstExtent(head.start, (entry) => {
+  const { manifest } = remote;
+  let bytes = await remote.bytesFrom(manifest.start);
+  const first = await remote.firstExtent(manifest.start, (entry) => {
     // The size of such a page includes deleted extents.
-    if (entry.height > 0 && entry.base < head.start) return true;
+    if (entry.height > 0 && entry.base < manifest.start) return true;
     if (!isEnough(bytes - entry.bytes, job) && !isOld(writtenMsOf(entry, job.wallMs), job)) return true;
     bytes -= entry.bytes;
     return false;
   });
-  if (first === undefined) return { start: head.end, keepFrom: head.end };
-  const start = Math.max(first.base, head.start);
+  if (first === undefined) return { start: manifest.end, keepFrom: manifest.end };
+  const start = Math.max(first.base, manifest.start);
   return { start, keepFrom: isEnough(bytes, job) || isOld(first.oldestMs, job) ? first.end - 1 : start };
 }
 
@@ -73,14 +73,14 @@ export async function retainedExtents(
  * Returns the time from which an entry ages. As on a disk, a timestamp in the future counts as the time of the write. But
  * that time does not lower a credible timestamp: the clock of the leader that uploaded may have been behind.
  */
-export function writtenMsOf({ newestMs, maxTimestamp, height }: Entry, wallMs: number): number {
+export function writtenMsOf({ newestMs, maxTimestamp, height }: TreeEntry, wallMs: number): number {
   // The wrong timestamp of a page may hide credible ones.
   if (maxTimestamp > wallMs + AHEAD_MS_MAX) return height === 0 ? newestMs : wallMs;
   return Math.max(newestMs, maxTimestamp);
 }
 
 /** Whether an extent would be in the segment that begins with `first`, as far as `segment.ms` goes. */
-export function isInPeriod(first: Entry, later: Entry, segmentMsMax: number): boolean {
+export function isInPeriod(first: TreeEntry, later: TreeEntry, segmentMsMax: number): boolean {
   // A first copy uploads the records of a long time at once.
   return Math.max(later.uploadedMs - first.uploadedMs, later.oldestMs - first.oldestMs) < segmentMsMax;
 }
@@ -91,7 +91,7 @@ async function* segmentsBelow(
   { segmentBytesMax, segmentMsMax, wallMs }: SegmentLimits & { readonly wallMs: number },
 ): AsyncGenerator<Segment> {
   let open: Segment | undefined;
-  for await (const entry of remote.extents(remote.head.start, ({ base }) => base < end)) {
+  for await (const entry of remote.extents(remote.manifest.start, ({ base }) => base < end)) {
     if (open && (open.bytes + entry.bytes > segmentBytesMax || !isInPeriod(open.first, entry, segmentMsMax))) {
       yield open;
       open = undefined;

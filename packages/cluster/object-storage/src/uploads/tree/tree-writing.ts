@@ -3,17 +3,20 @@ import { TierPage, TierRoot } from '@moldau/proto';
 import type { BlobWriter } from '../../formats/blob-writer.ts';
 import type { Pointer } from '../../formats/object-key.ts';
 import { asDelta } from '../../formats/second-copy.ts';
-import { type Entry, joined, looseIndex } from '../../formats/tree-entry.ts';
+import { joined, looseIndex, type TreeEntry } from '../../formats/tree-entry.ts';
 import type { Blobs } from '../../reads/blob-cache.ts';
 
 /** An extent in memory. It has no pointer if it is new or changed. */
-export interface Piece extends Entry {
+export interface Piece extends TreeEntry {
   readonly batches: Uint8Array;
 }
 
 /** Splits neighbours into groups. `joins` gets the group so far as one entry. */
-export function grouped<T extends Entry>(entries: readonly T[], joins: (earlier: Entry, later: T) => boolean): T[][] {
-  const groups: { whole: Entry; readonly members: T[] }[] = [];
+export function grouped<T extends TreeEntry>(
+  entries: readonly T[],
+  joins: (earlier: TreeEntry, later: T) => boolean,
+): T[][] {
+  const groups: { whole: TreeEntry; readonly members: T[] }[] = [];
   for (const entry of entries) {
     const last = groups.at(-1);
     if (last !== undefined && joins(last.whole, entry)) {
@@ -34,7 +37,7 @@ export async function writeExtent(
   pieces: readonly Piece[],
   place: 'packed' | 'alone',
   localStart: Offset = 0,
-): Promise<Entry[]> {
+): Promise<TreeEntry[]> {
   const [first, second] = pieces;
   if (first === undefined) return [];
   const batches = second === undefined ? first.batches : concatBytes(pieces.map((piece) => piece.batches));
@@ -42,7 +45,7 @@ export async function writeExtent(
   return [{ ...joined(pieces.map(({ batches: _, ...entry }) => entry)), at }];
 }
 
-export async function writePage(out: BlobWriter, blobs: Blobs, entries: readonly Entry[]): Promise<Pointer> {
+export async function writePage(out: BlobWriter, blobs: Blobs, entries: readonly TreeEntry[]): Promise<Pointer> {
   const page = TierPage.encode({ entries });
   const at = await out.twice('page', page, 'alone');
   blobs.remember(at, page);
@@ -62,7 +65,7 @@ export async function writeRoot(
 ): Promise<Pointer> {
   const { pageEntries } = blobs.limits;
   const loose = looseIndex(entries);
-  const paged: Entry[] = [];
+  const paged: TreeEntry[] = [];
   const isFull = (height: number): boolean =>
     paged.length >= pageEntries && paged.slice(-pageEntries).every((each) => each.height === height);
   for (const entry of entries.slice(0, loose)) {

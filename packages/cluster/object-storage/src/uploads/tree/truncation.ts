@@ -3,11 +3,11 @@
  * cut. Until then the head is an ordinary one for the sweep, and nobody reads its records.
  */
 import { type Checksum, concatBytes, type Offset, type ProducerEpoch } from '@moldau/base';
-import { type TierCut, TierEntry, TierRoot, type TierTransaction } from '@moldau/proto';
+import { TierEntry, TierRoot, type TierTransaction, type TierTruncation } from '@moldau/proto';
 import { assignBatch, batchEndOffset, isControl, markerBatch, producerResetBatch, splitBatches } from '@moldau/records';
 import type { BlobWriter } from '../../formats/blob-writer.ts';
-import { emptyAt, type Head } from '../../formats/partition-manifest.ts';
-import { bytesOf, type Entry, joined } from '../../formats/tree-entry.ts';
+import { emptyAt, type PartitionManifest } from '../../formats/partition-manifest.ts';
+import { bytesOf, joined, type TreeEntry } from '../../formats/tree-entry.ts';
 import { DamagedRange, type RemoteLog } from '../../reads/remote-log.ts';
 import { type Piece, writeExtent, writeRoot } from './tree-writing.ts';
 import { UploadScan } from './upload-scan.ts';
@@ -19,7 +19,7 @@ const USUAL_DISORDER_MS = 60_000;
 /** Extents of one partition that a search for damage downloads at once. */
 const CHECK_LANES = 8;
 
-interface CutJob {
+interface TruncationJob {
   readonly out: BlobWriter;
   readonly checksum: Checksum;
   readonly wallMs: number;
@@ -30,27 +30,30 @@ interface CutJob {
 interface Edge {
   readonly end: Offset;
   readonly open: readonly TierTransaction[];
-  readonly entries: Entry[];
+  readonly entries: TreeEntry[];
   /** What remains of the extent that the cut divides. */
   readonly trimmed: readonly Piece[];
-  readonly lostAtCut?: Head['lostAtCut'];
+  readonly lostAtTruncation?: PartitionManifest['lostAtTruncation'];
 }
 
 /** Returns the head for a new partition. A cut that is still pending counts too: its partition never had later records. */
-export function withCut(head: Head, cut: Partial<TierCut>): Head {
-  const lower = (field: keyof TierCut): number | undefined => {
-    const [pending, own] = [head.cut?.[field], cut[field]];
+export function withTruncation(manifest: PartitionManifest, truncation: Partial<TierTruncation>): PartitionManifest {
+  const lower = (field: keyof TierTruncation): number | undefined => {
+    const [pending, own] = [manifest.truncation?.[field], truncation[field]];
     return pending === undefined ? own : Math.min(pending, own ?? pending);
   };
-  return { ...head, lostAtCut: undefined, cut: { end: lower('end'), timeMs: lower('timeMs') } };
+  return { ...manifest, lostAtTruncation: undefined, truncation: { end: lower('end'), timeMs: lower('timeMs') } };
 }
 
 /**
  * Returns the head to commit. It has the records before the cut, an abort marker for each transaction that is open there,
  * and a producer reset: the producer ids may be those of another cluster.
  */
-export async function performCut(remote: RemoteLog, { out, checksum, wallMs, onLoss }: CutJob): Promise<Head> {
-  const { end, open, entries, trimmed, lostAtCut } = await edgeOf(remote).catch(async (error: unknown) => {
+export async function performTruncation(
+  remote: RemoteLog,
+  { out, checksum, wallMs, onLoss }: TruncationJob,
+): Promise<PartitionManifest> {
+  const { end, open, entries, trimmed, lostAtTruncation } = await edgeOf(remote).catch(async (error: unknown) => {
     if (!(error instanceof DamagedRange) || onLoss === undefined) throw error;
     const edge = await lostEdge(remote, error, wallMs);
     onLoss(
@@ -58,11 +61,11 @@ export async function performCut(remote: RemoteLog, { out, checksum, wallMs, onL
     );
     return edge;
   });
-  const { start, compactedEnd, firstCopyEnd, wholeFrom, epochs, leaderEpoch } = remote.head;
-  const head = {
-    ...remote.head,
-    cut: undefined,
-    lostAtCut,
+  const { start, compactedEnd, firstCopyEnd, wholeFrom, epochs, leaderEpoch } = remote.manifest;
+  const manifest = {
+    ...remote.manifest,
+    truncation: undefined,
+    lostAtTruncation,
     end,
     compactedEnd: Math.min(compactedEnd, end),
     firstCopyEnd: Math.min(firstCopyEnd, end),
@@ -70,7 +73,7 @@ export async function performCut(remote: RemoteLog, { out, checksum, wallMs, onL
     epochs: epochs.filter(({ startOffset }) => startOffset < end),
     producerIdMax: -1,
   };
-  if (end === start) return emptyAt(head, start);
+  if (end === start) return emptyAt(manifest, start);
   // Markers of the present time would delay retention, and a search by time would find them.
   const { newestMs, maxTimestamp } = joined([...entries, ...trimmed]);
   const markers = open.map(({ producerId, firstOffset }, index) => {
@@ -80,15 +83,15 @@ export async function performCut(remote: RemoteLog, { out, checksum, wallMs, onL
   });
   const batches = [...markers, producerResetBatch(end + open.length, newestMs, checksum)];
   for (const [index, batch] of batches.entries()) assignBatch(batch, 0, { baseOffset: end + index, leaderEpoch });
-  const scan = new UploadScan({ ...head, newestMs: Math.max(newestMs, maxTimestamp) }, { entries, open }, wallMs);
+  const scan = new UploadScan({ ...manifest, newestMs: Math.max(newestMs, maxTimestamp) }, { entries, open }, wallMs);
   entries.push(...(await writeExtent(out, [...trimmed, scan.add(concatBytes(batches))], 'packed')));
   const root = await writeRoot(out, remote.blobs, { entries, open: [] });
-  return { ...head, ...scan.facts, root, bytes: bytesOf(entries) };
+  return { ...manifest, ...scan.facts, root, bytes: bytesOf(entries) };
 }
 
 /** Whether the pending cut leaves all records below the offset, and decided. Mostly it downloads no extent. */
-export async function cutKeeps(remote: RemoteLog, offset: Offset): Promise<boolean> {
-  const { start, stableEnd } = remote.head;
+export async function truncationKeeps(remote: RemoteLog, offset: Offset): Promise<boolean> {
+  const { start, stableEnd } = remote.manifest;
   const extent = await dividedExtent(remote);
   if (offset <= Math.max(start, extent?.openFrom ?? stableEnd)) return true;
   if (extent === undefined || offset >= extent.end) return false;
@@ -101,17 +104,17 @@ export async function cutKeeps(remote: RemoteLog, offset: Offset): Promise<boole
  *
  * @param isThorough downloads the extent at the cut even if no timestamp in it is ahead of its upload
  */
-export async function cutDropsEarlier(
+export async function truncationDropsEarlier(
   remote: RemoteLog,
   { isThorough }: { readonly isThorough: boolean },
 ): Promise<boolean> {
-  const { end = Infinity, timeMs } = remote.head.cut ?? {};
+  const { end = Infinity, timeMs } = remote.manifest.truncation ?? {};
   const extent = timeMs === undefined ? undefined : await dividedExtent(remote);
   if (timeMs === undefined || extent === undefined) return false;
   const isEarlier = (eachMs: number): boolean => eachMs >= 0 && eachMs < timeMs - USUAL_DISORDER_MS;
   if (await remote.firstExtent(extent.end, ({ base, oldestMs }) => base < end && isEarlier(oldestMs))) return true;
   if (!isEarlier(extent.oldestMs) || !(isThorough || extent.maxTimestamp > extent.newestMs)) return false;
-  const dropped = batchesWithin(await remote.batches(extent), { from: await cutEnd(remote), end });
+  const dropped = batchesWithin(await remote.batches(extent), { from: await truncationEnd(remote), end });
   return splitBatches(dropped).some(({ header }) => !isControl(header) && isEarlier(header.maxTimestamp));
 }
 
@@ -120,12 +123,15 @@ export async function cutDropsEarlier(
  *
  * @param isWhole also reads all records before the cut
  */
-export async function cutMeetsDamage(remote: RemoteLog, { isWhole }: { readonly isWhole: boolean }): Promise<boolean> {
+export async function truncationMeetsDamage(
+  remote: RemoteLog,
+  { isWhole }: { readonly isWhole: boolean },
+): Promise<boolean> {
   try {
     const { end } = await edgeOf(remote);
     if (!isWhole) return false;
-    const extents: Entry[] = [];
-    for await (const entry of remote.extents(remote.head.start, ({ base }) => base < end)) extents.push(entry);
+    const extents: TreeEntry[] = [];
+    for await (const entry of remote.extents(remote.manifest.start, ({ base }) => base < end)) extents.push(entry);
     for (let at = 0; at < extents.length; at += CHECK_LANES)
       await Promise.all(extents.slice(at, at + CHECK_LANES).map((entry) => remote.batches(entry)));
     return false;
@@ -136,19 +142,19 @@ export async function cutMeetsDamage(remote: RemoteLog, { isWhole }: { readonly 
 }
 
 /** Returns the first extent of which the cut removes something. */
-function dividedExtent(remote: RemoteLog): Promise<Entry | undefined> {
-  const { end = Infinity, timeMs = Infinity } = remote.head.cut ?? {};
-  return remote.firstExtent(remote.head.start, (entry) => entry.end > end || entry.maxTimestamp > timeMs);
+function dividedExtent(remote: RemoteLog): Promise<TreeEntry | undefined> {
+  const { end = Infinity, timeMs = Infinity } = remote.manifest.truncation ?? {};
+  return remote.firstExtent(remote.manifest.start, (entry) => entry.end > end || entry.maxTimestamp > timeMs);
 }
 
 async function edgeOf(remote: RemoteLog): Promise<Edge> {
-  const { head } = remote;
-  const end = Math.max(head.start, await cutEnd(remote));
+  const { manifest } = remote;
+  const end = Math.max(manifest.start, await truncationEnd(remote));
   const entries = (await remote.entriesSplitAt([end])).filter((entry) => entry.end <= end);
   const divided = await remote.firstExtent(end);
   if (divided === undefined) return { end, open: (await remote.root()).open, entries, trimmed: [] };
-  const from = Math.max(divided.openFrom, head.start);
-  const scan = new UploadScan({ ...head, end: from, epochs: [] }, TierRoot.create({}), divided.newestMs);
+  const from = Math.max(divided.openFrom, manifest.start);
+  const scan = new UploadScan({ ...manifest, end: from, epochs: [] }, TierRoot.create({}), divided.newestMs);
   const trimmed: Piece[] = [];
   for await (const entry of remote.extents(from, ({ base }) => Math.max(base, from) < end)) {
     const piece = scan.add(batchesWithin(await remote.batches(entry), { from, end }));
@@ -159,10 +165,10 @@ async function edgeOf(remote: RemoteLog): Promise<Edge> {
 }
 
 async function lostEdge(remote: RemoteLog, damage: DamagedRange, wallMs: number): Promise<Edge> {
-  const { start, cut } = remote.head;
-  const found = await cutEnd(remote).catch((error: unknown) => {
+  const { start, truncation } = remote.manifest;
+  const found = await truncationEnd(remote).catch((error: unknown) => {
     if (!(error instanceof DamagedRange)) throw error;
-    return Math.min(error.end, cut?.end ?? Infinity);
+    return Math.min(error.end, truncation?.end ?? Infinity);
   });
   const [base, end] = [Math.max(start, damage.base), Math.max(start, found)];
   const all = base === start ? [] : await remote.entriesSplitAt([base]);
@@ -173,19 +179,19 @@ async function lostEdge(remote: RemoteLog, damage: DamagedRange, wallMs: number)
   // An entry needs an offset, also when the damage begins at the cut.
   const lost = TierEntry.create({ base, end: Math.max(end, base + 1), openFrom, abortedFrom, ...times });
   const entries = [...all.filter((entry) => entry.end <= base), lost];
-  return { end: lost.end, open: [], entries, trimmed: [], lostAtCut: { base, end: lost.end } };
+  return { end: lost.end, open: [], entries, trimmed: [], lostAtTruncation: { base, end: lost.end } };
 }
 
-async function cutEnd(remote: RemoteLog): Promise<Offset> {
-  const { head } = remote;
-  const { end = head.end, timeMs = Infinity } = head.cut ?? {};
-  for await (const entry of remote.extents(head.start, ({ maxTimestamp }) => maxTimestamp > timeMs)) {
+async function truncationEnd(remote: RemoteLog): Promise<Offset> {
+  const { manifest } = remote;
+  const { end = manifest.end, timeMs = Infinity } = manifest.truncation ?? {};
+  for await (const entry of remote.extents(manifest.start, ({ maxTimestamp }) => maxTimestamp > timeMs)) {
     for (const { header } of splitBatches(await remote.batches(entry))) {
       const isLater = header.recordCount > 0 && header.maxTimestamp > timeMs;
-      if (isLater && batchEndOffset(header) > head.start) return Math.min(header.baseOffset, end);
+      if (isLater && batchEndOffset(header) > manifest.start) return Math.min(header.baseOffset, end);
     }
   }
-  return Math.min(end, head.end);
+  return Math.min(end, manifest.end);
 }
 
 function batchesWithin(extent: Uint8Array, { from, end }: { from: Offset; end: Offset }): Uint8Array {

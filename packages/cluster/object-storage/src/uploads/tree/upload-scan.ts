@@ -2,8 +2,8 @@ import { assert, type Offset, type ProducerId } from '@moldau/base';
 import { abortedBy, EpochHistory } from '@moldau/log';
 import type { TierRoot, TierTransaction } from '@moldau/proto';
 import { batchEndOffset, isControl, isProducerReset, isTransactional, splitBatches } from '@moldau/records';
-import type { Head } from '../../formats/partition-manifest.ts';
-import type { Entry } from '../../formats/tree-entry.ts';
+import type { PartitionManifest } from '../../formats/partition-manifest.ts';
+import type { TreeEntry } from '../../formats/tree-entry.ts';
 import type { LocalLog } from './local-batches.ts';
 import type { Piece } from './tree-writing.ts';
 
@@ -23,15 +23,15 @@ export class UploadScan {
   #newestMs: number;
   #producerIdMax: ProducerId;
 
-  constructor(head: Head, { entries, open }: TierRoot, wallMs: number) {
-    this.#start = head.start;
+  constructor(manifest: PartitionManifest, { entries, open }: TierRoot, wallMs: number) {
+    this.#start = manifest.start;
     // A leader whose clock is behind must not make records look old to its successor.
     this.#nowMs = Math.max(wallMs, entries.at(-1)?.newestMs ?? 0);
     this.#open = new Map(open.map(({ producerId, firstOffset }) => [producerId, firstOffset]));
-    this.#epochs.replaceWith(head.epochs);
-    this.#end = head.end;
-    this.#newestMs = head.newestMs;
-    this.#producerIdMax = head.producerIdMax;
+    this.#epochs.replaceWith(manifest.epochs);
+    this.#end = manifest.end;
+    this.#newestMs = manifest.newestMs;
+    this.#producerIdMax = manifest.producerIdMax;
   }
 
   get end(): Offset {
@@ -42,7 +42,7 @@ export class UploadScan {
     return Array.from(this.#open, ([producerId, firstOffset]) => ({ producerId, firstOffset }));
   }
 
-  get facts(): Pick<Head, 'end' | 'stableEnd' | 'newestMs' | 'epochs' | 'producerIdMax'> {
+  get facts(): Pick<PartitionManifest, 'end' | 'stableEnd' | 'newestMs' | 'epochs' | 'producerIdMax'> {
     return {
       end: this.#end,
       stableEnd: Math.max(this.#start, this.#openFrom),
@@ -76,7 +76,7 @@ export class UploadScan {
   }
 
   /** Returns the entry for the offsets before the start of the log, which no disk has any more. */
-  lose({ startOffset, epochs }: LocalLog): Entry {
+  lose({ startOffset, epochs }: LocalLog): TreeEntry {
     // The markers of the open transactions may be lost too. Their records must not be read as committed.
     const abortedFrom = this.#open.size > 0 ? this.#openFrom : undefined;
     const entry = { ...this.#nextEntry(), end: startOffset, abortedFrom };
@@ -103,7 +103,7 @@ export class UploadScan {
     return this.#open.values().next().value ?? this.#end;
   }
 
-  #nextEntry(): Entry {
+  #nextEntry(): TreeEntry {
     const [base, nowMs] = [this.#end, this.#nowMs];
     const times = { maxTimestamp: -1, oldestMs: nowMs, newestMs: nowMs, uploadedMs: nowMs };
     const transactions = { abortedFrom: undefined, openFrom: this.#openFrom };

@@ -1,8 +1,8 @@
 import type { Offset } from '@moldau/base';
 import type { BlobWriter } from '../../formats/blob-writer.ts';
 import type { TierLimits } from '../../formats/limits.ts';
-import type { Head } from '../../formats/partition-manifest.ts';
-import { bytesOf, type Entry, looseIndex, mayJoin, type RemoteConfig } from '../../formats/tree-entry.ts';
+import type { PartitionManifest } from '../../formats/partition-manifest.ts';
+import { bytesOf, looseIndex, mayJoin, type RemoteConfig, type TreeEntry } from '../../formats/tree-entry.ts';
 import { DamagedRange, type RemoteLog } from '../../reads/remote-log.ts';
 import { batchesOf, type LocalLog, localBatches } from './local-batches.ts';
 import { grouped, type Piece, writeExtent, writeRoot } from './tree-writing.ts';
@@ -26,23 +26,23 @@ interface UploadJob {
 }
 
 /** Periods are fixed, so that the partitions of a pack leave it together and share its downloads. */
-export function isRepackDue({ root, packedMs }: Head, { repackMs }: TierLimits, wallMs: number): boolean {
+export function isRepackDue({ root, packedMs }: PartitionManifest, { repackMs }: TierLimits, wallMs: number): boolean {
   return root !== undefined && Math.floor(packedMs / repackMs) !== Math.floor(wallMs / repackMs);
 }
 
 /** Writes the log's batches after the head's end. Returns the head to commit, or the same head if there is no work. */
-export async function upload(remote: RemoteLog, job: UploadJob): Promise<Head> {
-  const { head, blobs } = remote;
+export async function upload(remote: RemoteLog, job: UploadJob): Promise<PartitionManifest> {
+  const { manifest, blobs } = remote;
   const { log, wallMs } = job;
   const root = await remote.root();
-  const scan = new UploadScan(head, root, wallMs);
-  const entries = root.entries.filter(({ end }) => end > head.start);
-  if (log.startOffset > head.end) {
+  const scan = new UploadScan(manifest, root, wallMs);
+  const entries = root.entries.filter(({ end }) => end > manifest.start);
+  if (log.startOffset > manifest.end) {
     const lost = scan.lose(log);
     entries.push(lost);
     job.onDamage(new DamagedRange(lost));
   }
-  const loose: (Entry | Piece)[] = entries.splice(looseIndex(entries));
+  const loose: (TreeEntry | Piece)[] = entries.splice(looseIndex(entries));
   let newBytes = 0;
   while (scan.end < job.end && newBytes < job.bytesMax) {
     const bytes = blobs.limits.extentBytes - bytesOf(loose);
@@ -53,38 +53,38 @@ export async function upload(remote: RemoteLog, job: UploadJob): Promise<Head> {
     loose.push(scan.add(batches));
     if (seals) entries.push(...(await merged(remote, loose.splice(0), job, 'alone')));
   }
-  if (scan.end === head.end && !job.repacks) return head;
+  if (scan.end === manifest.end && !job.repacks) return manifest;
   scan.agreeWith(log);
   entries.push(...(await merged(remote, loose, job, 'packed')));
   // A repack must free the old packs.
-  const earlier = head.root === undefined || job.repacks ? undefined : { at: head.root, root };
+  const earlier = manifest.root === undefined || job.repacks ? undefined : { at: manifest.root, root };
   return {
-    ...head,
+    ...manifest,
     ...scan.facts,
     root: await writeRoot(job.out, blobs, { entries, open: scan.open }, earlier),
-    bytes: head.bytes + newBytes,
+    bytes: manifest.bytes + newBytes,
     // The reach of an unfinished compaction, or of another replica's, is unknown. Heads of level 15 have noted no gaps.
-    wholeFrom: Math.max(head.wholeFrom, scan.hasGaps ? log.endOffset : log.compactedEnd),
-    packedMs: job.repacks || head.root === undefined ? wallMs : head.packedMs,
+    wholeFrom: Math.max(manifest.wholeFrom, scan.hasGaps ? log.endOffset : log.compactedEnd),
+    packedMs: job.repacks || manifest.root === undefined ? wallMs : manifest.packedMs,
   };
 }
 
 /** Writes the new pieces, and the loose extents that are due to be joined or moved. */
 async function merged(
   remote: RemoteLog,
-  loose: readonly (Entry | Piece)[],
+  loose: readonly (TreeEntry | Piece)[],
   job: UploadJob,
   place: 'packed' | 'alone',
-): Promise<Entry[]> {
+): Promise<TreeEntry[]> {
   const { looseMax, mergeMs } = remote.blobs.limits;
   const movesAll = place === 'alone' || job.repacks;
   const period = (timeMs: number): number => Math.floor(timeMs / mergeMs);
-  const joins = (earlier: Entry, later: Entry): boolean => {
+  const joins = (earlier: TreeEntry, later: TreeEntry): boolean => {
     const own = period(later.uploadedMs);
     const isDue = own === period(earlier.uploadedMs) && own < period(job.wallMs);
     return (isDue || movesAll || loose.length >= looseMax) && mayJoin({ earlier, later }, job.config, job.wallMs);
   };
-  const entries: Entry[] = [];
+  const entries: TreeEntry[] = [];
   for (const group of grouped(loose, joins)) {
     const pieces: Piece[] = [];
     for (const entry of group) {
@@ -99,7 +99,7 @@ async function merged(
 }
 
 /** Returns false for a damaged extent. Its entry stays, so that readers meet the damage and uploads go on. */
-async function loaded(remote: RemoteLog, entry: Entry, { log, onDamage }: UploadJob): Promise<Piece | false> {
+async function loaded(remote: RemoteLog, entry: TreeEntry, { log, onDamage }: UploadJob): Promise<Piece | false> {
   try {
     return { ...entry, batches: await batchesOf(entry, remote, log) };
   } catch (error) {

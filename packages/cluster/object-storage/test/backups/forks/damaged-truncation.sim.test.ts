@@ -11,8 +11,8 @@ test('damaged roots: a restored topic serves after a minute, and the other group
   await old.settle(old.admin.alterGroupOffsets('h', [{ topic: 't', partition: 0, offset: 9n }]));
   await old.point();
   for (const name of ['t', OFFSETS_TOPIC]) {
-    const { heads } = present(old.broker(1).keeper.shards.get(0), 'the keeper').state;
-    const root = present(heads.get(`head/${topicByName(old.image, name)?.tierId}/0`)?.head?.root, 'a root');
+    const { manifests } = present(old.broker(1).storageCoordinator.shards.get(0), 'the keeper').state;
+    const root = present(manifests.get(`head/${topicByName(old.image, name)?.tierId}/0`)?.manifest?.root, 'a root');
     old.bucket.objects.get(objectKey(root))?.fill(0, root.position, root.position + root.bytes);
   }
   old.destroy();
@@ -48,13 +48,13 @@ test('damaged roots: the stopped sweep names a deleted topic, and goes on when t
   const world = await ForkWorld.tiered('deleted', { 'undelete.retention.ms': '20000' });
   await world.write(['a=1']);
   await world.delete('t');
-  const { keeper } = world.broker(world.keeperId);
-  const [kept] = present(keeper.shards.get(0), 'the keeper').state.heads.values();
-  const key = objectKey(present(kept?.head?.root, 'a root'));
+  const { storageCoordinator: coordinator } = world.broker(world.coordinatorId);
+  const [kept] = present(coordinator.shards.get(0), 'the keeper').state.manifests.values();
+  const key = objectKey(present(kept?.manifest?.root, 'a root'));
   world.bucket.objects.get(key)?.fill(0);
   const [{ expiresMs = 0 } = {}] = await world.settle(world.admin.listDeletedTopics());
-  await world.until(() => keeper.problems().length > 1);
-  expect(keeper.problems()).toMatchObject([
+  await world.until(() => coordinator.problems().length > 1);
+  expect(coordinator.problems()).toMatchObject([
     {
       cause: expect.stringContaining('partition 0 of the deleted topic t,'),
       nextStep: expect.stringContaining('wait until the topic expires'),
@@ -62,5 +62,5 @@ test('damaged roots: the stopped sweep names a deleted topic, and goes on when t
     { kind: 'backup-damaged' },
   ]);
   await world.run(expiresMs - world.nowMs + 5000);
-  expect([keeper.problems(), world.objects]).toEqual([[], []]);
+  expect([coordinator.problems(), world.objects]).toEqual([[], []]);
 });

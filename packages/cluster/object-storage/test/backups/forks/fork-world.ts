@@ -4,8 +4,8 @@ import { METADATA_VERSION_DEFAULT, topicByName } from '@moldau/metadata';
 import { PointWorld } from '../points/point-world.ts';
 
 /** No round comes by itself. */
-export const RARE_ROUNDS = { roundMs: 600_000, saveMs: 600_000, sweepMs: 600_000 };
-export const THREE_SWEEPS_MS = 8000;
+export const RARE_ROUNDS = { roundMs: 600_000, saveMs: 600_000, garbageCollectionMs: 600_000 };
+export const THREE_COLLECTIONS_MS = 8000;
 export const HOUR_MS = 3_600_000;
 
 /** A cluster with the tiered topic `t`, and without restore points. */

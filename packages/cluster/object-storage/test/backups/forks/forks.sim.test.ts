@@ -3,7 +3,7 @@ import { topicConfig } from '@moldau/metadata';
 import { ControllerService } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
 import { EVICTING, numbered } from '../../support/tiered-world.ts';
-import { ForkWorld, HOUR_MS, RARE_ROUNDS, record, THREE_SWEEPS_MS } from './fork-world.ts';
+import { ForkWorld, HOUR_MS, RARE_ROUNDS, record, THREE_COLLECTIONS_MS } from './fork-world.ts';
 
 const COMPACTED = { 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0' };
 const BACKUPS = { 'backup.enable': 'true' };
@@ -52,7 +52,7 @@ describe('forks', () => {
     });
     world.topicId = (await world.fork()).topicId;
     await world.run(3000);
-    expect(world.led.isAdopting).toBe(true);
+    expect(world.led.isRecoveringFromBucket).toBe(true);
     world.bucket.heal();
     await world.served();
     expect(world.led.log.endOffset).toBe(0);
@@ -71,7 +71,7 @@ describe('forks', () => {
     await world.write(['f=1']);
     await world.fork({ source: 'f', name: 'g' });
     await world.delete('t', 'f');
-    await world.run(THREE_SWEEPS_MS);
+    await world.run(THREE_COLLECTIONS_MS);
     await world.turnTo('g');
     await world.restart(world.leaderId);
     expect(await world.pairs('g')).toEqual([...numbered(62, 'a'), 'f=1']);
@@ -104,7 +104,7 @@ describe('forks', () => {
     await world.write(['a=2']);
     await world.turnTo('f');
     await world.write(['b=3']);
-    await world.run(THREE_SWEEPS_MS);
+    await world.run(THREE_COLLECTIONS_MS);
     expect(await world.pairs('t')).toEqual(['b=1', ...numbered(12), 'a=2']);
     expect(await world.pairs('f')).toEqual(['a=1', ...numbered(12), 'b=3']);
     await expect(world.fork({ name: 'g', timeMs })).rejects.toThrow(`the last one before is ${point.id}`);
@@ -127,7 +127,7 @@ describe('forks', () => {
     await world.beginAdoption();
     await world.served();
     world.topicId = topicId;
-    expect(world.led.isAdopting).toBe(true);
+    expect(world.led.isRecoveringFromBucket).toBe(true);
     world.bucket.heal();
     world.bucket.inject({ kind: 'denied', operation: 'get', keyPart: 'objects', probability: 0.4 });
     await world.restart(world.leaderId);
@@ -244,7 +244,7 @@ describe('forks', () => {
     world.bucket.inject({ kind: 'unavailable', keyPart: 'objects' });
     await world.write(['b=1']);
     await expect(world.fork()).rejects.toThrow('the bucket lacks the last records of partition 0');
-    expect([world.has('f'), world.broker(world.keeperId).keeper.shards.size]).toEqual([false, 1]);
+    expect([world.has('f'), world.broker(world.coordinatorId).storageCoordinator.shards.size]).toEqual([false, 1]);
   });
 
   test('another cluster has its own producer ids, leader epochs and defaults', async () => {

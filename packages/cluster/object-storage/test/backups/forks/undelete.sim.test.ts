@@ -1,11 +1,11 @@
 import { errorNumber, present, sleep } from '@moldau/base';
 import { deleteTopics } from '@moldau/kafka-protocol';
 import { TIER_STATE_TOPIC, topicByName, topicConfig } from '@moldau/metadata';
-import { ControllerService, DeletedNote, KeeperNote, TopicTemplate } from '@moldau/proto';
+import { ControllerService, DeletedTopicEntry, ManifestEntry, TopicTemplate } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
-import { DELETED_NOTES } from '../../../src/formats/manifest-entries.ts';
+import { DELETED_TOPIC_ENTRIES } from '../../../src/formats/manifest-entries.ts';
 import { EVICTING, numbered } from '../../support/tiered-world.ts';
-import { ForkWorld, HOUR_MS, RARE_ROUNDS, record, THREE_SWEEPS_MS } from './fork-world.ts';
+import { ForkWorld, HOUR_MS, RARE_ROUNDS, record, THREE_COLLECTIONS_MS } from './fork-world.ts';
 
 describe('undelete', () => {
   test('it has every record that was acknowledged before or during the deletion', async () => {
@@ -38,10 +38,10 @@ describe('undelete', () => {
       world.admin.createTopics([{ name: 't', partitions: 3, configs: { 'remote.storage.enable': 'true' } }]),
     );
     await expect(world.settle(world.admin.undeleteTopic({ name: 't' }))).rejects.toThrow('already exists');
-    world.controller.moveLeader(state, 0, (world.keeperId % 3) + 1);
+    world.controller.moveLeader(state, 0, (world.coordinatorId % 3) + 1);
     await world.delete('t');
-    world.node(world.keeperId).process.wallOffsetMs += 48 * HOUR_MS;
-    await world.run(THREE_SWEEPS_MS);
+    world.node(world.coordinatorId).process.wallOffsetMs += 48 * HOUR_MS;
+    await world.run(THREE_COLLECTIONS_MS);
 
     const copy = { topicId, newName: 'old', configs: { 'undelete.retention.ms': '0' } };
     await expect(world.settle(world.admin.undeleteTopic({ ...copy, name: 'other' }))).rejects.toThrow(
@@ -97,7 +97,7 @@ describe('undelete', () => {
     world.controller.intercept(ControllerService.deleteKeptTopics, (_, handle) =>
       sleep(world.client.timers, 40_000).then(handle),
     );
-    world.kafka(world.keeperId).send(deleteTopics, 6, { topics: [{ name: 't' }], timeoutMs: 5000 });
+    world.kafka(world.coordinatorId).send(deleteTopics, 6, { topics: [{ name: 't' }], timeoutMs: 5000 });
     await world.run(35_000);
     await world.write(['a=1']);
     await world.run(20_000);
@@ -121,10 +121,12 @@ describe('undelete', () => {
   test('a purge makes room when too many partitions are kept, and frees their objects', async () => {
     const world = await ForkWorld.tiered('full');
     const template = TopicTemplate.create({ name: 'wide', partitionCount: 100_000 });
-    const value = DELETED_NOTES.codec.encode(DeletedNote.create({ template, expiresMs: world.nowMs + HOUR_MS }));
-    const key = { kind: DELETED_NOTES.name, id: 'wide' };
-    const keeper = present(world.broker(world.keeperId).keeper.shards.get(0), 'the keeper');
-    await world.settle(keeper.duties.store([{ ...key, note: KeeperNote.create({ ...key, value }) }]));
+    const value = DELETED_TOPIC_ENTRIES.codec.encode(
+      DeletedTopicEntry.create({ template, expiresMs: world.nowMs + HOUR_MS }),
+    );
+    const key = { kind: DELETED_TOPIC_ENTRIES.name, id: 'wide' };
+    const coordinator = present(world.broker(world.coordinatorId).storageCoordinator.shards.get(0), 'the keeper');
+    await world.settle(coordinator.duties.store([{ ...key, entry: ManifestEntry.create({ ...key, value }) }]));
     await expect(world.delete('t')).rejects.toThrow(/at most 100000 partitions.*moldau topic purge/);
     await world.write(['a=1']);
     await world.settle(world.admin.purgeDeletedTopic({ name: 'wide', topicId: 'wide' }));
@@ -152,8 +154,8 @@ describe('undelete', () => {
     await world.write(numbered(30));
     await world.delete('t');
     world.bucket.objects.get(present(world.extents[0], 'an extent'))?.fill(0);
-    const { keeper } = world.broker(world.keeperId);
-    await world.until(() => keeper.problems().some(({ kind }) => kind === 'backup-damaged'));
+    const { storageCoordinator: coordinator } = world.broker(world.coordinatorId);
+    await world.until(() => coordinator.problems().some(({ kind }) => kind === 'backup-damaged'));
     const made = await world.settle(world.admin.undeleteTopic({ name: 't' }));
     expect(made).toMatchObject({ isPartial: true, warnings: [expect.stringContaining('damaged')] });
   });
@@ -173,12 +175,12 @@ describe('undelete', () => {
 
   test('partitions open by themselves when the keeper dies during a deletion', async () => {
     const world = await ForkWorld.tiered('orphan', {}, RARE_ROUNDS);
-    const { keeperId } = world;
-    await world.moveLeader((keeperId % 3) + 1);
+    const { coordinatorId } = world;
+    await world.moveLeader((coordinatorId % 3) + 1);
     world.bucket.inject({ kind: 'slow', keyPart: 'catalogs', delayMs: 2000, count: 1 });
-    world.kafka(keeperId).send(deleteTopics, 6, { topics: [{ name: 't' }], timeoutMs: 5000 });
+    world.kafka(coordinatorId).send(deleteTopics, 6, { topics: [{ name: 't' }], timeoutMs: 5000 });
     await world.run(1000);
-    await world.restart(keeperId);
+    await world.restart(coordinatorId);
     await expect(world.write(['a=1'])).rejects.toThrow('is being deleted');
     await world.run(30_000);
     await world.write(['b=2']);

@@ -58,8 +58,10 @@ describe('the groups of an undeleted topic', () => {
     expect(await offsetsOf(world, 'g0')).toEqual([]);
     await world.settle(world.admin.undeleteTopic({ name: 't', topicId }));
     for (const groupId of groups) expect(await offsetsOf(world, groupId)).toEqual(['t@2']);
-    const notes = () => [...(world.broker(world.keeperId).keeper.shards.get(0)?.state.notes.keys() ?? [])];
-    await world.until(() => !notes().some((name) => name.includes(topicId)));
+    const entries = () => [
+      ...(world.broker(world.coordinatorId).storageCoordinator.shards.get(0)?.state.entries.keys() ?? []),
+    ];
+    await world.until(() => !entries().some((name) => name.includes(topicId)));
   });
 
   test('the last acknowledged commit comes back, and a newer one stays', async () => {

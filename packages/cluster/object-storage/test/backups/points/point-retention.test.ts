@@ -1,4 +1,4 @@
-import { PointNote } from '@moldau/proto';
+import { PointEntry } from '@moldau/proto';
 import { expect, test } from 'vitest';
 import { expiredPoints } from '../../../src/backups/points/point-retention.ts';
 
@@ -6,9 +6,9 @@ const HOUR_MS = 3_600_000;
 
 /** Returns the ages in hours of the points that are left after a point every five minutes. */
 function agesAfter(hours: number, retentionMs: number, isPartial = (_hour: number) => false): number[] {
-  let points: PointNote[] = [];
+  let points: PointEntry[] = [];
   for (let sequence = 0; sequence <= hours * HOUR_MS; sequence += HOUR_MS / 12) {
-    points.push(PointNote.create({ sequence, leftOutCount: Number(isPartial(sequence / HOUR_MS)) }));
+    points.push(PointEntry.create({ sequence, leftOutCount: Number(isPartial(sequence / HOUR_MS)) }));
     const expired = expiredPoints(points, sequence, { isEnabled: true, retentionMs });
     points = points.filter((point) => !expired.includes(point));
   }
@@ -28,7 +28,7 @@ test('retention of points: a complete one stands for its day', () => {
 test('retention of points: a requested one is not thinned out, and the last complete one outlasts the retention', () => {
   const leftOut = [{ topic: 't', reason: 'a partition has no leader' }];
   const points = Array.from({ length: 20 }, (_, sequence) =>
-    PointNote.create({ sequence, isRequested: sequence === 5, ...(sequence > 1 && { leftOut }) }),
+    PointEntry.create({ sequence, isRequested: sequence === 5, ...(sequence > 1 && { leftOut }) }),
   );
   const expired = expiredPoints(points, 19, { isEnabled: true, retentionMs: 17 });
   expect(expired.map(({ sequence }) => sequence)).toEqual([0, 2, 4, 6, 7]);

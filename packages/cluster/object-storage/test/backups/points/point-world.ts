@@ -2,12 +2,12 @@ import { present, type StorageTuning, sleep, utf8Decode, utf8Encode } from '@mol
 import { Client } from '@moldau/client';
 import { decodeGroupRecord, OFFSETS_TOPIC } from '@moldau/coordinators';
 import { decodeSnapshot, topicByName } from '@moldau/metadata';
-import type { PointNote, PointStep } from '@moldau/proto';
+import type { PointEntry, PointStep } from '@moldau/proto';
 import { isControl, isTransactional, markerIn, readBatchRecords, splitBatches } from '@moldau/records';
 import { onTestFinished, vi } from 'vitest';
 import { Bucket } from '../../../src/formats/bucket.ts';
 import { TIER_LIMITS_DEFAULT } from '../../../src/formats/limits.ts';
-import type { Head } from '../../../src/formats/partition-manifest.ts';
+import type { PartitionManifest } from '../../../src/formats/partition-manifest.ts';
 import { pointsOf, readPoint } from '../../../src/formats/point-objects.ts';
 import { BlobCache } from '../../../src/reads/blob-cache.ts';
 import { RemoteLog } from '../../../src/reads/remote-log.ts';
@@ -35,12 +35,14 @@ export class PointWorld extends TieredWorld {
   }
 
   /** The saved ones, oldest first. */
-  get points(): PointNote[] {
-    return pointsOf(this.#savedNotes ?? []);
+  get points(): PointEntry[] {
+    return pointsOf(this.#savedEntries ?? []);
   }
 
-  get #savedNotes() {
-    return this.keeperId < 0 ? undefined : this.node(this.keeperId).broker?.keeper.shards.get(0)?.duties.savedNotes;
+  get #savedEntries() {
+    return this.coordinatorId < 0
+      ? undefined
+      : this.node(this.coordinatorId).broker?.storageCoordinator.shards.get(0)?.duties.savedEntries;
   }
 
   set(configs: Record<string, string>): Promise<unknown> {
@@ -52,11 +54,11 @@ export class PointWorld extends TieredWorld {
   }
 
   /** Waits for the first point from this time on. */
-  async nextPoint(fromMs = this.client.clock.wallMs()): Promise<PointNote> {
+  async nextPoint(fromMs = this.client.clock.wallMs()): Promise<PointEntry> {
     for (let saves = 0; saves < 200; saves++) {
-      const [found, notes] = [this.points.find(({ timeMs }) => timeMs >= fromMs), this.#savedNotes];
+      const [found, entries] = [this.points.find(({ timeMs }) => timeMs >= fromMs), this.#savedEntries];
       if (found !== undefined) return found;
-      await this.until(() => this.#savedNotes !== notes);
+      await this.until(() => this.#savedEntries !== entries);
     }
     throw new Error('no restore point comes');
   }
@@ -89,15 +91,17 @@ export class PointWorld extends TieredWorld {
   }
 
   /** Returns what a `read_committed` consumer of the restored point would see. */
-  async content(point: PointNote) {
+  async content(point: PointEntry) {
     const bucket = new Bucket(this.client, present(this.storageOf(this.client, 99), 'the storage'));
-    const { heads, metadata } = await this.settle(readPoint(bucket, point));
+    const { manifests, metadata } = await this.settle(readPoint(bucket, point));
     const image = decodeSnapshot(metadata);
     const cache = new BlobCache(this.client, bucket, TIER_LIMITS_DEFAULT);
-    const headsOf = (topic: string): Head[] =>
-      heads.flatMap(({ tierId, head }) => (tierId === topicByName(image, topic)?.tierId && head) || []);
+    const manifestsOf = (topic: string): PartitionManifest[] =>
+      manifests.flatMap(({ tierId, manifest }) => (tierId === topicByName(image, topic)?.tierId && manifest) || []);
     const records = async (topic: string): Promise<Records> =>
-      (await this.settle(Promise.all(headsOf(topic).map((head) => committed(new RemoteLog(cache, head)))))).flat();
+      (
+        await this.settle(Promise.all(manifestsOf(topic).map((manifest) => committed(new RemoteLog(cache, manifest)))))
+      ).flat();
     const values = async (topic: string) =>
       (await records(topic)).map(({ value }) => utf8Decode(present(value, 'a value')));
     const groupOffset = async (): Promise<number> => {
@@ -106,7 +110,7 @@ export class PointWorld extends TieredWorld {
       );
       return all.findLast((each) => each?.kind === 'offset')?.value?.offset ?? 0;
     };
-    return { image, headsOf, values, groupOffset };
+    return { image, manifestsOf, values, groupOffset };
   }
 }
 
@@ -115,12 +119,12 @@ export function text(value: string | number): { key: Uint8Array; value: Uint8Arr
 }
 
 async function committed(remote: RemoteLog): Promise<Records> {
-  const { start, cut } = remote.head;
+  const { start, truncation } = remote.manifest;
   const [found, open] = [[] as Records, new Map<number, Records>()];
   for await (const extent of remote.extents(start)) {
     const bytes = await remote.batches(extent);
     for (const { header, position } of splitBatches(bytes)) {
-      if (header.baseOffset < start || header.baseOffset >= present(cut?.end, 'a cut')) continue;
+      if (header.baseOffset < start || header.baseOffset >= present(truncation?.end, 'a cut')) continue;
       const [marker, own] = [markerIn(bytes, header, position), open.get(header.producerId) ?? []];
       if (!isControl(header))
         (isTransactional(header) ? own : found).push(...readBatchRecords(bytes, header, position));

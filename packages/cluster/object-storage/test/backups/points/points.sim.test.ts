@@ -12,7 +12,7 @@ const on = (name: string, brokerId: number, configs = {}) => ({
   assignments: [{ partition: 0, brokerIds: [brokerId] }],
   configs,
 });
-const problemsOf = (world: PointWorld) => world.broker(world.keeperId).keeper.problems();
+const problemsOf = (world: PointWorld) => world.broker(world.coordinatorId).storageCoordinator.problems();
 const nowMs = (world: PointWorld) => world.client.clock.wallMs();
 
 describe('restore points', () => {
@@ -39,13 +39,13 @@ describe('restore points', () => {
 
   test('the marks wait for the last marker of a decided transaction', async () => {
     const world = await PointWorld.create('markers');
-    const { keeperId } = world;
-    const brokerIds = [1, 2, 3].filter((id) => id !== keeperId);
+    const { coordinatorId } = world;
+    const brokerIds = [1, 2, 3].filter((id) => id !== coordinatorId);
     await world.settle(
-      world.admin.createTopics([on('a', keeperId), { name: 'b', assignments: [{ partition: 0, brokerIds }] }]),
+      world.admin.createTopics([on('a', coordinatorId), { name: 'b', assignments: [{ partition: 0, brokerIds }] }]),
     );
     let id = 0;
-    while ((await world.settle(world.broker(1).transactions.find(`x${id}`))).brokerId !== keeperId) id++;
+    while ((await world.settle(world.broker(1).transactions.find(`x${id}`))).brokerId !== coordinatorId) id++;
     world.network.setQuality(`broker-${brokerIds[0]}`, `broker-${brokerIds[1]}`, { startMs: 50, endMs: 60 });
     await world.nextPoint();
     const [fromMs, resume] = [nowMs(world), await world.pauseBefore('hold')];
@@ -57,7 +57,7 @@ describe('restore points', () => {
   });
 
   test('no sweep deletes a marked head that later uploads have replaced', async () => {
-    const world = await PointWorld.create('sweeps', {}, { sweepMs: 200, extentBytes: 1000 });
+    const world = await PointWorld.create('sweeps', {}, { garbageCollectionMs: 200, extentBytes: 1000 });
     await world.write(['k=1']);
     const [fromMs, resume] = [nowMs(world), await world.pauseBefore('collect')];
     await world.write(numbered(10));
@@ -69,8 +69,8 @@ describe('restore points', () => {
   test('a keeper that has lost the record of a point takes it from the catalog', async () => {
     const world = await PointWorld.create('recovery');
     const [first] = world.points;
-    const { state } = present(world.broker(world.keeperId).keeper.shards.get(0), 'the keeper');
-    state.apply({ kind: 'point', id: present(first, 'a point').id, note: undefined });
+    const { state } = present(world.broker(world.coordinatorId).storageCoordinator.shards.get(0), 'the keeper');
+    state.apply({ kind: 'point', id: present(first, 'a point').id, entry: undefined });
     await world.nextPoint();
     expect(world.points[0]).toEqual(first);
   });
@@ -78,7 +78,7 @@ describe('restore points', () => {
   test('a clock that is a year ahead deletes no point', async () => {
     const world = await PointWorld.create('clock');
     const [first] = world.points;
-    world.node(world.keeperId).process.wallOffsetMs += 365 * 86_400_000;
+    world.node(world.coordinatorId).process.wallOffsetMs += 365 * 86_400_000;
     await world.nextPoint();
     expect(world.points[0]).toEqual(first);
   });
@@ -91,7 +91,7 @@ describe('restore points', () => {
     await world.until(() => world.led.log.compactedEnd > 11);
     await world.configure({ 'cleanup.policy': 'delete' });
     mend();
-    expect((await world.content(await world.nextPoint())).headsOf('t')).toMatchObject([
+    expect((await world.content(await world.nextPoint())).manifestsOf('t')).toMatchObject([
       { wholeFrom: 22, compactedEnd: 0 },
     ]);
   });
@@ -117,8 +117,8 @@ describe('restore points', () => {
     await world.run(1000);
     for (let count = 0; count < 3; count++) {
       const point = await world.nextPoint();
-      const { headsOf, groupOffset } = await world.content(point);
-      const ends = [...chain.map(({ name }) => headsOf(name)[0]?.cut?.end ?? 0), await groupOffset(), 1];
+      const { manifestsOf, groupOffset } = await world.content(point);
+      const ends = [...chain.map(({ name }) => manifestsOf(name)[0]?.truncation?.end ?? 0), await groupOffset(), 1];
       expect(ends).toEqual(ends.toSorted((left, right) => right - left));
       expect(point.leftOut).toEqual([]);
     }
@@ -133,11 +133,11 @@ describe('restore points', () => {
     resume();
     const point = await world.nextPoint(fromMs);
     expect(point).toMatchObject({ topicCount: 1, leftOut: [] });
-    expect((await world.content(point)).headsOf('young')).toMatchObject([{ end: 0 }]);
+    expect((await world.content(point)).manifestsOf('young')).toMatchObject([{ end: 0 }]);
   });
 
   /** Writes records that the point must have, but cannot upload for a second. Returns after the hold. */
-  async function cutBeforeUpload(world: PointWorld, pairs: string[]): Promise<void> {
+  async function truncatesBeforeUpload(world: PointWorld, pairs: string[]): Promise<void> {
     const resume = await world.pauseBefore('hold');
     world.bucket.inject({ kind: 'slow', operation: 'put', keyPart: 'objects', delayMs: 1500, count: 1 });
     await world.write(['first=1']);
@@ -150,7 +150,7 @@ describe('restore points', () => {
   test('DeleteRecords after the cut takes nothing from the point', async () => {
     const world = await PointWorld.create('deletion');
     const fromMs = nowMs(world);
-    await cutBeforeUpload(world, ['k=unprocessed']);
+    await truncatesBeforeUpload(world, ['k=unprocessed']);
     expect(await world.deleteBelow(2)).toMatchObject({ errorCode: 0 });
     expect(await (await world.content(await world.nextPoint(fromMs))).values('t')).toEqual(['1', 'unprocessed']);
   });
@@ -160,14 +160,14 @@ describe('restore points', () => {
     await world.set({ 'log.cleaner.backoff.ms': '50' });
     await world.run(15_000);
     const fromMs = (await world.nextPoint()).timeMs + 1;
-    await cutBeforeUpload(world, ['k=old']);
+    await truncatesBeforeUpload(world, ['k=old']);
     await world.write(['k=new', ...numbered(30)]);
     const point = await world.nextPoint(fromMs);
     await world.run(5000);
     expect(await (await world.content(point)).values('t')).toEqual(['1', 'old']);
     const later = await world.content(await world.nextPoint());
     expect(await later.values('t')).not.toContain('old');
-    expect(later.headsOf('t')[0]?.wholeFrom).toBeGreaterThan(2);
+    expect(later.manifestsOf('t')[0]?.wholeFrom).toBeGreaterThan(2);
   });
 
   test('a commit waits 250 ms for a silent keeper, neither abort nor timeout overtakes it, and the attempt fails', async () => {
@@ -211,16 +211,18 @@ describe('restore points', () => {
     const producer = world.user.producer();
     for (const partition of [0, 1, 2]) await world.settle(producer.send('wide', { ...text(partition), partition }));
     const { id: pointId } = await world.nextPoint();
-    world.bucket.inject({ kind: 'unavailable', operation: 'put', client: `broker-${(world.keeperId % 3) + 1}` });
+    world.bucket.inject({ kind: 'unavailable', operation: 'put', client: `broker-${(world.coordinatorId % 3) + 1}` });
     await world.settle(world.admin.forkTopic({ source: 'wide', name: 'copy', pointId }));
     const { image, values } = await world.content(await world.nextPoint());
-    expect(topicByName(image, 'copy')?.partitions.map(({ isAdopting }) => isAdopting)).toContain(true);
+    expect(
+      topicByName(image, 'copy')?.partitions.map(({ isRecoveringFromBucket }) => isRecoveringFromBucket),
+    ).toContain(true);
     expect(await values('copy')).toEqual(['0', '1', '2']);
   });
 
   test('a topic without a leader is left out after a minute', async () => {
-    const world = await PointWorld.create('offline', {}, { roundMs: 4000, sweepMs: 20_000 });
-    const lost = (world.keeperId % 3) + 1;
+    const world = await PointWorld.create('offline', {}, { roundMs: 4000, garbageCollectionMs: 20_000 });
+    const lost = (world.coordinatorId % 3) + 1;
     await world.settle(world.admin.createTopics([on('scratch', lost)]));
     world.kill(lost);
     world.controller.fence(lost);
@@ -252,7 +254,7 @@ describe('restore points', () => {
     await world.write(['k=1']);
     const first = await world.nextPoint();
     expect((await world.nextPoint()).parts).toEqual(first.parts);
-    await world.restart(world.keeperId);
+    await world.restart(world.coordinatorId);
     await world.nextPoint();
     expect(world.points).toContainEqual(first);
     await world.set({ 'backup.enable': 'false', 'backup.retention.ms': '0' });

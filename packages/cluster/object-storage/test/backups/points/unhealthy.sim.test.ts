@@ -2,7 +2,7 @@ import { NO_LEADER, present, sleep } from '@moldau/base';
 import { batchOf } from '@moldau/broker/test-support';
 import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import { topicByName } from '@moldau/metadata';
-import type { PointNote, PointStep } from '@moldau/proto';
+import type { PointEntry, PointStep } from '@moldau/proto';
 import { describe, expect, test, vi } from 'vitest';
 import { Tiering } from '../../../src/tiering.ts';
 import { PointWorld, text } from './point-world.ts';
@@ -16,11 +16,11 @@ const PAIR = { 'min.insync.replicas': '2' };
 
 /** Returns a cluster, the broker of its keeper and of the topic `t`, and the two others. */
 async function cluster(seed: string) {
-  const world = await PointWorld.create(seed, {}, { roundMs: 4000, saveMs: 4000, sweepMs: 600_000 });
-  const keeper = world.keeperId;
-  await world.moveLeader(keeper);
-  const other = (keeper % 3) + 1;
-  return { world, keeper, other, bad: (other % 3) + 1 };
+  const world = await PointWorld.create(seed, {}, { roundMs: 4000, saveMs: 4000, garbageCollectionMs: 600_000 });
+  const coordinator = world.coordinatorId;
+  await world.moveLeader(coordinator);
+  const other = (coordinator % 3) + 1;
+  return { world, coordinator, other, bad: (other % 3) + 1 };
 }
 
 /** Returns a transactional id that the broker coordinates. */
@@ -61,14 +61,14 @@ async function beforeSteps(
 }
 
 /** Waits for the point that follows the minute of patience. */
-async function latePoint(world: PointWorld): Promise<PointNote> {
+async function latePoint(world: PointWorld): Promise<PointEntry> {
   const fromMs = world.client.clock.wallMs();
   await world.run(55_000);
   expect(world.points.filter(({ timeMs }) => timeMs > fromMs + 1000)).toEqual([]);
   return await world.nextPoint(fromMs + 1000);
 }
 
-const namesOf = ({ leftOut }: PointNote): string[] => leftOut.map(({ topic }) => topic).sort();
+const namesOf = ({ leftOut }: PointEntry): string[] => leftOut.map(({ topic }) => topic).sort();
 
 describe('restore points beside something unhealthy', () => {
   test('a new leader below its minimum is left out after a minute, then at once, until it is mended', async () => {
@@ -86,7 +86,7 @@ describe('restore points beside something unhealthy', () => {
     const point = await latePoint(world);
     expect(point.leftOut).toEqual([{ topic: 'clicks', reason: 'partition 0 has too few in-sync replicas' }]);
     expect(await (await world.content(point)).values('t')).toEqual(['1']);
-    expect(world.broker(world.keeperId).keeper.problems()).toMatchObject([
+    expect(world.broker(world.coordinatorId).storageCoordinator.problems()).toMatchObject([
       { kind: 'backup-partial', subject: { name: 'clicks' } },
     ]);
     expect((await world.nextPoint()).timeMs - point.timeMs).toBeLessThan(5000);
@@ -95,9 +95,9 @@ describe('restore points beside something unhealthy', () => {
   });
 
   test('a commit that cannot write one marker costs that topic, and is whole in the others', async () => {
-    const { world, keeper, other, bad } = await cluster('stuck');
+    const { world, coordinator, other, bad } = await cluster('stuck');
     await world.settle(world.admin.createTopics([on('a', [other]), on('b', [other, bad], PAIR)]));
-    const producer = world.user.producer({ transactionalId: await idOn(world, keeper) });
+    const producer = world.user.producer({ transactionalId: await idOn(world, coordinator) });
     await world.settle(
       producer.transaction(async (open) => {
         await Promise.all(['t', 'a', 'b'].map((topic) => open.send(topic, text(1))));
@@ -114,10 +114,10 @@ describe('restore points beside something unhealthy', () => {
   });
 
   test('coordinators without a leader cost the offsets of groups, and the topics of their open transactions', async () => {
-    const { world, keeper, other, bad } = await cluster('coordinators');
+    const { world, coordinator, other, bad } = await cluster('coordinators');
     await world.settle(world.admin.createTopics([on('a', [other]), on('b', [other]), on('orphaned', [other])]));
     await world.settle(world.admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset: 0n }]));
-    commitForEver(world, await idOn(world, keeper), ['a', 'b']);
+    commitForEver(world, await idOn(world, coordinator), ['a', 'b']);
     const orphan = world.user.producer({ transactionalId: await idOn(world, bad) });
     await world.settle(
       new Promise((sent, failed) => {
@@ -156,10 +156,10 @@ describe('restore points beside something unhealthy', () => {
     ['hung within the hold', ['mark'], 3_600_000],
     ['slow', ['hold', 'mark', 'release'], 700],
   ] as const)('a broker that is %s costs its topics, and those in which it commits', async (seed, steps, delayMs) => {
-    const { world, keeper, other, bad } = await cluster(seed);
-    const topics = [on('a', [other]), on('b', [keeper]), on('led', [bad]), on('free', [other])];
+    const { world, coordinator, other, bad } = await cluster(seed);
+    const topics = [on('a', [other]), on('b', [coordinator]), on('led', [bad]), on('free', [other])];
     await world.settle(world.admin.createTopics(topics));
-    commitForEver(world, await idOn(world, keeper), ['a', 'b']);
+    commitForEver(world, await idOn(world, coordinator), ['a', 'b']);
     commitForEver(world, await idOn(world, bad), ['free']);
     await world.run(1000);
     const mend = await beforeSteps(

@@ -12,8 +12,8 @@ import {
 import { SKIPPED_RECORDS } from '@moldau/settings';
 import { describe, expect, test } from 'vitest';
 import { planRestore } from '../../../src/backups/restore/restore-plan.ts';
-import { NEW_HEAD } from '../../../src/formats/partition-manifest.ts';
-import { withCut } from '../../../src/uploads/tree/truncation.ts';
+import { NEW_MANIFEST } from '../../../src/formats/partition-manifest.ts';
+import { withTruncation } from '../../../src/uploads/tree/truncation.ts';
 
 type Records = MetadataRecord['record'][];
 
@@ -47,13 +47,15 @@ function plan(old: Records, own: Records = [], { racks = ['a', 'b', 'c'], ageMs 
       { kind: 'tier', value: { topicId, tierId: names.includes(topicId) ? topicId : '' } },
     ],
   );
-  const heads = new Map(names.map((name) => [name, [withCut({ ...NEW_HEAD, end: 20, bytes: 1 }, { end: 10 })]]));
+  const manifests = new Map(
+    names.map((name) => [name, [withTruncation({ ...NEW_MANIFEST, end: 20, bytes: 1 }, { end: 10 })]]),
+  );
   const brokers: Records = racks.map((rack, brokerId) => ({
     kind: 'registerBroker',
     value: RegisterBrokerRecord.create({ brokerId, rack }),
   }));
   const made = planRestore(
-    { image: imageOf([...topics, ...old]), heads, leftOut: [] },
+    { image: imageOf([...topics, ...old]), manifests, leftOut: [] },
     { image: imageOf([...brokers, ...own]), ageMs, hasAuthorizer },
   );
   return {

@@ -5,7 +5,7 @@ import { type ClusterImage, isActive, topicByName } from '@moldau/metadata';
 import { EVICTING, numbered, TieredWorld } from '../../support/tiered-world.ts';
 
 export const RECORDS = numbered(30);
-export const SWEEP_MS = 2000;
+export const GARBAGE_COLLECTION_MS = 2000;
 
 interface Setup {
   /** Shares its time and its bucket. */
@@ -25,7 +25,7 @@ export class RestoreWorld extends TieredWorld {
     seed: string,
     { beside, brokers = 1, secrets = ['secret'], level = 16, tuning }: Setup = {},
   ): Promise<RestoreWorld> {
-    const world = new RestoreWorld(seed, { sweepMs: SWEEP_MS, ...tuning }, beside);
+    const world = new RestoreWorld(seed, { garbageCollectionMs: GARBAGE_COLLECTION_MS, ...tuning }, beside);
     const { storageOf, controller } = world;
     world.storageOf = (ports, id) => ({
       ...present(storageOf(ports, id), 'the storage'),

@@ -4,7 +4,7 @@ import { offsetCommit } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
 import { Acl, ApiService, ControllerService, InitProducerIdRequest, type MetadataRecord } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
-import { RECORDS, RestoreWorld, SWEEP_MS } from './restore-world.ts';
+import { GARBAGE_COLLECTION_MS, RECORDS, RestoreWorld } from './restore-world.ts';
 
 const CONTENT = { records: RECORDS, offset: 7n };
 const { beginRestore, continueRestore, createFromHeads, finishAdoption } = ControllerService;
@@ -84,10 +84,10 @@ describe('restore', () => {
         const { reached, resume } = stall(fresh, method, number, when);
         const first = Promise.allSettled([fresh.request(old)]);
         await reached();
-        const { keeperId } = fresh;
-        fresh.kill(keeperId);
-        fresh.controller.fence(keeperId);
-        await fresh.start(keeperId);
+        const { coordinatorId } = fresh;
+        fresh.kill(coordinatorId);
+        fresh.controller.fence(coordinatorId);
+        await fresh.start(coordinatorId);
         resume();
         await fresh.settle(first);
         await (method === beginRestore && when === 'before' ? fresh.restore(old) : fresh.restored());
@@ -111,7 +111,7 @@ describe('restore', () => {
     fresh.controller.fence(leaderId);
     heal();
     const state = () => topicByName(fresh.image, 't')?.partitions[0];
-    await fresh.until(() => state()?.isAdopting === false);
+    await fresh.until(() => state()?.isRecoveringFromBucket === false);
     expect(state()).toMatchObject({ isr: [fresh.leaderId], elr: [] });
     await fresh.start(leaderId);
     await fresh.restored();
@@ -127,7 +127,7 @@ describe('restore', () => {
     });
     await fresh.settle(fresh.request(old));
     await fresh.run(2000);
-    expect(topicByName(fresh.image, 't')?.partitions).toMatchObject([{ isAdopting: false }]);
+    expect(topicByName(fresh.image, 't')?.partitions).toMatchObject([{ isRecoveringFromBucket: false }]);
     expect(await fresh.settle(fresh.admin.describeRestore())).toMatchObject({ step: 'opening 3 partitions' });
     const partitions = [
       { topic: 't', partition: 0 },
@@ -229,12 +229,12 @@ describe('restore', () => {
     });
     await fresh.settle(fresh.request(old));
     await old.dropHistory();
-    await fresh.run(5 * SWEEP_MS);
+    await fresh.run(5 * GARBAGE_COLLECTION_MS);
     expect(await fresh.settle(fresh.admin.describeRestore())).toMatchObject({
       isDone: false,
       problem: 'brokers are down',
     });
-    expect(fresh.broker(1).keeper.problems()).toMatchObject([{ kind: 'restore-stopped' }]);
+    expect(fresh.broker(1).storageCoordinator.problems()).toMatchObject([{ kind: 'restore-stopped' }]);
     expect(await fresh.settle(fresh.admin.listBackups())).toMatchObject([{ points: [] }]);
     fresh.controller.intercept(createFromHeads, undefined);
     await fresh.restored();
@@ -314,7 +314,7 @@ describe('a lost catalog', () => {
     await old.set({ 'backup.retention.ms': '3600000' });
     const [id, last] = [await old.point(), await old.point()];
     old.destroy();
-    await old.run(3 * SWEEP_MS);
+    await old.run(3 * GARBAGE_COLLECTION_MS);
     for (const key of old.keys('spares')) if (key.endsWith(last)) objects.set(key, new Uint8Array());
     for (const key of old.keys('catalogs')) loss === 'damaged' ? objects.get(key)?.fill(0, 30) : objects.delete(key);
     if (loss === 'outdated') for (const [key, bytes] of earlier) objects.set(key, bytes);
@@ -332,8 +332,8 @@ describe('a lost catalog', () => {
     const pointId = await old.point();
     old.bucket.inject({ kind: 'denied', operation: 'delete', keyPart: 'spares' });
     await old.dropHistory();
-    await old.run(5 * SWEEP_MS);
-    expect(old.broker(1).keeper.problems()).toMatchObject([{ kind: 'sweep-stopped' }]);
+    await old.run(5 * GARBAGE_COLLECTION_MS);
+    expect(old.broker(1).storageCoordinator.problems()).toMatchObject([{ kind: 'sweep-stopped' }]);
     old.destroy();
     for (const key of old.keys('catalogs')) old.bucket.objects.delete(key);
     await fresh.restore(old, { pointId });
@@ -370,9 +370,9 @@ describe('stores', () => {
     ]);
     await expect(old.settle(old.admin.retireStore(drill.image.storeId, { force: true }))).rejects.toThrow('secrets');
     await old.dropHistory();
-    await old.run(5 * SWEEP_MS);
+    await old.run(5 * GARBAGE_COLLECTION_MS);
     expect(await drill.content()).toEqual(CONTENT);
-    expect([old, drill].flatMap((world) => world.broker(1).keeper.problems())).toEqual([]);
+    expect([old, drill].flatMap((world) => world.broker(1).storageCoordinator.problems())).toEqual([]);
     const count = old.keys('objects').length;
     await drill.dropHistory();
     await old.until(() => old.keys('objects').length < count - 4);
@@ -387,9 +387,9 @@ describe('stores', () => {
     fresh.destroy();
     const third = await RestoreWorld.empty('chain-3', { beside: old });
     await third.restore(fresh);
-    await third.run(2 * SWEEP_MS);
+    await third.run(2 * GARBAGE_COLLECTION_MS);
     for (const { image } of [fresh, old, old]) await third.settle(third.admin.retireStore(image.storeId));
-    await third.run(4 * SWEEP_MS);
+    await third.run(4 * GARBAGE_COLLECTION_MS);
     expect(await third.content()).toEqual({ records: [...RECORDS, 'second=cluster'], offset: 7n });
     await third.dropHistory();
     await third.set({ 'backup.enable': 'false' });
@@ -409,7 +409,7 @@ describe('stores', () => {
     await expect(retire(old, 'x'.repeat(22))).rejects.toThrow('no catalog');
     await expect(retire(old, fresh.image.storeId)).rejects.toThrow('was in use');
     old.destroy();
-    await fresh.run(2 * SWEEP_MS);
+    await fresh.run(2 * GARBAGE_COLLECTION_MS);
     await expect(retire(fresh, old.image.storeId)).rejects.toThrow('the only restore points');
     await old.restart(1);
     await retire(old, fresh.image.storeId, true);
@@ -417,7 +417,7 @@ describe('stores', () => {
     await fresh.until(() =>
       fresh
         .broker(1)
-        .keeper.problems()
+        .storageCoordinator.problems()
         .some(({ cause }) => cause.includes('has retired')),
     );
     expect(await old.content()).toEqual(CONTENT);

@@ -19,7 +19,7 @@ test.each([Infinity, 1])(
       world.append(['gone']);
       await world.upload();
       // That version has counted the tombstone as compacted.
-      world.head = { ...world.head, compactedEnd: world.head.end };
+      world.manifest = { ...world.manifest, compactedEnd: world.manifest.end };
       for (let round = 0; round < 3; round++) {
         await world.fill(1);
         world.evict();

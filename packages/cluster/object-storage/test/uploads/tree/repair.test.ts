@@ -1,14 +1,14 @@
 import { present } from '@moldau/base';
 import { expect, test } from 'vitest';
 import { objectKey } from '../../../src/formats/object-key.ts';
-import type { Entry } from '../../../src/formats/tree-entry.ts';
+import type { TreeEntry } from '../../../src/formats/tree-entry.ts';
 import { inspect } from '../../../src/reads/inspection.ts';
 import { Probe } from '../../../src/reads/probe.ts';
 import { COMPACTION, inWorld, type TreeWorld } from '../../support/tree-world.ts';
 
 const ALL = { base: 0, end: Infinity };
 
-function lose(world: TreeWorld, { at }: Pick<Entry, 'at'>): () => void {
+function lose(world: TreeWorld, { at }: Pick<TreeEntry, 'at'>): () => void {
   const key = objectKey(present(at, 'a blob'));
   const bytes = present(world.store.objects.get(key), key);
   world.store.objects.delete(key);
@@ -19,7 +19,8 @@ function lose(world: TreeWorld, { at }: Pick<Entry, 'at'>): () => void {
 async function losses(world: TreeWorld): Promise<number[][]> {
   const found: number[][] = [];
   const probe = new Probe(world.ports, world.bucket, world.cache.limits);
-  for await (const { loss } of inspect(probe, world.head, { range: ALL })) if (loss) found.push([loss.base, loss.end]);
+  for await (const { loss } of inspect(probe, world.manifest, { range: ALL }))
+    if (loss) found.push([loss.base, loss.end]);
   return found;
 }
 
@@ -31,7 +32,7 @@ test.each([1, 2, 3])('second ways: after each upload, the loss of any object hid
       else world.append([`k=${round}`], { producerId: round % 5 === 0 ? round : -1 });
       world.nowMs += 100;
       await world.upload();
-      await world.sweep();
+      await world.collectGarbage();
       const [extents, root] = [await world.extents(), await world.remote.root()];
       for (const [key, bytes] of [...world.store.objects]) {
         world.store.objects.delete(key);
@@ -110,7 +111,7 @@ test('repair: no value comes back without the tombstone that the bucket has comp
     expect(await ofKey()).toEqual([]);
     lose(world, present((await world.extents())[0], 'an extent'));
     await world.repair([{ base: 0, end: 1 }]);
-    expect([await losses(world), await ofKey(), world.head.compactedEnd]).toEqual([[], ['1', null], 0]);
+    expect([await losses(world), await ofKey(), world.manifest.compactedEnd]).toEqual([[], ['1', null], 0]);
   }));
 
 test('read-back: a pack that arrives damaged does not replace evicted records', () =>

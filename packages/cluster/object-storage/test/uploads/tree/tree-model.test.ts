@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { continues, startingAt } from '../../../src/formats/partition-manifest.ts';
 import { RemoteLog } from '../../../src/reads/remote-log.ts';
 import { retainedExtents } from '../../../src/uploads/tree/retention.ts';
-import { cutKeeps, withCut } from '../../../src/uploads/tree/truncation.ts';
+import { truncationKeeps, withTruncation } from '../../../src/uploads/tree/truncation.ts';
 import { COMPACTION, inWorld, type Row, type TreeWorld } from '../../support/tree-world.ts';
 
 const SEEDS = Array.from({ length: 8 }, (_, seed) => seed);
@@ -41,13 +41,13 @@ test.each(SEEDS)('tree: a random history reads as a plain list of its records do
         else if (choice < 89) world.evict();
         else if (choice < 91) log.beginEpoch(log.epochs.latest + 1);
         else if (choice < 92)
-          world.head = startingAt(world.head, Math.min(world.head.start + below(30), log.endOffset));
+          world.manifest = startingAt(world.manifest, Math.min(world.manifest.start + below(30), log.endOffset));
         else if (choice < 96) await retain(world);
         else await compare(world, model, below);
-        log.advanceStartOffset(world.head.start);
+        log.advanceStartOffset(world.manifest.start);
       }
       await world.upload();
-      expect(world.head.end).toBe(log.endOffset);
+      expect(world.manifest.end).toBe(log.endOffset);
       while (compaction && (await world.compact()));
       await compare(world, model, below);
       expect(world.damages).toEqual([]);
@@ -79,18 +79,18 @@ async function retain(world: TreeWorld): Promise<void> {
       (config.retentionMs < 0 || Math.max(maxTimestamp, newestMs) >= nowMs - config.retentionMs) &&
       (config.retentionBytes < 0 || bytesFrom(index + 1) + 100 < config.retentionBytes),
   );
-  const start = Math.max(world.head.start, extents[first]?.base ?? world.head.end);
+  const start = Math.max(world.manifest.start, extents[first]?.base ?? world.manifest.end);
   const kept = await retainedExtents(world.remote, { config, nowMs, wallMs: nowMs, laterBytes: 100 });
-  world.head = startingAt(world.head, kept.start);
-  world.head = { ...world.head, bytes: await world.remote.bytesFrom(kept.start) };
-  expect(world.head).toMatchObject({ start, bytes: first < 0 ? 0 : bytesFrom(first) });
+  world.manifest = startingAt(world.manifest, kept.start);
+  world.manifest = { ...world.manifest, bytes: await world.remote.bytesFrom(kept.start) };
+  expect(world.manifest).toMatchObject({ start, bytes: first < 0 ? 0 : bytesFrom(first) });
 }
 
 async function compare(world: TreeWorld, model: Model, below: (end: number) => number): Promise<void> {
-  await world.sweep();
+  await world.collectGarbage();
   world.forget();
-  const { start, end, stableEnd, compactedEnd } = world.head;
-  expect(continues(world.log, world.head)).toBe(true);
+  const { start, end, stableEnd, compactedEnd } = world.manifest;
+  expect(continues(world.log, world.manifest)).toBe(true);
   const extents = await world.extents();
   expect(extents.map((each) => each.end)).toEqual([...extents.map(({ base }) => base), end].slice(1));
   const undecided = model.transactions.flatMap(({ rows, marker }) => (marker >= end ? rows : []));
@@ -112,7 +112,7 @@ async function compare(world: TreeWorld, model: Model, below: (end: number) => n
     const clean = read.filter(({ offset }) => offset < compactedEnd);
     expect(new Set(clean.map(({ key }) => key)).size).toBe(clean.length);
   }
-  if (below(3) === 0) await compareCuts(world, model, below);
+  if (below(3) === 0) await compareTruncations(world, model, below);
   const wanted = read[below(read.length + 1)];
   if (wanted === undefined) return;
   // A marker may be found too, so the model gives only a bound.
@@ -125,23 +125,26 @@ async function compare(world: TreeWorld, model: Model, below: (end: number) => n
 }
 
 /** Forks the head, and then the fork. */
-async function compareCuts(world: TreeWorld, model: Model, below: (end: number) => number): Promise<void> {
-  const original = world.head;
+async function compareTruncations(world: TreeWorld, model: Model, below: (end: number) => number): Promise<void> {
+  const original = world.manifest;
   const stored = await world.rows();
   let keptEnd = original.end;
   for (let forks = 0; forks < 2; forks++) {
-    const { head, remote } = world;
+    const { manifest, remote } = world;
     const extents = await Promise.all((await world.extents()).map((each) => remote.batches(each)));
     const headers = extents
       .flatMap((extent) => splitBatches(extent).map(({ header }) => header))
-      .filter((each) => each.recordCount > 0 && each.baseOffset + each.lastOffsetDelta >= head.start);
-    const { baseOffset = head.end, maxTimestamp = 0 } = headers[below(headers.length + 1)] ?? {};
+      .filter((each) => each.recordCount > 0 && each.baseOffset + each.lastOffsetDelta >= manifest.start);
+    const { baseOffset = manifest.end, maxTimestamp = 0 } = headers[below(headers.length + 1)] ?? {};
     const [at, end] = present(
       (
         [
-          [{}, head.end],
+          [{}, manifest.end],
           [{ end: baseOffset }, baseOffset],
-          [{ timeMs: maxTimestamp }, headers.find((each) => each.maxTimestamp > maxTimestamp)?.baseOffset ?? head.end],
+          [
+            { timeMs: maxTimestamp },
+            headers.find((each) => each.maxTimestamp > maxTimestamp)?.baseOffset ?? manifest.end,
+          ],
         ] as const
       )[below(3)],
       'a cut',
@@ -150,25 +153,28 @@ async function compareCuts(world: TreeWorld, model: Model, below: (end: number) 
     const lost = model.transactions.filter(({ marker, isAborted }) => isAborted || marker >= keptEnd);
     const hidden = new Set(lost.flatMap(({ rows }) => rows.map(({ offset }) => offset)));
     const kept = stored.filter(({ offset }) => offset < keptEnd);
-    if (forks === 0 && head.start === 0 && head.compactedEnd === 0) {
+    if (forks === 0 && manifest.start === 0 && manifest.compactedEnd === 0) {
       const stableEnd = Math.min(
         end,
         ...lost.map(({ marker, rows }) => (marker < end ? end : (rows[0]?.offset ?? end))),
       );
-      const pending = new RemoteLog(world.cache, withCut(head, at));
-      expect([await cutKeeps(pending, stableEnd), await cutKeeps(pending, stableEnd + 1)]).toEqual([true, false]);
+      const pending = new RemoteLog(world.cache, withTruncation(manifest, at));
+      expect([await truncationKeeps(pending, stableEnd), await truncationKeeps(pending, stableEnd + 1)]).toEqual([
+        true,
+        false,
+      ]);
     }
-    await world.cut(at);
+    await world.truncation(at);
     world.forget();
     const entries = await world.extents();
-    expect(entries.map((each) => each.end)).toEqual([...entries.map(({ base }) => base), world.head.end].slice(1));
+    expect(entries.map((each) => each.end)).toEqual([...entries.map(({ base }) => base), world.manifest.end].slice(1));
     const bytes = entries.reduce((sum, each) => sum + each.bytes, 0);
-    expect(world.head).toMatchObject({ cut: undefined, stableEnd: world.head.end, producerIdMax: -1 });
-    expect(await world.remote.bytesFrom(head.start)).toBe(bytes);
+    expect(world.manifest).toMatchObject({ truncation: undefined, stableEnd: world.manifest.end, producerIdMax: -1 });
+    expect(await world.remote.bytesFrom(manifest.start)).toBe(bytes);
     expect(await world.rows()).toEqual(kept);
     expect(await world.rows({ withAborted: true })).toEqual(kept.filter(({ offset }) => !hidden.has(offset)));
   }
-  world.head = original;
+  world.manifest = original;
 }
 
 function table(rows: readonly Row[]): Record<string, string | undefined> {

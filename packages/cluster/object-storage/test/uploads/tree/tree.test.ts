@@ -61,7 +61,7 @@ describe('damage', () => {
   const harms = {
     flipped: (bytes: Uint8Array, at: Pointer) =>
       bytes.map((byte, index) => (index === at.position + 30 ? ~byte : byte)),
-    cut: (bytes: Uint8Array, at: Pointer) => bytes.slice(0, at.position + at.bytes - 1),
+    truncation: (bytes: Uint8Array, at: Pointer) => bytes.slice(0, at.position + at.bytes - 1),
     removed: () => undefined,
   };
   const cases = (['root', 'page', 'extent', 'loose extent'] as const).flatMap((kind) =>
@@ -74,7 +74,7 @@ describe('damage', () => {
       await world.fill(4);
       await uploadEach(world, ['a=1', 'b=2']);
       const [page, extent, loose] = (await world.remote.root()).entries.map(({ at }) => at);
-      const at = present({ root: world.head.root, page, extent, 'loose extent': loose }[kind], kind);
+      const at = present({ root: world.manifest.root, page, extent, 'loose extent': loose }[kind], kind);
       const { objects } = world.store;
       const sound = present(objects.get(objectKey(at)), 'the object');
       const harmed = harm(sound, at);
@@ -143,22 +143,22 @@ describe('heads', () => {
     inWorld({}, async (world) => {
       await world.fill(3);
       await world.log.truncateTo(2);
-      expect(continues(world.log, world.head)).toBe(false);
+      expect(continues(world.log, world.manifest)).toBe(false);
       world.log.beginEpoch(1);
       world.append(['a=1', 'b=2']);
-      expect(continues(world.log, world.head)).toBe(false);
+      expect(continues(world.log, world.manifest)).toBe(false);
     }));
 
   test('a deleted transaction that an adopting log never saw does not hold the stable end', () =>
     inWorld({}, async (world) => {
       world.append(['a=1'], { producerId: 1 });
       await world.fill(1);
-      world.head = startingAt(world.head, 1);
+      world.manifest = startingAt(world.manifest, 1);
       await world.fill(1);
-      expect(world.head.stableEnd).toBe(1);
+      expect(world.manifest.stableEnd).toBe(1);
       await world.log.resetTo(3, [{ epoch: 1, startOffset: 3 }], NO_PRODUCERS);
       await world.fill(1);
-      expect(world.head.stableEnd).toBe(4);
+      expect(world.manifest.stableEnd).toBe(4);
     }));
 
   test('root and head stay small, however many extents, producers and epochs there are', () =>
@@ -169,8 +169,8 @@ describe('heads', () => {
         world.end(producerId, 'commit');
       }
       await world.upload();
-      expect(world.head).toMatchObject({ producerIdMax: 100, epochs: { length: 64 } });
-      expect(world.head.root?.bytes).toBeLessThan(600);
+      expect(world.manifest).toMatchObject({ producerIdMax: 100, epochs: { length: 64 } });
+      expect(world.manifest.root?.bytes).toBeLessThan(600);
     }));
 });
 
@@ -227,15 +227,15 @@ describe('reads', () => {
       await world.upload();
       expect([await world.remote.maxTimestamp(), await world.remote.timeAt(1)]).toEqual([900, 500]);
       expect(world.store.requests.get).toBe(0);
-      world.head = startingAt(world.head, 1);
+      world.manifest = startingAt(world.manifest, 1);
       expect(await world.remote.maxTimestamp()).toBe(300);
     }));
 });
 
 describe('retention', () => {
-  async function startAt({ remote, head }: TreeWorld, retentionMs: number, nowMs: number): Promise<number> {
+  async function startAt({ remote, manifest }: TreeWorld, retentionMs: number, nowMs: number): Promise<number> {
     const job = { config: { ...LOG_CONFIG_DEFAULT, retentionMs }, nowMs, wallMs: nowMs, laterBytes: 0 };
-    return (await evictedRetainedFrom(remote, head.end, job)).start;
+    return (await evictedRetainedFrom(remote, manifest.end, job)).start;
   }
 
   test('a record that was uploaded with a clock that is behind expires by its timestamp', () =>
@@ -276,7 +276,7 @@ test('merges: the extents of an hour become one, and after a day one pack has ev
     world.evict();
     world.nowMs += 24 * HOUR_MS;
     await world.upload();
-    await world.sweep();
+    await world.collectGarbage();
     expect(world.store.objects.size).toBe(1);
     expect(await world.rows()).toHaveLength(14);
   }));
@@ -328,9 +328,9 @@ describe('compaction', () => {
         return world.compact();
       };
       await world.fill(4);
-      const { root } = world.head;
+      const { root } = world.manifest;
       expect([await compactsAfter(99), await compactsAfter(1)]).toEqual([false, true]);
-      expect(world.head).toMatchObject({ root, compactedEnd: 4 });
+      expect(world.manifest).toMatchObject({ root, compactedEnd: 4 });
       await world.fill(1);
       expect([await compactsAfter(1000), await compactsAfter(1)]).toEqual([false, true]);
     }));

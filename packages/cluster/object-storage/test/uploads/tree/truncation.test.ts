@@ -14,18 +14,18 @@ test.for([
     await world.fill(2);
     world.append(['open=1'], { producerId: 7 });
     await world.fill(12);
-    const { head, remote } = world;
+    const { manifest, remote } = world;
     const at = {
-      root: head.root,
+      root: manifest.root,
       page: (await remote.root()).entries[1]?.at,
       extent: (await remote.firstExtent(11))?.at,
     };
     world.store.objects.delete(objectKey(present(at[kind], kind)));
     world.forget();
-    await expect(world.cut({ end: 12 })).rejects.toThrow(DamagedRange);
-    await world.cut({ end: 12 }, (lost) => world.damages.push(lost));
-    expect([world.damages, world.head]).toMatchObject([[{ base, end: 12 }], { start: 0, stableEnd: 13 }]);
-    await world.sweep();
+    await expect(world.truncation({ end: 12 })).rejects.toThrow(DamagedRange);
+    await world.truncation({ end: 12 }, (lost) => world.damages.push(lost));
+    expect([world.damages, world.manifest]).toMatchObject([[{ base, end: 12 }], { start: 0, stableEnd: 13 }]);
+    await world.collectGarbage();
     const read = (from: number, withAborted: boolean) =>
       world.remote.read(from, { maxBytes: 1, end: 13, minOneBatch: true, withAborted });
     for (let offset = 0; offset < base; offset++) expect((await read(offset, offset < 2)).nextOffset).toBe(offset + 1);

@@ -28,7 +28,7 @@ export async function adopt(context: Context, names: readonly string[]): Promise
   }
   const failed = new Set(partial?.errors.map(({ name }) => name));
   const begun = partitions.filter((each) => !failed.has(keyOf(each)));
-  const late = context.options.dryRun === true ? [] : await stillAdopting(context, begun);
+  const late = context.options.dryRun === true ? [] : await stillRecovering(context, begun);
   const lateErrors = late.map((each) => ({
     code: 'FAILED',
     name: keyOf(each),
@@ -47,7 +47,7 @@ export async function adopt(context: Context, names: readonly string[]): Promise
 }
 
 /** Waits for `--timeout`, and returns the partitions that do not serve by then. */
-async function stillAdopting(
+async function stillRecovering(
   context: Context,
   partitions: readonly PartitionName[],
 ): Promise<readonly PartitionName[]> {

@@ -22,7 +22,7 @@ export const heirMatchesOrigin: Invariant = {
         const fault = heirFault(heir, backup.origins.get(topic));
         check(
           fault === undefined,
-          () => `${topic}/${partition} begins with [${copy.head.start}, ${copy.head.end}): ${fault}`,
+          () => `${topic}/${partition} begins with [${copy.manifest.start}, ${copy.manifest.end}): ${fault}`,
         );
       },
     );
@@ -31,23 +31,23 @@ export const heirMatchesOrigin: Invariant = {
 
 function heirFault({ partition, copy }: Heir, origin: Origin | undefined): string | undefined {
   if (origin === undefined) return 'nobody has asked for it';
-  const { head, log } = copy;
+  const { manifest, log } = copy;
   const key = partitionKey(origin.topicId, partition);
   const source = origin.ghost.everKnown.get(key);
-  if (source === undefined) return head.end === 0 ? undefined : 'its source never had a record';
+  if (source === undefined) return manifest.end === 0 ? undefined : 'its source never had a record';
   const { cut } = origin;
   if (cut.kind === 'point' && source.bornMs <= cut.point.beganMs) {
     const ofPoint = cut.point.cuts.get(key);
-    if (ofPoint?.copy.head.start !== head.start) return `the point starts at ${ofPoint?.copy.head.start}`;
-    return cutFault(copy, Math.max(head.start, ofPoint.end), source);
+    if (ofPoint?.copy.manifest.start !== manifest.start) return `the point starts at ${ofPoint?.copy.manifest.start}`;
+    return cutFault(copy, Math.max(manifest.start, ofPoint.end), source);
   }
   const { timeMs, askedMs } = cut.kind === 'time' ? cut : { timeMs: Infinity, askedMs: Infinity };
-  const later = source.pastWithin({ start: head.start }).find(({ batchMs = 0 }) => batchMs > timeMs);
+  const later = source.pastWithin({ start: manifest.start }).find(({ batchMs = 0 }) => batchMs > timeMs);
   // A source that was still adopting passes its own cut on.
   const sourceEnd = cut.kind === 'point' ? cutEndOf(source) : endBeforeRepeatedMarkers(source, source.endAt(askedMs));
-  const endMin = Math.max(head.start, Math.min(later?.offset ?? Infinity, sourceEnd));
+  const endMin = Math.max(manifest.start, Math.min(later?.offset ?? Infinity, sourceEnd));
   // The copy does not say which of its last aborts are new. The highest possible cut is the one that counts.
-  let end = Math.max(head.start, head.end - 1);
+  let end = Math.max(manifest.start, manifest.end - 1);
   while (end > endMin && log.at(end - 1)?.transaction?.outcome === 'abort' && cutFault(copy, end, source)) end--;
   if (end < endMin) return `it lacks the records up to ${endMin}`;
   const late = [...log.records()].find(({ offset, batchMs = 0 }) => offset < end && batchMs > timeMs);
@@ -74,7 +74,7 @@ function endBeforeRepeatedMarkers(source: PartitionGhost, sourceEnd: Offset): Of
 function cutFault(copy: BucketCopy, end: Offset, source: PartitionGhost): string | undefined {
   const records = [...copy.log.records()];
   const { open } = outcomesOf(records.filter(({ offset }) => offset < end));
-  const expected = (end === copy.head.start ? [] : [...open, RESET_PRODUCER_ID]).map((id) => `abort ${id}`);
+  const expected = (end === copy.manifest.start ? [] : [...open, RESET_PRODUCER_ID]).map((id) => `abort ${id}`);
   const found = records
     .filter(({ offset }) => offset >= end)
     .map(({ transaction, value }) =>

@@ -31,7 +31,7 @@ export const noGroupIsAhead: Invariant = {
         for (const [key, { topic, copy, end }] of cuts) {
           const source = partitions.get(key);
           if (source === undefined || source.bornMs > beganMs || isGroupsTopic(topic)) continue;
-          const [readable, { start }] = [source.endAt(lastMs), copy.head];
+          const [readable, { start }] = [source.endAt(lastMs), copy.manifest];
           check(end >= readable, () => `${id} cuts ${topic} at ${end}, but its groups could read up to ${readable}`);
           const askedMs = source.deletionAskedMs(start);
           check(askedMs <= lackedMs, () => `in ${id}, ${topic} starts at ${start}, but its groups are older than that`);

@@ -7,20 +7,21 @@ import { LONG_TOMBSTONES_MS } from '../../options.ts';
 
 /** Describes how the copy, up to `end`, differs from what the partition was when it ended there. */
 export function prefixFault(
-  { head, log, faults }: BucketCopy,
+  { manifest, log, faults }: BucketCopy,
   end: Offset,
   source: PartitionGhost,
 ): string | undefined {
   if (faults.length > 0) return faults[0];
-  if (end > head.end) return `the head ends at ${head.end}`;
-  if (head.start > Math.max(source.legalStart, source.firstOffset)) return `nothing has deleted below ${head.start}`;
+  if (end > manifest.end) return `the head ends at ${manifest.end}`;
+  if (manifest.start > Math.max(source.legalStart, source.firstOffset))
+    return `nothing has deleted below ${manifest.start}`;
   const found = [...log.records()].filter(({ offset }) => offset < end);
   for (const { offset, key, value, epoch } of found) {
     const known = source.past.get(offset);
     if (known?.value !== value || known.key !== key || known.epoch !== epoch)
       return `offset ${offset} has ${value} of epoch ${epoch}, but ${known?.value} of epoch ${known?.epoch} was replicated`;
   }
-  const past = source.pastWithin({ start: head.start, end });
+  const past = source.pastWithin({ start: manifest.start, end });
   if (source.compaction !== undefined) return wrongLastValue(outcomesOf(found).visible, past, source);
   const missing = past.find(({ offset }) => log.at(offset) === undefined);
   return missing && `offset ${missing.offset} is missing`;

@@ -36,20 +36,20 @@ export const headMatchesHistory: Invariant = {
   },
 };
 
-function described({ head }: BucketCopy): string {
-  return `the head [${head.start}, ${head.end}) of epoch ${head.leaderEpoch}`;
+function described({ manifest }: BucketCopy): string {
+  return `the head [${manifest.start}, ${manifest.end}) of epoch ${manifest.leaderEpoch}`;
 }
 
-function follows({ tierId, head }: BucketCopy, before: BucketCopy, isLost: boolean): boolean {
-  const { start, end, firstCopyEnd, leaderEpoch } = before.head;
+function follows({ tierId, manifest }: BucketCopy, before: BucketCopy, isLost: boolean): boolean {
+  const { start, end, firstCopyEnd, leaderEpoch } = before.manifest;
   if (tierId !== before.tierId) return true;
   // A leader whose disk has all records repairs a lost tree by a new first copy.
-  const beginsAgain = end < firstCopyEnd || (isLost && head.firstCopyEnd >= end);
-  return head.start >= start && head.leaderEpoch >= leaderEpoch && (head.end >= end || beginsAgain);
+  const beginsAgain = end < firstCopyEnd || (isLost && manifest.firstCopyEnd >= end);
+  return manifest.start >= start && manifest.leaderEpoch >= leaderEpoch && (manifest.end >= end || beginsAgain);
 }
 
-function wrongRecord({ head, log }: BucketCopy, partition: PartitionGhost, nowMs: number): string | undefined {
-  for (let offset = Math.max(head.start, partition.firstOffset); offset < head.end; offset++) {
+function wrongRecord({ manifest, log }: BucketCopy, partition: PartitionGhost, nowMs: number): string | undefined {
+  for (let offset = Math.max(manifest.start, partition.firstOffset); offset < manifest.end; offset++) {
     const [found, value] = [log.at(offset)?.value, partition.valueAt(offset)];
     if (found === undefined ? !partition.mayLack(offset, nowMs) : found !== value)
       return `offset ${offset} has ${found}, but ${value ?? 'nothing'} was replicated`;
@@ -57,22 +57,23 @@ function wrongRecord({ head, log }: BucketCopy, partition: PartitionGhost, nowMs
   return undefined;
 }
 
-function wrongSummary({ head, log, extents }: BucketCopy, partition: PartitionGhost): string | undefined {
+function wrongSummary({ manifest, log, extents }: BucketCopy, partition: PartitionGhost): string | undefined {
   const open = new Map<ProducerId, Offset>();
   for (const { offset, epoch, transaction } of log.records()) {
-    const named = head.epochs.findLast(({ startOffset }) => startOffset <= offset)?.epoch;
+    const named = manifest.epochs.findLast(({ startOffset }) => startOffset <= offset)?.epoch;
     if (named !== epoch) return `offset ${offset} has epoch ${epoch}, not ${named}`;
     if (transaction?.outcome !== undefined) open.delete(transaction.producerId);
     else if (transaction !== undefined && !open.has(transaction.producerId)) open.set(transaction.producerId, offset);
   }
-  const stableEnd = Math.min(head.end, ...open.values());
+  const stableEnd = Math.min(manifest.end, ...open.values());
   // Retention or compaction may have removed the first records of a transaction that is open at the head's end.
   const isHeldEarlier = (): boolean =>
-    outcomesOf(partition.pastWithin({ start: 0, end: head.end })).undecided.some(
-      ({ offset }) => Math.max(offset, head.start) === head.stableEnd && head.stableEnd < stableEnd,
+    outcomesOf(partition.pastWithin({ start: 0, end: manifest.end })).undecided.some(
+      ({ offset }) => Math.max(offset, manifest.start) === manifest.stableEnd && manifest.stableEnd < stableEnd,
     );
-  if (head.stableEnd !== stableEnd && !isHeldEarlier()) return `the stable end is ${stableEnd}, not ${head.stableEnd}`;
+  if (manifest.stableEnd !== stableEnd && !isHeldEarlier())
+    return `the stable end is ${stableEnd}, not ${manifest.stableEnd}`;
   const bytes = extents.reduce((sum, extent) => sum + extent.bytes, 0);
-  const isRight = head.start === 0 ? head.bytes === bytes : head.bytes >= bytes;
-  return isRight ? undefined : `the extents have ${bytes} bytes, not ${head.bytes}`;
+  const isRight = manifest.start === 0 ? manifest.bytes === bytes : manifest.bytes >= bytes;
+  return isRight ? undefined : `the extents have ${bytes} bytes, not ${manifest.bytes}`;
 }

@@ -16,9 +16,9 @@ export const lastValuesSurvive: Invariant = {
           if (copy === undefined) continue;
           for (const { offset, key: recordKey = '', value } of copy.log.records()) {
             const last = partition.lastOf(recordKey) ?? offset;
-            if (value === '' || last <= offset || last < copy.head.firstCopyEnd) continue;
+            if (value === '' || last <= offset || last < copy.manifest.firstCopyEnd) continue;
             const what = (): string => `${key}: the bucket has the value at ${offset}, but its tombstone at ${last}`;
-            check(last >= copy.head.end || copy.log.at(last) !== undefined, () => `${what()} is gone there`);
+            check(last >= copy.manifest.end || copy.log.at(last) !== undefined, () => `${what()} is gone there`);
             check(
               last < startOffset || last >= highWatermark || local.at(last) !== undefined,
               () => `${what()} is gone on broker ${brokerId}`,

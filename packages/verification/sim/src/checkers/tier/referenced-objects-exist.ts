@@ -12,9 +12,9 @@ export const referencedObjectsExist: Invariant = {
     let looked: { readonly bucket: BucketGhost; readonly deletions: number; readonly whole: Set<Holder> } | undefined;
     return (observation) => {
       const { bucket, backup, partitions, unsettled } = observation.ghost;
-      const { catalog, keys, deletions } = bucket;
-      if (catalog === undefined) return;
-      check(keys.has(catalog), () => `the saved catalog ${catalog} is missing`);
+      const { clusterManifest, keys, deletions } = bucket;
+      if (clusterManifest === undefined) return;
+      check(keys.has(clusterManifest), () => `the saved catalog ${clusterManifest} is missing`);
       if (looked?.bucket !== bucket || looked.deletions !== deletions) looked = { bucket, deletions, whole: new Set() };
       const { whole } = looked;
       const isFull = whole.size === 0 || observation.changed === undefined;

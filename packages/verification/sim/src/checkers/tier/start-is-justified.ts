@@ -9,7 +9,7 @@ export const startIsJustified: Invariant = {
     const check = violationReporter(startIsJustified.name);
     return (observation) => {
       for (const { key, partition } of changedGhosts(observation)) {
-        const start = partition.uploaded?.head.start ?? 0;
+        const start = partition.uploaded?.manifest.start ?? 0;
         check(
           start <= Math.max(partition.legalStart, partition.firstOffset),
           () => `the head of ${key} starts at ${start}, above ${partition.legalStart}`,

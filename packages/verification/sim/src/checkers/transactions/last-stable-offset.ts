@@ -19,7 +19,7 @@ export const lastStableOffset: Invariant = {
       )) {
         if (role === 'offline') continue;
         const isOpen = (end: Offset | undefined): boolean => end === undefined || end > highWatermark;
-        const savedEnd = observation.ghost.partition(key)?.saved?.head.end ?? 0;
+        const savedEnd = observation.ghost.partition(key)?.saved?.manifest.end ?? 0;
         let limit = highWatermark;
         for (const { firstOffset, batches, marker } of partitions.of(key)) {
           if (!isOpen(marker?.endOffset)) continue;

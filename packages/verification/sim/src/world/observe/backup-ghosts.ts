@@ -25,7 +25,7 @@ export function noteHeirs(ghost: Ghost, image: ClusterImage, nowMs: number): voi
   const { unborn, heirs } = ghost.backup;
   for (const { key, topicId, partition, state } of partitionsOf(image)) {
     const known = unborn.get(key);
-    if (known === undefined || state.isAdopting) continue;
+    if (known === undefined || state.isRecoveringFromBucket) continue;
     const topic = image.topics.get(topicId)?.name ?? '';
     const copy = present(known.uploaded, 'the head that a partition has adopted');
     unborn.delete(key);
@@ -33,7 +33,7 @@ export function noteHeirs(ghost: Ghost, image: ClusterImage, nowMs: number): voi
     known.inherit(copy);
     known.bornMs = nowMs;
     if (!ghost.condemned.has(topic)) ghost.partitions.set(key, known);
-    ghost.transactions.replicatedEnds.set(key, copy.head.end);
+    ghost.transactions.replicatedEnds.set(key, copy.manifest.end);
     ghost.tierCoverage.inheritedRecords += copy.log.recordCount;
   }
 }

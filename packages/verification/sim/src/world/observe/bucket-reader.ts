@@ -2,7 +2,14 @@
 import { bytesEqual, concatBytes, getOrCreate, utf8Encode } from '@moldau/base';
 import { abortedBy } from '@moldau/log';
 import { objectKey } from '@moldau/object-storage';
-import { CatalogPart, type TierEntry, type TierHead, TierPage, type TierPointer, TierRoot } from '@moldau/proto';
+import {
+  ClusterManifestPart,
+  type TierEntry,
+  type TierManifest,
+  TierPage,
+  type TierPointer,
+  TierRoot,
+} from '@moldau/proto';
 import { batchEndOffset, splitBatches } from '@moldau/records';
 import { decryptAtOnce } from '@moldau/sim-host';
 import type { BucketCopy } from '../../ghost/bucket-ghost.ts';
@@ -26,8 +33,8 @@ export class BucketReader {
   }
 
   /** No world has enough partitions for a second part. */
-  catalog(key: string): CatalogPart {
-    return CatalogPart.decode(this.#blob(key, { position: 0, bytes: Infinity }) ?? new Uint8Array());
+  clusterManifest(key: string): ClusterManifestPart {
+    return ClusterManifestPart.decode(this.#blob(key, { position: 0, bytes: Infinity }) ?? new Uint8Array());
   }
 
   blob(at: TierPointer | undefined): Uint8Array | undefined {
@@ -45,7 +52,7 @@ export class BucketReader {
     return bytesEqual(TierRoot.encode({ entries: [...shared, ...entries], open }), plain);
   }
 
-  copy(tierId: string, head: TierHead): BucketCopy {
+  copy(tierId: string, manifest: TierManifest): BucketCopy {
     const [log, objects] = [new ReplicaLog(), new Set<string>()];
     const extents: TierEntry[] = [];
     const faults: string[] = [];
@@ -60,13 +67,13 @@ export class BucketReader {
       return plain ?? new Uint8Array();
     };
     const descend = (entries: readonly TierEntry[], pages: readonly TierEntry[]): void => {
-      for (const entry of entries.filter(({ end }) => end > head.start)) {
+      for (const entry of entries.filter(({ end }) => end > manifest.start)) {
         const [bytes, path] = [read(entry.at), [...pages, entry]];
         if (entry.height > 0) {
           descend(TierPage.decode(bytes).entries, path);
           continue;
         }
-        const base = extents.at(-1)?.end ?? Math.min(entry.base, head.start);
+        const base = extents.at(-1)?.end ?? Math.min(entry.base, manifest.start);
         const isDivided = this.knowsRepairs && entry.bytes < bytes.length;
         if (entry.base !== base) faults.push(`an extent begins at ${entry.base} instead of ${base}`);
         else if (
@@ -83,11 +90,11 @@ export class BucketReader {
         extents.push(entry);
       }
     };
-    if (head.root !== undefined) descend(TierRoot.decode(read(head.root)).entries, []);
-    const end = extents.at(-1)?.end ?? head.start;
-    if (end !== head.end) faults.push(`the extents end at ${end}`);
-    log.advanceStart(head.start);
-    return { tierId, head, log, extents, objects, faults };
+    if (manifest.root !== undefined) descend(TierRoot.decode(read(manifest.root)).entries, []);
+    const end = extents.at(-1)?.end ?? manifest.start;
+    if (end !== manifest.end) faults.push(`the extents end at ${end}`);
+    log.advanceStart(manifest.start);
+    return { tierId, manifest, log, extents, objects, faults };
   }
 
   #blob(key: string, { position, bytes }: Pick<TierPointer, 'position' | 'bytes'>): Uint8Array | undefined {

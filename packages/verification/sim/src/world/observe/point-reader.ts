@@ -2,7 +2,7 @@ import { concatBytes, present } from '@moldau/base';
 import { decodeGroupRecord, decodeShareRecord } from '@moldau/coordinators';
 import { type ClusterImage, decodeSnapshot, isGroupsTopic } from '@moldau/metadata';
 import { objectKey } from '@moldau/object-storage';
-import { type PointNote, PointPart } from '@moldau/proto';
+import { type PointEntry, PointPart } from '@moldau/proto';
 import { readBatchRecords, splitBatches } from '@moldau/records';
 import { InvariantViolation } from '../../checkers/checker.ts';
 import { referencedObjectsExist } from '../../checkers/tier/referenced-objects-exist.ts';
@@ -13,18 +13,22 @@ import type { BucketReader } from './bucket-reader.ts';
 import { OFFSETS_TOPIC } from './topic-ghosts.ts';
 
 /** No world has enough partitions for a second part. */
-export function readPointGhost(reader: BucketReader, { id, parts }: PointNote, beganMs: number): PointGhost {
+export function readPointGhost(reader: BucketReader, { id, parts }: PointEntry, beganMs: number): PointGhost {
   const content = reader.blob(parts[0]);
   if (content === undefined || !parts.every((at) => reader.hasTrueCopy(at, content)))
     throw new InvariantViolation(referencedObjectsExist.name, `the point ${id} was not put`);
-  const { heads, metadata, leftOut } = PointPart.decode(content);
+  const { manifests, metadata, leftOut } = PointPart.decode(content);
   const image = decodeSnapshot(metadata);
   const topics = new Map([...image.topics.values()].map((topic) => [topic.tierId, topic]));
   const cuts = new Map<string, PointCut>();
-  for (const { tierId, partition, head } of heads) {
+  for (const { tierId, partition, manifest } of manifests) {
     const { topicId, name } = present(topics.get(tierId), 'the topic of a head in a point');
-    const copy = reader.copy(tierId, present(head, 'a head in a point'));
-    cuts.set(partitionKey(topicId, partition), { topic: name, copy, end: copy.head.cut?.end ?? copy.head.end });
+    const copy = reader.copy(tierId, present(manifest, 'a head in a point'));
+    cuts.set(partitionKey(topicId, partition), {
+      topic: name,
+      copy,
+      end: copy.manifest.truncation?.end ?? copy.manifest.end,
+    });
   }
   const all = [...cuts.values()];
   return {

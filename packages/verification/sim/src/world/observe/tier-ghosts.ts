@@ -1,7 +1,7 @@
 import { bytesEqual, type Offset, type PartitionId, type TopicId, utf8Decode } from '@moldau/base';
 import type { PartitionFrame } from '@moldau/log';
 import { type ClusterImage, partitionOf, TIER_STATE_TOPIC } from '@moldau/metadata';
-import { KeeperNote, PointNote, TierHead } from '@moldau/proto';
+import { ManifestEntry, PointEntry, TierManifest } from '@moldau/proto';
 import { type BatchRecord, readBatchRecords, splitBatches } from '@moldau/records';
 import { changedReplicas } from '../../checkers/changes.ts';
 import { ImageTracker } from '../../checkers/image-tracker.ts';
@@ -72,13 +72,14 @@ export class TierGhosts {
     const wallOriginMs = wallMs - nowMs;
     this.#wallMs = Math.max(this.#wallMs, wallMs);
     if (frame.kind === 'start' || frame.kind === 'reset') this.#noteStart(log, frame);
-    const isAdopting = this.#image && partitionOf(this.#image, name.topicId, name.partition)?.isAdopting;
+    const isRecoveringFromBucket =
+      this.#image && partitionOf(this.#image, name.topicId, name.partition)?.isRecoveringFromBucket;
     if (
       frame.kind === 'reset' &&
-      isAdopting &&
+      isRecoveringFromBucket &&
       !this.#ghost.backup.unborn.has(partitionKey(name.topicId, name.partition))
     )
-      this.#ghost.tierCoverage.adoptedHistories++;
+      this.#ghost.tierCoverage.recoveredHistories++;
     if (frame.kind !== 'append' || name.topicId !== this.#ghost.topicIds.get(TIER_STATE_TOPIC)) return;
     // A copy, because the log reuses its memory.
     const batches = new Uint8Array(frame.batches);
@@ -94,7 +95,8 @@ export class TierGhosts {
       this.#image = after;
       this.#noteTiers(before ?? after, after);
       if (before?.storeId && after.storeId !== before.storeId) this.#noteReset();
-      if (after.catalog !== '' && after.catalog !== before?.catalog) this.#noteCatalog(after);
+      if (after.clusterManifest !== '' && after.clusterManifest !== before?.clusterManifest)
+        this.#noteClusterManifest(after);
       this.#ghost.backup.images.push({ atMs: observation.nowMs, image: after });
       noteHeirs(this.#ghost, after, observation.nowMs);
     }
@@ -109,8 +111,8 @@ export class TierGhosts {
           wallOriginMs = 0,
         } = this.#appended.get(`${this.#replicatedEnd} ${log.at(this.#replicatedEnd)?.epoch}`) ?? {};
         const [kind, tierId = '', partition] = key ? utf8Decode(key).split('/') : [];
-        if (kind === 'head' && value) this.#noteHead(tierId, Number(partition), TierHead.decode(value));
-        if (kind === 'note' && value) this.#noteNote(KeeperNote.decode(value), wallOriginMs, observation);
+        if (kind === 'head' && value) this.#noteManifest(tierId, Number(partition), TierManifest.decode(value));
+        if (kind === 'note' && value) this.#noteEntry(ManifestEntry.decode(value), wallOriginMs, observation);
       }
     }
   }
@@ -125,9 +127,9 @@ export class TierGhosts {
       this.#ghost.bucket.evictions.push({ key, directory, startOffset, endOffset, wallMs: this.#wallMs });
   }
 
-  #noteNote({ kind, id, value }: KeeperNote, wallOriginMs: number, { nowMs }: Observation): void {
+  #noteEntry({ kind, id, value }: ManifestEntry, wallOriginMs: number, { nowMs }: Observation): void {
     if (kind !== 'point' || this.#ghost.backup.points.some((point) => point.id === id)) return;
-    const note = PointNote.decode(value);
+    const note = PointEntry.decode(value);
     // Wall clocks have whole milliseconds.
     const beganMs = note.timeMs - Math.ceil(wallOriginMs);
     notePoint(this.#ghost, readPointGhost(this.#reader, note, beganMs > nowMs ? 0 : Math.max(beganMs, 0)));
@@ -139,8 +141,12 @@ export class TierGhosts {
       const tierId = after.topics.get(topicId)?.tierId ?? '';
       const known = everKnown.get(key);
       this.#topicIds.set(tierId, topicId);
-      if (partitionOf(before, topicId, partition)?.isAdopting && !state.isAdopting && !backup.unborn.has(key))
-        tierCoverage.adoptions++;
+      if (
+        partitionOf(before, topicId, partition)?.isRecoveringFromBucket &&
+        !state.isRecoveringFromBucket &&
+        !backup.unborn.has(key)
+      )
+        tierCoverage.bucketRecoveries++;
       if (known === undefined || known.tierId === tierId) continue;
       if (tierId === '') tierCoverage.switchesOff++;
       // A reset of the store costs only what the disks lack, or may still evict.
@@ -154,52 +160,54 @@ export class TierGhosts {
   /** The cluster has given up its store, with all points and deleted topics. */
   #noteReset(): void {
     const { bucket, backup } = this.#ghost;
-    [bucket.catalog, bucket.kept, bucket.isLost, backup.saved] = [undefined, [], false, []];
+    [bucket.clusterManifest, bucket.kept, bucket.isLost, backup.saved] = [undefined, [], false, []];
   }
 
-  #noteCatalog({ storeId, catalog }: ClusterImage): void {
+  #noteClusterManifest({ storeId, clusterManifest }: ClusterImage): void {
     const { bucket, backup, tierCoverage, partitions, unsettled } = this.#ghost;
-    bucket.catalog = `${storeId}/catalogs/${catalog}`;
-    const { heads, generation, notes } = this.#reader.catalog(bucket.catalog);
-    backup.saved = backup.points.filter((point) => notes.some(({ kind, id }) => kind === 'point' && id === point.id));
-    const noted = notes.flatMap(({ tierIds }) => tierIds);
-    bucket.kept = heads.flatMap(({ tierId, head }) =>
-      head && (head.cut || noted.includes(tierId)) ? this.#reader.copy(tierId, head) : [],
+    bucket.clusterManifest = `${storeId}/catalogs/${clusterManifest}`;
+    const { manifests, generation, entries } = this.#reader.clusterManifest(bucket.clusterManifest);
+    backup.saved = backup.points.filter((point) => entries.some(({ kind, id }) => kind === 'point' && id === point.id));
+    const noted = entries.flatMap(({ tierIds }) => tierIds);
+    bucket.kept = manifests.flatMap(({ tierId, manifest }) =>
+      manifest && (manifest.truncation || noted.includes(tierId)) ? this.#reader.copy(tierId, manifest) : [],
     );
-    tierCoverage.savedCatalogs++;
-    tierCoverage.sweeps = generation - 1;
+    tierCoverage.savedClusterManifests++;
+    tierCoverage.garbageCollections = generation - 1;
     const absent = new Set([...partitions.values(), ...unsettled.values()]);
-    for (const { tierId, partition, head } of heads) {
+    for (const { tierId, partition, manifest } of manifests) {
       const known = this.#touch(tierId, partition);
-      if (known === undefined || head === undefined || head.end < 0 || head.cut !== undefined) continue;
+      if (known === undefined || manifest === undefined || manifest.end < 0 || manifest.truncation !== undefined)
+        continue;
       // The leader may not know yet that tiering was switched off.
-      if (known.tierId !== tierId) known.giveUpBelow(head.stableEnd);
+      if (known.tierId !== tierId) known.giveUpBelow(manifest.stableEnd);
       else {
-        const same = [known.uploaded, known.saved].find((copy) => copy?.head.version === head.version);
-        known.saved = same ?? this.#reader.copy(tierId, head);
+        const same = [known.uploaded, known.saved].find((copy) => copy?.manifest.version === manifest.version);
+        known.saved = same ?? this.#reader.copy(tierId, manifest);
         absent.delete(known);
       }
     }
     for (const known of absent) known.saved = undefined;
   }
 
-  #noteHead(tierId: string, partition: PartitionId, head: TierHead): void {
+  #noteManifest(tierId: string, partition: PartitionId, manifest: TierManifest): void {
     const known = this.#touch(tierId, partition);
-    known?.retained(head.start);
-    if (known?.tierId !== tierId || head.end < 0 || head.cut !== undefined) return;
-    const copy = this.#reader.copy(tierId, head);
+    known?.retained(manifest.start);
+    if (known?.tierId !== tierId || manifest.end < 0 || manifest.truncation !== undefined) return;
+    const copy = this.#reader.copy(tierId, manifest);
     if (known.uploaded !== undefined) this.#count(known.uploaded, copy);
-    else if (head.firstCopyEnd > head.end) this.#ghost.tierCoverage.firstCopies++;
+    else if (manifest.firstCopyEnd > manifest.end) this.#ghost.tierCoverage.firstCopies++;
     known.uploaded = copy;
   }
 
-  #count(before: BucketCopy, { head, extents, log }: BucketCopy): void {
+  #count(before: BucketCopy, { manifest, extents, log }: BucketCopy): void {
     const { tierCoverage } = this.#ghost;
-    if (head.start > before.head.start) tierCoverage.raisedStarts++;
-    else if (head.end === before.head.end && log.recordCount < before.log.recordCount) tierCoverage.bucketCompactions++;
-    if (head.end <= before.head.end) return;
+    if (manifest.start > before.manifest.start) tierCoverage.raisedStarts++;
+    else if (manifest.end === before.manifest.end && log.recordCount < before.log.recordCount)
+      tierCoverage.bucketCompactions++;
+    if (manifest.end <= before.manifest.end) return;
     tierCoverage.uploads++;
-    tierCoverage.sealedExtents += extents.filter(({ at, end }) => !at?.isPack && end > before.head.end).length;
+    tierCoverage.sealedExtents += extents.filter(({ at, end }) => !at?.isPack && end > before.manifest.end).length;
     const loose = extents.filter(({ at }) => at?.isPack);
     if (loose.some(({ base, end }) => before.extents.some((old) => base < old.end && old.end < end)))
       tierCoverage.merges++;

@@ -35,8 +35,8 @@ export function topicGhosts(ghost: Ghost, onImage: (image: ClusterImage) => void
         const created = new PartitionGhost({ flushed, hasRetention, compaction });
         const origin = ghost.backup.origins.get(topic.name);
         created.lostEnd = origin?.ghost.everKnown.get(partitionKey(origin.topicId, state.partition))?.lostEnd ?? 0;
-        created.bornMs = state.isAdopting ? Infinity : 0;
-        if (state.isAdopting) ghost.backup.unborn.set(key, created);
+        created.bornMs = state.isRecoveringFromBucket ? Infinity : 0;
+        if (state.isRecoveringFromBucket) ghost.backup.unborn.set(key, created);
         else if (!ghost.condemned.has(topic.name)) ghost.partitions.set(key, created);
         return created;
       });
