@@ -19,6 +19,50 @@ export interface Layer {
   readonly browser?: true;
 }
 
+/**
+ * The folders of `packages/`, from the lowest to the highest. The sources of a package may import packages of its own
+ * group and of the groups before it, as far as {@link LAYERS} allows. Tests are not bound to this order.
+ *
+ * The libraries come after the cluster, because `testing` runs real nodes, and `admin-plans` places replicas with the
+ * code of the controllers. The cluster imports no library.
+ */
+export const GROUPS: readonly string[] = ['foundation', 'cluster', 'libraries', 'services', 'tools', 'verification'];
+
+/** For a package, the packages of later groups that it imports all the same, each with the reason. */
+export const GROUP_EXCEPTIONS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  testing: {
+    'local-cluster': "a cluster in a user's test gets the same settings as that of `npm start`",
+    'sim-host': "its disk and its store in memory reuse the simulator's file tree and key ranges",
+  },
+  cli: {
+    chaos: '`moldau chaos` lets users run the fault tests on their own clusters',
+  },
+};
+
+/**
+ * Packages that may use the real clock, random numbers and the modules of Node. The others must be deterministic, and
+ * use the ports of `base`. biome.json exempts these packages from its rules, and tidy compares its lists with this one.
+ */
+export const NON_DETERMINISTIC: readonly string[] = [
+  'host',
+  's3',
+  'registry-client',
+  'server',
+  'connect',
+  'connectors',
+  'console',
+  'console-ui',
+  'gateway',
+  'http',
+  'registry',
+  'cli',
+  'example',
+  'local-cluster',
+  'bench',
+  'chaos',
+  'harness',
+];
+
 export const LAYERS: Readonly<Record<string, Layer>> = {
   base: { workspace: [], npm: [], pure: true },
   history: { workspace: [], npm: [], pure: true },

@@ -7,7 +7,17 @@ import path from 'node:path';
 import process from 'node:process';
 import { BANS, LINES_MAX } from './bans.ts';
 import { findCircle } from './circles.ts';
-import { EXPORTS, FOLDERS, LAYERS, ONLY_IN, TEST_LAYER } from './layers.ts';
+import {
+  EXPORTS,
+  FOLDERS,
+  GROUP_EXCEPTIONS,
+  GROUPS,
+  LAYERS,
+  NON_DETERMINISTIC,
+  ONLY_IN,
+  TEST_LAYER,
+} from './layers.ts';
+import { checkFolderList, checkPackageTable } from './listings.ts';
 import { packageFolders } from './packages.ts';
 import { Checkout, checkPage } from './pages.ts';
 
@@ -23,6 +33,11 @@ interface PackageJson {
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
 
+interface BiomeJson {
+  readonly plugins?: readonly { readonly includes?: readonly string[] }[];
+  readonly overrides?: readonly { readonly includes?: readonly string[] }[];
+}
+
 const FOLDERS_SKIPPED = new Set(['node_modules', 'dist', 'lib', '.git', '.moldau', 'coverage']);
 /** Generated files, which their generator checks. */
 const GENERATED = /(^|\/)gen\//;
@@ -30,6 +45,7 @@ const TEXT = /\.(ts|tsx|mjs|js|json|md|ya?ml|proto|txt|grit|html|css)$|(^|\/)(ru
 /** Pages may link to these, but nothing in them is checked. */
 const PICTURE = /\.png$/;
 const SCOPE = '@moldau/';
+const ARCHITECTURE = 'docs/design/architecture.md';
 /** The only compiler options that a package may set: another one could add the types of Node again. */
 const COMPILER_OPTIONS = { rootDir: 'src', outDir: 'dist', tsBuildInfoFile: 'dist/.tsbuildinfo' };
 
@@ -45,6 +61,8 @@ export function tidy(root: string): Finding[] {
     ...folders.flatMap((folder) => checkPackage(root, folder, packages, files)),
     ...checkRootReferences(root, folders),
     ...checkDecisions(root, folders, files),
+    ...checkListings(root, folders, all),
+    ...(files.includes('biome.json') ? checkLintExemptions(root, folders) : []),
   ];
 }
 
@@ -144,6 +162,7 @@ function checkPackage(
     });
   }
   const workspace = dependencies.flatMap(([dependency]) => (dependency.startsWith(SCOPE) ? [dependency] : []));
+  findings.push(...checkGroupOrder(folder, workspace, packages).map((message) => ({ file, message })));
   const wanted = workspace.map((dependency) =>
     path.posix.relative(folder, packages.get(dependency.slice(SCOPE.length)) ?? dependency),
   );
@@ -192,6 +211,34 @@ function checkLayer(file: string, name: string, manifest: PackageJson): Finding[
   ];
 }
 
+/** Checks that a package imports from later groups exactly what {@link GROUP_EXCEPTIONS} says. */
+function checkGroupOrder(
+  folder: string,
+  dependencies: readonly string[],
+  packages: ReadonlyMap<string, string>,
+): string[] {
+  const groupOf = (other = ''): string => other.split('/')[1] ?? '';
+  const group = groupOf(folder);
+  if (!GROUPS.includes(group)) return [`${group} is not a group: use one of ${GROUPS.join(', ')} (scripts/layers.ts)`];
+  const name = path.posix.basename(folder);
+  const exceptions = Object.keys(GROUP_EXCEPTIONS[name] ?? {});
+  const later = dependencies
+    .map((dependency) => dependency.slice(SCOPE.length))
+    .filter((other) => GROUPS.indexOf(groupOf(packages.get(other))) > GROUPS.indexOf(group));
+  return [
+    ...later
+      .filter((other) => !exceptions.includes(other))
+      .map(
+        (other) =>
+          `${group}/${name} imports ${other} of the later group ${groupOf(packages.get(other))}: ` +
+          'move one of them, or give the reason in GROUP_EXCEPTIONS (scripts/layers.ts)',
+      ),
+    ...exceptions
+      .filter((other) => !later.includes(other))
+      .map((other) => `${name} no longer needs its exception for ${other}: remove it (scripts/layers.ts)`),
+  ];
+}
+
 /** A package is pure by its compiler options, which come from the file that its tsconfig.json extends. */
 function checkCompiler(root: string, folder: string): Finding[] {
   const file = `${folder}/tsconfig.json`;
@@ -226,14 +273,47 @@ function checkDecisions(root: string, folders: readonly string[], files: readonl
   });
 }
 
+/** Compares the README of each package with its folders, and the page of the architecture with the packages. */
+function checkListings(root: string, folders: readonly string[], files: readonly string[]): Finding[] {
+  const check = (file: string, errorsOf: (text: string) => string[]): Finding[] =>
+    files.includes(file)
+      ? errorsOf(readFileSync(path.join(root, file), 'utf8')).map((message) => ({ file, message }))
+      : [];
+  return [
+    ...folders.flatMap((folder) => {
+      const own = files.filter((file) => file.startsWith(`${folder}/`)).map((file) => file.slice(folder.length + 1));
+      return check(`${folder}/README.md`, (text) => checkFolderList(text, own));
+    }),
+    ...check(ARCHITECTURE, (text) => checkPackageTable(text, folders)),
+  ];
+}
+
+/** Checks that each list in biome.json that exempts whole packages has exactly those of {@link NON_DETERMINISTIC}. */
+function checkLintExemptions(root: string, folders: readonly string[]): Finding[] {
+  const file = 'biome.json';
+  const { plugins = [], overrides = [] } = readJson<BiomeJson>(root, file);
+  const wanted = folders.filter((folder) => NON_DETERMINISTIC.includes(path.posix.basename(folder)));
+  return [...plugins, ...overrides].flatMap(({ includes = [] }) => {
+    const given = includes.flatMap((pattern) => /^!(packages\/[^/]+\/[^/]+)\/\*\*$/.exec(pattern)?.[1] ?? []);
+    const difference = given.length === 0 ? undefined : differenceOf(given, wanted);
+    const rule = `the packages that are exempt from ${includes[0]} must equal NON_DETERMINISTIC (scripts/layers.ts)`;
+    return difference === undefined ? [] : [{ file, message: `${rule}: ${difference}` }];
+  });
+}
+
 /** `tsc -b` does not report a missing reference. The build then succeeds only if the order happens to be right. */
 function checkReferences(root: string, file: string, wanted: readonly string[], what: string): Finding[] {
   const { references = [] } = readJson<{ references?: { path: string }[] }>(root, file);
   const given = references.map((reference) => reference.path);
-  const missing = wanted.filter((reference) => !given.includes(reference));
-  const extra = given.filter((reference) => !wanted.includes(reference));
-  if (missing.length + extra.length === 0) return [];
-  return [{ file, message: `references must equal ${what}: missing [${missing}], too many [${extra}]` }];
+  const difference = differenceOf(given, wanted);
+  return difference === undefined ? [] : [{ file, message: `references must equal ${what}: ${difference}` }];
+}
+
+/** Says how a list differs from the wanted one, ignoring the order. Returns undefined if they are equal. */
+function differenceOf(given: readonly string[], wanted: readonly string[]): string | undefined {
+  const missing = wanted.filter((each) => !given.includes(each));
+  const extra = given.filter((each) => !wanted.includes(each));
+  return missing.length + extra.length === 0 ? undefined : `missing [${missing}], too many [${extra}]`;
 }
 
 function readJson<T>(root: string, file: string): T {

@@ -4,7 +4,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { expect, test } from 'vitest';
 import { root } from '../check.ts';
-import { LAYERS } from '../layers.ts';
+import { LAYERS, NON_DETERMINISTIC } from '../layers.ts';
 import { packageFolder } from '../packages.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
@@ -88,26 +88,7 @@ const IMPURE: readonly [string, string, string][] = [
   ['level', "import { Level } from 'level';\nexport const x: unknown = Level;\n", 'noRestrictedImports'],
 ];
 
-const IMPURE_BY_TRADE = [
-  'host',
-  'server',
-  'local-cluster',
-  'chaos',
-  'harness',
-  'cli',
-  'bench',
-  'connect',
-  'connectors',
-  's3',
-  'example',
-  'http',
-  'registry-client',
-  'registry',
-  'gateway',
-  'console',
-  'console-ui',
-];
-const CLEAN = Object.keys(LAYERS).filter((name) => !IMPURE_BY_TRADE.includes(name));
+const CLEAN = Object.keys(LAYERS).filter((name) => !NON_DETERMINISTIC.includes(name));
 const inEach = <T>(names: readonly string[], file: string, value: T): Record<string, T> =>
   Object.fromEntries(names.map((name) => [`${packageFolder(name)}/src/${file}.ts`, value]));
 

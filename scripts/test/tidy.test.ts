@@ -1,5 +1,6 @@
+import path from 'node:path';
 import { expect, test } from 'vitest';
-import { EXPORTS } from '../layers.ts';
+import { EXPORTS, LAYERS } from '../layers.ts';
 import { tidy } from '../tidy.ts';
 import { MadeUpTree } from './made-up-tree.ts';
 
@@ -21,6 +22,9 @@ const tsconfig = (fence: 'pure' | 'node', ...paths: string[]): string =>
     ...JSON.parse(references(...paths)),
   });
 
+const architecture = (...rows: string[]): string =>
+  ['# Architecture', '', '| group | package | job |', '|---|---|---|', ...rows].join('\n');
+
 /** A tree without findings: base, and raft, which imports it. */
 const TIDY: Readonly<Record<string, string>> = {
   'README.md': '# Title\n\n```sh\n# no title\n```\n',
@@ -36,6 +40,25 @@ const TIDY: Readonly<Record<string, string>> = {
   'packages/cluster/raft/src/x.ts': "import { y } from '@moldau/base';\nexport const x: number = y;\n",
 };
 
+/** Returns the files of further packages. Each is given as `GROUP/NAME`, with those that it imports. */
+function packages(imports: Readonly<Record<string, readonly string[]>>): Record<string, string> {
+  const folders = ['foundation/base', 'cluster/raft', ...Object.keys(imports)].map((place) => `packages/${place}`);
+  const files: Record<string, string> = { 'tsconfig.json': references(...folders, './tsconfig.tests.json') };
+  for (const [place, others] of Object.entries(imports)) {
+    const name = path.posix.basename(place);
+    const dependencies = others.map((other) => [`@moldau/${path.posix.basename(other)}`, 'workspace:*']);
+    files[`packages/${place}/package.json`] = manifest({
+      exports: EXPORTS[name] ?? { '.': './src/index.ts' },
+      dependencies: Object.fromEntries(dependencies),
+    });
+    files[`packages/${place}/tsconfig.json`] = tsconfig(
+      LAYERS[name]?.pure ? 'pure' : 'node',
+      ...others.map((other) => path.posix.relative(place, other)),
+    );
+  }
+  return files;
+}
+
 function findings(changes: Readonly<Record<string, string>>): string[] {
   using tree = new MadeUpTree({ ...TIDY, ...changes });
   return tidy(tree.root).map(({ file, message }) => `${file}: ${message}`);
@@ -47,12 +70,33 @@ test('tidy: a correct tree has no findings', () => {
 
 const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
   [
-    'a package that imports one of a higher layer',
+    'a package that imports one that its layer does not allow',
+    packages({ 'cluster/log': ['cluster/raft'] }),
+    /log may not import @moldau\/raft/,
+  ],
+  [
+    'a package that imports one of a later group',
+    packages({ 'foundation/log': ['tools/records'], 'tools/records': [] }),
+    /foundation\/log imports records of the later group tools/,
+  ],
+  [
+    'an exception from the order of the groups for an import that is gone',
+    packages({ 'tools/cli': [] }),
+    /cli no longer needs its exception for chaos/,
+  ],
+  [
+    'an exception from the order of the groups for a package that has moved',
+    packages({ 'tools/cli': ['tools/chaos'], 'tools/chaos': [] }),
+    /cli no longer needs its exception for chaos/,
+  ],
+  ['a package in an unknown group', packages({ 'attic/log': [] }), /attic is not a group/],
+  [
+    'a package that one list of biome.json does not exempt',
     {
-      'packages/foundation/base/package.json': manifest({ dependencies: { '@moldau/raft': 'workspace:*' } }),
-      'packages/foundation/base/tsconfig.json': tsconfig('pure', '../../cluster/raft'),
+      ...packages({ 'foundation/s3': [], 'services/http': [] }),
+      'biome.json': JSON.stringify({ plugins: [{ includes: ['packages/**', '!packages/foundation/s3/**'] }] }),
     },
-    /base may not import @moldau\/raft/,
+    /biome\.json: .*missing \[packages\/services\/http\]/,
   ],
   [
     'an npm package that is not allowed',
@@ -89,6 +133,7 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
   [
     'folders that import each other in a circle',
     {
+      'packages/cluster/raft/README.md': '# Raft\n\n- `a/`, `b/`, `c/`\n',
       'packages/cluster/raft/src/a/x.ts': "import '../b/x.ts';\n",
       'packages/cluster/raft/src/b/x.ts': "import type { X } from '../c/deep/x.ts';\n",
       'packages/cluster/raft/src/c/deep/x.ts': "import '../../a/y.ts';\n",
@@ -154,6 +199,41 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
     'a package without a README',
     { 'packages/foundation/base/src/y.ts': 'export {};\n' },
     /packages\/foundation\/base: has no README/,
+  ],
+  [
+    'a README that leaves out a folder',
+    { 'packages/cluster/raft/src/roles/x.ts': '', 'packages/cluster/raft/README.md': '# Raft\n\nSee `src/roles/`.\n' },
+    /raft\/README\.md: does not list src\/roles\//,
+  ],
+  [
+    'a table with a folder that is gone',
+    { 'packages/cluster/raft/README.md': '# Raft\n\n| folder | job |\n|---|---|\n| `roles/` | roles |\n' },
+    /lists src\/roles\/, which does not exist/,
+  ],
+  [
+    'a list with a source that is gone',
+    { 'packages/cluster/raft/README.md': '# Raft\n\n- `x.ts`, `y.ts`: both\n' },
+    /lists src\/y\.ts, which does not exist/,
+  ],
+  [
+    'an architecture without a package',
+    { 'docs/design/architecture.md': architecture('| **foundation** | `base` | x |') },
+    /does not list packages\/cluster\/raft/,
+  ],
+  [
+    'an architecture with a package that is gone',
+    {
+      'docs/design/architecture.md': architecture(
+        '| **foundation** | `base` | x |',
+        '| **cluster** | `raft`, `tier` | x |',
+      ),
+    },
+    /lists packages\/cluster\/tier, which does not exist/,
+  ],
+  [
+    'a deterministic package that biome.json exempts',
+    { 'biome.json': JSON.stringify({ overrides: [{ includes: ['packages/**', '!packages/cluster/raft/**'] }] }) },
+    /biome\.json: .*too many \[packages\/cluster\/raft\]/,
   ],
   ['a long package README', { 'packages/cluster/raft/README.md': `# Raft\n${'x\n'.repeat(40)}` }, /41 lines/],
   ['a long decision', { 'docs/decisions/0002-x.md': `# 2. X\n${'x\n'.repeat(30)}` }, /31 lines/],
@@ -249,6 +329,21 @@ const UNTIDY: readonly [string, Readonly<Record<string, string>>, RegExp][] = [
 
 test.each(UNTIDY)('tidy: finds %s', (_what, changes, message) => {
   expect(findings(changes)).toEqual([expect.stringMatching(message)]);
+});
+
+test('tidy: an exception allows an import from a later group', () => {
+  expect(findings(packages({ 'tools/cli': ['verification/chaos'], 'verification/chaos': [] }))).toEqual([]);
+});
+
+test('tidy: folders may be listed in a table or a list, several at once, with or without src/', () => {
+  const sources = ['a', 'b', 'c/deep'].map((folder) => [`packages/cluster/raft/src/${folder}/x.ts`, '']);
+  const readme = '# Raft\n\n| `a/`, `src/b/` | `lock/` |\n\n- `src/c/`: more\n- `Raft`: a class\n- `/livez`: a route\n';
+  expect(findings({ ...Object.fromEntries(sources), 'packages/cluster/raft/README.md': readme })).toEqual([]);
+});
+
+test('tidy: a row of the architecture without a group belongs to the group above it', () => {
+  const page = architecture('| **foundation** | `base` | x |', '| **cluster** | `raft` | x |', '| | `log` | x |');
+  expect(findings({ ...packages({ 'cluster/log': [] }), 'docs/design/architecture.md': page })).toEqual([]);
 });
 
 test('tidy: a page may name a folder, the end of a path, or several files', () => {
