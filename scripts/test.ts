@@ -12,7 +12,7 @@ import process from 'node:process';
 import { ALLOWED_SKIPS } from './allowed-skips.ts';
 import { type CheckResult, root, runChecks } from './check.ts';
 import { countClosingLine, countPart, countTests, type Tally, verdict } from './tally.ts';
-import { installNotice, SYSTEM_PACKAGES_FLAG, TIERS } from './tiers.ts';
+import { installNotice, SYSTEM_PACKAGES_FLAG, selectsWholeFiles, TIERS } from './tiers.ts';
 import { type PartTime, startTiming, timeLines } from './times.ts';
 
 /** After a stop signal the running part is stopped and no other one starts. The result line is still printed. */
@@ -49,7 +49,7 @@ if (!stopped) await runPart('the tests', () => runTests(vitestArguments));
 stopDownloads?.();
 if (!stopped && isWhole && simulation) await runPart('the simulation', () => runSeeds(simulation));
 if (stopped) parts.push({ passed: 0, failed: 1, failures: ['the run was stopped'] });
-const { lines, hasPassed } = verdict(parts, isCi && isWhole ? ALLOWED_SKIPS : undefined);
+const { lines, hasPassed } = verdict(parts, isCi && selectsWholeFiles(selection) ? ALLOWED_SKIPS : undefined);
 const fileTimes = parts.flatMap((part) => part.fileTimes ?? []);
 process.stdout.write(`${[...timeLines(times, fileTimes), ...lines].join('\n')}\n`);
 process.exitCode = hasPassed ? 0 : 1;

@@ -19,6 +19,11 @@ export const TIERS: Readonly<Record<string, Tier>> = {
   nightly: { hasChecks: true, projects: [...QUICK, ...E2E, 'kubernetes'], simulation: ['--nightly'] },
 };
 
+/** Whether these arguments of Vitest select only projects and shards. Others may make it skip tests within a file. */
+export function selectsWholeFiles(args: readonly string[]): boolean {
+  return args.every((argument) => /^--(project|shard)=/.test(argument));
+}
+
 /** Flag that allows `apt-get install`. CI=true allows it too. */
 export const SYSTEM_PACKAGES_FLAG = '--install-system-packages';
 

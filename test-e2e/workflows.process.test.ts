@@ -1,0 +1,73 @@
+/** Checks the workflows for GitHub as far as that is possible without running them. */
+import { spawnSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { parse } from 'yaml';
+import { verdict } from '../scripts/tally.ts';
+import { selectsWholeFiles, TIERS } from '../scripts/tiers.ts';
+import { installConda } from './support/conda.ts';
+
+interface Job {
+  readonly with?: { readonly command: string; readonly minutes: number };
+  readonly strategy?: { readonly matrix: { readonly include: readonly { readonly selection: string }[] } };
+}
+
+/** GitHub ends a job on a hosted runner after six hours. */
+const JOB_MINUTES_MAX = 360;
+const ROOT = path.dirname(import.meta.dirname);
+const WORKFLOWS = readdirSync(path.join(ROOT, '.github/workflows')).map((name) => `.github/workflows/${name}`);
+
+const read = (file: string): string => readFileSync(path.join(ROOT, file), 'utf8');
+const jobsOf = (name: string): Record<string, Job> => parse(read(`.github/workflows/${name}.yml`)).jobs;
+
+test('workflows: actionlint accepts them, and rejects a misspelt input', async (context) => {
+  const installed = await installConda('actionlint', ['actionlint=1.7.12']);
+  if (installed.missing !== undefined) return context.skip(installed.missing);
+  // Without these two linters, the result does not depend on what the machine has.
+  const lint = (args: readonly string[], input = '') =>
+    spawnSync(path.join(installed.folder, 'bin/actionlint'), ['-shellcheck=', '-pyflakes=', ...args], {
+      cwd: ROOT,
+      encoding: 'utf8',
+      input,
+    });
+  expect(lint(WORKFLOWS)).toMatchObject({ status: 0, stdout: '', stderr: '' });
+  const misspelt = read('.github/workflows/on-debian.yml').replace('inputs.command', 'inputs.comand');
+  expect(lint(['-'], misspelt)).toMatchObject({ status: 1, stdout: expect.stringContaining('"comand"') });
+});
+
+test.each(WORKFLOWS)('workflows: %s may only read the repository', (file) => {
+  expect(parse(read(file)).permissions).toEqual({ contents: 'read' });
+});
+
+test('workflows: the nightly jobs run each project of the tier once, and say that Kubernetes is left out', () => {
+  const jobs = jobsOf('nightly');
+  const selections = jobs['tests']?.strategy?.matrix.include.map(({ selection }) => selection) ?? [];
+  expect(selections.filter((selection) => !selectsWholeFiles(selection.split(' ')))).toEqual([]);
+  const parts = selections.flatMap((selection) => {
+    const shard = /--shard=(\S+)/.exec(selection)?.[1] ?? '1/1';
+    return [...selection.matchAll(/--project=(\S+)/g)].map(([, project]) => `${project} ${shard}`);
+  });
+  const wanted = TIERS['nightly']?.projects
+    .filter((project) => project !== 'kubernetes')
+    .flatMap((project) => {
+      const length = Math.max(1, parts.filter((part) => part.startsWith(`${project} `)).length);
+      return Array.from({ length }, (_, index) => `${project} ${index + 1}/${length}`);
+    });
+  expect(parts.sort()).toEqual(wanted?.sort());
+  expect(JSON.stringify(jobs['kubernetes-not-run'])).toContain('::warning');
+});
+
+test('workflows: the simulation ends before its job, and each job within the limit of GitHub', () => {
+  const { command = '', minutes = 0 } = jobsOf('nightly')['simulation']?.with ?? {};
+  expect(Number(/--nightly --minutes (\d+)$/.exec(command)?.[1])).toBeLessThan(minutes);
+  const limits = ['ci', 'nightly'].flatMap((name) => Object.values(jobsOf(name))).map((job) => job.with?.minutes ?? 0);
+  expect(Math.max(...limits)).toBeLessThanOrEqual(JOB_MINUTES_MAX);
+});
+
+test('workflows: a skipped test becomes a warning', () => {
+  const { regexp } = JSON.parse(read('.github/skipped-tests.json')).problemMatcher[0].pattern[0];
+  const skips = [{ file: 'a.test.ts', test: 'a case', note: 'no cgroups' }];
+  const { lines } = verdict([{ passed: 1, failed: 0, failures: [], skips }]);
+  expect(lines.filter((line) => RegExp(regexp).test(line))).toEqual(['SKIPPED a.test.ts: a case (no cgroups)']);
+});
