@@ -158,7 +158,7 @@ test('stored node: a directory of level 15 reads its bucket, also without its lo
   // That catalog is gone now, so this node needs the stored `__tier_state`.
   const { node, grpc } = await start('copied');
   expect(await read(grpc)).toBe('plain\ncommitted\n');
-  await expect.poll(() => node.out + node.err).toContain('is of a cluster with a copy');
+  await expect.poll(() => node.out + node.err).toContain('another cluster runs on a copy');
 });
 
 // The sample is such a directory with its bucket. Its point has a group, an open transaction, and a topic that was then deleted.

@@ -93,7 +93,7 @@ test('topic: a deletion says whether it can be undone, and among deleted topics 
   await expectRefused(cluster, 'topic purge orders -y', 'no deleted topic orders');
 });
 
-test('backup: another cluster restores a point, forks a later one, finds damage, and retires the store', async () => {
+test('backup: another cluster restores a point, forks a later one, finds damage, and retires the cluster folder', async () => {
   const { root, start } = sharedBucket();
   await using old = await start('old');
   await done(old, 'topic create orders -p 1');
@@ -110,7 +110,7 @@ test('backup: another cluster restores a point, forks a later one, finds damage,
   await old.close();
   {
     await using stranger = await start('stranger', 'x');
-    await expectRefused(stranger, 'backup restore -y', `store ${store} cannot be read`);
+    await expectRefused(stranger, 'backup restore -y', `cluster folder ${store} cannot be read`);
     for (const line of ['topic create own', 'cluster config set backup.enable=true -y', 'backup create'])
       await done(stranger, line);
   }
@@ -138,11 +138,11 @@ test('backup: another cluster restores a point, forks a later one, finds damage,
   await expectRefused(cluster, `backup retire ${store} --force`, 'needs a confirmation');
   await expectRefused(cluster, `backup retire ${store} -y`, 'force');
   await done(cluster, `backup retire ${store} --force -y`);
-  expect((await run(cluster, 'backup list --all')).err).toContain(`store ${store} of another cluster: retired`);
+  expect((await run(cluster, 'backup list --all')).err).toContain(`folder ${store} of another cluster: retired`);
   expect(await read(cluster, 'later')).toBe('a\nb\n');
 });
 
-test('backup: a store without its catalog is listed and restored, and both say so', async () => {
+test('backup: a cluster folder without its cluster manifest is listed and restored, and both say so', async () => {
   const { root, start } = sharedBucket();
   await using old = await start('old');
   await done(old, 'topic create orders -p 1');

@@ -27,7 +27,7 @@ async function original(brokers = 1): Promise<string> {
   return `${root}/original`;
 }
 
-/** Writes six records, and waits until the disks have given up some. That needs a saved catalog. */
+/** Writes six records, and waits until the disks have given up some. That needs a saved cluster manifest. */
 async function evict(cluster: Cluster): Promise<void> {
   const [admin, producer] = [cluster.client().admin(), cluster.client().producer()];
   const first = await producer.send('ledger', { value: Buffer.alloc(50_000) });

@@ -111,7 +111,7 @@ export async function loseAndRestore(bucket: Record<string, string>, kcat: Retur
   const lines = await valuesIn(back.client, 'lines');
   expect(lines.map((line) => JSON.parse(line ?? '').payload)).toEqual(['one', 'two', 'three']);
 
-  // Its own points reach into the old store.
+  // Its own points refer to objects in the old cluster folder.
   await back.nextPoint();
   expect((await moldau(['-b', back.local.bootstrap.join(), 'backup', 'verify'])).out).toContain('intact');
   await after.disposeAsync();

@@ -50,7 +50,7 @@ describe.skipIf((seaweed.missing ?? kcat.missing) !== undefined)('tiered storage
 
   test.each([
     ['remote.log.storage.url', 's3://histroy', 'The bucket does not exist.'],
-    ['remote.log.storage.s3.access.key.id', 'hush', 'The store does not know the access key.'],
+    ['remote.log.storage.s3.access.key.id', 'hush', 'The object store does not know the access key.'],
     [KEY_SECRET, 'hush', 'The secret of the access key is wrong.'],
   ])('a wrong %s ends the first start', async (name, value, words) => {
     const nodes = new LoneNodes();

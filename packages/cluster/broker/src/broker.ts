@@ -76,7 +76,7 @@ export class Broker {
   readonly transactions: TransactionCoordinator;
   /** Coordinator of the delivery state of share groups. */
   readonly shareStates: ShareStateCoordinator;
-  /** Keeper of the heads of tiered partitions. */
+  /** Stores the manifests of all tiered partitions while this broker leads `__tier_state`. */
   readonly storageCoordinator: StorageCoordinator;
   /** Delivers records to share groups. */
   readonly share: ShareDelivery;

@@ -74,7 +74,7 @@ export function controllerHandlers(
     }),
     decided(service.unregisterBroker, unregisterBroker, () => requested('its removal')),
     unaryHandler(service.mayStop, (request) => answerMayStop(controller, quorum, request)),
-    decided(service.beginAdoption, beginAdoption, () => requested("the adoption of the bucket's history")),
+    decided(service.beginAdoption, beginAdoption, () => requested('a recovery from the bucket')),
     decided(service.finishAdoption, finishAdoption),
     decided(service.renewLeaders, renewLeaders, () => ({ text: 'a deletion of its topic was not completed' })),
     decided(service.resetStore, resetStore),

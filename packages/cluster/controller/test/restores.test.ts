@@ -52,11 +52,11 @@ function begin(image: ClusterImage, configs: Record<string, string> = {}): Clust
   return apply(image, beginRestore(image, request, context()).records);
 }
 
-test('topics from heads: a late request creates nothing, and a repeated one succeeds', () => {
+test('topics from manifests: a late request creates nothing, and a repeated one succeeds', () => {
   const image = withStorageCoordinator();
-  expect(() => create(image, {}, { clusterManifest: 'b' })).toThrow('another catalog');
+  expect(() => create(image, {}, { clusterManifest: 'b' })).toThrow('another cluster manifest');
   expect(() => create(image, {}, { leaderEpoch: 1 })).toThrow('another leader');
-  expect(() => create(image, {}, { storeId: 'old' })).toThrow('another store');
+  expect(() => create(image, {}, { storeId: 'old' })).toThrow('wrong cluster folder');
   expect(() => create(image, { name: '__consumer_offsets' })).toThrow('belongs to the brokers');
   const after = apply(image, create(image));
   expect(after.topics.get(ID)).toMatchObject({
@@ -66,7 +66,7 @@ test('topics from heads: a late request creates nothing, and a repeated one succ
   expect(create(after, {}, { clusterManifest: 'b' })).toEqual([]);
 });
 
-test('topics from heads: one may exceed the limit of a request, and the largest fits into a log entry', () => {
+test('topics from manifests: one may exceed the limit of a request, and the largest fits into a log entry', () => {
   const partitions = 7500;
   const records = create(withStorageCoordinator(), {
     partitions,

@@ -140,7 +140,7 @@ describe('configs of tiering', () => {
     expect(each.alter({ 'segment.ms': '60000' })).toBe('');
   });
 
-  test('below level 15 only the defaults are accepted, and brokers name no store', () => {
+  test('below level 15 only the defaults are accepted, and brokers name no object store', () => {
     const each = new Cluster(14);
     expect(
       each.create({ 'remote.storage.enable': 'False', 'remote.log.copy.disable': 'false', 'local.retention.ms': '-2' }),
@@ -184,18 +184,18 @@ describe('tier ids', () => {
 
   test('a reset draws all ids anew, once', () => {
     const each = new Cluster();
-    expect(() => resetStore(each.image, { storeId: '' }, context())).toThrow('no store');
+    expect(() => resetStore(each.image, { storeId: '' }, context())).toThrow('no folder in the bucket');
     each.create(ON);
     each.create({}, 'plain');
     const { image, tierId } = each;
     expect(each.take(resetStore(each.image, image, context())).storeId).toBe(each.image.storeId);
     expect(['', tierId]).not.toContain(each.tierId);
     expect(topicByName(each.image, 'plain')?.tierId).toBe('');
-    expect(() => resetStore(each.image, image, context())).toThrow('another store');
+    expect(() => resetStore(each.image, image, context())).toThrow('wrong cluster folder');
   });
 });
 
-describe('adoption', () => {
+describe('recovery from the bucket', () => {
   test.for([true, false])('an unclean election of a topic with tiering %s sets the same mark', (isTiered) => {
     const each = new Cluster();
     each.create(isTiered ? ON : {});

@@ -155,7 +155,10 @@ export function allowsFormatValidation(features: ReadonlyMap<string, number>): b
   return (features.get(METADATA_VERSION) ?? 0) >= FORMATS_LEVEL;
 }
 
-/** Whether the levels in force let the keeper store where the disks are: every keeper then keeps that up to date. */
+/**
+ * Whether `metadata.version` lets the storage coordinator record where the data directories are. At this level every
+ * broker keeps that record up to date.
+ */
 export function noticesCopiedDisks(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_2_LEVEL;
 }
@@ -170,12 +173,18 @@ export function allowsTiering(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= TIERING_LEVEL;
 }
 
-/** Whether the levels in force allow restore points, undelete and forks: every keeper then spares their objects. */
+/**
+ * Whether `metadata.version` allows restore points, undelete and forks. At this level no broker's garbage collection
+ * deletes their objects.
+ */
 export function allowsBackups(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= BACKUP_LEVEL;
 }
 
-/** Whether the levels in force allow second copies in the bucket, and the notes of its scrub: every keeper then spares them. */
+/**
+ * Whether `metadata.version` allows second copies in the bucket, and storing the scrub's progress. At this level every
+ * broker keeps both.
+ */
 export function allowsSecondCopies(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_2_LEVEL;
 }

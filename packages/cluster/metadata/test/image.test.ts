@@ -292,7 +292,7 @@ test('metadata: snapshot, diff and store agree with applying every record', asyn
   );
 });
 
-test('metadata: snapshot and store keep each change of the catalog and of a tier id', async () => {
+test('metadata: snapshot and store keep each change of the cluster manifest and of a tier id', async () => {
   const store = new MemoryStore();
   const saved = new MetadataStore(store);
   let image = example();

@@ -1,4 +1,4 @@
-/** All that tiered storage needs of its broker. The broker's own classes fit these types. */
+/** The types through which object storage sees its broker. The broker's own classes fit them. */
 import type { LeaderEpoch, MetadataOffset, NodeId, Offset, PartitionId, TopicId, UnaryMethod } from '@moldau/base';
 import type { EpochEntry, FoundByTimestamp, PartitionLog, ReadLimits, ReadResult } from '@moldau/log';
 import type { PartitionState, TopicConfig } from '@moldau/metadata';
@@ -11,18 +11,18 @@ export interface Partition {
   readonly partition: PartitionId;
   readonly state: PartitionState;
   readonly config: TopicConfig;
-  /** Names the topic's records in the bucket; empty unless the topic is tiered. */
+  /** The id under which the bucket has the topic's records; empty unless the topic is tiered. */
   readonly tierId: string;
   readonly log: PartitionLog;
   readonly history: History;
   readonly highWatermark: Offset;
   readonly lastStableOffset: Offset;
-  /** Another object in each leader epoch. */
+  /** The replica's role. Each leader epoch has a new object, so comparing them by identity detects a change. */
   readonly role: { readonly kind: 'idle' | 'leader' } | { readonly kind: 'follower'; readonly leader: NodeId };
   readonly leaderEpoch: LeaderEpoch;
   /** Undefined unless the broker leads the partition. */
   readonly leader: PartitionLeader | undefined;
-  /** Whether this replica is elected, and stays idle until its log agrees with the bucket. */
+  /** Whether this replica was elected leader, but serves nobody until its log agrees with the copy in the bucket. */
   readonly isRecoveringFromBucket: boolean;
   /** Whether a truncation or reset is being written. The log must not be changed until it has ended. */
   readonly isChanging: boolean;
@@ -30,9 +30,9 @@ export interface Partition {
   closure: { readonly id: number } | undefined;
   /** Whether the broker leads, and has no sign that another leader may have been elected. */
   servesAsLeader(): boolean;
-  /** Empties the log and starts it at this offset. Durable when resolved. */
+  /** Empties the log and starts it at this offset. Resolves when that is durable. */
   startOver(at: Pick<StartAt, 'offset' | 'epochs' | 'producerState'>): Promise<void>;
-  /** Drops the damaged records from the log. Durable when resolved. */
+  /** Drops the damaged records from the log. Resolves when that is durable. */
   dropDamage(): Promise<void>;
 }
 
@@ -47,11 +47,11 @@ export interface PartitionLeader {
 
 /** The records of a partition as clients see them: first those in the bucket, then those in the log. */
 interface History {
-  /** No disk needs the records below this offset. */
+  /** The records below this offset are deleted from the partition, so no disk needs them. */
   readonly deletedBelow: Offset;
   /** See {@link OpenManifest.keepFrom}. */
   readonly keepFrom: Offset | undefined;
-  /** Whether this replica is known to lack records that its disk should keep. */
+  /** Whether this replica is known to lack older records that its disk should keep. */
   readonly isShort: boolean;
   setManifest(manifest: OpenManifest | undefined): void;
   /** Deletes the local records below this offset. Their copy in the bucket must just have been read back. */
@@ -59,8 +59,11 @@ interface History {
 }
 
 /**
- * One committed state of the bucket's copy, as the leader has it. It never changes. Every call has a deadline, and fails
- * with a RequestError: CORRUPT_MESSAGE for damage, and any other code if a later call may succeed.
+ * One committed state of a partition's copy in the bucket, through which the leader reads evicted records. It never
+ * changes.
+ *
+ * Every call has a deadline, and fails with a RequestError: CORRUPT_MESSAGE for damage, and another code if a later
+ * call may succeed.
  */
 export interface OpenManifest {
   /** The log start offset. */
@@ -72,29 +75,38 @@ export interface OpenManifest {
   /** Size of the batches from `start` to `end`. */
   readonly bytes: number;
   readonly epochs: readonly EpochEntry[];
-  /** Disks need no records below this offset, where a batch begins. 0 if they need all. */
+  /** Local records below this offset may be evicted. A batch begins there. It is 0 if nothing may be evicted. */
   readonly safeEnd: Offset;
   /** Number of offsets whose copy is known to be missing or damaged. */
   readonly damagedOffsets: () => number;
-  /** No record below `end` has a higher timestamp. */
+  /** The highest timestamp of the evicted records, which are those below `end`. */
   readonly evictedTimes?: { readonly end: Offset; readonly maxTimestamp: number } | undefined;
   /** A replica that starts above this offset lacks records that its disk should keep. Undefined while that is unknown. */
   readonly keepFrom: Offset | undefined;
-  /** The leader is known to lack none. */
+  /** Whether the leader is known to have all records that its disk should keep. */
   readonly isWhole: boolean;
-  /** The saved compacted end; 0 while unknown. */
+  /**
+   * The offset up to which the bucket's copy is compacted, according to the saved manifest; 0 while unknown. Local
+   * compaction keeps the tombstones from there on.
+   */
   readonly cleanableEnd: Offset;
-  /** Returns no batch only if none from `from` on ends at or below `limits.end`. `minOneBatch` is always set. */
+  /**
+   * Reads batches from the bucket. It returns at least one, unless no batch from `from` on ends at or below
+   * `limits.end`. `minOneBatch` is always set.
+   */
   read(from: Offset, limits: ReadLimits): Promise<ReadResult & { readonly extentEnd?: Offset }>;
   offsetForTimestamp(timestampMs: number, from: Offset): Promise<FoundByTimestamp | undefined>;
   maxTimestamp(): Promise<number>;
-  /** Returns about the time of the record at this offset, without a download of records; -1 if it is unknown. */
+  /** Estimates the time of the record at this offset without downloading records. Returns -1 if it is unknown. */
   timeAt(offset: Offset): Promise<number>;
-  /** Commits a log start offset of at least this one. Resolves after {@link History.setManifest} has got it. */
+  /**
+   * Raises the log start offset to at least this one. Resolves after {@link History.setManifest} has received the new
+   * manifest.
+   */
   deleteBelow(offset: Offset): Promise<void>;
 }
 
-/** The way to the active controller. */
+/** The broker's access to the active controller. */
 export interface ControllerAccess {
   /** Requests a change of the metadata, and waits a limited time until this broker has applied it. @throws RequestError */
   changeMetadata<Request, Response extends { readonly metadataOffset: MetadataOffset }>(

@@ -10,10 +10,10 @@ import { isOfCluster, placesOf } from './coordinator/disk-places.ts';
 import { StorageCoordinator } from './coordinator/storage-coordinator.ts';
 import { addScrub } from './scrub/scrub-handlers.ts';
 
-/** What the broker provides. */
+/** What the broker provides to the storage coordinator. */
 interface BrokerServices {
   readonly nodeId: NodeId;
-  /** The bucket. Without one no topic can be tiered. */
+  /** The settings of object storage. Without them no topic can be tiered. */
   readonly storage: ObjectStorage | undefined;
   readonly metadata: StorageMetadata;
   readonly hasAuthorizer: boolean;

@@ -30,11 +30,11 @@ import { tieringSamples } from './uploads/tiering-metrics.ts';
 import { mismatchOf, tieringProblems } from './uploads/tiering-problems.ts';
 import { uploadHandlers } from './uploads/upload-requests.ts';
 
-/** Longest interval at which a broker with tiered partitions looks for work. */
+/** The longest interval at which a broker with tiered partitions looks for work. */
 const TICK_MS_MAX = 500;
-/** A failed round is tried this often within the interval of rounds. */
+/** After a round of uploads has failed, it is retried this many times within the usual interval between rounds. */
 const RETRIES_PER_ROUND = 4;
-/** Partitions that adopt at once, and that one request to the controller names. */
+/** The most partitions that recover from the bucket at once. One request to the controller reports them all. */
 const RECOVERIES_MAX = 64;
 
 interface TieringOptions<P extends Partition> extends RefillOptions<P> {
@@ -46,10 +46,10 @@ interface TieringOptions<P extends Partition> extends RefillOptions<P> {
   readonly controllers: ControllerAccess;
 }
 
-/** These run side by side, so that none waits for what only another one needs. */
-type Task = 'sync' | 'round' | 'read-back' | 'suspects' | 'kept' | 'adoption' | 'keeper log';
+/** The background tasks. They run independently, so that none waits for something that only another one needs. */
+type Task = 'sync' | 'round' | 'read-back' | 'suspects' | 'kept' | 'recovery' | 'coordinator log';
 
-/** What only a broker with object storage has. */
+/** The parts that exist only on a broker with object storage. */
 interface Work<P extends Partition> {
   readonly context: TieringContext;
   readonly compactions: Compactions;
@@ -59,7 +59,10 @@ interface Work<P extends Partition> {
   readonly refills: Refills<P>;
 }
 
-/** Keeps the bucket's copies of the partitions that this broker leads. Without such partitions it has no timer. */
+/**
+ * Maintains the bucket's copies of the partitions that this broker leads: uploads, retention, compaction, eviction and
+ * repair. It runs no timer while the broker leads no tiered partition.
+ */
 export class Tiering<P extends Partition = Partition> {
   readonly #ports: Ports;
   readonly #options: TieringOptions<P>;
@@ -135,7 +138,7 @@ export class Tiering<P extends Partition = Partition> {
     this.#tickAfter(0);
   }
 
-  /** @throws RequestError */
+  /** Performs this broker's part in one step of making a restore point. @throws RequestError */
   async stepPoint(request: PointStepRequest): Promise<PointStepResponse> {
     if (this.#work === undefined) throw pointFailure('it has no object store');
     if (this.#point?.attempt !== request.attempt) {
@@ -215,7 +218,7 @@ export class Tiering<P extends Partition = Partition> {
     for (const [partition, led] of this.#leds) {
       if (!led.isCurrent) this.#leds.delete(partition);
       else if (led.key.tierId === '')
-        this.#run('keeper log', () => this.#recoverAll([led], () => recoverCoordinatorLog(this.#ports, led)));
+        this.#run('coordinator log', () => this.#recoverAll([led], () => recoverCoordinatorLog(this.#ports, led)));
       else if (!led.isRecoveringFromBucket && led.manifest.end >= Math.min(led.waiting.end, led.uploadEnd))
         led.waiting = { end: led.uploadEnd, sinceMs: nowMs };
     }
@@ -225,13 +228,16 @@ export class Tiering<P extends Partition = Partition> {
     const work = this.#work;
     const { context, evictions, repairs } = work;
     context.cache.evictIdle(nowMs);
-    // A read that succeeds may come from the cache, and proves nothing.
+    // A failure of reads is cleared by time. A successful read would prove nothing, since it may come from the cache.
     if (nowMs - (current.get('reads')?.lastMs ?? nowMs) > 2 * this.#limits.roundMs) current.delete('reads');
     const leds = this.#tiered();
-    if (leds.every((led) => led.isOpen && led.wanted === undefined)) current.delete('heads');
-    else this.#run('sync', () => context.commits.sync().catch((error: unknown) => this.#failures.note('heads', error)));
+    if (leds.every((led) => led.isOpen && led.wanted === undefined)) current.delete('manifests');
+    else
+      this.#run('sync', () =>
+        context.commits.sync().catch((error: unknown) => this.#failures.note('manifests', error)),
+      );
     const recovering = leds.filter((led) => led.isRecoveringFromBucket && led.isOpen);
-    if (recovering.length > 0) this.#run('adoption', () => this.#recoveries(context, recovering));
+    if (recovering.length > 0) this.#run('recovery', () => this.#recoveries(context, recovering));
     const ready = leds.filter((led) => led.isReady);
     evictions.review(leds);
     if (ready.length === 0) return;
@@ -265,7 +271,7 @@ export class Tiering<P extends Partition = Partition> {
         this.#roundDueMs = clock.nowMs() + roundMs;
         await context.commits.refresh();
         await context.commits.sync();
-        // All leaders use one order, so that a later one reads each pack from its beginning to its end.
+        // All leaders upload partitions in the same order, so that a later leader reads each pack from front to back.
         leds.sort(byKey);
         await retentionRound(context, leds);
         await uploadRound(context, leds, false);
@@ -289,17 +295,26 @@ export class Tiering<P extends Partition = Partition> {
   async #recoveries(context: TieringContext, leds: LedManifest[]): Promise<void> {
     await truncationRound(context, leds.sort(byKey)).catch((error: unknown) => this.#failures.note('reads', error));
     chooseWholeDownloads(context, leds);
-    // A log that needs nothing from the bucket is adopted even if no catalog can be saved.
+    // Go on after a failure: a log that needs nothing from the bucket can recover even if the cluster manifest cannot
+    // be saved.
     await prepareRecoveries(context, leds).catch((error: unknown) => this.#failures.note('reads', error));
     while (leds.length > 0)
       await this.#recoverAll(leds.splice(0, RECOVERIES_MAX), (led) => recoverFromBucket(context, led));
   }
 
-  /** The next tick tries again with those that the metadata still marks. */
+  /**
+   * Recovers these partitions, and reports those that are done to the controller. The next tick retries those that the
+   * metadata still marks as recovering.
+   */
   async #recoverAll(leds: readonly LedManifest[], recoverOne: (led: LedManifest) => Promise<boolean>): Promise<void> {
     const fail = (led: LedManifest, error: unknown): [] => {
       led.failure = expected(error);
-      if (led.isCurrent) this.#failures.log('a partition waits for its adoption', led.partition, led.failure.message);
+      if (led.isCurrent)
+        this.#failures.log(
+          'a partition serves nobody yet, because its recovery from the bucket has not finished',
+          led.partition,
+          led.failure.message,
+        );
       return [];
     };
     const attempts = leds.map((led) =>

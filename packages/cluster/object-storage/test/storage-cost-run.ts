@@ -52,7 +52,7 @@ const producers = BROKERS.map((id) => world.producer(id));
 
 await load(2);
 await report('an hour', 60 / minutes, () => load(minutes));
-await report('a change of day and four sweeps, without load', 1, async () => {
+await report('a change of day and four garbage collections, without load', 1, async () => {
   for (let garbageCollections = 0; garbageCollections < 4; garbageCollections++) {
     for (const id of BROKERS) world.node(id).process.wallOffsetMs += 6 * HOUR_MS;
     await world.run(2 * MINUTE_MS);

@@ -53,9 +53,9 @@ export interface TierLimits {
 }
 
 export interface StorageTuning extends TierLimits {
-  /** Interval between the catalogs. Default 1 min. */
+  /** The interval at which the cluster manifest is saved. Default 1 min. */
   readonly saveMs: number;
-  /** Interval between the sweeps. Default 6 h. */
+  /** The interval of garbage collection. Default 6 h. */
   readonly garbageCollectionMs: number;
   /** Interval between the beginnings of two scrubs. Default 7 days. */
   readonly scrubMs: number;

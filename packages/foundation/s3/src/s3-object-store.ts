@@ -15,7 +15,7 @@ const OBJECT_BYTES_MAX = 64 * 1024 * 1024;
 
 const ADVICE: ReadonlyMap<string | undefined, string> = new Map([
   ['NoSuchBucket', 'The bucket does not exist.'],
-  ['InvalidAccessKeyId', 'The store does not know the access key.'],
+  ['InvalidAccessKeyId', 'The object store does not know the access key.'],
   ['SignatureDoesNotMatch', 'The secret of the access key is wrong.'],
   [
     'AccessDenied',
@@ -85,7 +85,10 @@ function inOrder({ keys, hasMore }: ObjectPage, after: string | undefined): Obje
     before === undefined || byBytes(key, before) > 0;
   if (!hasMore) return { keys: keys.filter((key) => follows(key, after)).sort(byBytes), hasMore };
   if (keys.every((key, index) => follows(key, keys[index - 1] ?? after))) return { keys, hasMore };
-  throw new ObjectStoreError('misconfigured', 'The store does not list its objects in the order of their names.');
+  throw new ObjectStoreError(
+    'misconfigured',
+    'The object store does not list its objects in the order of their names.',
+  );
 }
 
 function byBytes(left: string, right: string): number {

@@ -2,8 +2,8 @@
  * The part of a tiered seed that is about backups. It ends with a second cluster, which is restored from the bucket:
  *
  *   disaster     from the bucket as it was at some moment, mostly under faults; the first cluster is gone
- *   retirement   the same, and then the second cluster retires and sweeps the store of the first
- *   drill        while the first cluster lives, deletes its topics and points, and sweeps
+ *   retirement   the same, and then the second cluster retires the folder of the first, and deletes its objects
+ *   drill        while the first cluster lives, deletes its topics and points, and collects garbage
  */
 
 import { present } from '@moldau/base';
@@ -39,8 +39,8 @@ const WAIT_MS_MAX = 60_000;
 /** A disaster waits for a point with this much load. */
 const LOAD_MS_MIN = 700;
 const LOOK_MS = 100;
-/** When the second sweep begins, the first has ended. */
-const DRILL_SWEEPS = 2;
+/** When the second garbage collection begins, the first has ended. */
+const DRILL_COLLECTIONS = 2;
 
 export class BackupRun {
   readonly #context: WorkloadContext;
@@ -165,7 +165,7 @@ async function awaitPoint(world: World, afterMs: number): Promise<void> {
   }
 }
 
-/** Runs until the second cluster has replaced its first pin, and the first has swept by the new one. */
+/** Runs until the second cluster has replaced its first pin, and the first has collected garbage by the new one. */
 async function awaitDrillGarbageCollections({
   first,
   second,
@@ -176,9 +176,9 @@ async function awaitDrillGarbageCollections({
     if (first.ghost.backup.saved.length > 0) yield 'the restore points stay';
   });
   const { tierCoverage } = first.ghost;
-  const end = tierCoverage.garbageCollections + DRILL_SWEEPS;
+  const end = tierCoverage.garbageCollections + DRILL_COLLECTIONS;
   await runUntilContent(first, WAIT_MS_MAX, () =>
-    tierCoverage.garbageCollections < end ? ['the sweeps have ended'] : [],
+    tierCoverage.garbageCollections < end ? ['the garbage collections have ended'] : [],
   );
 }
 

@@ -115,11 +115,14 @@ const SEEDS_PER_LARGE = 59;
 
 /** Share of seeds that inject faults of a given kind. */
 const FAULT_SHARE = 0.4;
-/** The share in half of the tiered seeds. An eviction needs leader, keeper, bucket and controller to work in turn. */
+/**
+ * The share in half of the tiered seeds. An eviction needs leader, storage coordinator, bucket and controller to work
+ * in turn.
+ */
 const CALM_FAULT_SHARE = 0.15;
 /** Share of seeds that inject `crash-after-truncation`, and no other kind. */
 const TRUNCATION_SHARE = 0.05;
-/** The share of tiered seeds, where its election makes a replica adopt records that it never had. */
+/** The share of tiered seeds, where its election makes a replica recover records that it never had. */
 const BUCKET_RECOVERY_SHARE = 0.06;
 /** Shares of seeds with server-side assignment, and with a share group. */
 const ASSIGNED_SHARE = 0.6;

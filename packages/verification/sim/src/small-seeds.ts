@@ -17,7 +17,7 @@ const EXTRAS = [
 ] as const;
 /** Its phase with faults, the faults themselves and the waits of clients are shorter by this factor. */
 const SHORTER = 5;
-/** The pauses between faults, administrative operations and sweeps are shorter by this factor. */
+/** The pauses between faults, administrative operations and garbage collections are shorter by this factor. */
 const DENSER = 2;
 /** Share of small seeds whose first cluster heals without need. */
 const HEALING_SHARE = 0.04;

@@ -17,24 +17,24 @@ const LOCAL_RETENTIONS: readonly Readonly<Record<string, string>>[] = [
   {},
 ];
 
-/** Of this many seeds in a row, one has each of the endings that wait for sweeps. */
+/** Of this many seeds in a row, one has each of the endings that wait for garbage collections. */
 const SEEDS_PER_ENDING = 17;
 const SEEDS_PER_PAUSE = 11;
 const ENDINGS = [undefined, 'drill', 'retirement'] as const;
 
 /** Minimum sums for each `SEEDS_JUDGED` tiered seeds: about a quarter of the usual sums. A fraction counts only in long runs. */
 export const TIER_SUMS_MIN = {
-  /** Committed heads with a higher end. */
+  /** Committed manifests with a higher end. */
   uploads: 200,
   sealedExtents: 80,
   pages: 30,
   /** Uploads after which one extent covers the end of an earlier one. */
   merges: 10,
-  /** Committed heads that lack records of the head before, above their start. */
+  /** Committed manifests that lack records of the manifest before, above their start. */
   bucketCompactions: 20,
-  /** Committed heads with a higher start. */
+  /** Committed manifests with a higher start. */
   raisedStarts: 3,
-  /** Heads that began for a log with records. */
+  /** Manifests that began for a log with records. */
   firstCopies: 7,
   savedClusterManifests: 90,
   /** Times at which a disk was the first to give up uploaded records. */
@@ -42,7 +42,7 @@ export const TIER_SUMS_MIN = {
   /** Records that a consumer got after their eviction. */
   remoteReads: 30,
   bucketRecoveries: 0.1,
-  /** Adoptions that replaced the log. */
+  /** Recoveries from the bucket that replaced the log. */
   recoveredHistories: 0.1,
   switchesOff: 5,
   garbageCollections: 30,
@@ -79,7 +79,7 @@ export function emptyTierCoverage(): TierCoverage {
   return Object.fromEntries(Object.keys(TIER_SUMS_MIN).map((name) => [name, 0])) as TierCoverage;
 }
 
-/** Sizes and intervals with which a few seconds and kilobytes seal, page, merge and sweep. */
+/** Sizes and intervals with which a few seconds and kilobytes seal, page, merge and collect garbage. */
 export function drawTuning(seed: number): StorageTuning {
   const random = new SimRandom(seed).fork('tiering');
   const between = (min: number, max: number): number => Math.round(random.between(min, max));
@@ -114,7 +114,10 @@ export interface BackupPlan {
   readonly stepDelayMsMax: number;
   /** Whether a client deletes records while points are cut. */
   readonly purges: boolean;
-  /** Whether points pause until the cluster has healed. They keep sweeps and cleaners from overtaking slow uploads. */
+  /**
+   * Whether points pause until the cluster has healed. They keep garbage collections and cleaners from overtaking slow
+   * uploads.
+   */
   readonly pauses: boolean;
   /** See `backup-run.ts`. */
   readonly ending: 'disaster' | 'retirement' | 'drill';

@@ -10,7 +10,7 @@ import { checkCurrent } from '../requests/leadership.ts';
 import type { Services } from '../requests/services.ts';
 import { chargeMutations } from './forwarded-requests.ts';
 
-/** Longest wait for the keeper. A restore point may have to wait for a round of uploads. */
+/** The longest wait for the storage coordinator. A restore point may have to wait for a round of uploads. */
 const STORAGE_COORDINATOR_TIMEOUT_MS_MAX = 600_000;
 
 export interface Versioned {
@@ -42,7 +42,10 @@ export class BackupCall {
     return action;
   }
 
-  /** Asking the keeper would create its topic, which a mere look at a cluster without backups must not do. */
+  /**
+   * Whether the cluster has a storage coordinator. Calling it would create `__tier_state`, which merely listing the
+   * backups of a cluster without any must not do.
+   */
   hasStorageCoordinator(): boolean {
     checkCurrent(this.#requests.isCurrent);
     const image = this.#requests.image();
@@ -70,7 +73,10 @@ export class BackupCall {
     return await this.#storageClient.call(method, { ...request, metadataOffset }, timeoutMs);
   }
 
-  /** Only the keeper knows the number of partitions. So the quota is charged with one before, and with the rest after. */
+  /**
+   * Forks or undeletes a topic. Only the storage coordinator knows its number of partitions, so the quota is charged
+   * for one partition before the call, and for the rest after.
+   */
   async makeTopic<Request extends Versioned>(
     action: Action,
     resource: string,

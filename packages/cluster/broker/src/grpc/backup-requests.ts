@@ -1,4 +1,5 @@
-// A broker authorizes and audits the calls of BackupApi. The keeper does the work, and does not know the client.
+// A broker authorizes and audits the calls of BackupApi. The storage coordinator does the work, and does not know the
+// client.
 import { type RpcHandler, type UnaryMethod, unaryHandler } from '@moldau/base';
 import type { StorageCoordinatorClient } from '@moldau/object-storage';
 import { BackupApiService as Api, BackupKeeperService as Coordinator } from '@moldau/proto';

@@ -69,7 +69,7 @@ export async function undeleteTopic(call: BackupCall, request: UndeleteTopicRequ
     warnings.push(
       `It is the last of ${counted(others + 1, 'deleted topic')} of that name. See moldau topic list --deleted.`,
     );
-  // With the id, the keeper takes the topic that was authorized.
+  // Pass the id, so that the storage coordinator takes the very topic that was authorized.
   const chosen = { ...request, topicId: info.topicId };
   const made = await call.makeTopic('undeleteTopic', `topic ${name} from ${source}`, Coordinator.undeleteTopic, chosen);
   return { ...made, warnings: [...made.warnings, ...warnings] };
@@ -137,7 +137,7 @@ function needsThePast(
 async function keptTopics(call: BackupCall, { metadataOffset, name }: ListDeletedTopicsRequest): Promise<Kept[]> {
   const list = await call.ask(Coordinator.listDeletedTopics, { metadataOffset, name });
   const acls = new Map(list.acls.map((each) => [each.topicId, each.acls?.acls]));
-  // An older keeper lists all names, and no ACLs.
+  // A storage coordinator of an older version lists all names, and no ACLs.
   return list.topics
     .filter((info) => name === '' || info.name === name)
     .map((info) => ({ info, past: new PastAccess(call.access, info.name, acls.get(info.topicId)) }));

@@ -14,8 +14,8 @@ import type { ReadBudgets } from './disk-reads.ts';
 // The records of a partition as clients see them: the bucket's copy below the local start, and the log from there on.
 // Without tiering there is only the log.
 //
-// Eviction never passes the stable end of a head. So the bucket has the markers of all transactions with evicted records,
-// and no read needs both copies.
+// Eviction never passes the last stable offset of the bucket's copy. So the bucket has the markers of all transactions
+// with evicted records, and no read needs both copies.
 
 /** After a failed read, no reader of the partition asks the bucket for this long. */
 const PAUSE_MS = 500;
@@ -24,7 +24,10 @@ const DAMAGE_MS = 1_000;
 /** Number of extents that count as cached: one for each reader of the partition's past. */
 const CACHED_MAX = 32;
 
-/** The records exist, but the head or the bucket cannot be read now. */
+/**
+ * The error for records that exist, but cannot be read now, because the partition's manifest or the bucket is
+ * unavailable.
+ */
 export class HistoryUnavailable extends RequestError {
   constructor(reason: string, options?: ErrorOptions) {
     super('OFFSET_NOT_AVAILABLE', `object storage is not available for this partition (${reason}); try again`, options);
@@ -61,7 +64,7 @@ export class History {
     return this.#manifest;
   }
 
-  /** The log start offset. Undefined if the bucket may have earlier records than the log, and no head is open. */
+  /** The log start offset. Undefined if the bucket may have earlier records than the log, and no manifest is open. */
   get startOffset(): Offset | undefined {
     const { startOffset } = this.#log;
     if (this.#manifest !== undefined) return Math.min(this.#manifest.start, startOffset);
@@ -113,7 +116,7 @@ export class History {
     return this.#allEpochs().epochAt(offset);
   }
 
-  /** Takes the newest head of the current leadership, or none. The log follows its start and its bounds. */
+  /** Takes the newest manifest of the current leadership, or none. The log follows its start offset and its bounds. */
   setManifest(manifest: OpenManifest | undefined): void {
     this.#manifest = manifest;
     // The log evicts nothing by itself: see `evictBelow`.
@@ -129,7 +132,7 @@ export class History {
     if (!isSame) this.#told = told && { logStart: told.logStart, keepFrom: told.keepFrom };
   }
 
-  /** Raises the local start to the head's, as far as the high watermark allows. */
+  /** Raises the local start offset to that of the manifest, as far as the high watermark allows. */
   followStart(): void {
     if (this.#manifest !== undefined)
       this.#log.advanceStartOffset(Math.min(this.#manifest.start, this.#log.highWatermark));
@@ -149,7 +152,7 @@ export class History {
     return undefined;
   }
 
-  /** Number of deletions that wait for the keeper. */
+  /** The number of DeleteRecords requests that wait for the storage coordinator. */
   get deletionCount(): number {
     return this.#deletionCount;
   }

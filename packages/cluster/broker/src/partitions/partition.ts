@@ -31,7 +31,7 @@ import { PartitionLeader } from './partition-leader.ts';
 // One replica on this broker, and the only writer of its log. Its role follows the applied metadata:
 //
 //   idle ──lead──> leader(epoch) ──follow──> follower(leader, epoch) ──lead──> leader(epoch + n)
-//     any ──adopt──> idle          (elected, but its log must first agree with the bucket)
+//     any ──recover──> idle        (elected, but its log must first agree with the bucket)
 //     any ──step down──> idle      (no leader, registration void, replica moved away, or directory failed)
 //
 // A change of role keeps only the log. All waiting requests are answered with NOT_LEADER_OR_FOLLOWER.
@@ -67,7 +67,7 @@ export type PartitionRole =
 /** The replicas that a consumer may read from. */
 export type ReadFrom = 'leader' | 'any replica';
 
-/** Time in which a new leader usually opens its head, and so learns the epochs before its log. */
+/** The time in which a new leader usually opens its manifest, and so learns the leader epochs before its local log. */
 const OPENING_MS = 2000;
 const IDLE: PartitionRole = { kind: 'idle' };
 /** Every client sends the batch again after this error. The deletion may still fail. */
@@ -269,14 +269,14 @@ export class Partition implements TurnTask {
     this.#context.turn.settle(this);
   }
 
-  /** Applies the topic's tier id. Head and bounds of another history count no more. */
+  /** Applies the topic's tier id. The manifest and bounds of an earlier tier id are dropped. */
   setTierId(tierId: string): void {
     if (tierId === this.#tierId) return;
     this.#tierId = tierId;
     if (this.#role.kind !== 'follower') this.history.setManifest(undefined);
   }
 
-  adopt(): void {
+  beginRecoveryFromBucket(): void {
     this.stepDown();
     this.#isRecoveringFromBucket = true;
   }
@@ -432,7 +432,7 @@ export class Partition implements TurnTask {
     if (this.#role.kind === 'leader') this.#context.turn.settle(this);
   }
 
-  /** Called when the history has another head, or a download has ended. */
+  /** Called when the partition has a new manifest, or a download has ended. */
   historyChanged(): void {
     if (this.#role.kind !== 'leader') return;
     // The next turn tells consumers and followers.

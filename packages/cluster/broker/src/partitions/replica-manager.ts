@@ -65,7 +65,10 @@ export interface ReplicaManagerEvents {
   leads(partition: Partition): void;
   /** The partition no longer follows a leader. */
   unfollows(partition: Partition): void;
-  /** Role, state or config may have changed, of a partition that is or was tiered or adopting. */
+  /**
+   * Called when role, state or config may have changed, for a partition that is or was tiered, or recovering from the
+   * bucket.
+   */
   tiers(partition: Partition): void;
   /** Reports to the controller that a replica is offline, or that its records are lost. */
   fault(topicId: TopicId, partition: PartitionId, fault: ReplicaFault): void;
@@ -281,7 +284,7 @@ export class ReplicaManager {
     partition.update(state, config);
     if (state.leader === this.#nodeId && state.isRecoveringFromBucket) {
       if (partition.role.kind === 'follower') this.#events.unfollows(partition);
-      partition.adopt();
+      partition.beginRecoveryFromBucket();
     } else if (state.leader === this.#nodeId) {
       if (partition.role.kind === 'follower') this.#events.unfollows(partition);
       partition.lead();

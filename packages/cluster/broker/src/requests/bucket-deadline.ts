@@ -3,8 +3,8 @@ import type { Partition } from '../partitions/partition.ts';
 import type { RequestContext } from './request-context.ts';
 
 /**
- * Limits the wait for work that may need bucket or keeper, whose calls can take longer than a request has. The work goes
- * on, so the next request finds its downloads in the cache.
+ * Limits the wait for work that may need the bucket or the storage coordinator, whose calls can take longer than a
+ * request may. The work goes on, so the next request finds its downloads in the cache.
  *
  * @throws RequestError REQUEST_TIMED_OUT
  */

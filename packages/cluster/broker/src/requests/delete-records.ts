@@ -16,7 +16,10 @@ const ALL = -1;
 const WAITS_MAX = 1_000;
 /** Maximum wait. A client that waits for a broker which does not come back must ask again. */
 const WAIT_MS_MAX = 300_000;
-/** Time for the keeper to store the start of a tiered partition, however short the timeout is. */
+/**
+ * The time that the storage coordinator gets to store the start offset of a tiered partition, however short the
+ * request's timeout is.
+ */
 const COMMIT_WAIT_MS_MIN = 1_000;
 
 /**

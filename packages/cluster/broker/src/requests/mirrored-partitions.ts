@@ -136,8 +136,8 @@ function skipTo(context: RequestContext, partition: LedPartition, offset: Offset
 }
 
 /**
- * Follows the start of the source. Copying must not wait for the keeper, so only a request without records does. The
- * response to any other names the old start, and the copier sends the new one again.
+ * Follows the start offset of the source. Copying must not wait for the storage coordinator, so only a request without
+ * records does. The response to any other names the old start, and the copier sends the new one again.
  *
  * @throws RequestError
  */

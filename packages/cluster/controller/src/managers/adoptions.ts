@@ -24,7 +24,10 @@ export function beginAdoption(image: ClusterImage, request: BeginAdoptionRequest
     const state = topic?.partitions[name.partition];
     if (topic === undefined || state === undefined) return unknownPartition(name);
     if (topic.tierId === '' && topic.name !== TIER_STATE_TOPIC)
-      return rejection('INVALID_REQUEST', `Topic ${topic.name} is not tiered, so the bucket has nothing to adopt.`);
+      return rejection(
+        'INVALID_REQUEST',
+        `Topic ${topic.name} is not tiered, so there is nothing to recover from the bucket.`,
+      );
     if (state.leader === NO_LEADER)
       return rejection('LEADER_NOT_AVAILABLE', 'It has no leader. Start its brokers, or request an unclean election.');
     if (state.isRecoveringFromBucket) return OK;
@@ -51,7 +54,10 @@ export function finishAdoption(image: ClusterImage, request: FinishAdoptionReque
   });
 }
 
-/** Only the leader has the adopted records, so no other replica stays eligible. */
+/**
+ * Returns the change that ends a recovery from the bucket. Only the leader has the recovered records, so no other
+ * replica stays eligible.
+ */
 export function bucketRecoveryEnd({ topicId, partition, leader }: PartitionState): PartitionChangeRecord {
   const elr = leader === NO_LEADER ? undefined : { brokerIds: [] };
   return PartitionChangeRecord.create({ topicId, partition, elr, isRecoveringFromBucket: false });

@@ -120,7 +120,11 @@ export function electLeaders(
   return { ...elections, records: [...[...renewed].map((topicId) => newTier(topicId, random)), ...elections.records] };
 }
 
-/** An adoption would make groups wait for keeper and bucket. After a restore, though, a follower may have nothing yet. */
+/**
+ * Whether an unclean election starts a new copy in the bucket instead of a recovery from it. Groups would otherwise
+ * have to wait for the storage coordinator and the bucket. A restored cluster recovers all the same, since a follower
+ * may have nothing yet.
+ */
 function beginsNewHistory({ restoreId }: ClusterImage, { name, partitions }: TopicImage): boolean {
   return (
     isGroupsTopic(name) && restoreId === '' && !partitions.some(({ isRecoveringFromBucket }) => isRecoveringFromBucket)

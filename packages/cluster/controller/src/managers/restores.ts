@@ -1,8 +1,8 @@
 /**
- * What the keeper asks for when it restores a cluster, or makes topics from heads. It repeats each request after an unknown
- * outcome.
+ * The changes that the storage coordinator requests when it restores a cluster, or creates topics from partition
+ * manifests. It repeats a request whose outcome is unknown.
  *
- *     never restored ──begin──> restoring ──last step, or a reset of the store──> restored
+ *     never restored ──begin──> restoring ──last step, or `moldau storage reset`──> restored
  */
 import { counted, errorCodeFromNumber, NO_ERROR, RequestError, requiredLevel } from '@moldau/base';
 import {
@@ -33,7 +33,11 @@ const NAMED_TOPICS_MAX = 10;
 
 type StorageDecision = Decision<StorageChangeResponse>;
 
-/** Gives the cluster a store, and so a keeper, before its first tiered topic. @throws RequestError */
+/**
+ * Gives the cluster its folder in the bucket, and with it a storage coordinator, before the first tiered topic.
+ *
+ * @throws RequestError
+ */
 export function openStore(image: ClusterImage, { random }: DecisionContext): StorageDecision {
   checkLevel(image);
   const mismatch = storeMismatch(image);
@@ -117,12 +121,18 @@ function checkEmpty({ restoreId, topics }: ClusterImage): void {
   );
 }
 
-/** The keeper gives up heads after a further save. A late request must then create no topic for them. */
+/**
+ * Rejects a request from before the last save of the cluster manifest. After that save the storage coordinator may have
+ * dropped the partition manifests, so no topic must be created for them.
+ */
 function checkFence(image: ClusterImage, fence: StorageCoordinatorFence = StorageCoordinatorFence.create({})): void {
   checkLevel(image);
   checkStorageCoordinator(image, fence);
   if (fence.clusterManifest !== image.clusterManifest)
-    throw new RequestError('COORDINATOR_LOAD_IN_PROGRESS', 'The keeper has saved another catalog since; try again.');
+    throw new RequestError(
+      'COORDINATOR_LOAD_IN_PROGRESS',
+      'The storage coordinator has saved another cluster manifest since this request; try again.',
+    );
 }
 
 function checkLevel({ features }: ClusterImage): void {

@@ -1,4 +1,7 @@
-/** The ids under which the bucket keeps histories, and the name of the saved catalog. */
+/**
+ * Manages the ids under which the bucket keeps records (the cluster folder and the topics' tier ids), and the name of
+ * the saved cluster manifest.
+ */
 import { type Random, RequestError, randomUuid, type TopicId } from '@moldau/base';
 import {
   allowsBackups,
@@ -92,7 +95,7 @@ export function newTier(topicId: TopicId, random: Random, given?: string): Metad
   return { record: { kind: 'tier', value: { topicId, tierId: given || randomUuid(random) } } };
 }
 
-/** Adds the store id to the batch that tiers the first topic. */
+/** Adds the id of a new cluster folder to the batch that tiers the first topic. */
 export function withStore(image: ClusterImage, records: MetadataRecord[], random: Random): MetadataRecord[] {
   if (image.storeId !== '' || !records.some(({ record }) => record?.kind === 'tier')) return records;
   return [storeRecord({ ...image, storeId: newStoreId(random) }), ...records];
@@ -116,10 +119,15 @@ export function resetStore(
   };
 }
 
-/** @throws RequestError when the keeper or its store has been replaced */
+/**
+ * Confirms that the sender is the storage coordinator, and may store the name of its new cluster manifest. The gRPC
+ * method has the coordinator's earlier name.
+ *
+ * @throws RequestError if the storage coordinator or the cluster folder has been replaced
+ */
 export function confirmKeeper(image: ClusterImage, request: ConfirmKeeperRequest): Decision<ConfirmKeeperResponse> {
   checkStorageCoordinator(image, request);
-  // A late request must not name a catalog that the next save has deleted.
+  // A late request must not name a cluster manifest that the next save has deleted.
   const isSaved = request.clusterManifest !== '' && request.previous === image.clusterManifest;
   const { clusterManifest } = isSaved ? request : image;
   return {
@@ -128,7 +136,7 @@ export function confirmKeeper(image: ClusterImage, request: ConfirmKeeperRequest
   };
 }
 
-/** @throws RequestError when the keeper or its store has been replaced */
+/** @throws RequestError if the storage coordinator or the cluster folder has been replaced */
 export function checkStorageCoordinator(image: ClusterImage, { storeId, leaderEpoch }: StorageCoordinatorFence): void {
   checkStore(image, storeId);
   if (topicByName(image, TIER_STATE_TOPIC)?.partitions[0]?.leaderEpoch !== leaderEpoch)
@@ -141,7 +149,14 @@ export function newStoreId(random: Random): string {
 }
 
 function checkStore({ storeId }: ClusterImage, named: string): void {
-  if (storeId === '') throw new RequestError('INVALID_REQUEST', 'The cluster has no store: no topic was ever tiered.');
+  if (storeId === '')
+    throw new RequestError(
+      'INVALID_REQUEST',
+      'The cluster has no folder in the bucket, because no topic was ever tiered.',
+    );
   if (storeId !== named)
-    throw new RequestError('INVALID_REQUEST', `The request names another store than the cluster's, ${storeId}.`);
+    throw new RequestError(
+      'INVALID_REQUEST',
+      `The request names the wrong cluster folder. That of this cluster is ${storeId}.`,
+    );
 }

@@ -101,7 +101,12 @@ export function createTopics(
   };
 }
 
-/** The keeper bounds the request, which may be one topic of any size. @throws RequestError */
+/**
+ * Plans topics that start from partition manifests. The storage coordinator limits the size of the request, which may
+ * be one topic of any size.
+ *
+ * @throws RequestError
+ */
 export function planFromManifests(
   image: ClusterImage,
   topics: readonly TopicFromManifests[],
@@ -362,7 +367,8 @@ function inOrder(
  * Returns the record of a new partition. It is empty, so every active replica is in sync. The others are not eligible
  * either: they lack what is acknowledged before they catch up.
  *
- * With an `adoption`, only the leader is in sync. The others can adopt the head in its place, until it has finished.
+ * With a `recovery` from the bucket, only the leader is in sync. Until it has finished, another replica can recover in
+ * its place.
  */
 function partitionRecord(
   image: ClusterImage,

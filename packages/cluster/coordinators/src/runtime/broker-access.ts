@@ -44,7 +44,7 @@ export interface MetadataAccess {
   createTopics(request: CreateTopicsRequest, timeoutMs: number): Promise<CreateTopicsResponse>;
 }
 
-/** What the keeper of tiered partitions needs besides. */
+/** The additional access to metadata that the storage coordinator needs. */
 export interface StorageMetadata extends MetadataAccess {
   /** Asks the active controller. @throws RequestError */
   askController<Request, Response>(method: UnaryMethod<Request, Response>, request: Request): Promise<Response>;

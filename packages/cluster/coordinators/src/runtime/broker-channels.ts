@@ -6,7 +6,10 @@ const IDENTIFY_EVERY_MS = 5_000;
 
 type ChannelPorts = Pick<Ports, 'rpc' | 'clock' | 'logger' | 'stopProcess'>;
 
-/** Returns the handler that tells {@link BrokerChannels} of other brokers whom they have reached, and the keeper where its disks are. */
+/**
+ * Returns the handler that tells the {@link BrokerChannels} of other brokers whom they have reached. It also tells the
+ * storage coordinator where this broker's data directories are.
+ */
 export function identifyHandler(
   brokerId: NodeId,
   placesFor: (asker: Registration) => Promise<DiskPlace[]>,

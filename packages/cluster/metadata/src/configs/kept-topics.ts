@@ -1,4 +1,6 @@
-/** A tiered topic can be brought back after its deletion. Only the keeper may delete it, once the bucket has all records. */
+/**
+ * A tiered topic can be undeleted. So only the storage coordinator may delete it, once the bucket has all its records.
+ */
 import type { DeleteTopicsRequest } from '@moldau/proto';
 import { type ClusterImage, type TopicImage, topicById, topicByName } from '../image/cluster-image.ts';
 import { isInternalTopic } from '../topic-name.ts';

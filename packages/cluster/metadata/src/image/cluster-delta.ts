@@ -19,7 +19,7 @@ export interface PartitionDelta {
 /** Differences between two images. Consumers do work proportional to the change, not to the cluster. */
 export interface ClusterDelta {
   readonly clusterIdChanged: boolean;
-  /** Whether the store id, the saved catalog or the state of a restore changed. */
+  /** Whether the cluster folder, the saved cluster manifest or the state of a restore changed. */
   readonly storeChanged: boolean;
   /** Names of features whose level changed. */
   readonly features: readonly string[];

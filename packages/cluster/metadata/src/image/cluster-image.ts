@@ -48,9 +48,9 @@ export interface ClusterImage {
   readonly epoch: ControllerEpoch;
   /** Empty until the first leader has written the id. */
   readonly clusterId: ClusterId;
-  /** Names the cluster's part of the bucket. Empty until the first topic is tiered. */
+  /** The id of the cluster's folder in the bucket. Empty until the first topic is tiered. */
   readonly storeId: string;
-  /** Name of the store's last saved catalog; empty before the first. */
+  /** The name of the last cluster manifest that was saved in the bucket; empty before the first. */
   readonly clusterManifest: string;
   /** Empty unless a restore has begun in this cluster. */
   readonly restoreId: string;

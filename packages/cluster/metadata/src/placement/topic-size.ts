@@ -3,7 +3,7 @@ import { RequestError } from '@moldau/base';
 /** Replicas of a forked or restored topic. One batch creates it, which must fit into a log entry (16 MiB). */
 const TOPIC_REPLICAS_MAX = 150_000;
 
-/** Returns why a topic cannot be made from heads. */
+/** Returns why a topic is too large to be created from partition manifests; undefined if it is not. */
 export function topicSizeProblem(topic: {
   readonly name: string;
   readonly partitions: number;

@@ -7,14 +7,15 @@ import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
 import { Duty } from '../coordinator/duty.ts';
 import type { EntryKind } from '../formats/manifest-entries.ts';
 
-/** Attempts of the keeper at a request to the controller. */
+/** How often the storage coordinator tries a request to the controller. */
 const ASKS_MAX = 5;
 const ASK_PAUSE_MS = 200;
 const PASSING: readonly ErrorCode[] = ['COORDINATOR_LOAD_IN_PROGRESS', 'NOT_CONTROLLER', 'REQUEST_TIMED_OUT'];
 
 /**
- * Notes that must be saved before the controller makes a change, and must stay while it still may. The controller accepts
- * a request only until the next catalog. So after a failure or a crash, one save decides the outcome.
+ * Manages entries that must be in a saved cluster manifest before the controller makes a change, and must stay as long
+ * as it still might. The controller accepts such a request only until the next cluster manifest is saved. So after a
+ * failure or a crash, one more save settles the outcome.
  */
 export class Proposals<Value> {
   readonly #coordinator: ActiveCoordinator;
@@ -23,7 +24,7 @@ export class Proposals<Value> {
   readonly #running = new Set<string>();
   readonly #tidying: Duty;
 
-  /** @param isInForce whether the metadata needs the note */
+  /** @param isInForce whether the metadata refers to the entry with this id, which must then stay */
   constructor(
     coordinator: ActiveCoordinator,
     kind: EntryKind<Value>,
@@ -35,7 +36,12 @@ export class Proposals<Value> {
     this.#tidying = new Duty(coordinator.context, `end of a ${kind.name}`, { msMin: 500, msMax: 30_000 });
   }
 
-  /** Note and heads enter the state in this tick, so no catalog has only some. @throws RequestError, errors of the storage */
+  /**
+   * Saves an entry and its partition manifests, and then calls `ask` to request the change. All enter the state before
+   * the first `await`, so no cluster manifest has only some of them.
+   *
+   * @throws RequestError, errors of object storage
+   */
   async propose(value: Value, manifests: readonly ManifestRecord[], ask: (id: string) => Promise<void>): Promise<void> {
     const coordinator = this.#coordinator;
     const id = randomUuid(coordinator.context.random);
@@ -48,7 +54,10 @@ export class Proposals<Value> {
       await Promise.all(writes);
       await coordinator.save();
       if (coordinator.state.summary.recoveryId !== recoveryId)
-        throw new RequestError('NOT_COORDINATOR', 'the keeper has returned to an earlier catalog; try again');
+        throw new RequestError(
+          'NOT_COORDINATOR',
+          'the storage coordinator has reloaded its state from the bucket; try again',
+        );
       await ask(id);
     } finally {
       this.#running.delete(id);
@@ -66,7 +75,12 @@ export class Proposals<Value> {
   }
 }
 
-/** Resolves when this broker's metadata has the change. @throws RequestError */
+/**
+ * Asks the controller for a change that only the current storage coordinator may make. Resolves when this broker's
+ * metadata has it.
+ *
+ * @throws RequestError
+ */
 export async function askAsCoordinator<Request>(
   coordinator: ActiveCoordinator,
   method: UnaryMethod<Request, StorageChangeResponse>,
@@ -80,7 +94,10 @@ export async function askAsCoordinator<Request>(
     try {
       const { metadataOffset } = await metadata.askController(method, requestWith(fence));
       if (await metadata.awaitOffset(metadataOffset, METADATA_WAIT_MS)) return;
-      throw new RequestError('REQUEST_TIMED_OUT', 'the change is made, but the metadata of the keeper is behind');
+      throw new RequestError(
+        'REQUEST_TIMED_OUT',
+        "the change was made, but the storage coordinator's metadata does not show it yet",
+      );
     } catch (error) {
       if (!(error instanceof RequestError)) throw error;
       if (error.code === 'FENCED_LEADER_EPOCH') throw new RequestError('NOT_COORDINATOR', error.message);

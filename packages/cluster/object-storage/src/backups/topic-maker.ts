@@ -5,7 +5,10 @@ import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
 import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { askAsCoordinator, Proposals } from './proposals.ts';
 
-/** A cut appends batches, so the topic is no copy of a mirror's source any more. The throttles name other replicas. */
+/**
+ * The configs that a new topic does not take over from its source. Truncation appends batches, so the topic is no
+ * longer an exact copy of a mirror's source. The throttles name the replicas of the old topic.
+ */
 const UNPORTABLE: ReadonlySet<string> = new Set([
   ...MIRROR_CONFIGS.map(({ name }) => name),
   'leader.replication.throttled.replicas',
@@ -14,24 +17,27 @@ const UNPORTABLE: ReadonlySet<string> = new Set([
 
 export interface TopicOfManifests {
   readonly name: string;
-  /** Default: a new one. */
+  /** The id of the topic. By default it gets a new one. */
   readonly topicId?: TopicId;
   readonly configs: ReadonlyMap<string, string>;
   /** -1 for the cluster's default. */
   readonly replicationFactor: number;
-  /** One for each partition, with its cut. */
+  /** The manifest of each partition, with its truncation point. */
   readonly manifests: readonly PartitionManifest[];
-  /** For a topic without heads, which starts empty. */
+  /** The number of partitions of a topic without manifests, which starts empty. */
   readonly partitions?: number;
 }
 
-/** Makes topics whose partitions adopt the given heads. Its owner calls {@link runDue}. */
+/**
+ * Creates topics whose partitions start from existing partition manifests. Its owner must call {@link runDue}
+ * regularly.
+ */
 export class TopicMaker {
   readonly #coordinator: ActiveCoordinator;
   readonly #isOfRestore: boolean;
   readonly #proposals: Proposals<NewTopicsEntry>;
 
-  /** A keeper has one maker for each purpose. */
+  /** A storage coordinator must have only one instance for each purpose. */
   constructor(coordinator: ActiveCoordinator, purpose: 'fork' | 'restore') {
     this.#coordinator = coordinator;
     this.#isOfRestore = purpose === 'restore';
@@ -40,9 +46,10 @@ export class TopicMaker {
   }
 
   /**
-   * Makes all topics or none, also in a crash. Something must protect the heads from the sweep in the tick of this call.
+   * Creates all topics or none, even if the broker crashes. The caller must ensure that garbage collection keeps the
+   * manifests' objects at the moment of this call.
    *
-   * @throws RequestError, and errors of the storage
+   * @throws RequestError, and errors of object storage
    */
   async make(wanted: readonly TopicOfManifests[]): Promise<TopicId[]> {
     const { random } = this.#coordinator.context;
@@ -76,7 +83,7 @@ export class TopicMaker {
   }
 }
 
-/** Returns the configs of a topic that also hold for a topic with its history. */
+/** Returns the configs of a topic that a fork, an undelete or a restore of it takes over. */
 export function portableConfigs(configs: ReadonlyMap<string, string> | undefined): Map<string, string> {
   return new Map([...(configs ?? [])].filter(([name]) => !UNPORTABLE.has(name)));
 }

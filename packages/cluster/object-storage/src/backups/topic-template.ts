@@ -13,7 +13,7 @@ import type { TopicTemplate } from '@moldau/proto';
 import { configProblem, integerValue, listValue, TIERING, VALIDATION_CONFIGS } from '@moldau/settings';
 import { portableConfigs } from './topic-maker.ts';
 
-/** Time for which retention spares what was brought back, at least. */
+/** The least time for which retention keeps records that were brought back. */
 export const RETURN_GRACE_MS = 3_600_000;
 const CLEANUP = ['cleanup.policy', 'retention.ms', 'retention.bytes'];
 
@@ -37,12 +37,15 @@ export function checkGivenConfigs(given: ReadonlyMap<string, string>): void {
     const fits = name === TIERING ? value === 'true' : portable.has(name);
     const problem =
       configProblem('topic', name, value) ??
-      (fits ? undefined : `A topic with the history of another cannot begin with this ${name}.`);
+      (fits ? undefined : `A forked or undeleted topic cannot be created with this value of ${name}.`);
     if (problem !== undefined) throw new RequestError('INVALID_CONFIG', problem);
   }
 }
 
-/** Whether the new topic would claim another validation than its records have passed. */
+/**
+ * Whether these configs change schema validation, so that the new topic would claim checks that its records have not
+ * passed.
+ */
 export function changesValidation(given: ReadonlyMap<string, string>): boolean {
   return VALIDATION_CONFIGS.some(({ name }) => given.has(name));
 }
@@ -67,7 +70,10 @@ export function configsFrom(
   };
 }
 
-/** Returns the `retention.ms` with which the records of a state of this age have the time that they had left then. */
+/**
+ * Returns a `retention.ms` for records that are brought back from a state `ageMs` old. It gives them at least the time
+ * that they had left then.
+ */
 export function retentionAfterReturn({
   retentionMs,
   ageMs,

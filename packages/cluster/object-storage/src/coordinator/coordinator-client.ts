@@ -17,24 +17,32 @@ import { type CoordinatorContext, folderAccess, METADATA_WAIT_MS, WRITE_TIMEOUT_
 import type { ManifestKey } from './coordinator-records.ts';
 import { MANIFESTS_PER_WRITE_MAX } from './coordinator-state.ts';
 
-/** Longer than the keeper's own waits. */
+/**
+ * Timeout of a call to the storage coordinator. It exceeds the coordinator's own waits for metadata and replication.
+ */
 const CALL_TIMEOUT_MS = METADATA_WAIT_MS + WRITE_TIMEOUT_MS + 1000;
-/** A save may wait for another, and each makes four requests to the bucket or more. */
+/**
+ * Timeout of a request to save the cluster manifest. A save may have to wait for another one, and each makes at least
+ * four requests to the bucket.
+ */
 const SAVE_TIMEOUT_MS = 30_000;
 
 type ManifestAnswer =
   | { readonly manifest: PartitionManifest; readonly saved: SavedEnds | undefined }
   | { readonly error: Exclude<ManifestError, 'unspecified'> };
 
-/** A place in `__tier_state`. */
+/** A position in the log of `__tier_state`, the topic in which the storage coordinator keeps its state. */
 interface Position {
   readonly epoch: LeaderEpoch;
   readonly offset: Offset;
 }
 
 /**
- * A head that was answered `at` is saved once `savedAt` reaches that, with the same epoch and `recoveryId`. In another
- * epoch an unsaved head may have gone back, and must be opened again.
+ * The storage coordinator's response to a request that opens or commits partition manifests.
+ *
+ * The manifests were written to its log at the position `at`. They are saved in the bucket once `savedAt` of a response
+ * reaches that position, with the same epoch and `recoveryId`. If the epoch changes first, a manifest may have gone
+ * back to an earlier state, and must be opened again.
  */
 export interface ManifestAnswers
   extends Pick<ManifestsResponse, 'folder' | 'generation' | 'secretId' | 'clusterManifest' | 'recoveryId'> {
@@ -44,8 +52,8 @@ export interface ManifestAnswers
 }
 
 /**
- * A broker's client of the keeper. The first call creates `__tier_state`. Calls are tried once, and throw a RequestError
- * when their outcome is unknown.
+ * The client through which a broker calls the storage coordinator. The first call creates `__tier_state`. A call is
+ * tried once, and throws a RequestError if its outcome is unknown.
  */
 export class StorageCoordinatorClient {
   readonly #context: CoordinatorContext;
@@ -59,7 +67,10 @@ export class StorageCoordinatorClient {
     this.#topic = topic;
   }
 
-  /** Returns the heads, and makes all commits on their way fail. A new head has the end -1. */
+  /**
+   * Opens partition manifests: returns them with new versions, so that any commit still in flight fails. The manifest
+   * of a partition without commits has the end offset -1.
+   */
   open(items: readonly { readonly key: ManifestKey; readonly leaderEpoch: LeaderEpoch }[]): Promise<ManifestAnswers> {
     const sent = items.map(({ key, leaderEpoch }) => ({
       ...key,
@@ -69,7 +80,10 @@ export class StorageCoordinatorClient {
     return this.#send('openHeads', sent);
   }
 
-  /** A head has the version that it replaces. `generation` is the lowest of its new objects. Without items it only asks. */
+  /**
+   * Commits new partition manifests. Each carries the version of the manifest that it replaces, and `generation` is the
+   * lowest generation of its new objects. A call without items only fetches the coordinator's current state.
+   */
   commit(
     items: readonly {
       readonly key: ManifestKey;
@@ -81,12 +95,18 @@ export class StorageCoordinatorClient {
     return this.#send('commitHeads', sent);
   }
 
-  /** Has a catalog saved now. The keeper may have changed, so only `savedAt` tells which heads it has. */
+  /**
+   * Asks the storage coordinator to save the cluster manifest now. Another broker may have become the coordinator, so
+   * only `savedAt` in the response tells which partition manifests were saved.
+   */
   async save(): Promise<ManifestAnswers> {
     return toAnswers(await this.call(TierKeeperService.saveHeads, {}, SAVE_TIMEOUT_MS));
   }
 
-  /** Reports damage, and returns where leaders should look for more; undefined if the keeper is of a version without a scrub. */
+  /**
+   * Reports damaged ranges to the storage coordinator, and returns the ranges that leaders should check. Returns
+   * undefined if the coordinator runs an older version that has no scrub.
+   */
   async exchangeSuspects(found: readonly TierSuspect[]): Promise<SuspectsResponse | undefined> {
     const request = { metadataOffset: this.#topic.image.offset, found };
     try {
@@ -99,7 +119,8 @@ export class StorageCoordinatorClient {
   }
 
   /**
-   * Reads a catalog, once for each store. That proves that this broker has the keeper's bucket and secret.
+   * Proves that this broker uses the same bucket and secret as the storage coordinator, by reading a cluster manifest.
+   * It does so once for each cluster folder.
    *
    * @throws RequestError, DamagedBlob, MissingSecret, ObjectStoreError
    */
@@ -112,7 +133,7 @@ export class StorageCoordinatorClient {
       await read(clusterManifest);
     } catch (error) {
       if (!(error instanceof DamagedBlob)) throw error;
-      // The next save may have deleted it.
+      // A newer save may have deleted that cluster manifest, so try the current one.
       await read((await this.commit([])).clusterManifest);
     }
     this.#provenFolder = folder;
@@ -128,14 +149,14 @@ export class StorageCoordinatorClient {
     for (let at = MANIFESTS_PER_WRITE_MAX; at < all.length; at += MANIFESTS_PER_WRITE_MAX) {
       const next = await from(at);
       if (next.epoch !== last.epoch || next.recoveryId !== last.recoveryId)
-        throw new RequestError('NOT_COORDINATOR', 'the keeper has changed during the request');
+        throw new RequestError('NOT_COORDINATOR', 'the storage coordinator changed during the request; try again');
       results.push(...next.results);
       last = next;
     }
     return toAnswers({ ...last, results });
   }
 
-  /** Calls the broker that is the keeper. */
+  /** Calls the broker that currently is the storage coordinator. */
   async call<Request, Response>(
     method: UnaryMethod<Request, Response>,
     request: Request,
@@ -148,7 +169,7 @@ export class StorageCoordinatorClient {
       return await channel.call(method, request, { timeoutMs });
     } catch (cause) {
       if (!(cause instanceof RpcError)) throw cause;
-      const message = `the keeper on broker ${brokerId} did not answer (${cause.message})`;
+      const message = `the storage coordinator on broker ${brokerId} did not answer (${cause.message})`;
       throw new RequestError('COORDINATOR_NOT_AVAILABLE', message, { cause });
     }
   }
@@ -156,7 +177,7 @@ export class StorageCoordinatorClient {
 
 function toAnswers({ epoch, offset, savedOffset, results, ...terms }: ManifestsResponse): ManifestAnswers {
   const answers = results.map(({ error, manifest, saved }) =>
-    error === 'unspecified' ? { manifest: present(manifest, 'the head of an answer'), saved } : { error },
+    error === 'unspecified' ? { manifest: present(manifest, 'the manifest of an answer'), saved } : { error },
   );
   const savedAt = savedOffset === undefined ? undefined : { epoch, offset: savedOffset };
   return { ...terms, at: { epoch, offset }, savedAt, answers };

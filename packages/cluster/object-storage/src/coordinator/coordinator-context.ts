@@ -5,9 +5,12 @@ import type { DiskPlace } from '@moldau/proto';
 import type { Bucket } from '../formats/bucket.ts';
 import type { FolderAccess } from '../formats/cluster-manifests.ts';
 
-/** Time for which a write of the keeper waits for its replication. */
+/** How long the storage coordinator waits for a write to `__tier_state` to be replicated. */
 export const WRITE_TIMEOUT_MS = 5000;
-/** Time for which the keeper waits for metadata that another node has, and a request for a keeper that starts. */
+/**
+ * How long the storage coordinator waits for its metadata to catch up with another node's. A request waits equally long
+ * for a coordinator that is starting.
+ */
 export const METADATA_WAIT_MS = 1000;
 
 export interface CoordinatorContext extends Ports {
@@ -16,7 +19,10 @@ export interface CoordinatorContext extends Ports {
   readonly channels: BrokerChannels;
   /** Returns where the data directories of this broker are. */
   readonly ownPlaces: () => Promise<DiskPlace[]>;
-  /** A broker without it may still come to lead `__tier_state`. It then serves heads, but cannot save them. */
+  /**
+   * The settings of object storage. A broker without them can still become the leader of `__tier_state`. It then serves
+   * partition manifests, but cannot save them to the bucket.
+   */
   readonly storage: ObjectStorage | undefined;
   readonly bucket: Bucket | undefined;
   readonly counts: Record<'saves' | 'recoveries' | 'garbageCollections' | 'deletedObjects' | 'failures', number>;
@@ -28,7 +34,10 @@ export function folderAccess({ bucket }: CoordinatorContext, folder: string): Fo
   return { folder, bucket };
 }
 
-/** Returns the newest secret that all brokers have. Without one it is 0, which no broker has, so nothing is written. */
+/**
+ * Returns the id of the newest encryption secret that all brokers have. If they share none, it returns 0. No broker has
+ * that id, so nothing is written.
+ */
 export function chosenSecretId({ metadata, storage }: CoordinatorContext): number {
   return sharedSecretId(metadata.image(), storage?.secrets.map(({ id }) => id) ?? []) ?? 0;
 }

@@ -1,7 +1,8 @@
 /**
- * What the keeper does by itself: it checks its log against the saved catalog, saves new catalogs, and sweeps.
+ * The background work of the storage coordinator. It checks its log against the cluster manifest in the bucket, saves
+ * new cluster manifests, and collects garbage.
  *
- *     loaded ──the controller confirms──> ready <──> recovering, while the state does not continue the saved catalog
+ *     loaded ──the controller confirms──> ready <──> reloading, while the log is behind the saved cluster manifest
  */
 import { JobQueue, type LeaderEpoch, ObjectStoreError, type Offset, RequestError, splitBySize } from '@moldau/base';
 import { type ClusterImage, configResourceKey } from '@moldau/metadata';
@@ -35,15 +36,20 @@ import { DiskPlaces } from './disk-places.ts';
 import { Duty } from './duty.ts';
 
 const TIMES_DEFAULT = { saveMs: 60_000, garbageCollectionMs: 6 * 3_600_000 };
-/** Attempts at a catalog that the keeper remembers. If the controller stores an older one late, the keeper recovers from it. */
+/**
+ * How many attempts to save the cluster manifest the storage coordinator remembers. If the controller accepts an older
+ * attempt late, the coordinator reloads its state from that one.
+ */
 const TRIED_MANIFESTS_MAX = 8;
 /**
- * Shares of the time between sweeps. A new keeper may run on a copy of the disks, so it deletes nothing for 30 minutes after
- * its first save. An idle keeper looks for its catalog every 10 minutes, so a running original contests the store in time.
+ * Two waits, as fractions of the interval of garbage collection. A new storage coordinator may be running on a copy of
+ * the disks, so it deletes nothing for 30 minutes after its first save (`wait`). An idle coordinator checks every 10
+ * minutes that its cluster manifest is still the newest (`watch`). So an original cluster that still runs has time to
+ * stop the deletions.
  */
 const INTERVAL_SHARES = { wait: 1 / 12, watch: 1 / 36 };
 
-/** See `CoordinatorShard`. */
+/** The storage coordinator's log and the state built from it. `CoordinatorShard` implements it. */
 interface CoordinatorLog {
   readonly state: CoordinatorState;
   readonly leaderEpoch: LeaderEpoch;
@@ -51,7 +57,7 @@ interface CoordinatorLog {
   write(changes: readonly StateChange[], change: Partial<StorageSummary>): Promise<Offset>;
 }
 
-/** The last catalog of this keeper, and what it was made of. */
+/** The last cluster manifest that this coordinator has saved, and the state from which it was made. */
 interface Saved {
   readonly manifests: ReadonlyMap<string, ManifestRecord>;
   readonly entries: readonly ManifestEntry[];
@@ -59,7 +65,7 @@ interface Saved {
   readonly changes: number;
   readonly secretId: number;
   readonly configs: ClusterImage['configs'];
-  /** By the monotonic clock. */
+  /** When it was saved, by the monotonic clock. */
   readonly atMs: number;
 }
 
@@ -73,17 +79,17 @@ export class CoordinatorDuties implements ActiveCoordinator {
   readonly #places: DiskPlaces;
   readonly #watching: Duty;
   readonly #times: typeof TIMES_DEFAULT;
-  /** Saves and recoveries exclude each other. */
+  /** Runs saves and reloads of the cluster manifest one at a time. */
   readonly #turns = new JobQueue(1);
   readonly #collectionTurns = new JobQueue(1);
   #waitingSave: Promise<unknown> | undefined;
   #tried: string[] = [];
-  /** The ids of the points at the last renewal of their spares. */
+  /** The ids of the restore points for which fallback copies were last written. */
   #withFallback = '';
   #isConfirmed = false;
-  /** The last save whose catalog was no longer the newest in the bucket. */
+  /** The last save whose cluster manifest was later found not to be the newest in the bucket. */
   #overtaken: Saved | undefined;
-  /** By the monotonic clock; undefined before the first save. */
+  /** The monotonic time from which garbage collection may run. Undefined before the first save. */
   #collectsFromMs: number | undefined;
 
   constructor(context: CoordinatorContext, log: CoordinatorLog) {
@@ -93,17 +99,23 @@ export class CoordinatorDuties implements ActiveCoordinator {
     this.#times = { ...TIMES_DEFAULT, ...context.storage?.tuning };
     const { saveMs, garbageCollectionMs } = this.#times;
     this.starting = new Duty(context, 'start', { msMin: 100, msMax: Math.min(saveMs, 5000) });
-    this.saving = new Duty(context, 'save', { msMin: saveMs / 16, msMax: saveMs });
-    this.collectingGarbage = new Duty(context, 'sweep', { msMin: saveMs, msMax: garbageCollectionMs });
-    this.#watching = new Duty(context, 'look for the catalog', { msMin: saveMs, msMax: this.#watchMs });
+    this.saving = new Duty(context, 'save of the cluster manifest', { msMin: saveMs / 16, msMax: saveMs });
+    this.collectingGarbage = new Duty(context, 'garbage collection', { msMin: saveMs, msMax: garbageCollectionMs });
+    this.#watching = new Duty(context, 'check of the cluster manifest', { msMin: saveMs, msMax: this.#watchMs });
   }
 
-  /** Whether the heads may be served. The metadata is then at least as new as that of every earlier keeper. */
+  /**
+   * Whether the coordinator may serve partition manifests. Its metadata is then at least as new as that of every
+   * earlier coordinator.
+   */
   get isReady(): boolean {
     return this.#isConfirmed && this.#log.state.continues(this.#image);
   }
 
-  /** Whether tiering has never begun, or the operator has ended it and has taken the object store away. */
+  /**
+   * Whether the coordinator has nothing to do: no topic was ever tiered, or the operator has ended tiering and removed
+   * the object store from the settings.
+   */
   get isNeedless(): boolean {
     return this.#image.storeId === '' || (this.context.storage === undefined && tieredTopics(this.#image).size === 0);
   }
@@ -158,13 +170,13 @@ export class CoordinatorDuties implements ActiveCoordinator {
     if (!isSaved || this.saving.failure !== undefined) this.saving.run(() => this.save(), this.#times.saveMs);
     else if (nowMs - saved.atMs >= this.#watchMs) this.#watching.run(() => this.#watch(saved), this.#watchMs);
     if (nowMs < (this.#collectsFromMs ?? Infinity)) return;
-    // A wrong clock only makes a sweep early.
+    // If the clock has jumped, in either direction, garbage collection merely runs early.
     const isOld = Math.abs(this.context.clock.wallMs() - summary.generationMs) >= this.#times.garbageCollectionMs;
     if (saved !== undefined && (isOld || summary.isCollectingGarbage))
       this.collectingGarbage.run(() => this.#collectGarbage());
   }
 
-  /** Saves the state as it is now or later. Calls that wait share one catalog. */
+  /** Saves a cluster manifest with the current state, or a later one. Calls that are waiting share one save. */
   async save(): Promise<void> {
     this.#waitingSave ??= this.#turns.run(async () => {
       // The job may start before the assignment above.
@@ -196,16 +208,20 @@ export class CoordinatorDuties implements ActiveCoordinator {
     return this.#collectionTurns.run(work);
   }
 
-  /** Makes a save due if the catalog was replaced or lost. The save finds out which. */
+  /** Schedules a save if this coordinator's cluster manifest has been replaced or lost. The save finds out which. */
   async #watch(saved: Saved): Promise<void> {
     const { storeId, clusterManifest } = this.#image;
     if (!(await newestClusterManifests(folderAccess(this.context, storeId))).includes(clusterManifest))
       this.#overtaken = saved;
   }
 
-  /** Keeps the cluster that has taken the store from deleting what this one needs. */
+  /**
+   * Pins all objects of the cluster folder, so that another cluster that now writes to it cannot delete what this one
+   * needs.
+   */
   async #contest(access: FolderAccess, previous: string): Promise<void> {
-    // One wrong list is no reason. Nor is the catalog of a successor, after which the controller confirms this keeper no more.
+    // Act only after repeated failures, since a single listing may be wrong. The later cluster manifest may also be
+    // from this coordinator's successor. In that case the controller refuses the confirmation below.
     if (!(this.saving.failure?.error instanceof OvertakenManifest)) return;
     const { storeId, clusterManifest } = await this.confirmedImage();
     if (storeId !== access.folder || clusterManifest !== previous) return;
@@ -213,7 +229,10 @@ export class CoordinatorDuties implements ActiveCoordinator {
       await contestFolder(this.context, access);
     } catch (err) {
       if (!(err instanceof ObjectStoreError)) throw err;
-      this.context.logger.warn('the store could not be pinned against the other cluster; retrying', { err });
+      this.context.logger.warn(
+        'another cluster uses this cluster folder, and its garbage collection could not be stopped; retrying',
+        { err },
+      );
     }
   }
 
@@ -223,7 +242,10 @@ export class CoordinatorDuties implements ActiveCoordinator {
     if (!this.isReady) await this.#recover(this.#image);
   }
 
-  /** Replaces the state by the saved catalog. The versions are new, so no commit on its way succeeds. */
+  /**
+   * Replaces the coordinator's state with that of the saved cluster manifest. All versions are drawn anew, so any
+   * commit still in flight fails.
+   */
   async #recover({ storeId: folder, clusterManifest: name }: ClusterImage): Promise<void> {
     const { clock, counts, logger, random } = this.context;
     const { manifests, entries, generation, generationMs } =
@@ -231,7 +253,8 @@ export class CoordinatorDuties implements ActiveCoordinator {
         ? ClusterManifestPart.create({ generation: 1, generationMs: Math.floor(clock.wallMs()) })
         : await readClusterManifest(folderAccess(this.context, folder), name);
     this.saved = undefined;
-    // After a crash from here on, the next keeper begins again.
+    // This write marks the state as incomplete. After a crash from here on, the next coordinator starts the reload
+    // again.
     await this.#log.write([], { folder: '' });
     const dropped = [
       ...[...this.state.manifests.values()].map((each) => ({ ...each, manifest: undefined })),
@@ -248,7 +271,7 @@ export class CoordinatorDuties implements ActiveCoordinator {
     });
     if (name === '') return;
     counts.recoveries++;
-    logger.warn('the log of the keeper was incomplete; its heads are those of the catalog now', {
+    logger.warn('__tier_state was incomplete, and was rebuilt from the cluster manifest in the bucket', {
       clusterManifest: name,
     });
   }
@@ -283,12 +306,15 @@ export class CoordinatorDuties implements ActiveCoordinator {
       throw error;
     });
     if ((await this.#confirm({ storeId, previous, clusterManifest: name })) !== name)
-      throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'an earlier catalog was saved late; try again');
+      throw new RequestError(
+        'COORDINATOR_NOT_AVAILABLE',
+        'the cluster manifest was not saved, because an earlier attempt succeeded late; try again',
+      );
 
     this.#tried = [];
     const atMs = this.context.clock.nowMs();
     this.saved = { manifests, entries, offset, changes, secretId, configs, atMs };
-    // No other cluster needs a store that this keeper has begun.
+    // A folder that this coordinator has created is not used by any other cluster, so garbage collection need not wait.
     this.#collectsFromMs ??= previous === '' ? atMs : atMs + this.#times.garbageCollectionMs * INTERVAL_SHARES.wait;
     counts.saves++;
     const points = pointsOf(entries)
@@ -299,14 +325,18 @@ export class CoordinatorDuties implements ActiveCoordinator {
       this.#withFallback = points;
     } catch (err) {
       if (!(err instanceof ObjectStoreError)) throw err;
-      logger.warn('the spares of restore points could not be renewed; the next save tries again', { err });
+      logger.warn(
+        'the fallback copies of restore points could not be updated in the bucket; the next save of the cluster manifest tries again',
+        { err },
+      );
     }
     try {
       await access.bucket.delete(outdated);
     } catch (err) {
       if (!(err instanceof ObjectStoreError)) throw err;
-      // Eviction must go on. If this lasts, the sweep stops and reports it.
-      logger.warn('old catalogs could not be deleted; the next save tries again', { err });
+      // The save still counts, because eviction must go on. If the failure lasts, garbage collection stops and reports
+      // it.
+      logger.warn('old cluster manifests could not be deleted from the bucket; the next save tries again', { err });
     }
     return { access, name, clusterManifest };
   }
@@ -314,7 +344,7 @@ export class CoordinatorDuties implements ActiveCoordinator {
   async #collectGarbage(): Promise<void> {
     const { clock, counts } = this.context;
     const { generation, isCollectingGarbage } = this.#log.state.summary;
-    // A sweep that is repeated keeps its generation. Otherwise no upload might be quick enough.
+    // A retry of garbage collection keeps its generation. If each retry raised it, uploads might never commit in time.
     if (!isCollectingGarbage)
       await this.#log.write([], {
         generation: generation + 1,
@@ -325,7 +355,7 @@ export class CoordinatorDuties implements ActiveCoordinator {
       this.#turns.run(async () => {
         const saved = await this.#save();
         await checkSoleClusterManifest(saved.access, saved.name);
-        // A put may have arrived late, or a deletion may have failed.
+        // Check the fallback copies again: an upload of one may have arrived late, or a deletion may have failed.
         await renewFallbackCopies(saved.access, saved.clusterManifest, {
           name: saved.name,
           secretId: chosenSecretId(this.context),
@@ -343,7 +373,10 @@ export class CoordinatorDuties implements ActiveCoordinator {
     counts.garbageCollections++;
   }
 
-  /** Returns the saved catalog, once this broker's metadata has it. */
+  /**
+   * Has the controller confirm that this broker is still the storage coordinator. Returns the name of the saved cluster
+   * manifest, once this broker's metadata has caught up.
+   */
   async #confirm(request: Partial<ConfirmKeeperRequest>): Promise<string> {
     const { metadata } = this.context;
     const { leaderEpoch } = this.#log;
@@ -352,10 +385,16 @@ export class CoordinatorDuties implements ActiveCoordinator {
       ConfirmKeeperRequest.create({ ...request, leaderEpoch }),
     );
     if (await metadata.awaitOffset(metadataOffset, METADATA_WAIT_MS)) return clusterManifest;
-    throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'the metadata of the keeper is behind; try again');
+    throw new RequestError(
+      'COORDINATOR_NOT_AVAILABLE',
+      "the storage coordinator's metadata is behind the controller's; try again",
+    );
   }
 
-  /** Drops the heads that neither a topic nor a note has. Either may come between two writes. */
+  /**
+   * Deletes the partition manifests that belong neither to a topic nor to an entry of the cluster manifest. It checks
+   * again before each write, because a topic or entry may appear in between.
+   */
   async #dropUnusedManifests(): Promise<void> {
     for (;;) {
       const [topics, { manifests, entries }] = [tieredTopics(this.#image), this.state];
@@ -374,12 +413,16 @@ export class CoordinatorDuties implements ActiveCoordinator {
   }
 
   checkReady(): void {
-    if (!this.isReady) throw new RequestError('NOT_COORDINATOR', 'the keeper or its store has been replaced');
+    if (!this.isReady)
+      throw new RequestError(
+        'NOT_COORDINATOR',
+        'this broker is no longer the storage coordinator, or is reloading its state; try again',
+      );
   }
 }
 
 function inWrites(changes: readonly StateChange[]): Iterable<StateChange[]> {
-  // A head takes up to 1 KiB.
+  // Sizes are counted in KiB, since a partition manifest takes up to 1 KiB.
   return splitBySize(changes, MANIFESTS_PER_WRITE_MAX, (change) =>
     'entry' in change && change.entry ? Math.ceil(ManifestEntry.encode(change.entry).length / 1024) : 1,
   );

@@ -20,9 +20,13 @@ import { tieredTopics } from './coordinator-state.ts';
 import { CopiedDisks } from './disk-places.ts';
 import type { Duty } from './duty.ts';
 
-const RESET = '`moldau storage reset` starts anew, and gives up the records that are only in the bucket';
+const RESET =
+  'run `moldau storage reset`, which starts a new cluster folder and gives up the records that are only in the bucket';
 
-/** Of the duties, only the first that fails is reported: each needs the one before. */
+/**
+ * Returns the problems of the storage coordinator. Starting, saving and garbage collection each depend on the step
+ * before, so only the first of them that fails is reported.
+ */
 export function coordinatorProblems(
   nodeId: NodeId,
   image: ClusterImage,
@@ -44,11 +48,15 @@ export function coordinatorProblems(
     ? (failed(
         'catalog-not-saved',
         duties.saving,
-        'cannot save the catalog of the bucket, so disks keep all new records',
-      ) ?? failed('sweep-stopped', duties.collectingGarbage, 'deletes no unused objects from the bucket'))
-    : failed('catalog-unreadable', duties.starting, 'cannot read the catalog that says which records the bucket has');
+        'cannot save the cluster manifest in the bucket, so the disks keep all new records',
+      ) ?? failed('sweep-stopped', duties.collectingGarbage, 'has stopped deleting unused objects from the bucket'))
+    : failed(
+        'catalog-unreadable',
+        duties.starting,
+        'cannot read the cluster manifest, which says which records the bucket has',
+      );
   const cause = topics.size > 0 ? storeMismatch(image) : undefined;
-  const summary = 'not all brokers can read the history of tiered topics';
+  const summary = 'not all brokers can read the records of tiered topics from the bucket';
   const nextStep = 'restart the brokers with the same object store and secrets';
   const mismatch =
     cause === undefined
@@ -57,7 +65,10 @@ export function coordinatorProblems(
   return [mismatch, ofDuty].filter((problem) => problem !== undefined);
 }
 
-/** Nobody can delete the damaged records of a deleted topic. */
+/**
+ * Adapts a problem to damage in a deleted topic. The usual advice, to delete the damaged records, cannot be followed
+ * there.
+ */
 function ofDeletedTopic(
   error: Error,
   { tierId, partition }: ManifestItem,
@@ -66,20 +77,23 @@ function ofDeletedTopic(
   const entry = [...entries.values()].find((each) => each.tierId === tierId);
   if (entry?.template === undefined) return undefined;
   return {
-    // This hides the cause from those who may not see the topic.
+    // Naming the topic hides the cause from users who are not allowed to see that topic.
     topics: [{ topic: entry.template.name, partitions: [] }],
     cause: `in partition ${partition} of the deleted topic ${entry.template.name}, ${error.message}`,
     nextStep:
-      'put the object back, or wait until the topic expires, which `moldau topic list --deleted` shows; restore points count until they expire',
+      'put the object back into the bucket, or wait until the deleted topic expires (see `moldau topic list --deleted`) and the restore points that include it have expired too',
   };
 }
 
-/** A damaged replica leads only if it is the sole one. */
+/**
+ * Returns the problem for a damaged log of `__tier_state`. A damaged replica becomes the leader only if there is no
+ * other.
+ */
 function damagedLogProblem(nodeId: NodeId): ClusterProblem {
   return problemOf('coordinator-out-of-service', {
     summary: `broker ${nodeId} cannot keep track of the records in the bucket`,
     cause: `its replica of ${TIER_STATE_TOPIC} is damaged`,
-    nextStep: `replace it by the catalog in the bucket with \`moldau storage adopt ${TIER_STATE_TOPIC}\``,
+    nextStep: `rebuild it from the cluster manifest in the bucket with \`moldau storage adopt ${TIER_STATE_TOPIC}\``,
     ...aboutBroker(nodeId),
     topics: [{ topic: TIER_STATE_TOPIC, partitions: [0] }],
     partitionCount: 1,
@@ -89,19 +103,20 @@ function damagedLogProblem(nodeId: NodeId): ClusterProblem {
 function remedyOf(error: Error): string {
   if (error instanceof MissingSecret) return 'give all brokers the same secrets, including the earlier ones';
   if (error instanceof DamagedTree)
-    return 'see the problem storage-damaged of the topic, unless its leader repairs it from the disk; restore points count until they expire';
+    return 'unless the leader repairs the damage from its disk, follow the advice of the problem storage-damaged in `moldau why`; restore points with the same damage block deletions until they expire';
   if (error instanceof DamagedPoint)
-    return 'put the object back, or lower backup.retention.ms so that the next point ends this one';
+    return 'put the object back into the bucket, or lower backup.retention.ms so that the damaged restore point expires when the next one is made';
   if (error instanceof UnreadablePin)
-    return 'its owner replaces it within two sweeps; if that cluster is gone, retire its store';
-  if (error instanceof DamagedBlob) return `check the broker's bucket, or put the object back; otherwise ${RESET}`;
+    return 'wait: the cluster that wrote the pin replaces it within two garbage collections. If that cluster is gone, retire its folder with `moldau backup retire`';
+  if (error instanceof DamagedBlob)
+    return `check that the broker uses the right bucket, or put the object back; otherwise ${RESET}`;
   if (error instanceof CopiedDisks)
-    return `if the disks were moved and the old ones will never run again, confirm that with \`moldau cluster config set ${CLAIM_CONFIG.name}=${error.claim}\`. In a copy never do that: there ${RESET}`;
+    return `if the disks were moved and the old ones will never run again, confirm that with \`moldau cluster config set ${CLAIM_CONFIG.name}=${error.claim}\`. Never do that in a copy of a cluster; instead ${RESET}`;
   if (error instanceof ContestedFolder)
     return `find the other cluster, which reports catalog-not-saved. If this one is the copy, ${RESET}. Otherwise stop or reset the other, and then delete ${rivalPrefix(error.folder)}* from the bucket`;
   if (error instanceof OvertakenManifest)
     return `if this cluster runs on copied or older disks, ${RESET}. If it is the original, stop the copy for good, and delete ${error.folder}/catalogs/ from the bucket. When the original saves again, delete ${rivalPrefix(error.folder)}* too`;
   if (error instanceof ForeignFolder)
-    return `check the broker's bucket, and its right to delete; in a cluster that runs on copied disks, ${RESET}`;
+    return `check that the broker uses the right bucket, and may delete objects there; if this cluster runs on copied disks, ${RESET}`;
   return "check the bucket, and the broker's credentials and network";
 }

@@ -1,4 +1,7 @@
-// The records of `__tier_state`. A key is the text `summary`, `head/TIER/PARTITION` or `note/KIND/ID`, and a value is protobuf.
+// The records of `__tier_state`. Values are protobuf. A key is one of these texts:
+//   `summary`
+//   `head/TIER/PARTITION` for a partition manifest
+//   `note/KIND/ID` for an entry of the cluster manifest
 import { ownBytes, type PartitionId, type Random, utf8Decode, utf8Encode } from '@moldau/base';
 import type { RecordFormat } from '@moldau/coordinators';
 import { ManifestEntry, StorageSummary, TierManifest } from '@moldau/proto';
@@ -10,12 +13,12 @@ export interface ManifestKey {
   readonly partition: PartitionId;
 }
 
-/** Without a head, it deletes the key. */
+/** A record that stores a partition manifest, or deletes it if `manifest` is undefined. */
 export interface ManifestRecord extends ManifestKey {
   readonly manifest: PartitionManifest | undefined;
 }
 
-/** Without a note, it deletes the key. */
+/** A record that stores an entry of the cluster manifest, or deletes it if `entry` is undefined. */
 interface EntryRecord extends Pick<ManifestEntry, 'kind' | 'id'> {
   readonly entry: ManifestEntry | undefined;
 }
@@ -31,7 +34,10 @@ export function entryName({ kind, id }: Pick<ManifestEntry, 'kind' | 'id'>): str
   return `note/${kind}/${id}`;
 }
 
-/** Returns the change that stores a note, or without a value deletes it. A value takes at most 512 KiB. */
+/**
+ * Returns the change that stores an entry of the cluster manifest, or deletes it if `value` is undefined. The encoded
+ * value may take up to 512 KiB.
+ */
 export function entryChange<Value>(of: EntryKind<Value>, id: string, value: Value | undefined): StateChange {
   const key = { kind: of.name, id };
   if (value === undefined) return { ...key, entry: undefined };
@@ -46,7 +52,10 @@ export function versioned(change: StateChange, random: Random): StateChange {
   return { ...change, entry: change.entry && { ...change.entry, version: random.uint32() } };
 }
 
-/** A version has 52 random bits. A counter could return to an earlier value when the log loses its end. */
+/**
+ * Returns the manifest with a new version of 52 random bits. A counter would not do: it could repeat an earlier value
+ * after the log has lost its last records.
+ */
 export function withNewVersion(manifest: PartitionManifest, random: Random): PartitionManifest {
   return { ...manifest, version: (random.uint32() >>> 12) * 2 ** 32 + random.uint32() };
 }
@@ -67,7 +76,7 @@ export const STORAGE_RECORDS: RecordFormat<StorageRecord> = {
   decode(key, value) {
     const [kind, first = '', ...rest] = utf8Decode(key).split('/');
     if (kind === 'summary') return { summary: StorageSummary.decode(value ?? new Uint8Array()) };
-    // A copy, because the note's value would be a view of the log's buffer.
+    // Decode a copy, because the entry's value would otherwise be a view of the log's buffer.
     if (kind === 'note')
       return {
         kind: first,

@@ -15,8 +15,8 @@ import { CoordinatorState } from './coordinator-state.ts';
 import type { CoordinatorTask, CoordinatorTaskMaker } from './coordinator-task.ts';
 
 /**
- * The keeper during one leader epoch of this broker. The state in memory has all appended changes. A response waits until
- * the changes before it are replicated.
+ * The storage coordinator during one leader epoch of this broker. The state in memory includes every appended change. A
+ * response is sent only when all changes before it are replicated.
  */
 export class CoordinatorShard extends Shard<StorageRecord> {
   state: CoordinatorState = new CoordinatorState();
@@ -32,7 +32,7 @@ export class CoordinatorShard extends Shard<StorageRecord> {
     this.#tasks = makers.map((make) => make(this.duties));
   }
 
-  /** In the order of their makers. None unless the keeper is ready. */
+  /** The coordinator's tasks, in the order in which they were added. Empty until the coordinator is ready. */
   get tasks(): readonly CoordinatorTask[] {
     return this.duties.isReady ? this.#tasks : [];
   }
@@ -41,7 +41,11 @@ export class CoordinatorShard extends Shard<StorageRecord> {
     return this.state.manifests.size;
   }
 
-  /** The items must have different keys. @throws RequestError; the changes may still be stored */
+  /**
+   * Opens or commits partition manifests. Each partition may appear only once.
+   *
+   * @throws RequestError, in which case the changes may still have been stored
+   */
   async answer(verb: 'open' | 'commit', items: readonly ManifestItem[]): Promise<ManifestsResponse> {
     const image = this.#context.metadata.image();
     const { saved } = this.duties;
@@ -66,12 +70,17 @@ export class CoordinatorShard extends Shard<StorageRecord> {
       secretId: chosenSecretId(this.#context),
       clusterManifest: image.clusterManifest,
     };
-    // Rejections need no write: the leader opens the head again.
+    // If every item was rejected, nothing is written. The partition leaders then open their manifests again.
     const offset = records.length === 0 ? this.log.endOffset : await this.write(records, {});
     return { ...terms, epoch: this.leaderEpoch, offset, savedOffset: saved?.offset, results };
   }
 
-  /** Changes the state at once. Resolves with the end of the write when it is replicated. @throws RequestError */
+  /**
+   * Applies the changes to the state at once, and appends them to the log. Resolves with their end offset when they are
+   * replicated.
+   *
+   * @throws RequestError
+   */
   write(changes: readonly StateChange[], change: Partial<StorageSummary>): Promise<Offset> {
     const records = [
       ...changes,
@@ -82,7 +91,10 @@ export class CoordinatorShard extends Shard<StorageRecord> {
     const respond = (error?: ErrorCode): void => {
       this.#unanswered.delete(respond);
       if (error === undefined) resolve(end);
-      else reject(new RequestError(error, 'the keeper cannot replicate its state now; try again'));
+      else
+        reject(
+          new RequestError(error, 'the storage coordinator cannot replicate its state in __tier_state now; try again'),
+        );
     };
     this.#unanswered.add(respond);
     const outcomes = { committed: () => respond(), timedOut: () => respond('COORDINATOR_NOT_AVAILABLE') };
@@ -94,14 +106,14 @@ export class CoordinatorShard extends Shard<StorageRecord> {
 
   sweep(nowMs: number): void {
     this.log.expire(nowMs);
-    // Somebody may have created the topic with more partitions.
+    // Only partition 0 is used, even if somebody has created `__tier_state` with more partitions.
     if (this.fault !== undefined || this.partition !== 0) return;
     this.duties.runDue();
     for (const task of this.tasks) task.runDue();
   }
 
   deleteExpired(): void {
-    // Each save drops the heads of deleted topics.
+    // Nothing expires here: each save of the cluster manifest drops the partition manifests of deleted topics.
   }
 
   protected replayed(record: StorageRecord): void {
@@ -109,12 +121,17 @@ export class CoordinatorShard extends Shard<StorageRecord> {
   }
 
   protected loaded(): void {
-    this.#context.logger.info('heads of tiered partitions are loaded', { manifests: this.size, bytes: this.log.bytes });
+    this.#context.logger.info('the storage coordinator has loaded the manifests of tiered partitions', {
+      manifests: this.size,
+      bytes: this.log.bytes,
+    });
     this.sweep(this.#context.clock.nowMs());
   }
 
   protected loadFailed(err: Error): void {
-    this.#context.logger.error('heads of tiered partitions could not be loaded; retrying', { err });
+    this.#context.logger.error('the storage coordinator could not load the manifests of tiered partitions; retrying', {
+      err,
+    });
     this.dropState();
   }
 

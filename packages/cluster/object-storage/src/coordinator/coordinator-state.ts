@@ -12,22 +12,25 @@ import {
   type StorageRecord,
 } from './coordinator-records.ts';
 
-/** Heads in one request, and in one write of the keeper. They take up to 512 KiB. */
+/** The most partition manifests in one request, and in one write to `__tier_state`. They take up to 512 KiB. */
 export const MANIFESTS_PER_WRITE_MAX = 500;
 
-/** What the records of `__tier_state` add up to, and the rules by which a head changes. */
+/**
+ * The storage coordinator's state, built from the records of `__tier_state`, and the rules for changing a partition
+ * manifest.
+ */
 export class CoordinatorState {
   summary: StorageSummary = StorageSummary.create({});
-  /** By {@link manifestName}. */
+  /** The partition manifests, by {@link manifestName}. */
   readonly manifests: Map<string, ManifestRecord> = new Map();
-  /** By {@link entryName}. */
+  /** The other entries of the cluster manifest, such as restore points, by {@link entryName}. */
   readonly entries: Map<string, ManifestEntry> = new Map();
-  /** Counts the changes of heads and notes. */
+  /** Counts the changes to `manifests` and `entries`. */
   changes = 0;
   #digest = 0;
   readonly #decoded = new Map<string, ReadonlyMap<string, unknown>>();
 
-  /** Returns the notes of one kind, by their id. The map is the same until one of them changes. */
+  /** Returns the decoded entries of one kind, by their id. It returns the same map until one of them changes. */
   entriesOf<Value>(kind: EntryKind<Value>): ReadonlyMap<string, Value> {
     return getOrCreate(this.#decoded, kind.name, () => entriesOf(kind, this.entries.values())) as ReadonlyMap<
       string,
@@ -50,7 +53,7 @@ export class CoordinatorState {
     else this.manifests.set(manifestName(record), record);
   }
 
-  /** The records must have different keys. */
+  /** Returns the sum of all versions as it will be after these changes, which must have different keys. */
   digestAfter(records: readonly StateChange[]): number {
     return records.reduce((sum, each) => {
       const [next, old] =
@@ -62,15 +65,19 @@ export class CoordinatorState {
   }
 
   /**
-   * Whether no record is missing, and the state descends from the saved catalog. Disks have given up records on the
-   * strength of that catalog, and the sweep has deleted what earlier heads reach.
+   * Whether the state is complete and descends from the saved cluster manifest. An older state is unsafe: brokers have
+   * deleted local records because of that cluster manifest, and garbage collection has deleted objects that only
+   * earlier manifests referred to.
    */
   continues({ storeId, clusterManifest }: ClusterImage): boolean {
     const { folder, clusterManifests, digest } = this.summary;
     return folder === storeId && clusterManifests.includes(clusterManifest) && digest === this.#digest;
   }
 
-  /** Returns the next head, which still needs its version. */
+  /**
+   * Decides on a request to open or commit a partition manifest. Returns the next manifest, still without its new
+   * version, or the reason for a rejection.
+   */
   decide(
     image: ClusterImage,
     verb: 'open' | 'commit',
@@ -83,7 +90,7 @@ export class CoordinatorState {
     const current = this.manifests.get(manifestName(item))?.manifest;
     if (verb === 'open') return { ...(current ?? NEW_MANIFEST), leaderEpoch };
     if (current?.version !== manifest.version) return 'stale-version';
-    // A round may have begun before a reset.
+    // The upload may have begun before `moldau storage reset` gave the cluster a new folder.
     const isOfOldFolder = manifest.root !== undefined && manifest.root.folder !== this.summary.folder;
     return isOfOldFolder || generation < generationMin(this.summary) ? 'old-generation' : manifest;
   }
@@ -91,7 +98,7 @@ export class CoordinatorState {
 
 const indexes = new WeakMap<ClusterImage['topics'], ReadonlyMap<string, TopicImage>>();
 
-/** Returns the topics by their tier id. */
+/** Returns the tiered topics by their tier id. */
 export function tieredTopics({ topics }: ClusterImage): ReadonlyMap<string, TopicImage> {
   const index =
     indexes.get(topics) ??

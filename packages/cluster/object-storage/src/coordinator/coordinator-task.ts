@@ -5,42 +5,58 @@ import type { CoordinatorContext } from './coordinator-context.ts';
 import type { StateChange } from './coordinator-records.ts';
 import type { CoordinatorState } from './coordinator-state.ts';
 
-/** The keeper during one leader epoch, as its tasks see it. */
+/** The storage coordinator during one leader epoch, as its tasks see it. */
 export interface ActiveCoordinator {
   readonly context: CoordinatorContext;
-  /** The age clock of its log, which no wrong wall clock moves ahead. */
+  /** The current time by the age clock of `__tier_state`. Unlike the wall clock, it cannot jump ahead. */
   readonly ageMs: number;
   readonly leaderEpoch: LeaderEpoch;
-  /** Time between two sweeps. */
+  /** The time between two garbage collections. */
   readonly garbageCollectionMs: number;
-  /** Why the last sweep has failed; undefined after a success. */
+  /** Why the last garbage collection failed; undefined if it succeeded. */
   readonly garbageCollectionError: Error | undefined;
-  /** Has all appended changes, also those that are not replicated yet. */
+  /** The coordinator's state. It includes changes that are appended but not replicated yet. */
   readonly state: CoordinatorState;
-  /** Those of this keeper's last catalog; undefined before its first. */
+  /** The entries of the last cluster manifest that this coordinator has saved; undefined before its first save. */
   readonly savedEntries: readonly ManifestEntry[] | undefined;
   /**
-   * Stores changes with different keys, in order and under new versions. Resolves when they are replicated. The first 500,
-   * up to 512 KiB, change the state at once and together. A note must come before the heads that it keeps.
+   * Stores the changes in order, under new versions, and resolves when they are replicated. Their keys must differ. The
+   * first 500 changes, up to 512 KiB, are applied to the state immediately and together. An entry must come before the
+   * partition manifests that it keeps alive.
    *
-   * @throws RequestError; the changes, or the first of them, may still be stored
+   * @throws RequestError, in which case all changes or the first few may still have been stored
    */
   store(changes: readonly StateChange[]): Promise<void>;
-  /** Saves the state as it is now or later. @throws RequestError, and errors of the storage */
+  /**
+   * Saves a cluster manifest with the current state, or a later one.
+   *
+   * @throws RequestError, and errors of object storage
+   */
   save(): Promise<void>;
-  /** Returns metadata with all changes before this call, in which this is still the keeper. @throws RequestError */
+  /**
+   * Returns metadata that includes all changes made before this call, and in which this broker is still the storage
+   * coordinator.
+   *
+   * @throws RequestError
+   */
   confirmedImage(): Promise<ClusterImage>;
-  /** No sweep takes its catalog during the work. So it may store any head that was current meanwhile, and new objects. */
+  /**
+   * Runs the work while no garbage collection can choose the cluster manifest that it marks from. The work may
+   * therefore store new objects, and any partition manifest that was current while it ran.
+   */
   betweenGarbageCollections<T>(work: () => Promise<T>): Promise<T>;
-  /** @throws RequestError once the leadership has ended, and during a recovery */
+  /** @throws RequestError if this broker is no longer the storage coordinator, or is reloading its state */
   checkReady(): void;
-  /** Makes the next sweep due. @throws RequestError */
+  /** Schedules a garbage collection to run soon. @throws RequestError */
   collectGarbageSoon(): Promise<void>;
 }
 
-/** Further work of the keeper. Its methods are called only while the keeper is ready. */
+/**
+ * Additional work of the storage coordinator, such as restore points. Its methods are called only while the coordinator
+ * is ready.
+ */
 export interface CoordinatorTask {
-  /** Called about ten times a second. */
+  /** Starts any work that is due. It is called about ten times a second. */
   runDue(): void;
   problems?(): ClusterProblem[];
   samples?(): Iterable<MetricSample>;

@@ -1,7 +1,10 @@
 /**
- * Notices that the cluster runs on a copy of its disks. A copy has the original's store id, and its saves and sweeps would
- * take the store from the original. So the keeper notes where each data directory is, and saves nothing if all that it finds
- * again are elsewhere. Brokers that move one by one are noted while another is still in its place.
+ * Detects that the cluster is running on a copy of its disks. Such a copy has the same cluster folder as the original,
+ * and its saves and garbage collections would destroy the original's data.
+ *
+ * The storage coordinator therefore records the place of each data directory: its host, and its creation time or inode.
+ * It saves nothing if all recorded directories that it finds are now in other places. Brokers can still be moved one by
+ * one, because their new places are recorded while another broker is still in its old one.
  */
 import { bytesEqual, DiskError, type NodeId, type Ports, parseAddress, RpcError, utf8Encode } from '@moldau/base';
 import { type ClusterImage, clusterConfigValue, noticesCopiedDisks } from '@moldau/metadata';
@@ -13,14 +16,14 @@ import { entryChange } from './coordinator-records.ts';
 import type { ActiveCoordinator } from './coordinator-task.ts';
 import { Duty } from './duty.ts';
 
-/** Time for which the keeper waits for a broker to tell where its disks are. */
+/** How long the storage coordinator waits for a broker to report where its data directories are. */
 const ASK_TIMEOUT_MS = 1000;
-/** Data directories whose places the keeper notes. They take up to 512 KiB. */
+/** The most data directories whose places are recorded. Their entry takes up to 512 KiB. */
 const PLACES_MAX = 1500;
 const REFRESH = { msMin: 1000, msMax: 60_000 };
 const ENTRY_ID = 'disks';
 
-/** The disks may be a copy, and the original may still need the store. */
+/** The error for disks that may be a copy, while the original cluster may still be using the cluster folder. */
 export class CopiedDisks extends ForeignFolder {
   /** The value of `remote.log.storage.claim` that confirms a move. */
   readonly claim: string;
@@ -31,12 +34,12 @@ export class CopiedDisks extends ForeignFolder {
   }
 }
 
-/** The check of one keeper. */
+/** Checks and records the places of the data directories during one leader epoch of the storage coordinator. */
 export class DiskPlaces {
   readonly #coordinator: ActiveCoordinator;
   readonly #refreshing: Duty;
   #isOriginal = false;
-  /** The registrations at which all brokers have answered. */
+  /** The broker registrations as they were when all brokers last reported their places. */
   #surveyed: ClusterImage['brokers'] | undefined;
 
   constructor(coordinator: ActiveCoordinator) {
@@ -44,7 +47,11 @@ export class DiskPlaces {
     this.#refreshing = new Duty(coordinator.context, 'places of the disks', REFRESH);
   }
 
-  /** Must precede each save. @throws CopiedDisks, RequestError, ObjectStoreError */
+  /**
+   * Checks that the disks are not a copy. It must be called before each save of the cluster manifest.
+   *
+   * @throws CopiedDisks, RequestError, ObjectStoreError
+   */
   async check(): Promise<void> {
     if (this.#isOriginal || !noticesCopiedDisks(this.#image.features)) return;
     const known = this.#entry;
@@ -53,7 +60,7 @@ export class DiskPlaces {
     this.#isOriginal = true;
   }
 
-  /** Keeps the note up to date. */
+  /** Keeps the recorded places up to date when brokers register. */
   runDue(): void {
     const { features, brokers } = this.#image;
     const isChecked = this.#coordinator.savedEntries !== undefined && noticesCopiedDisks(features);
@@ -94,7 +101,10 @@ export class DiskPlaces {
     if (answers.every((answer) => answer.length > 0)) this.#surveyed = brokers;
   }
 
-  /** A broker that does not answer is asked again later. */
+  /**
+   * Asks a broker where its data directories are. If it does not answer, the result is empty, and it is asked again
+   * later.
+   */
   async #ask(brokerId: NodeId): Promise<readonly DiskPlace[]> {
     const { channels, logger, nodeId } = this.#coordinator.context;
     const request = { asker: this.#image.brokers.get(nodeId) };
@@ -105,19 +115,25 @@ export class DiskPlaces {
       return answer?.places ?? [];
     } catch (error) {
       if (!(error instanceof RpcError)) throw error;
-      logger.debug('a broker does not tell where its disks are', { brokerId, err: error });
+      logger.debug('a broker did not answer the check for copied disks', { brokerId, err: error });
       return [];
     }
   }
 }
 
-/** Until all brokers of a copy have registered, its metadata has the addresses of the original's. Those must not answer. */
+/**
+ * Whether the asking broker has this very registration in our metadata. A copied cluster knows the addresses of the
+ * original's brokers until its own have registered, and the original's brokers must not answer it.
+ */
 export function isOfCluster({ brokers }: ClusterImage, { brokerId, brokerEpoch, grpcAddress }: Registration): boolean {
   const known = brokers.get(brokerId);
   return known?.brokerEpoch === brokerEpoch && known.grpcAddress === grpcAddress;
 }
 
-/** Returns where the directories of this broker are. One that fails is left out; the broker takes it offline. */
+/**
+ * Returns the places of this broker's data directories. A directory that cannot be read is left out; the broker takes
+ * it offline.
+ */
 export async function placesOf(
   { disk }: Pick<Ports, 'disk'>,
   grpcAddress: string,
@@ -135,7 +151,10 @@ export async function placesOf(
   return (await Promise.all(places)).flat();
 }
 
-/** A new directory proves nothing. With another directory as its bucket, a copy cannot reach the original's store. */
+/**
+ * Whether all recorded directories that were found are now in other places. New directories prove nothing. If the
+ * bucket is a local directory that was copied too, the original's folder is out of reach, so the result is false.
+ */
 function looksCopied(found: PlacesEntry, known: PlacesEntry): boolean {
   const [now, before] = [found.bucketCreated, known.bucketCreated];
   if (now !== '' && before !== '' && now !== before) return false;
@@ -147,7 +166,8 @@ function looksCopied(found: PlacesEntry, known: PlacesEntry): boolean {
 function isKnown({ directoryId, host, created, inode }: DiskPlace, { places }: PlacesEntry): boolean {
   const known = places.find((each) => each.directoryId === directoryId);
   if (known?.host !== host) return false;
-  // Some file systems give out other numbers after each mount, and a new one gives out the same numbers again.
+  // Prefer the creation time. Some file systems change their inode numbers at each mount, and a new file system reuses
+  // the same numbers.
   return created !== '' && known.created !== '' ? created === known.created : inode === known.inode;
 }
 

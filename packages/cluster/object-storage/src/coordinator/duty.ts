@@ -2,17 +2,19 @@ import { type BackoffBounds, exponentialBackoffMs, RequestError } from '@moldau/
 import { isStorageError } from '../formats/storage-error.ts';
 import type { CoordinatorContext } from './coordinator-context.ts';
 
-/** Failures in a row from which a duty of the keeper is a problem. */
+/** After this many failures in a row, background work of the storage coordinator is reported as a problem. */
 const REPORTED_FAILURES_MIN = 3;
 
 interface Failure {
   readonly error: Error;
   readonly count: number;
-  /** Unix time. */
+  /** Unix time of the first failure in a row. */
   readonly sinceMs: number;
 }
 
-/** Work of the keeper in the background. It runs once at a time, and waits longer after each failure. */
+/**
+ * One kind of background work of the storage coordinator. Its runs never overlap, and it backs off after each failure.
+ */
 export class Duty {
   readonly #context: CoordinatorContext;
   readonly #name: string;
@@ -26,18 +28,25 @@ export class Duty {
     this.#retry = retry;
   }
 
-  /** A lasting failure of the storage. Missing controllers and replicas are problems of their own. */
+  /**
+   * The failure to report, if object storage has made the work fail repeatedly. Missing controllers and replicas are
+   * reported as problems elsewhere.
+   */
   get failure(): Failure | undefined {
     const { count = 0, error } = this.#failure ?? {};
     return count >= REPORTED_FAILURES_MIN && isStorageError(error) ? this.#failure : undefined;
   }
 
-  /** Of any kind; undefined after a success. */
+  /** The error of the last run, whatever its kind; undefined if that run succeeded. */
   get lastError(): Error | undefined {
     return this.#failure?.error;
   }
 
-  /** Starts the work, unless it runs or waits. @param restMs the wait after a success */
+  /**
+   * Starts the work, unless it is already running or is waiting for its next run.
+   *
+   * @param restMs the pause after a successful run
+   */
   run(work: () => Promise<unknown>, restMs = 0): void {
     const { clock, stopProcess } = this.#context;
     if (clock.nowMs() < this.#nextMs) return;
@@ -60,6 +69,6 @@ export class Duty {
     this.#failure = { error, count: count + 1, sinceMs };
     this.#nextMs = clock.nowMs() + exponentialBackoffMs(this.#retry, count + 1);
     counts.failures++;
-    logger.warn('work of the keeper has failed; retrying', { work: this.#name, err: error });
+    logger.warn('background work of the storage coordinator has failed; retrying', { work: this.#name, err: error });
   }
 }

@@ -31,15 +31,18 @@ const TOPIC: InternalTopicDefinition = {
   configs: new Map([
     ['durability', 'flushed'],
     ['cleanup.policy', 'compact'],
-    // Only closed segments are compacted.
+    // Segments are small, because only closed ones are compacted.
     ['segment.bytes', String(16 * 1024 * 1024)],
   ]),
 };
 
-/** Keeps the heads of all tiered partitions while this broker leads `__tier_state`. */
+/**
+ * The storage coordinator, which is active while this broker leads `__tier_state`. It stores the manifest of each
+ * tiered partition, which says what the bucket holds of that partition.
+ */
 export class StorageCoordinator {
   readonly shards: Shards<CoordinatorShard>;
-  /** This broker's client of the keeper, wherever that runs. */
+  /** The client through which this broker calls the active storage coordinator, on whichever broker that runs. */
   readonly client: StorageCoordinatorClient;
   readonly #context: CoordinatorContext;
   readonly #makers: CoordinatorTaskMaker[] = [];
@@ -59,8 +62,9 @@ export class StorageCoordinator {
   }
 
   /**
-   * Gives each keeper on this broker a task. Returns a function that finds the current one for a request. That waits a
-   * moment for the sender's metadata and for a keeper that starts, and throws a RequestError without one.
+   * Adds a task, which is created anew each time this broker becomes the storage coordinator. Returns a function that
+   * finds the current instance for a request. That function briefly waits for the sender's metadata and for a
+   * coordinator that is starting. It throws a RequestError if this broker is not the coordinator.
    */
   addTask<Task extends CoordinatorTask>(
     make: CoordinatorTaskMaker<Task>,
@@ -72,7 +76,10 @@ export class StorageCoordinator {
     };
   }
 
-  /** For a request that needs no task; waits and throws likewise. */
+  /**
+   * Returns the active coordinator, for a request that needs no task. It waits and throws as the result of
+   * {@link addTask} does.
+   */
   async active(metadataOffset: MetadataOffset): Promise<ActiveCoordinator> {
     await this.#awaitStart(metadataOffset);
     return this.#shard().duties;
@@ -87,7 +94,10 @@ export class StorageCoordinator {
           await this.#shard().duties.save();
         } catch (error) {
           if (!isStorageError(error)) throw error;
-          throw new RequestError('COORDINATOR_NOT_AVAILABLE', `the keeper cannot save a catalog: ${error.message}`);
+          throw new RequestError(
+            'COORDINATOR_NOT_AVAILABLE',
+            `the storage coordinator cannot save the cluster manifest: ${error.message}`,
+          );
         }
         return this.#shard().answer('commit', []);
       }),
@@ -110,17 +120,17 @@ export class StorageCoordinator {
     yield counter(`${ofKafka}errors_total`, 'Failed requests to delete objects', errors);
     const prefix = 'moldau_broker_keeper';
     yield gauge(`${prefix}_heads`, 'Tiered partitions of the cluster, on the leader of __tier_state', this.shards.size);
-    yield counter(`${prefix}_catalogs_total`, 'Catalogs that were saved in the bucket', counts.saves);
+    yield counter(`${prefix}_catalogs_total`, 'Cluster manifests that were saved in the bucket', counts.saves);
     yield counter(
       `${prefix}_recoveries_total`,
-      'Times that a catalog replaced an incomplete __tier_state',
+      'Times that an incomplete __tier_state was rebuilt from the cluster manifest',
       counts.recoveries,
     );
-    yield counter(`${prefix}_sweeps_total`, 'Finished searches for unused objects', counts.garbageCollections);
+    yield counter(`${prefix}_sweeps_total`, 'Finished garbage collections in the bucket', counts.garbageCollections);
     yield counter(`${prefix}_deleted_objects_total`, 'Unused objects that were deleted', counts.deletedObjects);
     yield counter(
       `${prefix}_failures_total`,
-      'Failed attempts to start, to save a catalog or to sweep',
+      'Failed attempts of the storage coordinator to start, to save the cluster manifest or to collect garbage',
       counts.failures,
     );
     for (const task of this.shards.get(0)?.tasks ?? []) yield* task.samples?.() ?? [];
@@ -128,7 +138,10 @@ export class StorageCoordinator {
 
   async #answer(verb: 'open' | 'commit', { metadataOffset, items }: ManifestsRequest): Promise<ManifestsResponse> {
     if (items.length > MANIFESTS_PER_WRITE_MAX || new Set(items.map(manifestName)).size < items.length)
-      throw new RequestError('INVALID_REQUEST', `a request names at most ${MANIFESTS_PER_WRITE_MAX} heads, each once`);
+      throw new RequestError(
+        'INVALID_REQUEST',
+        `a request names at most ${MANIFESTS_PER_WRITE_MAX} partition manifests, each once`,
+      );
     await this.#awaitStart(metadataOffset);
     return this.#shard().answer(verb, items);
   }
@@ -137,7 +150,7 @@ export class StorageCoordinator {
     const { clock, metadata, timers } = this.#context;
     const deadlineMs = clock.nowMs() + METADATA_WAIT_MS;
     await metadata.awaitOffset(metadataOffset, METADATA_WAIT_MS);
-    // New leaders call a new keeper in the same moment. A rejection would be reported as an outage.
+    // New partition leaders often call just as a new coordinator starts. They would report a rejection as an outage.
     while (this.#isStarting && clock.nowMs() < deadlineMs) await sleep(timers, START_POLL_MS);
   }
 
@@ -152,6 +165,9 @@ export class StorageCoordinator {
     const shard = this.shards.of('');
     if (typeof shard === 'string') throw new RequestError(shard, `this broker does not serve ${TIER_STATE_TOPIC} now`);
     if (shard.duties.isReady) return shard;
-    throw new RequestError('COORDINATOR_LOAD_IN_PROGRESS', 'the keeper is starting, or is reading its catalog');
+    throw new RequestError(
+      'COORDINATOR_LOAD_IN_PROGRESS',
+      'the storage coordinator is starting, or is reloading its state from the bucket; try again',
+    );
   }
 }

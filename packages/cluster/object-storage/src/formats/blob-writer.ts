@@ -3,15 +3,15 @@ import { BLOB_OVERHEAD_BYTES, type BlobKind, type Bucket } from './bucket.ts';
 import type { TierLimits } from './limits.ts';
 import { objectKey, type Pointer } from './object-key.ts';
 
-/** Most concurrent puts of a writer. Their bytes alone would allow thousands of pages. */
+/** The most uploads that one writer runs at once. The limit on bytes alone would allow thousands of small pages. */
 const PUTS_MAX = 16;
 
-/** What the keeper prescribes for new objects. */
+/** The cluster folder, generation and secret that the storage coordinator prescribes for new objects. */
 interface WriteTerms {
   readonly folder: string;
   readonly generation: number;
   readonly secretId: number;
-  /** Whether the level of `metadata.version` allows second copies. */
+  /** Whether `metadata.version` is high enough to write second copies of roots, pages and restore points. */
   readonly hasCopies: boolean;
 }
 
@@ -23,13 +23,17 @@ interface Blob {
 }
 
 interface BlobOptions {
-  /** The blob replaces the only copy of some records, so it is read back before it counts as stored. */
+  /**
+   * Set if the blob replaces the only copy of some records. It is then downloaded and checked before it counts as
+   * stored.
+   */
   readonly isSole?: boolean;
 }
 
 /**
- * Writes the blobs of one round. Pointers are known at once, and valid after {@link finish}. After a failed put, all
- * methods throw its error.
+ * Encrypts blobs and uploads them to the bucket, alone or packed with others. Each method returns the blob's pointer
+ * before the upload ends, so pointers are valid only after {@link finish}. Once an upload has failed, all methods throw
+ * its error.
  */
 export class BlobWriter {
   readonly #ports: Pick<Ports, 'random'>;
@@ -50,7 +54,7 @@ export class BlobWriter {
     this.#limits = limits;
   }
 
-  /** Size of all blobs so far. */
+  /** The total size of the blobs that were added so far. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -67,7 +71,7 @@ export class BlobWriter {
     return this.#terms.hasCopies;
   }
 
-  /** Adds the blob to an object that it shares with others. */
+  /** Adds the blob to a pack, which is an object that it shares with other blobs. */
   packed(kind: BlobKind, plain: Uint8Array, { isSole = false }: BlobOptions = {}): Promise<Pointer> {
     return this.#add(this.#pack, { kind, plain, isSole });
   }
@@ -79,7 +83,9 @@ export class BlobWriter {
     return at;
   }
 
-  /** Writes a blob that leads to others. It gets a copy in another object, if the terms allow that. */
+  /**
+   * Writes a blob that points to other blobs. If second copies are allowed, it also writes a copy into another object.
+   */
   async twice(kind: BlobKind, plain: Uint8Array, place: 'packed' | 'alone'): Promise<Pointer> {
     const at = await this[place](kind, plain);
     if (!this.hasCopies) return at;
@@ -88,7 +94,7 @@ export class BlobWriter {
     return { ...at, copy: await copy };
   }
 
-  /** Resolves when all blobs are stored. */
+  /** Uploads what is still buffered, and resolves when all blobs are stored. */
   async finish(): Promise<void> {
     this.#put(this.#pack.splice(0));
     this.#put(this.#packOfCopies.splice(0));
@@ -121,12 +127,14 @@ export class BlobWriter {
     const soles = blobs.flatMap(({ at, kind, isSole }) => (isSole ? { at, kind } : []));
     const write = async (): Promise<void> => {
       const parts: Uint8Array[] = [];
-      // A blob that stayed until the end of the put would wait for a full garbage collection.
+      // Drop each blob once it is encrypted. If it lived until the upload ends, only a full collection of the heap
+      // would free it.
       for (let blob = blobs.shift(); blob !== undefined; blob = blobs.shift())
         parts.push(...(await this.#bucket.seal(blob.kind, blob.plain, { key, position: blob.at.position, secretId })));
       const { errors } = this.#bucket.counts.put;
       await this.#bucket.put(key, parts);
-      // A failed attempt may still read the parts, and would then replace the object with other bytes.
+      // Free the buffers only if no attempt has failed. A failed attempt may still be sending them, and would overwrite
+      // the object with other bytes.
       if (this.#bucket.counts.put.errors === errors) for (const part of parts) release(part);
       if (soles.length > 0) await this.#readBack(key, soles);
     };

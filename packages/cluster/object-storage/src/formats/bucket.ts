@@ -38,15 +38,17 @@ const SALT_AT = 6;
 const HEADER_BYTES = 22;
 export const BLOB_OVERHEAD_BYTES: number = HEADER_BYTES + ENCRYPTION_TAG_BYTES;
 
-/** Attempts of a request to the bucket. One failure among a round's many requests must not undo the round. */
+/**
+ * How often a request to the bucket is tried. A round of uploads makes many requests, and one failure must not undo it.
+ */
 const ATTEMPTS_MAX = 3;
 const RETRY = { msMin: 100, msMax: 400 };
-/** S3 needs seconds to adapt to a higher rate of requests. */
+/** The back-off after throttling. S3 needs seconds to adapt to a higher rate of requests. */
 const THROTTLED_RETRY = { msMin: 1000, msMax: 4000 };
 
 interface AttemptLimit {
   readonly attemptsMax?: number;
-  /** Whether a failed attempt has done a part of the work. The count of attempts then begins again. */
+  /** Whether a failed attempt did part of the work. If so, the count of attempts starts again. */
   readonly hasProgressed?: (error: ObjectStoreError) => boolean;
 }
 
@@ -55,12 +57,14 @@ interface BlobPlace {
   readonly position: number;
 }
 
-/** Stored records are missing or invalid. */
+/** The error for data in the bucket that is missing or invalid. */
 export class DamagedBlob extends StorageError {
   override readonly name = 'DamagedBlob';
 }
 
-/** Another broker, or this one with more secrets, can read the blob. */
+/**
+ * The error for a blob that was encrypted with a secret that this broker lacks. A broker with that secret can read it.
+ */
 export class MissingSecret extends StorageError {
   override readonly name = 'MissingSecret';
 
@@ -69,9 +73,9 @@ export class MissingSecret extends StorageError {
   }
 }
 
-/** The object store with the secrets of its blobs. */
+/** Access to the object store. It retries and counts requests, and encrypts and decrypts blobs. */
 export class Bucket {
-  /** All attempts, the failed ones, and the bytes of the others. */
+  /** For each operation: the number of attempts, the number that failed, and the bytes of those that succeeded. */
   readonly counts: Record<Operation, { requests: number; errors: number; bytes: number }> = {
     put: { requests: 0, errors: 0, bytes: 0 },
     get: { requests: 0, errors: 0, bytes: 0 },
@@ -86,7 +90,7 @@ export class Bucket {
     this.#storage = storage;
   }
 
-  /** Returns the parts of the blob. @throws MissingSecret */
+  /** Encrypts a blob, and returns its header and ciphertext. @throws MissingSecret */
   async seal(kind: BlobKind, plain: Uint8Array, place: BlobPlace & { secretId: number }): Promise<Uint8Array[]> {
     const salt = this.#ports.random.bytes(HEADER_BYTES - SALT_AT);
     const writer = new ByteWriter(HEADER_BYTES).int8(VERSION).int8(KINDS[kind]);
@@ -94,7 +98,7 @@ export class Bucket {
     return [header, await this.#ports.crypto.encrypt(this.#keyOf(header), plain, contextOf(header, place))];
   }
 
-  /** Overwrites `sealed`. @throws DamagedBlob, MissingSecret */
+  /** Decrypts and checks a blob. It overwrites `sealed`. @throws DamagedBlob, MissingSecret */
   async open(kind: BlobKind, sealed: Uint8Array, place: BlobPlace): Promise<Uint8Array> {
     const header = sealed.subarray(0, HEADER_BYTES);
     if (
@@ -129,9 +133,10 @@ export class Bucket {
   }
 
   /**
-   * Yields the keys with this prefix in order, in at least one page. It ends only when the store has said that there are no more.
+   * Yields the keys with this prefix in order, page by page. There is at least one page, and the listing ends only when
+   * the object store says that no keys are left.
    *
-   * @throws ObjectStoreError, also for a page from which the list cannot go on
+   * @throws ObjectStoreError, also for a page from which the listing cannot continue
    */
   async *keyPages(prefix: string, above?: string): AsyncGenerator<readonly string[], undefined> {
     for (let after = above; ; ) {
@@ -145,7 +150,11 @@ export class Bucket {
     }
   }
 
-  /** Repeats only the keys that are left, for as long as the attempts make progress. @throws ObjectStoreError */
+  /**
+   * Deletes objects. A retry sends only the keys that are left, and retries go on while they make progress.
+   *
+   * @throws ObjectStoreError
+   */
   async delete(keys: readonly string[]): Promise<void> {
     let left = keys;
     const hasProgressed = ({ undeleted = left }: ObjectStoreError): boolean => {

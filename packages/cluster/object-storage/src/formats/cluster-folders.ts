@@ -1,4 +1,4 @@
-/** What the bucket alone tells about the stores under the prefix. */
+/** Reads what the bucket alone says about the cluster folders under the prefix, including those of other clusters. */
 import type { ClusterManifestPart, PointEntry } from '@moldau/proto';
 import { type Bucket, DamagedBlob } from './bucket.ts';
 import {
@@ -12,20 +12,23 @@ import { listFallbackCopies, readFallbackCopies } from './fallback-copies.ts';
 import { entriesOf, LENDER_ENTRIES } from './manifest-entries.ts';
 import { pointsOf } from './point-objects.ts';
 
-/** Folders under the prefix that a search for stores visits, with at most one request each. */
+/** The most folders under the prefix that a listing visits. Each costs at most one request. */
 export const FOLDERS_MAX = 1000;
-/** A living cluster may replace its catalog between the list and the read. */
+/** How often a folder's cluster manifest is listed and read. A running cluster may replace it between the two steps. */
 const MANIFEST_READS_MAX = 4;
 
 export interface FolderView {
   readonly isRetired: boolean;
-  /** A clause that says why the points are those of the spares; or empty. */
+  /** If the restore points had to be read from their fallback copies, a clause that says why. Otherwise empty. */
   readonly problem: string;
-  /** Unix time of the last catalog; undefined if there is none to read. */
+  /** Unix time at which the last cluster manifest was saved; undefined if none can be read. */
   readonly savedMs: number | undefined;
-  /** Oldest first. Pins that were put before this view protect them. */
+  /** The restore points, oldest first. Pins that were written before this view was read protect their objects. */
   readonly points: readonly PointEntry[];
-  /** The stores in which the points may have objects, each with a generation above those. */
+  /**
+   * The cluster folders in which the restore points may have objects. Each maps to a generation above that of those
+   * objects.
+   */
   readonly reach: ReadonlyMap<string, number>;
 }
 
@@ -33,14 +36,19 @@ export function isFolderId(text: string): boolean {
   return /^[\w-]{22}$/.test(text);
 }
 
-/** Returns undefined if the prefix has too many folders. @throws ObjectStoreError */
+/**
+ * Returns the ids of the cluster folders under the prefix, or undefined if there are too many folders.
+ *
+ * @throws ObjectStoreError
+ */
 export async function listFolders(bucket: Bucket): Promise<string[] | undefined> {
   const folders = new Set<string>();
   let after: string | undefined;
-  // Each request finds another folder or object, unless the store ignores where to begin.
+  // Each request finds a new folder or object. The limit on requests is for an object store that ignores `after`.
   for (let requests = 0; folders.size <= FOLDERS_MAX && requests <= 2 * FOLDERS_MAX; requests++) {
     const { value: page = [] } = await bucket.keyPages('', after).next();
-    // Web consoles create a folder as an object with the name of the prefix. Its key is empty.
+    // Web consoles create a folder as an object that is named like the prefix. Relative to the prefix, its key is
+    // empty.
     const keys = page.filter((key) => key !== '');
     const last = keys.at(-1);
     if (last === undefined) return [...folders].filter(isFolderId);
@@ -52,19 +60,23 @@ export async function listFolders(bucket: Bucket): Promise<string[] | undefined>
 }
 
 /**
- * Only the store's own controller knows which catalog is saved. But that one, or one that descends from it, is among those
- * with the highest sequence. So no sweep has yet begun without a point that all of these list.
+ * Reads the restore points of a cluster folder from the bucket.
+ *
+ * Only that cluster's controller knows which cluster manifest counts as saved. But the saved one, or a descendant of
+ * it, is among those with the highest sequence number. So a restore point that all of these list is safe: no garbage
+ * collection has yet started without it.
  *
  * @throws DamagedBlob, MissingSecret, ObjectStoreError
  */
 export async function viewFolder(access: FolderAccess): Promise<FolderView> {
   for (let attempt = 1; ; attempt++) {
-    // In this order, no spare is of a later catalog than the listed ones.
+    // List the fallback copies first. Then none of them can be newer than the cluster manifests listed next.
     const ofFallbacks = (await listFallbackCopies(access)).at(-1)?.clusterManifest ?? '';
     const names = await newestClusterManifests(access);
     if (names.includes(RETIRED_MANIFEST)) return { ...viewOf(access.folder, []), isRetired: true };
     try {
-      if (sequenceOf(ofFallbacks) > sequenceOf(names[0] ?? '')) throw new DamagedBlob('the newest catalog is missing');
+      if (sequenceOf(ofFallbacks) > sequenceOf(names[0] ?? ''))
+        throw new DamagedBlob('the newest cluster manifest is missing');
       const clusterManifests: ClusterManifestPart[] = [];
       for (const name of names)
         clusterManifests.push({ ...(await readClusterManifestPart(access, name, 0)), manifests: [], topics: [] });
@@ -82,10 +94,12 @@ async function viewFallbackCopies(access: FolderAccess, damage: DamagedBlob): Pr
   const unread = read.findLast((each) => each instanceof Error);
   if (fallbacks.length === 0) throw unread ?? damage;
   const lack =
-    unread === undefined ? '' : `; ${read.length - fallbacks.length} of these cannot be read, as ${unread.message}`;
+    unread === undefined
+      ? ''
+      : `; ${read.length - fallbacks.length} of these cannot be read, because ${unread.message}`;
   return {
     ...viewOf(access.folder, fallbacks),
-    problem: `${damage.message}, so the points are known only from their spare notes${lack}`,
+    problem: `${damage.message}, so the restore points are known only from their fallback copies${lack}`,
     savedMs: undefined,
     points: pointsOf(fallbacks.flatMap(({ entries }) => entries)),
   };
@@ -97,7 +111,8 @@ function viewOf(folder: string, clusterManifests: readonly ClusterManifestPart[]
   const reach = new Map<string, number>();
   const raise = (of: string, end: number): unknown => reach.set(of, Math.max(reach.get(of) ?? 0, end));
   for (const { generation, entries } of clusterManifests) {
-    // A round may commit objects of the next generation, if a recovery has undone its beginning.
+    // The next generation counts too: an upload may commit objects of it after a reload of the coordinator's state has
+    // undone the increment.
     raise(folder, generation + 2);
     for (const [lender, { generationEnd }] of entriesOf(LENDER_ENTRIES, entries)) raise(lender, generationEnd);
   }

@@ -1,10 +1,12 @@
 /**
- * A catalog is a copy of all heads in the bucket. Its name is SEQUENCE-RANDOM, and the controller stores the name of the
- * saved one. Each save takes the next sequence and deletes all other catalogs.
+ * The cluster manifest is a copy of the storage coordinator's state in the bucket, with all partition manifests. Its
+ * name is SEQUENCE-RANDOM, and it counts as saved once the controller has stored that name. Each save takes the next
+ * sequence number, and deletes all other cluster manifests.
  *
- * A cluster that runs on copies of another's disks has the same store id, and its sweep would delete what the other needs.
- * The first to save removes the catalog that both know, so the other cannot save. If both save at once, at least one
- * lists the other's catalog. It gives up if that is new since its own start, and deletes it otherwise.
+ * A cluster that runs on a copy of another's disks has the same cluster folder, and its garbage collection would delete
+ * what the other needs. The first of the two to save removes the cluster manifest that both know, so the other can no
+ * longer save. If both save at once, at least one sees the other's manifest in its listing. It gives up if that
+ * manifest appeared after its own save began, and deletes it otherwise.
  */
 import { getOrCreate, OBJECT_KEYS_MAX, type Random, randomUuid, utf8Encode } from '@moldau/base';
 import { ClusterManifestPart } from '@moldau/proto';
@@ -13,43 +15,53 @@ import { LENDER_ENTRIES, POINT_ENTRIES } from './manifest-entries.ts';
 import { generationOf, objectsPrefix } from './object-key.ts';
 import { StorageError } from './storage-error.ts';
 
-/** Heads in one blob of a catalog, and as many topics and notes. The heads take up to 2 MiB. */
+/**
+ * The most partition manifests in one part of a cluster manifest; they take up to 2 MiB. Topics and entries have the
+ * same limit.
+ */
 const PART_MANIFESTS_MAX = 2000;
 const SEQUENCE_DIGITS = 12;
 const MANIFEST_KEY = /\/catalogs\/(\d{12}-[\w-]{22})(-\d+)?$/;
-/** Other clusters read only the first part. */
+/**
+ * The kinds of entries that go into the first part of a cluster manifest, because other clusters read only that part.
+ */
 const FIRST_ENTRIES = new Set([POINT_ENTRIES.name, LENDER_ENTRIES.name]);
-/** Marks a retired store by its name. No keeper saves beside a later catalog. */
+/**
+ * The name of the cluster manifest that marks a folder as retired. It has the highest possible sequence number, and a
+ * storage coordinator never saves if it sees a higher number than its own.
+ */
 export const RETIRED_MANIFEST = '999999999999-retired000000000000000';
 
 export type ClusterManifest = Omit<ClusterManifestPart, 'partCount'>;
 
-/** A store, and how a broker reaches it. */
+/** A cluster folder, and the bucket through which this broker reaches it. */
 export interface FolderAccess {
   readonly folder: string;
   readonly bucket: Bucket;
 }
 
 interface ManifestSave {
-  /** The saved catalog; empty before the first. */
+  /** The name of the saved cluster manifest; empty before the first save. */
   readonly previous: string;
   readonly name: string;
-  /** Names that this process has tried since `previous`. */
+  /** The names under which this process has tried to save since `previous`. */
   readonly tried: readonly string[];
   readonly secretId: number;
 }
 
-/** The bucket does not show that the store belongs to this cluster. */
+/** The error for a cluster folder whose content does not show that it belongs to this cluster. */
 export class ForeignFolder extends StorageError {
   override readonly name = 'ForeignFolder';
 }
 
-/** The bucket has a later catalog than the one that this keeper knows as saved. */
+/** The error for a bucket that has a later cluster manifest than the one that this coordinator knows as saved. */
 export class OvertakenManifest extends ForeignFolder {
   readonly folder: string;
 
   constructor(folder: string, later: string) {
-    super(`the catalog ${later} is of a cluster with a copy, or a later state, of these disks`);
+    super(
+      `the bucket has the newer cluster manifest ${later}: another cluster runs on a copy of these disks, or these disks went back to an earlier state`,
+    );
     this.folder = folder;
   }
 }
@@ -59,7 +71,8 @@ export function nextClusterManifestName(previous: string, random: Random): strin
 }
 
 /**
- * Puts the catalog. Returns the keys of all others, which may be deleted once the controller has stored the new name.
+ * Uploads a cluster manifest. Returns the keys of all other cluster manifests, which may be deleted once the controller
+ * has stored the new name.
  *
  * @throws ForeignFolder, ObjectStoreError, MissingSecret
  */
@@ -87,11 +100,13 @@ export async function putClusterManifest(
       entries: slice(entries),
     });
     const sealed = await access.bucket.seal('cluster manifest', plain, { key, position: 0, secretId });
-    // A failed attempt may arrive late. It would bring a saved catalog back after another cluster has deleted it.
+    // No retry, because a failed attempt may arrive late. It would bring back a saved manifest that another cluster has
+    // deleted since.
     await access.bucket.put(key, sealed, { attemptsMax: 1 });
   }
   const after = await list(access);
-  // Only the second list is known to be valid, because it has the new catalog. The first may have missed a foreign one.
+  // Only the second listing is known to be current, because it has the new manifest. The first may have missed one of
+  // another cluster.
   const isRival = (other: string): boolean =>
     !before.has(other) && (sequenceOf(other) >= sequenceOf(name) || isForeign(other, after, save));
   const isWhole = after.get(name)?.length === partCount;
@@ -99,17 +114,23 @@ export async function putClusterManifest(
   if (isWhole && after.has(previous) === before.has(previous) && ![...after.keys()].some(isRival))
     return [...after.values()].flat().slice(0, OBJECT_KEYS_MAX);
   await access.bucket.delete(keys);
-  throw new ForeignFolder('another keeper has saved at the same time, or the bucket does not list new objects at once');
+  throw new ForeignFolder(
+    'another storage coordinator has saved a cluster manifest at the same time, or the bucket does not list new objects at once',
+  );
 }
 
 /**
- * After this check no other cluster can finish a save, so the store may be swept.
+ * Checks that the folder has no cluster manifest but this one. After that no other cluster can finish a save, so
+ * garbage collection may begin.
  *
  * @throws ForeignFolder, ObjectStoreError
  */
 export async function checkSoleClusterManifest(access: FolderAccess, name: string): Promise<void> {
   const found = await list(access);
-  if (found.size > 1 || !found.has(name)) throw new ForeignFolder(`the bucket has other catalogs than ${name}`);
+  if (found.size > 1 || !found.has(name))
+    throw new ForeignFolder(
+      `the bucket should have only the cluster manifest ${name}, but it lists other cluster manifests or none`,
+    );
 }
 
 /** @throws DamagedBlob, MissingSecret, ObjectStoreError */
@@ -137,14 +158,15 @@ export async function readClusterManifestPart(
   );
 }
 
-/** Returns the names with the highest sequence. @throws ObjectStoreError */
+/** Returns the names of the cluster manifests with the highest sequence number. @throws ObjectStoreError */
 export async function newestClusterManifests(access: FolderAccess): Promise<string[]> {
-  // The first part is put first. Others may remain of a failed attempt.
+  // A manifest counts only if its first part exists, which is uploaded first. Other parts may be left over from a
+  // failed attempt.
   const names = [...(await list(access))].flatMap(([name, keys]) => (keys[0] === keyOf(access, name, 0) ? name : []));
   return names.filter((name) => sequenceOf(name) === sequenceOf(names.at(-1) ?? ''));
 }
 
-/** Retires the store for good. @throws ObjectStoreError */
+/** Marks the cluster folder as retired for good. @throws ObjectStoreError */
 export function putRetiredManifest(access: FolderAccess): Promise<void> {
   return access.bucket.put(keyOf(access, RETIRED_MANIFEST, 0), [utf8Encode('retired\n')]);
 }
@@ -154,21 +176,29 @@ export async function isRetired(access: FolderAccess): Promise<boolean> {
   return (await list(access)).has(RETIRED_MANIFEST);
 }
 
-/** The last one stays, in case the store's cluster is started again. @throws ObjectStoreError */
+/**
+ * Deletes the cluster manifests of a retired folder. The one that marks it as retired stays, in case its cluster is
+ * started again.
+ *
+ * @throws ObjectStoreError
+ */
 export async function deleteRetiredManifests(access: FolderAccess): Promise<void> {
   const found = await list(access);
   if (found.delete(RETIRED_MANIFEST)) await access.bucket.delete([...found.values()].flat().slice(0, OBJECT_KEYS_MAX));
 }
 
-/** Lists the catalogs. @throws ForeignFolder unless this cluster may save the next one */
+/** Lists the cluster manifests of the folder. @throws ForeignFolder unless this cluster may save the next one */
 async function listOwned(access: FolderAccess, save: ManifestSave): Promise<Map<string, string[]>> {
   const found = await list(access);
-  if (found.has(RETIRED_MANIFEST)) throw new ForeignFolder(`another cluster has retired the store ${access.folder}`);
+  if (found.has(RETIRED_MANIFEST))
+    throw new ForeignFolder(`another cluster has retired the cluster folder ${access.folder}`);
   const foreign = [...found.keys()].find((other) => isForeign(other, found, save));
   if (foreign !== undefined) throw new OvertakenManifest(access.folder, foreign);
-  // With objects this is the right bucket, and only the catalog was lost.
+  // If the folder has objects, this is the right bucket, and only the cluster manifest was lost.
   if (isGone(found, save) && !(await hasObjects(access)))
-    throw new ForeignFolder(`the bucket has nothing of the store ${access.folder}: it is another one, or was emptied`);
+    throw new ForeignFolder(
+      `the bucket has nothing in the cluster folder ${access.folder}: it is the wrong bucket, or was emptied`,
+    );
   return found;
 }
 
@@ -177,19 +207,20 @@ function isGone(found: ReadonlyMap<string, unknown>, { previous }: ManifestSave)
 }
 
 function isForeign(other: string, found: ReadonlyMap<string, unknown>, save: ManifestSave): boolean {
-  // Beside the saved catalog, one with the next sequence is a failed attempt, possibly of an earlier keeper.
+  // If the saved manifest is still there, one with the next sequence number is a failed attempt, possibly by an earlier
+  // coordinator.
   const sequenceMax = isGone(found, save) ? sequenceOf(save.previous) - 1 : sequenceOf(save.name);
   return sequenceOf(other) > sequenceMax && !save.tried.includes(other);
 }
 
-/** The marker of a folder is no object of the store. */
+/** Whether the cluster folder has objects. An empty object that only marks a folder does not count. */
 async function hasObjects({ folder, bucket }: FolderAccess): Promise<boolean> {
   for await (const keys of bucket.keyPages(objectsPrefix(folder)))
     if (keys.some((key) => generationOf(key) !== undefined)) return true;
   return false;
 }
 
-/** Returns the keys of each catalog. */
+/** Returns the object keys of each cluster manifest, by its name. */
 async function list(access: FolderAccess): Promise<Map<string, string[]>> {
   const found = new Map<string, string[]>();
   for await (const keys of access.bucket.keyPages(keyOf(access, '', 0))) {
@@ -205,7 +236,7 @@ function keyOf({ folder }: FolderAccess, name: string, part: number): string {
   return `${folder}/catalogs/${name}${part === 0 ? '' : `-${part}`}`;
 }
 
-/** 0 for the empty name. */
+/** Returns the sequence number in the name of a cluster manifest, or 0 for the empty name. */
 export function sequenceOf(name: string): number {
   return Number(name.slice(0, SEQUENCE_DIGITS));
 }

@@ -2,16 +2,19 @@ import type { Offset } from '@moldau/base';
 import { type AbortedTransaction, abortedBy } from '@moldau/log';
 import { splitBatches } from '@moldau/records';
 
-/** Distance between the indexed batches. */
+/** The distance between two batches in the index of an extent. */
 const STEP_BYTES = 16 * 1024;
 
 interface ExtentIndex {
   readonly marks: readonly { readonly baseOffset: Offset; readonly position: number }[];
-  /** In the order of their markers. */
+  /** The aborted transactions, in the order of their markers. */
   readonly aborted: readonly AbortedTransaction[];
 }
 
-/** An index lives as long as the cache keeps its extent, so that many small reads do not each parse all batches. */
+/**
+ * The indexes of cached extents. Each lives as long as the cache keeps its extent, so that small reads need not parse
+ * all batches again.
+ */
 const INDEXES = new WeakMap<Uint8Array, ExtentIndex>();
 
 export function indexOf(extent: Uint8Array): ExtentIndex {

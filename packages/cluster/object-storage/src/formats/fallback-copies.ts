@@ -1,7 +1,9 @@
 /**
- * A store has one catalog, which a disaster may take. So each restore point also has a spare, STORE/spares/CATALOG-POINT:
- * a saved catalog with only the notes of that point and of the lenders. A sweep begins after the spares of all points that it
- * does not mark are deleted.
+ * Fallback copies keep restore points usable if a disaster destroys the cluster manifest, of which a folder has only
+ * one. Each restore point has one, at FOLDER/spares/MANIFEST-POINT. It is a cluster manifest reduced to the entry of
+ * that point and the entries of the other folders that the cluster reads from.
+ *
+ * Garbage collection begins only after the fallback copies of all points that it will not keep have been deleted.
  */
 import { JobQueue, OBJECT_KEYS_MAX } from '@moldau/base';
 import { ClusterManifestPart } from '@moldau/proto';
@@ -9,13 +11,17 @@ import { DamagedBlob, MissingSecret } from './bucket.ts';
 import type { ClusterManifest, FolderAccess } from './cluster-manifests.ts';
 import { LENDER_ENTRIES, POINT_ENTRIES } from './manifest-entries.ts';
 
-/** Spares of restore points that are read at a time. */
+/** The most fallback copies that are read at once. */
 const FALLBACK_READS_MAX = 16;
 const FALLBACK_KEY = /\/spares\/(\d{12}-[\w-]{22})-(\w+)$/;
 
 type FallbackCopy = Readonly<Record<'key' | 'clusterManifest' | 'point', string>>;
 
-/** Leaves spares of exactly the points of this saved catalog. @throws MissingSecret, ObjectStoreError */
+/**
+ * Writes and deletes fallback copies, so that exactly the restore points of this saved cluster manifest have one.
+ *
+ * @throws MissingSecret, ObjectStoreError
+ */
 export async function renewFallbackCopies(
   access: FolderAccess,
   { entries, generation }: ClusterManifest,
@@ -35,7 +41,7 @@ export async function renewFallbackCopies(
   await deleteFallbackCopies(access, outdated);
 }
 
-/** The oldest first. @throws ObjectStoreError */
+/** Lists the fallback copies of a cluster folder, oldest first. @throws ObjectStoreError */
 export async function listFallbackCopies({ folder, bucket }: FolderAccess): Promise<FallbackCopy[]> {
   const fallbacks: FallbackCopy[] = [];
   for await (const keys of bucket.keyPages(`${folder}/spares/`)) {
@@ -47,7 +53,11 @@ export async function listFallbackCopies({ folder, bucket }: FolderAccess): Prom
   return fallbacks;
 }
 
-/** Returns the readable ones, and the errors of the others. @throws ObjectStoreError */
+/**
+ * Reads fallback copies. For one that is damaged or needs a missing secret, the result is the error.
+ *
+ * @throws ObjectStoreError
+ */
 export function readFallbackCopies(
   { bucket }: FolderAccess,
   fallbacks: readonly FallbackCopy[],

@@ -1,12 +1,15 @@
 import type { ManifestEntry, MessageCodec } from '@moldau/proto';
 import { DeletedTopicEntry, LenderEntry, PlacesEntry, PointEntry, RestoreEntry, ScrubEntry } from '@moldau/proto';
 
-/** A kind of record that the keeper stores besides heads, in its log and in its catalogs. */
+/**
+ * A kind of entry, such as a restore point. The storage coordinator keeps entries beside the partition manifests, both
+ * in its log and in the cluster manifest.
+ */
 export interface EntryKind<Value> {
-  /** Stored, and without a slash. */
+  /** The name of the kind. It is stored with each entry, and must not contain a slash. */
   readonly name: string;
   readonly codec: MessageCodec<Value>;
-  /** Returns the tier ids whose heads must stay while the note does. */
+  /** Returns the tier ids whose partition manifests must be kept as long as the entry exists. */
   readonly keeps?: (value: Value) => readonly string[];
 }
 
@@ -21,7 +24,7 @@ export const DELETED_TOPIC_ENTRIES: EntryKind<DeletedTopicEntry> = {
   keeps: ({ tierId }) => [tierId],
 };
 
-/** Returns the notes of one kind, by their id. */
+/** Decodes the entries of one kind, and returns them by their id. */
 export function entriesOf<Value>(
   { name, codec }: EntryKind<Value>,
   entries: Iterable<ManifestEntry>,

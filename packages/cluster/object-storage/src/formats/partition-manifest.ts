@@ -4,22 +4,28 @@ import { TierManifest } from '@moldau/proto';
 
 export type PartitionManifest = TierManifest;
 
-/** The head of a partition before its first commit. */
+/** The manifest of a partition before its first commit. */
 export const NEW_MANIFEST: PartitionManifest = TierManifest.create({ end: -1, producerIdMax: -1 });
 
-/** Raises the start. Needs no blob, so it is also the way out of a damaged root. */
+/**
+ * Returns the manifest with a higher log start offset. This reads nothing from the bucket, so it also works if the root
+ * of the tree is damaged.
+ */
 export function startingAt(manifest: PartitionManifest, start: Offset): PartitionManifest {
   if (start >= manifest.end) return emptyAt(manifest, start);
   return start <= manifest.start ? manifest : { ...manifest, start, stableEnd: Math.max(manifest.stableEnd, start) };
 }
 
-/** Returns the head without records, which continues at this offset. */
+/** Returns the manifest emptied of all records, so that it starts and ends at this offset. */
 export function emptyAt(manifest: PartitionManifest, start: Offset): PartitionManifest {
   const epochs = start === manifest.end ? manifest.epochs.slice(-1) : [];
   return { ...manifest, root: undefined, start, end: start, stableEnd: start, compactedEnd: start, bytes: 0, epochs };
 }
 
-/** Whether the log reaches the end of the head, and has the same leader epoch there as far as both know it. */
+/**
+ * Whether the local log continues the copy in the bucket. It must reach the manifest's end offset, and have the same
+ * leader epoch there, as far as both know that epoch.
+ */
 export function continues(
   log: Pick<PartitionLog, 'startOffset' | 'endOffset' | 'epochs'>,
   manifest: PartitionManifest,

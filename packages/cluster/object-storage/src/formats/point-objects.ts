@@ -6,17 +6,24 @@ import { entriesOf, POINT_ENTRIES } from './manifest-entries.ts';
 import { objectKey, type Pointer } from './object-key.ts';
 import { readEitherWay } from './second-copy.ts';
 
-/** Heads in one blob of a restore point, and as many topics that are left out. */
+/**
+ * The most partition manifests in one blob of a restore point. The topics that the point leaves out have the same
+ * limit.
+ */
 const POINT_MANIFESTS_MAX = 5000;
-/** Metadata in one blob of a restore point. */
+/** The most bytes of cluster metadata in one blob of a restore point. */
 const POINT_METADATA_BYTES_MAX = 4 * 1024 * 1024;
 
-/** Returns the restore points among the notes of a catalog, oldest first. */
+/** Returns the restore points among the entries of a cluster manifest, oldest first. */
 export function pointsOf(entries: Iterable<ManifestEntry>): PointEntry[] {
   return [...entriesOf(POINT_ENTRIES, entries).values()].sort((left, right) => left.sequence - right.sequence);
 }
 
-/** Resolves with the parts when they are stored. @throws MissingSecret, ObjectStoreError */
+/**
+ * Uploads the content of a restore point in parts, and returns their pointers once they are stored.
+ *
+ * @throws MissingSecret, ObjectStoreError
+ */
 export async function writePoint(out: BlobWriter, { manifests, metadata, leftOut }: PointPart): Promise<Pointer[]> {
   const count = Math.max(
     Math.max(manifests.length, leftOut.length) / POINT_MANIFESTS_MAX,
@@ -36,7 +43,11 @@ export async function writePoint(out: BlobWriter, { manifests, metadata, leftOut
   return parts;
 }
 
-/** Returns the whole content of a point. @throws DamagedBlob, MissingSecret, ObjectStoreError */
+/**
+ * Downloads all parts of a restore point, and returns its whole content.
+ *
+ * @throws DamagedBlob, MissingSecret, ObjectStoreError
+ */
 export async function readPoint(bucket: Bucket, point: Pick<PointEntry, 'parts'>): Promise<PointPart> {
   const parts: PointPart[] = [];
   const read = async (at: Pointer): Promise<Uint8Array> => {

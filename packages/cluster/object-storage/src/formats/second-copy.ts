@@ -1,20 +1,28 @@
 /**
- * Roots, pages and the parts of restore points lead to other objects, so their pointers have a second way to their content.
+ * Roots, pages and the parts of restore points point to other objects, so losing one would hide much more. Their
+ * pointers therefore include a second way to get the same content.
  *
- * Mostly that is a copy in another object. But a quiet broker puts one pack in a round, and a second one would double its
- * requests. So the pointer to a root that differs little from the one before has the difference, and points to that root.
+ * Usually that is a copy in another object. But a quiet broker uploads only one pack in each round, and a second pack
+ * would double its requests. So if a root differs little from the previous one, its pointer instead holds the
+ * difference and points to the previous root.
  */
 import { TierRoot, TierRootDelta } from '@moldau/proto';
 import { DamagedBlob, MissingSecret } from './bucket.ts';
 import type { Pointer } from './object-key.ts';
 
-/** Most that the difference between two roots adds to a head. It holds two entries, which a merge and an upload write. */
+/**
+ * The most bytes that the difference between two roots may add to a partition manifest. That is room for two tree
+ * entries: one from a merge and one from an upload.
+ */
 const DELTA_BYTES_MAX = 320;
 
-/** Returns the content of one blob, and tries no other. */
+/** Returns the content of exactly this blob, without falling back to its copy. */
 type ReadBlob = (at: Pointer) => Promise<Uint8Array>;
 
-/** Damage to the header of a blob may look like a missing secret. */
+/**
+ * Whether the error means that a blob cannot be read. A missing secret counts, because a damaged header can look like
+ * one.
+ */
 export function isUnreadable(error: unknown): error is DamagedBlob | MissingSecret {
   return error instanceof DamagedBlob || error instanceof MissingSecret;
 }
@@ -23,7 +31,7 @@ export function hasSecondWay({ copy, delta }: Pointer): boolean {
   return copy !== undefined || delta !== undefined;
 }
 
-/** Returns the blob and its copy, whose objects must both be kept. */
+/** Returns the pointers to a blob and to its copy, if it has one. The objects of both must be kept. */
 export function withCopy(at: Pointer): Pointer[] {
   return at.copy === undefined ? [at] : [at, at.copy];
 }
@@ -32,7 +40,7 @@ function withoutSecondWay(at: Pointer): Pointer {
   return { ...at, copy: undefined, delta: undefined };
 }
 
-/** @throws the error of the first way, if neither leads to the content */
+/** Reads a blob, and falls back to its second copy if it is unreadable. @throws the first error, if both fail */
 export async function readEitherWay(at: Pointer, read: ReadBlob): Promise<Uint8Array> {
   try {
     return await read(withoutSecondWay(at));
@@ -49,11 +57,14 @@ async function readSecondWay({ copy, delta }: Pointer, read: ReadBlob): Promise<
   if (delta === undefined) return plain;
   const shared = TierRoot.decode(plain).entries.slice(delta.sharedStart, delta.sharedEnd);
   const { entries = [], open = [] } = delta.rest ?? {};
-  // A buffer of its own, as the cache needs it.
+  // Copy the result, because the cache needs a buffer that nothing else shares.
   return new Uint8Array(TierRoot.encode({ entries: [...shared, ...entries], open }));
 }
 
-/** Returns the second way to a root that needs no further blob; undefined if it would make the head too large. */
+/**
+ * Describes a root by its difference from an earlier root, so that it needs no second copy. Returns undefined if the
+ * difference would make the partition manifest too large.
+ */
 export function asDelta(
   { entries, open }: TierRoot,
   earlier: { readonly at: Pointer; readonly root: TierRoot } | undefined,
@@ -65,7 +76,7 @@ export function asDelta(
   const rest = { entries: entries.slice(count), open };
   const encoded = TierRootDelta.encode({ sharedStart, sharedEnd: sharedStart + count, rest });
   if (encoded.length > DELTA_BYTES_MAX) return undefined;
-  // Decoded anew, because an entry in memory may hold its batches.
+  // Decode the difference again, because a tree entry in memory may still hold its record batches.
   return {
     copy: earlier && count > 0 ? withoutSecondWay(earlier.at) : undefined,
     delta: TierRootDelta.decode(encoded),

@@ -7,20 +7,26 @@ export type TreeEntry = TierEntry;
 /** The configs of a topic that apply to its copy in the bucket. */
 export type RemoteConfig = Pick<LogConfig, 'retentionMs' | 'retentionBytes' | 'compaction'>;
 
-/** Joining extents delays the retention or compaction of the older one by at most one such part of its time. */
+/**
+ * Extents are joined only within this fraction (1/8) of the retention time or compaction lag. That bounds how much a
+ * join delays the deletion or compaction of the older extent.
+ */
 const PARTS_OF_A_WAIT = 8;
-/** A timestamp that is further ahead is wrong. Within this time, the clock may be behind instead. */
+/**
+ * A timestamp further in the future than this is taken to be wrong. Up to this limit, the broker's clock may be behind
+ * instead.
+ */
 const AHEAD_MS_MAX = 365 * 24 * 3_600_000;
 
 /**
- * Returns the time from which the entry ages. The time of the upload does not lower a credible timestamp: if the clock of
- * that leader was behind, its successor would delete new records.
+ * Returns the time from which the age of a tree entry counts. A plausible record timestamp is used even if it is later
+ * than the upload. Otherwise, if the uploading leader's clock was behind, its successor would delete new records.
  */
 export function agesFromMs({ newestMs, maxTimestamp }: TreeEntry, nowMs: number): number {
   return maxTimestamp > nowMs + AHEAD_MS_MAX ? newestMs : Math.max(newestMs, maxTimestamp);
 }
 
-/** Returns the entry that covers these neighbours, still without a pointer. */
+/** Returns one tree entry that covers these adjacent entries. It has no pointer yet. */
 export function joined(entries: readonly TreeEntry[]): TreeEntry {
   const whole = { ...present(entries[0], 'the first of joined entries'), at: undefined };
   for (const entry of entries.slice(1)) {
@@ -38,12 +44,18 @@ export function bytesOf(entries: readonly TreeEntry[]): number {
   return entries.reduce((sum, { bytes }) => sum + bytes, 0);
 }
 
-/** Returns the index of the first loose extent: of those at the end that lie in packs. */
+/**
+ * Returns the index of the first loose extent. Loose extents are the small ones at the end of a tree, which still lie
+ * in packs.
+ */
 export function looseIndex(entries: readonly TreeEntry[]): number {
   return entries.findLastIndex(({ at }) => at?.isPack !== true) + 1;
 }
 
-/** Whether a later extent may join one. The periods are fixed, so that repeated joining adds no further delay. */
+/**
+ * Whether a later extent may be joined to an earlier one. Both must lie in the same fixed period of time, so that
+ * repeated joins do not delay retention or compaction further.
+ */
 export function mayJoin(pair: { earlier: TreeEntry; later: TreeEntry }, config: RemoteConfig, nowMs: number): boolean {
   return [config.retentionMs, config.compaction?.lagMsMin ?? 0].every((waitMs) => {
     const period = ({ newestMs }: TreeEntry): number =>

@@ -1,6 +1,7 @@
 /**
- * Deletes the objects that no head, point or pin reaches. A later head names only objects that those reach, and new ones of
- * a recent generation. So what is garbage by a saved catalog stays garbage, however late it is deleted.
+ * Garbage collection deletes the objects to which no partition manifest, restore point or pin refers. A later manifest
+ * can refer only to objects that those refer to, and to new objects of a recent generation. So an object that is
+ * garbage according to a saved cluster manifest stays garbage, however late it is deleted.
  */
 import { OBJECT_KEYS_MAX, type Ports } from '@moldau/base';
 import {
@@ -19,33 +20,39 @@ import { listPins, putPin, readPins } from './pins.ts';
 type CollectionPorts = Pick<Ports, 'timers' | 'random' | 'checksum'>;
 
 interface CollectionEvents {
-  /** Called between requests. May throw, which ends the sweep. */
+  /** Called between requests to the bucket. It may throw to end the garbage collection. */
   readonly check: () => void;
   readonly deleted: (count: number) => void;
 }
 
-/** The objects of a store below a generation. */
+/** The objects of a cluster folder whose generation is below `generationEnd`. */
 interface Objects extends FolderAccess {
   readonly generationEnd: number;
 }
 
-/** A store in which this one has old pins. A new pin takes their place, with only what is still used. */
+/**
+ * Another cluster's folder in which this cluster has old pins. They are replaced by one new pin that holds only the
+ * objects still in use.
+ */
 interface Loan {
   readonly oldPins: readonly string[];
   readonly used: KeyFilter;
   isUsed: boolean;
 }
 
-/** Returns the lowest generation that a commit may add. A round that began before the last sweep can still finish. */
+/**
+ * Returns the lowest generation of new objects that a commit may refer to. It is one below the current generation, so
+ * that an upload that began before the last garbage collection can still finish.
+ */
 export function generationMin({ generation }: { readonly generation: number }): number {
   return generation - 1;
 }
 
 /**
- * Sweeps the store, renews its pins in other stores, and sweeps those of them that are retired. Deletes nothing unless all
- * trees could be read.
+ * Deletes the unused objects of the cluster's own folder, renews its pins in other folders, and deletes the unused
+ * objects of those that are retired. It deletes nothing unless all trees could be read.
  *
- * @param catalog must be saved
+ * @param clusterManifest must have been saved
  * @throws DamagedTree, DamagedPoint, UnreadablePin, MissingSecret, ObjectStoreError
  */
 export async function collectGarbage(
@@ -85,7 +92,8 @@ export async function collectGarbage(
   }
   for (const folder of lenders.keys()) {
     if (!(await isRetired({ folder, bucket }))) continue;
-    // If the last catalog gets lost, nothing must list the points any more.
+    // Delete these before the objects. If the manifest that marks the folder as retired gets lost, nothing must list
+    // its restore points again.
     await deleteFallbackCopies({ folder, bucket }, await listFallbackCopies({ folder, bucket }));
     await deleteRetiredManifests({ folder, bucket });
     await deleteUnused(ports, { folder, bucket, generationEnd: Infinity }, undefined, events);

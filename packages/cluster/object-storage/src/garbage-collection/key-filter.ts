@@ -1,14 +1,20 @@
 import { ByteReader, type Random } from '@moldau/base';
 
-/** Memory for the marks of a sweep. Up to 16 million objects, 1 in 100,000 unused ones stays until the next sweep. */
+/**
+ * The most memory for the filter of objects in use. With up to 16 million objects, 1 in 100,000 unused ones is mistaken
+ * for used, and stays until the next garbage collection.
+ */
 const FILTER_BYTES_MAX = 64 * 1024 * 1024;
 const BYTES_PER_KEY = 4;
 const PROBES = 8;
 const SALTS_BYTES = 8;
 
-/** A Bloom filter. It has its own salt, so the next one mistakes other keys. Pins store it, so its hashes must not change. */
+/**
+ * A Bloom filter of object keys. Each filter has its own salt, so the next one has different false positives. Pins
+ * store such a filter in the bucket, so the hash function must never change.
+ */
 export class KeyFilter {
-  /** Two salts as u32, then the bits. */
+  /** The stored form: two salts as u32, then the bits. */
   readonly bytes: Uint8Array;
   readonly #bits: Uint8Array;
   readonly #salts: readonly [number, number];
@@ -30,7 +36,7 @@ export class KeyFilter {
     for (const bit of this.#bitsOf(key)) this.#bits[bit >>> 3] = (this.#bits[bit >>> 3] ?? 0) | (1 << (bit & 7));
   }
 
-  /** True for every key that was added. */
+  /** Returns true for every key that was added, and rarely for another. */
   mayHave(key: string): boolean {
     return this.#bitsOf(key).every((bit) => ((this.#bits[bit >>> 3] ?? 0) & (1 << (bit & 7))) !== 0);
   }

@@ -10,12 +10,18 @@ import { withCopy } from '../formats/second-copy.ts';
 import { BlobCache } from '../reads/blob-cache.ts';
 import { RemoteLog } from '../reads/remote-log.ts';
 
-/** Trees that a sweep reads at a time. */
+/** The most partition trees that garbage collection reads at once. */
 const WALKS_MAX = 8;
-/** A sweep reads each blob once. Its cache only holds the blocks that neighbouring roots share. */
+/**
+ * The size of the cache for marking. Each blob is read only once, so it only holds the blocks of packs that adjacent
+ * roots share.
+ */
 const CACHE_BYTES = 32 * 1024 * 1024;
 
-/** The root or a page of this partition is damaged, so any object may belong to it. */
+/**
+ * The error for a partition whose root or one of whose pages is damaged. Nothing can be deleted then, since any object
+ * may belong to that partition.
+ */
 export class DamagedTree extends DamagedBlob {
   readonly of: ManifestItem;
 
@@ -25,7 +31,10 @@ export class DamagedTree extends DamagedBlob {
   }
 }
 
-/** A restore point or one of its trees is damaged, so any object may belong to it. */
+/**
+ * The error for a restore point that is damaged, or has a damaged tree. Nothing can be deleted then, since any object
+ * may belong to that point.
+ */
 export class DamagedPoint extends DamagedBlob {
   constructor({ id }: PointEntry, cause: DamagedBlob) {
     super(`in the restore point ${id}, ${cause.message}`, { cause });
@@ -33,7 +42,8 @@ export class DamagedPoint extends DamagedBlob {
 }
 
 /**
- * Visits each blob that the catalog's heads and points reach, in any store.
+ * Visits each blob that the partition manifests and restore points of a cluster manifest refer to, in any cluster
+ * folder.
  *
  * @throws DamagedTree, DamagedPoint, MissingSecret, ObjectStoreError
  */
@@ -57,11 +67,14 @@ export async function mark(
   }
 }
 
-/** Walks sets of heads that share most of their pages, and many roots with the set before. */
+/**
+ * Walks the trees of several sets of partition manifests. It skips pages that it has already read, and roots that the
+ * previous set had too.
+ */
 class Walker {
   readonly #blobs: BlobCache;
   readonly #visit: (at: Pointer) => void;
-  /** The offset from which each page was walked. */
+  /** For each page that was read, the offset from which it was walked. */
   readonly #pages = new Map<string, Offset>();
   #lastTrees: ReadonlyMap<string, unknown> = new Map();
 
@@ -70,7 +83,10 @@ class Walker {
     this.#visit = visit;
   }
 
-  /** Reads the roots in the order of their packs, so that one request serves many partitions. */
+  /**
+   * Walks the trees of one set. Roots are read in the order in which they lie in packs, so that one request serves many
+   * partitions.
+   */
   async walk(manifests: readonly ManifestItem[]): Promise<void> {
     const trees = new Map(
       manifests

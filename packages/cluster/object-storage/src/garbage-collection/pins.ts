@@ -1,6 +1,7 @@
 /**
- * A pin holds objects of one store for another, its owner. It names no tree and is not encrypted. So a sweep needs neither
- * the owner's secrets nor its objects.
+ * A pin is an object in one cluster's folder with which another cluster, its owner, keeps objects there from being
+ * deleted. It names objects, not trees, and is not encrypted. So garbage collection needs neither the owner's secrets
+ * nor its objects.
  *
  *     0  u32  CRC-32C of the rest
  *     4       TierPin
@@ -21,26 +22,36 @@ import { generationOf } from '../formats/object-key.ts';
 import { StorageError } from '../formats/storage-error.ts';
 import { KeyFilter } from './key-filter.ts';
 
-/** Lists of a store's pins after which a sweep gives up, if each has shown a new one. */
+/** How often garbage collection lists the pins of a folder. It gives up if each listing shows a new pin. */
 const PIN_LISTS_MAX = 8;
-/** Sorts after the id of every store, which has 22 characters. */
+/**
+ * The start of the key of an object that marks the end of a listing of pins. It sorts after every folder id, which has
+ * 22 characters.
+ */
 const LIST_END = `${'z'.repeat(23)}-end-`;
 const PIN_KEY = /\/pins\/([\w-]+)-(\d{10})-[\w-]{22}$/;
 
 interface PinName {
   readonly owner: string;
-  /** Of the owner. Its sweeps delete a pin when they would delete an unused object of this generation. */
+  /**
+   * A generation of the pin's owner. The owner deletes the pin when its garbage collection would delete an unused
+   * object of this generation.
+   */
   readonly generation: number;
 }
 
 type ListedPin = PinName & { readonly key: string };
 
-/** Any object may be pinned. */
+/** The error for a pin that cannot be read. Nothing can be deleted then, since the pin may hold any object. */
 export class UnreadablePin extends StorageError {
   override readonly name = 'UnreadablePin';
 }
 
-/** Puts two objects, whose keys differ in their last letter. Either holds all. @throws ObjectStoreError */
+/**
+ * Writes a pin as two identical objects, whose keys differ in their last letter. Either one is enough.
+ *
+ * @throws ObjectStoreError
+ */
 export async function putPin(
   { checksum, random }: Pick<Ports, 'checksum' | 'random'>,
   { folder, bucket }: FolderAccess,
@@ -71,8 +82,9 @@ function pinsAmong(keys: readonly string[]): ListedPin[] {
 }
 
 /**
- * An empty or short list of pins would let a sweep delete what others use. So the work gets lists that must reach an
- * object which was just put behind all pins.
+ * Runs the work with a function that lists pins and proves each listing complete. With an empty or incomplete listing,
+ * garbage collection would delete what other clusters use. So a marker object is first written behind all pins, and
+ * each listing must include it.
  *
  * @throws ObjectStoreError
  */
@@ -83,7 +95,8 @@ async function withWholeLists<T>(
 ): Promise<T> {
   const ends = `${access.folder}/pins/${LIST_END}`;
   const own = ends + randomUuid(random);
-  // Those of sweeps that have failed go too. A sweep of another cluster that still runs then begins again.
+  // Markers left by failed garbage collections are deleted too. If one belongs to another cluster that is still
+  // collecting, that cluster starts again.
   const leftovers = new Set([own]);
   await access.bucket.put(own, [utf8Encode('end of the pins\n')]);
   try {
@@ -100,8 +113,11 @@ async function withWholeLists<T>(
 }
 
 /**
- * Returns a test of whether an object is pinned, and deletes the pins of retired stores. A pin ends only after its
- * successor was put, but one list may miss both. So the lists go on until a later one shows nothing new.
+ * Reads the pins of a folder, and returns a function that tells whether an object is pinned. It also deletes the pins
+ * whose owner is retired.
+ *
+ * An owner deletes a pin only after writing its replacement, but a single listing may miss both. So the pins are listed
+ * until a listing shows nothing new.
  *
  * @throws UnreadablePin, ObjectStoreError
  */
@@ -138,7 +154,7 @@ function twinsOf(key: string): string {
   return key.slice(0, -1);
 }
 
-/** Returns undefined for a pin that is gone or damaged. The next list tells which. */
+/** Reads one pin. Returns undefined if it is gone or damaged; the next listing shows which. */
 async function readPin(
   { checksum }: Pick<Ports, 'checksum'>,
   { bucket }: FolderAccess,

@@ -1,30 +1,35 @@
 /**
- * Of two clusters on copies of the same disks, only the first to save goes on saving. Neither knows which is the original.
- * So the other one, the rival, pins the whole store, and nothing is deleted until the operator has chosen one of them.
+ * If two clusters run on copies of the same disks, only the first to save its cluster manifest can go on saving.
+ * Neither knows which is the original. So the other one, the rival, pins the whole cluster folder, and nothing is
+ * deleted until the operator has chosen one of them.
  *
- * It is an ordinary pin whose owner is the store itself, so brokers of earlier versions keep the objects too.
+ * The rival's pin is an ordinary one whose owner is the folder itself, so brokers of earlier versions respect it too.
  */
 import type { Ports } from '@moldau/base';
 import type { FolderAccess } from '../formats/cluster-manifests.ts';
 import { StorageError } from '../formats/storage-error.ts';
 import { listPins, putPin } from './pins.ts';
 
-/** No cluster has this generation, so no other pin has this name. */
+/** The generation in the name of a rival's pin. No cluster has generation 0, so no other pin has such a name. */
 const RIVAL_GENERATION = 0;
 const ALL_GENERATIONS = 2 ** 31 - 1;
 
-/** Another cluster has the id of this store, and may need any of its objects. */
+/** The error for a cluster folder that a second cluster uses too. That cluster may need any of the objects. */
 export class ContestedFolder extends StorageError {
   override readonly name = 'ContestedFolder';
   readonly folder: string;
 
   constructor(folder: string) {
-    super(`a second cluster uses the store ${folder}: one of the two runs on a copy of the other's disks`);
+    super(`a second cluster uses the cluster folder ${folder}: one of the two runs on a copy of the other's disks`);
     this.folder = folder;
   }
 }
 
-/** Stops the garbage collection of the cluster that has taken the store. @throws ObjectStoreError */
+/**
+ * Pins all objects of the folder. This stops the garbage collection of the other cluster, which now writes to it.
+ *
+ * @throws ObjectStoreError
+ */
 export async function contestFolder(ports: Pick<Ports, 'checksum' | 'random'>, access: FolderAccess): Promise<void> {
   if (await hasRival(access)) return;
   await putPin(ports, access, { owner: access.folder, generation: RIVAL_GENERATION, generationEnd: ALL_GENERATIONS });
@@ -35,7 +40,7 @@ export async function checkUncontested(access: FolderAccess): Promise<void> {
   if (await hasRival(access)) throw new ContestedFolder(access.folder);
 }
 
-/** Returns how the keys of a rival's pin begin. */
+/** Returns the prefix of the keys of a rival's pin. */
 export function rivalPrefix(folder: string): string {
   return `${folder}/pins/${folder}-${String(RIVAL_GENERATION).padStart(10, '0')}-`;
 }

@@ -6,40 +6,50 @@ import { nameOf, objectKey, type Pointer } from '../formats/object-key.ts';
 import { readEitherWay } from '../formats/second-copy.ts';
 import { type Loan, Loans } from './loans.ts';
 
-/** Most concurrent downloads from the bucket. */
+/** The most downloads from the bucket that run at once. */
 const DOWNLOADS_MAX = 24;
-/** Memory of a cached blob besides its bytes. */
+/** The memory that a cached blob takes in addition to its bytes. */
 const SLOT_BYTES = 400;
-/** Roots and pages that are kept decoded, by their encoded size. They take several times as much. */
+/**
+ * Limits on the roots and pages that are cached in decoded form. `sizeMax` counts their encoded size; decoded they take
+ * several times as much.
+ */
 const DECODED = { entriesMax: 256, sizeMax: 1024 * 1024 };
-/** A blob that nobody has read for between one and two times this long leaves the cache. Most are replaced roots. */
+/**
+ * A blob that nobody reads leaves the cache after one to two times this long. Most such blobs are roots that have been
+ * replaced.
+ */
 const IDLE_MS = 30 * 60_000;
-/** Shares of the cache. Reading ahead takes only a part of what is held, so that other readers need not wait for it. */
+/**
+ * How the cache is divided. Read-ahead may use only part of the share for held extents, so that other readers need not
+ * wait for it.
+ */
 const SHARES = { nodes: 1 / 8, recent: 1 / 2, held: 3 / 8, ahead: 1 / 4 };
 
-/** The source of a tree's blobs. */
+/** The source from which the blobs of a partition's tree are read. */
 export type Blobs = Pick<BlobCache, keyof BlobCache>;
 
 /**
- * Downloads blobs once for all their readers, and keeps no failure.
+ * A cache of blobs from the bucket. Concurrent readers share one download, and failures are not cached.
  *
- * A consumer takes an extent in several fetches. With more partitions than the cache has extents, each fetch would
- * download it again. So an extent is *held* until its end is read or a time has passed, and further consumers wait.
+ * A consumer reads an extent in several fetches. If it has more partitions than the cache has room for extents, each
+ * fetch would download the extent again. So an extent is *held* in the cache until its end is read or a timeout passes,
+ * and further consumers wait for room.
  */
 export class BlobCache {
   readonly limits: TierLimits;
   readonly #ports: Pick<Ports, 'timers'>;
   readonly #bucket: Bucket;
-  /** Roots and pages, which a scan of extents must not push out. */
+  /** Roots and pages. They are cached separately, so that a scan of many extents does not push them out. */
   readonly #nodes: RecentlyUsed<string, Uint8Array>;
-  /** Extents, and blocks of packs. */
+  /** Recently used extents, and blocks of packs. */
   readonly #recent: RecentlyUsed<string, Uint8Array>;
   readonly #decoded = new RecentlyUsed<Uint8Array, object>(DECODED);
   readonly #loading = new Map<string, Promise<Uint8Array>>();
   readonly #downloads = new JobQueue(DOWNLOADS_MAX);
   readonly #held = new Map<string, Loan & { readonly timer: Timer }>();
   readonly #loans = new Loans();
-  /** Holds that wait for room or for their download. */
+  /** The requests to hold an extent that are waiting for room or for their download. */
   readonly #holding = new Map<string, Promise<Uint8Array>>();
   readonly #waiting: { readonly bytes: number; readonly admit: () => void }[] = [];
   #heldBytes = 0;
@@ -65,12 +75,18 @@ export class BlobCache {
     return (await this.#borrow(at, kind)).plain;
   }
 
-  /** Downloads exactly this blob, and keeps only the blocks of its pack. Throws as {@link get} does. */
+  /**
+   * Checks that exactly this blob can be downloaded and decrypted. Only the blocks of its pack are cached. Throws as
+   * {@link get} does.
+   */
   async check(at: Pointer, kind: BlobKind): Promise<void> {
     release(new Uint8Array((await this.#download(at, kind)).buffer));
   }
 
-  /** Decodes a root or page that {@link get} has returned. Each fetch passes through several. */
+  /**
+   * Decodes a root or page that {@link get} has returned. The result is cached, because each fetch passes through
+   * several.
+   */
   decoded<Node extends object>(codec: MessageCodec<Node>, plain: Uint8Array): Node {
     const known = this.#decoded.get(plain) as Node | undefined;
     if (known !== undefined) return known;
@@ -79,20 +95,26 @@ export class BlobCache {
     return node;
   }
 
-  /** Keeps a root or page that is being written. */
+  /** Caches a root or page that is being written, so that it need not be downloaded. */
   remember(at: Pointer, plain: Uint8Array): void {
     // A copy, because an encoded message may be a view of a larger buffer.
     this.#nodes.set(nameOf(at), concatBytes([plain]), plain.length + SLOT_BYTES);
   }
 
-  /** Gets an extent for a consumer, which calls {@link release} at its end. */
+  /**
+   * Gets an extent for a consumer, and holds it in the cache. The consumer calls {@link release} when it has read to
+   * the end.
+   */
   async hold(at: Pointer): Promise<Loan> {
     const name = nameOf(at);
     const hold = (): Promise<Uint8Array> => this.#hold(at).finally(() => this.#holding.delete(name));
     return this.#loans.lend(this.#peek(at) ?? (await getOrCreate(this.#holding, name, hold))) ?? this.hold(at);
   }
 
-  /** Whether the extent is neither here nor coming, and there is room to hold it ahead of its reader. */
+  /**
+   * Whether to download the extent ahead of its reader: it is neither cached nor being downloaded, and there is room
+   * for it.
+   */
   mayPrefetch(at: Pointer): boolean {
     if (this.has(at) || this.#holding.has(nameOf(at))) return false;
     return this.#heldBytes + at.bytes <= this.limits.cacheBytes * SHARES.ahead;
@@ -107,14 +129,17 @@ export class BlobCache {
     this.#admit(at.bytes);
   }
 
-  /** Must be called periodically. Otherwise even a quiet broker fills its cache within days. */
+  /**
+   * Drops the blobs that nobody has read for a while. It must be called periodically, or even a quiet broker fills its
+   * cache within days.
+   */
   evictIdle(nowMs: number): void {
     if (nowMs - this.#evictedMs < IDLE_MS) return;
     this.#evictedMs = nowMs;
     for (const cache of [this.#nodes, this.#recent, this.#decoded]) cache.evictUnused();
   }
 
-  /** Cancels the timers. Waiting consumers get no answer. */
+  /** Cancels the timers. Consumers that are waiting for room get no answer. */
   close(): void {
     this.#isClosed = true;
     this.#waiting.length = 0;
@@ -178,7 +203,7 @@ export class BlobCache {
     try {
       return await this.#bucket.open(kind, concatBytes(await Promise.all(parts)), { key, position });
     } catch (error) {
-      // The next download may be sound.
+      // Drop the cached blocks, since the next download may be intact.
       for (const start of starts) this.#recent.delete(`${key}#${start}`);
       throw error;
     }

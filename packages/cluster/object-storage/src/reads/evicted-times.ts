@@ -3,7 +3,10 @@ import { splitBatches } from '@moldau/records';
 import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { DamagedRange, type RemoteLog } from './remote-log.ts';
 
-/** Returns the highest timestamp below the local start, for the head. Downloads at most the extent that spans that start. */
+/**
+ * Returns the highest timestamp of the records below `end`, the local log start offset, to be stored in the partition
+ * manifest. It downloads at most the one extent that spans that offset.
+ */
 export async function evictedTimes(remote: RemoteLog, end: Offset): Promise<PartitionManifest['evictedTimes']> {
   const { manifest } = remote;
   if (end <= manifest.start || end > manifest.end) return undefined;
@@ -15,7 +18,7 @@ export async function evictedTimes(remote: RemoteLog, end: Offset): Promise<Part
       const below = batches?.filter(({ header }) => header.baseOffset < end).map(({ header }) => header) ?? [entry];
       maxTimestamp = below.reduce((max, each) => Math.max(max, each.maxTimestamp), maxTimestamp);
     } catch (error) {
-      // The entry gives an upper bound. Readers and the scrub report the damage.
+      // The extent is damaged, so use its highest timestamp as an upper bound. Readers and the scrub report the damage.
       if (!(error instanceof DamagedRange)) throw error;
       maxTimestamp = entry.maxTimestamp;
     }

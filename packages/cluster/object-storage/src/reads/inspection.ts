@@ -1,4 +1,7 @@
-/** Reads the blobs of a tree back from the bucket: before an eviction, and for the scrub. */
+/**
+ * Checks that the blobs of a partition's tree can be read from the bucket. It is used before an eviction, and by the
+ * scrub.
+ */
 import type { Offset } from '@moldau/base';
 import { nameOf, type Pointer } from '../formats/object-key.ts';
 import type { PartitionManifest } from '../formats/partition-manifest.ts';
@@ -8,28 +11,38 @@ import type { Probe } from './probe.ts';
 import { firstOf, type OffsetRange, overlaps } from './ranges.ts';
 import { DamagedRange, leaveToReader, RemoteLog } from './remote-log.ts';
 
-/** What was found at one root, page or extent. */
+/** The result of checking one root, page or extent. */
 export interface Inspected {
   readonly at: Pointer | undefined;
-  /** The inspection has dealt with all offsets below this one. */
+  /** All offsets below this one have been checked. */
   readonly next: Offset;
   /** The records that cannot be read. */
   readonly loss?: DamagedRange | undefined;
-  /** Where a repair should look: after a loss, or when a root or page lacks one of its two ways. */
+  /**
+   * The range that a repair should check. It is set if records cannot be read, or if one of the two copies of a root or
+   * page is missing.
+   */
   readonly suspect?: OffsetRange | undefined;
 }
 
 interface InspectionJob {
   readonly range: OffsetRange;
-  /** Whether pages should have two ways. Those from before level 17 have one. Roots get theirs in the daily round. */
+  /**
+   * Whether to report pages without a second copy, as written below level 17 of `metadata.version`. Roots get theirs
+   * when they are rewritten once a day.
+   */
   readonly wantsCopies?: boolean;
-  /** Extents that are downloaded while the one before them is. Default 0. */
+  /** How many further extents are downloaded while one is being checked. Default 0. */
   readonly ahead?: number;
-  /** What this head reaches too is left out. */
+  /** Blobs that this manifest also refers to are skipped. */
   readonly except?: PartitionManifest | undefined;
 }
 
-/** Yields the root, and the pages and extents in the range, in order. @throws ObjectStoreError */
+/**
+ * Checks the root, and then the pages and extents in the range, in order. Yields a result for each.
+ *
+ * @throws ObjectStoreError
+ */
 export async function* inspect(
   probe: Probe,
   manifest: PartitionManifest,
@@ -71,7 +84,12 @@ export async function* inspect(
   }
 }
 
-/** Returns the entries of the page, or of the root; or the damage that hides them. @throws ObjectStoreError */
+/**
+ * Returns the tree entries of the page, or of the root if no page is given. If that blob is unreadable, it returns the
+ * damaged range.
+ *
+ * @throws ObjectStoreError
+ */
 export async function entriesOf(remote: RemoteLog, page?: TreeEntry): Promise<readonly TreeEntry[] | DamagedRange> {
   try {
     return page === undefined ? (await remote.root()).entries : await remote.children(page);
@@ -83,14 +101,14 @@ export async function entriesOf(remote: RemoteLog, page?: TreeEntry): Promise<re
   }
 }
 
-/** Returns undefined for a sound extent. @throws ObjectStoreError */
+/** Checks an extent. Returns its range if it cannot be read, and undefined if it is intact. @throws ObjectStoreError */
 export async function lossOf(probe: Probe, extent: TreeEntry): Promise<DamagedRange | undefined> {
   if (extent.at === undefined) return new DamagedRange(extent);
   const fault = await probe.faultOf(extent.at, 'extent');
   return fault === undefined ? undefined : new DamagedRange(extent, fault);
 }
 
-/** Whether an inspection of this tree reads the entry's blob, and all that lies below it. */
+/** Whether a check of this tree would read the entry's blob and everything below it. */
 async function reaches(remote: RemoteLog, { at, height, base, end }: TreeEntry): Promise<boolean> {
   const { start, truncation } = remote.manifest;
   if (at === undefined || end > (truncation?.end ?? Infinity) || (height > 0 ? base < start : end <= start))

@@ -1,20 +1,21 @@
 import { release } from '@moldau/base';
 
-/** The bytes of a blob, which stay valid until `end`. */
+/** The bytes of a cached blob, which stay valid until the reader calls `end`. */
 export interface Loan {
   readonly plain: Uint8Array;
   readonly end: () => void;
 }
 
 /**
- * Frees a blob when the cache has dropped it and its last loan has ended. Otherwise a reader of history would cause a full
- * garbage collection every few seconds, and each delays all producers. A loan without an end leaves its blob to the collector.
+ * Counts the readers of cached blobs, and frees a blob's memory once the cache has dropped it and the last reader is
+ * done. Otherwise a consumer of old records would make Node collect the whole heap every few seconds, which delays all
+ * producers. If a reader never ends its loan, the blob is left to Node's collector.
  */
 export class Loans {
   readonly #counts = new WeakMap<Uint8Array, number>();
   readonly #dropped = new WeakSet<Uint8Array>();
 
-  /** Returns undefined if the blob is freed. */
+  /** Lends the blob to a reader. Returns undefined if it has already been freed. */
   lend(plain: Uint8Array): Loan | undefined {
     if (this.#isUnused(plain)) return undefined;
     this.#count(plain, 1);
@@ -26,7 +27,10 @@ export class Loans {
     return { plain, end };
   }
 
-  /** The blob must have a buffer of its own. If it was never lent, it waits for its first reader. */
+  /**
+   * Records that the cache has dropped the blob, which must not share its buffer. A blob that was never lent is kept
+   * until its first reader is done.
+   */
   drop(plain: Uint8Array): void {
     this.#dropped.add(plain);
     if (this.#counts.has(plain)) this.#count(plain, 0);

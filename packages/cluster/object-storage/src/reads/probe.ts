@@ -5,12 +5,15 @@ import { nameOf, type Pointer } from '../formats/object-key.ts';
 import { isUnreadable, withCopy } from '../formats/second-copy.ts';
 import { BlobCache } from './blob-cache.ts';
 
-/** Memory of one search for damage. It holds the blocks that neighbouring partitions share. */
+/** The cache size of one search for damage. It holds the blocks of packs that adjacent partitions share. */
 const PROBE_CACHE_BYTES = 32 * 1024 * 1024;
 
-/** Finds out whether blobs are in the bucket now. It begins with nothing cached, so one probe serves one short piece of work. */
+/**
+ * Checks whether blobs can be read from the bucket right now. It starts with an empty cache of its own, so each short
+ * piece of work needs a new probe.
+ */
 export class Probe {
-  /** For the roots and pages on the way. */
+  /** The cache for the roots and pages that lead to the checked blobs. */
   readonly blobs: BlobCache;
   readonly #faults = new Map<string, Promise<string | undefined>>();
 
@@ -18,10 +21,14 @@ export class Probe {
     this.blobs = new BlobCache(ports, bucket, { ...limits, cacheBytes: PROBE_CACHE_BYTES });
   }
 
-  /** Returns why the blob or its second copy cannot be read; undefined if both are sound. @throws ObjectStoreError */
+  /**
+   * Returns why the blob or its second copy cannot be read, or undefined if both are intact.
+   *
+   * @throws ObjectStoreError
+   */
   async faultOf(at: Pointer, kind: BlobKind): Promise<string | undefined> {
     for (const each of withCopy(at)) {
-      // One bad download is no damage.
+      // Try twice, since one bad download does not prove damage.
       const known =
         this.#faults.get(nameOf(each)) ?? this.#try(each, kind).then((fault) => fault && this.#try(each, kind));
       this.#faults.set(nameOf(each), known);

@@ -5,10 +5,10 @@ export interface OffsetRange {
   readonly end: Offset;
 }
 
-/** Separate ranges with damage that are remembered for one partition. Further ones widen the last. */
+/** The most separate damaged ranges that are remembered for one partition. Further ranges are merged into the last. */
 const DAMAGED_RANGES_MAX = 16;
 
-/** Returns few ranges, in order, that cover all of these. */
+/** Merges ranges into a bounded, sorted list that covers all of them. */
 export function united(ranges: readonly OffsetRange[]): OffsetRange[] {
   const all: { readonly base: Offset; end: Offset }[] = [];
   for (const { base, end } of ranges.toSorted((left, right) => left.base - right.base)) {
@@ -23,7 +23,7 @@ export function overlaps(left: OffsetRange, right: OffsetRange): boolean {
   return left.base < right.end && right.base < left.end;
 }
 
-/** Returns the first offset alone. A look at it passes the root or page that covers the range, and reads one extent. */
+/** Returns the range of just the first offset. Checking that reads the root and pages above it, and a single extent. */
 export function firstOf({ base }: OffsetRange): OffsetRange {
   return { base, end: base + 1 };
 }

@@ -18,10 +18,10 @@ import { isStorageError } from '../formats/storage-error.ts';
 import { bytesOf, type TreeEntry } from '../formats/tree-entry.ts';
 import type { Blobs } from './blob-cache.ts';
 
-/** Downloads that one read begins ahead. So a reader gets further ahead the longer it goes on. */
+/** How many downloads one read starts in advance. So the read-ahead grows the longer a consumer goes on reading. */
 const PREFETCHES_PER_READ = 2;
 
-/** Damage with the offsets that it affects. */
+/** The error for damage in the bucket, with the offsets that cannot be read because of it. */
 export class DamagedRange extends DamagedBlob {
   readonly base: Offset;
   readonly end: Offset;
@@ -29,7 +29,7 @@ export class DamagedRange extends DamagedBlob {
 
   constructor(
     { base, end }: Pick<TreeEntry, 'base' | 'end'>,
-    reason = 'the disks lost them before their upload, or a restore or fork has found them damaged',
+    reason = 'the disks lost them before they were uploaded, or a restore or fork has found them damaged',
   ) {
     super(`the offsets ${base} to ${end - 1} cannot be read from object storage: ${reason}`);
     this.base = base;
@@ -38,7 +38,10 @@ export class DamagedRange extends DamagedBlob {
   }
 }
 
-/** The records that one head reaches. Methods throw DamagedRange, MissingSecret or ObjectStoreError. */
+/**
+ * Reads the records that one partition manifest refers to in the bucket. Its methods throw DamagedRange, MissingSecret
+ * or ObjectStoreError.
+ */
 export class RemoteLog {
   readonly blobs: Blobs;
   readonly manifest: PartitionManifest;
@@ -49,8 +52,9 @@ export class RemoteLog {
   }
 
   /**
-   * Returns batches of one extent, from the one that contains or follows `from`. Without batches, `nextOffset` is the end
-   * of the gap at `from`, if there is one. `aborted` lacks the transactions whose markers follow the head's end.
+   * Returns batches of one extent, starting with the batch that contains or follows `from`. If it returns none and
+   * `from` lies in a gap, `nextOffset` is the end of that gap. `aborted` lacks the transactions whose markers come
+   * after the manifest's end offset.
    */
   async read(from: Offset, limits: ReadLimits): Promise<ReadResult & { readonly extentEnd?: Offset }> {
     assert(from >= this.manifest.start, 'a read begins at or above the start', { from, start: this.manifest.start });
@@ -96,7 +100,7 @@ export class RemoteLog {
     return undefined;
   }
 
-  /** Highest timestamp of the batches from the start on; -1 if there is none. */
+  /** Returns the highest timestamp of the batches from the log start offset on, or -1 if there is none. */
   async maxTimestamp(): Promise<number> {
     const [first, ...later] = await this.entriesFrom(this.manifest.start);
     const max = Math.max(-1, ...later.map(({ maxTimestamp }) => maxTimestamp));
@@ -107,7 +111,7 @@ export class RemoteLog {
       .reduce((highest, { header }) => Math.max(highest, header.maxTimestamp), max);
   }
 
-  /** Estimates the time of the record from its place in its extent, which is not downloaded. */
+  /** Estimates the time of a record from its position in its extent, without downloading the extent. */
   async timeAt(offset: Offset): Promise<number | undefined> {
     const entry = await this.firstExtent(offset);
     if (entry === undefined) return undefined;
@@ -115,7 +119,10 @@ export class RemoteLog {
     return Math.round(entry.oldestMs + share * (entry.newestMs - entry.oldestMs));
   }
 
-  /** Visits the root, and the pages and extents from the start on. Downloads no extent, and only the pages that it `enters`. */
+  /**
+   * Visits the pointers to the root, and to the pages and extents from the log start offset on. It downloads no extent,
+   * and only the pages for which `enters` returns true.
+   */
   async walk(visit: (at: Pointer) => void, enters?: (page: Pointer, from: Offset) => boolean): Promise<void> {
     const { root, start } = this.manifest;
     if (root === undefined) return;
@@ -127,7 +134,10 @@ export class RemoteLog {
     });
   }
 
-  /** Yields the extents that end after `from`. Leaves out each extent, and each whole page, that does not match. */
+  /**
+   * Yields the extents that end after `from`. It skips each extent, and each whole page, for which `matches` returns
+   * false.
+   */
   async *extents(
     from: Offset,
     matches: (entry: TreeEntry) => boolean = () => true,
@@ -144,12 +154,18 @@ export class RemoteLog {
     return (await this.extents(from, matches).next()).value;
   }
 
-  /** Returns the fewest entries that cover the offsets from here on. Only an extent may begin before the offset. */
+  /**
+   * Returns the fewest tree entries that cover all offsets from this one on. The first may begin earlier only if it is
+   * an extent.
+   */
   async entriesFrom(offset: Offset): Promise<TreeEntry[]> {
     return (await this.entriesSplitAt([offset])).filter(({ end }) => end > offset);
   }
 
-  /** Returns the root's entries from the start on, with the content in place of each page that spans one of the offsets. */
+  /**
+   * Returns the root's entries from the log start offset on. Each page that spans one of the offsets is replaced by its
+   * own entries.
+   */
   async entriesSplitAt(offsets: readonly Offset[]): Promise<TreeEntry[]> {
     const entries: TreeEntry[] = [];
     const stack = (await this.root()).entries.toReversed();
@@ -162,7 +178,7 @@ export class RemoteLog {
     return entries;
   }
 
-  /** Size of the extents that end after the offset. */
+  /** Returns the total size of the extents that end after the offset. */
   async bytesFrom(offset: Offset): Promise<number> {
     return bytesOf(await this.entriesFrom(offset));
   }
@@ -209,13 +225,16 @@ async function fromBucket<T>(
   }
 }
 
-/** A repair may have ended the entry before its blob ends, and the operator may have put that blob back. */
+/**
+ * Returns the part of the blob that belongs to the tree entry. A repair may have shortened the entry, and the operator
+ * may have put the longer blob back since.
+ */
 function within({ bytes, end }: TreeEntry, blob: Uint8Array): Uint8Array {
   if (blob.length === bytes) return blob;
   return blob.subarray(0, splitBatches(blob).find(({ header }) => batchEndOffset(header) > end)?.position);
 }
 
-/** The reader meets the failure of a prefetch itself, if it lasts. */
+/** Ignores a failed read-ahead. If the failure lasts, the reader gets it from its own download. */
 export function leaveToReader(error: unknown): void {
   if (!isStorageError(error)) throw error;
 }

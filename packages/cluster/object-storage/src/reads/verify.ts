@@ -4,21 +4,21 @@ import type { TreeEntry } from '../formats/tree-entry.ts';
 import type { Blobs } from './blob-cache.ts';
 import { DamagedRange, RemoteLog } from './remote-log.ts';
 
-/** Extents that a verification downloads at once. */
+/** How many extents the verification of a restore point downloads at once. */
 const VERIFY_LANES = 8;
 /** A step of a verification ends after this many damaged blobs, which bounds its response. */
 const VERIFY_DAMAGES_MAX = 100;
 
 export interface VerifyCursor {
-  /** Of a head. */
+  /** The index of a partition manifest in the list that is verified. */
   readonly index: number;
   readonly offset: Offset;
 }
 
 interface Verified {
-  /** Undefined after the last head. */
+  /** Where the next call continues; undefined after the last partition. */
   next: VerifyCursor | undefined;
-  /** Of the sound extents. */
+  /** The total size of the intact extents. */
   bytes: number;
   extents: number;
   readonly damages: { readonly index: number; readonly damage: DamagedRange }[];
@@ -27,14 +27,15 @@ interface Verified {
 interface Found {
   readonly index: number;
   readonly remote: RemoteLog;
-  /** An extent, or the damage of a root or page. */
+  /** An extent to check, or the range that a damaged root or page hides. */
   readonly range: TreeEntry | DamagedRange;
 }
 
 /**
- * Downloads and decrypts what the heads have before their cuts, from the cursor on and while `goesOn`. Each call gets further.
+ * Downloads and decrypts the records of these partition manifests, up to their truncation points. It starts at the
+ * cursor, and stops when `goesOn` returns false, but always makes some progress.
  *
- * @param blobs must have nothing cached
+ * @param blobs a cache that must be empty
  * @throws MissingSecret, ObjectStoreError
  */
 export async function verifyManifests(

@@ -7,7 +7,7 @@ import { isInPeriod, writtenMsOf } from '../uploads/tree/retention.ts';
 interface PartJob {
   /** The first offset that the log should have. */
   readonly from: Offset;
-  /** The log starts at `start`, and needs the batches up to `end`. */
+  /** The log starts at `start`, and the refill must supply the batches up to `end`. */
   readonly log: { readonly start: Offset; readonly end: Offset };
   readonly bytesMax: number;
   readonly segmentMsMax: number;
@@ -15,8 +15,9 @@ interface PartJob {
 }
 
 /**
- * Returns the next part for a refill: the last extents that the log lacks, up to a size or the time of one segment. A log
- * has no holes, so a refill goes backwards, and ends at lost records. Downloads no extent.
+ * Chooses the next part for a refill, which downloads older records that a replica lacks. The part has the newest
+ * missing extents, up to a size limit or the time span of one segment. A log cannot have holes, so a refill works
+ * backwards, and ends at lost records. This function downloads no extent.
  */
 export async function refillPart(remote: RemoteLog, job: PartJob): Promise<RefillPart> {
   const { from, log } = job;

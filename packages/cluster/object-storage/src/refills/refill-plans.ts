@@ -1,4 +1,4 @@
-/** The leader's part of refills: it finds out what the disks should keep, and tells the replicas that ask. */
+/** The leader's side of refills. It finds out which records the disks should keep, and tells the replicas that ask. */
 import { RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { type PlanRefillRequest, type RefillPlan, TierRefillsService } from '@moldau/proto';
 import { RemoteLog } from '../reads/remote-log.ts';
@@ -26,7 +26,10 @@ export class RefillPlans {
     );
   }
 
-  /** Measures the partitions of which a replica may be short, each at most once in a round. */
+  /**
+   * Finds out which records the disks should keep, for the partitions in which a replica may lack some. Each is checked
+   * at most once in a round.
+   */
   async measureDoubted(leds: readonly LedManifest[]): Promise<void> {
     const { ports, limits, failures } = this.#context;
     for (const led of leds) {
@@ -34,18 +37,23 @@ export class RefillPlans {
       led.kept.dueMs = ports.clock.nowMs() + limits.roundMs;
       await this.#measure(led).catch((error: unknown) => {
         const { message } = expected(error);
-        failures.log('it is unknown which records the disks should keep', led.partition, message);
+        failures.log(
+          'the leader cannot find out from the bucket which records the disks should keep',
+          led.partition,
+          message,
+        );
       });
     }
   }
 
-  /** Throws the errors of the bucket, and RequestError. */
+  /** Tells a replica which records it should download. @throws RequestError, errors of object storage */
   async plan(request: PlanRefillRequest): Promise<RefillPlan> {
     await this.#measure(this.#ledOf(request));
     const { manifest, kept, partition } = this.#ledOf(request);
     const range = kept.of(manifest);
     if (range === undefined) throw new RequestError('OFFSET_NOT_AVAILABLE', 'the local retention has just changed');
-    // The first copy may have values whose tombstones another replica has removed.
+    // Wait until the first upload is compacted. It may have values whose tombstones another replica has already
+    // removed.
     if (partition.config.isCompacted && Math.max(manifest.compactedEnd, manifest.start) < manifest.firstCopyEnd)
       throw new RequestError('OFFSET_NOT_AVAILABLE', 'the copy in object storage waits for its first compaction');
     return { manifest, ...range };

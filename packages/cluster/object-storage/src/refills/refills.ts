@@ -23,18 +23,21 @@ import type { RefillPlans } from './refill-plans.ts';
 
 const TICK_MS_MAX = 1000;
 const PLAN_TIMEOUT_MS = 30_000;
-/** A replica may be short for this long without being a problem. */
+/** How long a replica may lack older records before that is reported as a problem. */
 const PATIENCE_MS = 15_000;
-/** Size of one part, as a multiple of `roundBytes`: 256 MiB. A crash undoes at most the parts since the last checkpoint. */
+/**
+ * The size of one part of a refill, as a multiple of `roundBytes`: 256 MiB. A crash undoes at most the parts since the
+ * last checkpoint.
+ */
 const PART_ROUNDS = 4;
 
 const REMEDIES = {
   running: 'wait, or raise remote.log.refill.max.bytes.per.second',
   space: 'free some space, move replicas away, or set a shorter local.retention.ms or local.retention.bytes',
   mismatch: 'move the replica to another broker with `moldau reassign`',
-  segment: 'wait: the refill goes on when the segment is closed',
+  segment: 'wait: the download continues when the segment is closed',
   damage: 'put back an earlier version of the object, or delete the damaged records with `moldau topic delete-records`',
-  outage: 'check the bucket and the leader; the refill goes on by itself',
+  outage: 'check the bucket and the leader; the download then continues by itself',
 } as const;
 
 export interface RefillOptions<P extends Partition> {
@@ -45,19 +48,21 @@ export interface RefillOptions<P extends Partition> {
   readonly refilled: (partition: P) => void;
 }
 
-/** The state of a replica that lacks records which its disk should keep. Times are monotonic. */
+/** The state of a replica that lacks older records which its disk should keep. Times are by the monotonic clock. */
 interface Shortage {
   readonly sinceMs: number;
   retryMs: number;
   failureCount: number;
   obstacle: { readonly reason: keyof typeof REMEDIES; readonly message: string } | undefined;
-  /** End of the damage that the last attempt has met. The next one takes the records after it. */
+  /**
+   * The end offset of the damage that the last attempt ran into. The next attempt downloads only the records after it.
+   */
   damagedEnd: Offset;
 }
 
 /**
- * Downloads the records that the replicas of this broker lack and should keep, one part at a time. Followers read the bucket
- * too: the disk of their leader may have values whose tombstones they have removed.
+ * Refills the replicas of this broker: downloads the older records that they lack and should keep, one part at a time.
+ * Followers read from the bucket too, because their leader's disk may have values whose tombstones they have removed.
  */
 export class Refills<P extends Partition> {
   readonly #context: TieringContext;
@@ -95,7 +100,10 @@ export class Refills<P extends Partition> {
       getOrCreate(found, key, () => ({ partition, shortage, numbers: [] })).numbers.push(partition.partition);
     }
     return [...found.values()].map(({ partition: { topic, partition, log, history }, shortage, numbers }) => {
-      const { reason = 'running', message = 'its refill is running, or waits for its turn' } = shortage.obstacle ?? {};
+      const {
+        reason = 'running',
+        message = 'they are being downloaded from the bucket, or are waiting for their turn',
+      } = shortage.obstacle ?? {};
       return problemOf('storage-short', {
         summary: `broker ${nodeId} lacks older records of ${topic} that its disks should keep`,
         cause: `partition ${partition} starts at offset ${log.startOffset} instead of ${history.keepFrom}; ${message}`,
@@ -149,8 +157,9 @@ export class Refills<P extends Partition> {
   }
 
   /**
-   * Takes the replicas that lack the least first, and stays with one: a compacted log would otherwise be compacted again
-   * after each part. Leaders come before followers, whose eviction they hold.
+   * Refills the replicas that lack the fewest records first. It finishes one before the next, since a compacted log
+   * would otherwise be compacted again after each part. Leaders come before followers, which cannot evict while their
+   * leader lacks records.
    */
   async #run(): Promise<void> {
     const { clock } = this.#context.ports;
@@ -166,11 +175,11 @@ export class Refills<P extends Partition> {
         changed.add(directory);
       }
     }
-    // A directory reports its own failure.
+    // A failed checkpoint can be ignored here, because the data directory reports it.
     for (const directory of changed) if (!this.#isClosed) await directory.checkpoint().catch(expected);
   }
 
-  /** Returns whether the replica has got a part. */
+  /** Tries to download one part. Returns whether the replica got it. */
   async #attempt(directory: LogDirectory, partition: P, shortage: Shortage): Promise<boolean> {
     try {
       const outcome = await this.#refill(directory, partition, shortage.damagedEnd);
@@ -194,7 +203,7 @@ export class Refills<P extends Partition> {
     const { role, tierId, history, log } = partition;
     const open = async (range: { start: Offset; end: Offset }): Promise<RefillPart | undefined> => {
       const plan = await this.#planOf(partition);
-      const manifest = present(plan.manifest, 'the head of a plan');
+      const manifest = present(plan.manifest, 'the manifest of a plan');
       const from = Math.max(plan.start, history.deletedBelow, damagedEnd);
       if (range.start <= Math.max(plan.keepFrom, from)) return undefined;
       if (range.end > manifest.end)
@@ -227,6 +236,7 @@ export class Refills<P extends Partition> {
     const backoff = { msMin: Math.min(TICK_MS_MAX, limits.roundMs), msMax: limits.roundMs };
     shortage.obstacle = obstacle;
     shortage.retryMs = ports.clock.nowMs() + exponentialBackoffMs(backoff, ++shortage.failureCount);
-    if (!this.#isClosed) failures.log('a replica cannot get its older records back', partition, obstacle.message);
+    if (!this.#isClosed)
+      failures.log('a replica cannot download its older records from the bucket', partition, obstacle.message);
   }
 }

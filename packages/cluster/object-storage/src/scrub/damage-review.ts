@@ -1,4 +1,7 @@
-/** Suspects are only hints. A review finds out which heads and restore points really have damage there. */
+/**
+ * A suspect is a range of offsets where a read from the bucket has failed, which is only a hint. A review reads those
+ * ranges again, to find out which partition manifests and restore points really are damaged.
+ */
 import { type ClusterImage, decodeSnapshot } from '@moldau/metadata';
 import type { ManifestItem, PointEntry, PointOmission, TierSuspect } from '@moldau/proto';
 import { manifestName } from '../coordinator/coordinator-records.ts';
@@ -14,15 +17,21 @@ import { firstOf } from '../reads/ranges.ts';
 import type { DamagedRange } from '../reads/remote-log.ts';
 import type { ScrubReads } from './scrub-reads.ts';
 
-/** Topics with damaged records that a restore point names. */
+/** The most topics with damaged records that the entry of a restore point names. */
 const DAMAGED_TOPICS_MAX = 10;
 
 export interface Review {
-  /** The suspects at which a current head needs a repair, with the records that cannot be read. */
+  /**
+   * The suspects at which a current partition manifest needs a repair, each with the records that cannot be read, if
+   * any.
+   */
   readonly ofManifests: ReadonlyMap<TierSuspect, DamagedRange | undefined>;
-  /** By id, also the sound ones. The empty topic stands for the point's own objects. */
+  /**
+   * The damaged topics of each restore point, by its id; an intact point has an empty list. An empty topic name stands
+   * for the point's own objects.
+   */
   readonly ofPoints: ReadonlyMap<string, readonly PointOmission[]>;
-  /** The suspects that explain some of this. */
+  /** The suspects at which damage was confirmed, in a manifest or in a restore point. */
   readonly confirmed: ReadonlySet<TierSuspect>;
 }
 
@@ -63,7 +72,12 @@ export async function review(
   return { ofManifests, ofPoints, confirmed };
 }
 
-/** Returns one loss in each of the first few topics that have some at the suspects. @throws ObjectStoreError */
+/**
+ * Checks the suspects in these partition manifests. Returns one unreadable range for each of the first few damaged
+ * topics.
+ *
+ * @throws ObjectStoreError
+ */
 export async function lossesIn(
   probe: Probe,
   items: readonly ManifestItem[],
@@ -93,7 +107,10 @@ export function lossText({ partition }: Pick<TierSuspect, 'partition'>, { messag
   return `in partition ${partition}, ${message}`;
 }
 
-/** Reads the way to the suspect's first offset. Returns undefined if all of it is sound. */
+/**
+ * Reads the root, pages and extent that lead to the suspect's first offset. Returns undefined if all of them are
+ * intact.
+ */
 async function lookAt(
   probe: Probe,
   manifest: PartitionManifest | undefined,
@@ -101,7 +118,7 @@ async function lookAt(
   wantsCopies: boolean,
 ): Promise<{ readonly loss: DamagedRange | undefined } | undefined> {
   if (manifest === undefined) return undefined;
-  // An extent or a page reaches beyond the offset that stands for it.
+  // One offset is enough, because the whole extent or page that contains it is checked.
   const range = firstOf({ base: Math.max(base, manifest.start), end });
   let isWeak = false;
   for await (const { loss, suspect } of inspect(probe, manifest, { range, wantsCopies })) {

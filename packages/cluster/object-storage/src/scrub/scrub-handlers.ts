@@ -4,7 +4,10 @@ import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
 import type { StorageCoordinator } from '../coordinator/storage-coordinator.ts';
 import { Scrub } from './scrub.ts';
 
-/** Gives each keeper a scrub. Tasks that are added later find theirs with `of`. */
+/**
+ * Adds the scrub, the regular check of the bucket for damage, to the storage coordinator. Tasks that are added later
+ * can find it with `of`.
+ */
 export function addScrub(coordinator: StorageCoordinator): {
   readonly handler: RpcHandler;
   readonly of: (active: ActiveCoordinator) => Scrub;
@@ -19,6 +22,6 @@ export function addScrub(coordinator: StorageCoordinator): {
     handler: unaryHandler(TierScrubService.exchangeSuspects, async ({ metadataOffset, found }) =>
       (await current(metadataOffset)).exchange(found),
     ),
-    of: (active) => present(scrubs.get(active), 'the scrub of a keeper'),
+    of: (active) => present(scrubs.get(active), 'the scrub of a storage coordinator'),
   };
 }

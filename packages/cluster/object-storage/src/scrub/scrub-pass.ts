@@ -1,4 +1,7 @@
-/** One pass of the scrub reads all that the heads reach, and then what each restore point has beyond the next newer one. */
+/**
+ * One pass of the scrub. It reads all blobs that the current partition manifests refer to. Then it reads the restore
+ * points from the newest on, and skips the blobs that each shares with the next newer one.
+ */
 import { type ManifestItem, type PointEntry, ScrubCursor, type TierSuspect } from '@moldau/proto';
 import { type ManifestKey, manifestName } from '../coordinator/coordinator-records.ts';
 import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
@@ -19,7 +22,11 @@ interface StepJob {
   readonly onUnreadablePoint: () => void;
 }
 
-/** Reads on from the cursor, and gets further in each call. Returns undefined after the end. @throws ObjectStoreError, RequestError */
+/**
+ * Continues the pass from the cursor, and always makes some progress. Returns the new cursor, or undefined at the end.
+ *
+ * @throws ObjectStoreError, RequestError
+ */
 export async function scrubStep(
   coordinator: ActiveCoordinator,
   reads: ScrubReads,
@@ -51,7 +58,7 @@ export async function scrubStep(
     const manifests = await manifestsOf(point);
     for (const key of [...manifests.values()].filter((each) => byKey(each, first) >= 0).sort(byKey)) {
       const { tierId, partition } = key;
-      // The current head, whose objects no sweep has deleted.
+      // Look the manifest up again: garbage collection may have deleted the objects of an earlier one.
       const manifest: PartitionManifest | undefined = manifests.get(manifestName(key))?.manifest;
       const range = { base: byKey(key, first) === 0 ? first.offset : 0, end: Infinity };
       const rules =

@@ -6,7 +6,11 @@ import type { Duty } from '../coordinator/duty.ts';
 import { DELETED_TOPIC_ENTRIES } from '../formats/manifest-entries.ts';
 import { lossText, type Review } from './damage-review.ts';
 
-/** Returns one problem for each topic. @param damaged the points with damage, oldest first */
+/**
+ * Returns one problem for each topic that is damaged in a restore point.
+ *
+ * @param damaged the damaged topics of each point, oldest point first
+ */
 export function pointProblems(
   nodeId: NodeId,
   damaged: ReadonlyMap<string, readonly PointOmission[]>,
@@ -20,7 +24,7 @@ export function pointProblems(
       summary: topic === '' ? `${count} cannot be read` : `${count} cannot restore all records of topic ${topic}`,
       cause: `the newest of them is ${points.at(-1)?.id}: ${points.at(-1)?.reason}`,
       nextStep:
-        'put back an earlier version of the object, or use another point; later ones are sound unless the topic has the problem storage-damaged',
+        'put an earlier version of the object back into the bucket, or use another restore point; later ones are intact unless the topic has the problem storage-damaged',
       ...(topic === ''
         ? aboutBroker(nodeId)
         : { subject: { kind: 'topic', name: topic }, topics: [{ topic, partitions: [] }] }),
@@ -28,7 +32,7 @@ export function pointProblems(
   });
 }
 
-/** Leaders report the damage of living topics. */
+/** Returns the problems for damage in deleted topics. Damage in existing topics is reported by their leaders. */
 export function deletedTopicProblems(state: CoordinatorState, { ofManifests }: Review): ClusterProblem[] {
   const losses = new Map(
     [...ofManifests].flatMap(([{ tierId, partition }, loss]) => (loss ? [[tierId, { partition, loss }] as const] : [])),
@@ -52,7 +56,7 @@ export function stoppedProblems(nodeId: NodeId, { failure }: Duty): ClusterProbl
   if (failure === undefined) return [];
   return [
     problemOf('scrub-stopped', {
-      summary: `broker ${nodeId} cannot scrub the bucket, so damage there would stay unnoticed`,
+      summary: `broker ${nodeId} cannot scrub the bucket, so damage there would go unnoticed`,
       cause: failure.error.message,
       nextStep: "check the broker's credentials and network, and that no rule of the bucket archives objects",
       sinceMs: failure.sinceMs,

@@ -4,10 +4,12 @@ import type { Bucket } from '../formats/bucket.ts';
 import { TIER_LIMITS_DEFAULT } from '../formats/limits.ts';
 import { Probe } from '../reads/probe.ts';
 
-/** Bytes for which a request of the bucket's scrub counts at least, so that its rate also bounds the requests. */
+/**
+ * Each request of the scrub counts as at least this many bytes, so that its limit on bytes also limits the requests.
+ */
 const SCRUB_REQUEST_BYTES_MIN = 256 * 1024;
 
-/** The scrub's own access to the bucket, which counts its downloads and keeps them to the rate. */
+/** The scrub's own access to the bucket. It counts the downloads, and limits their rate. */
 export class ScrubReads {
   readonly bucket: Bucket;
   readonly #coordinator: ActiveCoordinator;
@@ -18,7 +20,7 @@ export class ScrubReads {
     this.bucket = bucket;
     this.#coordinator = coordinator;
     this.#rate = new WorkRate(coordinator.context, () => {
-      // This ends a long pause.
+      // This throws when the broker is no longer the storage coordinator, which ends a long pause.
       coordinator.checkReady();
       return bytesPerSecond;
     });
@@ -29,7 +31,11 @@ export class ScrubReads {
     return new Probe(context, this.bucket, { ...TIER_LIMITS_DEFAULT, ...context.storage?.tuning });
   }
 
-  /** Waits until the rate has permitted the downloads so far. @throws RequestError once the leadership has ended */
+  /**
+   * Waits until the downloads so far are within the rate limit.
+   *
+   * @throws RequestError if this broker is no longer the storage coordinator
+   */
   async pace(): Promise<void> {
     const { requests, bytes } = this.bucket.counts.get;
     const cost = Math.max(bytes - this.#paid.bytes, (requests - this.#paid.requests) * SCRUB_REQUEST_BYTES_MIN);

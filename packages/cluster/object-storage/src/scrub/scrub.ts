@@ -26,32 +26,38 @@ import { deletedTopicProblems, pointProblems, stoppedProblems } from './scrub-pr
 import { ScrubReads } from './scrub-reads.ts';
 
 const SCRUB_DEFAULT = { scrubMs: 7 * 24 * 3_600_000, scrubBytesPerSecond: 8 * 1024 * 1024 };
-/** Time after which a keeper begins a scrub of the bucket if it knows of no earlier one. */
+/** How long a storage coordinator waits before it starts a scrub, if it knows of no earlier one. */
 const FIRST_SCRUB_MS = 600_000;
-/** Places of possible damage in the bucket that the keeper remembers. The next scrub finds further ones again. */
+/**
+ * The most ranges with possible damage that the storage coordinator remembers. The next scrub finds the others again.
+ */
 const SUSPECTS_MAX = 5000;
-/** Suspects that are read for a new restore point. A review follows if there are more. */
+/**
+ * The most ranges with possible damage that are checked for a new restore point. If there are more, a later review
+ * checks them.
+ */
 const NEW_POINT_SUSPECTS_MAX = 32;
-/** Known damage is read again after a round, and then less and less often, but within this many rounds. */
+/** Known damage is read again after one round of uploads, and then at growing intervals of up to this many rounds. */
 const REVIEW_ROUNDS_MAX = 60;
 
 /**
- * Reads the bucket at a bounded rate, and knows what is damaged. Its work is a sequence of steps of a pass, each about as
- * long as a round, and of reviews. Leaders fetch the suspects of current heads, and repair them.
+ * The scrub reads the whole bucket at a limited rate to find damage. It works in steps, each about as long as a round
+ * of uploads. Between steps it reviews the suspects, which are the ranges where a read has failed. Partition leaders
+ * fetch the suspects of their current manifests, and repair them.
  */
 export class Scrub implements CoordinatorTask {
   readonly #coordinator: ActiveCoordinator;
   readonly #tuning: typeof SCRUB_DEFAULT & { readonly roundMs: number };
   readonly #reads: ScrubReads | undefined;
   readonly #duty: Duty;
-  /** Unix time at which this keeper began. */
+  /** Unix time at which this broker became the storage coordinator. */
   readonly #sinceMs: number;
   #known: Omit<ScrubEntry, 'suspects'> | undefined;
-  /** By partition and first offset. */
+  /** The ranges with possible damage, by partition and first offset. */
   readonly #suspects = new Map<string, TierSuspect>();
   readonly #unreviewed = new Set<string>();
   #review: (Review & { readonly id: number }) | undefined;
-  /** Monotonic time. */
+  /** The monotonic time at which the next review is due. */
   #reviewMs = Infinity;
   #reviewCount = 0;
   #droppedCount = 0;
@@ -75,21 +81,24 @@ export class Scrub implements CoordinatorTask {
     const { scrubMs } = this.#tuning;
     const { beganMs, cursor } = this.#progress;
     this.#noteGarbageCollectionError();
-    // A wrong clock only makes a scrub early.
+    // If the clock has jumped, in either direction, the scrub merely runs early.
     const isDue =
       Math.abs(clock.wallMs() - (beganMs || this.#sinceMs)) >= (beganMs ? scrubMs : Math.min(scrubMs, FIRST_SCRUB_MS));
     if (clock.nowMs() >= this.#reviewMs) this.#duty.run(() => this.#reviewAll(reads));
     else if (cursor !== undefined || isDue) this.#duty.run(() => this.#step(reads));
   }
 
-  /** Takes what a leader has found. Returns what the last review has found in the current heads. */
+  /**
+   * Records the damage that a leader has found. Returns the damage that the last review found in the current partition
+   * manifests.
+   */
   exchange(found: readonly TierSuspect[]): SuspectsResponse {
     for (const suspect of found) this.#suspect(suspect);
     if (found.length > 0) this.#reviewSoon();
     return { reviewId: this.#review?.id ?? 0, suspects: [...(this.#review?.ofManifests.keys() ?? [])] };
   }
 
-  /** Returns the known damage that a new point has. @throws ObjectStoreError */
+  /** Returns the topics of a new restore point that are affected by known damage. @throws ObjectStoreError */
   async damageIn(image: ClusterImage, manifests: readonly ManifestItem[]): Promise<PointOmission[]> {
     const current = [...this.#suspects].filter(
       ([name, each]) => this.#unreviewed.has(name) || this.#review?.ofManifests.get(each),
@@ -101,14 +110,18 @@ export class Scrub implements CoordinatorTask {
     return damagedTopics(image, await lossesIn(this.#reads.newProbe(), manifests, suspects));
   }
 
-  /** Whether the last review could not read some records of this history. */
+  /** Whether the last review found unreadable records in the topic with this tier id. */
   hasLossIn(tierId: string): boolean {
     return [...(this.#review?.ofManifests ?? [])].some(
       ([suspect, loss]) => suspect.tierId === tierId && loss !== undefined,
     );
   }
 
-  /** Whether another point may use these parts too. @throws ObjectStoreError */
+  /**
+   * Whether these stored parts of a restore point are intact, so that another point can share them.
+   *
+   * @throws ObjectStoreError
+   */
   async areSound(parts: readonly Pointer[]): Promise<boolean> {
     const probe = this.#reads?.newProbe();
     for (const at of parts) if (probe === undefined || (await probe.faultOf(at, 'point')) !== undefined) return false;
@@ -152,7 +165,10 @@ export class Scrub implements CoordinatorTask {
     return allowsSecondCopies(this.#coordinator.context.metadata.image().features);
   }
 
-  /** Continues where the keeper before has stopped. Its log is loaded only after the constructor. */
+  /**
+   * The progress of the scrub, which continues where the previous coordinator stopped. It is read on first use, because
+   * `__tier_state` is loaded only after the constructor has run.
+   */
   get #progress(): Omit<ScrubEntry, 'suspects'> {
     if (this.#known !== undefined) return this.#known;
     const { state } = this.#coordinator;
@@ -163,7 +179,7 @@ export class Scrub implements CoordinatorTask {
     return known;
   }
 
-  /** Oldest first. */
+  /** The damaged topics of each damaged restore point, oldest point first. */
   get #damagedPoints(): Map<string, readonly PointOmission[]> {
     const points = [...this.#coordinator.state.entriesOf(POINT_ENTRIES).values()].sort(
       (left, right) => left.sequence - right.sequence,
@@ -224,14 +240,17 @@ export class Scrub implements CoordinatorTask {
     await this.#store(changed);
   }
 
-  /** Below the level, the next keeper begins anew. */
+  /**
+   * Stores the changes and the scrub's progress. Below level 17 of `metadata.version` nothing is stored, and the next
+   * coordinator starts again.
+   */
   async #store(changes: readonly StateChange[]): Promise<void> {
     if (!this.#hasLevel) return;
     const entry = { ...this.#progress, suspects: [...this.#suspects.values()] };
     await this.#coordinator.store([...changes, entryChange(SCRUB_ENTRIES, '', entry)]);
   }
 
-  /** Returns whether the next review has something new to look at. */
+  /** Records a range with possible damage. Returns whether that gives the next review something new to check. */
   #suspect(suspect: TierSuspect): boolean {
     const name = `${manifestName(suspect)}/${suspect.base}`;
     const known = this.#suspects.get(name);
@@ -249,7 +268,9 @@ export class Scrub implements CoordinatorTask {
     [this.#reviewMs, this.#reviewCount] = [this.#nowMs, 0];
   }
 
-  /** The sweep reads roots and pages more often than the scrub. */
+  /**
+   * Records the damage that garbage collection has run into. It reads roots and pages more often than the scrub does.
+   */
   #noteGarbageCollectionError(): void {
     const error = this.#coordinator.garbageCollectionError;
     if (error === this.#garbageCollectionError) return;

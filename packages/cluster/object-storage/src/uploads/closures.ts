@@ -1,6 +1,7 @@
 /**
- * A deletion closes the partitions of its topic. If the leader hears no more of it, the request may still be on its way to
- * the controller, or in its log. So time alone opens nothing: the leader asks for a new epoch, in which that request fails.
+ * Before a tiered topic is deleted, its partitions are closed: they reject new batches. If the leader then hears
+ * nothing more, the deletion may still be on its way to the controller, or in the controller's log. So a timeout alone
+ * never reopens a partition. Instead the leader asks for a new leader epoch, in which the late deletion fails.
  */
 import { type Ports, RequestError, type Timer } from '@moldau/base';
 import { type ClusterImage, partitionOf } from '@moldau/metadata';
@@ -27,14 +28,14 @@ export class Closures {
     this.#parts = parts;
   }
 
-  /** A repeated request changes nothing. */
+  /** Closes the partitions for a deletion. A repeated request changes nothing. */
   begin(all: readonly Partition[], { id, ms }: { readonly id: number; readonly ms: number }): void {
     const [closure, partitions] = [{ id }, all.filter((partition) => partition.closure?.id !== id)];
     for (const partition of partitions) partition.closure = closure;
     this.#renewAfter(ms, partitions, closure);
   }
 
-  /** For a deletion that has certainly failed. */
+  /** Reopens the partitions after a deletion that has certainly failed. */
   cancel(partitions: readonly Partition[], id: number): void {
     for (const partition of partitions) if (partition.closure?.id === id) partition.closure = undefined;
   }
@@ -66,9 +67,13 @@ export class Closures {
       await this.#parts.controllers.changeMetadata(ControllerService.renewLeaders, { partitions });
     } catch (err) {
       if (!(err instanceof RequestError)) throw err;
-      // An older controller has no means to refuse the deletion.
+      // An older controller cannot refuse a late deletion, so a new epoch would not help.
       if (err.code === 'UNSUPPORTED_VERSION') this.cancel(closed, closure.id);
-      else this.#ports.logger.warn('partitions stay closed until a controller decides about their deletion', { err });
+      else
+        this.#ports.logger.warn(
+          'partitions reject new records until a controller has confirmed that the deletion of their topic failed',
+          { err },
+        );
     }
     this.#renewAfter(RETRY_MS, closed, closure);
   }

@@ -7,17 +7,25 @@ import { newWriter } from './rounds.ts';
 import { noteDamage, type TieringContext } from './tiering-context.ts';
 import { type CompactionStep, compactionEnd, RemoteCompaction } from './tree/remote-compaction.ts';
 
-/** Compacts the bucket's copies one after the other, in steps between the rounds. Small ones share a step and its pack. */
+/**
+ * Compacts the bucket's copies of partitions one after the other, in steps between the rounds of uploads. Small
+ * partitions share a step, and the pack that it writes.
+ */
 export class Compactions {
   readonly #context: TieringContext;
-  /** Only the first can have a running compaction, and so a map of keys. */
+  /**
+   * The partitions that wait for compaction. Only the first can have one running, so there is at most one map of keys.
+   */
   readonly #queue = new Set<LedManifest>();
 
   constructor(context: TieringContext) {
     this.#context = context;
   }
 
-  /** Queues a partition once in each period of merges, and whenever it has grown by an extent. */
+  /**
+   * Queues each compacted partition once an hour, or within `max.compaction.lag.ms`, and whenever it has grown by the
+   * size of an extent.
+   */
   consider(leds: readonly LedManifest[]): void {
     const { limits, ports } = this.#context;
     const wallMs = ports.clock.wallMs();
@@ -56,7 +64,7 @@ export class Compactions {
           return base;
         }
         this.#context.failures.note('reads', error);
-        // In an outage, each further partition would wait too.
+        // End this step, because in an outage every further partition would wait too.
         budget.bytes = 0;
         return undefined;
       });
@@ -82,7 +90,10 @@ export class Compactions {
     }
   }
 
-  /** Returns undefined if the next round should try again. */
+  /**
+   * Runs one step of a partition's compaction. Returns the next manifest, or undefined if the next round should try
+   * again.
+   */
   async #stepOne(
     led: LedManifest,
     shared: Pick<CompactionStep, 'out' | 'budget'>,

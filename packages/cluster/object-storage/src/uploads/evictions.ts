@@ -1,4 +1,6 @@
-/** A disk gives up records only after their copy in the bucket was read back. */
+/**
+ * Eviction deletes local records that the bucket has. It does so only after their copy was read back from the bucket.
+ */
 import type { Offset } from '@moldau/base';
 import { nameOf } from '../formats/object-key.ts';
 import type { PartitionManifest } from '../formats/partition-manifest.ts';
@@ -10,14 +12,14 @@ import { hasSameRecords, type LedManifest } from './led-manifest.ts';
 import { COMMIT_ROUNDS } from './rounds.ts';
 import type { TieringContext } from './tiering-context.ts';
 
-/** Partitions whose copies are read back at once before an eviction. */
+/** How many partitions are read back from the bucket at once before an eviction. */
 const READ_BACK_LANES = 4;
-/** Further extents of a partition that are read back at once. */
+/** How many further extents of a partition are downloaded while one is being read back. */
 const READ_BACK_AHEAD = 3;
-/** After a failed request, the next read-back waits for this share of a round. */
+/** After a failed request, the next read-back waits for this fraction of the interval between rounds. */
 const RETRY_SHARE = 1 / 4;
 
-/** The sound blobs that have a range of the disk's records. */
+/** A range of local records whose copy was read back, and the intact blobs that hold it. */
 interface ReadBack {
   readonly manifest: PartitionManifest;
   readonly base: Offset;
@@ -26,15 +28,21 @@ interface ReadBack {
 }
 
 /**
+ * Evicts local segments of the partitions that this broker leads. A partition goes through these states:
+ *
  *     local retention would delete segments ──review──> queued ──readBack──> read ──evict──> deleted
  *
- * A read-back serves one eviction, at the next turn of the rounds. Nothing is remembered beyond that, or beyond the leadership.
+ * A read-back is valid for one eviction, just before the next round of uploads. It is not remembered beyond that, nor
+ * after the leadership ends.
  */
 export class Evictions {
   readonly #context: TieringContext;
   readonly #queue = new Set<LedManifest>();
   readonly #read = new Map<LedManifest, ReadBack>();
-  /** Damage has stopped these. They are read again when the head changes, and once in a round. */
+  /**
+   * The partitions whose read-back has found damage. They are read again when their manifest changes, and once in each
+   * round.
+   */
   readonly #stopped = new WeakMap<LedManifest, { readonly manifest: PartitionManifest; readonly untilMs: number }>();
   #retryMs = 0;
 
@@ -55,7 +63,7 @@ export class Evictions {
     }
   }
 
-  /** Reads some of the queued partitions. They share the blocks of their packs. */
+  /** Reads back some of the queued partitions. They share the downloaded blocks of their packs. */
   async readBack(): Promise<void> {
     const { ports, bucket, limits, failures } = this.#context;
     if (this.#queue.size === 0 || ports.clock.nowMs() < this.#retryMs) return;
@@ -77,12 +85,19 @@ export class Evictions {
     await Promise.all(Array.from({ length: READ_BACK_LANES }, lane));
   }
 
-  /** Must not run beside a round, which may be about to replace the blobs that were read. */
+  /**
+   * Evicts the records that were read back. It must not run during a round of uploads, which may be about to replace
+   * the blobs that were read.
+   */
   async evict(): Promise<void> {
     for (const [led, read] of this.#read) {
       const { manifest } = led;
       const end = await this.#unchangedEnd(manifest, read).catch((error: unknown) => {
-        this.#context.failures.log('records are not evicted yet', led.partition, expected(error).message);
+        this.#context.failures.log(
+          'local records are not deleted yet, because their copy in the bucket could not be checked',
+          led.partition,
+          expected(error).message,
+        );
         return read.base;
       });
       this.#read.delete(led);
@@ -104,14 +119,17 @@ export class Evictions {
       if (isSound && at !== undefined) blobs.add(nameOf(at));
       if (isSound) end = Math.max(end, next);
       budget.bytes -= at?.bytes ?? 0;
-      // Less than a segment could not be evicted.
+      // Read at least one whole segment, even beyond the budget, because less could not be evicted.
       if (!led.isReady || (budget.bytes <= 0 && (!isSound || expiredEnd(led, end) > base))) break;
     }
     if (!isSound) this.#stopped.set(led, { manifest, untilMs: ports.clock.nowMs() + limits.roundMs });
     this.#read.set(led, { manifest, base, end: Math.min(end, range.end), blobs });
   }
 
-  /** A merge or a compaction may have replaced some of the blobs meanwhile. */
+  /**
+   * Returns the offset up to which the manifest still has the blobs that were read back. A merge or a compaction may
+   * have replaced some meanwhile.
+   */
   async #unchangedEnd(manifest: PartitionManifest, read: ReadBack): Promise<Offset> {
     if (hasSameRecords(manifest, read.manifest) || read.end <= read.base) return read.end;
     for await (const { at, base } of new RemoteLog(this.#context.cache, manifest).extents(
@@ -123,7 +141,10 @@ export class Evictions {
   }
 }
 
-/** Returns the local start that the local retention asks for, as far as saved heads and known damage allow it. */
+/**
+ * Returns the local log start offset that local retention asks for. It never passes known damage, or the end of what a
+ * saved manifest has.
+ */
 function expiredEnd({ bounds, unrepaired, partition: { log } }: LedManifest, end: Offset = Infinity): Offset {
   const damage = unrepaired.find((each) => each.end > log.startOffset);
   const endMax = Math.min(bounds.safeEnd, damage?.base ?? Infinity, end);

@@ -1,7 +1,7 @@
 import { DiskError, type Logger, LogThrottle, type Ports, RequestError, RpcError } from '@moldau/base';
 import { isStorageError } from '../formats/storage-error.ts';
 
-type Activity = 'heads' | 'uploads' | 'reads';
+type Activity = 'manifests' | 'uploads' | 'reads';
 
 interface Failure {
   /** The latest error. */
@@ -11,14 +11,17 @@ interface Failure {
   readonly lastMs: number;
 }
 
-/** Returns the error if bucket, keeper, controller or disk can cause it. Throws any other, which is a bug. */
+/**
+ * Returns the error if it is one that the bucket, the storage coordinator, the controller or a disk can cause. Any
+ * other error is a bug, and is thrown.
+ */
 export function expected(error: unknown): Error {
   if (isStorageError(error)) return error;
   for (const kind of [RequestError, RpcError, DiskError]) if (error instanceof kind) return error;
   throw error;
 }
 
-/** Logs what fails, and remembers it for the problems until it succeeds. */
+/** Logs the failures of tiering, and remembers each for the list of problems until that activity succeeds again. */
 export class Failures {
   readonly current: Map<Activity, Failure> = new Map();
   readonly #ports: Pick<Ports, 'clock'>;
@@ -39,7 +42,11 @@ export class Failures {
     );
   }
 
-  /** @param message a constant */
+  /**
+   * Logs a warning about a partition, and throttles repetitions.
+   *
+   * @param message a constant text, by which repetitions are recognized
+   */
   log(message: string, { topic, partition }: { topic: string; partition: number }, reason: string): void {
     this.#throttle.note(message, (count) => this.#logger.warn(message, { topic, partition, reason, count }));
   }

@@ -10,16 +10,17 @@ const LIMITS = ['retentionMs', 'retentionBytes', 'localRetentionMs', 'localReten
 type Kept = Awaited<ReturnType<typeof retainedExtents>>;
 
 /**
- * What a leader knows of the records that every disk of its partition should have. Without a local retention these are
- * all. Otherwise it asks the bucket's tree, but only while a replica may lack some.
+ * Tracks which records every replica of a partition should have on its disk. Without `local.retention.*` these are all
+ * records. Otherwise the leader computes the range from the tree in the bucket, but only while a replica may lack some.
+ * A log that lacks some is *short*, and one that has all is *whole*.
  *
  *     unknown ──measured──> short ──refilled, or the records expire──> whole ──a limit changes──> unknown
  *
- * A whole log stays whole, since only retention raises its start. Extents and segments age a little differently, so a
- * leader that asked again would download what it has just evicted.
+ * A whole log stays whole, since only retention raises its start offset. Extents and segments age a little differently,
+ * so a leader that computed the range again would download what it has just evicted.
  */
 export class KeptRecords {
-  /** Monotonic time before which the tree is not asked again. */
+  /** The monotonic time before which the range is not computed again. */
   dueMs = 0;
   readonly #partition: Partition;
   #config: TopicConfig;
@@ -31,24 +32,30 @@ export class KeptRecords {
     this.#config = partition.config;
   }
 
-  /** Whether the leader has all that local retention keeps. Only then does it evict, and do the followers take its start. */
+  /**
+   * Whether the leader has all records that local retention keeps. Only then does it evict, and only then do followers
+   * take over its local start offset.
+   */
   get isWhole(): boolean {
     return this.#isWhole && this.#hasLimitsOf(this.#config);
   }
 
-  /** Whether the disks may give up records before the bucket does. */
+  /** Whether local retention differs from the topic's, so that the disks may delete records before the bucket does. */
   get hasLocalRetention(): boolean {
     const { retentionMs, retentionBytes, localRetentionMs, localRetentionBytes } = this.#partition.config;
     return localRetentionMs !== retentionMs || localRetentionBytes !== retentionBytes;
   }
 
-  /** Undefined while it is unknown. See {@link retainedExtents}. */
+  /** Returns the range that the disks should keep, or undefined while it is unknown. See {@link retainedExtents}. */
   of({ start }: PartitionManifest): Kept | undefined {
     const kept = this.hasLocalRetention ? this.#measured : { start, keepFrom: start };
     return kept && { start: Math.max(kept.start, start), keepFrom: Math.max(kept.keepFrom, start) };
   }
 
-  /** Called after each change of the head, the configs or the measure, and after a refill. */
+  /**
+   * Checks again whether the log is whole. Called after each change of the manifest, the configs or the computed range,
+   * and after a refill.
+   */
   update(manifest: PartitionManifest): void {
     const { config, log } = this.#partition;
     if (!this.#hasLimitsOf(this.#config)) [this.#measured, this.#isWhole, this.dueMs] = [undefined, false, 0];
@@ -59,7 +66,7 @@ export class KeptRecords {
       log.startOffset <= (this.of(manifest)?.keepFrom ?? manifest.start) || (this.hasLocalRetention && hasEnough);
   }
 
-  /** Whether a replica starts above what is known to be enough. */
+  /** Whether some replica may lack records: its log starts above the offset that is known to be low enough. */
   isInDoubt(manifest: PartitionManifest): boolean {
     const { log, leader } = this.#partition;
     if (!this.hasLocalRetention) return false;

@@ -13,12 +13,12 @@ type SavedEnds = Pick<PartitionManifest, 'stableEnd' | 'compactedEnd'>;
 const NOTHING_SAVED: SavedEnds = { stableEnd: 0, compactedEnd: 0 };
 
 /**
- * What a broker knows of a partition's head during one leadership, or one adoption.
+ * A partition's manifest as its leader knows it, during one leader epoch or one recovery from the bucket.
  *
  *     unknown ──opened──> open ──committed──> open
- *                           └──a commit's outcome is unknown or bad, or the keeper changes──> stale ──opened──> open
+ *                           └──a commit fails or times out, or the coordinator changes──> stale ──opened──> open
  *
- * A stale head still serves readers.
+ * Readers can still use a stale manifest.
  */
 export class LedManifest {
   readonly partition: Partition;
@@ -29,35 +29,50 @@ export class LedManifest {
   readonly beganEmpty: boolean;
   manifest: PartitionManifest = NEW_MANIFEST;
   isOpen = false;
-  /** The log does not continue the head. Nothing is committed or evicted then. */
+  /** Whether the local log disagrees with the copy in the bucket. Nothing is committed or evicted then. */
   isMismatched = false;
   saved: SavedEnds = NOTHING_SAVED;
-  /** The head is saved once a catalog covers this offset of the keeper's log. Undefined if it is known to be saved. */
+  /**
+   * The offset in `__tier_state` that a saved cluster manifest must reach for this manifest to count as saved.
+   * Undefined once it is saved.
+   */
   unsavedAt: Offset | undefined;
-  /** The next commit raises the start to this. It also restores a start that the keeper has lost. */
+  /**
+   * The log start offset that the next commit sets. This also restores a start offset that the storage coordinator has
+   * lost.
+   */
   wantedStart: Offset = 0;
-  /** The start for which retention has found the size, and the time of the first evicted segment. */
+  /**
+   * The log start offset for which retention last computed the size, and the time from which the oldest evicted segment
+   * ages.
+   */
   measured: { readonly start: Offset; readonly firstMs: number | undefined } | undefined;
-  /** When, and at which size, a compaction was last considered. */
+  /** The time and the partition's size when a compaction was last considered. */
   considered: { readonly wallMs: number; readonly bytes: number } | undefined;
   compaction: RemoteCompaction | undefined;
-  /** A fork or a deletion waits for the upload. */
+  /** Whether a fork or a deletion is waiting for this partition's upload. */
   isHurried = false;
-  /** Whether an adoption downloads all batches of this resident partition; undefined until that is decided. */
+  /**
+   * Whether this partition is small enough for a recovery to download all its batches. It applies only to compacted
+   * topics that are never evicted, and is undefined until decided.
+   */
   isSmall: boolean | undefined;
-  /** An adoption has emptied the log for the batches of this head, and may have appended some. */
+  /** Set when a recovery has emptied the log to download the batches of this manifest. Some may be appended already. */
   download: { readonly manifest: PartitionManifest; readonly from: Offset } | undefined;
-  /** The records below this offset have waited for their upload since this monotonic time. */
+  /** The records below `end` have been waiting for their upload since `sinceMs`, by the monotonic clock. */
   waiting: { readonly end: Offset; readonly sinceMs: number };
-  /** Why the last upload or adoption has failed. */
+  /** Why the last upload or recovery from the bucket failed. */
   failure: Error | undefined;
   /** The latest damage that was found in the bucket. */
   damage: DamagedRange | undefined;
-  /** Where the next repair looks. */
+  /** The ranges with possible damage that the next repair checks. */
   suspects: readonly OffsetRange[] = [];
-  /** The damage that the last repair has left. */
+  /** The damage that the last repair could not fix. */
   unrepaired: readonly DamagedRange[] = [];
-  /** A keeper that recovers from its catalog could bring the damage back, so nothing is evicted. */
+  /**
+   * Whether a repair is not in a saved cluster manifest yet. Nothing is evicted meanwhile, because a storage
+   * coordinator that reloads its state would bring the damage back.
+   */
   hasUnsavedRepair = false;
   readonly #leader: PartitionLeader | undefined;
   #beginsAgain = false;
@@ -82,7 +97,7 @@ export class LedManifest {
     return isSame && leader === this.#leader && isRecoveringFromBucket === this.isRecoveringFromBucket;
   }
 
-  /** Whether a round may change the head. */
+  /** Whether a round of uploads may change the manifest. */
   get isReady(): boolean {
     return this.#mayCommit && !this.#beginsAgain;
   }
@@ -105,21 +120,24 @@ export class LedManifest {
     return this.partition.config.isCopyDisabled ? this.manifest.end : this.partition.highWatermark;
   }
 
-  /** Size of the batches that wait for their upload, estimated from the log's mean size of a record. */
+  /** The size of the batches that wait for their upload, estimated from the log's mean record size. */
   get waitingBytes(): number {
     const { log } = this.partition;
     const records = this.uploadEnd - Math.max(this.manifest.end, log.startOffset);
     return records <= 0 ? 0 : Math.ceil((records * log.sizeBytes) / (log.endOffset - log.startOffset));
   }
 
-  /** What the disks may give up. */
+  /**
+   * How far the disks may evict records (`safeEnd`), and how far their compaction may remove tombstones
+   * (`cleanableEnd`).
+   */
   get bounds(): { readonly safeEnd: Offset; readonly cleanableEnd: Offset } {
     const { manifest, saved } = this;
     const { isResident, isCopyDisabled, isCompacted } = this.partition.config;
-    // A first copy may begin again, from the disks.
+    // Until the first upload of the whole log is saved, it may have to start again from the disks.
     if (this.isMismatched || saved.stableEnd < manifest.firstCopyEnd) return { safeEnd: 0, cleanableEnd: 0 };
     const isUncompacted = isCompacted && Math.max(saved.compactedEnd, manifest.start) < manifest.firstCopyEnd;
-    // The start may lie within a batch, where no replica can begin.
+    // Evict nothing up to the log start offset alone: it may lie within a batch, where no replica can begin.
     const isHeld = isResident || isCopyDisabled || isUncompacted || saved.stableEnd <= manifest.start;
     return { safeEnd: isHeld || !this.kept.isWhole ? 0 : saved.stableEnd, cleanableEnd: saved.compactedEnd };
   }
@@ -138,20 +156,21 @@ export class LedManifest {
     this.suspects = united([...this.suspects, ...ranges]);
   }
 
-  /** The head to commit without a round, if there is one. */
+  /** The manifest to commit right away, without an upload; undefined if nothing needs to change. */
   get wanted(): PartitionManifest | undefined {
     if (!this.#mayCommit) return undefined;
     const { manifest, wantedStart } = this;
     const { startOffset, endOffset } = this.partition.log;
     if (this.#beginsAgain) return { ...emptyAt(manifest, Math.max(startOffset, wantedStart)), firstCopyEnd: endOffset };
-    // The records that the first leader had beyond this log were never replicated.
+    // The first leader had records beyond the end of this log, but they were never replicated.
     if (manifest.firstCopyEnd > endOffset) return { ...startingAt(manifest, wantedStart), firstCopyEnd: endOffset };
     return wantedStart > manifest.start ? startingAt(manifest, wantedStart) : undefined;
   }
 
   opened(manifest: PartitionManifest, saved: SavedEnds | undefined): void {
     const { log, config } = this.partition;
-    // Replicas may have compacted differently before tiering began. So a first copy must come from one of them.
+    // Replicas may have compacted differently before tiering began. So the first upload of the log must come from a
+    // single replica.
     const mayBeForeign = this.manifest.end < 0 || this.#beginsAgain || manifest.end < this.manifest.end;
     const mayDiffer = mayBeForeign && manifest.root !== undefined && (config.isCompacted || log.compactedEnd > 0);
     if (!hasSameRecords(manifest, this.manifest)) this.compaction = undefined;
@@ -178,7 +197,9 @@ export class LedManifest {
   }
 }
 
-/** Whether the heads differ at most in their start. Work that began on one is then valid for the other. */
+/**
+ * Whether two manifests differ at most in their log start offset. Work that began on one is then valid for the other.
+ */
 export function hasSameRecords(left: PartitionManifest, right: PartitionManifest): boolean {
   return left.end === right.end && left.root?.id === right.root?.id && left.root?.position === right.root?.position;
 }

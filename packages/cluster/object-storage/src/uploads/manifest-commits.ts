@@ -5,14 +5,15 @@ import { hasSameRecords, type LedManifest } from './led-manifest.ts';
 
 export interface ManifestChange {
   readonly led: LedManifest;
-  /** The head from which `next` was derived. */
+  /** The manifest from which `next` was derived. */
   readonly base: PartitionManifest;
   readonly next: PartitionManifest;
 }
 
 /**
- * A broker's calls to the keeper, one at a time. None waits for the bucket, so DeleteRecords and openings pass a round
- * that is putting its objects. Methods throw if the keeper does not answer.
+ * Opens and commits the manifests of the partitions that this broker leads, with one call to the storage coordinator at
+ * a time. No call waits for the bucket, so DeleteRecords and new leaders are not held up by a running upload. Methods
+ * throw if the coordinator does not answer.
  */
 export class ManifestCommits {
   readonly #coordinator: StorageCoordinatorClient;
@@ -32,10 +33,13 @@ export class ManifestCommits {
     this.#changed = owner.changed;
   }
 
-  /** Opens the heads that are not open, and commits what is wanted. Calls that wait share one run. */
+  /**
+   * Opens the manifests that are not open, and commits pending changes that need no upload. Calls that are waiting
+   * share one run.
+   */
   sync(): Promise<void> {
     this.#nextSync ??= this.#queue.run(async () => {
-      // An idle queue runs this before the assignment.
+      // An idle queue would otherwise run the next line before the assignment above.
       await Promise.resolve();
       this.#nextSync = undefined;
       const closed = this.#all().filter((led) => !led.isOpen || this.#doubted.has(led));
@@ -48,14 +52,14 @@ export class ManifestCommits {
     return this.#nextSync;
   }
 
-  /** Returns whether the keeper has confirmed the head after this call. */
+  /** Opens the manifest again. Returns whether the storage coordinator has confirmed it since this call began. */
   async reopen(led: LedManifest): Promise<boolean> {
     this.#doubted.add(led);
     await this.sync();
     return led.isCurrent && led.isOpen;
   }
 
-  /** Asks for the generation, and for what is saved. */
+  /** Asks the storage coordinator for the current generation, and for which manifests are saved. */
   refresh(): Promise<ManifestAnswers> {
     return this.#queue.run(async () => {
       const answers = await this.#coordinator.commit([]);
@@ -65,9 +69,10 @@ export class ManifestCommits {
   }
 
   /**
-   * Commits the changes whose base is still the head, with the newest start. Returns those that took effect.
+   * Commits each change whose base is still the partition's manifest, with the newest log start offset. Returns the
+   * partitions whose change took effect.
    *
-   * @param generation that of the new objects, if there are any
+   * @param generation the generation of the new objects, if there are any
    */
   commit(changes: readonly ManifestChange[], generation?: number): Promise<LedManifest[]> {
     return this.#queue.run(async () => {
@@ -97,7 +102,7 @@ export class ManifestCommits {
     try {
       if (leds.length > 0) this.#take(leds, event, await send());
     } catch (error) {
-      // A commit may still arrive. The opening draws another version, so that it then fails.
+      // The commit may still arrive. Opening the manifest again gives it a new version, so the late commit then fails.
       for (const led of leds) led.isOpen = false;
       throw error;
     }
@@ -114,11 +119,14 @@ export class ManifestCommits {
       this.#changed(led);
     }
     for (const [index, led] of leds.entries()) {
-      const answer = present(answers.answers[index], 'an answer for each head');
+      const answer = present(answers.answers[index], 'an answer for each manifest');
       if (!led.isCurrent) continue;
       if ('error' in answer) {
         led.isOpen = false;
-        led.failure = new RequestError('NOT_COORDINATOR', `the keeper rejects the head (${answer.error})`);
+        led.failure = new RequestError(
+          'NOT_COORDINATOR',
+          `the storage coordinator has rejected the partition's manifest (${answer.error})`,
+        );
         continue;
       }
       led[event](answer.manifest, answer.saved);

@@ -5,7 +5,10 @@ import { expected } from './failures.ts';
 import type { LedManifest } from './led-manifest.ts';
 import { noteDamage, type TieringContext } from './tiering-context.ts';
 
-/** Returns the present head as the history of its partition uses it; undefined before the first commit. */
+/**
+ * Returns the view through which the broker reads the partition's current copy in the bucket; undefined before the
+ * first commit.
+ */
 export function openManifest(context: TieringContext, led: LedManifest): OpenManifest | undefined {
   const { manifest, partition } = led;
   if (manifest.end < 0) return undefined;
@@ -24,11 +27,11 @@ export function openManifest(context: TieringContext, led: LedManifest): OpenMan
     damagedOffsets: () => led.damagedOffsets,
     keepFrom: led.isMismatched ? undefined : led.kept.of(manifest)?.keepFrom,
     isWhole: led.kept.isWhole,
-    // The start and the epochs of another history must not apply to the log.
+    // If the bucket's copy disagrees with the log, its start offset and leader epochs must not be applied to the log.
     ...(led.isMismatched && { start: Math.min(manifest.start, partition.log.startOffset), epochs: [] }),
     read: async (from, limits) => {
       const read = await ask((remote) => remote.read(from, limits));
-      // The operator may have put the object back.
+      // A read within the damaged range has succeeded, so the operator may have put the object back.
       if (led.damage !== undefined && led.damage.base <= from && from < led.damage.end) {
         led.suspect([{ base: from, end: from + 1 }]);
         led.damage = undefined;
@@ -42,7 +45,10 @@ export function openManifest(context: TieringContext, led: LedManifest): OpenMan
   };
 }
 
-/** The sweep may have deleted what an old head names. So damage counts only if the keeper's head leads to it too. */
+/**
+ * Runs a read, and confirms any damage before reporting it. Garbage collection may have deleted the objects of an old
+ * manifest, so damage counts only if the storage coordinator's current manifest leads to it too.
+ */
 async function confirmingDamage<T>(
   context: TieringContext,
   led: LedManifest,
@@ -59,7 +65,10 @@ async function confirmingDamage<T>(
     led.manifest.start > remote.manifest.start ||
     led.manifest.end < remote.manifest.end
   )
-    throw new RequestError('OFFSET_NOT_AVAILABLE', 'the history has changed during the read');
+    throw new RequestError(
+      'OFFSET_NOT_AVAILABLE',
+      "the partition's copy in the bucket changed during the read; try again",
+    );
   try {
     return await call(new RemoteLog(context.cache, led.manifest));
   } catch (error) {
@@ -76,6 +85,6 @@ async function deleteBelow({ commits, freeze }: TieringContext, led: LedManifest
   const failure = await commits.sync().then(() => led.failure, expected);
   if (!led.isCurrent) throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'the leadership has ended; try again');
   if (led.manifest.start >= offset) return;
-  const reason = failure?.message ?? 'the keeper has changed';
-  throw new RequestError('REQUEST_TIMED_OUT', `the new start is not stored yet (${reason}); try again`);
+  const reason = failure?.message ?? 'the storage coordinator has changed';
+  throw new RequestError('REQUEST_TIMED_OUT', `the new log start offset is not stored yet (${reason}); try again`);
 }

@@ -1,4 +1,7 @@
-/** A leader that may lack uploaded records makes its log continue the bucket's copy before it serves anybody. */
+/**
+ * Recovery from the bucket: a new leader that may lack uploaded records makes its log continue the copy in the bucket,
+ * before it serves any client.
+ */
 import { concatBytes, type Offset, type Ports, RequestError, sleep } from '@moldau/base';
 import { EpochHistory, forgottenProducers, NO_PRODUCERS } from '@moldau/log';
 import { isInternalTopic } from '@moldau/metadata';
@@ -8,18 +11,22 @@ import { DamagedRange, RemoteLog } from '../reads/remote-log.ts';
 import { hasSameRecords, type LedManifest } from './led-manifest.ts';
 import { noteDamage, type TieringContext } from './tiering-context.ts';
 
-/** Size of one append of adopted batches. */
+/** The size of one append of downloaded batches. */
 const APPEND_BYTES = 1024 * 1024;
 const FLUSH_POLL_MS = 10;
-/** A download pauses after this time, so that the partitions which are ready need not wait for it. */
+/** A download pauses after this time, so that partitions which have finished their recovery need not wait for it. */
 const DOWNLOAD_TURN_MS = 1000;
 
-/** Shares of `roundBytes`, 4 MiB and 256 KiB: the most that a small partition has, and what its requests count for. */
+/**
+ * Two fractions of `roundBytes`. A partition is small up to `max` (4 MiB), and counts as at least `min` (256 KiB)
+ * because of its requests.
+ */
 const SMALL_SHARES = { max: 1 / 16, min: 1 / 256 };
 
 /**
- * Small resident topics, such as schemas, should not need the bucket later. They get `roundBytes` of downloads, the smallest
- * first. All others serve at once, with their history in the bucket.
+ * Chooses the partitions whose recovery downloads all records. Small compacted topics that are never evicted, such as
+ * schemas, should not depend on the bucket later. Together they may download `roundBytes`, smallest topic first. All
+ * other partitions serve at once, and read their older records from the bucket.
  */
 export function chooseWholeDownloads({ limits: { roundBytes } }: TieringContext, leds: readonly LedManifest[]): void {
   const resident = leds.filter((led) => led.partition.config.isResident && !isInternalTopic(led.partition.topic));
@@ -35,13 +42,13 @@ export function chooseWholeDownloads({ limits: { roundBytes } }: TieringContext,
   }
 }
 
-/** Has the heads saved if a log is about to give up records for them. */
+/** Has the storage coordinator save the manifests, if a recovery is about to discard local records because of them. */
 export async function prepareRecoveries(
   { commits, coordinator }: TieringContext,
   leds: readonly LedManifest[],
 ): Promise<void> {
   const replaced = leds.filter((led) => led.manifest.truncation === undefined && needsRecords(led));
-  // A first copy ends here: no disk has the records from which it could begin again.
+  // An unfinished first upload counts as finished now, because no disk has the records from which it could start again.
   const changes = replaced
     .filter(({ manifest }) => manifest.end < manifest.firstCopyEnd)
     .map((led) => ({ led, base: led.manifest, next: { ...led.manifest, firstCopyEnd: led.manifest.end } }));
@@ -51,17 +58,26 @@ export async function prepareRecoveries(
   await commits.refresh();
 }
 
-/** Returns true when the flushed log continues the head, and false for a pause. It may be repeated after a failure or a crash. */
+/**
+ * Recovers one partition. Returns true when the log is flushed and continues the manifest, and false if the download
+ * has paused. It is safe to repeat after a failure or a crash.
+ */
 export async function recoverFromBucket(context: TieringContext, led: LedManifest): Promise<boolean> {
   const { partition, manifest } = led;
   const { log } = partition;
   checkRecovering(led);
   if (manifest.truncation !== undefined)
-    throw led.failure ?? new RequestError('COORDINATOR_NOT_AVAILABLE', 'the cut of its history is not stored yet');
+    throw (
+      led.failure ??
+      new RequestError(
+        'COORDINATOR_NOT_AVAILABLE',
+        "the partition's records in the bucket are not truncated to the chosen offset or time yet",
+      )
+    );
   if (needsRecords(led)) {
     if (!led.isOpen || led.unsavedAt !== undefined || manifest.end < manifest.firstCopyEnd)
-      throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'the keeper has not saved the head yet');
-    // The records before the damage may reach further than the head.
+      throw new RequestError('COORDINATOR_NOT_AVAILABLE', "the partition's manifest is not in the bucket yet");
+    // Drop only the damaged part, because the records before it may reach further than the manifest.
     while (log.damagedAt !== undefined) {
       led.download = undefined;
       await partition.dropDamage();
@@ -76,7 +92,10 @@ export async function recoverFromBucket(context: TieringContext, led: LedManifes
   return true;
 }
 
-/** The keeper's log has no head. An empty one makes the keeper recover from its catalog. */
+/**
+ * Recovers a replica of `__tier_state`, which has no copy in the bucket. A damaged log is emptied, and the storage
+ * coordinator then reloads its state from the cluster manifest.
+ */
 export async function recoverCoordinatorLog(ports: Ports, led: LedManifest): Promise<true> {
   const { partition } = led;
   checkRecovering(led);
@@ -86,21 +105,27 @@ export async function recoverCoordinatorLog(ports: Ports, led: LedManifest): Pro
   return true;
 }
 
-/** An empty log counts too. A cut may have emptied its head, and a keeper that recovers must not bring that cut back. */
+/**
+ * Whether the recovery depends on the manifest, which must then be saved first. That includes an empty log: a
+ * truncation may have emptied its manifest, and a coordinator that reloads its state must not make that truncation
+ * pending again.
+ */
 function needsRecords({ manifest, partition: { log } }: LedManifest): boolean {
   return manifest.end >= 0 && (log.endOffset === 0 || log.damagedAt !== undefined || !continues(log, manifest));
 }
 
 /**
- * Replaces the log by the batches from the stable end on, so that it knows the open transactions. Coordinators' and small
- * resident partitions get all batches. Returns false for a pause, after which the next call goes on.
+ * Replaces the log with the bucket's batches from the last stable offset on, so that the log knows the open
+ * transactions. Internal topics, and small topics that are never evicted, get all batches. Returns false if it pauses;
+ * the next call continues.
  */
 async function download(context: TieringContext, led: LedManifest, remote: RemoteLog): Promise<boolean> {
   const { ports } = context;
   const { manifest } = remote;
   const { log, topic } = led.partition;
   const pauseMs = ports.clock.nowMs() + DOWNLOAD_TURN_MS;
-  // Coordinators read only the disk. Consumers read around damage in the bucket.
+  // Internal topics need all records, because coordinators read only the disk. Other topics can leave damaged records
+  // in the bucket.
   const isWhole = isInternalTopic(topic) || (led.isSmall === true && led.damage === undefined);
   const from = isWhole ? manifest.start : manifest.stableEnd;
   try {
@@ -111,11 +136,11 @@ async function download(context: TieringContext, led: LedManifest, remote: Remot
       await flushed(ports, led);
       checkRecovering(led);
       if (batches.length === 0)
-        throw new DamagedRange({ base: log.endOffset, end: manifest.end }, 'they have no batch');
+        throw new DamagedRange({ base: log.endOffset, end: manifest.end }, 'the bucket has no batch for them');
       log.appendAsFollower(recordBatches(batches));
       log.setHighWatermark(log.endOffset);
       led.failure = undefined;
-      // The cache holds an extent until its end is read, and other downloads wait for the room.
+      // Pause only at the end of an extent. The cache holds it until then, and other downloads wait for that room.
       if (endsExtent && ports.clock.nowMs() >= pauseMs) break;
     }
   } catch (error) {
@@ -141,7 +166,7 @@ async function startOver(led: LedManifest, remote: RemoteLog, from: Offset): Pro
   led.download = { manifest, from };
 }
 
-/** The log takes the bytes, and the cache keeps its own. */
+/** Reads the next batches into a new buffer. The log takes ownership of it, and the cache keeps its own bytes. */
 async function copied(remote: RemoteLog, from: Offset): Promise<{ batches: Uint8Array; endsExtent: boolean }> {
   const read = await remote.read(from, { maxBytes: APPEND_BYTES, end: remote.manifest.end, minOneBatch: true });
   const batches = concatBytes(read.parts);
@@ -159,5 +184,8 @@ async function flushed({ timers }: Ports, led: LedManifest): Promise<void> {
 
 function checkRecovering({ isCurrent, partition }: LedManifest): void {
   if (!isCurrent || partition.isChanging || partition.log.isClosed)
-    throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'the replica is changing');
+    throw new RequestError(
+      'NOT_LEADER_OR_FOLLOWER',
+      "the replica's role or log changed during its recovery from the bucket",
+    );
 }

@@ -1,4 +1,7 @@
-/** A leader checks where the bucket seems damaged, and uploads again what its disk has of that. */
+/**
+ * Repairs: a leader checks the ranges where the bucket seems damaged, and uploads again whatever its disk still has of
+ * them.
+ */
 import { counter, getOrCreate, type MetricSample } from '@moldau/base';
 import type { SuspectsResponse, TierSuspect } from '@moldau/proto';
 import type { PartitionManifest } from '../formats/partition-manifest.ts';
@@ -11,20 +14,20 @@ import { COMMIT_ROUNDS, gather, logOf, newWriter } from './rounds.ts';
 import type { TieringContext } from './tiering-context.ts';
 import { type Repaired, repair } from './tree/repair.ts';
 
-/** Damaged ranges that a broker reports to the keeper at a time. Further ones are left to the scrub. */
+/** The most damaged ranges that a broker reports to the storage coordinator at once. The scrub finds the others. */
 const REPORTED_RANGES_MAX = 1000;
 
 interface Attempts {
   /** The damage that the last repair has confirmed. */
   confirmed?: DamagedRange | undefined;
-  /** Monotonic time before which no repair begins. */
+  /** The monotonic time before which no new repair begins. */
   restsUntilMs: number;
-  /** The keeper's last review that this leader has acted on. */
+  /** The id of the storage coordinator's last review of damage that this leader has acted on. */
   reviewId?: number;
 }
 
 interface Result extends Repaired {
-  /** The partition's suspects when the repair began. */
+  /** The partition's ranges with possible damage when the repair began. */
   readonly noted: readonly OffsetRange[];
   readonly isChanged: boolean;
 }
@@ -41,7 +44,11 @@ export class Repairs {
     this.#context = context;
   }
 
-  /** Runs within a round. @throws if the keeper or the bucket does not answer */
+  /**
+   * Repairs the partitions that have suspected damage. It runs as part of a round of uploads.
+   *
+   * @throws if the storage coordinator or the bucket does not answer
+   */
   async step(leds: readonly LedManifest[]): Promise<void> {
     const { ports, bucket, limits, cache, commits, failures } = this.#context;
     const nowMs = ports.clock.nowMs();
@@ -74,7 +81,7 @@ export class Repairs {
     await out.finish();
     for (const { led } of changes) led.compaction = undefined;
     const committing = commits.commit(changes, out.generation).finally(() => {
-      // Also if the outcome is unknown.
+      // Mark the repair as unsaved even if the outcome of the commit is unknown.
       for (const { led } of changes) led.hasUnsavedRepair ||= results.get(led)?.replaced.length !== 0;
       this.#commitCount += changes.length;
     });
@@ -88,7 +95,10 @@ export class Repairs {
     if (outage !== undefined) throw outage;
   }
 
-  /** Tells the keeper of damage, which restore points may have too, and learns what its scrub has found. */
+  /**
+   * Reports damage to the storage coordinator, since restore points may have it too, and learns what the scrub has
+   * found.
+   */
   async exchange(leds: readonly LedManifest[]): Promise<void> {
     const { ports, limits, coordinator, failures } = this.#context;
     if (ports.clock.nowMs() < this.#exchangeMs) return;
@@ -101,13 +111,17 @@ export class Repairs {
       this.#unreported = this.#unreported.slice(found.length);
       if (response !== undefined) this.#take(leds, response);
       if (unsaved.length > 0) await coordinator.save();
-      // The catalog may lack a repair that was committed meanwhile.
+      // If another repair was committed meanwhile, the saved cluster manifest may lack it.
       if (this.#commitCount === commitCount) for (const led of unsaved) led.hasUnsavedRepair = false;
     } catch (error) {
       const waiting = leds.find((led) => led.hasUnsavedRepair || led.damage !== undefined);
       const { message } = expected(error);
       if (waiting !== undefined)
-        failures.log('the storage coordinator does not know of damage yet', waiting.partition, message);
+        failures.log(
+          'damage in the bucket could not be reported to the storage coordinator; retrying',
+          waiting.partition,
+          message,
+        );
     }
   }
 
@@ -122,9 +136,9 @@ export class Repairs {
       const ranges = byName.get(`${led.key.tierId}/${led.key.partition}`) ?? [];
       if ((ranges.length === 0 && led.unrepaired.length === 0) || this.#attemptsOf(led).reviewId === reviewId) continue;
       this.#attemptsOf(led).reviewId = reviewId;
-      // Below level 17, a new keeper knows nothing.
+      // Report the damage again. Below level 17 of `metadata.version`, a new storage coordinator does not know it.
       if (ranges.length === 0) this.#report(led, led.unrepaired);
-      // An object may have been put back.
+      // Check known damage again too, since an object may have been put back.
       led.suspect([...ranges, ...led.unrepaired.map((each) => firstIn(led.manifest, each))]);
     }
   }
@@ -144,11 +158,11 @@ export class Repairs {
     const known = led.unrepaired;
     this.#count += replaced.length;
     led.unrepaired = [...remaining, ...known.filter(({ base }) => base >= uncheckedFrom)].slice(0, REPORTED_RANGES_MAX);
-    // The first report may know more about the cause.
+    // Keep the first report of the damage, which may say more about its cause.
     if (!led.unrepaired.some(({ end }) => end === led.damage?.end)) led.damage = led.unrepaired[0];
     if (led.failure instanceof DamagedRange && led.unrepaired.length === 0) led.failure = undefined;
     attempts.confirmed = led.damage;
-    // Others may have come during the repair.
+    // Clear the checked suspects, unless new ones were added during the repair.
     if (led.suspects === noted)
       led.suspects = noted.flatMap(({ base, end }) =>
         end > uncheckedFrom ? { base: Math.max(base, uncheckedFrom), end } : [],

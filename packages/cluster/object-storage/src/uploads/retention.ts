@@ -1,4 +1,7 @@
-/** Retention of a tiered partition. The segments of the leader decide, as in any other. The tree stands in for evicted ones. */
+/**
+ * Retention of a tiered partition. As in any partition, the leader's segments decide what expires. For evicted records,
+ * the tree in the bucket stands in for the segments.
+ */
 
 import { type PartitionManifest, startingAt } from '../formats/partition-manifest.ts';
 import { evictedTimes } from '../reads/evicted-times.ts';
@@ -7,18 +10,24 @@ import type { LedManifest } from './led-manifest.ts';
 import type { TieringContext } from './tiering-context.ts';
 import { evictedRetainedFrom } from './tree/retention.ts';
 
-/** Returns the head without the records that have expired on the disk, unless earlier ones are in the bucket. */
+/**
+ * Returns the manifest without the records that have expired on the leader's disk. If the bucket has older records than
+ * the disk, it returns the manifest unchanged.
+ */
 export function retainedOnDisk(
   { partition: { log }, config, kept }: LedManifest,
   manifest: PartitionManifest,
 ): PartitionManifest {
-  // Without a local retention, a log gives up only what has expired for good.
+  // Without `local.retention.*`, a log deletes only records that have expired in the bucket too.
   const isFirst =
     manifest.root === undefined || manifest.start >= log.startOffset || (kept.isWhole && !kept.hasLocalRetention);
   return isFirst ? startingAt(manifest, log.retainedFrom(config)) : manifest;
 }
 
-/** Returns the head without all expired records, with its exact size, and with the times of the evicted ones. */
+/**
+ * Returns the manifest without any expired records, with its exact size, and with the highest timestamp of the evicted
+ * records.
+ */
 export async function retained({ cache, ports }: TieringContext, led: LedManifest): Promise<PartitionManifest> {
   const { manifest: base, measured } = led;
   const { log } = led.partition;

@@ -13,18 +13,20 @@ import type { LocalLog } from './tree/local-batches.ts';
 import { performTruncation } from './tree/truncation.ts';
 import { isRepackDue, upload } from './tree/upload.ts';
 
-/** Partitions on which a round works at once. Each may hold a few extents in memory. */
+/** How many partitions a round of uploads works on at once. Each may hold a few extents in memory. */
 const LANES = 4;
-/** A round commits after this multiple of `roundBytes`, so that a failure undoes little. */
+/** A round commits after uploading this multiple of `roundBytes`, so that a failure loses little work. */
 export const COMMIT_ROUNDS = 4;
-/** Time for which damage stops the cut of a restored or forked partition. */
+/** How long the truncation of a restored or forked partition waits for damaged records, before it gives them up. */
 const TRUNCATION_DAMAGE_WAIT_MS = 60_000;
 
-/** Commits the higher starts that retention demands. Puts nothing, so it also works while puts fail. */
+/**
+ * Applies retention, and commits the higher log start offsets. It uploads nothing, so it also works while uploads fail.
+ */
 export async function retentionRound(context: TieringContext, leds: readonly LedManifest[]): Promise<void> {
   const { commits, freeze } = context;
   for (const led of leds) led.failure = undefined;
-  // These need no bucket.
+  // First the partitions whose oldest records are on the disk, since they need no request to the bucket.
   const onDisk = leds
     .filter((led) => led.isReady)
     .map((led) => ({ led, base: led.manifest, next: retainedOnDisk(led, led.manifest) }))
@@ -41,9 +43,9 @@ export async function retentionRound(context: TieringContext, leds: readonly Led
 }
 
 /**
- * Uploads what waits, and writes old packs again.
+ * Uploads the waiting batches, and rewrites the extents that lie in old packs.
  *
- * @param sealsOnly for an early round, which writes only full extents
+ * @param sealsOnly set for an early round, which writes only full extents
  */
 export async function uploadRound(
   context: TieringContext,
@@ -53,7 +55,7 @@ export async function uploadRound(
   const { limits, ports, cache, commits } = context;
   const wallMs = Math.floor(ports.clock.wallMs());
   const commitBytes = COMMIT_ROUNDS * limits.roundBytes;
-  // Neither a backlog nor the packs of a day may keep the other partitions waiting.
+  // Limit each partition's share, so that neither a backlog nor the daily rewrite of packs keeps the others waiting.
   const busy = leds.filter(({ waitingBytes }) => waitingBytes >= limits.extentBytes);
   const bytesMax = Math.max(2 * limits.extentBytes, commitBytes / Math.max(busy.length, 1));
   let repackBytes = sealsOnly ? 0 : commitBytes;
@@ -80,7 +82,7 @@ export async function uploadRound(
   }
 }
 
-/** Performs the pending cuts of restored and forked partitions. They share a pack. */
+/** Truncates the restored and forked partitions that are not truncated yet. Their new blobs share a pack. */
 export async function truncationRound(context: TieringContext, leds: readonly LedManifest[]): Promise<void> {
   const { limits, ports, cache, commits } = context;
   const left = leds.filter((led) => led.needsTruncation).reverse();
@@ -92,7 +94,7 @@ export async function truncationRound(context: TieringContext, leds: readonly Le
       const onLoss = givesUpDamage(led, ports.clock.nowMs())
         ? (lost: DamagedRange) => noteDamage(context, led, lost)
         : undefined;
-      // Other records will get the offsets after the cut.
+      // Drop `evictedTimes`, because other records will get the offsets after the truncation point.
       return performTruncation(new RemoteLog(cache, { ...led.manifest, evictedTimes: undefined }), { ...job, onLoss });
     });
     await out.finish();
@@ -101,7 +103,10 @@ export async function truncationRound(context: TieringContext, leds: readonly Le
   }
 }
 
-/** Consumers get an error for lost records. A coordinator would go on without them, so there the operator decides. */
+/**
+ * Whether a truncation should stop waiting, and give up the damaged records. Consumers then get an error for them. A
+ * coordinator would silently go on without them, so for internal topics the operator decides.
+ */
 function givesUpDamage({ failure, waiting, partition }: LedManifest, nowMs: number): boolean {
   return (
     failure instanceof DamagedRange &&
@@ -110,7 +115,10 @@ function givesUpDamage({ failure, waiting, partition }: LedManifest, nowMs: numb
   );
 }
 
-/** Returns a writer of the current generation, once a catalog has proved that bucket and secret are the keeper's. */
+/**
+ * Returns a writer for new objects of the current generation. It first proves that this broker has the same bucket and
+ * secret as the storage coordinator.
+ */
 export async function newWriter(context: TieringContext): Promise<BlobWriter> {
   const { ports, bucket, commits, coordinator, limits } = context;
   const answers = await commits.refresh();
@@ -119,8 +127,9 @@ export async function newWriter(context: TieringContext): Promise<BlobWriter> {
 }
 
 /**
- * Takes partitions from the end of `left` while `goesOn`, and returns their changes. The failure of one partition does
- * not hold up the others. An outage ends the work, since each of them would wait for it.
+ * Runs the work on partitions from the end of `left` while `goesOn` returns true, and returns their changed manifests.
+ * The failure of one partition does not hold up the others. An outage of the bucket ends all work, since every
+ * partition would wait for it.
  */
 export async function gather(
   { failures }: TieringContext,
@@ -151,7 +160,10 @@ export async function gather(
   return { changes, outage };
 }
 
-/** Returns the log for one upload. Its reads end with the leadership, after which it may get other records. */
+/**
+ * Returns a view of the log for one upload. Its reads fail once the leadership ends, because the log may then get other
+ * records.
+ */
 export function logOf(led: LedManifest): LocalLog {
   const { log } = led.partition;
   const read: LocalLog['read'] = async (from, limits) => {

@@ -18,11 +18,11 @@ export interface TieringContext {
   readonly coordinator: StorageCoordinatorClient;
   readonly commits: ManifestCommits;
   readonly failures: Failures;
-  /** Keeps the log starts in place while a restore point may need the records. */
+  /** While it is on, no log start offset moves, because a restore point that is being made may need the records. */
   readonly freeze: Hold;
-  /** Whether the level of `metadata.version` allows second copies. */
+  /** Whether `metadata.version` is high enough to write second copies of roots and pages. */
   readonly hasCopies: () => boolean;
-  /** Tells the partition what has changed besides the head. */
+  /** Passes the leader's current state on to the partition, after a change to something other than the manifest. */
   readonly publish: (led: LedManifest) => void;
 }
 

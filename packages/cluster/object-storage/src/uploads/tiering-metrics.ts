@@ -4,7 +4,10 @@ import type { LedManifest } from './led-manifest.ts';
 
 const REMOTE = 'kafka_server_brokertopicmetrics_remote';
 
-/** Kafka's metrics of tiering. Requests have no topic, because topics share their packs. */
+/**
+ * Returns the metrics of tiering, under Kafka's names where it has them. Requests have no topic label, because topics
+ * share objects.
+ */
 export function* tieringSamples(
   { counts }: Bucket,
   leds: readonly LedManifest[],

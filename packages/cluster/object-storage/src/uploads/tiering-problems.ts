@@ -6,7 +6,10 @@ import { DamagedRange } from '../reads/remote-log.ts';
 import type { Failures } from './failures.ts';
 import type { LedManifest } from './led-manifest.ts';
 
-/** A new keeper, or an adoption, may take this long without being a problem. */
+/**
+ * How long a change of the storage coordinator, or a recovery from the bucket, may take before it is reported as a
+ * problem.
+ */
 const PATIENCE_MS = 15_000;
 /** Uploads are behind when records have waited for this many rounds. */
 const BEHIND_ROUNDS = 10;
@@ -54,7 +57,10 @@ function outageOf(clock: Clock, { nodeId, hasStorage, failures }: TieringFacts):
   const problem = (fields: Partial<ClusterProblem>): ClusterProblem =>
     problemOf('storage-unavailable', { ...aboutBroker(nodeId), summary, ...fields });
   if (!hasStorage)
-    return problem({ cause: 'its settings name no object storage', nextStep: 'give it those of the other brokers' });
+    return problem({
+      cause: 'its settings name no object storage',
+      nextStep: 'give it the same remote.log.storage.* settings as the other brokers, and restart it',
+    });
   for (const { error, sinceMs } of failures.current.values()) {
     const lastedMs = clock.nowMs() - sinceMs;
     const fields = { cause: error.message, sinceMs: Math.round(clock.wallMs() - lastedMs) };
@@ -88,7 +94,7 @@ function findingOf(
     return {
       kind: 'storage-adopting',
       summary: `partitions of ${topic} serve nobody until they have compared their logs with object storage`,
-      cause: led.failure?.message ?? 'the keeper or the bucket has not answered',
+      cause: led.failure?.message ?? 'the storage coordinator or the bucket has not answered',
       nextStep: recoveryRemedy(led),
     };
   }
@@ -110,7 +116,7 @@ function findingOf(
     };
   }
   if (waitedMs < behindMs) return undefined;
-  const usual = log.damagedAt === undefined ? 'more records wait than the bucket takes' : 'the log is damaged';
+  const usual = log.damagedAt === undefined ? 'records arrive faster than they can be uploaded' : 'the log is damaged';
   return {
     kind: 'storage-behind',
     summary: `the uploads of ${topic} are behind, so the disks keep more of it`,
@@ -120,14 +126,14 @@ function findingOf(
   };
 }
 
-/** Never advises to delete what a disk has. */
+/** Returns the advice for damaged records. It never advises deleting records that a disk still has. */
 function damageRemedy(
   { manifest, partition: { log, config, leader } }: LedManifest,
   { base, end }: DamagedRange,
 ): string {
   const lostEnd = Math.min(end, log.startOffset);
   const isEvicted = Math.max(base, manifest.start) < lostEnd;
-  // Followers keep their records while the leader is short.
+  // A follower may have the records, since followers evict nothing while their leader lacks older records.
   const longer = [...(leader?.reportedStarts() ?? [])].find(({ startOffset }) => startOffset < lostEnd);
   if (isEvicted && longer !== undefined)
     return `broker ${longer.brokerId} has records that the leader lacks, and uploads them again if it leads: make it the first replica with \`moldau reassign\`, and run \`moldau leader elect\``;
@@ -142,6 +148,6 @@ function recoveryRemedy({ failure, manifest, partition: { topic } }: LedManifest
   if (failure instanceof DamagedRange && isInternalTopic(topic))
     return `put the object back; or, once its other partitions serve, set remote.log.delete.on.disable=true and switch remote.storage.enable of ${topic} off and on. Only the groups of the damaged partitions lose offsets`;
   if (failure instanceof DamagedRange && manifest.truncation !== undefined)
-    return 'put the object back; after a minute the partition serves without the damaged records';
-  return 'mend object storage; or switch tiering off, which gives up the records in the bucket';
+    return 'put the object back into the bucket; otherwise the partition serves without the damaged records after a minute';
+  return 'fix object storage; or switch tiering off, which gives up the records in the bucket';
 }

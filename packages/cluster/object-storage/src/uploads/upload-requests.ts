@@ -1,4 +1,7 @@
-/** Before a fork or a deletion, the keeper has the leaders upload all that they have. */
+/**
+ * Before a fork or a deletion, the storage coordinator asks the leaders to upload all their records. These are the
+ * leaders' handlers.
+ */
 import { type Ports, type RpcHandler, sleep, unaryHandler } from '@moldau/base';
 import { type LeaderEnd, TierUploadsService } from '@moldau/proto';
 import type { Partition } from '../broker-view.ts';
@@ -7,7 +10,7 @@ import type { Failures } from './failures.ts';
 import type { LedManifest } from './led-manifest.ts';
 import { mismatchOf } from './tiering-problems.ts';
 
-/** Time for which a fork or a deletion waits for the markers of open transactions. */
+/** How long a fork or a deletion waits for the markers of open transactions. */
 const MARKERS_WAIT_MS = 1000;
 const MARKERS_POLL_MS = 20;
 
@@ -15,7 +18,7 @@ interface Uploader {
   readonly failures: Failures;
   readonly closures: Closures;
   all(): readonly LedManifest[];
-  /** Has the next round, which begins now if none runs, upload these partitions. */
+  /** Makes the next round upload these partitions. That round begins now, unless one is running. */
   hurry(leds: readonly LedManifest[]): void;
 }
 
@@ -50,12 +53,12 @@ function endOf(led: LedManifest, { current }: Failures): LeaderEnd {
   const { key, leaderEpoch, partition } = led;
   const { log, config, leader } = partition;
   const isKnown = led.isRecoveringFromBucket ? led.isOpen : led.isReady && partition.servesAsLeader();
-  // The high watermark of a new leader may be below acknowledged records.
+  // Report the log end offset, because the high watermark of a new leader may be below acknowledged records.
   const end = config.isCopyDisabled ? led.manifest.end : log.endOffset;
   const failure = led.failure ?? current.values().next().value?.error;
-  const usual = leader?.hasMinIsr === false ? 'too few replicas are in sync' : 'its upload takes longer';
+  const usual = leader?.hasMinIsr === false ? 'too few replicas are in sync' : 'its upload has not finished yet';
   const obstacle = led.isMismatched ? mismatchOf(led) : (failure?.message ?? usual);
-  // The transactions of a mirror's copy are those of another cluster.
+  // The open transactions in a mirrored topic belong to the source cluster, so they are not reported.
   const open = config.mirrorState === 'mirroring' ? [] : log.openTransactions;
   const openProducerIds = open.map(({ producerId }) => producerId);
   return { ...key, leaderEpoch, end: isKnown ? end : undefined, obstacle, openProducerIds };

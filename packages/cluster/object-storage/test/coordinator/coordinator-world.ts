@@ -26,7 +26,7 @@ interface Setup {
   readonly tuning?: Partial<StorageTuning>;
 }
 
-/** Real keepers with the real controller, and a simulated bucket. */
+/** Real storage coordinators with the real controller, and a simulated bucket. */
 export class CoordinatorWorld extends BrokerWorld {
   readonly bucket: SimObjectStore = this.newBucket();
   topicId = '';
@@ -124,7 +124,7 @@ export class CoordinatorWorld extends BrokerWorld {
     return { tierId: topicByName(this.controller.image, 't')?.tierId ?? '', partition };
   }
 
-  /** Repeats the call until a keeper answers. */
+  /** Repeats the call until a storage coordinator answers. */
   async call(send: (client: StorageCoordinatorClient) => Promise<ManifestAnswers>): Promise<ManifestAnswers> {
     for (let attempt = 0; ; attempt++) {
       try {
@@ -140,7 +140,7 @@ export class CoordinatorWorld extends BrokerWorld {
     return this.call((client) => client.open([{ key, leaderEpoch }]));
   }
 
-  /** Opens the head and puts a root. Returns the commit that makes the head end there. */
+  /** Opens the manifest and puts a root. Returns the commit that makes the manifest end there. */
   async prepare(
     end: number,
     key: ManifestKey = this.key(),
@@ -169,6 +169,7 @@ export class CoordinatorWorld extends BrokerWorld {
 }
 
 export function manifestOf({ answers: [answer] }: ManifestAnswers): PartitionManifest {
-  if (answer === undefined || 'error' in answer) throw new Error(`the keeper has answered ${answer?.error}`);
+  if (answer === undefined || 'error' in answer)
+    throw new Error(`the storage coordinator has answered ${answer?.error}`);
   return answer.manifest;
 }

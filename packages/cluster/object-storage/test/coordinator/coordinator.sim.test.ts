@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import type { ManifestAnswers } from '../../src/coordinator/coordinator-client.ts';
 import { CoordinatorWorld, GARBAGE_COLLECTION_MS, manifestOf, SAVE_MS } from './coordinator-world.ts';
 
-/** After its first catalog, a keeper saves only on request. */
+/** After its first cluster manifest, a storage coordinator saves only on request. */
 const ON_REQUEST = { saveMs: 1e9, garbageCollectionMs: 1e9 };
 const THREE_COLLECTIONS_MS = 3 * GARBAGE_COLLECTION_MS + SAVE_MS;
 const save = (world: CoordinatorWorld) => world.call((client) => client.save());
@@ -15,8 +15,8 @@ const endOf = async (world: CoordinatorWorld, partition = 0) =>
   manifestOf(await world.openManifest(world.key(partition))).end;
 const problem = (kind: string, cause: string) => ({ kind, cause: expect.stringContaining(cause) });
 
-describe('heads', () => {
-  test('a commit fails after another opening, and in a later leader epoch, also at the next keeper', async () => {
+describe('manifests', () => {
+  test('a commit fails after another opening, and in a later leader epoch, also at the next storage coordinator', async () => {
     const world = await CoordinatorWorld.opened();
     expect(await endOf(world)).toBe(-1);
     const late = await world.prepare(5);
@@ -33,7 +33,7 @@ describe('heads', () => {
     await expect(world.settle(world.coordinator.commit([late, late]))).rejects.toThrow('each once');
   });
 
-  test('a request waits for a keeper that starts', async () => {
+  test('a request waits for a storage coordinator that starts', async () => {
     const world = await CoordinatorWorld.opened();
     world.controller.intercept(ControllerService.confirmKeeper, (_, handle) =>
       sleep(world.client.timers, 300).then(handle),
@@ -43,24 +43,27 @@ describe('heads', () => {
     expect((await world.settle(world.coordinator.commit([]))).at.epoch).toBe(1);
   });
 
-  test.for(['deleted', 'switched off and on'])('a topic that is %s leaves no head and no object', async (change) => {
-    const world = await CoordinatorWorld.opened({ replicas: [1] });
-    const key = world.key();
-    await world.upload(10);
-    const late = await world.prepare(20);
-    if (change === 'deleted') await world.ask(ControllerService.deleteTopics, { names: ['t'], topicIds: [] });
-    else {
-      await world.configure({ 'remote.storage.enable': 'false', 'remote.log.delete.on.disable': 'true' });
-      await world.configure({ 'remote.storage.enable': 'true' });
-    }
-    await world.run(2 * SAVE_MS);
-    expect((await world.call((client) => client.commit([late]))).answers).toEqual([{ error: 'unknown-tier' }]);
-    expect((await world.openManifest(key)).answers).toEqual([{ error: 'unknown-tier' }]);
-    await world.run(THREE_COLLECTIONS_MS);
-    expect([world.broker(1).storageCoordinator.shards.size, world.keys('objects')]).toEqual([0, []]);
-  });
+  test.for(['deleted', 'switched off and on'])(
+    'a topic that is %s leaves no manifest and no object',
+    async (change) => {
+      const world = await CoordinatorWorld.opened({ replicas: [1] });
+      const key = world.key();
+      await world.upload(10);
+      const late = await world.prepare(20);
+      if (change === 'deleted') await world.ask(ControllerService.deleteTopics, { names: ['t'], topicIds: [] });
+      else {
+        await world.configure({ 'remote.storage.enable': 'false', 'remote.log.delete.on.disable': 'true' });
+        await world.configure({ 'remote.storage.enable': 'true' });
+      }
+      await world.run(2 * SAVE_MS);
+      expect((await world.call((client) => client.commit([late]))).answers).toEqual([{ error: 'unknown-tier' }]);
+      expect((await world.openManifest(key)).answers).toEqual([{ error: 'unknown-tier' }]);
+      await world.run(THREE_COLLECTIONS_MS);
+      expect([world.broker(1).storageCoordinator.shards.size, world.keys('objects')]).toEqual([0, []]);
+    },
+  );
 
-  test('many heads take bounded requests and blobs, and return after a crash during their recovery', async () => {
+  test('many manifests take bounded requests and blobs, and return after a crash during their recovery', async () => {
     const partitions = 4100;
     const world = await CoordinatorWorld.opened({ replicas: [1], partitions, tuning: ON_REQUEST });
     const items = Array.from({ length: partitions }, (_, at) => ({ key: world.key(at), leaderEpoch: 0 }));
@@ -69,7 +72,7 @@ describe('heads', () => {
     await save(world);
     expect(world.keys('catalogs')).toHaveLength(3);
     world.controller.setClusterConfig('coordinator.skipped.records', `${TIER_STATE_TOPIC}:0:${at.offset - 2}`);
-    // The recovery has dropped all heads, and has written three batches of them again.
+    // The reload has dropped all manifests, and has written three batches of them again.
     await world.until(() => (world.replica(1, world.state.topicId)?.flushedEnd ?? 0) > at.offset + partitions + 1500);
     await world.start(1);
     expect(await endOf(world, partitions - 1)).toBe(7);
@@ -77,8 +80,8 @@ describe('heads', () => {
   });
 });
 
-describe('catalogs', () => {
-  test('heads change and fail over during an outage, but count as saved only after it', async () => {
+describe('cluster manifests', () => {
+  test('manifests change and fail over during an outage, but count as saved only after it', async () => {
     const world = await CoordinatorWorld.opened();
     await world.upload(10);
     await save(world);
@@ -98,7 +101,7 @@ describe('catalogs', () => {
     expect(world.problems).toEqual([]);
   });
 
-  test('an idle keeper makes no requests, and callers that wait share a catalog', async () => {
+  test('an idle storage coordinator makes no requests, and callers that wait share a cluster manifest', async () => {
     const world = await CoordinatorWorld.opened({ replicas: [1], tuning: { garbageCollectionMs: 1e9 } });
     const before = { ...world.bucket.requests };
     await poll(world);
@@ -108,7 +111,7 @@ describe('catalogs', () => {
     expect(world.bucket.requests.put - before.put).toBeLessThanOrEqual(2);
   });
 
-  test('a cluster whose catalog another has replaced neither saves nor sweeps, until it is reset', async () => {
+  test('a cluster whose cluster manifest another has replaced neither saves nor collects garbage, until it is reset', async () => {
     const world = await CoordinatorWorld.opened({ replicas: [1] });
     await world.upload(10);
     await world.run(2 * SAVE_MS);
@@ -134,13 +137,13 @@ describe('catalogs', () => {
     await world.settle(world.coordinator.prove(await poll(world)));
   });
 
-  test('a lost catalog is saved again, but not into another bucket', async () => {
+  test('a lost cluster manifest is saved again, but not into another bucket', async () => {
     const world = await CoordinatorWorld.opened({ replicas: [1] });
     await world.upload(10);
     const bucket = world.newBucket();
     await world.start(1, { bucket });
     await world.run(2 * SAVE_MS);
-    expect(world.problems).toMatchObject([problem('catalog-not-saved', 'nothing of the store')]);
+    expect(world.problems).toMatchObject([problem('catalog-not-saved', 'nothing in the cluster folder')]);
     expect([await endOf(world), bucket.objects.size]).toEqual([10, 0]);
     for (const key of world.keys('catalogs')) world.bucket.objects.delete(key);
     await world.start(1);
@@ -214,7 +217,7 @@ describe('catalogs', () => {
 });
 
 describe('recovery', () => {
-  test('after the loss of all replicas the saved heads return, and a late commit fails', async () => {
+  test('after the loss of all replicas the saved manifests return, and a late commit fails', async () => {
     const world = await CoordinatorWorld.opened({ tuning: ON_REQUEST });
     const before = await world.upload(10);
     const late = await world.prepare(20);
@@ -228,8 +231,8 @@ describe('recovery', () => {
   });
 
   test.for([
-    ['older than the catalog is replaced', true, 30],
-    ['as new as the catalog is kept', false, 20],
+    ['older than the cluster manifest is replaced', true, 30],
+    ['as new as the cluster manifest is kept', false, 20],
   ] as const)('an uncleanly elected log that is %s', async ([, savesLater, end]) => {
     const world = await CoordinatorWorld.opened({ tuning: ON_REQUEST });
     await world.upload(10);
@@ -245,7 +248,7 @@ describe('recovery', () => {
     expect(await endOf(world)).toBe(end);
   });
 
-  test('a head that is missing in the middle of the log is not taken for a new one', async () => {
+  test('a manifest that is missing in the middle of the log is not taken for a new one', async () => {
     const world = await CoordinatorWorld.opened({ replicas: [1] });
     const { at } = await world.upload(10);
     await save(world);
@@ -258,15 +261,15 @@ describe('recovery', () => {
   });
 
   test.for(['missing', 'damaged', 'secret', 'unavailable'])(
-    'an empty keeper waits for its catalog: %s',
+    'an empty storage coordinator waits for its cluster manifest: %s',
     async (fault) => {
       const world = await CoordinatorWorld.opened({ replicas: [1], tuning: ON_REQUEST });
-      // Older catalogs stay, and must not be used.
+      // Older cluster manifests stay, and must not be used.
       world.bucket.inject({ kind: 'denied', operation: 'delete' });
       await world.upload(10);
       const { folder, clusterManifest } = await save(world);
       const key = `${folder}/catalogs/${clusterManifest}`;
-      const bytes = present(world.bucket.objects.get(key), 'the catalog');
+      const bytes = present(world.bucket.objects.get(key), 'the cluster manifest');
       if (fault === 'missing') world.bucket.objects.delete(key);
       if (fault === 'damaged') world.bucket.objects.set(key, bytes.slice(0, -1));
       if (fault === 'unavailable') world.bucket.inject({ kind: fault });
@@ -283,7 +286,7 @@ describe('recovery', () => {
     },
   );
 
-  test('a keeper that was replaced during a save neither names its catalog nor deletes another', async () => {
+  test('a storage coordinator that was replaced during a save neither names its cluster manifest nor deletes another', async () => {
     const world = await CoordinatorWorld.opened();
     await world.upload(10);
     const released = deferred<void>();
@@ -303,60 +306,63 @@ describe('recovery', () => {
     expect([world.controller.image.clusterManifest, world.keys('catalogs')]).toEqual([clusterManifest, keys]);
   });
 
-  test.for([1, 2])('under random faults no saved head goes back, and no head loses its root: seed %i', async (seed) => {
-    const world = await CoordinatorWorld.opened({ seed, tuning: { saveMs: 300, garbageCollectionMs: 700 } });
-    const random = new SimRandom(seed);
-    const anyCoordinator = () => randomInteger(random, 1, 4);
-    world.bucket.pageKeys = 2;
-    for (const client of ['broker-1', 'broker-2', 'broker-3'])
-      for (const kind of ['late', 'lost-response', 'slow'] as const)
-        world.bucket.inject({ kind, client, probability: 0.03, delayMs: kind === 'lost-response' ? 0 : 1500 });
-    world.controller.intercept(ControllerService.confirmKeeper, async (_, handle) => {
-      if (random.chance(0.85)) return handle();
-      void Promise.allSettled([sleep(world.client.timers, random.between(0, 1500)).then(handle)]);
-      throw new RequestError('REQUEST_TIMED_OUT', 'the outcome is unknown');
-    });
-    const savedEnds = [-1, -1];
-    const check = (partition: number, { answers: [answer] }: ManifestAnswers) => {
-      if (answer === undefined || 'error' in answer) return;
-      expect(answer.manifest.end).toBeGreaterThanOrEqual(savedEnds[partition] ?? 0);
-      if (answer.manifest.end > 0) expect(world.hasRoot(answer.manifest)).toBe(true);
-      if (answer.saved?.stableEnd) savedEnds[partition] = answer.saved.stableEnd;
-    };
-    const faults = [
-      () => world.destroyCoordinators(),
-      () => world.start(world.state.leader),
-      () => world.moveCoordinator(anyCoordinator()),
-      async (end: number) => {
-        const behind = anyCoordinator();
-        world.stop(behind);
-        await world.upload(end, world.key(0));
-        await world.run(random.between(0, 1500));
-        check(0, await world.openManifest());
-        const others = [1, 2, 3].filter((id) => id !== behind);
-        for (const id of others) world.stop(id);
-        await world.start(behind);
-        world.controller.electUncleanly(world.state.topicId, 0, behind);
-        for (const id of others) await world.start(id);
-      },
-    ];
-    for (let end = 1; end <= 40; end++) {
-      const partition = end % 2;
-      const item = await world.prepare(end, world.key(partition));
-      await faults[randomInteger(random, 0, 4 * faults.length)]?.(end);
-      await world.run(random.between(0, 600));
-      check(partition, await world.call((client) => client.commit([item])));
-      check(1 - partition, await world.openManifest(world.key(1 - partition)));
-    }
-    world.bucket.heal();
-    await world.until(() => world.keys('objects').length === 2 && world.keys('catalogs').length === 1);
-    for (const partition of [0, 1]) check(partition, await world.openManifest(world.key(partition)));
-    expect(Math.min(...savedEnds)).toBeGreaterThan(20);
-  });
+  test.for([1, 2])(
+    'under random faults no saved manifest goes back, and no manifest loses its root: seed %i',
+    async (seed) => {
+      const world = await CoordinatorWorld.opened({ seed, tuning: { saveMs: 300, garbageCollectionMs: 700 } });
+      const random = new SimRandom(seed);
+      const anyCoordinator = () => randomInteger(random, 1, 4);
+      world.bucket.pageKeys = 2;
+      for (const client of ['broker-1', 'broker-2', 'broker-3'])
+        for (const kind of ['late', 'lost-response', 'slow'] as const)
+          world.bucket.inject({ kind, client, probability: 0.03, delayMs: kind === 'lost-response' ? 0 : 1500 });
+      world.controller.intercept(ControllerService.confirmKeeper, async (_, handle) => {
+        if (random.chance(0.85)) return handle();
+        void Promise.allSettled([sleep(world.client.timers, random.between(0, 1500)).then(handle)]);
+        throw new RequestError('REQUEST_TIMED_OUT', 'the outcome is unknown');
+      });
+      const savedEnds = [-1, -1];
+      const check = (partition: number, { answers: [answer] }: ManifestAnswers) => {
+        if (answer === undefined || 'error' in answer) return;
+        expect(answer.manifest.end).toBeGreaterThanOrEqual(savedEnds[partition] ?? 0);
+        if (answer.manifest.end > 0) expect(world.hasRoot(answer.manifest)).toBe(true);
+        if (answer.saved?.stableEnd) savedEnds[partition] = answer.saved.stableEnd;
+      };
+      const faults = [
+        () => world.destroyCoordinators(),
+        () => world.start(world.state.leader),
+        () => world.moveCoordinator(anyCoordinator()),
+        async (end: number) => {
+          const behind = anyCoordinator();
+          world.stop(behind);
+          await world.upload(end, world.key(0));
+          await world.run(random.between(0, 1500));
+          check(0, await world.openManifest());
+          const others = [1, 2, 3].filter((id) => id !== behind);
+          for (const id of others) world.stop(id);
+          await world.start(behind);
+          world.controller.electUncleanly(world.state.topicId, 0, behind);
+          for (const id of others) await world.start(id);
+        },
+      ];
+      for (let end = 1; end <= 40; end++) {
+        const partition = end % 2;
+        const item = await world.prepare(end, world.key(partition));
+        await faults[randomInteger(random, 0, 4 * faults.length)]?.(end);
+        await world.run(random.between(0, 600));
+        check(partition, await world.call((client) => client.commit([item])));
+        check(1 - partition, await world.openManifest(world.key(1 - partition)));
+      }
+      world.bucket.heal();
+      await world.until(() => world.keys('objects').length === 2 && world.keys('catalogs').length === 1);
+      for (const partition of [0, 1]) check(partition, await world.openManifest(world.key(partition)));
+      expect(Math.min(...savedEnds)).toBeGreaterThan(20);
+    },
+  );
 });
 
-describe('sweep', () => {
-  test('an upload may outlast one sweep, but not two', async () => {
+describe('garbage collection', () => {
+  test('an upload may outlast one garbage collection, but not two', async () => {
     const world = await CoordinatorWorld.opened({ replicas: [1] });
     const [slow, slower] = [await world.prepare(10), await world.prepare(10, world.key(1))];
     await world.run(GARBAGE_COLLECTION_MS + SAVE_MS);
@@ -366,7 +372,7 @@ describe('sweep', () => {
     expect([world.hasRoot(slow.manifest), world.hasRoot(slower.manifest)]).toEqual([true, false]);
   });
 
-  test('it runs although no keeper lasts for its interval', async () => {
+  test('it runs although no storage coordinator lasts for its interval', async () => {
     const world = await CoordinatorWorld.opened();
     await world.prepare(10);
     for (let move = 1; move <= 6; move++) {
@@ -402,14 +408,14 @@ describe('sweep', () => {
     expect([world.keys('objects'), world.problems]).toEqual([[], []]);
   });
 
-  test('without the right to delete, heads are saved and a problem shows', async () => {
+  test('without the right to delete, manifests are saved and a problem shows', async () => {
     const world = await CoordinatorWorld.opened({ replicas: [1] });
     world.bucket.inject({ kind: 'denied', operation: 'delete' });
     await world.prepare(5);
     await world.upload(10);
     await world.run(THREE_COLLECTIONS_MS);
     expect((await world.openManifest()).answers).toMatchObject([{ saved: { stableEnd: 10 } }]);
-    expect(world.problems).toMatchObject([problem('sweep-stopped', 'other catalogs')]);
+    expect(world.problems).toMatchObject([problem('sweep-stopped', 'other cluster manifests')]);
     world.bucket.heal();
     await world.until(() => world.bucket.objects.size === 2);
   });

@@ -4,10 +4,12 @@ import { expect, test } from 'vitest';
 import { CoordinatorWorld, manifestOf, SAVE_MS } from './coordinator-world.ts';
 
 const GARBAGE_COLLECTION_MS = 240 * SAVE_MS;
-/** A new keeper deletes nothing for this time. */
+/** A new storage coordinator deletes nothing for this time. */
 const WAIT_MS = GARBAGE_COLLECTION_MS / 12;
 
-/** Returns a cluster with one saved head, shortly before its first sweep that could delete that head's root. */
+/**
+ * Returns a cluster with one saved manifest, shortly before the first garbage collection that could delete its root.
+ */
 async function cluster() {
   const world = await CoordinatorWorld.opened({
     replicas: [1],
@@ -38,13 +40,13 @@ function deleteKeys(world: CoordinatorWorld, part: string): void {
 
 const pinsOf = (world: CoordinatorWorld) => [...world.bucket.objects.keys()].filter((key) => key.includes('/pins/'));
 
-test('copies: an exact copy that saves first deletes nothing, and the original can take its store back', async () => {
+test('copies: an exact copy that saves first deletes nothing, and the original can take its cluster folder back', async () => {
   const [{ world: original, manifest }, { world: copy }] = [await cluster(), await cluster()];
   const { storeId } = original.controller.image;
   expect(copy.controller.image.storeId).toBe(storeId);
   await copy.ask(ControllerService.deleteTopics, { names: ['t'], topicIds: [] });
   await copy.start(1);
-  // The copy's sweep is due, and the original is off for half of the wait.
+  // The copy's garbage collection is due, and the original is off for half of the wait.
   await copy.run(WAIT_MS / 2);
   handOver(copy, original);
   await runBoth(original, copy, 2 * WAIT_MS);
@@ -62,7 +64,7 @@ test('copies: an exact copy that saves first deletes nothing, and the original c
   expect(manifestOf(await original.openManifest()).end).toBe(10);
 });
 
-test('copies: an idle original notices within the wait that its catalog was replaced', async () => {
+test('copies: an idle original notices within the wait that its cluster manifest was replaced', async () => {
   const open = () => CoordinatorWorld.opened({ replicas: [1], tuning: { garbageCollectionMs: GARBAGE_COLLECTION_MS } });
   const [original, copy] = [await open(), await open()];
   await copy.start(1);
@@ -73,10 +75,10 @@ test('copies: an idle original notices within the wait that its catalog was repl
   expect(pinsOf(original)).toHaveLength(2);
 });
 
-test('copies: a keeper that was replaced does not take its successor for another cluster', async () => {
+test('copies: a storage coordinator that was replaced does not take its successor for another cluster', async () => {
   const world = await CoordinatorWorld.opened();
   await world.upload(10);
-  // The old keeper's saves fail until the new one has saved.
+  // The old coordinator's saves fail until the new one has saved.
   const heal = world.bucket.inject({ kind: 'unavailable', client: 'broker-1' });
   await world.run(3 * SAVE_MS);
   heal();

@@ -7,7 +7,7 @@ import { EVICTING, numbered, TieredWorld, tieredWorld } from '../support/tiered-
 const OLD = numbered(20);
 const NEW = numbered(10, 'n');
 
-/** Writes more, and reads after three sweeps. */
+/** Writes more, and reads after three garbage collections. */
 async function readLater(world: TieredWorld, offset = 0): Promise<string[]> {
   await world.served();
   await world.write(NEW);
@@ -16,7 +16,7 @@ async function readLater(world: TieredWorld, offset = 0): Promise<string[]> {
   return world.read(offset);
 }
 
-test('history: without a tiered topic there is no keeper and no store', async () => {
+test('history: without a tiered topic there is no storage coordinator and no cluster folder', async () => {
   const world = new TieredWorld('plain');
   await world.begin();
   await world.write(OLD);
@@ -42,7 +42,7 @@ test('history: it outlives the disks of all brokers', async () => {
   expect(await readLater(world)).toEqual([...OLD, ...NEW]);
 });
 
-test("history: after damage in the keeper's only replica it is adopted, and leaders restore what was not saved", async () => {
+test("history: after damage in the storage coordinator's only replica it is rebuilt, and leaders restore what was not saved", async () => {
   const world = new TieredWorld('damaged keeper');
   await world.begin(EVICTING, [[1, 2]]);
   const stateTopicId = world.controller.createTopic(TIER_STATE_TOPIC, [[3]], { 'cleanup.policy': 'compact' });
@@ -69,7 +69,7 @@ test("history: after damage in the keeper's only replica it is adopted, and lead
   expect([world.led.history.manifest?.start, world.broker(3).storageCoordinator.problems()]).toEqual([3, []]);
 });
 
-test('history: a reset gives up the evicted records, and tiering goes on in a new store', async () => {
+test('history: a reset gives up the evicted records, and tiering goes on in a new cluster folder', async () => {
   const world = await tieredWorld('reset');
   await world.write(OLD);
   await world.evicted();

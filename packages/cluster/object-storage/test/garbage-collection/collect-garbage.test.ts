@@ -72,7 +72,7 @@ async function writeTree(out: BlobWriter) {
   return { extents, pages, root: await out.packed('root', TierRoot.encode(TierRoot.create({ entries }))) };
 }
 
-test('catalogs: of clusters with copies of the same disks, only one ever sweeps', async () => {
+test('cluster manifests: of clusters with copies of the same disks, only one ever collects garbage', async () => {
   let swept = 0;
   for (let seed = 0; seed < 100; seed++) {
     const { access, random, secretId, settle, store, timers, write } = setUp(seed);
@@ -117,14 +117,14 @@ test('catalogs: of clusters with copies of the same disks, only one ever sweeps'
   expect(swept).toBeGreaterThan(70);
 });
 
-test('catalogs: one whose put may still arrive is not saved', async () => {
+test('cluster manifests: one whose put may still arrive is not saved', async () => {
   const { access, random, secretId, settle, store } = setUp();
   store.inject({ kind: 'late', operation: 'put', count: 1, delayMs: 5000 });
   const save = { previous: '', name: nextClusterManifestName('', random), tried: [], secretId };
   await expect(settle(putClusterManifest(access, ClusterManifestPart.create({}), save))).rejects.toThrow('late');
 });
 
-test('sweep: it deletes orphans and what lies below the start, but nothing recent, unknown or of another store', async () => {
+test('garbage collection: it deletes orphans and what lies below the start, but nothing recent, unknown or of another cluster folder', async () => {
   const { store, collectGarbageBy, write } = setUp();
   store.pageKeys = 2;
   const { root, pages, extents } = await write(writeTree);
@@ -137,16 +137,19 @@ test('sweep: it deletes orphans and what lies below the start, but nothing recen
   expect(new Set(store.objects.keys())).toEqual(new Set([...kept, 'own/objects/notes']));
 });
 
-test.for(['missing', 'unavailable'] as const)('sweep: nothing is deleted while a page is %s', async (kind) => {
-  const { store, collectGarbageBy, write } = setUp();
-  const { root, pages } = await write(writeTree);
-  await write(extent);
-  store.inject({ kind, keyPart: pages[1].id });
-  await expect(collectGarbageBy([root])).rejects.toThrow(kind);
-  expect(store.requests.delete).toBe(0);
-});
+test.for(['missing', 'unavailable'] as const)(
+  'garbage collection: nothing is deleted while a page is %s',
+  async (kind) => {
+    const { store, collectGarbageBy, write } = setUp();
+    const { root, pages } = await write(writeTree);
+    await write(extent);
+    store.inject({ kind, keyPart: pages[1].id });
+    await expect(collectGarbageBy([root])).rejects.toThrow(kind);
+    expect(store.requests.delete).toBe(0);
+  },
+);
 
-test('sweep: 1,000 partitions take as many requests as 10', async () => {
+test('garbage collection: 1,000 partitions take as many requests as 10', async () => {
   const requestsFor = async (length: number) => {
     const { store, collectGarbageBy, write } = setUp();
     const plain = TierRoot.encode(TierRoot.create({}));
@@ -158,7 +161,7 @@ test('sweep: 1,000 partitions take as many requests as 10', async () => {
   for (const count of [10, 1000]) expect(await requestsFor(count)).toEqual({ put: 3, list: 4, get: 1, delete: 2 });
 });
 
-test('sweep: the filter has every marked key, and hardly any other', () => {
+test('garbage collection: the filter has every marked key, and hardly any other', () => {
   const keys = Array.from({ length: 20_000 }, (_, at) => `key-${at}`);
   const filter = KeyFilter.empty(keys.length, new SimRandom(1));
   for (const key of keys) filter.add(key);
@@ -166,7 +169,7 @@ test('sweep: the filter has every marked key, and hardly any other', () => {
   expect(keys.filter((key) => filter.mayHave(`other-${key}`)).length).toBeLessThan(5);
 });
 
-test('sweep: a stored filter keeps its meaning', () => {
+test('garbage collection: a stored filter keeps its meaning', () => {
   const filter = new KeyFilter(Uint8Array.from({ length: 16 }, (_, at) => (at < 8 ? at : 0)));
   filter.add('store/objects/0000000001-key');
   expect(filter.bytes.subarray(8).join()).toMatchInlineSnapshot(`"32,32,0,2,2,2,34,32"`);
@@ -176,7 +179,7 @@ function pointEntry(id: string, parts: readonly Pointer[] = []) {
   return ManifestEntry.create({ kind: 'point', id, value: PointEntry.encode(PointEntry.create({ id, parts })) });
 }
 
-test('sweep: a point keeps what the head has passed, also within a shared page, and a damaged one keeps all', async () => {
+test('garbage collection: a point keeps what the manifest has passed, also within a shared page, and a damaged one keeps all', async () => {
   const { store, collectGarbageBy, write } = setUp();
   const { root, extents } = await write(writeTree);
   const manifests = [ManifestItem.create({ manifest: { ...NEW_MANIFEST, root, start: 1, end: 4 } })];
@@ -209,7 +212,7 @@ test('pins: one that passes to another owner during a list still holds', async (
   }
 });
 
-test('pins: a damaged one stops the sweep until its owner is retired', async () => {
+test('pins: a damaged one stops the garbage collection until its owner is retired', async () => {
   const { access, settle, store, collectGarbageBy, write } = setUp();
   const kept = objectKey(await write(extent));
   store.objects.set(`own/pins/other-0000000001-${'x'.repeat(22)}`, new Uint8Array(9));
@@ -221,7 +224,7 @@ test('pins: a damaged one stops the sweep until its owner is retired', async () 
 });
 
 test.each([0, 1, 2, 3])(
-  'pins: one lost or damaged object neither frees what it holds nor stops the sweep; %s',
+  'pins: one lost or damaged object neither frees what it holds nor stops the garbage collection; %s',
   async (index) => {
     const { access, settle, store, collectGarbageBy, write, ...ports } = setUp();
     await write(extent);
@@ -235,7 +238,7 @@ test.each([0, 1, 2, 3])(
   },
 );
 
-test('stores: a point counts only if all newest catalogs list it', async () => {
+test('cluster folders: a point counts only if all newest cluster manifests list it', async () => {
   const { access, random, secretId, settle } = setUp();
   const put = async (previous: string, ids: string) => {
     const name = nextClusterManifestName(previous, random);
@@ -251,7 +254,7 @@ test('stores: a point counts only if all newest catalogs list it', async () => {
   expect((await settle(viewFolder(access))).points).toMatchObject([{ id: 'c' }]);
 });
 
-test('stores: the search takes a request for each folder, whatever its size', async () => {
+test('cluster folders: the search takes a request for each folder, whatever its size', async () => {
   const { access, settle, store } = setUp();
   const ids = ['-', '0', 'z'].map((last) => last.padStart(22, 'a'));
   for (const id of [...ids, 'other'])
@@ -281,7 +284,7 @@ test.for([
   expect([...store.objects.keys()]).toEqual(before);
 });
 
-test('catalogs: that of another cluster survives a list that has missed it', async () => {
+test('cluster manifests: that of another cluster survives a list that has missed it', async () => {
   const { access, port, random, secretId, settle, write } = setUp();
   await write(extent);
   const [theirs, previous] = [nextClusterManifestName('', random), nextClusterManifestName('', random)];
@@ -294,7 +297,7 @@ test('catalogs: that of another cluster survives a list that has missed it', asy
   await settle(checkSoleClusterManifest(access, theirs));
 });
 
-test('folder markers are neither stores nor objects', async () => {
+test('folder markers are neither cluster folders nor objects', async () => {
   const { access, port, random, secretId, settle, store } = setUp();
   store.objects.set('own/objects/', new Uint8Array());
   const previous = nextClusterManifestName('', random);

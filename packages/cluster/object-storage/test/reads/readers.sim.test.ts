@@ -10,7 +10,7 @@ import { COORDINATOR, EvictedWorld, offsetsOf, range, recordAt } from '../suppor
 const NOT_AVAILABLE = { errorCode: errorNumber('OFFSET_NOT_AVAILABLE') };
 const TIMED_OUT = { errorCode: errorNumber('REQUEST_TIMED_OUT') };
 const NOTHING = { error: undefined, offsets: [] };
-const OUTAGES = ['the bucket fails', 'the bucket hangs', 'the keeper is down'] as const;
+const OUTAGES = ['the bucket fails', 'the bucket hangs', 'the storage coordinator is down'] as const;
 
 async function filled(seed: string): Promise<EvictedWorld> {
   const world = await EvictedWorld.open(seed);
@@ -20,12 +20,12 @@ async function filled(seed: string): Promise<EvictedWorld> {
 
 /** Begins the outage, and lets the other replica lead. Returns the function that ends it. */
 async function outage(world: EvictedWorld, kind: (typeof OUTAGES)[number]): Promise<() => Promise<void>> {
-  if (kind === 'the keeper is down') world.kill(COORDINATOR);
+  if (kind === 'the storage coordinator is down') world.kill(COORDINATOR);
   else if (kind === 'the bucket fails') world.bucket.inject({ kind: 'unavailable', keyPart: 'objects/' });
   else world.bucket.inject({ kind: 'slow', keyPart: 'objects/', delayMs: 20_000 });
   await world.failOver();
   return async () => {
-    if (kind === 'the keeper is down') await world.startBroker(COORDINATOR);
+    if (kind === 'the storage coordinator is down') await world.startBroker(COORDINATOR);
     world.bucket.heal();
     await world.run(21_000);
   };
@@ -99,7 +99,7 @@ describe('fetch of evicted records', () => {
 
   test('switching tiering off ends the wait, and makes the local start the log start', async () => {
     const world = await filled('off');
-    await outage(world, 'the keeper is down');
+    await outage(world, 'the storage coordinator is down');
     const consumer = subscribed(world, { offset: 0 });
     await world.run(500);
     await world.configure({ 'remote.storage.enable': 'false', 'remote.log.delete.on.disable': 'true' });
@@ -270,7 +270,7 @@ describe('offsets of a tiered partition', () => {
     const partitions = [-1, -2, -3, 1_010].map((timestamp) => ({ partitionIndex: 0, timestamp }));
     const request = { replicaId: -1, topics: [{ name: 't', partitions }], timeoutMs: 300 };
     const { topics } = await world.kafka(2).ask(listOffsets, 10, request);
-    const start = kind === 'the keeper is down' ? NOT_AVAILABLE : { offset: 0 };
+    const start = kind === 'the storage coordinator is down' ? NOT_AVAILABLE : { offset: 0 };
     const search = kind === 'the bucket hangs' ? TIMED_OUT : NOT_AVAILABLE;
     expect(topics[0]?.partitions).toMatchObject([{ offset: 30 }, start, search, search]);
     const positions = [{ topicId: world.topicId, partition: 0, offset: 3 }];
@@ -301,7 +301,7 @@ describe('offsets of a tiered partition', () => {
     expect(await world.call(ApiService.listRecordTimes, { positions })).toEqual({ timestamps: [1_003, 1_025, -2] });
   });
 
-  test('DeleteRecords needs the keeper but not the bucket, and answers with the log start', async () => {
+  test('DeleteRecords needs the storage coordinator but not the bucket, and answers with the log start', async () => {
     const world = await filled('delete');
     await addLocal(world, 35);
     world.kill(COORDINATOR);
@@ -359,7 +359,7 @@ describe('share groups on evicted records', () => {
   test('a new group waits for the log start', async () => {
     const world = await queue('new');
     await world.fill();
-    const heal = await outage(world, 'the keeper is down');
+    const heal = await outage(world, 'the storage coordinator is down');
     const member = new ShareMember(world, 'a');
     await member.fetched(member.sendFetch());
     await heal();

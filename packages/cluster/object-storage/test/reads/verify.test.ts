@@ -23,7 +23,7 @@ async function verify(world: TreeWorld, manifests: readonly PartitionManifest[])
   return all;
 }
 
-test('verify: short steps read each extent once, and name all damage before the cut', () =>
+test('verify: short steps read each extent once, and name all damage before the truncation point', () =>
   inWorld({}, async (world) => {
     world.hasCopies = false;
     await world.fill(2);

@@ -128,7 +128,7 @@ test('replicas: one that was away keeps its records until its short leader has c
   expect(await withoutBucket(world)).toEqual([RECORDS, RECORDS, RECORDS]);
 });
 
-test('replicas: the old leader keeps its records behind one that has adopted the bucket', async () => {
+test('replicas: the old leader keeps its records behind one that has recovered from the bucket', async () => {
   const configs = { ...KEEPING, 'min.insync.replicas': '1' };
   const world = await tieredWorld('adopted', { configs, replicas: [[1, 2]] });
   await lose(world, 2);

@@ -10,12 +10,12 @@ import { RemoteLog } from '../../src/reads/remote-log.ts';
 import type { TieredWorld } from '../support/tiered-world.ts';
 
 export function coordinatorOf(world: TieredWorld) {
-  return present(world.broker(world.coordinatorId).storageCoordinator.shards.get(0), 'the keeper');
+  return present(world.broker(world.coordinatorId).storageCoordinator.shards.get(0), 'the storage coordinator');
 }
 
-/** The keeper's head of partition 0; by default, of the world's topic. */
+/** The storage coordinator's manifest of partition 0; by default, of the world's topic. */
 export function manifestOf(world: TieredWorld, tierId = world.led.tierId): PartitionManifest {
-  return present(coordinatorOf(world).state.manifests.get(`head/${tierId}/0`)?.manifest, 'a head');
+  return present(coordinatorOf(world).state.manifests.get(`head/${tierId}/0`)?.manifest, 'a manifest');
 }
 
 /** Reads the tree with an empty cache. */
@@ -40,7 +40,7 @@ export function flip(world: TieredWorld, blob: Pointer | undefined): void {
   object[at.position + 30] = (object[at.position + 30] ?? 0) ^ 1;
 }
 
-/** Those of the bucket, the sweep and the backups. */
+/** The problems of the bucket, of garbage collection and of backups. */
 export async function bucketProblems(world: TieredWorld): Promise<ClusterProblem[]> {
   const request = DescribeProblemsRequest.create({});
   const { problems } = await world.call(ApiService.describeProblems, request, `broker-${world.coordinatorId}:19100`);

@@ -11,7 +11,10 @@ const SETUP = { level: 17, tuning: { scrubMs: 1e9, mergeMs: 1e9, pageEntries: 2 
 const TOPICS = { t: EVICTING, kept: {}, gone: { 'undelete.retention.ms': '600000' } };
 const RECORDS = numbered(12);
 
-/** The same seed makes the same bucket: extents, pages and packs of three topics, two points, spares and the catalog. */
+/**
+ * The same seed makes the same bucket: extents, pages and packs of three topics, two points, their fallback copies and
+ * the cluster manifest.
+ */
 async function smallBucket(): Promise<{ world: RestoreWorld; extents: Map<string, TreeEntry[]> }> {
   const world = await RestoreWorld.empty('each object', SETUP);
   await world.set({ 'backup.enable': 'true', 'backup.interval.ms': '3600000', 'backup.retention.ms': '0' });

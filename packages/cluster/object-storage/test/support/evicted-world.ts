@@ -5,9 +5,9 @@ import { BatchBuilder, type BatchOptions, splitBatches } from '@moldau/records';
 import { expect } from 'vitest';
 import { EVICTING, TieredWorld } from './tiered-world.ts';
 
-/** Leads the state of the tiers and no other partition, so that the keeper can fail alone. */
+/** Leads `__tier_state` and no other partition, so that the storage coordinator can fail alone. */
 export const COORDINATOR = 3;
-/** No sweep or merge adds to the requests of the readers. */
+/** No garbage collection or merge adds to the requests of the readers. */
 const TUNING = { garbageCollectionMs: 1e9, mergeMs: 1e9 };
 
 interface Fetched {

@@ -163,7 +163,7 @@ export class TreeWorld {
     return true;
   }
 
-  /** Replaces the head by that of a fork. The log does not follow. */
+  /** Replaces the manifest by that of a fork. The log does not follow. */
   truncation(at: Parameters<typeof withTruncation>[1], onLoss?: (lost: DamagedRange) => void): Promise<void> {
     this.manifest = {
       ...withTruncation(this.manifest, at),
@@ -189,7 +189,7 @@ export class TreeWorld {
     this.log.advanceStartOffset(this.manifest.stableEnd);
   }
 
-  /** Deletes all objects that the head does not reach. */
+  /** Deletes all objects that the manifest does not refer to. */
   async collectGarbage(): Promise<void> {
     const garbage = new Set(this.store.objects.keys());
     await this.remote.walk((at) => {

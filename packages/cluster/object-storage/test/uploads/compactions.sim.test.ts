@@ -8,7 +8,7 @@ function compacted(world: TieredWorld): Promise<void> {
   return world.until(() => world.led.history.manifest?.cleanableEnd === world.led.log.endOffset);
 }
 
-test('tiered compaction: it outlives several sweeps while uploads go on, and leaves the last values', async () => {
+test('tiered compaction: it outlives several garbage collections while uploads go on, and leaves the last values', async () => {
   const world = await tieredWorld('long', {
     configs: EVICTING,
     tuning: { roundBytes: 1000, garbageCollectionMs: 500 },

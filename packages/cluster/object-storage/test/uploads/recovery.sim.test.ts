@@ -29,7 +29,7 @@ async function failOver(world: TieredWorld, to: number): Promise<void> {
   expect(world.leaderId).toBe(to);
 }
 
-test('adoption: two unclean elections in a row lose only what was not uploaded', async () => {
+test('recovery from the bucket: two unclean elections in a row lose only what was not uploaded', async () => {
   const world = await tieredWorld('twice', PAIR);
   await lose(world, 2);
   await world.write(numbered(7, 'a'));
@@ -52,7 +52,7 @@ test('adoption: two unclean elections in a row lose only what was not uploaded',
   }
 });
 
-test('adoption: a log that continues the head keeps its later records, and needs no bucket', async () => {
+test('recovery from the bucket: a log that continues the manifest keeps its later records, and needs no bucket', async () => {
   const world = await tieredWorld('keep', PAIR);
   await world.write(['a=1']);
   await world.uploaded();
@@ -63,7 +63,7 @@ test('adoption: a log that continues the head keeps its later records, and needs
   expect(await world.read()).toEqual(['a=1', 'b=2']);
 });
 
-test('adoption: in an outage it waits and is a problem, until tiering is switched off', async () => {
+test('recovery from the bucket: in an outage it waits and is a problem, until tiering is switched off', async () => {
   const world = await tieredWorld('waits', PAIR);
   await lose(world, 2);
   await world.write(['a=1']);
@@ -78,7 +78,7 @@ test('adoption: in an outage it waits and is a problem, until tiering is switche
   expect(await world.problems()).toEqual([]);
 });
 
-test('adoption: an open transaction comes back, holds eviction and is a problem, until it is aborted', async () => {
+test('recovery from the bucket: an open transaction comes back, holds eviction and is a problem, until it is aborted', async () => {
   const world = await tieredWorld('open', { ...PAIR, configs: { ...PAIR.configs, 'local.retention.bytes': '0' } });
   world.controller.setClusterConfig('group.normal.wait.ms', '1000');
   await lose(world, 2);
@@ -103,7 +103,7 @@ test('adoption: an open transaction comes back, holds eviction and is a problem,
   expect(aborted).toMatchObject([{ producerId: 7, firstOffset: 5 }]);
 });
 
-test('adoption: a leader that has lost records unnoticed uploads nothing, until the operator adopts', async () => {
+test('recovery from the bucket: a leader that has lost records unnoticed uploads nothing, until the operator has it recover', async () => {
   const world = await tieredWorld('mismatch', PAIR);
   await lose(world, 2);
   await world.write(numbered(6));
@@ -126,7 +126,7 @@ test('adoption: a leader that has lost records unnoticed uploads nothing, until 
   expect(await world.problems()).toEqual([]);
 });
 
-test('adoption: a damaged sole replica gets its records back', async () => {
+test('recovery from the bucket: a damaged sole replica gets its records back', async () => {
   const world = await tieredWorld('damaged', { configs: { 'segment.bytes': '2000' }, replicas: [[1]] });
   await world.write(numbered(30));
   await world.run(2000);
@@ -142,7 +142,7 @@ test('adoption: a damaged sole replica gets its records back', async () => {
   expect(await world.read()).toEqual([...numbered(30), 'a=1']);
 });
 
-test('adoption: a leader that fails right after it leads again by itself, and its loss costs no record', async () => {
+test('recovery from the bucket: a leader that fails right after it leads again by itself, and its loss costs no record', async () => {
   const world = await tieredWorld('right after', PAIR);
   await lose(world, 2);
   await world.write(numbered(7));

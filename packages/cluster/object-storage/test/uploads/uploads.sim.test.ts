@@ -44,7 +44,7 @@ test('uploads: an outage from the start stops only eviction, is a problem, and i
   expect(await world.read()).toHaveLength(20);
 });
 
-test('uploads: nothing is evicted before a catalog has the head, or while copying is disabled', async () => {
+test('uploads: nothing is evicted before a cluster manifest has the manifest, or while copying is disabled', async () => {
   const world = await tieredWorld('unsaved');
   await world.write(numbered(5));
   await world.evicted();
@@ -115,7 +115,7 @@ test('uploads: enough waiting bytes start a round early, which takes only full e
   expect(world.led.history.manifest?.end).toBe(15);
 });
 
-test('uploads: a slow bucket is a problem of the topic, and objects that sweeps have passed are put again', async () => {
+test('uploads: a slow bucket is a problem of the topic, and objects that garbage collections have passed are put again', async () => {
   const world = await tieredWorld('slow', { replicas: [[1], [2]] });
   world.bucket.inject({ kind: 'slow', operation: 'put', keyPart: 'objects', delayMs: 35_000 });
   await world.write(numbered(1));
@@ -201,7 +201,7 @@ test.each([7, 13])(
   },
 );
 
-test('DeleteRecords: without a keeper it fails, and the disk keeps the records', async () => {
+test('DeleteRecords: without a storage coordinator it fails, and the disk keeps the records', async () => {
   const world = await tieredWorld('no keeper', { configs: {}, replicas: [[1]] });
   await world.write(numbered(3));
   for (const id of [2, 3]) world.kill(id);

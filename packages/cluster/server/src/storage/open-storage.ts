@@ -57,7 +57,7 @@ async function probe(store: ObjectStore, { random }: StoragePorts): Promise<void
   try {
     const [part, { keys }] = await Promise.all([store.get(key, { position: 4, bytes: 8 }), store.list(key)]);
     if (!bytesEqual(part, bytes.subarray(4, 12)) || !keys.includes(key))
-      throw new ObjectStoreError('misconfigured', 'the store does not show an object right after its put');
+      throw new ObjectStoreError('misconfigured', 'the object store does not show an object right after its put');
   } finally {
     await store.delete([key]);
   }
@@ -69,5 +69,6 @@ async function probe(store: ObjectStore, { random }: StoragePorts): Promise<void
       throw error;
     },
   );
-  if (!isMissing) throw new ObjectStoreError('misconfigured', 'the store still has an object after its deletion');
+  if (!isMissing)
+    throw new ObjectStoreError('misconfigured', 'the object store still has an object after its deletion');
 }

@@ -5747,9 +5747,9 @@ export const DescribeStorageRequest: MessageCodec<DescribeStorageRequest> = mess
 export interface DescribeStorageResponse {
   /** The broker's bucket and prefix; empty if it has none. */
   readonly location: string;
-  /** Empty until a topic is tiered. */
+  /** The id of the cluster's folder in the bucket. Empty until a topic is tiered. */
   readonly storeId: string;
-  /** Of the metadata from which the broker has the store and the topics. */
+  /** The offset of the metadata from which the broker has the cluster folder and the topics. */
   readonly metadataOffset: number;
   readonly topics: readonly StoredTopic[];
   /** The partitions that the broker leads, once it knows what the bucket has of them. */
@@ -6637,7 +6637,7 @@ export const AbortInPartitionResponse: MessageCodec<AbortInPartitionResponse> = 
 
 export interface ListBackupsRequest {
   readonly metadataOffset: number;
-  /** Also the stores of other clusters under the same prefix. Only this reads the bucket. */
+  /** Also list the folders of other clusters under the same prefix. Only this reads the bucket. */
   readonly allStores: boolean;
   /** With `all_stores`: only this one of them. */
   readonly storeId: string;
@@ -6697,16 +6697,16 @@ export const ListBackupsResponse: MessageCodec<ListBackupsResponse> = messageCod
   },
 });
 
-/** What one cluster has in the bucket. */
+/** What one cluster has in the bucket. In this API, "store" means such a cluster folder. */
 export interface BackupStore {
   readonly storeId: string;
   readonly isOwn: boolean;
   readonly isRetired: boolean;
-  /** Why its catalog cannot be read, as a clause; or empty. Any points are then those of their spare notes. */
+  /** Why its cluster manifest cannot be read, as a clause; or empty. Any points then come from their fallback copies. */
   readonly problem: string;
   /** The oldest first. */
   readonly points: readonly BackupPoint[];
-  /** The stores that have pinned objects of this one. Only with `all_stores`. */
+  /** The ids of the cluster folders whose clusters have pinned objects of this one. Only with `all_stores`. */
   readonly usedBy: readonly string[];
 }
 export const BackupStore: MessageCodec<BackupStore> = messageCodec<BackupStore>({
@@ -7238,7 +7238,7 @@ export const RestoreProgress: MessageCodec<RestoreProgress> = messageCodec<Resto
 export interface RetireStoreRequest {
   readonly metadataOffset: number;
   readonly storeId: string;
-  /** Also if its cluster has saved a catalog recently. */
+  /** Retire the folder even if its cluster has saved a cluster manifest recently. */
   readonly force: boolean;
 }
 export const RetireStoreRequest: MessageCodec<RetireStoreRequest> = messageCodec<RetireStoreRequest>({
@@ -7294,7 +7294,10 @@ export interface ForkTopicRequest {
   readonly metadataOffset: number;
   readonly source: string;
   readonly name: string;
-  /** Without a time and a point, the fork has all records: those of now, or of another store's newest point. */
+  /**
+   * Without a time and a point, the fork has all records: those of now, or of the newest point in another cluster's
+   * folder.
+   */
   readonly timeMs: number | undefined;
   readonly pointId: string;
   /** Empty: that of this cluster. */
@@ -7303,7 +7306,7 @@ export interface ForkTopicRequest {
   readonly configs: ReadonlyMap<string, string>;
   /** Absent: that of the source. */
   readonly replicationFactor: number | undefined;
-  /** Messages name no other point, and no store. The broker sets it for a caller that may not list them. */
+  /** If set, messages name no other point and no cluster folder. The broker sets it for a caller that may not list them. */
   readonly hidesBackups: boolean;
 }
 export const ForkTopicRequest: MessageCodec<ForkTopicRequest> = messageCodec<ForkTopicRequest>({
@@ -8876,7 +8879,7 @@ export const BackupApiService: {
   /** Answers when the request is stored. A repetition gets the state of that restore. */
   readonly restoreBackup: UnaryMethod<RestoreBackupRequest, RestoreResponse>;
   readonly describeRestore: UnaryMethod<DescribeRestoreRequest, RestoreResponse>;
-  /** Ends the store of a cluster that is gone. Only objects that other clusters use remain. */
+  /** Retires the folder (store) of a cluster that is gone. Only objects that other clusters use remain. */
   readonly retireStore: UnaryMethod<RetireStoreRequest, RetireStoreResponse>;
   /** These two answer when the topic exists. */
   readonly forkTopic: UnaryMethod<ForkTopicRequest, MadeTopicResponse>;

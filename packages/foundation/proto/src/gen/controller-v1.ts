@@ -1065,7 +1065,7 @@ export const DeleteKeptTopicsRequest: MessageCodec<DeleteKeptTopicsRequest> = me
   },
 });
 
-/** The leaders of these epochs reject batches, and a catalog has all their records. */
+/** The leaders of these epochs reject batches, and a saved cluster manifest has all their records. */
 export interface KeptTopic {
   readonly tierId: string;
   readonly leaderEpochs: readonly number[];
@@ -1765,7 +1765,7 @@ export const AdoptionResponse: MessageCodec<AdoptionResponse> = messageCodec<Ado
 });
 
 export interface ResetStoreRequest {
-  /** The store to give up. A request that is repeated cannot give up its successor. */
+  /** The cluster folder to give up. So a repeated request cannot give up the new folder too. */
   readonly storeId: string;
 }
 export const ResetStoreRequest: MessageCodec<ResetStoreRequest> = messageCodec<ResetStoreRequest>({
@@ -1791,7 +1791,7 @@ export const ResetStoreRequest: MessageCodec<ResetStoreRequest> = messageCodec<R
 
 export interface ResetStoreResponse {
   readonly metadataOffset: number;
-  /** The new store. */
+  /** The id of the new cluster folder. */
   readonly storeId: string;
 }
 export const ResetStoreResponse: MessageCodec<ResetStoreResponse> = messageCodec<ResetStoreResponse>({
@@ -1824,7 +1824,7 @@ export interface ConfirmKeeperRequest {
   readonly storeId: string;
   /** Of `__tier_state`. */
   readonly leaderEpoch: number;
-  /** Becomes the saved catalog if that is still `previous`. Empty: nothing changes. */
+  /** Becomes the saved cluster manifest if that is still `previous`. If it is empty, nothing changes. */
   readonly clusterManifest: string;
   readonly previous: string;
 }
@@ -1866,7 +1866,7 @@ export const ConfirmKeeperRequest: MessageCodec<ConfirmKeeperRequest> = messageC
 
 export interface ConfirmKeeperResponse {
   readonly metadataOffset: number;
-  /** The saved catalog after this request. */
+  /** The name of the saved cluster manifest after this request. */
   readonly clusterManifest: string;
 }
 export const ConfirmKeeperResponse: MessageCodec<ConfirmKeeperResponse> = messageCodec<ConfirmKeeperResponse>({
@@ -2014,13 +2014,16 @@ export const CreateFromHeadsRequest: MessageCodec<CreateFromHeadsRequest> = mess
 export interface TopicFromManifests {
   readonly name: string;
   readonly topicId: string;
-  /** Of the heads, which the saved catalog has. Empty for a topic that starts without records. */
+  /**
+   * The tier id under which the saved cluster manifest has the partition manifests. Empty for a topic that starts
+   * without records.
+   */
   readonly tierId: string;
   readonly partitions: number;
   /** -1 for the cluster's default. */
   readonly replicationFactor: number;
   readonly configs: ReadonlyMap<string, string>;
-  /** The first one of each partition with a head. */
+  /** The first leader epoch of each partition that has a manifest. */
   readonly leaderEpochs: readonly number[];
 }
 export const TopicFromManifests: MessageCodec<TopicFromManifests> = messageCodec<TopicFromManifests>({
@@ -2126,7 +2129,7 @@ export const BeginRestoreRequest: MessageCodec<BeginRestoreRequest> = messageCod
 });
 
 export interface ContinueRestoreRequest {
-  /** Its catalog does not matter. */
+  /** Its `cluster_manifest` is ignored. */
   readonly fence: StorageCoordinatorFence | undefined;
   /** ACLs, credentials, quotas and configs of groups. */
   readonly records: readonly MetadataRecord[];
@@ -3981,7 +3984,7 @@ export const ControllerService: {
   readonly allocateProducerIds: UnaryMethod<AllocateProducerIdsRequest, AllocateProducerIdsResponse>;
   readonly createTopics: UnaryMethod<CreateTopicsRequest, CreateTopicsResponse>;
   readonly deleteTopics: UnaryMethod<DeleteTopicsRequest, DeleteTopicsResponse>;
-  /** For the keeper. DeleteTopics refuses the topics that can be brought back. */
+  /** Sent by the storage coordinator. DeleteTopics refuses the topics that can be undeleted. */
   readonly deleteKeptTopics: UnaryMethod<DeleteKeptTopicsRequest, DeleteTopicsResponse>;
   readonly createPartitions: UnaryMethod<CreatePartitionsRequest, CreatePartitionsResponse>;
   readonly alterConfigs: UnaryMethod<AlterConfigsRequest, AlterConfigsResponse>;
@@ -3999,19 +4002,25 @@ export const ControllerService: {
   readonly mayStop: UnaryMethod<MayStopRequest, MayStopResponse>;
   readonly createAcls: UnaryMethod<CreateAclsRequest, CreateAclsResponse>;
   readonly deleteAcls: UnaryMethod<DeleteAclsRequest, DeleteAclsResponse>;
-  /** Tells the leaders of tiered partitions to make their logs agree with the bucket. */
+  /** Starts a recovery from the bucket (adoption): the leaders of tiered partitions make their logs agree with it. */
   readonly beginAdoption: UnaryMethod<BeginAdoptionRequest, AdoptionResponse>;
   /** A leader reports that its flushed logs agree with the bucket. */
   readonly finishAdoption: UnaryMethod<FinishAdoptionRequest, AdoptionResponse>;
   /** Gives the leaders a new epoch, in which no deletion that was prepared in the named one can succeed. */
   readonly renewLeaders: UnaryMethod<RenewLeadersRequest, AdoptionResponse>;
-  /** Draws new ids for the store and all tiered topics. Records that are only in the bucket are given up. */
+  /**
+   * Draws new ids for the cluster folder (store) and all tiered topics. Records that are only in the bucket are given
+   * up.
+   */
   readonly resetStore: UnaryMethod<ResetStoreRequest, ResetStoreResponse>;
-  /** Confirms that the sender still leads `__tier_state`, and may record its new catalog. */
+  /** Confirms that the sender is still the storage coordinator (keeper), and may record its new cluster manifest. */
   readonly confirmKeeper: UnaryMethod<ConfirmKeeperRequest, ConfirmKeeperResponse>;
-  /** Draws a store id, unless the cluster has one. */
+  /** Draws the id of a cluster folder (store), unless the cluster has one. */
   readonly openStore: UnaryMethod<OpenStoreRequest, StorageChangeResponse>;
-  /** The keeper sends these three. Each takes effect whole or not at all, and may be repeated. */
+  /**
+   * The storage coordinator sends these three. Each takes effect whole or not at all, and may be repeated. The first
+   * creates topics from partition manifests (heads).
+   */
   readonly createFromHeads: UnaryMethod<CreateFromHeadsRequest, StorageChangeResponse>;
   readonly beginRestore: UnaryMethod<BeginRestoreRequest, StorageChangeResponse>;
   readonly continueRestore: UnaryMethod<ContinueRestoreRequest, StorageChangeResponse>;

@@ -146,7 +146,7 @@ export const DiskPlace: MessageCodec<DiskPlace> = messageCodec<DiskPlace>({
   },
 });
 
-/** The keeper's note of where the disks were. From level 17 of metadata.version on. */
+/** The entry of the cluster manifest that says where the data directories were. From level 17 of metadata.version on. */
 export interface PlacesEntry {
   readonly places: readonly DiskPlace[];
   /** If the bucket is a directory, the time of its creation; or empty. */

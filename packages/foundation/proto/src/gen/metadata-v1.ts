@@ -746,9 +746,12 @@ export const TopicRecord: MessageCodec<TopicRecord> = messageCodec<TopicRecord>(
 /** The part of the bucket that belongs to this cluster. */
 export interface StoreRecord {
   readonly storeId: string;
-  /** Name of the last saved catalog; empty before the first. */
+  /** The name of the last saved cluster manifest; empty before the first. */
   readonly clusterManifest: string;
-  /** Names the keeper's note of the restore; empty unless one has begun. From level 16 of metadata.version on. */
+  /**
+   * The id of the restore's entry in the cluster manifest; empty unless a restore has begun. From level 16 of
+   * metadata.version on.
+   */
   readonly restoreId: string;
   /** The restore has not created all topics yet. */
   readonly isRestoring: boolean;

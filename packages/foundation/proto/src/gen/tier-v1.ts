@@ -79,9 +79,9 @@ export const DeletedTopicAcls: MessageCodec<DeletedTopicAcls> = messageCodec<Del
 });
 
 export interface PointSource {
-  /** Those of the name, also if the point has no such topic. */
+  /** The ACLs that matched the name in the restore point, even if the point has no such topic. */
   readonly acls: TopicAcls | undefined;
-  /** The living topic still has all its records. */
+  /** The existing topic still has all records that it had in the point. */
   readonly isCurrent: boolean;
   /** Another topic of that name was deleted after the point, and is kept. */
   readonly isSuperseded: boolean;
@@ -225,7 +225,7 @@ export interface LeaderEnd {
   readonly tierId: string;
   readonly partition: number;
   readonly leaderEpoch: number;
-  /** Absent until the leader knows that its log continues the head. */
+  /** Absent until the leader knows that its log continues the copy in the bucket. */
   readonly end: number | undefined;
   /** Why the bucket may not get the records; a clause for users. */
   readonly obstacle: string;
@@ -749,7 +749,10 @@ export const KeptShareState: MessageCodec<KeptShareState> = messageCodec<KeptSha
   },
 });
 
-/** A note of the keeper, under `TOPIC_ID/INDEX`. The parts of a deleted topic add up to its `GroupPositions`. */
+/**
+ * An entry of the cluster manifest, under `TOPIC_ID/INDEX`. The parts of a deleted topic add up to its
+ * `GroupPositions`.
+ */
 export interface PositionsEntry {
   readonly part: Uint8Array;
 }
@@ -799,7 +802,7 @@ export const TopicAcls: MessageCodec<TopicAcls> = messageCodec<TopicAcls>({
   },
 });
 
-/** What a new topic takes over from the one whose history it continues. */
+/** What a new topic takes over from the one whose records it gets. */
 export interface TopicTemplate {
   readonly name: string;
   readonly partitionCount: number;
@@ -856,13 +859,16 @@ export const TopicTemplate: MessageCodec<TopicTemplate> = messageCodec<TopicTemp
   },
 });
 
-/** A note of the keeper, under the topic's id. It is written before the deletion, so the topic may still exist. */
+/**
+ * An entry of the cluster manifest, under the topic's id. It is written before the deletion, so the topic may still
+ * exist.
+ */
 export interface DeletedTopicEntry {
   readonly tierId: string;
   readonly template: TopicTemplate | undefined;
   readonly deletedMs: number;
   readonly expiresMs: number;
-  /** The same on the age clock of the keeper's log. Both times must pass. */
+  /** The same on the age clock of `__tier_state`. Both times must pass. */
   readonly expiresAgeMs: number;
   /** Absent if an older version has deleted the topic, or if they were too many. */
   readonly acls: TopicAcls | undefined;
@@ -921,7 +927,7 @@ export const DeletedTopicEntry: MessageCodec<DeletedTopicEntry> = messageCodec<D
 });
 
 export interface ManifestsRequest {
-  /** Of the sender. The keeper waits a moment for its own metadata to reach it. */
+  /** The sender's metadata offset. The storage coordinator briefly waits for its own metadata to reach it. */
   readonly metadataOffset: number;
   readonly items: readonly ManifestItem[];
 }
@@ -955,7 +961,7 @@ export interface ManifestItem {
   readonly tierId: string;
   readonly partition: number;
   readonly manifest: TierManifest | undefined;
-  /** The lowest generation of the objects that the head before does not reach. Absent if there are none. */
+  /** The lowest generation of the objects that the previous manifest does not refer to. Absent if there are none. */
   readonly generation: number | undefined;
 }
 export const ManifestItem: MessageCodec<ManifestItem> = messageCodec<ManifestItem>({
@@ -1013,18 +1019,18 @@ export const SaveHeadsRequest: MessageCodec<SaveHeadsRequest> = messageCodec<Sav
 });
 
 export interface ManifestsResponse {
-  /** Store, generation and secret for new objects. */
+  /** The cluster folder, generation and secret for new objects. */
   readonly folder: string;
   readonly generation: number;
   readonly secretId: number;
-  /** Name of the saved catalog; empty before the first. */
+  /** The name of the saved cluster manifest; empty before the first. */
   readonly clusterManifest: string;
-  /** Changes when the keeper replaces its state by a catalog. All heads must then be opened again. */
+  /** Changes when the storage coordinator reloads its state from the bucket. All manifests must then be opened again. */
   readonly recoveryId: number;
   /** Leader epoch and end of `__tier_state` after this request. */
   readonly epoch: number;
   readonly offset: number;
-  /** The end up to which this keeper has saved. Absent before its first catalog. */
+  /** The offset of `__tier_state` up to which this coordinator has saved. Absent before its first save. */
   readonly savedOffset: number | undefined;
   readonly results: readonly ManifestResult[];
 }
@@ -1092,7 +1098,7 @@ export const ManifestsResponse: MessageCodec<ManifestsResponse> = messageCodec<M
 export interface ManifestResult {
   readonly error: ManifestError;
   readonly manifest: TierManifest | undefined;
-  /** Absent unless this keeper has saved a head of the partition. */
+  /** Absent unless this coordinator has saved a manifest of the partition. */
   readonly saved: SavedEnds | undefined;
 }
 export const ManifestResult: MessageCodec<ManifestResult> = messageCodec<ManifestResult>({
@@ -1126,7 +1132,7 @@ export const ManifestResult: MessageCodec<ManifestResult> = messageCodec<Manifes
   },
 });
 
-/** Those of the saved head, but at most those of the current one. */
+/** The offsets of the saved partition manifest, but at most those of the current one. */
 export interface SavedEnds {
   readonly stableEnd: number;
   readonly compactedEnd: number;
@@ -1159,17 +1165,17 @@ export const SavedEnds: MessageCodec<SavedEnds> = messageCodec<SavedEnds>({
 
 /** The last record of each write to `__tier_state`. */
 export interface StorageSummary {
-  /** Empty during a recovery. */
+  /** The id of the cluster folder. Empty while the state is being reloaded. */
   readonly folder: string;
   readonly generation: number;
   /** Unix time at which the generation began. */
   readonly generationMs: number;
-  /** The sweep of this generation has not finished. */
+  /** The garbage collection of this generation has not finished. */
   readonly isCollectingGarbage: boolean;
   readonly recoveryId: number;
-  /** The heads descend from each of these catalogs: the saved one, and the last attempts at the next. */
+  /** The state descends from each of these cluster manifests: the saved one, and the last attempts at the next. */
   readonly clusterManifests: readonly string[];
-  /** Sum of the versions of all heads and notes, modulo 2^32. */
+  /** The sum of the versions of all partition manifests and entries, modulo 2^32. */
   readonly digest: number;
 }
 export const StorageSummary: MessageCodec<StorageSummary> = messageCodec<StorageSummary>({
@@ -1223,14 +1229,17 @@ export const StorageSummary: MessageCodec<StorageSummary> = messageCodec<Storage
   },
 });
 
-/** What the keeper stores besides heads, such as a restore point. From level 16 of metadata.version on. */
+/**
+ * An entry of the cluster manifest: something that the storage coordinator stores besides partition manifests, such as
+ * a restore point. From level 16 of metadata.version on.
+ */
 export interface ManifestEntry {
   readonly kind: string;
   readonly id: string;
   /** Drawn at each change. */
   readonly version: number;
   readonly value: Uint8Array;
-  /** The heads of these tier ids stay, even if no topic has them. */
+  /** The partition manifests of these tier ids are kept, even if no topic has them. */
   readonly tierIds: readonly string[];
 }
 export const ManifestEntry: MessageCodec<ManifestEntry> = messageCodec<ManifestEntry>({
@@ -1274,16 +1283,16 @@ export const ManifestEntry: MessageCodec<ManifestEntry> = messageCodec<ManifestE
   },
 });
 
-/** One blob of a catalog. The first is the object STORE/catalogs/NAME, further ones are NAME-1 and so on. */
+/** One blob of a cluster manifest. The first is the object FOLDER/catalogs/NAME, further ones are NAME-1 and so on. */
 export interface ClusterManifestPart {
   readonly partCount: number;
   readonly generation: number;
   readonly generationMs: number;
   readonly manifests: readonly ManifestItem[];
   readonly topics: readonly ClusterManifestTopic[];
-  /** Those of restore points and lenders are all in the first part. */
+  /** The entries of restore points, and of other folders that the cluster reads from, are all in the first part. */
   readonly entries: readonly ManifestEntry[];
-  /** Unix time. 0 in the catalogs of versions without backups. */
+  /** Unix time of the save. 0 in the cluster manifests of versions without backups. */
   readonly savedMs: number;
 }
 export const ClusterManifestPart: MessageCodec<ClusterManifestPart> = messageCodec<ClusterManifestPart>({
@@ -1337,7 +1346,7 @@ export const ClusterManifestPart: MessageCodec<ClusterManifestPart> = messageCod
   },
 });
 
-/** With it, the bucket alone tells whose records it has. */
+/** A topic's name and configs, so that the bucket alone tells whose records it has. */
 export interface ClusterManifestTopic {
   readonly tierId: string;
   readonly topicId: string;
@@ -1381,7 +1390,7 @@ export const ClusterManifestTopic: MessageCodec<ClusterManifestTopic> = messageC
   },
 });
 
-/** The place of a blob, in the object STORE/objects/GENERATION-ID. */
+/** The place of a blob, in the object FOLDER/objects/GENERATION-ID. */
 export interface TierPointer {
   readonly folder: string;
   readonly generation: number;
@@ -1697,9 +1706,9 @@ export const TierEpoch: MessageCodec<TierEpoch> = messageCodec<TierEpoch>({
   },
 });
 
-/** The only part of a partition's copy that changes. */
+/** The partition manifest: the only part of a partition's copy that changes. */
 export interface TierManifest {
-  /** Drawn by the keeper at each change. */
+  /** Drawn at random by the storage coordinator at each change. */
   readonly version: number;
   readonly leaderEpoch: number;
   /** Absent if there are no records. */
@@ -1711,7 +1720,10 @@ export interface TierManifest {
   /** First offset of the oldest transaction that is open at the end, or else the end. At least the start. */
   readonly stableEnd: number;
   readonly compactedEnd: number;
-  /** A cut whose stable end is lower may lack keys: a cleaner may have removed values for later ones below this offset. */
+  /**
+   * A truncation whose stable end is lower may lack keys: below this offset, compaction may have removed values in
+   * favour of later ones.
+   */
   readonly wholeFrom: number;
   /** The log end offset when tiering began. */
   readonly firstCopyEnd: number;
@@ -1724,9 +1736,9 @@ export interface TierManifest {
   readonly epochs: readonly TierEpoch[];
   /** -1 if no batch had a producer id. */
   readonly producerIdMax: number;
-  /** Present until the first leader of a restored or forked partition has performed it. */
+  /** Present until the first leader of a restored or forked partition has performed the truncation. */
   readonly truncation: TierTruncation | undefined;
-  /** What the cut of this partition has given up because of damage. */
+  /** The offsets that the truncation of this partition has given up because of damage. */
   readonly lostAtTruncation: TierRange | undefined;
   /** Lets a lookup by time skip the evicted records without the bucket. Older versions drop it, and the next round adds it. */
   readonly evictedTimes: TierTimes | undefined;
@@ -1893,11 +1905,14 @@ export const TierRange: MessageCodec<TierRange> = messageCodec<TierRange>({
   },
 });
 
-/** Where a new partition leaves the history of another. Without a field, that is the end of the head. */
+/**
+ * The truncation point, at which the records that a new partition takes over from another end. Without a field, it is
+ * the end of the manifest.
+ */
 export interface TierTruncation {
   /** The end of a batch. */
   readonly end: number | undefined;
-  /** The history ends before its first batch with a later timestamp. */
+  /** The records end before the first batch with a later timestamp. */
   readonly timeMs: number | undefined;
 }
 export const TierTruncation: MessageCodec<TierTruncation> = messageCodec<TierTruncation>({
@@ -2021,9 +2036,9 @@ export const PointProducers: MessageCodec<PointProducers> = messageCodec<PointPr
 });
 
 export interface PointStepResponse {
-  /** If not empty, the keeper repeats the request. */
+  /** If this is not empty, the storage coordinator repeats the request. */
   readonly waitsFor: string;
-  /** After a hold: those of `__transaction_state`, without tier id and head. */
+  /** After a hold: the partitions of `__transaction_state`, without tier id and manifest. */
   readonly partitions: readonly PointPartition[];
   readonly hasMore: boolean;
   /** After a lenient hold: the topics that may lack the marker of a commit. */
@@ -2090,9 +2105,9 @@ export interface PointPartition {
   readonly tierId: string;
   readonly partition: number;
   readonly leaderEpoch: number;
-  /** With its cut. */
+  /** Includes the truncation point. */
   readonly manifest: TierManifest | undefined;
-  /** Why there is no head. */
+  /** Why there is no manifest. */
   readonly omission: string;
 }
 export const PointPartition: MessageCodec<PointPartition> = messageCodec<PointPartition>({
@@ -2136,23 +2151,26 @@ export const PointPartition: MessageCodec<PointPartition> = messageCodec<PointPa
   },
 });
 
-/** What the keeper and its catalogs have of a restore point. */
+/** The entry of a restore point in the cluster manifest. */
 export interface PointEntry {
   /** Twelve random hexadecimal digits. */
   readonly id: string;
-  /** The ms for which keepers have run since the first point. Order and age go by it, because a clock may be wrong. */
+  /**
+   * The ms for which storage coordinators have run since the first point. Order and age go by it, because a clock may
+   * be wrong.
+   */
   readonly sequence: number;
   /** The point has all that was acknowledged before this time. */
   readonly timeMs: number;
   readonly clusterId: string;
   /** Each is a PointPart. Points of a cluster that has not changed share them. */
   readonly parts: readonly TierPointer[];
-  /** Of the included topics. The brokers' own are not counted. */
+  /** The number of included topics, without the internal ones. */
   readonly topicCount: number;
   readonly partitionCount: number;
   readonly bytes: number;
   readonly leftOutCount: number;
-  /** The first few. */
+  /** The first few topics that the point lacks. */
   readonly leftOut: readonly PointOmission[];
   /** A user has asked for it, so it is not thinned out. */
   readonly isRequested: boolean;
@@ -2385,7 +2403,10 @@ export const RefillPlan: MessageCodec<RefillPlan> = messageCodec<RefillPlan>({
   },
 });
 
-/** The object STORE/pins/OWNER-GENERATION-RANDOM, after a CRC-32C. It holds objects of STORE for the store OWNER. */
+/**
+ * The object FOLDER/pins/OWNER-GENERATION-RANDOM, after a CRC-32C. It keeps objects of FOLDER for the cluster whose
+ * folder is OWNER.
+ */
 export interface TierPin {
   /** It holds the objects of all lower generations, */
   readonly generationEnd: number;
@@ -2418,7 +2439,10 @@ export const TierPin: MessageCodec<TierPin> = messageCodec<TierPin>({
   },
 });
 
-/** Its id is a store in which this one may have pins, or which it has retired. */
+/**
+ * An entry of the cluster manifest. Its id is another cluster's folder, in which this cluster may have pins, or which
+ * it has retired.
+ */
 export interface LenderEntry {
   /** All borrowed objects are of lower generations. */
   readonly generationEnd: number;
@@ -2444,7 +2468,7 @@ export const LenderEntry: MessageCodec<LenderEntry> = messageCodec<LenderEntry>(
   },
 });
 
-/** The controller may still create topics for these heads. */
+/** An entry of the cluster manifest that keeps partition manifests for which the controller may still create topics. */
 export interface NewTopicsEntry {
   readonly tierIds: readonly string[];
 }
@@ -2469,12 +2493,12 @@ export const NewTopicsEntry: MessageCodec<NewTopicsEntry> = messageCodec<NewTopi
   },
 });
 
-/** Its id is the restore id of the metadata. */
+/** The entry of a restore in the cluster manifest. Its id is the restore id of the metadata. */
 export interface RestoreEntry {
   readonly folder: string;
   /** Without parts once the restore is done. */
   readonly point: PointEntry | undefined;
-  /** Of the point, when the restore began. */
+  /** The age of the point when the restore began. */
   readonly ageMs: number;
   readonly warnings: readonly string[];
 }
@@ -2588,9 +2612,9 @@ export const SuspectsRequest: MessageCodec<SuspectsRequest> = messageCodec<Suspe
 });
 
 export interface SuspectsResponse {
-  /** Changes whenever the keeper has looked at the suspects again. */
+  /** Changes whenever the storage coordinator has checked the suspects again. */
   readonly reviewId: number;
-  /** Those that the current heads reach. */
+  /** The suspects that affect current partition manifests. */
   readonly suspects: readonly TierSuspect[];
 }
 export const SuspectsResponse: MessageCodec<SuspectsResponse> = messageCodec<SuspectsResponse>({
@@ -2619,7 +2643,7 @@ export const SuspectsResponse: MessageCodec<SuspectsResponse> = messageCodec<Sus
   },
 });
 
-/** The keeper's note about its scrub. From level 17 of metadata.version on. */
+/** The entry of the cluster manifest with the scrub's progress. From level 17 of metadata.version on. */
 export interface ScrubEntry {
   /** When the last pass began. */
   readonly beganMs: number;
@@ -2665,9 +2689,9 @@ export const ScrubEntry: MessageCodec<ScrubEntry> = messageCodec<ScrubEntry>({
   },
 });
 
-/** A pass reads the current heads, and then the restore points from the newest to the oldest. */
+/** A pass reads the current partition manifests, and then the restore points from the newest to the oldest. */
 export interface ScrubCursor {
-  /** That of a point; absent for the current heads. */
+  /** The sequence of a restore point; absent for the current partition manifests. */
   readonly sequence: number | undefined;
   readonly tierId: string;
   readonly partition: number;
@@ -2736,9 +2760,12 @@ export const BackupKeeperService: {
   describePointSource: { kind: 'unary', path: '/moldau.tier.v1.BackupKeeper/DescribePointSource', request: ForkTopicRequest, response: PointSource },
 };
 
-/** Served by the keeper. The broker that calls has authorized the client. */
+/** Served by the storage coordinator. The broker that calls has authorized the client. */
 export const TierForksService: {
-  /** Has the last records of the topics uploaded, keeps their heads, and asks the controller. */
+  /**
+   * Has the last records of the topics uploaded, keeps their partition manifests, and asks the controller to delete
+   * them.
+   */
   readonly deleteTopics: UnaryMethod<TierDeleteRequest, DeleteTopicsResponse>;
 } = {
   deleteTopics: { kind: 'unary', path: '/moldau.tier.v1.TierForks/DeleteTopics', request: TierDeleteRequest, response: DeleteTopicsResponse },
@@ -2748,7 +2775,7 @@ export const TierForksService: {
 export const TierUploadsService: {
   /** Returns the log ends of the partitions that the broker leads, and begins a round if the bucket lacks some records. */
   readonly uploadNow: UnaryMethod<UploadNowRequest, UploadNowResponse>;
-  /** Ends a closure early. */
+  /** Reopens partitions that were closed for a deletion. */
   readonly reopen: UnaryMethod<ReopenRequest, ReopenResponse>;
 } = {
   uploadNow: { kind: 'unary', path: '/moldau.tier.v1.TierUploads/UploadNow', request: UploadNowRequest, response: UploadNowResponse },
@@ -2771,11 +2798,14 @@ export const TierCoordinationService: {
 };
 
 export const TierKeeperService: {
-  /** Returns the heads with new versions, so that commits on their way fail. Of an item's head, only the leader epoch counts. */
+  /**
+   * Returns the manifests with new versions, so that commits in flight fail. Only the leader epoch of an item's
+   * manifest is used.
+   */
   readonly openHeads: UnaryMethod<ManifestsRequest, ManifestsResponse>;
-  /** Replaces the heads. An item's head has the version that it replaces. */
+  /** Replaces the manifests. An item's manifest has the version that it replaces. */
   readonly commitHeads: UnaryMethod<ManifestsRequest, ManifestsResponse>;
-  /** Answers when a catalog has everything that was answered before. */
+  /** Answers when a saved cluster manifest has everything that was answered before. */
   readonly saveHeads: UnaryMethod<SaveHeadsRequest, ManifestsResponse>;
 } = {
   openHeads: { kind: 'unary', path: '/moldau.tier.v1.TierKeeper/OpenHeads', request: ManifestsRequest, response: ManifestsResponse },
@@ -2783,7 +2813,10 @@ export const TierKeeperService: {
   saveHeads: { kind: 'unary', path: '/moldau.tier.v1.TierKeeper/SaveHeads', request: SaveHeadsRequest, response: ManifestsResponse },
 };
 
-/** The keeper takes all brokers through the steps of an attempt. An error ends it. */
+/**
+ * The storage coordinator takes all brokers through the steps of an attempt at a restore point. An error ends the
+ * attempt.
+ */
 export const PointBrokerService: {
   readonly stepPoint: UnaryMethod<PointStepRequest, PointStepResponse>;
 } = {
@@ -2797,9 +2830,9 @@ export const TierRefillsService: {
   planRefill: { kind: 'unary', path: '/moldau.tier.v1.TierRefills/PlanRefill', request: PlanRefillRequest, response: RefillPlan },
 };
 
-/** The keeper scrubs, and leaders repair. Only brokers call it. */
+/** The storage coordinator scrubs the bucket, and leaders repair it. Only brokers call this service. */
 export const TierScrubService: {
-  /** Tells the keeper what a leader has found, and returns what leaders should look at. */
+  /** Tells the storage coordinator what damage a leader has found, and returns the ranges that leaders should check. */
   readonly exchangeSuspects: UnaryMethod<SuspectsRequest, SuspectsResponse>;
 } = {
   exchangeSuspects: { kind: 'unary', path: '/moldau.tier.v1.TierScrub/ExchangeSuspects', request: SuspectsRequest, response: SuspectsResponse },

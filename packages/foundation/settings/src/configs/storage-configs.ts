@@ -28,7 +28,7 @@ export const STORAGE_CONFIGS: readonly ConfigDefinition[] = [
     'Random secrets of at least 32 characters, separated by commas, the newest first. The first that all brokers have encrypts new objects. Objects whose secret is lost cannot be read.',
   ),
   ofNode('remote.log.storage.s3.region', TEXT, 'us-east-1', 'The region of the bucket.'),
-  ofNode('remote.log.storage.s3.endpoint', TEXT, undefined, 'URL of another store than AWS.'),
+  ofNode('remote.log.storage.s3.endpoint', TEXT, undefined, 'URL of an object store other than AWS.'),
   ofNode(
     'remote.log.storage.s3.path.style.enable',
     BOOLEAN,

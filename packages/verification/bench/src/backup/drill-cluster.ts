@@ -62,7 +62,7 @@ export class DrillCluster {
     return bank;
   }
 
-  /** Kills brokers in turn with SIGKILL, the keeper first, and starts each again. */
+  /** Kills brokers in turn with SIGKILL, the storage coordinator first, and starts each again. */
   async killBrokers(bank: Bank, kills: number): Promise<void> {
     const [state] = await this.client.admin().describeTopics(['__tier_state']);
     const coordinatorId = Math.max(1, state?.partitions[0]?.leaderId ?? 1);
@@ -85,7 +85,7 @@ export class DrillCluster {
     });
   }
 
-  /** Restores the newest point of a store. */
+  /** Restores the newest point of a cluster folder. */
   async restore(storeId: string): Promise<RestoreDescription> {
     const admin = this.client.admin();
     await admin.restoreBackup({ storeId });

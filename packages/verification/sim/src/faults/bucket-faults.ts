@@ -3,11 +3,11 @@ import type { FaultKind } from '../options.ts';
 import { pick } from '../pick.ts';
 import type { Fault } from './fault.ts';
 
-/** Longer than two sweeps. */
+/** Longer than two garbage collections. */
 const DELAY_MS_MAX = 8_000;
 const OPERATIONS = ['put', 'get', 'list', 'delete'] as const;
 
-/** Requests that change heads, the saved catalog or an adoption arrive twice. */
+/** Requests that change manifests, the saved cluster manifest or a recovery from the bucket arrive twice. */
 const lateCommits: Fault = {
   kind: 'late-commits',
   strike({ world: { bucket }, random, healLater }) {
@@ -27,9 +27,9 @@ export const BUCKET_FAULTS: readonly Fault[] = [
   }),
   bucketFault('bucket-throttle', () => ({ kind: 'throttled' })),
   bucketFault('slow-bucket', (random) => ({ kind: 'slow', probability: 0.1, delayMs: drawDelay(random) })),
-  // Saves and deletions go on, so sweeps meet trees that they cannot read.
+  // Saves and deletions go on, so garbage collections meet trees that they cannot read.
   bucketFault('failed-get', () => ({ kind: 'unavailable', operation: 'get', probability: 0.8 })),
-  // Sweeps and the cleaners of the disks overtake such a round.
+  // Garbage collections and the cleaners of the disks overtake such a round.
   bucketFault('slow-upload', (random) => ({
     kind: 'slow',
     operation: 'put',
@@ -51,7 +51,7 @@ function bucketFault(kind: FaultKind, draw: (random: SimRandom) => ObjectFault):
       const client = random.chance(0.5) ? pick(random, world.brokers.values())?.host : undefined;
       const probability = random.between(0.1, 0.8);
       const { delayMs = 0, ...fault } = draw(random);
-      // Small seeds sweep more often, and would end before most responses.
+      // Small seeds collect garbage more often, and would end before most responses.
       const scaledMs = delayMs / Math.sqrt(world.options.pace);
       healLater(world.bucket.store.inject({ probability, ...(client && { client }), ...fault, delayMs: scaledMs }));
       return true;

@@ -7,7 +7,7 @@ import type { PartitionGhost } from './partition-ghost.ts';
 /** A restore point, as the simulator has read it from the bucket. */
 export interface PointGhost {
   readonly id: string;
-  /** The point's time in true time; 0 if the keeper's clock has jumped since. */
+  /** The point's time in true time; 0 if the storage coordinator's clock has jumped since. */
   readonly beganMs: number;
   readonly image: ClusterImage;
   /** By `topicId:partition`. */
@@ -45,7 +45,7 @@ export interface Origin {
     | { readonly kind: 'deletion' };
 }
 
-/** A partition of such a topic, with the head from which it has begun to serve. */
+/** A partition of such a topic, with the manifest from which it has begun to serve. */
 export interface Heir {
   readonly topic: string;
   readonly partition: PartitionId;
@@ -62,11 +62,11 @@ interface Restored {
   readonly deleted: readonly string[];
 }
 
-/** What is known of restore points, and of the topics that are made from heads. */
+/** What is known of restore points, and of the topics that are made from manifests. */
 export class BackupGhost {
-  /** All that the keeper has ever committed. */
+  /** All that the storage coordinator has ever committed. */
   readonly points: PointGhost[] = [];
-  /** Those of the saved catalog. */
+  /** Those of the saved cluster manifest. */
   saved: readonly PointGhost[] = [];
   /** All committed metadata, with the true time of its commit. */
   readonly images: { readonly atMs: number; readonly image: ClusterImage }[] = [];
@@ -76,7 +76,7 @@ export class BackupGhost {
   readonly commitsTold: Map<string, number> = new Map();
   /** By the name of the new topic. */
   readonly origins: Map<string, Origin> = new Map();
-  /** New partitions that are adopting their heads. No checker of replicas knows them yet. */
+  /** New partitions that are recovering from the bucket. No checker of replicas knows them yet. */
   readonly unborn: Map<string, PartitionGhost> = new Map();
   /** Set while a topic or transaction is unhealthy, and nothing else is. `healthy` has keys of partitions. */
   outage: { readonly sinceMs: number; readonly what: string; readonly healthy: readonly string[] } | undefined;

@@ -2,14 +2,14 @@ import type { Offset } from '@moldau/base';
 import type { TierEntry, TierManifest } from '@moldau/proto';
 import type { ReplicaLog } from './replica-log.ts';
 
-/** A head, with what the simulator has found by following it through the bucket. */
+/** A manifest, with what the simulator has found by following it through the bucket. */
 export interface BucketCopy {
   readonly tierId: string;
   readonly manifest: TierManifest;
-  /** The records from the head's start on. */
+  /** The records from the manifest's start on. */
   readonly log: ReplicaLog;
   readonly extents: readonly TierEntry[];
-  /** Keys of all objects that the head reaches. */
+  /** Keys of all objects that the manifest reaches. */
   readonly objects: ReadonlySet<string>;
   /** Where the tree contradicts itself or its batches. */
   readonly faults: readonly string[];
@@ -31,11 +31,11 @@ export class BucketGhost {
   /** Keys that got other bytes than before. */
   readonly overwritten: string[] = [];
   deletions = 0;
-  /** Whether all objects were lost, and the store is not reset yet. Leaders then repair what they can. */
+  /** Whether all objects were lost, and the cluster folder is not reset yet. Leaders then repair what they can. */
   isLost = false;
-  /** Key of the catalog that the controllers name. */
+  /** Key of the cluster manifest that the controllers name. */
   clusterManifest: string | undefined;
-  /** Its heads that wait for their cut, or that a note keeps. */
+  /** Its manifests that wait for their truncation, or that an entry keeps. */
   kept: readonly BucketCopy[] = [];
   /** What the healed cluster has not done in its time. */
   readonly overdue: Record<'uploads' | 'garbage' | 'copies', string[]> = { uploads: [], garbage: [], copies: [] };

@@ -29,7 +29,7 @@ export class Ghost {
   readonly votes: Map<string, string> = new Map();
   /** Maps `topicId:partition` to what is known of the partition. */
   readonly partitions: Map<string, PartitionGhost> = new Map();
-  /** The same, also while a partition is adopting, and after the request to delete it. */
+  /** The same, also while a partition is recovering from the bucket, and after the request to delete it. */
   readonly everKnown: Map<string, PartitionGhost> = new Map();
   /**
    * Data directories whose last use did not end with a clean stop. A directory leaves the set when a broker that has

@@ -41,9 +41,12 @@ export class PartitionGhost {
   readonly committed: Map<Offset, string> = new Map();
   /** The same records in full. Retention and compaction remove none. */
   readonly past: Map<Offset, PastRecord> = new Map();
-  /** End of the head with which a restored, forked or undeleted partition began. */
+  /** End of the manifest with which a restored, forked or undeleted partition began. */
   inheritedEnd: Offset = 0;
-  /** True time until which it adopted that head. A point from before may have the head without its cut. */
+  /**
+   * True time until which it recovered from that manifest. A point from before may have the manifest without its
+   * truncation.
+   */
   bornMs = 0;
   /** Every record below was acknowledged or shown, or may have been: no correct leader lacks it. */
   trueHighWatermark: Offset = 0;
@@ -85,7 +88,7 @@ export class PartitionGhost {
   readonly torn: Set<string> = new Set();
   /** Empty while the topic is not tiered. */
   tierId = '';
-  /** The copies in the bucket, by the last committed head and by the saved catalog. */
+  /** The copies in the bucket, by the last committed manifest and by the saved cluster manifest. */
   uploaded: BucketCopy | undefined;
   saved: BucketCopy | undefined;
   /** The highest start of any log while the topic was tiered. */
@@ -149,7 +152,7 @@ export class PartitionGhost {
     return this.saved?.manifest.stableEnd ?? 0;
   }
 
-  /** Returns the record that a replica has. Below the start of its log, it has those of the saved head. */
+  /** Returns the record that a replica has. Below the start of its log, it has those of the saved manifest. */
   recordAt(log: ReplicaLog, offset: Offset): GhostRecord | undefined {
     return log.at(offset) ?? (offset < log.startOffset ? this.saved?.log.at(offset) : undefined);
   }

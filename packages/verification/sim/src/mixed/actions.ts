@@ -139,7 +139,7 @@ async function fork(stage: Stage): Promise<boolean> {
   return ghost.topicIds.has(names.name);
 }
 
-/** All objects vanish. The load goes on for a moment, before the operator gives up the store. */
+/** All objects vanish. The load goes on for a moment, before the operator gives up the cluster folder. */
 async function loseBucket(stage: Stage): Promise<boolean> {
   const { world, random } = stage;
   const hasUploads = (): boolean => stage.partitions().some((each) => stage.lives(each).at(-1)?.safeEnd);

@@ -57,7 +57,7 @@ export const ACT_CODES: readonly ClientErrorCode[] = [
   'OFFSET_OUT_OF_RANGE',
 ];
 
-/** A tiered topic stays unless its last records reach the bucket, and a keeper answers. */
+/** A tiered topic stays unless its last records reach the bucket, and a storage coordinator answers. */
 export const TIERED_DELETION_CODES: readonly ClientErrorCode[] = ['KAFKA_STORAGE_ERROR', 'NOT_CONTROLLER'];
 
 /** Share of `min.insync.replicas` changes that wait until some broker's metadata lags, and the longest such wait. */

@@ -50,7 +50,7 @@ export function clientMachine(
 /** Errors that any call may end with during faults: no broker is reachable, or none answers in time. */
 const TRANSIENT_CODES: readonly ClientErrorCode[] = ['UNREACHABLE', 'TIMED_OUT', 'REQUEST_TIMED_OUT'];
 
-/** A call to a coordinator or the keeper that times out has the code of its last attempt. */
+/** A call to a coordinator or the storage coordinator that times out has the code of its last attempt. */
 export const COORDINATOR_CODES: readonly ClientErrorCode[] = [
   'NOT_COORDINATOR',
   'COORDINATOR_NOT_AVAILABLE',

@@ -49,8 +49,9 @@ async function operate(world: World, admin: Admin, ports: Ports): Promise<void> 
 }
 
 /**
- * A partition that is made from a head has one eligible replica until a follower joins. The bucket has all its records.
- * A topic that a point has left out is empty. Without flushes it has no eligible replica after a power loss of all.
+ * A partition that is made from a manifest has one eligible replica until a follower joins. The bucket has all its
+ * records. A topic that a point has left out is empty. Without flushes it has no eligible replica after a power loss of
+ * all.
  */
 async function reviveHeirs(world: World, admin: Admin): Promise<void> {
   const { everKnown, backup } = world.ghost;

@@ -62,7 +62,8 @@ export function replicaDifferences(world: World, inUse: ReadonlySet<string>): st
     const [first, ...others] = logs;
     for (const other of others) {
       if (first === undefined) continue;
-      // While other brokers stop, a new group coordinator or keeper may write, and then only its own log grows.
+      // While other brokers stop, a new group coordinator or storage coordinator may write, and then only its own log
+      // grows.
       const mayGrow =
         [OFFSETS_TOPIC, TIER_STATE_TOPIC].includes(image.topics.get(topicId)?.name ?? '') || growing.includes(topicId);
       const end = mayGrow ? Math.min(endOf(first.batches), endOf(other.batches)) : Number.POSITIVE_INFINITY;

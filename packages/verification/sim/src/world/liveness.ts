@@ -48,7 +48,8 @@ export function livenessProblems(world: World): string[] {
     const name = (): string => `${image.topics.get(topicId)?.name}/${state.partition}`;
     if (world.ghost.unsettled.get(key)?.exempt === undefined && world.ghost.unsettled.has(key))
       found.push(`${name()} has not started its epoch after an unclean election`);
-    if (world.ghost.backup.unborn.has(key)) found.push(`${name()} has not adopted its head, leader ${state.leader}`);
+    if (world.ghost.backup.unborn.has(key))
+      found.push(`${name()} has not recovered from the bucket, leader ${state.leader}`);
     if (world.ghost.promised(key) === undefined) continue;
     if (state.leader === NO_LEADER) found.push(`${name()} has no leader, isr ${state.isr} elr ${state.elr}`);
     else if (isReassigning(state))

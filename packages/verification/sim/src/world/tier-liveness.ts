@@ -3,7 +3,7 @@ import { newestImage, partitionsOf } from '../checkers/partition-state.ts';
 import type { BucketGhost } from '../ghost/bucket-ghost.ts';
 import type { World } from './world.ts';
 
-/** Time for rounds, saves and several sweeps, after the longest back-off. */
+/** Time for rounds, saves and several garbage collections, after the longest back-off. */
 const TIERING_MS_MAX = 40_000;
 /** Members of groups may commit without a pause. Their commits of this last part of the time need not be saved. */
 const GROUPS_LAG_MS_MAX = 5_000;
@@ -36,9 +36,9 @@ export function awaitGarbageCollection(world: World, garbage: readonly string[])
   return awaitNone(world, 'garbage', () => unusedObjects(world).filter((key) => garbage.includes(key)));
 }
 
-/** Returns the objects and catalogs to which nothing refers. */
+/** Returns the objects and cluster manifests to which nothing refers. */
 export function unusedObjects({ ghost, watch }: World): string[] {
-  // If the request to delete a topic has failed, the topic has heads but no ghost.
+  // If the request to delete a topic has failed, the topic has manifests but no ghost.
   if ([...ghost.condemned].some((name) => newestImage(watch.observation)?.topicIds.has(name))) return [];
   const all = [...ghost.partitions.values(), ...ghost.unsettled.values()];
   const holders = [...all.flatMap(({ uploaded }) => uploaded ?? []), ...ghost.bucket.kept, ...ghost.backup.saved];

@@ -19,7 +19,7 @@ const COMMIT_PATHS: readonly string[] = [
   PointBrokerService.stepPoint,
   TierUploadsService.reopen,
 ].map(({ path }) => path);
-/** Few, so that a sweep lists several pages. */
+/** Few, so that a garbage collection lists several pages. */
 const PAGE_KEYS = 40;
 const SECRET = 'secret of the simulation';
 
@@ -28,7 +28,10 @@ export class WorldBucket {
   readonly store: SimObjectStore;
   readonly ghosts: TierGhosts;
   readonly steps: PointSteps;
-  /** Draws after how many ms a request that changes heads, catalog, adoption, a point or a restore arrives once more. */
+  /**
+   * Draws after how many ms a request that changes manifests, cluster manifest, recovery from the bucket, a point or a
+   * restore arrives once more.
+   */
   repeatMs: (() => number) | undefined;
   readonly tap: Tap = { repeats: (path) => (COMMIT_PATHS.includes(path) ? this.repeatMs?.() : undefined) };
   readonly #tuning: StorageTuning;

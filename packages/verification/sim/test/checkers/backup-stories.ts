@@ -112,7 +112,7 @@ function outlasted(answered: Partial<GroupPosition>, deleted: readonly string[])
   return ({ backup }) => backup.restores.push({ ...restore, positions: [POSITION, { ...gone, ...answered }] });
 }
 
-/** The source is a fork that adopted these records during the point. */
+/** The source is a fork that recovered these records during the point. */
 function recovering(words: string): Harm {
   return (ghost) => {
     const known = replicate(ghost, KEY, words);
@@ -194,6 +194,6 @@ export const BACKUP_STORIES: Readonly<Record<string, readonly Story[]>> = {
     exception(/has gone offset of g in 0=2/, [outlasted({}, ['gone'])], [outlasted({}, [])]),
     exception(/has gone offset of g in 0=3/, [outlasted({}, ['gone'])], [outlasted({ offset: 3 }, ['gone'])]),
     story(/producer ids begin at 0/, restored({ nextProducerId: 0 })),
-    story(/has not adopted/, restored(), (ghost) => ghost.everKnown.delete(KEY)),
+    story(/has not recovered/, restored(), (ghost) => ghost.everKnown.delete(KEY)),
   ],
 };

@@ -75,7 +75,9 @@ function repaired(firstCopyEnd: number): Harm {
   };
 }
 
-/** The head says that its start is not stable. The deleted record below it belongs to a transaction, or ends one. */
+/**
+ * The manifest says that its start is not stable. The deleted record below it belongs to a transaction, or ends one.
+ */
 function heldAtStart(outcome: 'abort' | undefined): Harm {
   return (known) => {
     known.past.set(0, { ...present(known.past.get(0), 'the first record'), transaction: { producerId: 7, outcome } });
@@ -83,7 +85,7 @@ function heldAtStart(outcome: 'abort' | undefined): Harm {
   };
 }
 
-/** Compaction has removed the first record of a transaction that is still open. The head names this stable end. */
+/** Compaction has removed the first record of a transaction that is still open. The manifest names this stable end. */
 function heldByCompacted(stableEnd: number): Harm {
   return (known) => {
     const transaction = { producerId: 7, outcome: undefined };
@@ -97,7 +99,7 @@ function heldByCompacted(stableEnd: number): Harm {
 export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
   'tier/keys-are-written-once': [story(/pack got other bytes/, (_, { bucket }) => bucket.overwritten.push('pack'))],
   'tier/referenced-objects-exist': [
-    story(/catalog is missing/, (_, { bucket }) => bucket.keys.delete('catalog')),
+    story(/cluster manifest is missing/, (_, { bucket }) => bucket.keys.delete('catalog')),
     story(/reaches pack/, (_, { bucket }) => bucket.keys.delete('pack')),
   ],
   'tier/head-matches-history': [
@@ -117,7 +119,7 @@ export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
     story(/bytes, not 9/, having({ uploaded: copy(VALUES, { bytes: 9 }) })),
   ],
   'tier/start-is-justified': [
-    story(/head of T:0 starts at 1/, having({ uploaded: copy(VALUES, { start: 1 }) })),
+    story(/manifest of T:0 starts at 1/, having({ uploaded: copy(VALUES, { start: 1 }) })),
     story(/names the log start 1/, undefined, { historyStart: 1 }),
     story(/after a deletion below 1/, having({ deletedStart: 1 })),
   ],

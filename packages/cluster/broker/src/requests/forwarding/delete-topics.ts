@@ -9,10 +9,18 @@ import {
 import { APPLY_WAIT_MS, changeMetadata } from '../../controller-link/controller-requests.ts';
 import type { Forwarding } from './forward.ts';
 
-/** Longer than the keeper's waits for uploads, catalog and controller. */
+/**
+ * Timeout of the deletion of tiered topics. It exceeds the storage coordinator's waits for uploads, the cluster
+ * manifest and the controller.
+ */
 const TIERED_DELETION_MS_MAX = 28_000;
 
-/** Asks the keeper if a topic can be brought back, and else the controller. @throws RequestError as `askController` does */
+/**
+ * Deletes topics: through the storage coordinator if one of them can be undeleted, and otherwise through the
+ * controller.
+ *
+ * @throws RequestError as `askController` does
+ */
 export async function deleteTopics(
   services: Forwarding['services'],
   request: DeleteTopicsRequest,

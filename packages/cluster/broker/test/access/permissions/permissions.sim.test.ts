@@ -20,7 +20,7 @@ beforeAll(async () => {
   world = await AclWorld.open();
   await world.setAcls(EVERYTHING);
   for (const keyType of [0, 1]) await world.ask(kafka.findCoordinator, 3, { keyType, key: 'first' });
-  // It gives the cluster a store.
+  // It gives the cluster a folder in the bucket.
   await world.settle(world.client('gRPC').admin().listBackups({ allStores: true }));
   await world.run(1000);
 });

@@ -1,4 +1,7 @@
-/** What the coordinators of a broker do for the keeper when it deletes or undeletes a topic. */
+/**
+ * The calls that a broker's group, share group and transaction coordinators serve when the storage coordinator deletes
+ * or undeletes a topic.
+ */
 import {
   type ErrorCode,
   groupBy,
@@ -44,7 +47,7 @@ import {
 } from '@moldau/proto';
 import { METADATA_WAIT_MS } from '../../coordinator/coordinator-context.ts';
 
-/** Time for which a deletion lets transactions with offsets in its topic end by themselves. */
+/** How long a deletion waits for transactions that commit offsets of its topic to end by themselves. */
 const PENDING_WAIT_MS = 500;
 const PENDING_POLL_MS = 20;
 
@@ -73,7 +76,7 @@ async function abortTransactions(parts: Parts, request: AbortTransactionsRequest
   const [producerIds, topics] = [new Set(request.producerIds), new Set(request.topics)];
   const matches = ({ producerId, partitions }: Transaction): boolean =>
     producerIds.has(producerId) && [...partitions.keys()].some((topic) => topics.has(topic));
-  // A shard that is loading must not keep the others from aborting.
+  // Work on all partitions at once, so that a coordinator that is still loading does not keep the others from aborting.
   const finished = [...new Set(request.partitions)].map(async (partition) => {
     const shard = parts.transactions.shards.get(partition);
     return shard !== undefined && shard.fault === undefined && (await shard.abortAll(matches));
@@ -123,10 +126,11 @@ async function restorePositions(parts: Parts, request: RestorePositionsRequest):
     ) &&
     offsets.every(({ metadata }) => utf8Encode(metadata).length <= STRING_BYTES_MAX) &&
     shareStates.every(({ startOffset }) => startOffset >= 0);
-  if (!isStorable) throw new RequestError('INVALID_REQUEST', 'no group can have had these positions');
-  // The deletion of the old topic removes offsets by its name.
+  if (!isStorable) throw new RequestError('INVALID_REQUEST', 'the group offsets to restore are not valid');
+  // Wait until this broker has applied the deletion of the old topic, which removes offsets by the topic's name.
   await awaitMetadata(parts, request.metadataOffset);
-  // Groups commit only for topics that this broker knows. So none of their commits for another one is replaced.
+  // Groups can commit only for topics that this broker knows. So after this check, no commit for another topic of that
+  // name is overwritten.
   if ((topicByName(parts.metadata.image(), name)?.topicId ?? topicId) !== topicId)
     throw new RequestError('TOPIC_ALREADY_EXISTS', `Topic '${name}' has just been created. Choose another name.`);
   const coordinator = { shards: parts.groups.shards, settings: parts.groupSettings };
@@ -155,9 +159,9 @@ function serving<S extends AnyShard>(shards: Shards<S>, partitions: readonly num
 /** @throws RequestError */
 async function awaitMetadata({ metadata }: Parts, offset: MetadataOffset): Promise<void> {
   if (!(await metadata.awaitOffset(offset, METADATA_WAIT_MS)))
-    throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'the metadata of a coordinator is behind');
+    throw new RequestError('COORDINATOR_NOT_AVAILABLE', "a coordinator's metadata is behind the storage coordinator's");
 }
 
 function unavailable(code: ErrorCode): RequestError {
-  return new RequestError('COORDINATOR_NOT_AVAILABLE', `a coordinator of groups answers with ${code}`);
+  return new RequestError('COORDINATOR_NOT_AVAILABLE', `a group coordinator has answered with ${code}`);
 }

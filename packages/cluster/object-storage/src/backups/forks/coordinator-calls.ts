@@ -10,16 +10,22 @@ import {
 import type { BrokerChannels } from '@moldau/coordinators';
 import { type ClusterImage, topicByName } from '@moldau/metadata';
 
-/** Longer than a coordinator's waits for metadata and for transactions. */
+/** Timeout of a call to a coordinator. It exceeds the coordinator's own waits for metadata and for transactions. */
 const COORDINATOR_TIMEOUT_MS = 2000;
 
-/** Returns the partitions of an internal topic by their leader; none if no client has needed the topic yet. */
+/**
+ * Returns the partitions of an internal topic, grouped by their leader. The map is empty if the topic has not been
+ * created yet.
+ */
 export function partitionsByLeader(image: ClusterImage, topic: string): Map<NodeId, PartitionId[]> {
   const byLeader = groupBy(topicByName(image, topic)?.partitions ?? [], ({ leader }) => leader);
   return new Map([...byLeader].map(([leader, states]) => [leader, states.map(({ partition }) => partition)]));
 }
 
-/** Returns a failure as a value, since the keeper calls many brokers, and most failures pass. */
+/**
+ * Calls the coordinators on a broker. A failure is returned, not thrown, since many brokers are called and most
+ * failures are temporary.
+ */
 export async function callCoordinator<Request, Response>(
   channels: BrokerChannels,
   brokerId: NodeId,
@@ -27,7 +33,11 @@ export async function callCoordinator<Request, Response>(
   request: Request,
 ): Promise<Response | RequestError> {
   const channel = brokerId === NO_LEADER ? undefined : channels.to(brokerId);
-  if (channel === undefined) return new RequestError('COORDINATOR_NOT_AVAILABLE', 'a coordinator has no leader');
+  if (channel === undefined)
+    return new RequestError(
+      'COORDINATOR_NOT_AVAILABLE',
+      'a partition of a group or transaction coordinator has no leader',
+    );
   try {
     return await channel.call(method, request, { timeoutMs: COORDINATOR_TIMEOUT_MS });
   } catch (cause) {

@@ -1,4 +1,7 @@
-/** The notes of deleted topics: what they keep, for how long, and how much of it. */
+/**
+ * Deleted topics that can still be undeleted. Each has an entry in the cluster manifest, which keeps its records in the
+ * bucket for a limited time.
+ */
 import { concatBytes, present, quoted, RequestError, type TopicId } from '@moldau/base';
 import { type ClusterImage, isKeptAfterDeletion, type TopicImage, topicById, topicUndeleteMs } from '@moldau/metadata';
 import {
@@ -15,11 +18,17 @@ import { Duty } from '../../coordinator/duty.ts';
 import { DELETED_TOPIC_ENTRIES, type EntryKind } from '../../formats/manifest-entries.ts';
 import { templateOf } from '../topic-template.ts';
 
-/** Partitions of deleted topics whose heads the keeper has in memory. */
+/** The most partitions of deleted topics that are kept. The storage coordinator has their manifests in memory. */
 const DELETED_PARTITIONS_MAX = 100_000;
-/** Size of the notes of all deleted topics. They are in the keeper's memory, and in each catalog. */
+/**
+ * The most bytes that the entries of all deleted topics may take. They are in the storage coordinator's memory, and in
+ * each cluster manifest.
+ */
 const DELETED_BYTES_MAX = 32 * 1024 * 1024;
-/** Size of a part of the positions, and of the ACLs of one topic. A note takes at most twice as much. */
+/**
+ * The most bytes in one part of a topic's group offsets, and in the ACLs of one topic. One entry may take twice as
+ * much.
+ */
 const PART_BYTES_MAX = 256 * 1024;
 const LAST_DATE_MS = 8.64e15;
 
@@ -27,9 +36,9 @@ const POSITIONS_ENTRIES: EntryKind<PositionsEntry> = { name: 'deleted-positions'
 
 export type Deleted = DeletedTopicEntry & { readonly topicId: TopicId; readonly template: TopicTemplate };
 
-/** Methods throw RequestError. */
+/** The entries of the deleted topics. Its methods throw RequestError. */
 export class DeletedTopics {
-  /** Tier ids of the topics that are being deleted. Their notes do not end meanwhile. */
+  /** The tier ids of the topics that are being deleted right now. Their entries do not expire meanwhile. */
   readonly busy: Set<string> = new Set();
   readonly #coordinator: ActiveCoordinator;
   readonly #expiring: Duty;
@@ -52,7 +61,8 @@ export class DeletedTopics {
     const [image, wallMs] = [this.#image, this.#coordinator.context.clock.wallMs()];
     const ended: TopicId[] = [];
     for (const [topicId, { tierId, expiresMs, expiresAgeMs }] of this.#entries) {
-      // After a deletion with an unknown outcome, the owner may have decided to erase the topic.
+      // The topic may have survived a deletion whose outcome was unknown. Drop its entry if its owner has since turned
+      // off tiering or undelete.
       const living = topicById(image, topicId);
       const isVoid = living !== undefined && (living.tierId !== tierId || !isKeptAfterDeletion(image, living));
       const isOld = expiresMs <= wallMs && expiresAgeMs <= this.#coordinator.ageMs;
@@ -61,18 +71,22 @@ export class DeletedTopics {
     if (ended.length > 0) this.#expiring.run(() => this.forget(ended));
   }
 
-  /** Whether there is a note. The topic may still exist. */
+  /** Whether the topic has an entry. Entries are written before the deletion, so the topic may still exist. */
   hasEntry(topicId: TopicId): boolean {
     return this.#entries.has(topicId);
   }
 
-  /** Returns the deleted topics of a name, or without one all. The oldest comes first. */
+  /** Returns the deleted topics with this name, or all if the name is empty. The oldest comes first. */
   named(name: string): Deleted[] {
     this.#coordinator.checkReady();
     return [...this.#entries]
       .filter(([, { template }]) => name === '' || template?.name === name)
       .filter(([topicId]) => topicById(this.#image, topicId) === undefined && !this.#returned.has(topicId))
-      .map(([topicId, entry]) => ({ ...entry, topicId, template: present(entry.template, 'the template of a note') }))
+      .map(([topicId, entry]) => ({
+        ...entry,
+        topicId,
+        template: present(entry.template, 'the template of a deleted topic'),
+      }))
       .sort((left, right) => left.deletedMs - right.deletedMs);
   }
 
@@ -98,14 +112,17 @@ export class DeletedTopics {
     return { topics, acls: deleted.map(({ topicId, acls }) => ({ topicId, acls })) };
   }
 
-  /** Without an id, it is the last topic of that name. */
+  /** Returns a deleted topic. If the id is empty, it returns the last one that was deleted under that name. */
   find({ name, topicId }: { readonly name: string; readonly topicId: string }): Deleted {
     const found = this.named(name).findLast((each) => name !== '' && ['', each.topicId].includes(topicId));
     if (found === undefined) throw notKept({ name, topicId });
     return found;
   }
 
-  /** Returns undefined if they were not kept, or if a part is missing. */
+  /**
+   * Returns the offsets of the deleted topic's groups and share groups; undefined if they were not kept, or if a part
+   * is missing.
+   */
   positionsOf({ topicId, positionsParts }: Deleted): GroupPositions | undefined {
     const { entries } = this.#coordinator.state;
     const parts = partIds(topicId, positionsParts).flatMap(
@@ -115,7 +132,11 @@ export class DeletedTopics {
     return GroupPositions.decode(concatBytes(parts.map(({ value }) => PositionsEntry.decode(value).part)));
   }
 
-  /** Stores the notes of topics that are about to be deleted. @param positions in the order of the topics */
+  /**
+   * Stores the entries of topics that are about to be deleted.
+   *
+   * @param positions the offsets of their groups, in the order of the topics
+   */
   async keep(topics: readonly TopicImage[], positions: readonly GroupPositions[] | undefined): Promise<void> {
     const [image, deletedMs] = [this.#image, Math.floor(this.#coordinator.context.clock.wallMs())];
     const changes = topics.flatMap((topic, at): StateChange[] => {
@@ -128,7 +149,7 @@ export class DeletedTopics {
       const positionsParts = bytes && Math.ceil(bytes.length / PART_BYTES_MAX);
       const entry = { ...times, tierId, template: templateOf(image, topic), acls, positionsParts };
       const earlier = partIds(topicId, this.#entries.get(topicId)?.positionsParts).slice(positionsParts);
-      // In this order, every part has a note that counts it.
+      // In this order, every stored part of the offsets is counted by the topic's entry at all times.
       return [
         ...earlier.map((id) => entryChange(POSITIONS_ENTRIES, id, undefined)),
         entryChange(DELETED_TOPIC_ENTRIES, topicId, entry),
@@ -145,13 +166,13 @@ export class DeletedTopics {
     await this.#coordinator.store(changes);
   }
 
-  /** Ends the keeping of a topic that exists again. */
+  /** Drops the entry of a topic that was undeleted. */
   returned(topicId: TopicId): void {
     this.#returned.add(topicId);
     this.runDue();
   }
 
-  /** The next save drops the heads. */
+  /** Deletes the entries of these topics. The next save of the cluster manifest drops their partition manifests. */
   async forget(topicIds: readonly TopicId[]): Promise<void> {
     const changes = topicIds
       .filter((topicId) => this.hasEntry(topicId))
@@ -188,9 +209,12 @@ export class DeletedTopics {
   }
 }
 
-/** Also the response for a topic that the caller may not know of. */
+/**
+ * Returns the error for a deleted topic that is not kept. A caller who is not allowed to know of a topic gets the same
+ * error.
+ */
 export function notKept({ name, topicId }: { readonly name: string; readonly topicId: string }): RequestError {
-  const message = `No deleted topic ${quoted(name)}${topicId && ' with that id'} is kept. Only tiered topics are, for their undelete.retention.ms. A restore point may still have it.`;
+  const message = `No deleted topic ${quoted(name)}${topicId && ' with that id'} is kept. Only tiered topics are kept after their deletion, for undelete.retention.ms. A restore point may still have it: see moldau backup list.`;
   return new RequestError('UNKNOWN_TOPIC_OR_PARTITION', message);
 }
 

@@ -1,7 +1,7 @@
 /**
- * Deletes topics so that they can be brought back: upload, close, end their transactions, upload the rest, take the offsets
- * of their groups, save a note that keeps all that, delete. The first upload comes before the closure, so an outage of the
- * bucket does not stop the producers.
+ * Deletes tiered topics so that they can be undeleted. The steps are: upload their records, close them to producers,
+ * end their transactions, upload the rest, collect the offsets of their groups, save an entry that keeps all this, and
+ * delete. The first upload comes before the closing, so an outage of the bucket does not stop the producers.
  */
 import { errorNumber, NO_ERROR, RequestError, sleep, type TopicId, withTimeout } from '@moldau/base';
 import { allowsKeptPositions, type ClusterImage, type TopicImage, topicsToKeep, unkeptText } from '@moldau/metadata';
@@ -19,11 +19,14 @@ import type { Closure, Positions } from './group-positions.ts';
 import { LAST_UPLOAD_MS_MAX, type LastUploads } from './last-uploads.ts';
 import type { OpenTransactions } from './open-transactions.ts';
 
-/** Time after which the leaders cancel a deletion of which they have heard no more. It outlasts all its steps. */
+/**
+ * How long the leaders keep their partitions closed before they cancel a deletion of which they hear nothing more. It
+ * is longer than all steps together.
+ */
 const CLOSURE_MS = 30_000;
 /**
- * Times for the steps after the first upload. Each has its own, so one topic that is late leaves time for the others. And the
- * reason of a failure mostly reaches the client before it repeats its request.
+ * Time limits of the steps after the first upload. Each step has its own, so one slow topic leaves time for the others.
+ * They are short enough that the reason for a failure usually reaches the client before it retries.
  */
 const CLOSING_MS_MAX = 6000;
 const POSITIONS_MS_MAX = 4000;
@@ -55,7 +58,8 @@ export class Deletions {
     const { clock, timers } = this.#coordinator.context;
     const startMs = clock.nowMs();
     const topics = topicsToKeep(this.#image, request);
-    // A deletion that fails must not open what another has closed.
+    // Wait for other deletions of the same topics. A deletion that fails must not reopen partitions that another has
+    // closed.
     const { busy } = this.#parts.deleted;
     while (topics.some(({ tierId }) => busy.has(tierId))) {
       if (clock.nowMs() >= startMs + LAST_UPLOAD_MS_MAX)
@@ -78,7 +82,8 @@ export class Deletions {
     const { logger, metadata, random } = this.#coordinator.context;
     const { deleted, uploads, positions } = this.#parts;
     const closureId = random.uint32();
-    // An earlier deletion of a topic with a note may still reach the controller. It needs the note and a closure.
+    // If a topic already has an entry, an earlier deletion may still reach the controller. Its entry must stay, and its
+    // partitions must stay closed.
     let toUndo = topics.filter(({ topicId }) => !deleted.hasEntry(topicId));
     try {
       const { kept, reasonOf } = await this.#prepare(topics, { closureId, startMs });
@@ -100,15 +105,22 @@ export class Deletions {
     } finally {
       const topicIds = toUndo.map(({ topicId }) => topicId);
       await Promise.all([uploads.reopen(tierIdsOf(toUndo), closureId), positions.reopen(topicIds, closureId)]);
-      // A note of a living topic does no harm, and the response may report other topics as deleted.
+      // A failure here is only logged. The entry of an existing topic does no harm, and the response may have to report
+      // other topics as deleted.
       await deleted.forget(topicIds).catch((err: unknown) => {
         if (!(err instanceof RequestError)) throw err;
-        logger.warn('the note of a failed deletion stays until it expires', { err });
+        logger.warn(
+          'a topic was not deleted, and its entry for undelete could not be removed; the entry stays until it expires',
+          { err },
+        );
       });
     }
   }
 
-  /** Returns the topics that the controller may delete, and why it may not delete another. */
+  /**
+   * Uploads and closes the topics, and saves their entries. Returns those that the controller may delete, and the
+   * reason for each of the others.
+   */
   async #prepare(
     topics: readonly TopicImage[],
     { closureId, startMs }: { readonly closureId: number; readonly startMs: number },
@@ -141,7 +153,7 @@ export class Deletions {
     };
   }
 
-  /** Returns why the notes are not in a catalog. */
+  /** Saves the topics' entries in a cluster manifest. Returns the reason if that fails. */
   async #keep(topics: readonly TopicImage[], closure: Closure): Promise<string | undefined> {
     if (topics.length === 0) return undefined;
     const { clock, timers } = this.#coordinator.context;

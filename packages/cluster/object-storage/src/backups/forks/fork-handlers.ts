@@ -8,10 +8,16 @@ import { answering } from '../points/point-access.ts';
 import { verifyPoint } from '../points/verify-point.ts';
 import { Forks } from './forks.ts';
 
-/** Forks, undeletes and verifications that the keeper serves at once. Each has a cache and downloads. */
+/**
+ * The most forks, undeletes and verifications that the storage coordinator serves at once. Each has its own cache and
+ * downloads.
+ */
 const READING_REQUESTS_MAX = 4;
 
-/** Gives the keeper its task, and returns the handlers for deletions, undeletes, forks and verifications. */
+/**
+ * Adds forks to the storage coordinator's tasks, and returns the handlers for deletions, undeletes, forks and
+ * verifications.
+ */
 export function forkHandlers(
   coordinator: StorageCoordinator,
   channels: BrokerChannels,

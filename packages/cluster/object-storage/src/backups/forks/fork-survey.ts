@@ -1,4 +1,7 @@
-/** What a new topic would get from its heads. It is found out before the topic exists. */
+/**
+ * Examines the partition manifests of a fork or an undelete before the new topic is created, to find what it would
+ * lack.
+ */
 import { JobQueue, type Offset, type PartitionId } from '@moldau/base';
 import { type CoordinatorContext, folderAccess } from '../../coordinator/coordinator-context.ts';
 import { TIER_LIMITS_DEFAULT } from '../../formats/limits.ts';
@@ -9,30 +12,34 @@ import { retainedExtents } from '../../uploads/tree/retention.ts';
 import { truncationDropsEarlier, truncationKeeps, truncationMeetsDamage } from '../../uploads/tree/truncation.ts';
 import { RETURN_GRACE_MS, type Retention } from '../topic-template.ts';
 
-/** Trees that a fork reads at a time. */
+/** The most partition trees that a fork reads at once. */
 const SURVEYS_MAX = 16;
-/** Partitions of a fork by time or of a point up to which the keeper checks each extent at the cut. */
+/** Up to this many partitions, a fork by time or from a restore point checks the extent at each truncation point. */
 const THOROUGH_PARTITIONS_MAX = 64;
-/** Cache of one fork or verification. It holds the blocks that neighbouring roots share. */
+/** The cache size of one fork or verification. It holds the blocks of packs that adjacent roots share. */
 const REQUEST_CACHE_BYTES = 32 * 1024 * 1024;
 
 export interface Finding {
   readonly partition: PartitionId;
-  /** Compaction may have removed values whose successors the cut removes too. */
+  /**
+   * Whether keys may be missing: compaction may have removed values in favour of later ones, which the truncation
+   * removes too.
+   */
   readonly lacksKeys: boolean;
   readonly isEmpty: boolean;
-  /** A batch with a later timestamp hides earlier ones. */
+  /** Whether records from before the chosen time are dropped, because they follow a batch with a later timestamp. */
   readonly dropsEarlier: boolean;
-  /** Retention would soon delete records. */
+  /** Whether retention would soon delete some of the records. */
   readonly expires: boolean;
-  /** Whether its leader will meet damage when it loads the partition; undefined if the cut was too large to check. */
+  /** Whether the partition's first leader will run into damage; undefined if the fork was too large to check. */
   readonly isDamaged: boolean | undefined;
 }
 
 /**
- * Reads roots and pages, and the extents that the leaders will need: those at a cut, and all of small compacted partitions.
+ * Examines each partition. It reads roots and pages, and the extents that the first leaders will need: those at a
+ * truncation point, and all extents of small compacted topics.
  *
- * @throws errors of the storage
+ * @throws errors of object storage
  */
 export async function survey(
   context: CoordinatorContext,
@@ -76,12 +83,12 @@ export async function survey(
   }
 }
 
-/** Records below this offset may have replaced others. */
+/** Returns the offset below which compaction may have removed values in favour of later ones. */
 export function compactionReach({ wholeFrom, compactedEnd }: PartitionManifest): Offset {
   return Math.max(wholeFrom, compactedEnd);
 }
 
-/** @throws ObjectStoreError */
+/** Returns a new cache for one request. @throws ObjectStoreError */
 export function emptyCache(context: CoordinatorContext): BlobCache {
   return new BlobCache(context, folderAccess(context, '').bucket, {
     ...TIER_LIMITS_DEFAULT,

@@ -1,4 +1,4 @@
-/** Makes a topic from the history of a living topic, of a deleted one, or of one in a restore point. */
+/** Creates a topic from the records of an existing topic, of a deleted one, or of one in a restore point. */
 import { quoted, RequestError, randomUuid, type TopicId } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
 import {
@@ -44,20 +44,31 @@ const DAMAGED = 'Some records of its source are damaged in the bucket. A consume
 
 interface Source {
   readonly template: TopicTemplate;
-  /** The time of the state that returns; undefined for the present. */
+  /** The time of the state that the new topic gets; undefined for the present. */
   readonly asOfMs: number | undefined;
-  /** Whether the ends of the heads were chosen so that no key is lacking, or nothing later exists. */
+  /**
+   * Whether compaction cannot have removed keys at the end of the manifests: that end was chosen to be safe, or no
+   * later records exist.
+   */
   readonly isWhole: boolean;
-  /** Returns heads that the sweep spares in this tick. @throws RequestError */
+  /**
+   * Returns the partition manifests. Garbage collection is sure to keep their objects only until the caller's next
+   * `await`.
+   *
+   * @throws RequestError
+   */
   readonly manifests: () => readonly PartitionManifest[];
   readonly warnings: readonly string[];
-  /** Warnings about what was asked for and is missing. */
+  /** Warnings about things that the user asked for and the new topic lacks. */
   readonly omissions?: readonly string[];
-  /** Those that the groups get in the new topic. */
+  /** The offsets that the groups get in the new topic. */
   readonly positions?: GroupPositions | undefined;
 }
 
-/** Methods throw RequestError, and errors of the storage. */
+/**
+ * Serves forks, undeletes, and deletions of tiered topics. Its methods throw RequestError, and errors of object
+ * storage.
+ */
 export class Forks implements CoordinatorTask {
   readonly deleted: DeletedTopics;
   readonly deletions: Deletions;
@@ -101,7 +112,8 @@ export class Forks implements CoordinatorTask {
     const { template, deletedMs: asOfMs } = found;
     const manifests = (): PartitionManifest[] =>
       this.#manifestsOf(this.deleted.find({ name, topicId: found.topicId }).tierId, template);
-    // Under another name it is a copy. Its maker must neither commit for other people's groups, nor end the keeping.
+    // Under another name, the result is only a copy. Its creator must not commit offsets for other people's groups, and
+    // the deleted topic must stay available.
     const isReturn = request.name === name;
     const positions = isReturn ? this.deleted.positionsOf(found) : undefined;
     const omissions = this.#knownDamage(found.tierId);
@@ -115,7 +127,10 @@ export class Forks implements CoordinatorTask {
     return made;
   }
 
-  /** Resolves when no recovery can bring the note back. */
+  /**
+   * Drops a deleted topic for good. Resolves once the cluster manifest is saved, so that no reload can bring the topic
+   * back.
+   */
   async purge(request: PurgeDeletedTopicRequest): Promise<void> {
     await this.deleted.forget([this.deleted.find(request).topicId]);
     await this.#coordinator.save();
@@ -142,7 +157,7 @@ export class Forks implements CoordinatorTask {
     };
   }
 
-  /** Comes before any upload or pin. */
+  /** Validates the request, before anything is uploaded or pinned. */
   #check({ source, name, configs }: ForkTopicRequest): void {
     checkGivenConfigs(configs);
     const internal = [source, name].find(isInternalTopic);
@@ -171,7 +186,7 @@ export class Forks implements CoordinatorTask {
     const manifests = (): PartitionManifest[] => {
       const isSame =
         this.#uploading(source).tierId === tierId && this.#coordinator.state.summary.recoveryId === recoveryId;
-      if (!isSame) throw tryAgain(source, 'its history has been replaced');
+      if (!isSame) throw tryAgain(source, 'its copy in the bucket has been replaced');
       return this.#manifestsOf(tierId, template);
     };
     const isAhead = timeMs !== undefined && timeMs > clock.wallMs();
@@ -180,7 +195,7 @@ export class Forks implements CoordinatorTask {
       asOfMs: undefined,
       isWhole: false,
       manifests,
-      warnings: isAhead ? ['The time is in the future.'] : [],
+      warnings: isAhead ? ['The time is in the future, so the fork has the records up to now.'] : [],
       omissions: this.#knownDamage(tierId),
     };
   }
@@ -219,11 +234,12 @@ export class Forks implements CoordinatorTask {
       check();
       return stored;
     };
-    const warnings = timeMs > asOfMs ? [`It ends at the restore point ${id}, which is before the time.`] : [];
+    const warnings =
+      timeMs > asOfMs ? [`It ends at the restore point ${id}, which is earlier than the requested time.`] : [];
     const damage = hidesBackups ? found.warnings.map(() => 'Its restore point may be damaged.') : found.warnings;
     const template = templateOf(point.image, topic);
     return {
-      // The mirrors of another cluster do not concern this one.
+      // A topic that was read-only because of another cluster's mirror is writable here.
       template: { ...template, isReadOnly: template.isReadOnly && found.folder === this.#image.storeId },
       asOfMs,
       isWhole: true,
@@ -241,7 +257,8 @@ export class Forks implements CoordinatorTask {
     this.#coordinator.checkReady();
     return Array.from({ length: partitionCount }, (_, partition) => {
       const manifest = this.#coordinator.state.manifests.get(manifestName({ tierId, partition }))?.manifest;
-      if (manifest === undefined) throw tryAgain(name, `the keeper has no head of partition ${partition}`);
+      if (manifest === undefined)
+        throw tryAgain(name, `the storage coordinator has no manifest of partition ${partition}`);
       return manifest;
     });
   }
@@ -265,7 +282,8 @@ export class Forks implements CoordinatorTask {
     const topic = { name, topicId: randomUuid(context.random) };
     const ends = surveyed.map(({ end }) => end);
     const positions = source.positions && positionsWithin(source.positions, ends);
-    // They come before the topic. A running consumer would otherwise find no offset, and begin at either end.
+    // Store the offsets before the topic exists. A running consumer would otherwise find none, and reset to the
+    // earliest or latest offset.
     if (positions !== undefined && !(await this.#restorePositions(topic, positions)))
       omissions.push('Some groups have no offsets in it: they have reached a limit, or have become share groups.');
     const manifests = truncatedManifests();
@@ -278,7 +296,7 @@ export class Forks implements CoordinatorTask {
       compactionReach(manifest) >
       (timeMs === undefined ? manifest.stableEnd : compactionReach(surveyed[partition] ?? manifest));
     if (!source.isWhole && manifests.some(isPassed))
-      throw tryAgain(request.source, 'its compaction is ahead of the fork');
+      throw tryAgain(request.source, 'its compaction has passed the offset at which the fork would end');
 
     const asOfMs = Math.min(source.asOfMs ?? Infinity, timeMs ?? Infinity);
     if (findings.some(({ expires }) => expires)) {
@@ -330,7 +348,10 @@ export class Forks implements CoordinatorTask {
     });
   }
 
-  /** Another attempt may have replaced the offsets by those for its own id. Now that the topic exists, none can. */
+  /**
+   * Stores the groups' offsets once more. Another attempt to undelete may have replaced them with offsets for its own
+   * topic id. Now that the topic exists, that cannot happen again.
+   */
   async #confirmOffsets(topic: { name: string; topicId: TopicId }, { offsets }: GroupPositions): Promise<void> {
     await this.#positions.restore(topic, { offsets, shareStates: [] }).catch((err: unknown) => {
       if (!(err instanceof RequestError)) throw err;
@@ -341,7 +362,11 @@ export class Forks implements CoordinatorTask {
     });
   }
 
-  /** @throws RequestError if the history no longer shows the topic as it was */
+  /**
+   * Returns the warnings for a fork by time.
+   *
+   * @throws RequestError if the bucket no longer has the topic as it was at that time
+   */
   #checkTime(
     { source, storeId, timeMs, hidesBackups }: ForkTopicRequest & { timeMs: number },
     manifests: readonly PartitionManifest[],

@@ -1,4 +1,7 @@
-/** The keeper's calls for the offsets of groups and the states of share groups in topics that are deleted or undeleted. */
+/**
+ * Collects the positions of a topic when it is deleted, and stores them again when it is undeleted. Positions are the
+ * offsets of consumer groups and the states of share groups.
+ */
 import {
   Backoff,
   groupBy,
@@ -25,11 +28,11 @@ import { callCoordinator, partitionsByLeader } from './coordinator-calls.ts';
 import type { Look, OpenTransactions } from './open-transactions.ts';
 
 const RETRY = { msMin: 20, msMax: 500 };
-/** The offsets of a group in one request become one batch. */
+/** The most bytes of positions in one request. A group's offsets in one request are written as one batch. */
 const PAGE_BYTES_MAX = 256 * 1024;
-/** What a record has besides the position: the topic's name and id, and times. */
+/** The bytes that a stored record takes besides the position itself: the topic's name and id, and times. */
 const RECORD_BYTES = 350;
-/** Time for which an undelete repeats one request. */
+/** How long an undelete retries one request. */
 const RESTORE_MS_MAX = 5000;
 
 export interface Closure {
@@ -57,7 +60,12 @@ export class Positions {
     return this.#coordinator.context.metadata.image();
   }
 
-  /** Stops the commits for the topics, and returns their last positions, in the same order. @throws RequestError */
+  /**
+   * Makes the group coordinators reject commits for the topics, and returns each topic's last positions, in the same
+   * order.
+   *
+   * @throws RequestError
+   */
   async close(topicIds: readonly TopicId[], closure: Closure, deadlineMs: number): Promise<GroupPositions[]> {
     const look = async (): Promise<Look & { answers: ClosePositionsResponse[] }> => {
       const answers = await this.#insist(deadlineMs, () =>
@@ -69,14 +77,15 @@ export class Positions {
       return { answers, open: new Map(answers.flatMap((each) => each.openProducerIds.map((id) => [String(id), id]))) };
     };
     const { answers, isSettled } = await this.#transactions.settle(look, { topics: [OFFSETS_TOPIC], deadlineMs });
-    if (!isSettled) throw new RequestError('REQUEST_TIMED_OUT', 'a transaction with such offsets has not ended');
+    if (!isSettled)
+      throw new RequestError('REQUEST_TIMED_OUT', 'a transaction that commits offsets of the topic has not ended');
     return topicIds.map((_, at) => ({
       offsets: answers.flatMap(({ positions }) => positions[at]?.offsets ?? []),
       shareStates: answers.flatMap(({ positions }) => positions[at]?.shareStates ?? []),
     }));
   }
 
-  /** A coordinator that this does not reach opens when its closure expires. */
+  /** Lets groups commit for the topics again. A coordinator that this call does not reach does so after a timeout. */
   async reopen(topicIds: readonly TopicId[], closureId: number): Promise<void> {
     const { reopenPositions } = TierCoordinationService;
     const brokerIds = topicIds.length === 0 ? [] : [...this.#coordinators().keys()];
@@ -85,7 +94,11 @@ export class Positions {
     );
   }
 
-  /** Returns whether the coordinators have taken all positions. @throws RequestError */
+  /**
+   * Stores the positions for a new topic. Returns whether the coordinators have accepted all of them.
+   *
+   * @throws RequestError
+   */
   async restore(topic: NewTopic, { offsets, shareStates }: GroupPositions): Promise<boolean> {
     const pages = <Item>(items: readonly Item[], encode: (item: Item) => Uint8Array): Item[][] => [
       ...splitBySize(items, PAGE_BYTES_MAX, (item) => encode(item).length + RECORD_BYTES),
@@ -136,7 +149,7 @@ export class Positions {
     );
   }
 
-  /** Repeats the calls until all succeed together. @throws RequestError */
+  /** Repeats the calls until all succeed in the same attempt, or the deadline passes. @throws RequestError */
   async #insist<Answer>(deadlineMs: number, call: () => Promise<Answer | RequestError>[]): Promise<Answer[]> {
     const { clock, random, timers } = this.#coordinator.context;
     for (const backoff = new Backoff(random, RETRY); ; await sleep(timers, backoff.next())) {
@@ -149,7 +162,10 @@ export class Positions {
   }
 }
 
-/** Returns the positions within these log ends. A group beyond the end would skip the records that get those offsets. */
+/**
+ * Limits the positions to these log end offsets. A group beyond the end would skip the new records that get those
+ * offsets.
+ */
 export function positionsWithin({ offsets, shareStates }: GroupPositions, ends: readonly Offset[]): GroupPositions {
   const endOf = (partition: number): Offset => Math.max(ends[partition] ?? 0, 0);
   return {

@@ -7,22 +7,22 @@ import { tieredTopics } from '../../coordinator/coordinator-state.ts';
 import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import type { Look } from './open-transactions.ts';
 
-/** Time for which a fork or a deletion waits for the last records to reach the bucket. */
+/** How long a fork or a deletion waits for the last records to reach the bucket. */
 export const LAST_UPLOAD_MS_MAX = 7000;
-/** Longer than a leader's wait for markers. */
+/** Timeout of a call to a leader. It exceeds the leader's own wait for transaction markers. */
 const LEADER_TIMEOUT_MS = 2000;
 const POLL = { msMin: 20, msMax: 500 };
 
 export interface Uploaded extends Look {
-  /** With the leaders that have answered. */
+  /** The topics whose records are all in the bucket, with the leaders that have confirmed it. */
   readonly whole: readonly TopicImage[];
-  /** Why the bucket lacks records of the others, by tier id. */
+  /** For each other topic, by tier id, why the bucket lacks some of its records. */
   readonly lacks: ReadonlyMap<string, string>;
-  /** The tier ids of the whole topics in which a transaction is open. */
+  /** The tier ids of the fully uploaded topics that have an open transaction. */
   readonly undecided: ReadonlySet<string>;
 }
 
-/** The keeper's calls to the leaders of topics that are forked or deleted. */
+/** The storage coordinator's calls to the leaders of topics that are being forked or deleted. */
 export class LastUploads {
   readonly #coordinator: ActiveCoordinator;
   readonly #channels: BrokerChannels;
@@ -32,7 +32,11 @@ export class LastUploads {
     this.#channels = channels;
   }
 
-  /** Waits until the heads have all that the leaders had at this call, at most until the deadline. @throws RequestError */
+  /**
+   * Waits until the bucket has all records that the leaders had when this was called, or until the deadline.
+   *
+   * @throws RequestError
+   */
   async reach(request: Partial<UploadNowRequest>, deadlineMs: number): Promise<Uploaded> {
     const { clock, random, timers } = this.#coordinator.context;
     const backoff = new Backoff(random, POLL);
@@ -56,7 +60,10 @@ export class LastUploads {
     }
   }
 
-  /** A leader that this does not reach asks for a new epoch when its closure expires. */
+  /**
+   * Reopens the partitions after a failed deletion. A leader that this call does not reach asks for a new leader epoch
+   * after a timeout.
+   */
   async reopen(tierIds: readonly string[], closureId: number): Promise<void> {
     await this.#callLeaders(TierUploadsService.reopen, { tierIds, closureId });
   }
@@ -99,7 +106,10 @@ export class LastUploads {
         return channel === undefined ? [] : [await channel.call(method, request, { timeoutMs: LEADER_TIMEOUT_MS })];
       } catch (err) {
         if (!(err instanceof RpcError)) throw err;
-        this.#coordinator.context.logger.debug('a leader does not answer the keeper', { peerId: brokerId, err });
+        this.#coordinator.context.logger.debug('a partition leader does not answer the storage coordinator', {
+          peerId: brokerId,
+          err,
+        });
         return [];
       }
     };

@@ -1,6 +1,7 @@
 /**
- * An undeleted topic aborts the transactions that were open in it. So each must have ended before the deletion: otherwise it
- * could still commit in its other topics. What counts is the marker in the closed log, whichever coordinator sends it.
+ * Ends the open transactions of a topic before it is deleted. An undelete aborts any that are left, while they could
+ * still commit in their other topics. A transaction has ended when its marker is in the closed log, whichever
+ * coordinator sent it.
  */
 import { type ProducerId, RequestError } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
@@ -9,9 +10,12 @@ import { TierCoordinationService } from '@moldau/proto';
 import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import { callCoordinator, partitionsByLeader } from './coordinator-calls.ts';
 
-/** What was found in logs that accept no new transactions. */
+/** The open transactions that were found in logs which accept no new ones. */
 export interface Look {
-  /** The producers of open transactions. A key names a transaction, and the closure in which it was seen. */
+  /**
+   * The producer of each open transaction. A key identifies the transaction, and the closing of the log in which it was
+   * seen.
+   */
   readonly open: ReadonlyMap<string, ProducerId>;
 }
 
@@ -25,15 +29,16 @@ export class OpenTransactions {
   }
 
   /**
-   * Aborts what a look finds, until one finds nothing that could commit. Returns the last; it is not settled after the deadline.
+   * Aborts the open transactions that `look` finds, until it finds none that could still commit. Returns the last
+   * result; `isSettled` is false if the deadline passed first.
    *
-   * @param look waits a moment if it finds a transaction
+   * @param look must wait a moment if it finds a transaction
    */
   async settle<T extends Look>(
     look: () => Promise<T>,
     { topics, deadlineMs }: { readonly topics: readonly string[]; readonly deadlineMs: number },
   ): Promise<T & { readonly isSettled: boolean }> {
-    // No coordinator knows these, so they hang, and nobody commits them.
+    // The transactions that no coordinator knows. They hang, and nobody can commit them.
     let hanging: Look['open'] = new Map();
     for (;;) {
       const found = await look();
@@ -43,7 +48,7 @@ export class OpenTransactions {
     }
   }
 
-  /** Returns whether every coordinator has finished these transactions. */
+  /** Asks the transaction coordinators to abort these producers' transactions. Returns whether all have ended them. */
   async #abort(producerIds: readonly ProducerId[], topics: readonly string[]): Promise<boolean> {
     const { metadata, logger } = this.#coordinator.context;
     const image = metadata.image();
@@ -56,7 +61,10 @@ export class OpenTransactions {
         request,
       );
       if (!(answer instanceof RequestError)) return answer.isFinished;
-      logger.debug('a coordinator of transactions does not answer the keeper', { peerId: brokerId, err: answer });
+      logger.debug('a transaction coordinator does not answer the storage coordinator', {
+        peerId: brokerId,
+        err: answer,
+      });
       return false;
     });
     return (await Promise.all(calls)).every(Boolean);

@@ -1,4 +1,4 @@
-/** Finds, reads and holds a restore point of any store under the prefix. */
+/** Finds, reads and pins a restore point in any cluster folder under the prefix. */
 import { getOrCreate, ObjectStoreError, present, quoted, RequestError } from '@moldau/base';
 import { type ClusterImage, decodeSnapshot, MetadataError } from '@moldau/metadata';
 import type { PointEntry, PointOmission } from '@moldau/proto';
@@ -14,7 +14,10 @@ import { isStorageError } from '../../formats/storage-error.ts';
 import { generationMin } from '../../garbage-collection/collect-garbage.ts';
 import { putPin } from '../../garbage-collection/pins.ts';
 
-/** Stores that a cluster has borrowed from or retired. Their notes fit into the first part of a catalog. */
+/**
+ * The most other cluster folders that a cluster reads from or has retired. Their entries must fit into the first part
+ * of a cluster manifest.
+ */
 const LENDERS_MAX = 1000;
 
 export interface FoundPoint extends Pick<FolderView, 'reach' | 'points'> {
@@ -25,31 +28,42 @@ export interface FoundPoint extends Pick<FolderView, 'reach' | 'points'> {
 
 export interface OpenPoint {
   readonly image: ClusterImage;
-  /** By tier id and partition. */
+  /** The partition manifests, by tier id and then by partition. */
   readonly manifests: ReadonlyMap<string, readonly PartitionManifest[]>;
   readonly leftOut: readonly PointOmission[];
 }
 
-/** An empty store is the cluster's own, and an empty point the newest. @throws RequestError, errors of the storage */
+/**
+ * Finds a restore point. An empty `folder` means the cluster's own, and an empty `point` the newest.
+ *
+ * @throws RequestError, errors of object storage
+ */
 export async function findPoint(
   context: CoordinatorContext,
   wanted: { readonly folder: string; readonly point: string },
 ): Promise<FoundPoint> {
   const folder = wanted.folder || context.metadata.image().storeId;
-  if (folder === '') throw new RequestError('RESOURCE_NOT_FOUND', 'This cluster has no restore points. Name a store.');
+  if (folder === '')
+    throw new RequestError(
+      'RESOURCE_NOT_FOUND',
+      "This cluster has no restore points. To use another cluster's, pass --store ID from moldau backup list --all.",
+    );
   const { points, reach, isRetired, problem } = await viewNamedFolder(context, folder);
   const entry = points.findLast(({ id }) => wanted.point === '' || id === wanted.point);
   const advice = `More may be lost: run moldau backup verify ${entry?.id} --store ${folder}`;
-  const warnings = problem === '' ? [] : [`In the point's store, ${problem}. ${advice}.`];
+  const warnings = problem === '' ? [] : [`In the restore point's cluster folder, ${problem}. ${advice}.`];
   if (entry !== undefined) return { folder, entry, reach, points, warnings };
   const lacks = isRetired ? 'is retired' : `has no restore point${wanted.point && ` ${quoted(wanted.point)}`}`;
-  throw new RequestError('RESOURCE_NOT_FOUND', `The store ${folder} ${lacks}. See moldau backup list.`);
+  throw new RequestError('RESOURCE_NOT_FOUND', `The cluster folder ${folder} ${lacks}. See moldau backup list --all.`);
 }
 
 /** @throws RequestError, errors of the storage */
 export async function viewNamedFolder(context: CoordinatorContext, folder: string): Promise<FolderView> {
   if (isFolderId(folder)) return await viewFolder(folderAccess(context, folder));
-  throw new RequestError('INVALID_REQUEST', `${quoted(folder)} is not the id of a store. See moldau backup list.`);
+  throw new RequestError(
+    'INVALID_REQUEST',
+    `${quoted(folder)} is not the id of a cluster folder. See moldau backup list --all.`,
+  );
 }
 
 /** @throws RequestError, errors of the storage */
@@ -57,19 +71,23 @@ export async function openPoint(context: CoordinatorContext, entry: PointEntry):
   const content = await readPoint(folderAccess(context, '').bucket, entry);
   const manifests = new Map<string, PartitionManifest[]>();
   for (const { tierId, partition, manifest } of content.manifests)
-    getOrCreate(manifests, tierId, () => [])[partition] = present(manifest, 'the head of a point');
+    getOrCreate(manifests, tierId, () => [])[partition] = present(manifest, 'a manifest of a restore point');
   try {
     return { image: decodeSnapshot(content.metadata), manifests, leftOut: content.leftOut };
   } catch (error) {
     if (!(error instanceof MetadataError)) throw error;
-    throw new RequestError('UNSUPPORTED_VERSION', `A newer version has made the point ${entry.id}. ${error.message}`);
+    throw new RequestError(
+      'UNSUPPORTED_VERSION',
+      `A newer version of Moldau has made the restore point ${entry.id}. ${error.message}`,
+    );
   }
 }
 
 /**
- * Pins the point if it is of another store. Returns a check for the tick in which its heads enter the keeper's state.
+ * Keeps a restore point's objects from being deleted, by pins if it is in another cluster's folder. Returns a check
+ * that the caller must run, without an `await` in between, when it stores the point's manifests.
  *
- * @throws RequestError, errors of the storage
+ * @throws RequestError, errors of object storage
  */
 export async function holdPoint(
   coordinator: ActiveCoordinator,
@@ -89,23 +107,34 @@ export async function holdPoint(
   const { generation } = coordinator.state.summary;
   for (const [lender, generationEnd] of reach)
     if (generationEnd > 0) await putPin(context, folderAccess(context, lender), { owner, generation, generationEnd });
-  // If the point is still there, every sweep sees it or the pins.
+  // Check that the point is still there. If so, every garbage collection sees either the point or the pins.
   await findPoint(context, { folder, point: entry.id });
   return () => {
     const { summary } = coordinator.state;
     if (summary.recoveryId !== recoveryId || generation < generationMin(summary))
-      throw new RequestError('COORDINATOR_NOT_AVAILABLE', 'a sweep may have removed the pin of the point; try again');
+      throw new RequestError(
+        'COORDINATOR_NOT_AVAILABLE',
+        "garbage collection may have removed the pin that protects the restore point's objects; try again",
+      );
   };
 }
 
-/** Makes all later sweeps attend to these stores. @throws RequestError, errors of the storage */
+/**
+ * Records that this cluster uses these other folders, so that all later garbage collections renew its pins there, or
+ * clean them if they are retired.
+ *
+ * @throws RequestError, errors of object storage
+ */
 export async function recordLenders(
   coordinator: ActiveCoordinator,
   generationEnds: ReadonlyMap<string, number>,
 ): Promise<void> {
   const known = coordinator.state.entriesOf(LENDER_ENTRIES);
   if (new Set([...known.keys(), ...generationEnds.keys()]).size > LENDERS_MAX)
-    throw new RequestError('POLICY_VIOLATION', `A cluster uses or retires at most ${LENDERS_MAX} other stores.`);
+    throw new RequestError(
+      'POLICY_VIOLATION',
+      `A cluster uses or retires at most ${LENDERS_MAX} folders of other clusters.`,
+    );
   const raised = [...generationEnds].filter(([folder, end]) => end > (known.get(folder)?.generationEnd ?? -1));
   await coordinator.store(
     raised.map(([folder, generationEnd]) => entryChange(LENDER_ENTRIES, folder, { generationEnd })),
@@ -113,7 +142,10 @@ export async function recordLenders(
   await coordinator.save();
 }
 
-/** Turns the errors of the storage into responses. Clients repeat the request only if the failure may pass. */
+/**
+ * Runs the work, and turns errors of object storage into errors for the client. Only a temporary failure gets a
+ * retriable code.
+ */
 export async function answering<T>(work: () => Promise<T>): Promise<T> {
   try {
     return await work();
@@ -122,6 +154,8 @@ export async function answering<T>(work: () => Promise<T>): Promise<T> {
     if (cause instanceof ObjectStoreError && cause.mayPass)
       throw new RequestError('COORDINATOR_NOT_AVAILABLE', `the bucket is unavailable: ${cause.message}`, { cause });
     const remedy = cause instanceof MissingSecret ? ' Give all brokers the secrets of the cluster that wrote it.' : '';
-    throw new RequestError('INVALID_REQUEST', `The store cannot be used: ${cause.message}.${remedy}`, { cause });
+    throw new RequestError('INVALID_REQUEST', `The cluster folder cannot be used: ${cause.message}.${remedy}`, {
+      cause,
+    });
   }
 }

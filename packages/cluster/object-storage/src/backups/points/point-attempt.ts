@@ -12,17 +12,22 @@ import {
   pointContent,
 } from './point-content.ts';
 
-/** Longer than a broker's own waits. */
+/** Timeout of a call to a broker. It exceeds the broker's own waits. */
 const CALL_TIMEOUT_MS = 4000;
-/** The share of the hold that a lenient attempt uses, so that no broker ends it before the release. */
+/**
+ * The fraction of `holdMs` that a lenient attempt uses, so that no broker stops holding commits before it is told to.
+ */
 const HOLD_SHARE = 0.9;
 
 export interface AttemptTerms {
-  /** A lenient attempt leaves out what is not healthy, and goes on without brokers that fail. A strict one is abandoned. */
+  /**
+   * A lenient attempt leaves out unhealthy topics, and goes on without brokers that fail. A strict attempt is abandoned
+   * in those cases.
+   */
   readonly isLenient: boolean;
-  /** Time for which a commit waits at most. */
+  /** The longest time for which a transaction's commit may be delayed. */
   readonly holdMs: number;
-  /** Time for which one step waits for a broker at most. */
+  /** The longest time for which one step waits for a broker. */
   readonly stepMs: number;
 }
 
@@ -30,18 +35,18 @@ export type TimedContent = PointContent & { readonly timeMs: number };
 
 type Answers = ReadonlyMap<NodeId, PointStepResponse>;
 
-/** Takes all brokers through the steps of one restore point. */
+/** One attempt at a restore point, in which the storage coordinator takes all brokers through the steps. */
 export class PointAttempt {
-  /** Monotonic time from the hold to its release or failure; undefined if it did not begin. */
+  /** How long commits of transactions were held, until their release or a failure; undefined if they were not held. */
   heldMs: number | undefined;
-  /** What the current step waits for. */
+  /** What the current step is waiting for, as a clause for users. */
   obstacle: string | undefined;
   readonly #coordinator: ActiveCoordinator;
   readonly #channels: BrokerChannels;
   readonly #terms: AttemptTerms;
   readonly #id: string;
   #brokers: readonly NodeId[] = [];
-  /** A lenient attempt goes on without these brokers. */
+  /** The brokers that have failed in a lenient attempt, which goes on without them. */
   readonly #absent = new Set<NodeId>();
 
   constructor(coordinator: ActiveCoordinator, channels: BrokerChannels, terms: AttemptTerms) {
@@ -60,20 +65,20 @@ export class PointAttempt {
     this.#brokers = [...first.brokers.values()].flatMap(({ brokerId, fenced }) => (fenced ? [] : brokerId));
     try {
       await this.#all({ step: 'prepare', metadataOffset: first.offset });
-      // Leaders may change during a long preparation.
+      // Read the metadata again, since leaders may have changed during a long preparation.
       const before = this.#coordinator.context.metadata.image();
       check(before);
       const timeMs = Math.floor(this.#coordinator.context.clock.wallMs());
       const { holds, releases } = await this.#mark();
-      // A leader that this metadata still names was not deposed when it answered.
+      // If this confirmed metadata still names a leader, that leader had not been replaced when it answered.
       const image = await this.#coordinator.confirmedImage();
-      // A broker's commits were held only if it has taken part up to the release.
+      // A broker's commits count as held only if it took part until the release.
       const held = [...releases].map(([brokerId, { heldProducerIds }]) => ({
         coordinators: holds.get(brokerId)?.partitions ?? [],
         heldProducerIds,
       }));
       const heldProducers = heldProducersOf({ before, image }, held);
-      if (heldProducers !== undefined && !isLenient) throw abandoned('a coordinator of transactions has changed');
+      if (heldProducers !== undefined && !isLenient) throw abandoned('a transaction coordinator has changed');
       const collected = await this.#all({ step: 'collect', metadataOffset: image.offset, heldProducers });
       const after = await this.#coordinator.confirmedImage();
       const answers = {
@@ -84,7 +89,7 @@ export class PointAttempt {
       };
       return { ...pointContent({ before, image, after }, answers), timeMs };
     } finally {
-      // A broker that this does not reach ends the attempt by itself.
+      // A broker that this call does not reach ends the attempt after a timeout.
       await Promise.allSettled(this.#brokers.map((brokerId) => this.#call(brokerId, { step: 'end' }, CALL_TIMEOUT_MS)));
     }
   }
@@ -93,7 +98,8 @@ export class PointAttempt {
     const { clock } = this.#coordinator.context;
     const { holdMs, isLenient } = this.#terms;
     const beganMs = clock.nowMs();
-    // A broker gets half of the time that is left. So the others can finish without it.
+    // In a lenient attempt each call gets half of the remaining time, so the other brokers can finish without a slow
+    // one.
     const callMs = (): number =>
       isLenient ? Math.max(Math.ceil((beganMs + holdMs * HOLD_SHARE - clock.nowMs()) / 2), 1) : CALL_TIMEOUT_MS;
     try {
@@ -105,7 +111,10 @@ export class PointAttempt {
     }
   }
 
-  /** Asks all brokers until none waits. Those that are ready are asked too, or they would give up. */
+  /**
+   * Repeats a step on all brokers until none is waiting. Brokers that are ready are asked again too, or they would give
+   * up the attempt.
+   */
   async #all(request: Partial<PointStepRequest>, callMs = CALL_TIMEOUT_MS): Promise<Answers> {
     const { clock } = this.#coordinator.context;
     const endMs = clock.nowMs() + this.#terms.stepMs;
@@ -120,7 +129,9 @@ export class PointAttempt {
         throw abandoned(this.obstacle);
       }
       if (request.heldProducers === undefined || answer.hasCheckedProducers) return !answer.hasMore;
-      throw abandoned(`broker ${brokerId} runs a version that needs all coordinators of transactions`);
+      throw abandoned(
+        `broker ${brokerId} runs an older version, which cannot make a restore point while a transaction coordinator is missing`,
+      );
     };
     const goOnWithout = (brokerId: NodeId, error: unknown): true => {
       if (!(this.#terms.isLenient && error instanceof RequestError)) throw error;

@@ -1,6 +1,7 @@
 /**
- * Decides how long restore points wait for what is not healthy. Each point begins with a strict attempt, so a short
- * disturbance only delays it. After a minute of failures a lenient one follows, which leaves topics out.
+ * Decides how long a restore point waits for unhealthy topics and brokers. Each point begins with a strict attempt,
+ * which fails on any disturbance, so a short one only delays the point. After a minute of failures a lenient attempt
+ * follows, which leaves the affected topics out.
  */
 import { RequestError } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
@@ -9,24 +10,24 @@ import { isStorageError } from '../../formats/storage-error.ts';
 import { type AttemptTerms, PointAttempt, type TimedContent } from './point-attempt.ts';
 import { abandoned, isChosen } from './point-content.ts';
 
-/** Time for which a commit waits for a restore point, unless the last hold needed more. */
+/** How long a restore point may delay a transaction's commit, unless the previous attempt needed more. */
 const HOLD_MS_MIN = 250;
-/** Time for which a commit waits for a restore point at most. */
+/** The longest time for which a restore point delays a transaction's commit. */
 export const HOLD_MS_MAX = 2000;
-/** Time for which restore points wait for an unhealthy topic, before they leave it out. */
+/** How long a restore point waits for an unhealthy topic before it leaves the topic out. */
 const TOPIC_WAIT_MS_MAX = 60_000;
-/** Time for which a restore point waits for a topic that the point before has left out. */
+/** How long a restore point waits for a topic that the previous point has already left out. */
 const KNOWN_WAIT_MS_MAX = 3000;
-/** The step takes longer than the broker's own wait for an upload. */
+/** The terms of a lenient attempt. Its steps wait longer than a broker waits for an upload. */
 const LENIENT: AttemptTerms = { isLenient: true, holdMs: HOLD_MS_MAX, stepMs: TOPIC_WAIT_MS_MAX + 10_000 };
 
 export class PointAttempts {
-  /** The one that runs, or the last. */
+  /** The attempt that is running, or else the last one. */
   current: PointAttempt | undefined;
   readonly #coordinator: ActiveCoordinator;
   readonly #channels: BrokerChannels;
   #holdMs = HOLD_MS_MIN;
-  /** Monotonic time of the first attempt since the last success. */
+  /** The monotonic time of the first attempt since the last success. */
   #sinceMs: number | undefined;
   /** The topics that the last point lacks because a lenient attempt has left them out. */
   #unhealthy: ReadonlySet<string> | undefined;
@@ -61,7 +62,7 @@ export class PointAttempts {
   }
 
   async #afterWait(failure: RequestError): Promise<TimedContent> {
-    // An outage of the whole bucket is no fault of any topic. The wait begins anew after it.
+    // First check that the bucket works. An outage is not the fault of any topic, so the wait starts again after it.
     this.#sinceMs = undefined;
     await this.#coordinator.save().catch((error: unknown) => {
       throw isStorageError(error) ? abandoned(`${failure.message}, and the bucket fails too: ${error.message}`) : error;
@@ -71,7 +72,10 @@ export class PointAttempts {
     return content;
   }
 
-  /** Topics that were left out before get no further minute. All others do. */
+  /**
+   * Tries a lenient attempt at once, and accepts it only if it leaves out no other topics than the previous point. Any
+   * other topic still gets its minute.
+   */
   async #withoutKnown(failure: RequestError): Promise<TimedContent> {
     const known = this.#unhealthy;
     if (known === undefined) throw failure;

@@ -1,4 +1,7 @@
-/** Decides from the metadata and the brokers' answers whether there is a restore point, and what it has. */
+/**
+ * Decides from the metadata and the brokers' answers whether an attempt has produced a restore point, and what that
+ * contains.
+ */
 import { NO_LEADER, type NodeId, type ProducerId, RequestError } from '@moldau/base';
 import { TRANSACTIONS_TOPIC } from '@moldau/coordinators';
 import {
@@ -29,20 +32,20 @@ import { manifestName } from '../../coordinator/coordinator-records.ts';
 export interface PointContent {
   readonly image: ClusterImage;
   readonly manifests: readonly ManifestItem[];
-  /** Those that the operator has not chosen come first. */
+  /** The topics that the point lacks. Those that were excluded by their own configs come last. */
   readonly leftOut: readonly PointOmission[];
 }
 
-/** The metadata before the hold, after it, and after the uploads. */
+/** The metadata before commits were held (`before`), after their release (`image`), and after the uploads (`after`). */
 type Images = Readonly<Record<'before' | 'image' | 'after', ClusterImage>>;
 
 /** What the brokers have answered. */
 interface PointAnswers {
   readonly isLenient: boolean;
   readonly partitions: readonly PointPartition[];
-  /** The topics that may lack the marker of a commit that other topics have. */
+  /** The topics that may lack the commit marker of a transaction whose other topics have it. */
   readonly unmarked: ReadonlySet<string>;
-  /** The brokers that have dropped out. */
+  /** The brokers that have dropped out of the attempt. */
   readonly absent: ReadonlySet<NodeId>;
 }
 
@@ -61,7 +64,11 @@ export function abandoned(reason: string): RequestError {
   return new RequestError('COORDINATOR_NOT_AVAILABLE', reason);
 }
 
-/** @throws RequestError if a strict attempt would hold commits in vain */
+/**
+ * Checks that every partition which the point needs has a leader.
+ *
+ * @throws RequestError if not, because a strict attempt would then delay commits in vain
+ */
 export function checkLeaders(image: ClusterImage): void {
   checkRestored(image);
   for (const topic of image.topics.values()) {
@@ -76,7 +83,10 @@ export function checkRestored({ isRestoring }: ClusterImage): void {
   if (isRestoring) throw abandoned('the cluster is being restored');
 }
 
-/** Returns the producers whose commits were held; undefined if that is true of all, because no coordinator is missing. */
+/**
+ * Returns the producers whose commits were held. Returns undefined if every transaction coordinator took part, so that
+ * all commits were held.
+ */
 export function heldProducersOf(
   { before, image }: Omit<Images, 'after'>,
   brokers: readonly {
@@ -87,7 +97,7 @@ export function heldProducersOf(
   const states = topicByName(image, TRANSACTIONS_TOPIC)?.partitions ?? [];
   const isCurrent = (answer: PointPartition): boolean => isOfLeader(before, states[answer.partition], answer);
   if (brokers.flatMap(({ coordinators }) => coordinators.filter(isCurrent)).length === states.length) return undefined;
-  // The successor of a deposed coordinator may have committed for its producers.
+  // Ignore a broker with a replaced coordinator, whose successor may have committed for its producers.
   const sound = brokers.filter(({ coordinators }) => coordinators.every(isCurrent));
   return { ids: sound.flatMap(({ heldProducerIds }) => heldProducerIds) };
 }
@@ -127,7 +137,7 @@ export function pointContent({ before, image, after }: Images, answers: PointAns
   };
 }
 
-/** Whether the stored parts of one point can stand for the other. */
+/** Whether two restore points have the same content, so that they can share their stored parts. */
 export function isSameContent(left: PointContent, right: PointContent): boolean {
   const { offset, epoch, clusterManifest } = left.image;
   const others = Object.values({ ...left.image, ...right.image, offset, epoch, clusterManifest });
@@ -136,7 +146,10 @@ export function isSameContent(left: PointContent, right: PointContent): boolean 
   return Object.values(left.image).every((part, index) => part === others[index]) && print(left) === print(right);
 }
 
-/** An earlier leader may not have been asked to hold anything. */
+/**
+ * Whether the answer is from a broker that led the partition during the whole attempt. An earlier leader may not have
+ * been asked to hold anything.
+ */
 function isOfLeader(before: ClusterImage, state: PartitionState | undefined, answer: PointPartition): boolean {
   if (state === undefined) return false;
   const { topicId, partition, leaderEpoch } = state;
@@ -149,7 +162,7 @@ function knownOmission(image: ClusterImage, { name, tierId }: TopicImage): strin
   return topicConfig(image, name).isCopyDisabled ? CHOSEN.stopped : undefined;
 }
 
-/** Returns why not all leaders of the topic have answered. */
+/** Returns the reason, for users, why some leader of the topic has not answered. */
 function silenceOf({ partitions }: TopicImage, absent: ReadonlySet<NodeId>): string {
   if (partitions.some(({ leader }) => leader === NO_LEADER)) return 'a partition has no leader';
   const leader = partitions.find((each) => absent.has(each.leader))?.leader;

@@ -2,11 +2,14 @@ import type { PointEntry } from '@moldau/proto';
 import { isChosen } from './point-content.ts';
 
 const HOUR_MS = 3_600_000;
-/** The newest restore points, which all stay. */
+/** This many of the newest restore points are all kept. */
 const RECENT_POINTS_MAX = 12;
-/** The newest restore points that users have asked for, which stay for the whole retention. */
+/** This many of the newest restore points that users have requested are kept for the whole retention time. */
 const REQUESTED_POINTS_MAX = 100;
-/** Up to each age, one point of each period stays. A period is a multiple of the one before. */
+/**
+ * How restore points are thinned out. Up to each age, one point in each period is kept. Each period is a multiple of
+ * the one before.
+ */
 const THINNING = [
   { ageMs: HOUR_MS, periodMs: HOUR_MS / 12 },
   { ageMs: 24 * HOUR_MS, periodMs: HOUR_MS },
@@ -14,10 +17,10 @@ const THINNING = [
 ];
 
 /**
- * Returns the points to delete. Of a period, the first of the most complete ones stays.
+ * Returns the restore points to delete. In each period, the earliest of the most complete points is kept.
  *
  * @param points oldest first
- * @param sequence that which a point would get now
+ * @param sequence the sequence that a point would get now, which measures age in ms
  */
 export function expiredPoints(
   points: readonly PointEntry[],

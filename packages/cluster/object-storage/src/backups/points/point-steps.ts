@@ -1,4 +1,7 @@
-/** A broker's part in a restore point. `PointStep` describes the steps, and docs/design/backup.md their reasons. */
+/**
+ * A broker's part in making a restore point. `PointStep` describes the steps, and docs/design/backup.md gives their
+ * reasons.
+ */
 import { getOrCreate, RequestError, sleep, type Timer, unreachable } from '@moldau/base';
 import type { TransactionCoordinator } from '@moldau/coordinators';
 import { backupPass, type ClusterImage } from '@moldau/metadata';
@@ -11,21 +14,30 @@ import { withTruncation } from '../../uploads/tree/truncation.ts';
 import { DecidedCommits, OpenProducers } from './point-transactions.ts';
 import { PointUploads } from './point-uploads.ts';
 
-/** Time for which DeleteRecords waits for the uploads of a restore point. */
+/** The longest time for which DeleteRecords waits for the uploads of a restore point. */
 const FREEZE_MS_MAX = 10_000;
-/** Time for which a restore point waits for a first copy, before it leaves the topic out. */
+/** How long a restore point waits for the first upload of a topic's log, before it leaves the topic out. */
 const FIRST_COPY_WAIT_MS_MAX = 10_000;
-/** Time for which a lenient attempt at a restore point waits for an upload, before it leaves the topic out. */
+/** How long a lenient attempt at a restore point waits for an upload, before it leaves the topic out. */
 const UPLOAD_WAIT_MS_MAX = 60_000;
-/** Time for which a lenient attempt at a restore point waits for the markers of earlier commits, before it holds new ones. */
+/**
+ * How long a lenient attempt at a restore point waits for the markers of earlier commits, before it starts to hold new
+ * commits.
+ */
 const MARKER_WAIT_MS_MAX = 2000;
-/** The share of the hold for which a lenient attempt waits for markers. The keeper waits for half of it. */
+/**
+ * The fraction of `holdMs` for which a lenient attempt waits for transaction markers. The storage coordinator waits for
+ * half of `holdMs`.
+ */
 const MARKER_WAIT_SHARE = 0.25;
-/** A broker gives up a restore point when the keeper has been silent for this long. */
+/** A broker gives up a restore point when the storage coordinator has been silent for this long. */
 const COORDINATOR_SILENCE_MS_MAX = 10_000;
-/** Heads of a restore point in one response. They take up to 1 MiB. */
+/** The most partition manifests of a restore point in one response. They take up to 1 MiB. */
 const POINT_PAGE_MANIFESTS_MAX = 1000;
-/** A request that has waited this long is answered with what it waits for. */
+/**
+ * After this time a request is answered even if its step is not finished. The response then says what the step is
+ * waiting for.
+ */
 const ANSWER_MS = 1000;
 const UPLOAD_POLL_MS = 20;
 const MARKER_POLL_MS = 1;
@@ -38,19 +50,21 @@ interface PointParts {
   readonly controllers: ControllerAccess;
   readonly image: () => ClusterImage;
   readonly all: () => readonly LedManifest[];
-  /** Starts a round for the pending uploads. */
+  /** Starts a round of uploads for the pending partitions. */
   readonly wake: () => void;
 }
 
 type Answer = Partial<PointStepResponse>;
 
 /**
- * One attempt. The keeper may repeat a step, but neither skip one nor go back. A lenient attempt leaves out the topics for
- * which a strict one fails or waits.
+ * A broker's state during one attempt at a restore point. The storage coordinator may repeat a step, but must not skip
+ * one or go back. A lenient attempt leaves out the topics for which a strict attempt would fail or wait.
  */
 export class PointSteps {
   readonly attempt: string;
-  /** Those of the preparation, and from the hold on those of the point. */
+  /**
+   * The uploads that are awaited: first those of the preparation, and once commits are held, those of the point itself.
+   */
   uploads: PointUploads = new PointUploads();
   readonly #context: TieringContext;
   readonly #parts: PointParts;
@@ -60,7 +74,7 @@ export class PointSteps {
   #step: PointStep = 'unspecified';
   #stepBeganMs = 0;
   #commits = new DecidedCommits([]);
-  /** The topics for whose markers the preparation has waited in vain. */
+  /** The topics whose transaction markers did not arrive during the preparation. */
   #unmarked: ReadonlySet<string> = new Set();
   #open: OpenProducers | undefined;
   #collected: readonly PointPartition[] | undefined;
@@ -123,7 +137,8 @@ export class PointSteps {
     const { clock, timers } = this.#context.ports;
     this.#check();
     const isNew = step !== this.#step;
-    if (isNew && step !== ORDER[ORDER.indexOf(this.#step) + 1]) throw pointFailure('a request has come late');
+    if (isNew && step !== ORDER[ORDER.indexOf(this.#step) + 1])
+      throw pointFailure('it has received a step of the attempt out of order');
     if (isNew) [this.#step, this.#stepBeganMs] = [step, clock.nowMs()];
     this.#silence?.cancel();
     this.#silence = timers.after(COORDINATOR_SILENCE_MS_MAX, () => this.end());
@@ -134,7 +149,7 @@ export class PointSteps {
     const step = this.#step;
     if (step === 'end') throw pointFailure('it has given up the attempt');
     if ((step === 'hold' || step === 'mark') && !this.#parts.transactions.hold.isOn)
-      throw pointFailure('a commit has waited too long for the other brokers');
+      throw pointFailure("it had to release a transaction's commit that had waited too long for the other brokers");
     const needsFreeze =
       step === 'hold' || step === 'mark' || (!this.#isLenient && (step === 'release' || step === 'collect'));
     if (needsFreeze && this.#collected === undefined && !this.#context.freeze.isOn)
@@ -143,7 +158,8 @@ export class PointSteps {
 
   async #prepare(request: PointStepRequest): Promise<void> {
     await this.#awaitMetadata(request);
-    // From here on, an open head is not older than the catalog of a running sweep.
+    // After this refresh, no open partition manifest is older than the cluster manifest that a running garbage
+    // collection uses.
     await this.#context.commits.refresh();
     this.#check();
     for (const led of this.#parts.all()) {
@@ -184,7 +200,7 @@ export class PointSteps {
       this.#check();
       for (const led of (heldProducers && this.#open?.withOthersThan(heldProducers.ids)) ?? [])
         this.uploads.leaveOut(led, 'it has a transaction whose coordinator is not available');
-      // These were created after their pass.
+      // Partitions that were created after their high watermarks would have been recorded count as empty.
       const young = this.#parts.all().filter((led) => led.beganEmpty && !this.uploads.has(led));
       const empty = young.map((led) => [led, { ...EMPTY_MANIFEST, leaderEpoch: led.leaderEpoch }] as const);
       this.#collected = [...empty, ...this.uploads.results].map(([{ key, leaderEpoch }, result]) =>
@@ -242,7 +258,7 @@ export class PointSteps {
 
   #leaveOutLate(): void {
     const outage = this.#context.failures.current.get('uploads');
-    // The outage of an earlier round may be over.
+    // Ignore a failure from before this attempt, since that outage may be over.
     const ofBroker = outage !== undefined && outage.lastMs >= this.#beganMs ? outage.error : undefined;
     for (const led of this.uploads.pending) {
       const failure = ofBroker ?? (this.#waitedMs >= FIRST_COPY_WAIT_MS_MAX ? led.failure : undefined);
@@ -252,7 +268,7 @@ export class PointSteps {
     }
   }
 
-  /** Returns what is still missing when it is time to answer; empty as soon as nothing is. */
+  /** Polls until nothing is missing or the deadline passes. Returns what is still missing, or an empty string. */
   async #poll(everyMs: number, missing: () => string): Promise<string> {
     const { clock, timers } = this.#context.ports;
     for (const endMs = clock.nowMs() + ANSWER_MS; ; await sleep(timers, everyMs)) {
@@ -268,12 +284,15 @@ export class PointSteps {
   }
 }
 
-/** @param reason a clause about this broker */
+/** Returns the error with which this broker fails an attempt. @param reason a clause about this broker */
 export function pointFailure(reason: string): RequestError {
   return new RequestError('COORDINATOR_NOT_AVAILABLE', reason);
 }
 
-/** Consumers may have read beyond the high watermark of a new leader. Returns a clause for users about the topic. */
+/**
+ * Returns why the partition's high watermark cannot be used, as a clause for users; undefined if it can. Consumers may
+ * have read beyond the high watermark of a new leader.
+ */
 function doubtAboutEnd({ partition: { leader, partition } }: LedManifest): string | undefined {
   if (leader?.reachedEpochStart !== false) return undefined;
   return leader.hasMinIsr

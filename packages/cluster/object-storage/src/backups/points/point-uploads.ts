@@ -5,21 +5,22 @@ import type { LedManifest } from '../../uploads/led-manifest.ts';
 import { withTruncation } from '../../uploads/tree/truncation.ts';
 
 /**
- * Finds, for each partition, the first head that reaches its high watermark of one moment. No compaction of the bucket has
- * passed the stable offset of that moment in such a head. The cleaner of the disk is kept below it until then.
+ * Finds, for each partition, the first manifest that includes all records below its high watermark of one moment. In
+ * that manifest, compaction of the bucket has not passed the last stable offset of that moment. Local compaction is
+ * kept below that offset until the manifest is found.
  */
 export class PointUploads {
-  /** A head with its cut, or why there is none. */
+  /** For each partition, its manifest with the truncation point, or the reason why there is none. */
   readonly results: Map<LedManifest, PartitionManifest | string> = new Map();
   readonly #truncations = new Map<LedManifest, Offset>();
   readonly #keepsStarts: () => boolean;
 
-  /** @param keepsStarts whether no log start can have moved since the marks */
+  /** @param keepsStarts returns whether the log start offsets are still frozen since the high watermarks were taken */
   constructor(keepsStarts: () => boolean = () => true) {
     this.#keepsStarts = keepsStarts;
   }
 
-  /** The partitions without a result, unless their leadership has ended. */
+  /** The partitions that have no result yet, and that this broker still leads. */
   get pending(): LedManifest[] {
     return [...this.#truncations.keys()].filter((led) => led.isCurrent);
   }
@@ -35,34 +36,35 @@ export class PointUploads {
     this.changed(led);
   }
 
-  /** Must get every new head. */
+  /** Checks whether the partition now has its result. It must be called for every new manifest. */
   changed(led: LedManifest): void {
     const end = this.#truncations.get(led);
     if (end === undefined) return;
     if (led.partition.config.isCopyDisabled) this.#settle(led, 'its uploads are stopped');
-    else if (!this.#keepsStarts()) this.#settle(led, 'its upload was too slow for a deletion of records that waited');
+    else if (!this.#keepsStarts())
+      this.#settle(led, 'its upload was too slow, and a waiting deletion of records had to go ahead');
     else if (led.isMismatched) this.#settle(led, 'its log differs from the copy in the bucket');
     else if (led.isReady && led.manifest.end >= end) this.#settle(led, withTruncation(led.manifest, { end }));
     else if (recoversFromBucket(led)) this.#settle(led, withTruncation(led.manifest, { end: led.manifest.end }));
   }
 
-  /** Gives up the partitions that could keep all others from a restore point for a long time. */
+  /** Leaves out the partitions that could delay the restore point for a long time. */
   leaveOutSlow(): void {
     for (const led of this.pending) {
       if (led.failure instanceof DamagedBlob || led.partition.log.damagedAt !== undefined)
         this.#settle(led, 'damage stops its uploads');
-      else if (led.isRecoveringFromBucket) this.#settle(led, 'it is adopting its history');
+      else if (led.isRecoveringFromBucket) this.#settle(led, 'it is recovering from the bucket');
       else if (led.isReady && led.manifest.end < led.manifest.firstCopyEnd)
-        this.#settle(led, 'its first copy is not finished');
+        this.#settle(led, 'the first upload of its records is not finished');
     }
   }
 
-  /** @param reason a clause for users about the partition's topic */
+  /** Leaves the partition out of the restore point. @param reason a clause for users about the partition's topic */
   leaveOut(led: LedManifest, reason: string): void {
     this.#settle(led, reason);
   }
 
-  /** Returns the uploads for a later moment. They leave out the same partitions. */
+  /** Ends these uploads, and returns a new set for a later moment. It leaves out the same partitions. */
   again(keepsStarts: () => boolean): PointUploads {
     const next = new PointUploads(keepsStarts);
     for (const [led, result] of this.results) if (typeof result === 'string') next.results.set(led, result);
@@ -83,7 +85,10 @@ export class PointUploads {
   }
 }
 
-/** Whether the partition serves nobody until it has exactly the records of its head, as a new fork does. */
+/**
+ * Whether the partition serves nobody until it has exactly the records of its manifest. That is so for a new fork, for
+ * example.
+ */
 function recoversFromBucket({ isRecoveringFromBucket, isOpen, manifest, partition }: LedManifest): boolean {
   return (
     isRecoveringFromBucket && isOpen && (manifest.truncation !== undefined || partition.log.endOffset < manifest.end)

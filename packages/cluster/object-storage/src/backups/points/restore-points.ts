@@ -25,16 +25,16 @@ import { HOLD_MS_MAX, PointAttempts } from './point-attempts.ts';
 import { abandoned, describePoint, isChosen, isSameContent, type PointContent } from './point-content.ts';
 import { expiredPoints } from './point-retention.ts';
 
-/** Topics that a catalog names as left out of a restore point. */
+/** The most left-out topics that the entry of a restore point names. */
 const NAMED_OMISSIONS_MAX = 10;
-/** Leaves time for retention between two points, however long each takes. */
+/** The pause between two restore points. It leaves time for retention, however long each point takes. */
 const REST_MS = 500;
-/** A point is overdue this long after twice the interval. */
+/** A restore point is overdue after twice its interval plus this time. */
 const GRACE_MS = 60_000;
 const ID_BYTES = 6;
 const REQUEST_POLL_MS = 50;
 
-/** Makes the restore points, and deletes the old ones. */
+/** Makes restore points, and deletes the old ones. */
 export class RestorePoints implements CoordinatorTask {
   readonly #coordinator: ActiveCoordinator;
   readonly #attempts: PointAttempts;
@@ -42,14 +42,14 @@ export class RestorePoints implements CoordinatorTask {
   readonly #making: Duty;
   readonly #expiring: Duty;
   readonly #roundMs: number;
-  /** The sequence at a monotonic time of 0. */
+  /** The sequence of a point at monotonic time 0. A sequence counts the ms for which storage coordinators have run. */
   #sequenceBase: number | undefined;
-  /** Monotonic time since which this keeper is expected to make points. */
+  /** The monotonic time since which this coordinator is expected to make restore points. */
   #expectedMs: number | undefined;
   #last: { readonly id: string; readonly content: PointContent; readonly secretId: number } | undefined;
-  /** The point that is stored, but in no catalog yet. */
+  /** The restore point that is in `__tier_state`, but not in a saved cluster manifest yet. */
   #unsaved: PointEntry | undefined;
-  /** Attempts are numbered. A request needs one that begins after it. */
+  /** The number of attempts that have begun. `backup create` waits for an attempt that starts after the call. */
   #begun = 0;
   #wanted = 0;
   #made: { readonly attempt: number; readonly point: PointEntry } | undefined;
@@ -71,21 +71,26 @@ export class RestorePoints implements CoordinatorTask {
     const { isEnabled, intervalMs } = this.#config;
     const newest = this.#points.at(-1);
     const { isRestoring, topics } = context.metadata.image();
-    // A cluster that waits for its restore must not offer an empty point beside the real ones.
+    // A cluster without topics makes no first point. It may be waiting for a restore, and must not offer an empty point
+    // beside the real ones.
     const isExpected =
       isEnabled &&
       !isRestoring &&
       (newest !== undefined || [...topics.values()].some(({ name }) => !isInternalTopic(name)));
     this.#expectedMs = isExpected ? (this.#expectedMs ?? context.clock.nowMs()) : undefined;
-    // Otherwise only a new point ends old ones, so a long failure leaves them all.
+    // While backups are on, old points are deleted only after a new one is made, so a long failure leaves them all.
     if (!isEnabled && newest !== undefined) this.#expiring.run(() => this.#expire(), this.#roundMs);
-    // A wrong clock only makes a point early.
+    // If the clock has jumped, in either direction, a point is merely made early.
     const isDue = isExpected && Math.abs(context.clock.wallMs() - (newest?.timeMs ?? -Infinity)) >= intervalMs;
     if (isEnabled && (isDue || this.#unsaved !== undefined || this.#wanted > this.#begun))
       this.#making.run(() => this.#make(), REST_MS);
   }
 
-  /** Resolves with a saved point that has all that was acknowledged before. @throws RequestError when an attempt fails */
+  /**
+   * Resolves with a saved restore point that has every record acknowledged before this call.
+   *
+   * @throws RequestError if an attempt fails
+   */
   async create(): Promise<BackupPoint> {
     const [wanted, known] = [this.#begun + 1, this.#making.lastError];
     this.#wanted = wanted;
@@ -105,11 +110,13 @@ export class RestorePoints implements CoordinatorTask {
     const { clock, nodeId } = this.#coordinator.context;
     const { newest, ageMs } = this.#saved;
     const cause =
-      this.#attempts.current?.obstacle ?? this.#making.lastError?.message ?? 'the catalog of the bucket is not saved';
+      this.#attempts.current?.obstacle ??
+      this.#making.lastError?.message ??
+      'the cluster manifest is not saved in the bucket';
     if (ageMs > 2 * this.#config.intervalMs + GRACE_MS && clock.nowMs() - this.#expectedMs > GRACE_MS) {
       const summary =
         newest === undefined ? 'the cluster has no restore point' : 'the cluster makes no new restore points';
-      const nextStep = 'mend that cause; restore points then continue by themselves';
+      const nextStep = 'fix the cause; restore points are then made again automatically';
       return [
         problemOf('backup-behind', { summary, cause, nextStep, sinceMs: newest?.timeMs, ...aboutBroker(nodeId) }),
       ];
@@ -120,7 +127,7 @@ export class RestorePoints implements CoordinatorTask {
         problemOf('backup-partial', {
           summary: `the newest restore point lacks topic ${topic}`,
           cause: reason,
-          nextStep: `mend that cause, and the next point has the topic again; see \`moldau topic describe ${topic}\` and \`moldau storage status ${topic}\`. A first copy only needs time`,
+          nextStep: `fix the cause, and the next restore point includes the topic again; see \`moldau topic describe ${topic}\` and \`moldau storage status ${topic}\`. If its first upload is still running, just wait`,
           subject: { kind: 'topic', name: topic },
           topics: [{ topic, partitions: [] }],
         }),
@@ -133,7 +140,7 @@ export class RestorePoints implements CoordinatorTask {
     const prefix = 'moldau_broker_backup';
     yield gauge(
       `${prefix}_age_seconds`,
-      'Age of the newest restore point, or time without any; on the keeper',
+      'Age of the newest restore point, or time without any; on the storage coordinator',
       ageMs / 1000,
     );
     yield gauge(`${prefix}_points`, 'Restore points in the bucket', count);
@@ -150,7 +157,10 @@ export class RestorePoints implements CoordinatorTask {
     );
   }
 
-  /** A point counts once a catalog has it. Before its first save, a keeper knows only its log. */
+  /**
+   * The newest saved restore point, its age, and the number of points. A point counts once a cluster manifest has it.
+   * Before its first save, a coordinator goes by its log instead.
+   */
   get #saved(): { readonly newest: PointEntry | undefined; readonly ageMs: number; readonly count: number } {
     const { context, savedEntries } = this.#coordinator;
     const { clock } = context;
@@ -160,7 +170,10 @@ export class RestorePoints implements CoordinatorTask {
     return { newest, ageMs: Math.max(ageMs, 0), count: points.length };
   }
 
-  /** Returns the sequence that a point would get now. Without new points, nothing stores the time that keepers have run. */
+  /**
+   * Returns the sequence that a point would get now. While backups are off it goes by the wall clock, because only new
+   * points store how long coordinators have run.
+   */
   #sequence(newest: PointEntry | undefined): number {
     const { clock } = this.#coordinator.context;
     const { sequence = 0, timeMs = 0 } = newest ?? {};
@@ -177,16 +190,18 @@ export class RestorePoints implements CoordinatorTask {
 
   async #make(): Promise<void> {
     const coordinator = this.#coordinator;
-    // While no catalog can be saved, further points would hold commits in vain.
+    // Save first. While no cluster manifest can be saved, further points would delay commits in vain.
     if (coordinator.savedEntries === undefined) await coordinator.save();
     this.#unsaved ??= await coordinator.betweenGarbageCollections(() => this.#store());
     await coordinator.save();
-    // Others trust only what all catalogs of the highest sequence list, and a failed one may share that of the first save.
+    // Save a second time. Other clusters trust only points that all cluster manifests of the highest sequence list, and
+    // a failed save may share the sequence of the first.
     await this.#expire();
     await coordinator.save();
     const point = this.#unsaved;
     this.#unsaved = undefined;
-    if (!coordinator.state.entriesOf(POINT_ENTRIES).has(point.id)) throw abandoned('the keeper has recovered');
+    if (!coordinator.state.entriesOf(POINT_ENTRIES).has(point.id))
+      throw abandoned('the storage coordinator has reloaded its state from the bucket; try again');
     this.#made = { attempt: this.#begun, point };
     coordinator.context.logger.info('a restore point is saved', {
       point: point.id,
@@ -203,7 +218,8 @@ export class RestorePoints implements CoordinatorTask {
     const secretId = chosenSecretId(coordinator.context);
     const parts = await this.#write(content, secretId);
     const damaged = await this.#scrub.damageIn(content.image, content.manifests);
-    if (coordinator.state.summary.recoveryId !== recoveryId) throw abandoned('the keeper has recovered');
+    if (coordinator.state.summary.recoveryId !== recoveryId)
+      throw abandoned('the storage coordinator has reloaded its state from the bucket; try again');
     const id = Array.from(coordinator.context.random.bytes(ID_BYTES), (byte) =>
       byte.toString(16).padStart(2, '0'),
     ).join('');
@@ -227,7 +243,7 @@ export class RestorePoints implements CoordinatorTask {
     const last = this.#last;
     const isSame = last?.secretId === secretId && isSameContent(last.content, content);
     const same = isSame ? state.entriesOf(POINT_ENTRIES).get(last.id) : undefined;
-    // No sweep takes a catalog meanwhile, so the parts stay even if their point expires.
+    // No garbage collection can start marking meanwhile, so the shared parts stay even if their point expires.
     if (same !== undefined && (await this.#scrub.areSound(same.parts))) return same.parts;
     const { bucket } = folderAccess(context, state.summary.folder);
     const hasCopies = allowsSecondCopies(content.image.features);

@@ -6,17 +6,25 @@ import { emptyCache } from '../forks/fork-survey.ts';
 import { findPoint, openPoint } from './point-access.ts';
 import { describePoint } from './point-content.ts';
 
-/** One call of a verification begins no download after this time. */
+/** One call of a verification starts no new download after this time. */
 const VERIFY_STEP_MS = 2000;
 const CURSOR = /^(\d{1,9}):(\d{1,16}):(.+)$/;
 
-/** Reads the next part of a restore point. The cursor has all state. @throws RequestError, errors of the storage */
+/**
+ * Verifies the next part of a restore point. The cursor in the request holds all state between calls.
+ *
+ * @throws RequestError, errors of object storage
+ */
 export async function verifyPoint(
   context: CoordinatorContext,
   request: VerifyBackupRequest,
 ): Promise<VerifyBackupResponse> {
   const [cursor = '', index = 0, offset = 0, point = request.pointId] = CURSOR.exec(request.cursor) ?? [];
-  if (cursor !== request.cursor) throw new RequestError('INVALID_REQUEST', 'The cursor is not that of a response.');
+  if (cursor !== request.cursor)
+    throw new RequestError(
+      'INVALID_REQUEST',
+      'The cursor is not valid. Pass the cursor of the previous response, or none.',
+    );
   const { folder, entry } = await findPoint(context, { folder: request.storeId, point });
   const { image, manifests } = await openPoint(context, entry);
   const partitions = [...image.topics.values()].flatMap(({ name: topic, tierId }) =>
@@ -29,7 +37,8 @@ export async function verifyPoint(
     { index: Number(index), offset: Number(offset) },
     () => context.clock.nowMs() < endMs,
   );
-  // The sweep may delete the objects of a point that has expired meanwhile.
+  // Before reporting damage, check that the point still exists. If it has expired, garbage collection may have deleted
+  // its objects.
   if (damages.length > 0) await findPoint(context, { folder, point: entry.id });
   return {
     pointId: entry.id,

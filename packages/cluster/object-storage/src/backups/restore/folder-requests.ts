@@ -1,4 +1,4 @@
-/** Lists and retires the stores under the cluster's prefix. */
+/** Lists and retires the cluster folders under the prefix. */
 import { durationText, JobQueue, ObjectStoreError, RequestError } from '@moldau/base';
 import { BackupStore, type ListBackupsRequest, type ListBackupsResponse, type RetireStoreRequest } from '@moldau/proto';
 import { type CoordinatorContext, folderAccess } from '../../coordinator/coordinator-context.ts';
@@ -12,17 +12,22 @@ import { listPins } from '../../garbage-collection/pins.ts';
 import { recordLenders, viewNamedFolder } from '../points/point-access.ts';
 import { describePoint } from '../points/point-content.ts';
 
-/** Stores that a listing reads at a time. */
+/** The most cluster folders that a listing reads at once. */
 const FOLDER_READS_MAX = 8;
 
-/** The cluster's own store comes first. @throws RequestError, errors of the storage */
+/**
+ * Lists restore points by cluster folder. The cluster's own folder comes first.
+ *
+ * @throws RequestError, errors of object storage
+ */
 export async function listBackups(
   coordinator: ActiveCoordinator,
   { allStores, storeId: named }: ListBackupsRequest,
 ): Promise<ListBackupsResponse> {
   const { context, savedEntries, state } = coordinator;
   const storeId = state.summary.folder;
-  // A new keeper must answer during an outage too. Its newest point may not be saved yet.
+  // A new coordinator must answer during an outage too, so it uses its log until its first save. The newest point there
+  // may not be saved yet.
   const own = BackupStore.create({
     storeId,
     isOwn: true,
@@ -34,27 +39,31 @@ export async function listBackups(
   if (ids === undefined)
     throw new RequestError(
       'INVALID_REQUEST',
-      `The prefix has more than ${FOLDERS_MAX} folders, too many to list. A store can still be used by its id.`,
+      `The prefix has more than ${FOLDERS_MAX} folders, too many to list. You can still name a cluster folder by its id, with --store.`,
     );
   const reads = new JobQueue(FOLDER_READS_MAX);
   const all = [...new Set([storeId, ...ids])];
   return { stores: await Promise.all(all.map((id) => reads.run(() => describeFolder(context, id)))) };
 }
 
-/** The next sweep deletes the objects. @throws RequestError, errors of the storage */
+/**
+ * Retires another cluster's folder. The next garbage collection deletes its objects.
+ *
+ * @throws RequestError, errors of object storage
+ */
 export async function retireStore(
   coordinator: ActiveCoordinator,
   { storeId, force }: RetireStoreRequest,
 ): Promise<void> {
   const { context } = coordinator;
   if (storeId === coordinator.state.summary.folder)
-    throw new RequestError('INVALID_REQUEST', 'A cluster cannot retire its own store.');
-  // This also proves that the cluster has the store's secret.
+    throw new RequestError('INVALID_REQUEST', 'A cluster cannot retire its own folder.');
+  // Reading the folder also proves that this cluster has its secret.
   const view = await viewNamedFolder(context, storeId);
   const doubt = force || view.isRetired ? undefined : doubtAbout(coordinator, storeId, view);
   if (doubt !== undefined)
-    throw new RequestError('INVALID_REQUEST', `The store ${storeId} ${doubt}. If you are sure, add --force.`);
-  // Its lenders may be retired too, and nobody else would sweep them.
+    throw new RequestError('INVALID_REQUEST', `The cluster folder ${storeId} ${doubt}. If you are sure, add --force.`);
+  // Also record the folders that it read from. They may be retired too, and nobody else would delete their objects.
   const stores = [storeId, ...view.reach.keys()].filter((folder) => folder !== coordinator.state.summary.folder);
   await recordLenders(coordinator, new Map(stores.map((folder) => [folder, 0])));
   await putRetiredManifest(folderAccess(context, storeId));
@@ -66,11 +75,11 @@ function doubtAbout(
   folder: string,
   { savedMs }: FolderView,
 ): string | undefined {
-  if (savedMs === undefined) return 'has no catalog that tells when it was last used: check its id';
+  if (savedMs === undefined) return 'has no cluster manifest that tells when it was last used: check its id';
   const ageMs = Math.max(context.clock.wallMs() - savedMs, 0);
-  // An idle cluster saves only for its sweeps.
+  // An idle cluster saves its manifest only for garbage collection, so allow for two such intervals.
   if (ageMs < 2 * garbageCollectionMs)
-    return `was in use ${durationText(ageMs)} ago. If its cluster still runs, that would lose all records that are only in the bucket`;
+    return `was in use ${durationText(ageMs)} ago. If its cluster still runs, retiring it would lose all records that are only in the bucket`;
   const image = context.metadata.image();
   const isOrigin = state.entriesOf(RESTORE_ENTRIES).get(image.restoreId)?.folder === folder;
   const hasPoint = pointsOf(savedEntries).some(({ topicCount }) => topicCount > 0);

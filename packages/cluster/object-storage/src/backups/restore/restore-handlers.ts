@@ -5,7 +5,10 @@ import { answering } from '../points/point-access.ts';
 import { listBackups, retireStore } from './folder-requests.ts';
 import { Restore } from './restore.ts';
 
-/** Gives the keeper the task of restores, and returns the handlers for it and for the stores of other clusters. */
+/**
+ * Adds restores to the storage coordinator's tasks. Returns the handlers for restores, and for listing and retiring
+ * cluster folders.
+ */
 export function restoreHandlers(coordinator: StorageCoordinator, hasAuthorizer: boolean): RpcHandler[] {
   const restore = coordinator.addTask((active) => new Restore(active, hasAuthorizer));
   return [

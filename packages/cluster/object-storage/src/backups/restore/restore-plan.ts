@@ -1,6 +1,6 @@
 /**
- * Decides what a cluster gets from a restore point. A plan that is made during the restore lacks nothing that is still to
- * do, so any keeper can go on.
+ * Decides what a cluster gets from a restore point. A plan that is made in the middle of a restore still has all
+ * remaining work, so any storage coordinator can continue.
  */
 import { bytesEqual, counted, getOrCreate, RequestError, requiredLevel, unreachable } from '@moldau/base';
 import {
@@ -29,22 +29,31 @@ import type { OpenPoint } from '../points/point-access.ts';
 import { portableConfigs, type TopicOfManifests } from '../topic-maker.ts';
 import { retentionAfterReturn } from '../topic-template.ts';
 
-/** The old cluster has given out further producer ids after the point, and their producers may still run. */
+/**
+ * The restored cluster skips this many producer ids. The old cluster gave out more after the restore point, and their
+ * producers may still be running.
+ */
 const PRODUCER_ID_GAP = 2 ** 32;
-/** Nor must a leader epoch return. A consumer that has read lost records then learns that the log has diverged. */
+/**
+ * The restored cluster skips this many leader epochs, so that none is used twice. A consumer that has read lost records
+ * then learns that the log has diverged.
+ */
 const LEADER_EPOCH_GAP = 2 ** 20;
-/** Names in one warning of a restore. */
+/** The most names that one warning of a restore lists. */
 const NAMES_MAX = 5;
-/** The share of a topic's retention that may have passed since the point. */
+/** If a restore point is older than this fraction of a topic's `retention.ms`, the restore raises that config. */
 const EXPIRED_SHARE = 0.1;
 const ZONES = 'min.insync.zones';
 
 export interface RestorePlan {
   readonly configs: ReadonlyMap<string, string>;
   readonly nextProducerId: number;
-  /** ACLs come before users. */
+  /** The ACLs, users, quotas and group configs. ACLs come before users. */
   readonly settings: readonly MetadataRecord[];
-  /** Those of coordinators come last: groups find no coordinator before, and none sees offsets of an unknown topic. */
+  /**
+   * The topics to create. Internal topics come last, so groups find no coordinator until then, and none sees offsets of
+   * an unknown topic.
+   */
   readonly topics: readonly (TopicOfManifests & { readonly partitions: number })[];
   readonly warnings: readonly string[];
 }
@@ -52,11 +61,11 @@ export interface RestorePlan {
 interface Target {
   readonly image: ClusterImage;
   readonly hasAuthorizer: boolean;
-  /** Of the point, when the restore began. */
+  /** The age of the restore point when the restore began. */
   readonly ageMs: number;
 }
 
-/** Adds a name to the list that follows a sentence. */
+/** Adds a name to the warning that begins with this sentence. */
 type Warn = (sentence: string, name: string) => void;
 
 /** @throws RequestError */
@@ -75,7 +84,10 @@ export function namesText(names: readonly string[]): string {
   return names.toSorted().slice(0, NAMES_MAX).join(', ') + more;
 }
 
-/** Decides for each record of the point whether it is taken over as it is. What the new cluster has set itself stays. */
+/**
+ * Returns the metadata records of the restore point that are taken over unchanged. Whatever the new cluster has set
+ * itself is kept.
+ */
 function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: Warn): MetadataRecord[] {
   const ownUsers = new Set<string>();
   for (const own of image.credentials.values())
@@ -119,20 +131,20 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
         if (level <= (image.features.get(name) ?? 0)) return false;
         throw new RequestError('UNSUPPORTED_VERSION', `The point needs ${requiredLevel(level)}`);
       }
-      // Other parts of the plan have these, and the configs of topics and of the cluster.
+      // Other parts of the plan cover these, as well as the configs of topics and of the cluster.
       case 'topic':
       case 'partition':
       case 'tier':
       case 'producerIds':
         return false;
-      // The new cluster has its own identity, brokers and store.
+      // The new cluster has its own identity, brokers and cluster folder.
       case 'cluster':
       case 'registerBroker':
       case 'brokerState':
       case 'stopReservation':
       case 'store':
         return false;
-      // A snapshot has no changes.
+      // A snapshot never contains these records of changes.
       case 'partitionChange':
       case 'unregisterBroker':
       case 'removeTopic':
@@ -149,7 +161,10 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
   return [...imageToBatches(old)].flatMap(({ records }) => records.filter(isTaken));
 }
 
-/** A config that was set at run time precedes one from a node's file. Of two alike, that of the new cluster counts. */
+/**
+ * Returns the cluster configs to restore. A value that was set at run time wins over one from a node's file. If both
+ * clusters set it in the same way, the new cluster's value wins.
+ */
 function clusterConfigsOf({ image: old, manifests }: OpenPoint, image: ClusterImage, warn: Warn): Map<string, string> {
   const of = (cluster: ClusterImage, type: 'cluster' | 'founding'): ReadonlyMap<string, string> =>
     valuesOf(cluster, { type, name: '' });
@@ -167,7 +182,7 @@ function clusterConfigsOf({ image: old, manifests }: OpenPoint, image: ClusterIm
     warn('This cluster has fewer brokers or zones, so it gets', `${name}=${max}`);
   }
   if (!configs.has(SKIPPED_RECORDS)) return configs;
-  // Any other offset will be that of a new record.
+  // Keep only the skipped offsets below the restored end. The higher ones will belong to new records.
   const internal = [...old.topics.values()].filter(({ name }) => isInternalTopic(name));
   const skipped = internal.flatMap(({ name: topic, tierId }) =>
     (manifests.get(tierId) ?? []).flatMap(({ truncation, end }, partition) => {
@@ -180,7 +195,7 @@ function clusterConfigsOf({ image: old, manifests }: OpenPoint, image: ClusterIm
   return configs.set(SKIPPED_RECORDS, skipped.join());
 }
 
-/** @param target has the restored cluster configs */
+/** Plans the topics to create. @param target the new cluster, with the restored cluster configs already applied */
 function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target, warn: Warn): RestorePlan['topics'] {
   const { image, ageMs } = target;
   const { brokers, zones } = roomOf(image);
@@ -193,7 +208,7 @@ function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target,
   const configsOf = (topic: string, zonesMax: number): Map<string, string> => {
     const before = (name: string): string => topicConfigValue(old, topic, name);
     const configs = portableConfigs(valuesOf(old, { type: 'topic', name: topic }));
-    // Another default of retention or compaction would delete records.
+    // Keep the old defaults, since a different default for retention or compaction could delete records.
     for (const { name } of otherDefaults.filter(({ name }) => !configs.has(name))) {
       configs.set(name, before(name));
       warn('This cluster has other defaults, so the topics now set their old values of', name);
@@ -217,7 +232,7 @@ function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target,
       leaderEpoch: manifest.leaderEpoch + LEADER_EPOCH_GAP,
     }));
     const topic = { name, configs, replicationFactor, partitions: partitions.length, manifests: own };
-    // Under a new id, the old offsets of groups do not apply.
+    // A topic that starts empty gets a new id, so that the old offsets of groups do not apply to it.
     if (topic.manifests.length === 0) return topic;
     const retentionMs = integerValue(topicConfigValue(old, name, 'retention.ms'));
     const deletes = listValue(topicConfigValue(old, name, 'cleanup.policy')).includes('delete') && retentionMs >= 0;
@@ -234,7 +249,7 @@ function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target,
     .map(planned);
 }
 
-/** Brokers that are down count, as for any new topic. */
+/** Returns how many brokers and zones can take replicas. Brokers that are down count too, as for any new topic. */
 function roomOf(image: ClusterImage): Record<'brokers' | 'zones', number> {
   const usable = [...image.brokers.values()].filter(({ brokerId }) => !isCordoned(image, brokerId));
   const racks = new Set(usable.flatMap(({ rack }) => rack || []));

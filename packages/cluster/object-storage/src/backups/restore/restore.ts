@@ -1,6 +1,7 @@
 /**
- * Fills an empty cluster from a restore point. The restore begins with one change of the metadata, which names its note.
- * Before that a failure changes nothing. After it, each keeper does what is still missing.
+ * Fills an empty cluster from a restore point. The restore begins with one metadata change, which names its entry in
+ * the cluster manifest. A failure before that changes nothing. After it, each storage coordinator does whatever is
+ * still missing.
  */
 import { counted, JobQueue, present, RequestError, splitBySize } from '@moldau/base';
 import {
@@ -33,14 +34,17 @@ import { askAsCoordinator, Proposals } from '../proposals.ts';
 import { TopicMaker } from '../topic-maker.ts';
 import { namesText, planRestore, type RestorePlan } from './restore-plan.ts';
 
-/** Metadata in one step of a restore. A larger topic has a step of its own. */
+/** The most bytes of metadata in one step of a restore. A larger topic gets a step of its own. */
 const STEP_BYTES_MAX = 1024 * 1024;
 const PARTITION_BYTES = 256;
 const WATCH_MS = 1000;
-/** Only the leaders know why an adoption fails. After this time without progress, the operator is sent to their problems. */
+/**
+ * After this time without progress, the restore points the operator to `moldau why`. Only the leaders know why a
+ * recovery from the bucket fails.
+ */
 const SLOW_MS = 30_000;
 
-/** Begins the warning by which a stored note tells of lost records. */
+/** The start of the warning about lost records. Stored entries are recognized by this text, so it must not change. */
 const LOSS_WARNING = 'Objects were damaged, so these records are lost';
 
 type StoredRestore = RestoreEntry & { readonly point: PointEntry };
@@ -51,7 +55,7 @@ export class Restore implements CoordinatorTask {
   readonly #proposals: Proposals<RestoreEntry>;
   readonly #maker: TopicMaker;
   readonly #duty: Duty;
-  /** A repeated request waits for the first. */
+  /** Runs requests one at a time, so that a retry waits for the first attempt. */
   readonly #requests = new JobQueue(1);
   #step = 'reading the point';
   #recovering = { count: 0, sinceMs: 0 };
@@ -125,7 +129,7 @@ export class Restore implements CoordinatorTask {
     const point = await openPoint(context, found.entry);
     if (found.folder === this.#image.storeId || hasSameDisks(point.image, this.#image)) {
       const message =
-        'The point is of this cluster. Restore it into a new one, or fork its topics with moldau topic fork.';
+        'The restore point was made by this cluster. Restore it into a new cluster, or fork its topics with moldau topic fork.';
       throw new RequestError('INVALID_REQUEST', message);
     }
     if (point.leftOut.length > 0 && !partial) {
@@ -151,7 +155,7 @@ export class Restore implements CoordinatorTask {
         configs,
         nextProducerId,
       }));
-    // A refused restore leaves no pin.
+    // Ask the controller for a dry run first, so that a refused restore leaves no pin.
     await ask('');
     const checkHeld = await holdPoint(coordinator, found);
     checkHeld();
@@ -175,14 +179,20 @@ export class Restore implements CoordinatorTask {
     coordinator.context.logger.info('the restore has created all topics', { topics: topics.length });
   }
 
-  /** From now on the sweep ignores the point, and no later adoption counts as a part of the restore. */
+  /**
+   * Ends the restore once all partitions accept records. From then on garbage collection ignores the restore point, and
+   * later recoveries from the bucket do not count as part of the restore.
+   */
   async #release(entry: StoredRestore): Promise<void> {
     if (!this.#recoveries(entry).isDone) return;
     const released = { ...entry, warnings: this.#warnings(entry), point: { ...entry.point, parts: [] } };
     await this.#coordinator.store([entryChange(RESTORE_ENTRIES, this.#image.restoreId, released)]);
   }
 
-  /** Adds what the cuts have given up. A released note has that already. */
+  /**
+   * Returns the restore's warnings, and adds one for damaged offsets that it skipped. The entry of a finished restore
+   * has that warning already.
+   */
   #warnings({ folder, point, warnings }: StoredRestore): readonly string[] {
     if (point.parts.length === 0) return warnings;
     const topics = tieredTopics(this.#image);
@@ -202,7 +212,7 @@ export class Restore implements CoordinatorTask {
     const nowMs = this.#coordinator.context.clock.nowMs();
     if (count !== this.#recovering.count) this.#recovering = { count, sinceMs: nowMs };
     const isSlow = nowMs - this.#recovering.sinceMs > SLOW_MS;
-    const problem = isSlow ? 'none has opened for a while; moldau why names the cause' : '';
+    const problem = isSlow ? 'no partition has opened for a while; moldau why names the cause' : '';
     return { isDone: false, step: `opening ${counted(count, 'partition')}`, problem };
   }
 
@@ -211,7 +221,10 @@ export class Restore implements CoordinatorTask {
   }
 }
 
-/** A partition accepts records once its leader has adopted the head, and enough followers have joined. */
+/**
+ * Counts the partitions that accept no records yet. A partition does so once its leader has recovered from the bucket,
+ * and enough followers have joined the ISR.
+ */
 function unopenedCount(image: ClusterImage): number {
   let count = 0;
   for (const { name, partitions } of image.topics.values()) {
@@ -221,7 +234,10 @@ function unopenedCount(image: ClusterImage): number {
   return count;
 }
 
-/** After a reset of its store, a cluster's own points are in another store. Its disks may still know their topic ids. */
+/**
+ * Whether both images are of the same cluster on the same disks. After `moldau storage reset`, a cluster's own points
+ * are in another folder, but its disks may still know their topic ids.
+ */
 function hasSameDisks(old: ClusterImage, image: ClusterImage): boolean {
   const idsOf = ({ brokers }: ClusterImage): string[] =>
     [...brokers.values()].flatMap(({ directories }) => directories.map(({ directoryId }) => directoryId));

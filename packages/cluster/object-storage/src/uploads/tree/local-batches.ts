@@ -3,7 +3,7 @@ import type { PartitionLog, ReadResult } from '@moldau/log';
 import type { TreeEntry } from '../../formats/tree-entry.ts';
 import type { RemoteLog } from '../../reads/remote-log.ts';
 
-/** Size of one read from the log. It checks the batches, and must not stall the event loop. */
+/** The size of one read from the log. A read checks its batches, and must not stall the event loop. */
 const READ_BYTES = 1024 * 1024;
 
 export type LocalLog = Pick<
@@ -11,7 +11,11 @@ export type LocalLog = Pick<
   'read' | 'startOffset' | 'endOffset' | 'compactedEnd' | 'epochs' | 'highWatermark' | 'lastStableOffset'
 >;
 
-/** Returns a copy of the batches in the range, up to the first with which they reach the size. @throws RequestError */
+/**
+ * Returns a copy of the log's batches from `base` to `end`. It stops after the batch with which they reach `bytes`.
+ *
+ * @throws RequestError
+ */
 export async function localBatches(
   log: LocalLog,
   { base, end, bytes }: Pick<TreeEntry, 'base' | 'end' | 'bytes'>,
@@ -31,15 +35,18 @@ export async function localBatches(
   }
 }
 
-/** Returns the batches of an extent: from the log if no compaction can have made the two copies differ. */
+/**
+ * Returns the batches of an extent. They are read from the local log if no compaction can have made it differ, and
+ * otherwise from the bucket.
+ */
 export async function batchesOf(extent: TreeEntry, remote: RemoteLog, log: LocalLog): Promise<Uint8Array> {
   if (extent.base >= Math.max(log.startOffset, log.compactedEnd, remote.manifest.compactedEnd)) {
     try {
-      // A running compaction of either copy has not raised its compacted end yet.
+      // Compare the sizes, because a running compaction of either copy has not raised its compacted end offset yet.
       const batches = await localBatches(log, { ...extent, bytes: extent.bytes + 1 });
       if (batches.length === extent.bytes) return batches;
     } catch (error) {
-      // The records were evicted meanwhile, or the log has reported their damage.
+      // Fall back to the bucket: the records were evicted meanwhile, or the log has reported them as damaged.
       if (!(error instanceof RequestError)) throw error;
     }
   }

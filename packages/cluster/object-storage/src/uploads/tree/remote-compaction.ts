@@ -42,13 +42,19 @@ export interface CompactionStep {
   readonly out: BlobWriter;
   readonly log: Pick<LocalLog, 'startOffset' | 'compactedEnd'>;
   readonly config: RemoteConfig & { readonly compaction: CompactionConfig };
-  /** Time of the age clock. */
+  /** The current time by the log's age clock. */
   readonly nowMs: number;
-  /** The step subtracts what it reads, and begins no extent when nothing is left. */
+  /**
+   * The bytes that the step may still read. It subtracts what it reads, and starts no further extent when none are
+   * left.
+   */
   readonly budget: { bytes: number };
 }
 
-/** Returns the offset below which a compaction is due, by the rules of the log; undefined if none is. */
+/**
+ * Returns the offset below which the bucket's copy is due for compaction, by the same rules as a local log; undefined
+ * if nothing is due.
+ */
 export async function compactionEnd(
   remote: RemoteLog,
   { dirtyRatioMin, lagMsMin, lagMsMax }: CompactionConfig,
@@ -62,18 +68,19 @@ export async function compactionEnd(
   if (from >= end) return undefined;
   const all = (await remote.entriesSplitAt([start, from, end])).filter(({ base }) => base < end);
   const dirty = all.filter((entry) => entry.end > from);
-  // Eviction waits for the compaction of the first copy.
+  // The first upload of the log is compacted without delay, because eviction waits for that.
   const isOverdue =
     (from < firstCopyEnd && firstCopyEnd <= end) || dirty.some((each) => each.oldestMs < nowMs - lagMsMax);
   return isOverdue || bytesOf(dirty) > dirtyRatioMin * bytesOf(all) ? end : undefined;
 }
 
 /**
- * One compaction of the bucket's copy. It maps the keys of the new records, and then replaces the extents from the oldest
- * on. So the earlier values of a key are gone before its tombstone is.
+ * One compaction of a partition's copy in the bucket. It maps the keys of the new records, and then replaces the
+ * extents from the oldest on. So the earlier values of a key are gone before its tombstone is.
  *
- * It works in steps. Each has a writer and a commit of its own, so no object waits for a commit while sweeps pass.
- * Uploads and retention may change the head between steps. After a step that was not committed, it must not go on.
+ * It works in steps. Each step has its own writer and commit, so no object stays uncommitted long enough for garbage
+ * collection to delete it. Uploads and retention may change the manifest between steps. If a step was not committed,
+ * the compaction must not continue.
  */
 export class RemoteCompaction {
   readonly #ports: CompactionPorts;
@@ -81,7 +88,7 @@ export class RemoteCompaction {
   readonly #guard: TombstoneGuard;
   #transactions = new SweptTransactions();
   readonly #dirtyStart: Offset;
-  /** Lowered if the map becomes full. */
+  /** The offset below which records are compacted. It is lowered if the map of keys becomes full. */
   #end: Offset;
   #mappedEnd: Offset;
   #cleanedEnd: Offset = 0;
@@ -97,7 +104,7 @@ export class RemoteCompaction {
     this.#guard = new TombstoneGuard(this.#dirtyStart, newMap);
   }
 
-  /** Base offset of the first batch that could not be compacted. The tombstones after it stay. */
+  /** The base offset of the first batch that could not be compacted. The tombstones after it are kept. */
   get uncompactable(): Offset | undefined {
     return this.#guard.uncompactable;
   }
@@ -106,7 +113,7 @@ export class RemoteCompaction {
     return this.#cleanedEnd >= this.#end;
   }
 
-  /** Returns the head to commit, or the same head if the step has changed nothing. */
+  /** Runs the next step. Returns the manifest to commit, or the same manifest if nothing has changed. */
   async step(remote: RemoteLog, step: CompactionStep): Promise<PartitionManifest> {
     for await (const piece of this.#pieces(remote, this.#mappedEnd, step)) await this.#enter(remote, piece);
     const pieces: Piece[] = [];
@@ -149,12 +156,14 @@ export class RemoteCompaction {
       mapEnd: this.#end,
       guard: this.#guard,
       nowMs,
-      // Another leader judges the horizon, and this clock may be behind.
+      // Keep tombstones longer if their timestamps are ahead of this clock. It may be behind, and another leader will
+      // judge when they expire.
       tombstoneMs: config.compaction.tombstoneMs + Math.max(agesFromMs(piece, nowMs) - nowMs, 0),
-      // A consumer may read a value from the disk, and look for its tombstone here after an eviction.
+      // Keep the tombstones of values that the disk may still have. A consumer may read such a value, and look for its
+      // tombstone in the bucket after an eviction.
       cleanableEnd: Math.max(log.startOffset, log.compactedEnd),
-      // A history must not end in a gap, and an adopting log continues at the stable end.
-      // The followers of a refilled log learn where an epoch begins from its first batch.
+      // Some batches stay even if empty. The copy must not end in a gap, and a recovering log continues at the last
+      // stable offset. The followers of a refilled log learn where a leader epoch begins from its first batch.
       isNeeded: (header: BatchHeader) =>
         batchEndOffset(header) >= this.#end ||
         isProducerReset(header) ||
@@ -165,7 +174,7 @@ export class RemoteCompaction {
     const parts: Uint8Array[] = [];
     let [isChanged, maxTimestamp] = [false, -1];
     for await (const { batch, header } of this.#batches(piece, remote.manifest.start)) {
-      // A merge may have joined batches of an earlier step to this extent.
+      // Skip batches that an earlier step has cleaned. A merge may have joined them to this extent.
       const isDue = batchEndOffset(header) > this.#cleanedEnd && header.baseOffset < this.#end;
       const isFromLeader = header.baseOffset >= this.#dirtyStart;
       const kept = isDue ? await cleanedBatch(this.#ports, batch, header, { ...rules, isFromLeader }) : batch;
@@ -201,7 +210,10 @@ export class RemoteCompaction {
   }
 }
 
-/** Returns the head with these neighbours in place of their extents. Small ones are joined. */
+/**
+ * Writes these adjacent compacted pieces, and returns the manifest with them in place of their old extents. Small
+ * pieces are joined.
+ */
 async function replaced(remote: RemoteLog, pieces: readonly Piece[], step: CompactionStep): Promise<PartitionManifest> {
   const { manifest, blobs } = remote;
   if (pieces.every(({ at }) => at !== undefined)) return manifest;

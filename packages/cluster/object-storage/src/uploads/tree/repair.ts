@@ -1,6 +1,6 @@
 /**
- * Replaces the damaged blobs of a tree by new ones. It never gives up a record: an entry that the disk cannot replace stays,
- * so the operator can still put its object back.
+ * Replaces the damaged blobs of a partition's tree with new ones from the leader's disk. It never gives up a record: a
+ * tree entry that the disk cannot replace stays, so the operator can still put its object back.
  */
 import { type Offset, present } from '@moldau/base';
 import { TierRoot } from '@moldau/proto';
@@ -22,20 +22,22 @@ interface RepairJob {
   readonly log: LocalLog;
   readonly probe: Probe;
   readonly suspects: readonly OffsetRange[];
-  /** Whether a cleaner may run on either copy. */
+  /** Whether compaction may run on the log or on the copy in the bucket. */
   readonly isCompacted: boolean;
-  /** The repair subtracts the extents that it checks, and checks no more when nothing is left. */
+  /**
+   * The bytes that the repair may still check. It subtracts each extent that it checks, and stops when none are left.
+   */
   readonly budget: { bytes: number };
 }
 
 export interface Repaired {
-  /** The same head if there is nothing to commit. */
+  /** The repaired manifest, or the same one if there is nothing to commit. */
   readonly manifest: PartitionManifest;
-  /** What the new head has again. */
+  /** The damaged ranges that were uploaded again. */
   readonly replaced: readonly DamagedRange[];
-  /** What the disk cannot replace. */
+  /** The damaged ranges that the disk cannot replace. */
   readonly remaining: readonly DamagedRange[];
-  /** The budget did not suffice for the suspects from this offset on. */
+  /** The suspects from this offset on were not checked, because the budget ran out. */
   readonly uncheckedFrom: Offset;
 }
 
@@ -47,7 +49,7 @@ export function repair(remote: RemoteLog, job: RepairJob): Promise<Repaired> {
 class Repair {
   readonly #remote: RemoteLog;
   readonly #job: RepairJob;
-  /** The disk has the head's records from this offset on. */
+  /** The disk has the manifest's records from this offset on. */
   readonly #diskStart: Offset;
   readonly #replaced: DamagedRange[] = [];
   readonly #remaining: DamagedRange[] = [];
@@ -72,7 +74,8 @@ class Repair {
     if (old instanceof DamagedRange) {
       const isOnDisk = this.#diskStart === manifest.start;
       (isOnDisk ? this.#replaced : this.#remaining).push(old);
-      // Ordinary uploads make the new copy, in bounded steps.
+      // The root is lost. If the disk has all records, empty the manifest, and ordinary uploads make a new copy in
+      // bounded steps.
       return isOnDisk ? { ...emptyAt(manifest, manifest.start), firstCopyEnd: log.endOffset } : manifest;
     }
     const mayDiffer =
@@ -83,7 +86,7 @@ class Repair {
     if (entries === old && !(await this.#isWeak(manifest.root, 'root'))) return manifest;
     const root = await writeRoot(out, blobs, { entries, open: (await this.#remote.root()).open });
     if (!isRenewed) return { ...manifest, root };
-    // As after a first copy, nothing is evicted until the bucket's cleaner has seen the disk's records.
+    // As after the first upload of a log, nothing is evicted until the new records in the bucket have been compacted.
     const compactedEnd = Math.min(manifest.compactedEnd, this.#diskStart);
     const ends = { compactedEnd, firstCopyEnd: Math.max(manifest.firstCopyEnd, manifest.stableEnd) };
     return {
@@ -95,7 +98,10 @@ class Repair {
     };
   }
 
-  /** Checks the entry if it is suspect. If the copies may differ, it leaves the uploads to {@link #renewed}. */
+  /**
+   * Checks the tree entry if it overlaps a suspect, and replaces what is damaged. If compaction may have made disk and
+   * bucket differ, it leaves the uploads to {@link #renewed}.
+   */
   async #mended(entry: TreeEntry, mayDiffer: boolean): Promise<readonly TreeEntry[]> {
     const { suspects, budget, probe } = this.#job;
     if (entry.base >= this.#uncheckedFrom || !suspects.some((each) => overlaps(each, entry))) return [entry];
@@ -119,8 +125,8 @@ class Repair {
   }
 
   /**
-   * Replaces all that the disk has. The cleaners of the two copies have removed different records, so one extent from the
-   * disk could bring back a value whose tombstone the bucket no longer has.
+   * Uploads again everything of this tree entry that the disk has. Compaction has removed different records from the
+   * two copies, so replacing a single extent could bring back a value whose tombstone the bucket no longer has.
    */
   async #renewed(entry: TreeEntry): Promise<readonly TreeEntry[]> {
     if (entry.end <= this.#diskStart) return [entry];
@@ -131,11 +137,13 @@ class Repair {
     return [await this.#page(entry, await this.#each(children, (child) => this.#renewed(child)))];
   }
 
-  /** Returns the end of the entry if the disk can replace nothing of it. */
+  /**
+   * Returns the offset from which the disk can replace the tree entry, or the entry's end if it can replace nothing.
+   */
   #replaceableFrom({ base, end, height }: TreeEntry): Offset {
     const first = Math.max(base, this.#remote.manifest.start);
     if (first >= this.#diskStart) return first;
-    // Only readers that know second copies ignore the batches after the end of an entry.
+    // Split an extent only from level 17 on, because older brokers do not ignore the batches after the end of an entry.
     return height === 0 && this.#job.out.hasCopies ? Math.min(this.#diskStart, end) : end;
   }
 
@@ -166,7 +174,7 @@ class Repair {
       base = range.end;
     }
     if (!isDivided) return written;
-    // Readers cut a blob whose size is not that of its entry.
+    // Change the entry's size, because readers trim a blob only if its size differs from that of its entry.
     const bytes = Math.max(entry.bytes - Math.max(bytesOf(written), 1), 0);
     return [{ ...entry, end: from, bytes }, ...written];
   }
@@ -175,7 +183,10 @@ class Repair {
     return { ...joined(children), height, at: await writePage(this.#job.out, this.#remote.blobs, children) };
   }
 
-  /** Returns the same array if no entry has changed. Otherwise it lacks the deleted entries. */
+  /**
+   * Applies the change to each tree entry. Returns the same array if none has changed. Otherwise the result also omits
+   * the entries below the log start offset.
+   */
   async #each(
     entries: readonly TreeEntry[],
     change: (entry: TreeEntry) => Promise<readonly TreeEntry[]>,

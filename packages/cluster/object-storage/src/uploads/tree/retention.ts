@@ -1,24 +1,30 @@
-/** Applies the limits of retention to the bucket's copy. Writes nothing, and downloads no extent. */
+/**
+ * Applies `retention.ms` and `retention.bytes` to a partition's copy in the bucket. It writes nothing, and downloads no
+ * extent.
+ */
 import type { Offset } from '@moldau/base';
 import type { LogConfig } from '@moldau/log';
 import type { TreeEntry } from '../../formats/tree-entry.ts';
 import type { RemoteLog } from '../../reads/remote-log.ts';
 
-/** A timestamp that is further ahead of the wall clock is wrong. Within this time, the clock may be behind instead. */
+/**
+ * A timestamp further ahead of the wall clock than this is taken to be wrong. Up to this limit, the clock may be behind
+ * instead.
+ */
 const AHEAD_MS_MAX = 3_600_000;
 
 type SegmentLimits = Pick<LogConfig, 'segmentBytesMax' | 'segmentMsMax'>;
 
 interface RetentionJob {
   readonly config: Pick<LogConfig, 'retentionMs' | 'retentionBytes'>;
-  /** Time of the age clock. */
+  /** The current time by the log's age clock. */
   readonly nowMs: number;
   readonly wallMs: number;
-  /** Size of the log after the head's end. */
+  /** The size of the local records after the manifest's end offset, which are not uploaded yet. */
   readonly laterBytes: number;
 }
 
-/** Neighbouring extents that a log would have in one segment. */
+/** Adjacent extents whose records a local log would have in one segment. */
 interface Segment {
   readonly first: TreeEntry;
   readonly end: Offset;
@@ -27,8 +33,8 @@ interface Segment {
 }
 
 /**
- * Returns the offset below which the evicted records have expired. They expire in segments, as they would have on a disk.
- * `firstMs` is the time from which the first remaining segment ages.
+ * Returns the offset below which the evicted records have expired. They expire a segment at a time, as they would on a
+ * disk. `firstMs` is the time from which the first remaining segment ages.
  */
 export async function evictedRetainedFrom(
   remote: RemoteLog,
@@ -48,8 +54,8 @@ export async function evictedRetainedFrom(
 }
 
 /**
- * Returns what this retention keeps: the extents from `start` on. The first may have expired in part, and a disk may have
- * given up that part. So only a log that starts above `keepFrom` is known to lack records.
+ * Returns which extents the given retention keeps: those from `start` on. The first of them may have expired in part,
+ * and a disk may have deleted that part. So only a log that starts above `keepFrom` is known to lack records.
  */
 export async function retainedExtents(
   remote: RemoteLog,
@@ -58,7 +64,7 @@ export async function retainedExtents(
   const { manifest } = remote;
   let bytes = await remote.bytesFrom(manifest.start);
   const first = await remote.firstExtent(manifest.start, (entry) => {
-    // The size of such a page includes deleted extents.
+    // Look inside a page that spans the log start offset, because its size includes deleted extents.
     if (entry.height > 0 && entry.base < manifest.start) return true;
     if (!isEnough(bytes - entry.bytes, job) && !isOld(writtenMsOf(entry, job.wallMs), job)) return true;
     bytes -= entry.bytes;
@@ -70,18 +76,19 @@ export async function retainedExtents(
 }
 
 /**
- * Returns the time from which an entry ages. As on a disk, a timestamp in the future counts as the time of the write. But
- * that time does not lower a credible timestamp: the clock of the leader that uploaded may have been behind.
+ * Returns the time from which the age of a tree entry counts. As on a disk, a timestamp in the future is replaced by
+ * the time of the write. But a plausible timestamp is kept even if it is later than the write, because the uploading
+ * leader's clock may have been behind.
  */
 export function writtenMsOf({ newestMs, maxTimestamp, height }: TreeEntry, wallMs: number): number {
-  // The wrong timestamp of a page may hide credible ones.
+  // One wrong timestamp in a page may hide plausible ones, so such a page counts as new.
   if (maxTimestamp > wallMs + AHEAD_MS_MAX) return height === 0 ? newestMs : wallMs;
   return Math.max(newestMs, maxTimestamp);
 }
 
-/** Whether an extent would be in the segment that begins with `first`, as far as `segment.ms` goes. */
+/** Whether `segment.ms` would let an extent be in the segment that begins with the extent `first`. */
 export function isInPeriod(first: TreeEntry, later: TreeEntry, segmentMsMax: number): boolean {
-  // A first copy uploads the records of a long time at once.
+  // Compare the records' times too, because the first upload of a log covers a long time at once.
   return Math.max(later.uploadedMs - first.uploadedMs, later.oldestMs - first.oldestMs) < segmentMsMax;
 }
 
@@ -107,7 +114,7 @@ function isOld(timeMs: number, { config: { retentionMs }, nowMs }: RetentionJob)
   return retentionMs >= 0 && timeMs < nowMs - retentionMs;
 }
 
-/** Whether extents of this size, and the log after them, hold all that `retention.bytes` asks for. */
+/** Whether extents of this size, together with the records that are not uploaded yet, reach `retention.bytes`. */
 function isEnough(bytes: number, { config: { retentionBytes }, laterBytes }: RetentionJob): boolean {
   return retentionBytes >= 0 && bytes + laterBytes >= retentionBytes;
 }

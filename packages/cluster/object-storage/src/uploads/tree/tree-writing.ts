@@ -6,12 +6,15 @@ import { asDelta } from '../../formats/second-copy.ts';
 import { joined, looseIndex, type TreeEntry } from '../../formats/tree-entry.ts';
 import type { Blobs } from '../../reads/blob-cache.ts';
 
-/** An extent in memory. It has no pointer if it is new or changed. */
+/** An extent with its batches in memory. It has no pointer if it is new or changed. */
 export interface Piece extends TreeEntry {
   readonly batches: Uint8Array;
 }
 
-/** Splits neighbours into groups. `joins` gets the group so far as one entry. */
+/**
+ * Splits adjacent tree entries into groups. `joins` decides whether the next entry joins the current group, which it
+ * gets as one entry.
+ */
 export function grouped<T extends TreeEntry>(
   entries: readonly T[],
   joins: (earlier: TreeEntry, later: T) => boolean,
@@ -28,9 +31,9 @@ export function grouped<T extends TreeEntry>(
 }
 
 /**
- * Writes the pieces as one extent; none if there are no pieces.
+ * Writes the pieces as one extent, and returns its tree entry; none if there are no pieces.
  *
- * @param localStart the disks have given up the records below this offset, so a new copy of them is read back
+ * @param localStart the disks no longer have the records below this offset, so a new copy of them is read back
  */
 export async function writeExtent(
   out: BlobWriter,
@@ -53,9 +56,10 @@ export async function writePage(out: BlobWriter, blobs: Blobs, entries: readonly
 }
 
 /**
- * Writes the root. A page replaces each full run of entries of one height before the loose extents.
+ * Writes the root of a partition's tree. Each full run of entries of equal height is first replaced by a page, except
+ * for the small extents at the end that still lie in packs.
  *
- * @param earlier the root from which the entries were taken, if its pack may stay as long as the new one
+ * @param earlier the root from which the entries were taken, if its pack may be kept as long as the new one
  */
 export async function writeRoot(
   out: BlobWriter,

@@ -1,6 +1,7 @@
 /**
- * A restored or forked partition begins with the head of another one, and a pending cut. Its first leader performs the
- * cut. Until then the head is an ordinary one for the sweep, and nobody reads its records.
+ * A restored or forked partition starts with the manifest of another partition, plus a truncation point: the offset or
+ * time at which the records that it takes over end. Its first leader performs the truncation. Until then nobody reads
+ * the records, and garbage collection treats the manifest like any other.
  */
 import { type Checksum, concatBytes, type Offset, type ProducerEpoch } from '@moldau/base';
 import { TierEntry, TierRoot, type TierTransaction, type TierTruncation } from '@moldau/proto';
@@ -12,18 +13,24 @@ import { DamagedRange, type RemoteLog } from '../../reads/remote-log.ts';
 import { type Piece, writeExtent, writeRoot } from './tree-writing.ts';
 import { UploadScan } from './upload-scan.ts';
 
-/** The tree does not know the epochs of producers. None is above this one. */
+/**
+ * The producer epoch of the abort markers. The tree does not record producer epochs, so the markers use the highest
+ * possible one.
+ */
 const FENCING_EPOCH: ProducerEpoch = 0x7fff;
-/** Producers' clocks and retries disorder timestamps by up to this much. */
+/** How far producers' clocks and retries commonly put timestamps out of order. */
 const USUAL_DISORDER_MS = 60_000;
-/** Extents of one partition that a search for damage downloads at once. */
+/** How many extents of one partition a search for damage downloads at once. */
 const CHECK_LANES = 8;
 
 interface TruncationJob {
   readonly out: BlobWriter;
   readonly checksum: Checksum;
   readonly wallMs: number;
-  /** If present, damage does not stop the cut. It gets the records from there to the cut, which become a lost entry. */
+  /**
+   * If this is given, damage does not stop the truncation. The records from the damage to the truncation point are
+   * marked as lost, and their range is passed here.
+   */
   readonly onLoss?: ((lost: DamagedRange) => void) | undefined;
 }
 
@@ -31,12 +38,15 @@ interface Edge {
   readonly end: Offset;
   readonly open: readonly TierTransaction[];
   readonly entries: TreeEntry[];
-  /** What remains of the extent that the cut divides. */
+  /** The part before the truncation point of the extent that spans it. */
   readonly trimmed: readonly Piece[];
   readonly lostAtTruncation?: PartitionManifest['lostAtTruncation'];
 }
 
-/** Returns the head for a new partition. A cut that is still pending counts too: its partition never had later records. */
+/**
+ * Returns the manifest for a new partition that ends at this truncation point. If the source has a pending one itself,
+ * the earlier of the two applies, since the source never had later records.
+ */
 export function withTruncation(manifest: PartitionManifest, truncation: Partial<TierTruncation>): PartitionManifest {
   const lower = (field: keyof TierTruncation): number | undefined => {
     const [pending, own] = [manifest.truncation?.[field], truncation[field]];
@@ -46,8 +56,9 @@ export function withTruncation(manifest: PartitionManifest, truncation: Partial<
 }
 
 /**
- * Returns the head to commit. It has the records before the cut, an abort marker for each transaction that is open there,
- * and a producer reset: the producer ids may be those of another cluster.
+ * Performs the pending truncation, and returns the manifest to commit. That has the records before the truncation
+ * point, an abort marker for each transaction that is open there, and a batch that resets all producers, whose ids may
+ * be from another cluster.
  */
 export async function performTruncation(
   remote: RemoteLog,
@@ -57,7 +68,10 @@ export async function performTruncation(
     if (!(error instanceof DamagedRange) || onLoss === undefined) throw error;
     const edge = await lostEdge(remote, error, wallMs);
     onLoss(
-      new DamagedRange({ base: error.base, end: edge.end }, `a restore or fork has given them up, as ${error.reason}`),
+      new DamagedRange(
+        { base: error.base, end: edge.end },
+        `a restore or fork has given them up, because ${error.reason}`,
+      ),
     );
     return edge;
   });
@@ -74,7 +88,8 @@ export async function performTruncation(
     producerIdMax: -1,
   };
   if (end === start) return emptyAt(manifest, start);
-  // Markers of the present time would delay retention, and a search by time would find them.
+  // The markers get the time of the last records. With the current time they would delay retention, and lookups by time
+  // would find them.
   const { newestMs, maxTimestamp } = joined([...entries, ...trimmed]);
   const markers = open.map(({ producerId, firstOffset }, index) => {
     const transaction = { firstOffset, stableOffset: open[index + 1]?.firstOffset ?? end + open.length };
@@ -89,7 +104,10 @@ export async function performTruncation(
   return { ...manifest, ...scan.facts, root, bytes: bytesOf(entries) };
 }
 
-/** Whether the pending cut leaves all records below the offset, and decided. Mostly it downloads no extent. */
+/**
+ * Whether the pending truncation keeps all records below the offset, with their transactions decided. It rarely needs
+ * to download an extent.
+ */
 export async function truncationKeeps(remote: RemoteLog, offset: Offset): Promise<boolean> {
   const { start, stableEnd } = remote.manifest;
   const extent = await dividedExtent(remote);
@@ -100,9 +118,10 @@ export async function truncationKeeps(remote: RemoteLog, offset: Offset): Promis
 }
 
 /**
- * Whether a cut by time removes batches from well before that time, because one with a later timestamp precedes them.
+ * Whether a truncation by time drops batches from well before that time, because they follow a batch with a later
+ * timestamp.
  *
- * @param isThorough downloads the extent at the cut even if no timestamp in it is ahead of its upload
+ * @param isThorough download the extent at the truncation point even if no timestamp in it is later than its upload
  */
 export async function truncationDropsEarlier(
   remote: RemoteLog,
@@ -119,9 +138,9 @@ export async function truncationDropsEarlier(
 }
 
 /**
- * Whether the first leader will meet damage. It reads what the cut reads.
+ * Whether the new partition's first leader will run into damage. It reads the same blobs as the truncation will.
  *
- * @param isWhole also reads all records before the cut
+ * @param isWhole also read all records before the truncation point
  */
 export async function truncationMeetsDamage(
   remote: RemoteLog,
@@ -141,7 +160,7 @@ export async function truncationMeetsDamage(
   }
 }
 
-/** Returns the first extent of which the cut removes something. */
+/** Returns the first extent from which the truncation removes records. */
 function dividedExtent(remote: RemoteLog): Promise<TreeEntry | undefined> {
   const { end = Infinity, timeMs = Infinity } = remote.manifest.truncation ?? {};
   return remote.firstExtent(remote.manifest.start, (entry) => entry.end > end || entry.maxTimestamp > timeMs);
@@ -176,7 +195,7 @@ async function lostEdge(remote: RemoteLog, damage: DamagedRange, wallMs: number)
   // The markers of open transactions are lost too. Their records must not be read as committed.
   const abortedFrom = openFrom < base ? openFrom : undefined;
   const times = { maxTimestamp: -1, oldestMs: wallMs, newestMs: wallMs, uploadedMs: wallMs };
-  // An entry needs an offset, also when the damage begins at the cut.
+  // A tree entry must cover at least one offset, even if the damage begins at the truncation point.
   const lost = TierEntry.create({ base, end: Math.max(end, base + 1), openFrom, abortedFrom, ...times });
   const entries = [...all.filter((entry) => entry.end <= base), lost];
   return { end: lost.end, open: [], entries, trimmed: [], lostAtTruncation: { base, end: lost.end } };

@@ -7,16 +7,19 @@ import type { TreeEntry } from '../../formats/tree-entry.ts';
 import type { LocalLog } from './local-batches.ts';
 import type { Piece } from './tree-writing.ts';
 
-/** Leader epochs that a head keeps, so that its size is bounded. */
+/** The most leader epochs that a partition manifest keeps, so that its size is bounded. */
 const EPOCHS_MAX = 64;
 
-/** Follows the batches after a head's end, and derives their entries and what the next head says about them. */
+/**
+ * Scans the batches that follow a manifest's end offset as they are uploaded. It derives their tree entries, and the
+ * offsets, epochs and open transactions of the next manifest.
+ */
 export class UploadScan {
   /** Whether compaction has removed records from the added batches, or between them. */
   hasGaps = false;
   readonly #start: Offset;
   readonly #nowMs: number;
-  /** First offsets, ascending. */
+  /** The first offset of each open transaction, by producer, in ascending order. */
   readonly #open: Map<ProducerId, Offset>;
   readonly #epochs = new EpochHistory();
   #end: Offset;
@@ -75,7 +78,10 @@ export class UploadScan {
     return { ...piece, end: this.#end };
   }
 
-  /** Returns the entry for the offsets before the start of the log, which no disk has any more. */
+  /**
+   * Returns a tree entry that marks records as lost: those between the manifest's end and the log's start, which no
+   * disk has any more.
+   */
   lose({ startOffset, epochs }: LocalLog): TreeEntry {
     // The markers of the open transactions may be lost too. Their records must not be read as committed.
     const abortedFrom = this.#open.size > 0 ? this.#openFrom : undefined;
@@ -83,19 +89,19 @@ export class UploadScan {
     this.#open.clear();
     this.#end = startOffset;
     this.#newestMs = Math.max(this.#newestMs, this.#nowMs);
-    // An epoch that begins at the end says that the one before the end is unknown.
+    // Start a leader epoch at the end of the gap. That marks the epoch within the gap as unknown.
     if (epochs.latest > this.#epochs.latest) this.#epochs.begin(epochs.latest, startOffset);
     return entry;
   }
 
   /**
-   * Ends the transactions that the log does not know. One whose records were deleted and whose marker was lost would
-   * otherwise hold the stable end for ever.
+   * Ends the open transactions that the log does not know. One whose records were deleted and whose marker was lost
+   * would otherwise hold back the last stable offset forever.
    */
   agreeWith({ startOffset, highWatermark, lastStableOffset }: LocalLog): void {
     if (highWatermark !== this.#end || lastStableOffset <= startOffset) return;
     if (lastStableOffset === this.#end) this.#open.clear();
-    // The same producer may have begun another one.
+    // Only raise the first offset, because the same producer may have begun another transaction.
     for (const [producerId, first] of this.#open) this.#open.set(producerId, Math.max(first, lastStableOffset));
   }
 

@@ -12,25 +12,31 @@ interface UploadJob {
   readonly out: BlobWriter;
   readonly log: LocalLog;
   readonly config: RemoteConfig;
-  /** At most the high watermark. */
+  /** The offset up to which batches are uploaded; at most the high watermark. */
   readonly end: Offset;
   /** No further extent is begun after this many new bytes. */
   readonly bytesMax: number;
   readonly wallMs: number;
-  /** Leaves out the last batches if they do not fill an extent. */
+  /** If set, the last batches are left out unless they fill an extent. */
   readonly sealsOnly: boolean;
-  /** Writes all loose extents again. */
+  /** If set, all extents that lie in packs are written again, so that the old packs can be deleted. */
   readonly repacks: boolean;
-  /** Gets damage that does not stop the upload. */
+  /** Called for damage that does not stop the upload. */
   readonly onDamage: (damage: DamagedRange) => void;
 }
 
-/** Periods are fixed, so that the partitions of a pack leave it together and share its downloads. */
+/**
+ * Whether the partition's blobs in old packs are due to be written again. The periods are fixed, so that all partitions
+ * of a pack leave it together and share its download.
+ */
 export function isRepackDue({ root, packedMs }: PartitionManifest, { repackMs }: TierLimits, wallMs: number): boolean {
   return root !== undefined && Math.floor(packedMs / repackMs) !== Math.floor(wallMs / repackMs);
 }
 
-/** Writes the log's batches after the head's end. Returns the head to commit, or the same head if there is no work. */
+/**
+ * Uploads the log's batches after the manifest's end offset. Returns the manifest to commit, or the same one if there
+ * is nothing to do.
+ */
 export async function upload(remote: RemoteLog, job: UploadJob): Promise<PartitionManifest> {
   const { manifest, blobs } = remote;
   const { log, wallMs } = job;
@@ -56,20 +62,21 @@ export async function upload(remote: RemoteLog, job: UploadJob): Promise<Partiti
   if (scan.end === manifest.end && !job.repacks) return manifest;
   scan.agreeWith(log);
   entries.push(...(await merged(remote, loose, job, 'packed')));
-  // A repack must free the old packs.
+  // A daily rewrite must free the old packs, so its root must not refer to the earlier one.
   const earlier = manifest.root === undefined || job.repacks ? undefined : { at: manifest.root, root };
   return {
     ...manifest,
     ...scan.facts,
     root: await writeRoot(job.out, blobs, { entries, open: scan.open }, earlier),
     bytes: manifest.bytes + newBytes,
-    // The reach of an unfinished compaction, or of another replica's, is unknown. Heads of level 15 have noted no gaps.
+    // With gaps, assume that compaction reached the log end: the reach of an unfinished compaction, or of another
+    // replica's, is unknown. Manifests of level 15 have recorded no gaps.
     wholeFrom: Math.max(manifest.wholeFrom, scan.hasGaps ? log.endOffset : log.compactedEnd),
     packedMs: job.repacks || manifest.root === undefined ? wallMs : manifest.packedMs,
   };
 }
 
-/** Writes the new pieces, and the loose extents that are due to be joined or moved. */
+/** Writes the new pieces, together with the small extents in packs that are due to be joined or rewritten. */
 async function merged(
   remote: RemoteLog,
   loose: readonly (TreeEntry | Piece)[],
@@ -98,7 +105,10 @@ async function merged(
   return entries;
 }
 
-/** Returns false for a damaged extent. Its entry stays, so that readers meet the damage and uploads go on. */
+/**
+ * Loads the batches of an extent. Returns false if it is damaged; its tree entry then stays, so that readers see the
+ * damage and uploads go on.
+ */
 async function loaded(remote: RemoteLog, entry: TreeEntry, { log, onDamage }: UploadJob): Promise<Piece | false> {
   try {
     return { ...entry, batches: await batchesOf(entry, remote, log) };

@@ -11,7 +11,7 @@ test('damaged roots: a restored topic serves after a minute, and the other group
   await old.settle(old.admin.alterGroupOffsets('h', [{ topic: 't', partition: 0, offset: 9n }]));
   await old.point();
   for (const name of ['t', OFFSETS_TOPIC]) {
-    const { manifests } = present(old.broker(1).storageCoordinator.shards.get(0), 'the keeper').state;
+    const { manifests } = present(old.broker(1).storageCoordinator.shards.get(0), 'the storage coordinator').state;
     const root = present(manifests.get(`head/${topicByName(old.image, name)?.tierId}/0`)?.manifest?.root, 'a root');
     old.bucket.objects.get(objectKey(root))?.fill(0, root.position, root.position + root.bytes);
   }
@@ -44,12 +44,12 @@ test('damaged roots: a restored topic serves after a minute, and the other group
   expect(offsets).toMatchObject([[{ offset: 7n }], []]);
 });
 
-test('damaged roots: the stopped sweep names a deleted topic, and goes on when that expires', async () => {
+test('damaged roots: the stopped garbage collection names a deleted topic, and goes on when that expires', async () => {
   const world = await ForkWorld.tiered('deleted', { 'undelete.retention.ms': '20000' });
   await world.write(['a=1']);
   await world.delete('t');
   const { storageCoordinator: coordinator } = world.broker(world.coordinatorId);
-  const [kept] = present(coordinator.shards.get(0), 'the keeper').state.manifests.values();
+  const [kept] = present(coordinator.shards.get(0), 'the storage coordinator').state.manifests.values();
   const key = objectKey(present(kept?.manifest?.root, 'a root'));
   world.bucket.objects.get(key)?.fill(0);
   const [{ expiresMs = 0 } = {}] = await world.settle(world.admin.listDeletedTopics());
@@ -57,7 +57,7 @@ test('damaged roots: the stopped sweep names a deleted topic, and goes on when t
   expect(coordinator.problems()).toMatchObject([
     {
       cause: expect.stringContaining('partition 0 of the deleted topic t,'),
-      nextStep: expect.stringContaining('wait until the topic expires'),
+      nextStep: expect.stringContaining('wait until the deleted topic expires'),
     },
     { kind: 'backup-damaged' },
   ]);

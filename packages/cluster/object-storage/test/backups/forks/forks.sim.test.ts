@@ -44,7 +44,7 @@ describe('forks', () => {
     expect(await world.pairs('f')).toEqual(['k=late']);
   });
 
-  test('even an empty one serves only when a catalog has its cut, which no recovery can then undo', async () => {
+  test('even an empty one serves only when a cluster manifest has its truncation, which no recovery can then undo', async () => {
     const world = await ForkWorld.tiered('empty', {}, RARE_ROUNDS);
     world.controller.intercept(ControllerService.createFromHeads, (_, handle) => {
       world.bucket.inject({ kind: 'unavailable', operation: 'put', keyPart: 'catalogs' });
@@ -79,7 +79,7 @@ describe('forks', () => {
     await world.until(() => world.objects.length === 0);
   });
 
-  test('a fork of one that still waits for its cut has no later records, and it can be deleted', async () => {
+  test('a fork of one that still waits for its truncation has no later records, and it can be deleted', async () => {
     const world = await ForkWorld.tiered('pending');
     const timeMs = world.nowMs - 1000;
     for (const step of [0, 1, 2]) await world.write([`a=${step}`], timeMs + step);
@@ -112,7 +112,7 @@ describe('forks', () => {
     expect(await world.pairs('g')).toEqual(['a=1', 'b=1', ...numbered(12)]);
   });
 
-  test('a small resident one reaches all disks through failures and a crash, and holds up no other adoption', async () => {
+  test('a small resident one reaches all disks through failures and a crash, and holds up no other recovery from the bucket', async () => {
     const world = await ForkWorld.tiered('resident', COMPACTED, { readAhead: 0, cacheBytes: 16_000 });
     await world.write(numbered(150));
     await world.run(3000);
@@ -148,7 +148,7 @@ describe('forks', () => {
     expect([(await world.read()).at(-1), await world.read(13)]).toEqual(['damage', ['a=1']]);
   });
 
-  test('one whose cut lies in a damaged extent is partial', async () => {
+  test('one whose truncation point lies in a damaged extent is partial', async () => {
     const world = await ForkWorld.tiered('damaged cut', {}, RARE_ROUNDS);
     await world.write(numbered(24));
     await world.fork({ name: 'uploads' });
@@ -206,7 +206,7 @@ describe('forks', () => {
       { length: 60 },
       (_, partition) => world.broker(1).replica(topicId, partition)?.log.startOffset ?? [],
     ).flat();
-    // Each has a record and the reset. The limit is for those that adopt together, so their number varies.
+    // Each has a record and the reset. The limit is for those that recover together, so their number varies.
     expect(new Set(starts)).toEqual(new Set([0, 2]));
   });
 
@@ -222,7 +222,7 @@ describe('forks', () => {
     expect((await world.fork({ timeMs: nowMs - 2 * HOUR_MS, name: 'g' })).warnings).toEqual([]);
   });
 
-  test('one that cannot be made is refused, and leaves no topic and no head', async () => {
+  test('one that cannot be made is refused, and leaves no topic and no manifest', async () => {
     const world = await ForkWorld.tiered('refused');
     await world.settle(world.admin.createTopics([{ name: 'plain' }]));
     await world.write(['a=1']);
@@ -236,7 +236,7 @@ describe('forks', () => {
       [{ pointId: 'none' }, 'has no restore point'],
       [{ replicationFactor: 4 }, '4 brokers'],
       [{ configs: { 'retention.ms': 'long' } }, 'retention.ms'],
-      [{ configs: { 'remote.storage.enable': 'false' } }, 'cannot begin with'],
+      [{ configs: { 'remote.storage.enable': 'false' } }, 'cannot be created with'],
     ] as const)
       await expect(world.fork(spec)).rejects.toThrow(message);
     for (const key of world.objects) world.bucket.objects.delete(key);

@@ -24,7 +24,7 @@ describe('undelete', () => {
     expect([world.led.config.maxMessageBytes, await world.deleted()]).toEqual([5000, []]);
   });
 
-  test('a topic that a Kafka client deletes outlives keepers, sweeps and wrong clocks, but not its time', async () => {
+  test('a topic that a Kafka client deletes outlives storage coordinators, garbage collections and wrong clocks, but not its time', async () => {
     const world = await ForkWorld.tiered('kept', { ...EVICTING, 'undelete.retention.ms': '20000' });
     const { topicId } = world;
     await world.write(numbered(30));
@@ -125,7 +125,10 @@ describe('undelete', () => {
       DeletedTopicEntry.create({ template, expiresMs: world.nowMs + HOUR_MS }),
     );
     const key = { kind: DELETED_TOPIC_ENTRIES.name, id: 'wide' };
-    const coordinator = present(world.broker(world.coordinatorId).storageCoordinator.shards.get(0), 'the keeper');
+    const coordinator = present(
+      world.broker(world.coordinatorId).storageCoordinator.shards.get(0),
+      'the storage coordinator',
+    );
     await world.settle(coordinator.duties.store([{ ...key, entry: ManifestEntry.create({ ...key, value }) }]));
     await expect(world.delete('t')).rejects.toThrow(/at most 100000 partitions.*moldau topic purge/);
     await world.write(['a=1']);
@@ -173,7 +176,7 @@ describe('undelete', () => {
     expect(await world.pairs('t')).toEqual(['a=1']);
   });
 
-  test('partitions open by themselves when the keeper dies during a deletion', async () => {
+  test('partitions open by themselves when the storage coordinator dies during a deletion', async () => {
     const world = await ForkWorld.tiered('orphan', {}, RARE_ROUNDS);
     const { coordinatorId } = world;
     await world.moveLeader((coordinatorId % 3) + 1);

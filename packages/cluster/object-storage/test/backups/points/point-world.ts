@@ -63,7 +63,7 @@ export class PointWorld extends TieredWorld {
     throw new Error('no restore point comes');
   }
 
-  /** Runs until the keeper asks for the step. Its requests wait until the returned function is called. */
+  /** Runs until the storage coordinator asks for the step. Its requests wait until the returned function is called. */
   async pauseBefore(step: PointStep): Promise<() => void> {
     const { stepPoint } = Tiering.prototype;
     const waiting: (() => void)[] = [];
@@ -124,7 +124,7 @@ async function committed(remote: RemoteLog): Promise<Records> {
   for await (const extent of remote.extents(start)) {
     const bytes = await remote.batches(extent);
     for (const { header, position } of splitBatches(bytes)) {
-      if (header.baseOffset < start || header.baseOffset >= present(truncation?.end, 'a cut')) continue;
+      if (header.baseOffset < start || header.baseOffset >= present(truncation?.end, 'a truncation')) continue;
       const [marker, own] = [markerIn(bytes, header, position), open.get(header.producerId) ?? []];
       if (!isControl(header))
         (isTransactional(header) ? own : found).push(...readBatchRecords(bytes, header, position));

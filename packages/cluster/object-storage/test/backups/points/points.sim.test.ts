@@ -56,7 +56,7 @@ describe('restore points', () => {
     expect([await values('a'), await values('b')]).toEqual([['1'], ['1']]);
   });
 
-  test('no sweep deletes a marked head that later uploads have replaced', async () => {
+  test('no garbage collection deletes a marked manifest that later uploads have replaced', async () => {
     const world = await PointWorld.create('sweeps', {}, { garbageCollectionMs: 200, extentBytes: 1000 });
     await world.write(['k=1']);
     const [fromMs, resume] = [nowMs(world), await world.pauseBefore('collect')];
@@ -66,10 +66,13 @@ describe('restore points', () => {
     expect(await (await world.content(await world.nextPoint(fromMs))).values('t')).toEqual(['1']);
   });
 
-  test('a keeper that has lost the record of a point takes it from the catalog', async () => {
+  test('a storage coordinator that has lost the record of a point takes it from the cluster manifest', async () => {
     const world = await PointWorld.create('recovery');
     const [first] = world.points;
-    const { state } = present(world.broker(world.coordinatorId).storageCoordinator.shards.get(0), 'the keeper');
+    const { state } = present(
+      world.broker(world.coordinatorId).storageCoordinator.shards.get(0),
+      'the storage coordinator',
+    );
     state.apply({ kind: 'point', id: present(first, 'a point').id, entry: undefined });
     await world.nextPoint();
     expect(world.points[0]).toEqual(first);
@@ -147,7 +150,7 @@ describe('restore points', () => {
     await world.run(50);
   }
 
-  test('DeleteRecords after the cut takes nothing from the point', async () => {
+  test('DeleteRecords after the truncation point takes nothing from the point', async () => {
     const world = await PointWorld.create('deletion');
     const fromMs = nowMs(world);
     await truncatesBeforeUpload(world, ['k=unprocessed']);
@@ -155,7 +158,7 @@ describe('restore points', () => {
     expect(await (await world.content(await world.nextPoint(fromMs))).values('t')).toEqual(['1', 'unprocessed']);
   });
 
-  test('compaction after the cut takes nothing from the point, and raises wholeFrom', async () => {
+  test('compaction after the truncation point takes nothing from the point, and raises wholeFrom', async () => {
     const world = await PointWorld.create('compaction', COMPACTED);
     await world.set({ 'log.cleaner.backoff.ms': '50' });
     await world.run(15_000);
@@ -170,7 +173,7 @@ describe('restore points', () => {
     expect(later.manifestsOf('t')[0]?.wholeFrom).toBeGreaterThan(2);
   });
 
-  test('a commit waits 250 ms for a silent keeper, neither abort nor timeout overtakes it, and the attempt fails', async () => {
+  test('a commit waits 250 ms for a silent storage coordinator, neither abort nor timeout overtakes it, and the attempt fails', async () => {
     const world = await PointWorld.create('expiry');
     const { brokerId } = await world.settle(world.broker(1).transactions.find('x'));
     const { transactions } = world.broker(brokerId);
@@ -205,7 +208,7 @@ describe('restore points', () => {
     await expect(world.settle(world.admin.createBackup())).rejects.toThrow('backup.enable');
   });
 
-  test('a fork that cannot finish its adoption is in the point', async () => {
+  test('a fork that cannot finish its recovery from the bucket is in the point', async () => {
     const world = await PointWorld.create('fork');
     await world.settle(world.admin.createTopics([{ name: 'wide', partitions: 3 }]));
     const producer = world.user.producer();
@@ -232,7 +235,7 @@ describe('restore points', () => {
     expect(timeMs - fromMs).toBeGreaterThan(60_000);
   });
 
-  test('the first catalog with a point still has the one before', async () => {
+  test('the first cluster manifest with a point still has the one before', async () => {
     const world = await PointWorld.create('overlap');
     await world.set({ 'backup.retention.ms': '0' });
     expect([await world.nextPoint(), await world.nextPoint()]).toEqual(world.points);
@@ -249,7 +252,7 @@ describe('restore points', () => {
     expect(await (await world.content(await world.nextPoint(fromMs))).values('t')).toEqual(['1']);
   });
 
-  test('an idle cluster writes only catalogs; points outlast their keeper, and expire after the switch', async () => {
+  test('an idle cluster writes only cluster manifests; points outlast their storage coordinator, and expire after the switch', async () => {
     const world = await PointWorld.create('idle');
     await world.write(['k=1']);
     const first = await world.nextPoint();
@@ -292,7 +295,9 @@ describe('restore points', () => {
     const mend = world.bucket.inject({ kind: 'slow', operation: 'put', keyPart: 'objects', delayMs: 1000 });
     await world.configure({ 'remote.storage.enable': 'true' });
     expect((await world.nextPoint()).leftOut.map(({ topic }) => topic)).toEqual(['t', 'scratch']);
-    expect(problemsOf(world)).toMatchObject([{ kind: 'backup-partial', cause: 'its first copy is not finished' }]);
+    expect(problemsOf(world)).toMatchObject([
+      { kind: 'backup-partial', cause: 'the first upload of its records is not finished' },
+    ]);
     mend();
     await world.uploaded();
     expect(await world.nextPoint()).toMatchObject({ topicCount: 2, leftOutCount: 1 });

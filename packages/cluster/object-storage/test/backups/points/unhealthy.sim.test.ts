@@ -14,7 +14,7 @@ const on = (name: string, brokerIds: number[], configs = {}) => ({
 });
 const PAIR = { 'min.insync.replicas': '2' };
 
-/** Returns a cluster, the broker of its keeper and of the topic `t`, and the two others. */
+/** Returns a cluster, the broker of its storage coordinator and of the topic `t`, and the two others. */
 async function cluster(seed: string) {
   const world = await PointWorld.create(seed, {}, { roundMs: 4000, saveMs: 4000, garbageCollectionMs: 600_000 });
   const coordinator = world.coordinatorId;

@@ -90,7 +90,7 @@ describe('plan of a restore', () => {
     });
   });
 
-  test('a user of whom an earlier keeper has restored a part gets the rest', () => {
+  test('a user of whom an earlier storage coordinator has restored a part gets the rest', () => {
     const old = [user('ann', 1), user('ann', 1, 'sha-512')];
     expect(plan(old, old.slice(0, 1)).settings).toEqual(old);
   });

@@ -65,7 +65,7 @@ describe('restore', () => {
     expect(await fresh.settle(fresh.request(old))).toMatchObject({ isDone: true, point, warnings });
   });
 
-  test('the keeper is killed before and after each step, and its request arrives late', async () => {
+  test('the storage coordinator is killed before and after each step, and its request arrives late', async () => {
     const old = await RestoreWorld.original('steps', { brokers: 3 });
     addAcls(old, 1);
     await old.point();
@@ -97,7 +97,7 @@ describe('restore', () => {
     }
   });
 
-  test('another replica takes over from a leader that is lost during its adoption', async () => {
+  test('another replica takes over from a leader that is lost during its recovery from the bucket', async () => {
     const old = await RestoreWorld.original('lost', { brokers: 3 });
     old.destroy();
     const fresh = await RestoreWorld.empty('lost-fresh', { beside: old, brokers: 3 });
@@ -174,7 +174,7 @@ describe('restore', () => {
     expect(await fresh.settle(fresh.admin.listGroupOffsets('g'))).toEqual([]);
   });
 
-  test('a request that arrives after the keeper has given up begins nothing, and its pin goes', async () => {
+  test('a request that arrives after the storage coordinator has given up begins nothing, and its pin goes', async () => {
     const { old, fresh } = await pair('late');
     let late: (() => Promise<unknown>) | undefined;
     fresh.controller.intercept(beginRestore, ({ restoreId }, handle) => {
@@ -185,7 +185,7 @@ describe('restore', () => {
     await expect(fresh.restore(old)).rejects.toThrow('lost');
     expect(old.keys('pins')).toHaveLength(2);
     await fresh.until(() => old.keys('pins').length === 0);
-    await expect(fresh.settle(present(late, 'the request')())).rejects.toThrow('another catalog');
+    await expect(fresh.settle(present(late, 'the request')())).rejects.toThrow('another cluster manifest');
   });
 
   test('early clients get neither a topic nor a coordinator, and then find their offsets', async () => {
@@ -251,7 +251,7 @@ describe('restore', () => {
     await old.settle(old.admin.alterGroupOffsets('h', [{ topic: 'cache', partition: 0, offset: 3n }]));
     await old.point();
     await expect(old.restore(old)).rejects.toThrow('of this cluster');
-    await expect(fresh.restore(old, { storeId: '../x' })).rejects.toThrow('not the id of a store');
+    await expect(fresh.restore(old, { storeId: '../x' })).rejects.toThrow('not the id of a cluster folder');
     await expect(fresh.restore(old, { storeId: 'x'.repeat(22) })).rejects.toThrow('has no restore point');
     await expect(fresh.restore(old, { pointId: 'p' })).rejects.toThrow('has no restore point "p"');
     await expect(fresh.restore(old)).rejects.toThrow(new RegExp(`left out cache.*complete point, ${complete}`));
@@ -306,8 +306,8 @@ describe('restore', () => {
   });
 });
 
-describe('a lost catalog', () => {
-  test.each(['missing', 'damaged', 'outdated'])('%s: the spares serve, with a warning', async (loss) => {
+describe('a lost cluster manifest', () => {
+  test.each(['missing', 'damaged', 'outdated'])('%s: the fallback copies serve, with a warning', async (loss) => {
     const { old, fresh } = await pair(loss);
     const [{ objects }, { storeId }] = [old.bucket, old.image];
     const earlier = [...objects].filter(([key]) => old.keys('catalogs').includes(key));
@@ -324,10 +324,10 @@ describe('a lost catalog', () => {
     expect(await fresh.content()).toEqual(CONTENT);
     expect((await fresh.settle(fresh.admin.listBackups({ allStores: true })))[1]).toMatchObject({ problem: spare });
     expect((await fresh.settle(fresh.admin.forkTopic({ source: 't', name: 'f', storeId }))).warnings).toEqual([spare]);
-    await expect(fresh.settle(fresh.admin.retireStore(storeId))).rejects.toThrow('no catalog');
+    await expect(fresh.settle(fresh.admin.retireStore(storeId))).rejects.toThrow('no cluster manifest');
   });
 
-  test('a point is not swept while its spare stays', async () => {
+  test('a point is not deleted while its fallback copy stays', async () => {
     const { old, fresh } = await pair('stuck');
     const pointId = await old.point();
     old.bucket.inject({ kind: 'denied', operation: 'delete', keyPart: 'spares' });
@@ -340,7 +340,7 @@ describe('a lost catalog', () => {
     expect(await fresh.content()).toEqual(CONTENT);
   });
 
-  test('neither an expired point nor a retired store returns', async () => {
+  test('neither an expired point nor a retired cluster folder returns', async () => {
     const { old, fresh } = await pair('gone');
     const pointId = await old.point();
     await old.dropHistory();
@@ -358,7 +358,7 @@ describe('a lost catalog', () => {
   });
 });
 
-describe('stores', () => {
+describe('cluster folders', () => {
   test('a drill with a further secret and its original do not harm each other', async () => {
     const old = await RestoreWorld.original('drill');
     const drill = await RestoreWorld.empty('drill-2', { beside: old, secrets: ['newer', 'secret'] });
@@ -399,14 +399,14 @@ describe('stores', () => {
     expect(old.keys('catalogs')).toHaveLength(1);
   });
 
-  test('retiring a living cluster needs force, stops its keeper, and frees its pins', async () => {
+  test('retiring a living cluster needs force, stops its storage coordinator, and frees its pins', async () => {
     const { old, fresh } = await pair('retire');
     await fresh.set({ 'backup.enable': 'false' });
     await fresh.restore(old);
     const retire = (by: RestoreWorld, storeId: string, force = false) =>
       by.settle(by.admin.retireStore(storeId, { force }));
-    await expect(retire(old, old.image.storeId, true)).rejects.toThrow('its own store');
-    await expect(retire(old, 'x'.repeat(22))).rejects.toThrow('no catalog');
+    await expect(retire(old, old.image.storeId, true)).rejects.toThrow('its own folder');
+    await expect(retire(old, 'x'.repeat(22))).rejects.toThrow('no cluster manifest');
     await expect(retire(old, fresh.image.storeId)).rejects.toThrow('was in use');
     old.destroy();
     await fresh.run(2 * GARBAGE_COLLECTION_MS);

@@ -124,7 +124,7 @@ async function compare(world: TreeWorld, model: Model, below: (end: number) => n
   expect(await world.remote.maxTimestamp()).toBeGreaterThanOrEqual(Math.max(...read.map((row) => row.timestampMs)));
 }
 
-/** Forks the head, and then the fork. */
+/** Forks the manifest, and then the fork. */
 async function compareTruncations(world: TreeWorld, model: Model, below: (end: number) => number): Promise<void> {
   const original = world.manifest;
   const stored = await world.rows();
@@ -147,7 +147,7 @@ async function compareTruncations(world: TreeWorld, model: Model, below: (end: n
           ],
         ] as const
       )[below(3)],
-      'a cut',
+      'a truncation',
     );
     keptEnd = Math.min(keptEnd, end);
     const lost = model.transactions.filter(({ marker, isAborted }) => isAborted || marker >= keptEnd);

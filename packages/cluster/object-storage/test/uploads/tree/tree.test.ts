@@ -138,8 +138,8 @@ describe('damage', () => {
     }));
 });
 
-describe('heads', () => {
-  test('a log does not continue a head if it is shorter, or has other records at its end', () =>
+describe('manifests', () => {
+  test('a log does not continue a manifest if it is shorter, or has other records at its end', () =>
     inWorld({}, async (world) => {
       await world.fill(3);
       await world.log.truncateTo(2);
@@ -149,7 +149,7 @@ describe('heads', () => {
       expect(continues(world.log, world.manifest)).toBe(false);
     }));
 
-  test('a deleted transaction that an adopting log never saw does not hold the stable end', () =>
+  test('a deleted transaction that a recovering log never saw does not hold the stable end', () =>
     inWorld({}, async (world) => {
       world.append(['a=1'], { producerId: 1 });
       await world.fill(1);
@@ -161,7 +161,7 @@ describe('heads', () => {
       expect(world.manifest.stableEnd).toBe(4);
     }));
 
-  test('root and head stay small, however many extents, producers and epochs there are', () =>
+  test('root and manifest stay small, however many extents, producers and epochs there are', () =>
     inWorld({}, async (world) => {
       for (let producerId = 1; producerId <= 100; producerId++) {
         world.log.beginEpoch(producerId);

@@ -1,4 +1,5 @@
-// Only the command line reaches the stores of other clusters: this server's masks say nothing about their topics.
+// Only the command line reaches the folders of other clusters, because this server's masks say nothing about their
+// topics.
 import { unixMsProblem } from '@moldau/base';
 import { type MadeTopic, MoldauError } from '@moldau/client';
 import { HttpError } from '@moldau/http';

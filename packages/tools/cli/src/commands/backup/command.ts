@@ -26,7 +26,7 @@ export function addBackup(program: Command, act: Act): void {
     .command('verify')
     .description('read and check every byte of a restore point')
     .argument('[point]', 'default: the newest', nonEmpty)
-    .option('--store <id>', 'of another cluster', nonEmpty)
+    .option('--store <id>', 'the folder of another cluster, from backup list --all', nonEmpty)
     .option('--partial', PARTIAL_POINT)
     .action((pointId: string | undefined, { store, ...flags }: { store?: string }, command: Command) =>
       act(command, async (context) => (await points()).verifyPoint(context, { pointId, storeId: store }, flags)),
@@ -35,7 +35,11 @@ export function addBackup(program: Command, act: Act): void {
     .command('restore')
     .description("fill this empty cluster from another's restore point, and wait until it serves")
     .argument('[point]', 'default: the newest', nonEmpty)
-    .option('--store <id>', 'needed if several clusters have points, and none is named', nonEmpty)
+    .option(
+      '--store <id>',
+      'the cluster folder; needed if several clusters have points, and no point is named',
+      nonEmpty,
+    )
     .option('--partial', 'accept a point that has left out topics; they come back empty')
     .option('--accept-losses', 'exit with 0 even if records of the point are damaged, and do not check a large point')
     .option('--ignore-acls', 'restore a point with ACLs although this cluster has no authorizer')
@@ -46,7 +50,11 @@ export function addBackup(program: Command, act: Act): void {
     );
   backup
     .command('retire')
-    .argument('<store>', 'from backup list --all; write -- before an id that begins with a hyphen', nonEmpty)
+    .argument(
+      '<store>',
+      'the cluster folder, from backup list --all; write -- before an id that begins with a hyphen',
+      nonEmpty,
+    )
     .description('give up the points of a cluster that is gone, and free its space; it asks first')
     .option('--force', 'also if that cluster has written recently')
     .action((storeId: string, options, command: Command) =>

@@ -116,7 +116,7 @@ export function noteLeftOut(context: Context, { id, leftOut, leftOutCount, damag
 }
 
 export function unreadableText({ storeId, problem, points }: StoreDescription): string {
-  return `store ${storeId} ${points.length === 0 ? 'cannot be read' : 'is damaged'}: ${problem}`;
+  return `cluster folder ${storeId} ${points.length === 0 ? 'cannot be read' : 'is damaged'}: ${problem}`;
 }
 
 function noteStore(context: Context, store: StoreDescription): void {
@@ -133,5 +133,5 @@ function storeText({ storeId, isOwn, isRetired, problem, points, usedBy }: Store
     : problem === '' || points.length > 0
       ? counted(points.length, 'point')
       : 'unreadable';
-  return `store ${storeId} of ${owner}: ${content}${usedBy.length === 0 ? '' : `; its objects are used by ${usedBy.join(', ')}`}`;
+  return `folder ${storeId} of ${owner}: ${content}${usedBy.length === 0 ? '' : `; its objects are used by ${usedBy.join(', ')}`}`;
 }

@@ -54,13 +54,18 @@ export async function restore(context: Context, choice: PointChoice, flags: Rest
       `accept that with --partial${whole === undefined ? '' : `, or restore the newest complete point, ${whole.id} of ${instantText(whole.timeMs, Date.now())}`}`,
     );
   const verdict = await checkSmallPoint(context, { storeId, point });
-  const what = `this restores ${counted(point.topicCount, 'topic')} (${bytesText(point.bytes)}), with the users and ACLs of that time. It cannot be undone: a cluster is restored only once. The point and its store stay as they are`;
+  const what = `this restores ${counted(point.topicCount, 'topic')} (${bytesText(point.bytes)}), with the users and ACLs of that time. It cannot be undone: a cluster is restored only once. The restore point and its cluster folder stay as they are`;
   if (!(await context.mayChange(what))) return await context.show({ ...LISTING, items: [{ storeId, ...point }] });
   const spec = { storeId, pointId: point.id, partial: point.leftOutCount > 0, keepsProtection: !flags.ignoreAcls };
   return await follow(context, await admin.restoreBackup(spec, context.call), { ...flags, verdict });
 }
 
-/** Never guesses among clusters. A store that cannot be read may be the one that the user means. @throws CliError */
+/**
+ * Chooses the restore point, and never guesses among clusters. A cluster folder that cannot be read may be the one that
+ * the user means.
+ *
+ * @throws CliError
+ */
 function choosePoint(stores: readonly StoreDescription[], { storeId, pointId }: PointChoice): Chosen {
   const named = stores.filter((store) => (storeId === undefined ? !store.isOwn : store.storeId === storeId));
   const unreadable = named.filter(({ problem, points }) => problem !== '' && points.length === 0);
@@ -70,7 +75,7 @@ function choosePoint(stores: readonly StoreDescription[], { storeId, pointId }: 
   });
   if (first === undefined) {
     const place =
-      storeId === undefined ? 'no other cluster in the bucket has' : `the bucket has no store ${storeId} with`;
+      storeId === undefined ? 'no other cluster in the bucket has' : `the bucket has no cluster folder ${storeId} with`;
     const lack = `${place} ${pointId === undefined ? 'a restore point' : `the point ${pointId}`}`;
     throw new CliError('RESOURCE_NOT_FOUND', [lack, ...unreadable.map(unreadableText)].join('\n'), {
       exitCode: EXIT.someFailed,
@@ -80,7 +85,7 @@ function choosePoint(stores: readonly StoreDescription[], { storeId, pointId }: 
   if (others.length === 0 && (pointId !== undefined || unreadable.length === 0)) return first;
   const ids = [first, ...others, ...unreadable].map((each) => each.storeId);
   throw usageError(
-    `the bucket has the stores of several clusters: ${ids.join(', ')}`,
+    `the bucket has the folders of several clusters: ${ids.join(', ')}`,
     'name a point or a --store of npx moldau backup list --all',
   );
 }
@@ -111,7 +116,9 @@ async function follow(
   }
   const { storeId, point, warnings } = state;
   for (const warning of warnings) context.warn(warning);
-  context.note(`the cluster serves. It reads its history from store ${storeId}: do not delete that folder`);
+  context.note(
+    `the cluster serves. It reads its older records from the cluster folder ${storeId}: do not delete that folder`,
+  );
   context.note(
     'new records get the offsets of the lost ones: restart all clients, and set back offsets that other programs store',
   );

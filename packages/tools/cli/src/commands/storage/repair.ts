@@ -20,7 +20,7 @@ export async function adopt(context: Context, names: readonly string[]): Promise
     if (context.options.dryRun === true) context.note('nothing was changed: --dry-run');
     else {
       await admin.adoptPartitions(partitions, context.call);
-      context.note('the adoption has begun, and goes on if this command ends');
+      context.note('the recovery from the bucket has begun, and goes on if this command ends');
     }
   } catch (error) {
     partial = itemErrors(error);
@@ -32,7 +32,7 @@ export async function adopt(context: Context, names: readonly string[]): Promise
   const lateErrors = late.map((each) => ({
     code: 'FAILED',
     name: keyOf(each),
-    message: 'its adoption goes on, but it does not serve yet',
+    message: 'its recovery from the bucket goes on, but it does not serve yet',
     hint: 'npx moldau storage status shows it once it serves again; if that lasts, npx moldau why tells the cause',
   }));
   return await context.show({
@@ -63,7 +63,7 @@ async function stillRecovering(
   return waiting;
 }
 
-/** Gives up the cluster's store, and shows what it had. */
+/** Gives up the cluster's folder in the bucket, and shows what it had. */
 export async function reset(context: Context): Promise<number> {
   const admin = await context.admin();
   const { location, storeId, topics } = await admin.describeStorage([], context.call);
@@ -71,11 +71,11 @@ export async function reset(context: Context): Promise<number> {
   for (const warning of topics.flatMap(betterLeaders).slice(0, WARNINGS_MAX)) context.warn(warning);
   if (context.options.dryRun === true) context.note('nothing was changed: --dry-run');
   else {
-    const loss = `this loses the evicted records of ${counted(topics.length, 'topic')} in store ${storeId} for good, and its deleted topics. It cannot be undone. The old objects and restore points stay in the bucket until you retire that store`;
-    await context.confirm(loss, { text: storeId, what: 'the id of the store' });
+    const loss = `this loses the evicted records of ${counted(topics.length, 'topic')} in the cluster folder ${storeId} for good, and its deleted topics. It cannot be undone. The old objects and restore points stay in the bucket until you retire that folder`;
+    await context.confirm(loss, { text: storeId, what: 'the id of the cluster folder' });
     const next = await admin.resetStorage(storeId, context.call);
     context.note(
-      `uploads now go to ${location}/${next}; npx moldau backup retire ${storeId} frees the old store. Never do that if these disks are a copy: it is the store of the original`,
+      `uploads now go to ${location}/${next}; npx moldau backup retire ${storeId} frees the old folder. Never do that if these disks are a copy: it is the folder of the original cluster`,
     );
   }
   return await context.show({

@@ -43,7 +43,7 @@ function heirFault({ partition, copy }: Heir, origin: Origin | undefined): strin
   }
   const { timeMs, askedMs } = cut.kind === 'time' ? cut : { timeMs: Infinity, askedMs: Infinity };
   const later = source.pastWithin({ start: manifest.start }).find(({ batchMs = 0 }) => batchMs > timeMs);
-  // A source that was still adopting passes its own cut on.
+  // A source that was still recovering from the bucket passes its own truncation point on.
   const sourceEnd = cut.kind === 'point' ? cutEndOf(source) : endBeforeRepeatedMarkers(source, source.endAt(askedMs));
   const endMin = Math.max(manifest.start, Math.min(later?.offset ?? Infinity, sourceEnd));
   // The copy does not say which of its last aborts are new. The highest possible cut is the one that counts.
@@ -80,6 +80,7 @@ function cutFault(copy: BucketCopy, end: Offset, source: PartitionGhost): string
     .map(({ transaction, value }) =>
       transaction?.outcome ? `${transaction.outcome} ${transaction.producerId}` : value,
     );
-  if (String(found) !== String(expected)) return `[${found}] follow the cut at ${end} instead of [${expected}]`;
+  if (String(found) !== String(expected))
+    return `[${found}] follow the truncation point at ${end} instead of [${expected}]`;
   return prefixFault(copy, end, source);
 }

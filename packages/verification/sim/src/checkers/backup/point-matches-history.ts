@@ -9,7 +9,7 @@ import { differences, type Setting, settingsOf } from './settings.ts';
 export const pointMatchesHistory: Invariant = {
   name: 'backup/point-matches-history',
   sentence:
-    'A restore point has the metadata of a moment since its time, and each topic that it does not name as left out. Up to its cut, a partition has the replicated records, or if compacted their last values. The cut follows all that was replicated before the time of the point.',
+    'A restore point has the metadata of a moment since its time, and each topic that it does not name as left out. Up to its truncation point, a partition has the replicated records, or if compacted their last values. The truncation point follows all that was replicated before the time of the point.',
   create() {
     const check = violationReporter(pointMatchesHistory.name);
     return eachOnce(

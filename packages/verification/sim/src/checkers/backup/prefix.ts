@@ -12,7 +12,7 @@ export function prefixFault(
   source: PartitionGhost,
 ): string | undefined {
   if (faults.length > 0) return faults[0];
-  if (end > manifest.end) return `the head ends at ${manifest.end}`;
+  if (end > manifest.end) return `the manifest ends at ${manifest.end}`;
   if (manifest.start > Math.max(source.legalStart, source.firstOffset))
     return `nothing has deleted below ${manifest.start}`;
   const found = [...log.records()].filter(({ offset }) => offset < end);

@@ -37,7 +37,7 @@ export const restoreMatchesPoint: Invariant = {
           () => `producer ids begin at ${image.nextProducerId}`,
         );
         for (const [key, { topic }] of point.cuts) {
-          check((everKnown.get(key)?.bornMs ?? 0) > 0, () => `${topic} has not adopted its head`);
+          check((everKnown.get(key)?.bornMs ?? 0) > 0, () => `${topic} has not recovered from the bucket`);
         }
       },
     );

@@ -4,7 +4,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 export const evictedIsUploaded: Invariant = {
   name: 'tier/evicted-is-uploaded',
   sentence:
-    'A log of a tiered partition starts at most at the stable end of the saved head, or where retention or a request has deleted.',
+    'A log of a tiered partition starts at most at the stable end of the saved manifest, or where retention or a request has deleted.',
   create() {
     const check = violationReporter(evictedIsUploaded.name);
     return (observation) => {

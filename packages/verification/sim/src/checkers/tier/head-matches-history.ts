@@ -8,7 +8,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 export const headMatchesHistory: Invariant = {
   name: 'tier/head-matches-history',
   sentence:
-    'From its start to its end, a head has exactly the replicated records, except those that compaction may remove. Its entries, size, epochs and stable end agree with them. Its start and epoch never decrease, nor does its end after the first copy.',
+    'From its start to its end, a manifest has exactly the replicated records, except those that compaction may remove. Its entries, size, epochs and stable end agree with them. Its start and epoch never decrease, nor does its end after the first copy.',
   create() {
     const check = violationReporter(headMatchesHistory.name);
     const last = new Map<string, BucketCopy>();
@@ -37,7 +37,7 @@ export const headMatchesHistory: Invariant = {
 };
 
 function described({ manifest }: BucketCopy): string {
-  return `the head [${manifest.start}, ${manifest.end}) of epoch ${manifest.leaderEpoch}`;
+  return `the manifest [${manifest.start}, ${manifest.end}) of epoch ${manifest.leaderEpoch}`;
 }
 
 function follows({ tierId, manifest }: BucketCopy, before: BucketCopy, isLost: boolean): boolean {
@@ -66,7 +66,7 @@ function wrongSummary({ manifest, log, extents }: BucketCopy, partition: Partiti
     else if (transaction !== undefined && !open.has(transaction.producerId)) open.set(transaction.producerId, offset);
   }
   const stableEnd = Math.min(manifest.end, ...open.values());
-  // Retention or compaction may have removed the first records of a transaction that is open at the head's end.
+  // Retention or compaction may have removed the first records of a transaction that is open at the manifest's end.
   const isHeldEarlier = (): boolean =>
     outcomesOf(partition.pastWithin({ start: 0, end: manifest.end })).undecided.some(
       ({ offset }) => Math.max(offset, manifest.start) === manifest.stableEnd && manifest.stableEnd < stableEnd,

@@ -4,7 +4,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 export const lastValuesSurvive: Invariant = {
   name: 'tier/last-values-survive',
   sentence:
-    'While a head has a value of a key, neither that head nor a replica drops the last record of the key. So no deleted key comes back.',
+    'While a manifest has a value of a key, neither that manifest nor a replica drops the last record of the key. So no deleted key comes back.',
   create() {
     const check = violationReporter(lastValuesSurvive.name);
     return (observation) => {

@@ -2,7 +2,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 
 export const noGarbageRemains: Invariant = {
   name: 'tier/no-garbage-remains',
-  sentence: 'Objects and catalogs to which nothing refers are deleted.',
+  sentence: 'Objects and cluster manifests to which nothing refers are deleted.',
   create() {
     const check = violationReporter(noGarbageRemains.name);
     return ({ ghost }) => {

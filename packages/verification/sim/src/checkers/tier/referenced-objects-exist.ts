@@ -6,7 +6,7 @@ type Holder = Pick<BucketCopy, 'objects'>;
 export const referencedObjectsExist: Invariant = {
   name: 'tier/referenced-objects-exist',
   sentence:
-    'The saved catalog exists, and so does every object that a committed or saved head or a saved restore point reaches, also in the store of another cluster.',
+    'The saved cluster manifest exists, and so does every object that a committed or saved manifest or a saved restore point reaches, also in the folder of another cluster.',
   create() {
     const check = violationReporter(referencedObjectsExist.name);
     let looked: { readonly bucket: BucketGhost; readonly deletions: number; readonly whole: Set<Holder> } | undefined;
@@ -14,7 +14,7 @@ export const referencedObjectsExist: Invariant = {
       const { bucket, backup, partitions, unsettled } = observation.ghost;
       const { clusterManifest, keys, deletions } = bucket;
       if (clusterManifest === undefined) return;
-      check(keys.has(clusterManifest), () => `the saved catalog ${clusterManifest} is missing`);
+      check(keys.has(clusterManifest), () => `the saved cluster manifest ${clusterManifest} is missing`);
       if (looked?.bucket !== bucket || looked.deletions !== deletions) looked = { bucket, deletions, whole: new Set() };
       const { whole } = looked;
       const isFull = whole.size === 0 || observation.changed === undefined;
@@ -32,7 +32,7 @@ export const referencedObjectsExist: Invariant = {
       }
       if (!isFull) return;
       for (const point of backup.saved) look(point.id, point);
-      for (const copy of bucket.kept) look('a kept head', copy);
+      for (const copy of bucket.kept) look('a kept manifest', copy);
     };
   },
 };

@@ -4,7 +4,7 @@ import { type Invariant, violationReporter } from '../checker.ts';
 export const startIsJustified: Invariant = {
   name: 'tier/start-is-justified',
   sentence:
-    'The start of a head, and the log start that a leader names, pass only records that retention or a request may delete. The bucket does not bring deleted records back.',
+    'The start of a manifest, and the log start that a leader names, pass only records that retention or a request may delete. The bucket does not bring deleted records back.',
   create() {
     const check = violationReporter(startIsJustified.name);
     return (observation) => {
@@ -12,7 +12,7 @@ export const startIsJustified: Invariant = {
         const start = partition.uploaded?.manifest.start ?? 0;
         check(
           start <= Math.max(partition.legalStart, partition.firstOffset),
-          () => `the head of ${key} starts at ${start}, above ${partition.legalStart}`,
+          () => `the manifest of ${key} starts at ${start}, above ${partition.legalStart}`,
         );
       }
       for (const {

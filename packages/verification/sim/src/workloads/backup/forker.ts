@@ -108,7 +108,7 @@ async function undelete({ world, topics, client, admin, ports, random }: Forker,
   ghost.tierCoverage.undeletes++;
 }
 
-/** The past of a fork is unknown until it has adopted its head. */
+/** The past of a fork is unknown until it has recovered from the bucket. */
 function isSource({ backup }: Ghost, name: string): boolean {
   return !isInternalTopic(name) && (backup.unborn.size === 0 || !backup.origins.has(name));
 }

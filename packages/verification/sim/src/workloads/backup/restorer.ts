@@ -67,7 +67,7 @@ export async function leaveOut({ world, client, insist }: Errand, name: string):
 export function beginRestore({ world, client, insist }: Errand, original: Ghost): Promise<PointGhost> {
   const [admin, random] = [client.admin(), world.random.fork('workload restorer')];
   const attempt = async (): Promise<PointGhost | undefined> => {
-    // A store that was lost and reset may have got one more catalog.
+    // A cluster folder that was lost and reset may have got one more cluster manifest.
     const { storeId } = original.backup.images.at(-1)?.image ?? {};
     const store = (await admin.listBackups({ ...CALL, allStores: true })).find((each) => each.storeId === storeId);
     const any = pick(random, store?.points.filter(({ bytes }) => bytes > 0) ?? []);

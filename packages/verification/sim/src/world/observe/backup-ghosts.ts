@@ -20,14 +20,14 @@ export function transactionTimes(): (observation: Observation) => void {
   };
 }
 
-/** Hands each new partition that has adopted its head to the checkers, with that head as its past. */
+/** Hands each new partition that has recovered from the bucket to the checkers, with that manifest as its past. */
 export function noteHeirs(ghost: Ghost, image: ClusterImage, nowMs: number): void {
   const { unborn, heirs } = ghost.backup;
   for (const { key, topicId, partition, state } of partitionsOf(image)) {
     const known = unborn.get(key);
     if (known === undefined || state.isRecoveringFromBucket) continue;
     const topic = image.topics.get(topicId)?.name ?? '';
-    const copy = present(known.uploaded, 'the head that a partition has adopted');
+    const copy = present(known.uploaded, 'the manifest that a partition has recovered from');
     unborn.delete(key);
     heirs.push({ topic, partition, copy });
     known.inherit(copy);

@@ -1,4 +1,7 @@
-/** Reads catalogs and trees as docs/design/object-storage.md describes them: at once, and without the product's reader. */
+/**
+ * Reads cluster manifests and trees as docs/design/object-storage.md describes them: at once, and without the product's
+ * reader.
+ */
 import { bytesEqual, concatBytes, getOrCreate, utf8Encode } from '@moldau/base';
 import { abortedBy } from '@moldau/log';
 import { objectKey } from '@moldau/object-storage';
@@ -25,7 +28,7 @@ export class BucketReader {
   knowsRepairs = false;
   readonly #keyOf: (salt: Uint8Array) => Uint8Array;
   readonly #blobs = new Map<string, Uint8Array | undefined>();
-  /** Most extents of a head are those of the head before. */
+  /** Most extents of a manifest are those of the manifest before. */
   readonly #extents = new Map<Uint8Array, ReplicaLog>();
 
   constructor(keyOf: (salt: Uint8Array) => Uint8Array) {

@@ -16,7 +16,7 @@ export function noteCommitted(observation: Observation): void {
     if (partition === undefined || highWatermark <= partition.committedEnd) continue;
     if (leaderEpoch < partition.uncleanEpoch) continue;
     const log = ghost.log(brokerId, key);
-    // An adopted head may have records that the old leader replicated after the election.
+    // A recovered manifest may have records that the old leader replicated after the election.
     const start = Math.min(log.startOffset, partition.saved?.manifest.start ?? Infinity);
     const from = Math.max(partition.committedEnd, partition.firstOffset, start);
     for (let offset = from; offset < highWatermark; offset++) {

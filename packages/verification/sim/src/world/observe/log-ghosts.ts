@@ -224,7 +224,7 @@ function change(world: LogContext, key: string, copies: ReplicaCopies, directory
   }
 }
 
-/** A broker that knows of tiering deletes nothing by moving a start. Only the start of a head does. */
+/** A broker that knows of tiering deletes nothing by moving a start. Only the start of a manifest does. */
 function noteStart({ ghost, brokers }: LogContext, brokerId: NodeId, { name }: SeenLog, startOffset: Offset): void {
   const key = partitionKey(name.topicId, name.partition);
   const partition = ghost.partition(key) ?? ghost.everKnown.get(key);

@@ -22,8 +22,8 @@ export function readPointGhost(reader: BucketReader, { id, parts }: PointEntry, 
   const topics = new Map([...image.topics.values()].map((topic) => [topic.tierId, topic]));
   const cuts = new Map<string, PointCut>();
   for (const { tierId, partition, manifest } of manifests) {
-    const { topicId, name } = present(topics.get(tierId), 'the topic of a head in a point');
-    const copy = reader.copy(tierId, present(manifest, 'a head in a point'));
+    const { topicId, name } = present(topics.get(tierId), 'the topic of a manifest in a point');
+    const copy = reader.copy(tierId, present(manifest, 'a manifest in a point'));
     cuts.set(partitionKey(topicId, partition), {
       topic: name,
       copy,

@@ -20,8 +20,8 @@ import { readPointGhost } from './point-reader.ts';
 const PAGE_KIND = { at: 1, value: 2 };
 
 /**
- * Gives the ghost of each tiered partition its copies. The committed one comes from the replicated records of the keeper's
- * log, and the saved one from the catalog that the controllers name. No broker is asked.
+ * Gives the ghost of each tiered partition its copies. The committed one comes from the replicated records of the
+ * storage coordinator's log, and the saved one from the cluster manifest that the controllers name. No broker is asked.
  */
 export class TierGhosts {
   readonly #ghost: Ghost;
@@ -29,7 +29,9 @@ export class TierGhosts {
   readonly #images = new ImageTracker();
   /** Maps each tier id that ever existed to its topic. */
   readonly #topicIds = new Map<string, TopicId>();
-  /** Records of the keeper's logs, by `offset epoch`, with the wall clock of their author at true time 0. */
+  /**
+   * Records of the storage coordinator's logs, by `offset epoch`, with the wall clock of their author at true time 0.
+   */
   readonly #appended = new Map<string, BatchRecord & { readonly wallOriginMs: number }>();
   #replicatedEnd: Offset = 0;
   #wallMs = 0;
@@ -149,7 +151,7 @@ export class TierGhosts {
         tierCoverage.bucketRecoveries++;
       if (known === undefined || known.tierId === tierId) continue;
       if (tierId === '') tierCoverage.switchesOff++;
-      // A reset of the store costs only what the disks lack, or may still evict.
+      // A reset of the cluster folder costs only what the disks lack, or may still evict.
       const { ms, bytes } = known.localRetention;
       const keepsRest = after.storeId !== before.storeId && Math.min(ms, bytes) === Infinity;
       known.giveUpBelow(keepsRest ? Math.min(known.safeEnd, known.shortEnd) : known.safeEnd);
@@ -157,7 +159,7 @@ export class TierGhosts {
     }
   }
 
-  /** The cluster has given up its store, with all points and deleted topics. */
+  /** The cluster has given up its folder, with all points and deleted topics. */
   #noteReset(): void {
     const { bucket, backup } = this.#ghost;
     [bucket.clusterManifest, bucket.kept, bucket.isLost, backup.saved] = [undefined, [], false, []];
