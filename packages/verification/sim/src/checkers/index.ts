@@ -60,9 +60,9 @@ import { replicationQuorumSuperset } from './replication/replication-quorum-supe
 import { trueHighWatermark } from './replication/true-high-watermark.ts';
 import { disksKeepTheirCopies } from './tier/disks-keep-their-copies.ts';
 import { evictedIsUploaded } from './tier/evicted-is-uploaded.ts';
-import { headMatchesHistory } from './tier/head-matches-history.ts';
 import { keysAreWrittenOnce } from './tier/keys-are-written-once.ts';
 import { lastValuesSurvive } from './tier/last-values-survive.ts';
+import { manifestMatchesHistory } from './tier/manifest-matches-history.ts';
 import { noGarbageRemains } from './tier/no-garbage-remains.ts';
 import { referencedObjectsExist } from './tier/referenced-objects-exist.ts';
 import { startIsJustified } from './tier/start-is-justified.ts';
@@ -100,7 +100,7 @@ export const TIER_INVARIANTS: readonly Invariant[] = [
   keysAreWrittenOnce,
   referencedObjectsExist,
   heirMatchesOrigin,
-  headMatchesHistory,
+  manifestMatchesHistory,
   startIsJustified,
   evictedIsUploaded,
   disksKeepTheirCopies,

@@ -601,7 +601,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
 
   // Object storage.
-  'head-ignores-version': [
+  'manifest-ignores-version': [
     {
       file: 'cluster/object-storage/src/coordinator/coordinator-state.ts',
       find: 'current?.version !== manifest.version',
@@ -615,7 +615,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: "'a'.repeat(22)",
     },
   ],
-  'evict-by-unsaved-head': [
+  'evict-by-unsaved-manifest': [
     {
       file: 'cluster/object-storage/src/uploads/led-manifest.ts',
       find: 'this.saved = saved ?? NOTHING_SAVED',
@@ -635,7 +635,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'commit-before-put': [
     { file: 'cluster/object-storage/src/formats/blob-writer.ts', find: 'await Promise.all(this.#puts);', replace: '' },
   ],
-  'unclean-without-adoption': [
+  'unclean-without-recovery': [
     {
       file: 'cluster/controller/src/managers/replication.ts',
       find: 'isRecoveringFromBucket: true',
@@ -670,14 +670,14 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: 'false',
     },
   ],
-  'sweep-ignores-failed-read': [
+  'garbage-collection-ignores-failed-read': [
     {
       file: 'cluster/object-storage/src/garbage-collection/marking.ts',
       find: 'throw error instanceof DamagedBlob ? new DamagedTree(next.item, error) : error;',
       replace: '',
     },
   ],
-  'sweep-deletes-nothing': [
+  'garbage-collection-deletes-nothing': [
     {
       file: 'cluster/object-storage/src/garbage-collection/collect-garbage.ts',
       find: '!used?.mayHave(key)',
@@ -694,7 +694,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: 'Promise.resolve()',
     },
   ],
-  'head-is-opened-once': [
+  'manifest-is-opened-once': [
     {
       file: 'cluster/object-storage/src/uploads/manifest-commits.ts',
       find: '!led.isOpen || this.#doubted',
@@ -738,21 +738,21 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: 'while (false)',
     },
   ],
-  'point-takes-short-head': [
+  'point-takes-short-manifest': [
     {
       file: 'cluster/object-storage/src/backups/points/point-uploads.ts',
       find: 'led.manifest.end >= end',
       replace: 'true',
     },
   ],
-  'sweep-ignores-points': [
+  'garbage-collection-ignores-points': [
     {
       file: 'cluster/object-storage/src/garbage-collection/marking.ts',
       find: 'await walker.walk((await readPoint(bucket, point)).manifests);',
       replace: '',
     },
   ],
-  'sweep-ignores-pins': [
+  'garbage-collection-ignores-pins': [
     {
       file: 'cluster/object-storage/src/garbage-collection/collect-garbage.ts',
       find: '!isPinned(key)',
@@ -766,14 +766,14 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: '',
     },
   ],
-  'cut-commits-open-transactions': [
+  'truncation-commits-open-transactions': [
     {
       file: 'cluster/object-storage/src/uploads/tree/truncation.ts',
       find: "outcome: 'abort'",
       replace: "outcome: 'commit'",
     },
   ],
-  'cut-without-aborts': [
+  'truncation-without-aborts': [
     {
       file: 'cluster/object-storage/src/uploads/tree/truncation.ts',
       find: 'await edgeOf(remote).catch(async',

@@ -102,7 +102,7 @@ export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
     story(/cluster manifest is missing/, (_, { bucket }) => bucket.keys.delete('catalog')),
     story(/reaches pack/, (_, { bucket }) => bucket.keys.delete('pack')),
   ],
-  'tier/head-matches-history': [
+  'tier/manifest-matches-history': [
     story(/goes back/, having({ uploaded: copy(['a']) })),
     story(/goes back/, having({ uploaded: copy([], { firstCopyEnd: 2 }) })),
     { complaint: /goes back/, steps: () => [tiered(), tiered(repaired(2)), tiered(), tiered(repaired(1))] },

@@ -5,12 +5,12 @@ import type { PartitionGhost } from '../../ghost/partition-ghost.ts';
 import { changedGhosts } from '../changes.ts';
 import { type Invariant, violationReporter } from '../checker.ts';
 
-export const headMatchesHistory: Invariant = {
-  name: 'tier/head-matches-history',
+export const manifestMatchesHistory: Invariant = {
+  name: 'tier/manifest-matches-history',
   sentence:
     'From its start to its end, a manifest has exactly the replicated records, except those that compaction may remove. Its entries, size, epochs and stable end agree with them. Its start and epoch never decrease, nor does its end after the first copy.',
   create() {
-    const check = violationReporter(headMatchesHistory.name);
+    const check = violationReporter(manifestMatchesHistory.name);
     const last = new Map<string, BucketCopy>();
     /** The last unclean election before each copy was judged. A later one must not lose its records. */
     const looked = new WeakMap<BucketCopy, number>();
