@@ -20,7 +20,7 @@ export interface Partition {
   /** The replica's role. Each leader epoch has a new object, so comparing them by identity detects a change. */
   readonly role: { readonly kind: 'idle' | 'leader' } | { readonly kind: 'follower'; readonly leader: NodeId };
   readonly leaderEpoch: LeaderEpoch;
-  /** Undefined unless the broker leads the partition. */
+  /** The state of the leadership; undefined unless this broker leads the partition. */
   readonly leader: PartitionLeader | undefined;
   /** Whether this replica was elected leader, but serves nobody until its log agrees with the copy in the bucket. */
   readonly isRecoveringFromBucket: boolean;
@@ -49,7 +49,7 @@ export interface PartitionLeader {
 interface History {
   /** The records below this offset are deleted from the partition, so no disk needs them. */
   readonly deletedBelow: Offset;
-  /** See {@link OpenManifest.keepFrom}. */
+  /** The offset from which the disk should have all records. See {@link OpenManifest.keepFrom}. */
   readonly keepFrom: Offset | undefined;
   /** Whether this replica is known to lack older records that its disk should keep. */
   readonly isShort: boolean;

@@ -20,7 +20,7 @@ export interface TopicOfManifests {
   /** The id of the topic. By default it gets a new one. */
   readonly topicId?: TopicId;
   readonly configs: ReadonlyMap<string, string>;
-  /** -1 for the cluster's default. */
+  /** The replication factor, or -1 for the cluster's default. */
   readonly replicationFactor: number;
   /** The manifest of each partition, with its truncation point. */
   readonly manifests: readonly PartitionManifest[];

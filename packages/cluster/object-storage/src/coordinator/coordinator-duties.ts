@@ -179,7 +179,7 @@ export class CoordinatorDuties implements ActiveCoordinator {
   /** Saves a cluster manifest with the current state, or a later one. Calls that are waiting share one save. */
   async save(): Promise<void> {
     this.#waitingSave ??= this.#turns.run(async () => {
-      // The job may start before the assignment above.
+      // Yield once, because an idle queue starts this job before the assignment above.
       await Promise.resolve();
       this.#waitingSave = undefined;
       return this.#save();

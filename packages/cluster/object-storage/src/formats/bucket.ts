@@ -182,7 +182,10 @@ export class Bucket {
     }
   }
 
-  /** Whether the header names an unknown secret, though the blob is valid under a known one. */
+  /**
+   * Whether the secret's id in the header is damaged: it names an unknown secret, but the blob is valid under a known
+   * one.
+   */
   async #hasDamagedSecretId(sealed: Uint8Array, place: BlobPlace): Promise<boolean> {
     const { secrets } = this.#storage;
     if (secrets.some(({ id }) => id === secretIdOf(sealed))) return false;

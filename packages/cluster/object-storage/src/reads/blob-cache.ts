@@ -97,7 +97,7 @@ export class BlobCache {
 
   /** Caches a root or page that is being written, so that it need not be downloaded. */
   remember(at: Pointer, plain: Uint8Array): void {
-    // A copy, because an encoded message may be a view of a larger buffer.
+    // Cache a copy, because an encoded message may be a view of a larger buffer.
     this.#nodes.set(nameOf(at), concatBytes([plain]), plain.length + SLOT_BYTES);
   }
 

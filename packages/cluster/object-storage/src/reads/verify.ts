@@ -6,7 +6,7 @@ import { DamagedRange, RemoteLog } from './remote-log.ts';
 
 /** How many extents the verification of a restore point downloads at once. */
 const VERIFY_LANES = 8;
-/** A step of a verification ends after this many damaged blobs, which bounds its response. */
+/** One call of a verification ends after this many damaged blobs, which bounds the size of its response. */
 const VERIFY_DAMAGES_MAX = 100;
 
 export interface VerifyCursor {

@@ -89,7 +89,7 @@ export class Refills<P extends Partition> {
     this.#tickLater();
   }
 
-  /** Returns one problem for each topic and kind of obstacle. */
+  /** Returns the problems of replicas that lack older records: one for each topic and cause. */
   problems(): ClusterProblem[] {
     const { clock } = this.#context.ports;
     const { nodeId } = this.#options;

@@ -15,7 +15,7 @@ import type { ScrubReads } from './scrub-reads.ts';
 type Manifests = ReadonlyMap<string, Pick<ManifestItem, 'tierId' | 'partition' | 'manifest'>>;
 
 interface StepJob {
-  /** Whether pages should have second copies. */
+  /** Whether a page without a second copy counts as needing repair. */
   readonly wantsCopies: boolean;
   readonly goesOn: () => boolean;
   readonly onSuspect: (suspect: TierSuspect) => void;

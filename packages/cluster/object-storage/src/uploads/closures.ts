@@ -71,7 +71,7 @@ export class Closures {
       if (err.code === 'UNSUPPORTED_VERSION') this.cancel(closed, closure.id);
       else
         this.#ports.logger.warn(
-          'partitions reject new records until a controller has confirmed that the deletion of their topic failed',
+          'partitions reject new records until a controller has decided whether their topic is deleted',
           { err },
         );
     }

@@ -137,7 +137,7 @@ export class LedManifest {
     // Until the first upload of the whole log is saved, it may have to start again from the disks.
     if (this.isMismatched || saved.stableEnd < manifest.firstCopyEnd) return { safeEnd: 0, cleanableEnd: 0 };
     const isUncompacted = isCompacted && Math.max(saved.compactedEnd, manifest.start) < manifest.firstCopyEnd;
-    // Evict nothing up to the log start offset alone: it may lie within a batch, where no replica can begin.
+    // A stable end at the log start offset is no safe end: it may lie within a batch, where no replica can begin.
     const isHeld = isResident || isCopyDisabled || isUncompacted || saved.stableEnd <= manifest.start;
     return { safeEnd: isHeld || !this.kept.isWhole ? 0 : saved.stableEnd, cleanableEnd: saved.compactedEnd };
   }

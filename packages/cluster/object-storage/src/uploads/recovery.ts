@@ -154,7 +154,7 @@ async function startOver(led: LedManifest, remote: RemoteLog, from: Offset): Pro
   const { manifest } = remote;
   led.download = undefined;
   const { batches } = await copied(remote, from);
-  // After DeleteRecords, the offset may lie within a batch.
+  // Start the log at a batch boundary. After DeleteRecords, the offset may lie within a batch.
   const offset = Math.min(from, batchPlaceAt(batches)?.baseOffset ?? Infinity);
   const epochs = new EpochHistory();
   epochs.replaceWith(manifest.epochs);

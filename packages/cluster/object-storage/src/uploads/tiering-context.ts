@@ -27,7 +27,7 @@ export interface TieringContext {
 }
 
 export function noteDamage({ failures }: TieringContext, led: LedManifest, damage: DamagedRange): void {
-  // The records may have been deleted while they were read.
+  // Ignore the damage if the leadership has ended, or if the records were deleted while they were being read.
   if (!led.isCurrent || damage.end <= led.manifest.start) return;
   led.damage = damage;
   failures.log('records in object storage are damaged', led.partition, damage.message);

@@ -11,7 +11,7 @@ import type { LedManifest } from './led-manifest.ts';
  * problem.
  */
 const PATIENCE_MS = 15_000;
-/** Uploads are behind when records have waited for this many rounds. */
+/** Uploads are reported as behind when records have waited for this many rounds of uploads. */
 const BEHIND_ROUNDS = 10;
 
 interface TieringFacts {

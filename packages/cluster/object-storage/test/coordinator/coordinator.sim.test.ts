@@ -63,7 +63,7 @@ describe('manifests', () => {
     },
   );
 
-  test('many manifests take bounded requests and blobs, and return after a crash during their recovery', async () => {
+  test('many manifests take bounded requests and blobs, and return after a crash during their reload', async () => {
     const partitions = 4100;
     const world = await CoordinatorWorld.opened({ replicas: [1], partitions, tuning: ON_REQUEST });
     const items = Array.from({ length: partitions }, (_, at) => ({ key: world.key(at), leaderEpoch: 0 }));
@@ -216,7 +216,7 @@ describe('cluster manifests', () => {
   );
 });
 
-describe('recovery', () => {
+describe('reloading the state', () => {
   test('after the loss of all replicas the saved manifests return, and a late commit fails', async () => {
     const world = await CoordinatorWorld.opened({ tuning: ON_REQUEST });
     const before = await world.upload(10);

@@ -99,7 +99,7 @@ function heldByCompacted(stableEnd: number): Harm {
 export const TIER_STORIES: Readonly<Record<string, readonly Story[]>> = {
   'tier/keys-are-written-once': [story(/pack got other bytes/, (_, { bucket }) => bucket.overwritten.push('pack'))],
   'tier/referenced-objects-exist': [
-    story(/cluster manifest is missing/, (_, { bucket }) => bucket.keys.delete('catalog')),
+    story(/cluster manifest catalog is missing/, (_, { bucket }) => bucket.keys.delete('catalog')),
     story(/reaches pack/, (_, { bucket }) => bucket.keys.delete('pack')),
   ],
   'tier/manifest-matches-history': [

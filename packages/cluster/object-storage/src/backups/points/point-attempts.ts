@@ -29,7 +29,7 @@ export class PointAttempts {
   #holdMs = HOLD_MS_MIN;
   /** The monotonic time of the first attempt since the last success. */
   #sinceMs: number | undefined;
-  /** The topics that the last point lacks because a lenient attempt has left them out. */
+  /** The topics that the last restore point has left out because they were unhealthy. */
   #unhealthy: ReadonlySet<string> | undefined;
 
   constructor(coordinator: ActiveCoordinator, channels: BrokerChannels) {

@@ -123,7 +123,8 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
         const own = valuesOf(image, { type, name: resourceName }).get(name) ?? value;
         return own === value || drop('These groups keep the configs that they have here', resourceName);
       }
-      // A token may have been revoked since, and its owner can get another.
+      // Delegation tokens are dropped: one may have been revoked since the restore point, and its owner can get
+      // another.
       case 'delegationToken':
         return drop('Delegation tokens are not restored. Their owners are', record.value.owner);
       case 'featureLevel': {

@@ -160,7 +160,8 @@ class Repair {
       const bytes = entry.height === 0 ? Math.max(entry.bytes, blobs.limits.extentBytes) : blobs.limits.extentBytes;
       const batches = await localBatches(log, { base: scan.end, end, bytes });
       const piece = scan.add(batches);
-      // The scan does not know the transactions that were open before it began.
+      // Keep the old entry's value if it is lower, because the scan does not know the transactions that were open
+      // before it began.
       const openFrom = entry.openFrom < from ? entry.openFrom : piece.openFrom;
       const range = { base, end: batches.length < bytes ? end : piece.end };
       const times = { uploadedMs, newestMs: piece.newestMs || entry.newestMs };

@@ -192,7 +192,8 @@ async function lostEdge(remote: RemoteLog, damage: DamagedRange, wallMs: number)
   const [base, end] = [Math.max(start, damage.base), Math.max(start, found)];
   const all = base === start ? [] : await remote.entriesSplitAt([base]);
   const { openFrom = base } = all.find((entry) => entry.end > base) ?? {};
-  // The markers of open transactions are lost too. Their records must not be read as committed.
+  // The markers of the open transactions are lost too. Mark them as aborted, so that their records are not read as
+  // committed.
   const abortedFrom = openFrom < base ? openFrom : undefined;
   const times = { maxTimestamp: -1, oldestMs: wallMs, newestMs: wallMs, uploadedMs: wallMs };
   // A tree entry must cover at least one offset, even if the damage begins at the truncation point.

@@ -28,7 +28,7 @@ export class UploadScan {
 
   constructor(manifest: PartitionManifest, { entries, open }: TierRoot, wallMs: number) {
     this.#start = manifest.start;
-    // A leader whose clock is behind must not make records look old to its successor.
+    // Never go back in time: a leader whose clock is behind must not make records look old to its successor.
     this.#nowMs = Math.max(wallMs, entries.at(-1)?.newestMs ?? 0);
     this.#open = new Map(open.map(({ producerId, firstOffset }) => [producerId, firstOffset]));
     this.#epochs.replaceWith(manifest.epochs);
@@ -83,7 +83,8 @@ export class UploadScan {
    * disk has any more.
    */
   lose({ startOffset, epochs }: LocalLog): TreeEntry {
-    // The markers of the open transactions may be lost too. Their records must not be read as committed.
+    // The markers of the open transactions may be lost too. Mark them as aborted, so that their records are not read as
+    // committed.
     const abortedFrom = this.#open.size > 0 ? this.#openFrom : undefined;
     const entry = { ...this.#nextEntry(), end: startOffset, abortedFrom };
     this.#open.clear();

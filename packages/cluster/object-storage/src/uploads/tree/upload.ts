@@ -14,7 +14,7 @@ interface UploadJob {
   readonly config: RemoteConfig;
   /** The offset up to which batches are uploaded; at most the high watermark. */
   readonly end: Offset;
-  /** No further extent is begun after this many new bytes. */
+  /** The upload starts no further extent after this many new bytes. */
   readonly bytesMax: number;
   readonly wallMs: number;
   /** If set, the last batches are left out unless they fill an extent. */

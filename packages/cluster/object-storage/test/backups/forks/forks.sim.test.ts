@@ -44,7 +44,7 @@ describe('forks', () => {
     expect(await world.pairs('f')).toEqual(['k=late']);
   });
 
-  test('even an empty one serves only when a cluster manifest has its truncation, which no recovery can then undo', async () => {
+  test('even an empty one serves only when a cluster manifest has its truncation, which no reload can then undo', async () => {
     const world = await ForkWorld.tiered('empty', {}, RARE_ROUNDS);
     world.controller.intercept(ControllerService.createFromHeads, (_, handle) => {
       world.bucket.inject({ kind: 'unavailable', operation: 'put', keyPart: 'catalogs' });

@@ -250,7 +250,7 @@ describe('restore', () => {
     );
     await old.settle(old.admin.alterGroupOffsets('h', [{ topic: 'cache', partition: 0, offset: 3n }]));
     await old.point();
-    await expect(old.restore(old)).rejects.toThrow('of this cluster');
+    await expect(old.restore(old)).rejects.toThrow('made by this cluster');
     await expect(fresh.restore(old, { storeId: '../x' })).rejects.toThrow('not the id of a cluster folder');
     await expect(fresh.restore(old, { storeId: 'x'.repeat(22) })).rejects.toThrow('has no restore point');
     await expect(fresh.restore(old, { pointId: 'p' })).rejects.toThrow('has no restore point "p"');
@@ -267,7 +267,7 @@ describe('restore', () => {
 
     const { storeId } = old.image;
     await old.settle(old.admin.resetStorage(storeId));
-    await expect(old.restore(old, { storeId })).rejects.toThrow('of this cluster');
+    await expect(old.restore(old, { storeId })).rejects.toThrow('made by this cluster');
   });
 
   test('an offset with its own retention time stays only if its topic has its records', async () => {
@@ -319,11 +319,13 @@ describe('a lost cluster manifest', () => {
     for (const key of old.keys('catalogs')) loss === 'damaged' ? objects.get(key)?.fill(0, 30) : objects.delete(key);
     if (loss === 'outdated') for (const [key, bytes] of earlier) objects.set(key, bytes);
 
-    const spare = expect.stringMatching(/catalog.*spare/);
-    expect(await fresh.restore(old)).toMatchObject({ point: { id }, warnings: [spare] });
+    const fallback = expect.stringMatching(/cluster manifest.*fallback copies/);
+    expect(await fresh.restore(old)).toMatchObject({ point: { id }, warnings: [fallback] });
     expect(await fresh.content()).toEqual(CONTENT);
-    expect((await fresh.settle(fresh.admin.listBackups({ allStores: true })))[1]).toMatchObject({ problem: spare });
-    expect((await fresh.settle(fresh.admin.forkTopic({ source: 't', name: 'f', storeId }))).warnings).toEqual([spare]);
+    expect((await fresh.settle(fresh.admin.listBackups({ allStores: true })))[1]).toMatchObject({ problem: fallback });
+    expect((await fresh.settle(fresh.admin.forkTopic({ source: 't', name: 'f', storeId }))).warnings).toEqual([
+      fallback,
+    ]);
     await expect(fresh.settle(fresh.admin.retireStore(storeId))).rejects.toThrow('no cluster manifest');
   });
 
