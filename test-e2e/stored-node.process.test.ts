@@ -147,7 +147,7 @@ test('stored node: a directory of level 15 reads its bucket, also without its lo
   for (const name of ['tiered', 'copied'])
     cpSync(path.join(import.meta.dirname, 'samples/level-15'), path.join(nodes.root, name), { recursive: true });
 
-  // Without logs, the node needs the stored catalog.
+  // Without logs, the node needs the stored cluster manifest.
   for (const folder of ['log', 'metadata']) rmSync(path.join(nodes.root, 'tiered', folder), { recursive: true });
   const emptied = await start('tiered');
   await using client = createClient({ bootstrap: [emptied.grpc] });
@@ -155,7 +155,7 @@ test('stored node: a directory of level 15 reads its bucket, also without its lo
   await client.admin().electLeaders(partitions, { unclean: true });
   expect(await read(emptied.grpc)).toBe('plain\ncommitted\n');
 
-  // That catalog is gone now, so this node needs the stored `__tier_state`.
+  // That manifest is gone now, so this node needs the stored `__tier_state`.
   const { node, grpc } = await start('copied');
   expect(await read(grpc)).toBe('plain\ncommitted\n');
   await expect.poll(() => node.out + node.err).toContain('another cluster runs on a copy');

@@ -153,7 +153,7 @@ test('backup: a cluster folder without its cluster manifest is listed and restor
   await old.close();
   rmSync(`${root}/bucket/${store}/catalogs`, { recursive: true });
   await using cluster = await start('new');
-  const told = { out: expect.stringContaining(String(point?.['id'])), err: expect.stringContaining('spare') };
+  const told = { out: expect.stringContaining(String(point?.['id'])), err: expect.stringContaining('fallback copies') };
   for (const line of ['list --all', 'restore --dry-run', 'restore -y'])
     expect(await run(cluster, `backup ${line}`), line).toMatchObject(told);
   expect(await read(cluster, 'orders')).toBe('a\n');

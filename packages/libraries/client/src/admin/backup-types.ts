@@ -23,16 +23,16 @@ export interface StoreDescription {
   readonly storeId: string;
   readonly isOwn: boolean;
   readonly isRetired: boolean;
-  /** Why its catalog cannot be read; or empty. Any points are then those of their spare notes. */
+  /** Why its cluster manifest cannot be read; or empty. Any points then come from their fallback copies. */
   readonly problem: string;
   /** The oldest first. */
   readonly points: readonly RestorePoint[];
-  /** The stores whose clusters use objects of this one. Only with `allStores`. */
+  /** The ids of the cluster folders whose clusters use objects of this one. Only with `allStores`. */
   readonly usedBy: readonly string[];
 }
 
 export interface PointChoice {
-  /** Default: the store of this cluster. */
+  /** The id of a cluster folder in the bucket. Default: that of this cluster. */
   readonly storeId?: string | undefined;
   /** Default: the newest point. */
   readonly pointId?: string | undefined;
@@ -82,7 +82,7 @@ export interface RestoreDescription {
   readonly warnings: readonly string[];
 }
 
-/** Without a time and a point, a fork has all records: those of now, or of another store's newest point. */
+/** Without a time and a point, a fork has all records: those of now, or of another cluster's newest point. */
 export interface ForkSpec {
   readonly source: string;
   /** Of the new topic. */
@@ -91,7 +91,7 @@ export interface ForkSpec {
   readonly timeMs?: number | undefined;
   /** Only a fork at a restore point keeps transactions whole. */
   readonly pointId?: string | undefined;
-  /** Default: the store of this cluster. */
+  /** The id of a cluster folder in the bucket. Default: that of this cluster. */
   readonly storeId?: string | undefined;
   /** They replace those of the source. */
   readonly configs?: Readonly<Record<string, string>> | undefined;
