@@ -218,7 +218,7 @@ describe('console pages', () => {
     const page = await open(context, await site.serve({ client, registry: undefined, connect: undefined }));
     await shown(page, 'Broker 2');
     const pages = [
-      ['/brokers/1', 'The Kafka protocol tells no past'],
+      ['/brokers/1', 'The Kafka protocol provides no history'],
       ['/events', 'Not available here'],
       ['/schemas', 'moldau console --registry URL'],
       ['/connectors', 'moldau console --connect URL'],

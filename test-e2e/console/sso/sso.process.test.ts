@@ -199,7 +199,11 @@ describe('single sign-on', () => {
 
   test.each<[string, Partial<SsoOptions>, RegExp]>([
     ['secret', { clientSecret: 'planted-wrong' }, /rejected the console.*client secret/],
-    ['issuer', { issuer: provider.issuer.replace('localhost', '127.0.0.1') }, /names itself https:..localhost/],
+    [
+      'issuer',
+      { issuer: provider.issuer.replace('localhost', '127.0.0.1') },
+      /reports its issuer as https:..localhost/,
+    ],
     ['path', { issuer: `${provider.issuer}/realm` }, /status 404.*--oidc-issuer/],
     ['authority', { ca: undefined }, /certificate.*--oidc-ca/],
     ['audience', { parameters: { resource: 'urn:other' } }, /claim "aud".*audience "urn:other"/],

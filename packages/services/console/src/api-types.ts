@@ -12,9 +12,9 @@ import type { Gap } from '@moldau/gateway';
 export interface SessionInfo {
   /** Whether the cluster needs a login. */
   readonly needs_sign_in: boolean;
-  /** Whether the other routes answer. */
+  /** Whether the viewer is signed in, or needs no login. Only then do the other routes answer. */
   readonly is_signed_in: boolean;
-  /** null without a login. */
+  /** The viewer's name; null without a login. */
   readonly user: string | null;
   readonly csrf_token: string;
   readonly is_read_only: boolean;
@@ -26,7 +26,10 @@ export interface SessionInfo {
   readonly has_registry: boolean;
   /** The names of the groups of Connect workers. */
   readonly connect: readonly string[];
-  /** null without single sign-on. `POST /api/sso` with the page's `address` returns the provider's `url`. */
+  /**
+   * The state of single sign-on; null without it. `POST /api/sso` with the page's `address` returns the provider's
+   * `url`.
+   */
   readonly sso: {
     /** The host of the identity provider. */
     readonly provider: string;
@@ -36,7 +39,7 @@ export interface SessionInfo {
     readonly reason: string | null;
     /** Whether another instance may have the session that this one lacks. */
     readonly is_session_unknown: boolean;
-    /** Why sessions are not stored now. */
+    /** Why sessions cannot be saved in the cluster right now. */
     readonly sharing_problem: string | null;
   } | null;
 }
@@ -54,7 +57,7 @@ export interface ListedSession {
 
 /** `DELETE /api/sessions/ID`. */
 export interface EndedSession {
-  /** What is not done. */
+  /** A warning for each step of ending the session that failed. */
   readonly warnings: readonly string[];
 }
 
@@ -69,7 +72,7 @@ export interface Listing<Item> {
 /** `GET /api/streams` returns a {@link Listing} of them. */
 export interface StreamsApplication {
   readonly application_id: string;
-  /** That of its group, such as `Stable`. */
+  /** The state of its consumer group, such as `Stable`. */
   readonly state: string;
   readonly instances: readonly { readonly client_id: string; readonly host: string }[];
   readonly lag: number | null;
@@ -77,7 +80,7 @@ export interface StreamsApplication {
     readonly topic_name: string;
     readonly kind: 'source' | 'repartition' | 'changelog' | 'manifest';
     readonly partitions_count: number;
-    /** The store, if the topic is a changelog. */
+    /** The name of the state store, if the topic is a changelog. */
     readonly store: string | null;
     readonly lag: number | null;
   }[];
@@ -96,9 +99,9 @@ export interface Mirror extends MirrorLag {
   readonly state: string;
   readonly source: readonly string[];
   readonly is_copier_running: boolean;
-  /** If not, the lags are lower bounds. */
+  /** Whether the lags are known. If not, they are lower bounds. */
   readonly is_lag_known: boolean;
-  /** null for no limit. */
+  /** The limit of the copy's rate; null for none. */
   readonly bytes_per_second: number | null;
   readonly topics: readonly (MirrorLag & { readonly topic_name: string; readonly partitions_count: number })[];
   readonly problems: readonly { readonly topic_name: string | null; readonly message: string }[];
@@ -138,13 +141,13 @@ export interface FlowNode {
   readonly id: string;
   readonly kind: 'producer' | 'connector' | 'mirror' | 'topic' | 'application' | 'group' | 'queue' | 'step';
   readonly name: string;
-  /** Its state in a few words, or the stores of a step; may be empty. */
+  /** The node's state in a few words, or the state stores of a step; may be empty. */
   readonly note: string;
   /** The id of the group that is drawn as this node. */
   readonly alias?: string;
 }
 
-/** A figure is null while it is unknown, and missing if it does not apply. */
+/** A connection between two nodes. Each figure is null while it is unknown, and missing if it does not apply. */
 export interface FlowEdge {
   readonly from: string;
   readonly to: string;
@@ -154,6 +157,6 @@ export interface FlowEdge {
   /** Offsets that are not read yet; of a queue, the jobs that wait. */
   readonly lag?: number | null;
   readonly lag_seconds?: number | null;
-  /** Of a queue, the offsets that were not read in time, if there are some. `lag` is then an estimate. */
+  /** For a queue, the number of offsets that were not read in time, if there are some. `lag` is then an estimate. */
   readonly unread?: number;
 }

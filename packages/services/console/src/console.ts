@@ -28,13 +28,16 @@ import { registryRoutes } from './services/registry-routes.ts';
 import { type ServiceOptions, urlsOf } from './services/service.ts';
 import { streamsRoutes } from './services/streams-routes.ts';
 
-/** The console has no CORS: the pages of other origins use the gateway. */
+/** The options of a console. It allows no CORS: pages of other origins use the gateway. */
 export interface ConsoleOptions extends Omit<ListenOptions, 'corsOrigins'> {
-  /** How to reach the cluster. Each viewer brings a login. One that is given here only stores the sessions of `sso`. */
+  /**
+   * How to reach the cluster. Each viewer uses their own login. A login that is given here is used only to store the
+   * sessions of `sso`.
+   */
   readonly client: NodeClientOptions;
   /** The SASL mechanism of the viewers' passwords. Default: that of `client`, or SCRAM-SHA-256. */
   readonly mechanism?: PasswordMechanism | undefined;
-  /** A login that has become invalid is served at most this long. Default 60,000. */
+  /** The longest time for which a login is still accepted after it has become invalid. Default 60,000. */
   readonly loginMsMax?: number | undefined;
   readonly sessions?: SessionLimits | undefined;
   /** Default: no single sign-on. */

@@ -63,7 +63,7 @@ export function pageRoutes(directory: string): Hono<HttpEnv> {
     const file = (await loading).get(c.req.path === '/' ? 'index.html' : c.req.path.slice(1));
     if (file === undefined)
       return c.req.header('accept')?.includes('text/html') ? deepLink(c.env.target) : await next();
-    // The names stay the same from version to version, so a browser must ask each time.
+    // The file names are the same in every version, so a browser must revalidate its copy each time.
     const headers = { etag: file.etag, 'cache-control': 'no-cache', vary: 'accept-encoding' };
     if (c.req.header('if-none-match')?.includes(file.etag)) return new Response(null, { status: 304, headers });
     const isCompressed = acceptsGzip(c.req.header('accept-encoding'));
@@ -95,7 +95,7 @@ async function load(directory: string): Promise<ReadonlyMap<string, PageFile>> {
     const type = TYPES[path.extname(name)];
     if (type === undefined) continue;
     const plain = await readFile(path.join(directory, name));
-    // Weak, because it stands for both encodings.
+    // The ETag is weak, because the plain and the compressed file share it.
     const etag = `W/"${createHash('sha256').update(plain).digest('base64url').slice(0, 22)}"`;
     files.set(name, { type, etag, plain, compressed: await promisify(gzip)(plain, { level: 9 }) });
   }

@@ -32,5 +32,5 @@ test.each<Record<string, string>>([
   { constructor: '[hidden]' },
 ])('connect secrets: a secret is not moved into %j', (given) => {
   const current = { url: 'postgres://ann:s@db/shop', topic: 'orders' };
-  expect(() => withSecrets(given, current, DECLARED)).toThrow('write its secret again');
+  expect(() => withSecrets(given, current, DECLARED)).toThrow('enter the secret again');
 });

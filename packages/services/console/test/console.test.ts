@@ -290,7 +290,7 @@ describe('connect', () => {
     const { url, got } = await service(responses);
     const { viewer } = await open({ connect: new Map([['w', { url }]]) });
     const reply = await viewer.ask(method, '/api/connect/w/connectors/c/config', change);
-    expect(reply.json.message).toMatch(/decides where secrets go: write pin.* again/);
+    expect(reply.json.message).toMatch(/decides where secrets go: enter pin.* again/);
     expect(got.filter(({ request }) => !request.startsWith('GET'))).toEqual([]);
   });
 

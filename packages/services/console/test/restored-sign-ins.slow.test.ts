@@ -27,7 +27,7 @@ async function inConsole({ bootstrap }: Cluster, work?: (log: SignInLog) => Prom
   await work?.(log);
   expect(await log.sync()).toBe(true);
   await log.close();
-  return log.table.sweep(Date.now()).map(({ id }) => id);
+  return log.table.dropExpired(Date.now()).map(({ id }) => id);
 }
 
 test('sign-ins: one that was ended after a restore point does not come back with the restore', async () => {

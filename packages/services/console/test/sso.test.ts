@@ -31,9 +31,9 @@ test('sign-in table: the newest tokens, the latest use and an end count in any o
     [state(2, 100), state(1, 200)],
     [state(1, 200), state(2, 100)],
   ]) {
-    expect(tableOf(events).sweep(199)).toEqual([state(2, 200)]);
-    expect(tableOf(events).sweep(200)).toEqual([]);
-    for (const place of [0, 1, 2]) expect(tableOf(events.toSpliced(place, 0, end)).sweep(0)).toEqual([]);
+    expect(tableOf(events).dropExpired(199)).toEqual([state(2, 200)]);
+    expect(tableOf(events).dropExpired(200)).toEqual([]);
+    for (const place of [0, 1, 2]) expect(tableOf(events.toSpliced(place, 0, end)).dropExpired(0)).toEqual([]);
   }
 });
 
@@ -74,8 +74,8 @@ test.each([
 
 test.each([
   [{ issuer: 'http://login.example' }, 'https:'],
-  [{ issuer: 'https://login.example/.well-known/openid-configuration' }, 'leave that part out'],
-  [{ sessionKey: 'short' }, 'can be guessed'],
+  [{ issuer: 'https://login.example/.well-known/openid-configuration' }, 'remove that part'],
+  [{ sessionKey: 'short' }, 'too easy to guess'],
   [{ parameters: { response_mode: 'form_post' } }, 'response_mode'],
 ])('single sign-on: %j is rejected', (given, message) => {
   expect(() => checkSsoOptions({ ...SSO, ...given })).toThrow(message);

@@ -1,6 +1,7 @@
 /**
- * Fills a partial response from the one before. A gap names what it `lacks`: fields that may be null, and lists that may miss
- * rows. Nothing else is filled, so a row that a whole list no longer has is gone. Each filled object carries a mark.
+ * Fills the missing parts of a response with the values of the previous response. The server reports each missing part
+ * as a gap, whose `lacks` names the fields that may be null and the lists that may miss rows. Nothing else is filled,
+ * so a row disappears once a complete list no longer has it. Each filled object gets a mark.
  */
 import type { Gap } from '@moldau/gateway';
 
@@ -52,13 +53,13 @@ export function withLastKnown<T>(response: T, before: Received<T> | undefined): 
   return fill(response, before.data, { lacks, atMs: before.atMs }) as T;
 }
 
-/** Returns the gaps of a response whose reasons will pass. */
+/** Returns the gaps of a response that are temporary. */
 export function passingGaps(response: unknown): readonly Gap[] {
   const gaps = isFields(response) ? response['gaps'] : undefined;
   return Array.isArray(gaps) ? gaps.filter((gap: Gap) => gap.lacks !== undefined) : [];
 }
 
-/** Whether a list may have more rows than it shows. */
+/** Whether a list may be missing rows. */
 export function lacksRows(response: unknown): boolean {
   return passingGaps(response).some(({ lacks }) => lacks?.includes('data'));
 }

@@ -1,7 +1,7 @@
 import { session } from '../state/session.ts';
 import { parseJson, writeJson } from './json.ts';
 
-/** A request has failed if it has no whole response after this time. Streams have no deadline. */
+/** The time within which the whole response must arrive. Streams have no deadline. */
 const DEADLINE_MS = 60_000;
 
 /** The start of the paths of the admin routes. `-` stands for the id of the cluster. */

@@ -1,7 +1,7 @@
-/** A search as the address and the form have it, and as the server wants it. */
+/** Converts a search between the page's address, the form, and the request to the server. */
 import { link, type Query, queryOf } from '../state/address.ts';
 
-/** The parameters of the address, with the values that it leaves out. */
+/** The parameters of a search in the address, with their defaults. The address omits a default. */
 export const SEARCH_DEFAULTS = {
   filter: '',
   by: 'text',
@@ -24,9 +24,9 @@ export type SearchQuery = { readonly [Name in keyof typeof SEARCH_DEFAULTS]: str
 
 const NAMES = Object.keys(SEARCH_DEFAULTS) as (keyof SearchQuery)[];
 
-/** The list gets so many characters of each key and value. */
+/** The most characters of each key and value that the server sends for the list. */
 const PREVIEW_LENGTH = 400;
-/** Nobody reads more in a second. The server counts the others. */
+/** The most records per second in a live list, because nobody can read more. The server only counts the others. */
 const LIVE_RECORDS_PER_SECOND = 200;
 
 export function searchOf(address: URLSearchParams): SearchQuery {

@@ -6,14 +6,14 @@ import { ApiError, get } from './request.ts';
 
 /** Pause between a response and the next request. A slow server is therefore never asked twice at a time. */
 const POLL_MS = 5_000;
-/** Answers that are kept, so that a page which is opened again shows something at once. */
+/** The most responses that are cached, so that a page which is opened again shows something at once. */
 const RESPONSES_MAX = 32;
 /** A response is late when it is overdue by this time. Until then the one before counts as current. */
 const LATE_MS = 4_000;
-/** The same for a response that was kept from an earlier visit. */
+/** A response counts as late after this time if the one on the screen is cached from an earlier visit. */
 const LATE_MS_MIN = 1_000;
 
-/** The newest answer. After a failure it has the error, and also the response before if there was one. */
+/** The state of a request. After a failure it has the error, and also the previous response if there was one. */
 export interface Load<T> {
   readonly data: T | undefined;
   readonly error: unknown;
@@ -25,7 +25,7 @@ const responses = new Map<string, Received<unknown>>();
 const generation = new Store(0);
 
 let viewer = viewerOf(session.value);
-// No viewer gets what another one has seen.
+// The cache is cleared at each sign-in, so that no viewer gets what another one has seen.
 session.subscribe((current) => {
   if (viewerOf(current) !== viewer) responses.clear();
   viewer = viewerOf(current);
@@ -79,7 +79,8 @@ export function useLoad<T>(
         remember(key, last);
         setState({ key, last });
       } else if (outcome.error instanceof ApiError && [403, 404].includes(outcome.error.status)) {
-        // These are answers: the thing is gone, or the right to see it.
+        // These errors are not temporary: the resource is gone, or the viewer may no longer see it. So the old data is
+        // dropped.
         responses.delete(key);
         setState({ key, last: undefined, ...outcome });
       } else markOld(outcome);
@@ -109,7 +110,8 @@ export function useLoad<T>(
 
 function patienceMs(last: Received<unknown> | undefined, everyMs: number): number {
   if (last !== undefined && Date.now() - last.atMs > everyMs + LATE_MS) return LATE_MS_MIN;
-  // The server waits for a missing part each time. The page says so already, and a second note would blink.
+  // While a part is missing, each response is slow, because the server waits for that part. The page already says that
+  // it is missing, and a second notice would blink.
   return passingGaps(last?.data).length > 0 ? 3 * LATE_MS : LATE_MS;
 }
 

@@ -17,7 +17,7 @@ import { formatBytes, formatCount, formatDuration, formatTime, NONE, pluralize }
 import { sentence, visible } from '../text/visible.ts';
 import { DeletedTopics } from './deleted-topics.tsx';
 
-/** What can be brought back: the whole cluster from a restore point, and deleted topics. */
+/** The page of backups: the cluster's restore points, and the deleted topics that can be brought back. */
 export function BackupsPage() {
   const load = useGet<BackupList>(`${CLUSTER}/backups`);
   const { data: checked } = useProblems();
@@ -26,8 +26,8 @@ export function BackupsPage() {
   return (
     <Page title="Backups" actions={load.data && (isOff ? <SwitchOn /> : <CreatePoint />)}>
       <p class="muted">
-        A restore point has the whole cluster at one moment. <code>moldau backup restore</code> fills a new cluster from
-        it. To go back with one topic, fork it on its page.
+        A restore point is a backup of the whole cluster at one moment. <code>moldau backup restore</code> fills a new
+        cluster from it. To get an earlier state of one topic, fork it on its page.
       </p>
       {checked && <Problems problems={problems} nowMs={checked.time_ms} />}
       <Loaded load={load}>
@@ -58,7 +58,7 @@ function Summary({ list: { schedule, data, now_ms } }: { readonly list: BackupLi
       >
         {schedule === null ? NONE : schedule.is_enabled ? 'On' : 'Off'}
       </Stat>
-      <Stat label="Newest point" detail={newest && 'a restore loses what came later'}>
+      <Stat label="Newest point" detail={newest && 'a restore loses later records'}>
         {newest ? <Ago timeMs={newest.time_ms} nowMs={now_ms} /> : NONE}
       </Stat>
       <Stat
@@ -112,7 +112,7 @@ function Content({ point: { damaged, left_out, left_out_count } }: { readonly po
   );
 }
 
-/** Which point to restore instead of a damaged one, and how to repair it. */
+/** A notice about damaged restore points. It says which point to restore instead, and how to repair them. */
 function Damage({ points }: { readonly points: readonly RestorePointData[] }) {
   const damaged = points.filter((point) => point.damaged.length > 0);
   const [newest] = damaged;
@@ -125,7 +125,7 @@ function Damage({ points }: { readonly points: readonly RestorePointData[] }) {
       </strong>
       <p>
         {other === undefined ? (
-          'No point is free of damage. Make a new one.'
+          'All restore points are damaged. Make a new one.'
         ) : (
           <>
             The newest point without known damage is <Name>{other.id}</Name>.
@@ -188,7 +188,7 @@ function CreatePoint() {
       question="Make a restore point now?"
       onConfirm={create}
     >
-      The brokers upload what the bucket still lacks. Producers and consumers go on.
+      The brokers upload the records that are not in the bucket yet. Producers and consumers keep running.
     </ConfirmButton>
   );
 }

@@ -81,7 +81,7 @@ function Undelete({ topic, onClose }: { readonly topic: DeletedTopicData; readon
         Its records and configs come back.{' '}
         {topic.has_group_offsets && name === topic.topic_name
           ? 'Groups continue at the offsets that they had.'
-          : 'The offsets of groups do not, so a running consumer may read it all again.'}
+          : 'The offsets of groups do not come back, so a running consumer may read all records again.'}
       </p>
       <TextField label="Name" required value={name} onChange={setName} />
     </FormDialog>
@@ -105,7 +105,7 @@ function Purge({ topic, onClose }: { readonly topic: DeletedTopicData; readonly 
     >
       <p>
         It was deleted at {formatTime(topic.deleted_ms)}. After a purge, Undelete cannot bring it back. This cannot be
-        undone. The bucket frees its records within two days, unless restore points or forks have them.
+        undone. Its records are deleted from the bucket within two days, unless restore points or forks still use them.
       </p>
     </FormDialog>
   );

@@ -29,7 +29,10 @@ export function ForkTopic({ topic, onClose }: { readonly topic: string; readonly
   });
   return (
     <FormDialog title={`Fork the topic ${topic}`} submit="Fork" onSubmit={fork} onClose={onClose}>
-      <p>A fork is a new, writable topic that shares its past with this one in the bucket. The topic must be tiered.</p>
+      <p>
+        A fork is a new, writable topic that starts with the records of this one, and shares them in the bucket. This
+        topic must be tiered.
+      </p>
       <TextField label="Name" required value={name} onChange={setName} />
       <SelectField
         label="Records until"

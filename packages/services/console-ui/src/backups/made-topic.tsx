@@ -14,7 +14,10 @@ export function showMadeTopic(made: MadeTopicData): void {
   navigate(topicLink(made.topic_name));
 }
 
-/** Says how that topic differs from its source, until the page is left. A toast would go too soon. */
+/**
+ * A notice that says how a forked or undeleted topic differs from its source. It stays until the page is left, because
+ * a toast would disappear too soon.
+ */
 export function MadeTopicWarnings({ topic }: { readonly topic: string }) {
   const made = useStore(newest);
   const warnings = made?.topic_name === topic ? made.warnings : [];

@@ -8,7 +8,7 @@ export interface Tick {
   readonly text: string;
 }
 
-/** More do not fit on a phone. */
+/** The most intervals between the ticks of the time axis. More do not fit on a phone. */
 const INTERVALS_MAX = 4;
 const SECONDS = [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200];
 const DAY_SECONDS = 86_400;
@@ -56,7 +56,7 @@ export function timeTicks(startMs: number, endMs: number): Tick[] {
   return ticks;
 }
 
-/** `14:05:09` */
+/** Formats a time of day, such as `14:05:09`. */
 export function formatClock(unixMs: number): string {
   return formatTime(unixMs).slice(-8);
 }
@@ -65,7 +65,7 @@ function roundUpSeconds(least: number): number {
   return SECONDS.find((each) => each >= least) ?? roundUp(least / DAY_SECONDS) * DAY_SECONDS;
 }
 
-/** To 1, 2 or 5 times a power of ten. */
+/** Rounds to 1, 2 or 5 times a power of ten. */
 function roundUp(least: number): number {
   const power = 10 ** Math.floor(Math.log10(least));
   return power * ([1, 2, 5].find((each) => each * power >= least) ?? 10);

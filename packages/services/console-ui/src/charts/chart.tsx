@@ -4,7 +4,7 @@ import { visible } from '../text/visible.ts';
 import { formatClock, formatValue, timeTicks, type Unit, valueTicks } from './axes.ts';
 import { Curve, stretches, type Values } from './curve.tsx';
 
-/** Events that the box at the cursor names. */
+/** The most events that the box at the cursor names. */
 const EVENTS_SHOWN_MAX = 3;
 /** The cursor names the events within this part of the width, because a step may be narrower than a finger. */
 const NEAR = 0.015;
@@ -23,7 +23,7 @@ interface ChartProps {
   readonly label: string;
   readonly unit: Unit;
   readonly values: Values;
-  /** The known parts of unknown values. */
+  /** For each step whose value is unknown, the part of it that is known: a lower bound. */
   readonly parts: Values;
   readonly frame: Frame;
 }
@@ -91,7 +91,7 @@ export function Chart({ label, unit, values, parts, frame }: ChartProps) {
         aria-valuetext={[`${formatClock(endOf(at))}: ${text}`, ...told].join('. ')}
         onPointerDown={point}
         onPointerMove={point}
-        // A finger leaves as soon as it lifts, and its value should stay.
+        // On a touch screen the pointer leaves as soon as the finger lifts, but the value should stay visible.
         onPointerLeave={({ pointerType }) => pointerType !== 'touch' && leave()}
         onPointerCancel={leave}
         onBlur={leave}

@@ -1,6 +1,9 @@
 export type Values = readonly (number | null)[];
 
-/** About the width in pixels. Chromium smears a line that is stretched far more in one direction. */
+/**
+ * The width of the drawing, which is close to its width in pixels. Chromium blurs a line that is stretched far more in
+ * one direction.
+ */
 const WIDTH = 360;
 
 /** Returns the half-open ranges of the steps whose values pass the test. */

@@ -10,7 +10,7 @@ interface GroupTrend {
   readonly trend: LagTrend | undefined;
 }
 
-/** Returns the trends by group; undefined if the cluster tells none. An old response has no trends. */
+/** Returns the trends of the lag by group; undefined if the cluster reports none, or the response is out of date. */
 function useTrends(of: {
   readonly name?: string;
   readonly topic?: string | undefined;

@@ -29,7 +29,7 @@ const MEASURES: Readonly<Record<string, readonly [label: string, unit: Unit]>> =
   dead_letters: ['Dead letters', 'rate'],
   free_bytes: ['Free space', 'bytes'],
 };
-/** They get a chart only when there are some. */
+/** Measures that get a chart only when they are not zero. */
 const RARE = ['late_records', 'dead_letters'];
 /** The lengths that the viewer can choose, in steps. */
 const RANGES = [30, 90, 360];
@@ -45,7 +45,7 @@ export function SeriesCharts(subject: Subject) {
   const { protocol } = useSession();
   const { data: list, error, oldAtMs } = useSeries(scope, { name, total: scope !== 'disk' });
   if (list === undefined) {
-    // The page of a broker has said it already, for its traffic.
+    // A broker's page already shows the reason, in place of its charts of traffic.
     if (scope === 'disk') return null;
     if (error === undefined)
       return (
@@ -55,8 +55,8 @@ export function SeriesCharts(subject: Subject) {
       );
     const unsupported =
       protocol === 'kafka'
-        ? 'The Kafka protocol tells no past. For a cluster of Moldau, give the console its gRPC addresses.'
-        : 'The broker that answered has an older version, which keeps no past.';
+        ? 'The Kafka protocol provides no history. For a Moldau cluster, give the console its gRPC addresses.'
+        : 'The broker that answered has an older version, which keeps no history.';
     return (
       <Note tone="plain">
         <strong>No charts.</strong> {error instanceof ApiError && error.status === 501 ? unsupported : messageOf(error)}
@@ -71,7 +71,7 @@ export function SeriesCharts(subject: Subject) {
       <strong>Nothing measured yet</strong>
       <p class="muted">
         The brokers take a sample every {formatDuration(list.step_ms)}.
-        {scope === 'group' && ' A group is in it once it has committed an offset.'}
+        {scope === 'group' && ' A group is measured once it has committed an offset.'}
       </p>
       <Missing list={list} />
     </div>
@@ -87,7 +87,7 @@ function Charts({
   const { step_ms: stepMs, end_ms: endMs } = list;
   const [range, setRange] = useState(Math.max(...RANGES));
   const [cursor, setCursor] = useState<Frame['cursor']>();
-  // What is younger than the range fills the width.
+  // If the data covers less time than the chosen range, it is stretched to the whole width.
   const known = list.steps - Math.min(...list.data.map(firstKnown));
   const steps = Math.min(range, known);
   const startMs = endMs - steps * stepMs;

@@ -5,10 +5,10 @@ import { type Load, useLoad } from '../api/use-load.ts';
 import { type Query, queryOf } from '../state/address.ts';
 import { type About, eventsPath } from '../timeline/events-path.ts';
 
-/** Events of the nodes, and again of the subject, that charts mark. */
+/** The most events of nodes that charts mark. The same limit applies to the events of the charts' subject. */
 const MARKED_EVENTS_MAX = 50;
 const EVENTS_POLL_MS = 10_000;
-/** They may explain a change in any chart. */
+/** The kinds of events of nodes. All charts mark them, because they may explain a change in any chart. */
 const NODE_KINDS = 'broker-fenced,broker-unfenced,broker-stopped,controller-elected,disk-failed,node-overloaded';
 const SUBJECT_KINDS = 'leader-elected,leader-lost,reassignment-started,reassignment-ended,group-rebalanced';
 

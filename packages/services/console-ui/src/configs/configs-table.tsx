@@ -30,7 +30,7 @@ interface ConfigsTableProps {
   readonly path: string;
   /** The owner of the settings as messages name it: `topic orders`. */
   readonly owner: string;
-  /** The source of the values that were set here, and can be reset here. */
+  /** The config source of the values that were set on this owner. Only those can be reset here. */
   readonly ownSource: ConfigData['source'];
 }
 

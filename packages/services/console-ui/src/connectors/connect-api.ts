@@ -31,7 +31,7 @@ export interface Plugin {
   readonly type: string;
 }
 
-/** A setting of a plugin, with the verdict on its value. */
+/** A setting of a plugin, with the result of validating its value. */
 export interface Setting {
   /** null for a setting that the plugin does not define. */
   readonly definition: {
@@ -54,7 +54,7 @@ export interface Validation {
   readonly warnings?: readonly string[];
 }
 
-/** Returns the group of workers that the address names, or else the first; undefined if the console has none. */
+/** Returns the group of workers that the page's address names, or else the first; undefined if the console has none. */
 export function useWorkers(query: URLSearchParams): string | undefined {
   const { connect } = useSession();
   return query.get('workers') ?? connect[0];

@@ -22,7 +22,7 @@ import { EditConnector } from './edit-connector.tsx';
 import { NoConnect } from './no-connect.tsx';
 import { Warnings, warningsOf } from './warnings.tsx';
 
-/** Tasks follow a change within a moment. */
+/** The pause between polls. It is short, because tasks react to a change within a moment. */
 const STATUS_POLL_MS = 2_000;
 
 interface StatusProps {

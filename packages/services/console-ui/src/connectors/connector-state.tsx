@@ -4,7 +4,10 @@ import { pluralize } from '../text/format.ts';
 import type { ConnectorStatus } from './connect-api.ts';
 import { warningsOf } from './warnings.tsx';
 
-/** Returns the state in words. A connector counts as running while its tasks fail, so their failure comes first. */
+/**
+ * Returns the state of a connector in words. Connect reports it as running even while its tasks fail, so failed tasks
+ * take precedence.
+ */
 export function stateOf(status: ConnectorStatus | undefined): string {
   const failed = status?.tasks.filter(({ state }) => state === 'FAILED').length ?? 0;
   return failed > 0 ? `${pluralize(failed, 'task')} failed` : (status?.connector.state ?? 'UNKNOWN');

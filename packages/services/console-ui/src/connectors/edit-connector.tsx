@@ -28,7 +28,7 @@ interface EditConnectorProps {
 export function EditConnector({ workers, existing, onClose }: EditConnectorProps) {
   const base = workersPath(workers);
   const [config, setConfig] = useState(existing?.config ?? {});
-  /** Defined while the JSON is shown. */
+  /** The text of the JSON editor; undefined while the form is shown. */
   const [json, setJson] = useState<string>();
   const [verdict, setVerdict] = useState<Validation>();
   const action = useAction();
@@ -186,7 +186,7 @@ function SettingsForm({ base, isNew, config, verdict, onChange }: SettingsFormPr
 interface SettingFieldProps {
   readonly name: string;
   readonly setting: Setting | undefined;
-  /** Whether the errors of `setting` are about the user's values. */
+  /** Whether the values that the user has entered were validated. Only then do the errors of `setting` apply. */
   readonly judged: boolean;
   readonly value: string;
   readonly onChange: (value: string) => void;

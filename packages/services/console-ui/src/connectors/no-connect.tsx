@@ -4,7 +4,7 @@ import { Empty } from '../parts/states.tsx';
 export function NoConnect() {
   return (
     <div class="card">
-      <Empty title="The console knows no Connect worker">
+      <Empty title="No Connect worker is configured">
         Start one with <code>moldau connect worker</code>, and give its address to the console:{' '}
         <code>moldau console --connect URL</code>.
       </Empty>

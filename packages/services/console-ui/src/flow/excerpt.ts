@@ -1,16 +1,19 @@
-/** Chooses the part of a flow that one picture shows. No figure has a say in it, so that the picture stays still. */
+/**
+ * Chooses the part of the flow graph that one picture shows. It ignores rates and lag, so that the picture does not
+ * change with them.
+ */
 import { getOrCreate } from '@moldau/base';
 import type { FlowEdge } from '@moldau/console';
 
-/** Nodes in one picture of the flow, besides the folded ones. */
+/** The most nodes in one picture, not counting the folded ones. */
 const NODES_MAX = 20;
-/** Writers, and readers, that a picture shows of its start and of each other node. */
+/** The most writers, and the most readers, that a picture shows for its start node and for each other node. */
 const NEIGHBOURS_MAX = { start: 5, other: 2 };
 
 export type Side = 'from' | 'to';
 const SIDES: readonly Side[] = ['from', 'to'];
 
-/** The neighbours on one side of a node that the picture leaves out. */
+/** A box that stands for the neighbours that the picture leaves out on one side of a node. */
 export interface Fold {
   readonly id: string;
   readonly nodeId: string;
@@ -22,14 +25,17 @@ export interface Fold {
 
 export interface Excerpt {
   readonly nodeIds: readonly string[];
-  /** Also those of the folds. */
+  /** The edges, including those of the folds. */
   readonly edges: readonly FlowEdge[];
   readonly folds: readonly Fold[];
-  /** By node, the number of neighbours that are off the way through the start, such as other topics of a reader. */
+  /**
+   * For each node, the number of neighbours that are on no path through the start node, such as other topics of a
+   * reader.
+   */
   readonly asides?: ReadonlyMap<string, number>;
 }
 
-/** Returns all that has a connection, and the nodes `also`. */
+/** Returns the whole graph: all nodes that have an edge, and the nodes `also`. */
 export function wholeOf(edges: readonly FlowEdge[], also: readonly string[] = []): Excerpt {
   return { nodeIds: [...new Set([...edges.flatMap(({ from, to }) => [from, to]), ...also])], edges, folds: [] };
 }

@@ -6,7 +6,7 @@ export function flowLink(nodeId: string): string {
   return `#/flow${queryOf({ from: nodeId })}`;
 }
 
-/** Leads from the page of a thing to its place in the flow. */
+/** A link from the page of a topic, a group or a program to its node in the flow graph. */
 export function FlowLink({ kind, name }: Pick<FlowNode, 'kind' | 'name'>) {
   return (
     <a class="button" href={flowLink(`${kind}:${name}`)}>

@@ -22,7 +22,8 @@ import { type Troubles, troublesOf } from './troubles.ts';
 export function FlowPage({ query }: PageProps) {
   const load = useGet<Flow>('/flow');
   const { data, error } = useProblems();
-  // The problems choose the start and the neighbours, so the first picture waits for them.
+  // The start node and its neighbours are chosen by their problems, so the first picture waits for the list of
+  // problems.
   const isReady = data !== undefined || error !== undefined;
   return (
     <Page title="Flow">
@@ -77,7 +78,7 @@ function FlowView({ flow, problems, from }: FlowViewProps) {
         ) : from === null ? (
           <Empty title="No writer or reader is known">They appear here some seconds after their first records.</Empty>
         ) : (
-          <Empty title="This is not in the known flow">
+          <Empty title="This start is not in the flow">
             The flow leaves out internal topics, and connectors and mirrors that do not report. Choose another start.
           </Empty>
         )}

@@ -32,9 +32,9 @@ export const KINDS: Readonly<Record<FlowNode['kind'], { icon: IconName; page?: (
   step: { icon: 'braces' },
 };
 
-/** A reader that is less far behind is merely between two commits. */
+/** The smallest lag that is shown in seconds. A reader that is less far behind is merely between two commits. */
 const LAG_SECONDS_SHOWN_MIN = 10;
-/** A picture shrinks to fit, as far as its text stays readable. Then it scrolls. */
+/** The smallest scale at which the text stays readable. A picture that still does not fit scrolls. */
 const ZOOM_MIN = 0.82;
 
 interface FlowPictureProps {
@@ -52,7 +52,8 @@ export function FlowPicture({ label, excerpt, nodes, troubles, start, onUnfold }
   const frame = useRef<HTMLElement>(null);
   const [roomPx, setRoomPx] = useState(0);
   useLayoutEffect(() => {
-    // Not at each change of the frame: a scroll bar that one layout brings could lead to another.
+    // Measured only when the window is resized. Otherwise a scroll bar that one layout causes could trigger another
+    // layout.
     const measure = (): void => setRoomPx(frame.current?.clientWidth ?? 0);
     measure();
     addEventListener('resize', measure);
@@ -170,7 +171,10 @@ function Folded({ fold: { nodeId, side, hidden, isRest }, troubles, onClick }: F
   );
 }
 
-/** A queue counts its jobs. The lag of every other reader is a difference of offsets. */
+/**
+ * Returns the lag of an edge as text. For a queue it is a number of jobs, and for other readers a difference of
+ * offsets.
+ */
 export function lagText(edge: FlowEdge): string {
   return isIntoQueue(edge) ? formatJobCount(edge.lag, edge) : formatRecordCount(edge.lag, { isExact: false });
 }

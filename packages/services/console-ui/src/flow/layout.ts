@@ -12,13 +12,13 @@ interface Size {
   readonly height: number;
 }
 
-/** All that a layout depends on, in a fixed order. Texts get a fixed room, so that a new figure moves nothing. */
+/** The input of a layout, in a fixed order. Labels have a fixed size, so that a new figure moves nothing. */
 export interface Shape {
   readonly boxes: readonly (readonly [id: string, Size])[];
   readonly lines: readonly (readonly [from: string, to: string, label: Size])[];
 }
 
-/** Places are centres, in pixels. */
+/** The result of a layout. Each position is the centre of its box, in pixels. */
 export interface Layout extends Size {
   /** In the order of the flow, which the keyboard follows. */
   readonly boxes: readonly (Point & Size & { readonly id: string })[];
@@ -35,7 +35,8 @@ export function shapeOf({ nodeIds, edges, folds }: Excerpt, roomPx: number): Sha
     const rows = [rate, is_dead_letters].filter((each) => each !== undefined).length + (lag === undefined ? 0 : 2);
     return { width: rows === 0 ? 0 : lag === undefined ? 68 : 104, height: rows * 15 };
   };
-  // Dagre breaks a cycle where its walk meets it. A walk from the sources turns only the edges that lead back.
+  // Dagre breaks a cycle by reversing the edge at which its search meets it. Starting at the sources, it reverses only
+  // edges that lead back.
   const written = new Set(edges.map(({ to }) => to));
   const ids = nodeIds.toSorted().sort((left, right) => Number(written.has(left)) - Number(written.has(right)));
   const foldIds = folds.map(({ id }) => id).sort();
@@ -47,7 +48,10 @@ export function shapeOf({ nodeIds, edges, folds }: Excerpt, roomPx: number): Sha
   };
 }
 
-/** Lays a shape out from left to right. If that is wider than the room, it goes downwards unless that is wider still. */
+/**
+ * Lays a shape out from left to right. If that is wider than the available space, it goes from top to bottom, unless
+ * that is wider still.
+ */
 export function layOut(shape: Shape, roomPx: number): Layout {
   const across = layOutTowards('LR', shape);
   if (across.width <= roomPx) return across;

@@ -9,7 +9,7 @@ import { flowLink } from './flow-link.tsx';
 import { KINDS, wordsOf } from './flow-picture.tsx';
 import type { Troubles } from './troubles.ts';
 
-/** Nodes that the page of the flow suggests as its start. */
+/** The most nodes that the page suggests as the start of the picture. */
 const SUGGESTIONS_MAX = 4;
 
 /** Returns the nodes with errors, then those with warnings, then those with the most connections. */
@@ -31,7 +31,7 @@ interface StartPickerProps {
   readonly offersAll: boolean;
 }
 
-/** A field and the nodes that match it. Enter takes the first. */
+/** A search field for the start node, with the matching nodes. Enter selects the first. */
 export function StartPicker({ nodes, troubles, start, offersAll }: StartPickerProps) {
   const [text, setText] = useState('');
   const wanted = text.trim().toLowerCase();

@@ -6,8 +6,8 @@ import { edgeKey } from './excerpt.ts';
 export type Troubles = ReadonlyMap<string, Problem>;
 
 /**
- * Finds the places of problems. One of a reader marks the reader and its edges from the topics that the problem names,
- * because those topics are well. One of the brokers marks the topics.
+ * Finds the nodes and edges that problems mark. A reader's problem marks the reader and its edges from the topics that
+ * the problem names, because those topics are healthy. A problem of the brokers marks the topics.
  *
  * @param problems the most severe first
  */
@@ -29,7 +29,10 @@ export function troublesOf(problems: readonly Problem[], nodes: readonly FlowNod
   return troubles;
 }
 
-/** An error of a reader that names no topic stops all that it reads. */
+/**
+ * Returns the worst problem of an edge. If a reader's error names no topic, it applies to all topics that the reader
+ * reads.
+ */
 export function troubleOn(edge: FlowEdge, troubles: Troubles): Problem | undefined {
   const ofReader = edge.lag === undefined ? undefined : troubles.get(edge.to);
   const stopsAll = ofReader?.severity === 'ERROR' && ofReader.topics.length === 0;

@@ -80,10 +80,13 @@ function recordsOf({
   return formatRecordCount(lag_records, { isExact: is_lag_records_exact });
 }
 
-/** Lists, charts and metrics count offsets, so a difference needs a word. The records are counted a moment later, and can be more. */
+/**
+ * Returns the lag in offsets as text, if that is more than the lag in records. Lists, charts and metrics count offsets,
+ * so the difference needs an explanation. The records are counted a moment later, and can be more.
+ */
 function offsetsOf({ lag, lag_records }: GroupDetail): string | undefined {
   if (lag === null || lag <= (lag_records ?? -1)) return undefined;
-  return `${pluralize(lag, 'offset')}, with markers and gaps`;
+  return `${pluralize(lag, 'offset')}, including transaction markers and gaps`;
 }
 
 function Actions({ group }: { readonly group: GroupDetail }) {

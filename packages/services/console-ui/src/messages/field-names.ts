@@ -1,8 +1,8 @@
 import type { DecodedRecord } from '@moldau/gateway';
 
-/** Records whose fields are suggested. */
+/** The number of records from which field names are suggested. */
 const SAMPLES_MAX = 20;
-/** A string with the colon of a name, or a bracket. The text may be cut anywhere. */
+/** Matches a JSON string, with its colon if it is a name, or a bracket. The text may be truncated anywhere. */
 const TOKEN = /("(?:[^"\\]|\\.)*"?)(\s*:\s*)?|[[\]{}]/g;
 
 /** Returns the fields that the first records have outside of arrays, such as `value.card.brand`. */

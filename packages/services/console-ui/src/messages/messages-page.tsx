@@ -13,7 +13,7 @@ import { Search } from './search.ts';
 import { SearchForm } from './search-form.tsx';
 import { SearchFaults, SearchStatus } from './search-status.tsx';
 
-/** The address has the whole search, and the record that is open. */
+/** The page that searches the records of a topic. Its address holds the whole search, and the record that is open. */
 export function MessagesPage({ name: topic, query }: PageProps) {
   const address = searchLink(topic, searchOf(query));
   const [repeats, setRepeats] = useState(0);

@@ -9,7 +9,10 @@ interface Wish {
   readonly signal?: AbortSignal;
 }
 
-/** Returns the record at a place, also one of an open or aborted transaction. @throws Error that says why there is none */
+/**
+ * Returns the record at a partition and offset, also one of an open or aborted transaction.
+ * @throws Error that says why there is none
+ */
 export async function loadRecord(topic: string, place: RecordPlace, wish: Wish): Promise<DecodedRecord> {
   const { partition_id: partitions, offset } = place;
   const { format, lengthMax, signal = new AbortController().signal } = wish;

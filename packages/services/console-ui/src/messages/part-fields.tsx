@@ -17,7 +17,7 @@ const FORMATS = [
   ['hex', 'Hex'],
   ['base64', 'Base64'],
 ] as const;
-/** Browsers get slow with longer lists of suggestions. */
+/** The most suggestions in a list. Browsers get slow with more. */
 const SUGGESTIONS_MAX = 1_000;
 
 interface PartFieldsProps {

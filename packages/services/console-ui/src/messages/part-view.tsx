@@ -29,10 +29,10 @@ type View = 'JSON' | 'Text' | 'Hex' | 'Schema';
 interface PartViewProps {
   readonly part: 'key' | 'value';
   readonly decoded: DecodedPart | null;
-  /** The bytes of the part in base64. Both forms may be cut. */
+  /** The bytes of the key or value in base64. These and the decoded form may be truncated. */
   readonly raw: DecodedPart | null;
   readonly fileName: string;
-  /** Loads the data without a cut. */
+  /** Loads the whole key or value. */
   readonly whole: (format: 'auto' | 'base64') => Promise<string>;
 }
 

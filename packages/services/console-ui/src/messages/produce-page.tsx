@@ -29,14 +29,14 @@ const HEADER_FORMATS = [
   ['base64', 'Base64'],
   ['none', 'Null'],
 ] as const;
-/** Headers that get fields in the form. Further ones are sent unchanged. */
+/** The most headers that get fields in the form. Further ones are sent unchanged. */
 const HEADER_LINES_MAX = 200;
 
 /** Writes one record. With `record` in the address, the form begins with the bytes of that record. */
 export function ProducePage({ name: topic, query }: PageProps) {
   const { is_read_only: isReadOnly, has_registry: hasRegistry } = useSession();
   const place = placeOf(query.get('record'));
-  // Without a response the form begins with text. "Insert a sample" shows why there is none.
+  // If no sample can be loaded, the form begins with the format text. "Insert a sample" then shows the reason.
   const wantsSample = hasRegistry && !isReadOnly && place === undefined;
   const sample = useGet<SchemaSample>(wantsSample ? samplePath(`${topic}-value`) : undefined, 0).data?.sample;
   const load = useLoad(
@@ -71,10 +71,15 @@ export function ProducePage({ name: topic, query }: PageProps) {
   );
 }
 
-/** The route answers 200 also for a record that is rejected, as Confluent's does. */
+/**
+ * The response for a produced record. As with Confluent's REST Proxy, the status is 200 also if the record is rejected.
+ */
 type Report = (RecordPlace & { readonly error_code: 200 }) | { readonly error_code: number; readonly message: string };
 
-/** The parts that the user has not changed follow `first`, which may arrive late. */
+/**
+ * The form for a new record. Its initial values, `first`, may arrive late, and then fill the parts that the user has
+ * not changed.
+ */
 function ProduceForm({ topic, first }: { readonly topic: string; readonly first: RecordDraft }) {
   const [edited, setEdited] = useState<Partial<RecordDraft>>({});
   const draft = { ...first, ...edited };

@@ -15,7 +15,7 @@ import { isJson, PartView } from './part-view.tsx';
 import { PlainText } from './record-text.tsx';
 import { copy, download } from './save.ts';
 
-/** Characters of a key or value that are shown. Copies and downloads have all. */
+/** The most characters of a key or value that are shown. A copy or a download has all of them. */
 const SHOWN_LENGTH_MAX = 100_000;
 const HEADERS_SHOWN_MAX = 200;
 
@@ -27,7 +27,10 @@ interface RecordDialogProps {
   readonly onClose: () => void;
 }
 
-/** One record in full. It is loaded by its place, so its link works without the list. */
+/**
+ * The dialog that shows one whole record. It loads the record by partition and offset, so its link works without the
+ * list.
+ */
 export function RecordDialog({ topic, place, steps, onClose }: RecordDialogProps) {
   const { is_read_only: isReadOnly } = useSession();
   const action = useAction();

@@ -1,4 +1,4 @@
-/** A record as the form has it, and as the API wants it. */
+/** Converts a new record between the form and the request to the API. */
 import { indentJson } from '@moldau/base';
 import type { DecodedPart, DecodedRecord } from '@moldau/gateway';
 import { parseJson } from '../api/json.ts';
@@ -10,7 +10,7 @@ export interface PartDraft {
   readonly format: 'none' | 'text' | 'json' | 'schema' | 'hex' | 'base64';
   readonly text: string;
   readonly subject: string;
-  /** Of Protobuf; empty for the first. */
+  /** The name of the Protobuf message; empty for the schema's first. */
   readonly message: string;
 }
 
@@ -26,7 +26,7 @@ export interface RecordDraft {
   readonly key: PartDraft;
   readonly value: PartDraft;
   readonly headers: readonly HeaderDraft[];
-  /** Empty: by the key. */
+  /** The partition; empty to choose it by the key. */
   readonly partition: string;
 }
 
@@ -57,7 +57,10 @@ export function draftOf(record: DecodedRecord): RecordDraft {
   };
 }
 
-/** Fields change line ends, and do not show control characters. Such bytes stay in base64. */
+/**
+ * Returns the draft for some bytes. They stay in base64 if a text field would change their line ends, or hide their
+ * control characters.
+ */
 function exactly(part: DecodedPart | null, { isOneLine = false } = {}): Pick<HeaderDraft, 'format' | 'text'> {
   if (part === null) return { format: 'none', text: '' };
   const text = textOf(fromBase64(String(part.data)));
@@ -89,7 +92,8 @@ function dataOf(label: string, { format, text, subject, message }: PartDraft): o
       return { type: 'STRING', data: text };
     case 'schema': {
       const data = jsonOf(label, text);
-      if (data === null) throw new Error(`${label}: null is not written by a schema. Choose the format for none.`);
+      if (data === null)
+        throw new Error(`${label}: null cannot be written with a schema. Choose the format No key or Tombstone.`);
       return { subject, message: message || null, data };
     }
     case 'hex':

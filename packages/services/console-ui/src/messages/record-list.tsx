@@ -27,11 +27,12 @@ export function RecordList({ topic, query, state, onContinue }: RecordListProps)
   if (rows.length === 0) return <NoRecords state={state} isFiltered={query.filter !== ''} />;
   const fields = fieldsIn(query.columns);
   const remarks = isLive
-    ? [`The list keeps the newest ${LIVE_ROWS_MAX} records. What comes too fast to show counts as dropped.`]
+    ? [`The list keeps the newest ${LIVE_ROWS_MAX} records. Records that arrive too fast to show count as dropped.`]
     : [
         `${pluralize(rows.length, 'record')} listed.`,
         removed > 0 && `The list keeps ${formatCount(ROWS_MAX)}, so the first ${formatCount(removed)} have left it.`,
-        counts.dropped_records > 0 && `${formatCount(counts.dropped_records + unseen)} more were only counted.`,
+        counts.dropped_records > 0 &&
+          `${formatCount(counts.dropped_records + unseen)} more were counted, but are not listed.`,
       ];
   return (
     <>
@@ -72,7 +73,7 @@ export function RecordList({ topic, query, state, onContinue }: RecordListProps)
 }
 
 function Row({ topic, query, record }: Pick<RecordListProps, 'topic' | 'query'> & { readonly record: DecodedRecord }) {
-  // The same node is not compared again, which keeps a live list cheap.
+  // Preact skips a virtual node that it has rendered before, which keeps a live list fast.
   return useMemo(() => {
     const { partition_id: partition, offset, timestamp, key, value, fields = [] } = record;
     const marked = query.by === 'text' ? query.filter : '';
@@ -106,7 +107,10 @@ function Row({ topic, query, record }: Pick<RecordListProps, 'topic' | 'query'> 
   }, [topic, query, record]);
 }
 
-/** Numbers stay text, so they keep all their digits. Their colour tells them from strings. */
+/**
+ * The value of a JSON field. Numbers stay text, so they keep all their digits. Their colour distinguishes them from
+ * strings.
+ */
 function FieldValue({ json, marked }: { readonly json: string | null; readonly marked: string }) {
   if (json === null) return <span class="muted">{NONE}</span>;
   const isString = json.length > 2 && json.startsWith('"') && json.endsWith('"');
@@ -117,7 +121,7 @@ function FieldValue({ json, marked }: { readonly json: string | null; readonly m
   );
 }
 
-/** A line begins near the text that was found, if the end of the line would hide it. */
+/** If the searched text comes after this many characters, the line starts near it, so that it stays visible. */
 const MATCH_AT_MAX = 32;
 const TAGS: Partial<Record<DecodedPart['type'], string>> = { BINARY: 'base64', HIDDEN: 'hidden' };
 
@@ -146,7 +150,7 @@ function NoRecords({ state, isFiltered }: { readonly state: SearchState; readonl
     ) : (
       <Empty title="Searching…" />
     );
-  if (phase !== 'done') return <Empty title="Nothing found so far">Continue reads on from where the search is.</Empty>;
+  if (phase !== 'done') return <Empty title="Nothing found so far">Press Continue to search further.</Empty>;
   if (isFiltered && counts.scanned_records > 0)
     return (
       <Empty title="No record matches">

@@ -38,7 +38,7 @@ export function RecordSteps({ topic, query, state: { rows, phase }, place, onCon
     });
   useKeys((event) => {
     const step = STEPS[plainKey(event) ?? ''];
-    // In the data of a record, the arrows scroll.
+    // While the data of a record has the focus, the arrow keys scroll it.
     const scrolls =
       event.key.startsWith('Arrow') && (event.shiftKey || document.activeElement?.matches('.record-data'));
     return step === undefined || scrolls ? undefined : () => go(step);

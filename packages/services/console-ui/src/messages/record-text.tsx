@@ -3,7 +3,7 @@ import { indentJson } from '@moldau/base';
 import type { ComponentChildren } from 'preact';
 import { visible, visibleRuns } from '../text/visible.ts';
 
-/** Coloured elements of one text. The rest has no colours. */
+/** The most coloured elements in one text. The rest has no colours. */
 const COLOURED_MAX = 5_000;
 const JSON_TOKENS = /("[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*|true|false|null)/;
 
@@ -25,7 +25,7 @@ export function PlainText({ text, marked = '', isOneLine = false }: PlainTextPro
   );
 }
 
-/** JSON with indentation and colours. It may be cut. */
+/** JSON with indentation and colours. The text may be truncated. */
 export function JsonText({ text }: { readonly text: string }) {
   const pieces = indentJson(text).split(JSON_TOKENS);
   const nodes = pieces.slice(0, 2 * COLOURED_MAX).map((piece, at) => {

@@ -2,7 +2,10 @@ import type { ScanEvent } from '@moldau/gateway';
 import { request } from '../api/request.ts';
 import { encoded, type Query, queryOf } from '../state/address.ts';
 
-/** The server sends an event in each second. A connection can die without a sign. */
+/**
+ * The silence after which a connection counts as lost. The server sends an event every second, and a connection can die
+ * without an error.
+ */
 const SILENCE_MS_MAX = 45_000;
 const LOST = 'The connection to the console was lost before the search had ended.';
 

@@ -2,10 +2,10 @@
 import type { DecodedRecord, FilterError, ScanEnd, ScanEvent, ScanProgress, ScanStart } from '@moldau/gateway';
 
 export const ROWS_MAX = 1_000;
-/** A live list is drawn again several times in a second. */
+/** The most rows in a live list, which is drawn again several times a second. */
 export const LIVE_ROWS_MAX = 500;
 const ERRORS_MAX = 20;
-/** The rate is that of this last time. */
+/** The rate of a search is measured over this last period. */
 const RATE_MS = 3_000;
 
 const COUNTS = [
@@ -20,16 +20,19 @@ type Counts = Pick<ScanProgress, (typeof COUNTS)[number]>;
 
 export interface SearchState {
   readonly isLive: boolean;
-  /** `halted`: by the user. `broken`: the request has failed. The others are the reasons of the server. */
+  /**
+   * The phase of the search. `halted`: the user has stopped it. `broken`: the request has failed. The others are the
+   * server's reasons for ending it.
+   */
   readonly phase: 'running' | 'halted' | 'broken' | ScanEnd['reason'];
   readonly error: unknown;
   readonly start: ScanStart | undefined;
   readonly cursor: string | undefined;
   readonly shareDone: number;
-  /** Of all requests, and of those before the current one. */
+  /** The counts of all requests of the search. `earlier` has those before the current request. */
   readonly counts: Counts;
   readonly earlier: Counts;
-  /** In the order of the search; live ones with the newest first. */
+  /** The records in the order of the search; in a live list, the newest first. */
   readonly rows: readonly DecodedRecord[];
   /** Rows that have left the list to make room. */
   readonly removed: number;
@@ -84,7 +87,8 @@ export function afterEvent(before: SearchState, { event, data }: ScanEvent): Sea
 
 function withRecords(state: SearchState, records: readonly DecodedRecord[]): SearchState {
   if (!state.isLive) {
-    // A count that is continued sends records again. In the list they would follow a gap.
+    // A continued search sends records again, although the earlier request only counted its last ones. Listing them
+    // would leave a gap.
     if (state.earlier.dropped_records > 0) return { ...state, unseen: state.unseen + records.length };
     const rows = [...state.rows, ...records];
     return { ...state, rows: rows.slice(-ROWS_MAX), removed: state.removed + Math.max(rows.length - ROWS_MAX, 0) };
@@ -95,13 +99,13 @@ function withRecords(state: SearchState, records: readonly DecodedRecord[]): Sea
   return { ...state, held: kept, unseen: state.unseen + newest.length - kept.length };
 }
 
-/** Holds a live list still, or shows what came meanwhile. */
+/** Pauses a live list, or resumes it with the records that came meanwhile. */
 export function setSearchPaused(state: SearchState, isPaused: boolean): SearchState {
   if (isPaused) return { ...state, held: state.held ?? [] };
   return { ...state, held: undefined, rows: [...(state.held ?? []), ...state.rows].slice(0, LIVE_ROWS_MAX) };
 }
 
-/** Returns the records that were read in a second, lately. */
+/** Returns the recent rate of the search, in records per second. */
 export function rateOf({ recent }: SearchState): number {
   const [first, last] = [recent[0], recent.at(-1)];
   if (first === undefined || last === undefined) return 0;

@@ -4,10 +4,10 @@ import { Store } from '../state/store.ts';
 import { scanEvents } from './scan-events.ts';
 import { afterEvent, continueSearch, firstState, type SearchState, setSearchPaused } from './search-state.ts';
 
-/** Progress is drawn at most so often, so that a fast scan leaves the page time for its user. */
+/** The shortest time between two updates of the progress, so that the page stays responsive during a fast scan. */
 const DRAW_MS = 100;
 
-/** One search, with all its requests. running -> ended -> running, until the server says `done`. */
+/** One search, which may take several requests. It can be continued after each one, until the server says `done`. */
 export class Search {
   readonly shown: Store<SearchState>;
   readonly #topic: string;

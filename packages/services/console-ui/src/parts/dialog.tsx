@@ -14,7 +14,7 @@ import { announce } from './toasts.tsx';
 interface DialogProps {
   readonly title: string;
   readonly wide?: boolean | undefined;
-  /** Escape does not close it. */
+  /** Whether to ignore Escape, which otherwise closes the dialog. */
   readonly busy?: boolean;
   readonly onClose: () => void;
   readonly children: ComponentChildren;

@@ -13,14 +13,14 @@ interface FieldProps<T> {
 }
 
 interface TextFieldProps extends FieldProps<string> {
-  /** `whole` accepts only digits, and keeps all of them. */
+  /** The type of the input. `whole` accepts only digits, and does not round long numbers. */
   readonly type?: 'text' | 'password' | 'whole' | 'datetime-local';
   readonly placeholder?: string | undefined;
   readonly autocomplete?: string;
   readonly suggestions?: readonly string[] | undefined;
 }
 
-/** One line of text. */
+/** A field for one line of text. */
 export function TextField({ type = 'text', placeholder, autocomplete = 'off', suggestions, ...field }: TextFieldProps) {
   const list = useId();
   return (
@@ -51,7 +51,7 @@ export function TextField({ type = 'text', placeholder, autocomplete = 'off', su
   );
 }
 
-/** Several lines of code or data. */
+/** A field for several lines of code or data. */
 export function TextArea({
   rows = 6,
   placeholder,
@@ -74,11 +74,11 @@ export function TextArea({
 }
 
 interface SelectFieldProps<T extends string> extends FieldProps<T> {
-  /** Values, or values with their texts. */
+  /** The choices of a list: values, or values with their texts. */
   readonly options: readonly (T | readonly [value: T, text: string])[];
 }
 
-/** One of several values. */
+/** A field to choose one of several values. */
 export function SelectField<T extends string>({ options, ...field }: SelectFieldProps<T>) {
   const pairs = options.map((option) => (typeof option === 'string' ? ([option, option] as const) : option));
   return (
@@ -99,7 +99,7 @@ export function SelectField<T extends string>({ options, ...field }: SelectField
   );
 }
 
-/** Yes or no. */
+/** A check box. */
 export function CheckField({ label, value, onChange }: Pick<FieldProps<boolean>, 'label' | 'value' | 'onChange'>) {
   return (
     <label class="check">

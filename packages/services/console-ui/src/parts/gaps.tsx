@@ -5,7 +5,7 @@ import { Note } from './states.tsx';
 
 const GAPS_SHOWN_MAX = 20;
 
-/** Says which parts of a response are missing, and why. `Loaded` shows those whose reason will pass. */
+/** Says which parts of a response are missing, and why. `Loaded` shows those that are only missing temporarily. */
 export function Gaps({ gaps: all }: { readonly gaps: readonly Readonly<Gap>[] }) {
   const gaps = all.filter(({ lacks }) => lacks === undefined);
   const [first] = gaps;

@@ -1,4 +1,4 @@
-/** Outlines in a square of 24. */
+/** The outline of each icon, as an SVG path in a square of 24 units. */
 const PATHS = {
   overview: 'M4 4h7v9H4zM15 4h5v5h-5zM15 13h5v7h-5zM4 17h7v3H4z',
   clock: 'M12 3a9 9 0 1 0 0 18 9 9 0 0 0 0-18M12 7v5l3 2',

@@ -2,7 +2,10 @@ import { createContext } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { Ago } from './time.tsx';
 
-/** Whether the list around a component may lack rows. It must then not say that there are none, nor how many. */
+/**
+ * Whether the list around a component may be missing rows. The component must then not show a count, or say that the
+ * list is empty.
+ */
 export const LacksRows = createContext(false);
 
 /** The age of a value that is not current. It goes on counting while no response comes. */

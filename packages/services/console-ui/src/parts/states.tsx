@@ -9,7 +9,7 @@ import { LacksRows, LastKnown } from './last-known.tsx';
 
 const GAPS_NAMED_MAX = 3;
 
-/** Shows a response, or that it is on its way, or why there is none. A note above it says if it is old or partial. */
+/** Shows a response, or that it is loading, or why it has failed. A notice above it says if it is old or partial. */
 export function Loaded<T>({
   load,
   children,
@@ -61,7 +61,7 @@ function Rejection({ error }: { readonly error: unknown }) {
   );
 }
 
-/** Appears only after a moment, so that quick answers do not flicker. */
+/** Says that something is loading. It appears only after a moment, so that quick responses do not flicker. */
 export function Loading() {
   return (
     <p class="loading" role="status">
@@ -85,7 +85,7 @@ export function Empty({ title, children }: { readonly title: string; readonly ch
 
 interface NoteProps {
   readonly tone?: Tone;
-  /** Screen readers say it as soon as it appears. */
+  /** Whether screen readers announce the notice as soon as it appears. */
   readonly alert?: boolean;
   readonly children: ComponentChildren;
 }

@@ -10,7 +10,7 @@ export function Stats({ children }: { readonly children: ComponentChildren }) {
 interface StatProps {
   readonly label: string;
   readonly tone?: Tone | undefined;
-  /** For a figure that is not current: see `knownAtMs`. */
+  /** When a figure that is out of date was last known, in Unix ms. */
   readonly knownAtMs?: number | undefined;
   readonly detail?: ComponentChildren;
   readonly children: ComponentChildren;

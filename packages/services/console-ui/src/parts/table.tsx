@@ -7,9 +7,12 @@ import { Button } from './button.tsx';
 import { LacksRows, LastKnown } from './last-known.tsx';
 import { Empty } from './states.tsx';
 
-/** Rows in the document at a time. Pages, unlike a virtual list, work with screen readers and the browser's search. */
+/**
+ * The number of rows on one page of a table. Pages, unlike a virtual list, work with screen readers and the browser's
+ * search.
+ */
 const PAGE_ROWS = 100;
-/** A shorter table needs no filter. */
+/** The number of rows from which a table has a filter. */
 const FILTER_ROWS_MIN = 8;
 
 export interface Column<Row> {
@@ -24,7 +27,7 @@ export interface Column<Row> {
 interface TableProps<Row> {
   readonly title: string;
   readonly rows: readonly Row[];
-  /** The first column names the row. Those that are `false` are left out. */
+  /** The columns. The first one names the row, and those that are `false` are left out. */
   readonly columns: readonly (Column<Row> | false)[];
   readonly rowKey: (row: Row) => string | number;
   /** The title of the column that sorts at first. Default: the order of `rows`. */

@@ -5,7 +5,7 @@ interface TabsProps {
   readonly current: string;
 }
 
-/** Tabs are links, so that each has an address to share. */
+/** A row of tabs. They are links, so that each has an address to share. */
 export function Tabs({ label, tabs, current }: TabsProps) {
   return (
     <nav class="tabs" aria-label={label}>

@@ -4,16 +4,16 @@ import type { Tone } from '../parts/badge.tsx';
 import { link } from '../state/address.ts';
 import { formatWord, pluralize } from '../text/format.ts';
 
-/** For the kinds whose own words need Kafka, or are too long for a row. */
+/** Labels for the kinds of problems whose names are jargon, or too long for a row. */
 const LABELS: Readonly<Record<string, string>> = {
   'no-active-controller': 'No controller',
   'voter-silent': 'Controller down',
   'broker-fenced': 'Broker down',
   'coordinator-out-of-service': 'Out of service',
-  'catalog-unreadable': 'History unknown',
+  'catalog-unreadable': 'Manifest unreadable',
   'restore-stopped': 'Restore stopped',
-  'catalog-not-saved': 'Catalog not saved',
-  'sweep-stopped': 'Bucket not cleaned',
+  'catalog-not-saved': 'Manifest not saved',
+  'sweep-stopped': 'Garbage collection stopped',
   'scrub-stopped': 'Bucket not checked',
   'backup-behind': 'Backup overdue',
   'backup-partial': 'Topic not backed up',
@@ -46,7 +46,10 @@ export function pageOf({ kind, name }: ProblemSubject): string {
   return link`/${kind === 'application' ? 'streams' : `${kind}s`}/${name}`;
 }
 
-/** Shows the missing copies of a broker that is down as part of that problem. Programs get both. */
+/**
+ * Folds the under-replicated partitions of a broker that is down into that broker's problem. The API returns both
+ * problems.
+ */
 export function byCause(problems: readonly Problem[]): Problem[] {
   const down = problems.flatMap(({ kind, node_ids }) => (kind === 'broker-fenced' ? node_ids : []));
   const effects = problems.filter(
@@ -61,7 +64,9 @@ export function byCause(problems: readonly Problem[]): Problem[] {
   });
 }
 
-/** The state of the cluster in a few words. It is good only after a whole and current answer. */
+/**
+ * Returns the state of the cluster in a few words. It says that all is well only after a complete and current response.
+ */
 export function statusOf({ data, error, oldAtMs }: Load<ProblemList>): { readonly tone: Tone; readonly text: string } {
   if (error !== undefined || oldAtMs !== undefined) return { tone: 'plain', text: 'State unknown' };
   if (data === undefined) return { tone: 'plain', text: 'Checking…' };

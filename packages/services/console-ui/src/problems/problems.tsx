@@ -15,11 +15,11 @@ const AFFECTED_SHOWN = 4;
 interface ProblemsProps {
   readonly problems: readonly Problem[];
   readonly nowMs: number;
-  /** How many are shown at first. */
+  /** The number of problems that are shown at first. */
   readonly shown?: number;
 }
 
-/** What is wrong, since when, why, what to do, and the way to its cause. */
+/** A list of problems. Each says what is wrong, since when, why, and what to do, and links to its cause. */
 export function Problems({ problems: given, nowMs, shown = 2 }: ProblemsProps) {
   const [all, setAll] = useState(false);
   const { oldAtMs } = useProblems();
@@ -102,7 +102,7 @@ function ProblemEntry({ problem, nowMs }: { readonly problem: Problem; readonly 
   );
 }
 
-/** The link that is nearest to the cause comes first. */
+/** Returns the links of a problem. The one that is nearest to the cause comes first. */
 function linksOf({ kind, record, subject, topics, node_ids }: Problem): [label: string, href: string][] {
   const links: [string, string][] = [];
   const topic = topics[0]?.topic_name;

@@ -1,7 +1,7 @@
 import { statusOf } from './problem-words.ts';
 import { usePollOfProblems, useProblems } from './use-problems.ts';
 
-/** Whether something is wrong, on every page. Screen readers hear when that changes. */
+/** The indicator on every page that says whether something is wrong. Screen readers announce its changes. */
 export function Status() {
   usePollOfProblems();
   const { tone, text } = statusOf(useProblems());

@@ -8,7 +8,7 @@ const PROBLEMS_POLL_MS = 3_000;
 const NOT_LOADED = { data: undefined, error: undefined };
 const latest = new Store<Load<ProblemList>>(NOT_LOADED);
 
-/** The one poll of the problems. The shell runs it while a user is signed in. */
+/** Polls the problems for all pages. The shell calls it while a user is signed in. */
 export function usePollOfProblems(): void {
   const load = useGet<ProblemList>(`${CLUSTER}/problems`, PROBLEMS_POLL_MS);
   useLayoutEffect(() => latest.set(load), [load.data, load.error, load.oldAtMs]);

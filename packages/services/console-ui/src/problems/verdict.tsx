@@ -8,7 +8,10 @@ import { Problems } from './problems.tsx';
 import { useProblems } from './use-problems.ts';
 
 const PROBLEMS_SHOWN = 5;
-/** With these errors other brokers carry the data. Partitions that they stop have a problem of their own. */
+/**
+ * The errors that stop no data by themselves, because other brokers take over. A partition that does stop has a problem
+ * of its own.
+ */
 const BYPASSED: readonly string[] = ['broker-fenced', 'disk-offline', 'disk-filling', 'no-active-controller'];
 
 /**

@@ -14,10 +14,10 @@ import { visible } from '../text/visible.ts';
 import { queuePath } from './queue-path.ts';
 import { SendBack } from './send-back.tsx';
 
-/** Each request reads the end of the dead-letter topic. */
+/** The pause between polls. Each one reads the end of the dead-letter topic. */
 const LETTERS_POLL_MS = 10_000;
 
-/** The jobs that a queue has given up, and that nobody has sent back. */
+/** The dead letters of a queue: the jobs that have failed for good, and that nobody has sent back. */
 export function DeadLetters({ queue }: { readonly queue: QueueSummary }) {
   const load = useGet<DeadLetterList>(queuePath(queue.queue_id, '/dead-letters'), LETTERS_POLL_MS);
   return (

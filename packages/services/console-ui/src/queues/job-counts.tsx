@@ -6,10 +6,10 @@ import { formatCount, formatJobCount, formatSeconds } from '../text/format.ts';
 
 /** The figures of a queue or of one of its partitions, with their titles and meanings. */
 export const JOB_FIGURES = [
-  ['waiting', 'Waiting', 'due, and not taken'],
+  ['waiting', 'Waiting', 'due, with no worker yet'],
   ['delayed', 'Delayed', 'due later'],
   ['running', 'Running', 'with a worker'],
-  ['failed', 'Failed', 'given up so far'],
+  ['failed', 'Failed', 'failed for good so far'],
   ['oldest_seconds', 'Oldest job', 'of those waiting'],
   ['workers', 'Workers', 'connected'],
 ] as const;

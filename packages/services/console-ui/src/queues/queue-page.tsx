@@ -18,12 +18,12 @@ import { figureText, JOB_COLUMNS, JOB_FIGURES, QueueState } from './job-counts.t
 import { queuePath } from './queue-path.ts';
 
 const REMARKS = [
-  ['deleted', 'did not finish before retention or a deletion of records.'],
+  ['deleted', 'did not finish before retention or a user deleted the records.'],
   ['expiring', 'will be due only after the retention of the topic. Raise its retention.ms.'],
   ['unread', 'could not be read in time, and may be waiting or delayed.'],
 ] as const;
 
-/** One queue: its jobs, and those that it has given up. */
+/** The page of one queue: its jobs, and its dead letters. */
 export function QueuePage({ name }: PageProps) {
   const load = useGet<QueueDetail>(queuePath(name));
   return (

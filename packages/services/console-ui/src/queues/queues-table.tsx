@@ -14,7 +14,10 @@ import { JOB_COLUMNS, QueueState } from './job-counts.tsx';
 
 interface QueuesTableProps {
   readonly title: string;
-  /** For a page about something else: the queues to show. If there is certainly none, there is no table. */
+  /**
+   * Selects the queues to show on a page about something else. If it is certain that none matches, the table is left
+   * out.
+   */
   readonly only?: (queue: QueueSummary) => boolean;
 }
 

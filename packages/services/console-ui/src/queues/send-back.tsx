@@ -21,7 +21,7 @@ const READERS_NAMED_MAX = 10;
 interface SendBackProps {
   readonly queue: QueueSummary;
   readonly list: DeadLetterList;
-  /** Default: all up to the end of the list. */
+  /** The dead letter to send back; undefined for all up to the end of the list. */
   readonly letter: DeadLetter | undefined;
   readonly onClose: () => void;
 }
@@ -59,7 +59,7 @@ export function SendBack({ queue, list, letter, onClose }: SendBackProps) {
       {letter?.value && <pre class="code">{visible(String(letter.value.data ?? '(masked)'))}</pre>}
       <p>
         A job that is sent back becomes a new record of <strong>{queue.topics?.join(' or ')}</strong>, and runs again.
-        Mend the cause of its failure first.
+        Fix the cause of its failure first.
       </p>
       <Loaded load={others}>
         {({ names, isWhole }) => (
@@ -77,7 +77,7 @@ export function SendBack({ queue, list, letter, onClose }: SendBackProps) {
         )}
       </Loaded>
       <p class="muted small">
-        No job is sent back twice by a second click. If the sending breaks off, its last jobs may run twice
+        A second click sends no job twice. If the sending is interrupted, its last jobs may run twice
         {list.reads_committed
           ? ' only if no transaction can be used.'
           : ', because these workers also take jobs of aborted transactions.'}

@@ -4,7 +4,7 @@ import { Empty } from '../parts/states.tsx';
 export function NoRegistry() {
   return (
     <div class="card">
-      <Empty title="The console knows no schema registry">
+      <Empty title="No schema registry is configured">
         Start one with <code>moldau registry</code>, and give its address to the console:{' '}
         <code>moldau console --registry URL</code>.
       </Empty>

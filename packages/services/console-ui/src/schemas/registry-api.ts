@@ -1,7 +1,7 @@
 import type { CompatibilityLevel, Mode, SchemaType } from '@moldau/console';
 import { encoded } from '../state/address.ts';
 
-/** Schemas change seldom, and their lists are large. */
+/** The pause between polls. It is long, because schemas seldom change, and their lists are large. */
 export const SCHEMAS_POLL_MS = 30_000;
 
 export const FORMATS: Readonly<Record<SchemaType, string>> = {

@@ -5,7 +5,7 @@ import { useMemo } from 'preact/hooks';
 import { pluralize } from '../text/format.ts';
 import { visible } from '../text/visible.ts';
 
-/** The registry returns Avro and JSON Schema in one line. */
+/** Returns a schema with indentation, because the registry returns Avro and JSON Schema in one line. */
 export function textOf({ schema, schemaType }: SchemaVersion): string {
   return schemaType === 'PROTOBUF' ? schema.replaceAll('\r\n', '\n').trimEnd() : indentJson(schema);
 }

@@ -18,7 +18,7 @@ import { FORMATS, SCHEMAS_POLL_MS, subjectPath } from './registry-api.ts';
 import { RuleStat } from './rules.tsx';
 
 interface Subjects {
-  /** `latest` is missing where the registry has cut its list of schemas short. */
+  /** The subjects that are not deleted. `latest` is missing if the registry has truncated its list of schemas. */
   readonly live: readonly { readonly subject: string; readonly latest: SchemaVersion | undefined }[];
   readonly deleted: readonly string[];
 }

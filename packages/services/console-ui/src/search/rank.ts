@@ -1,8 +1,8 @@
-/** Something with a page. */
+/** Something that has a name and a page, such as a topic. */
 export interface Named {
   readonly name: string;
   readonly href: string;
-  /** It comes after all others. */
+  /** Whether it is internal. It then ranks after all others. */
   readonly isInternal?: boolean;
 }
 
@@ -12,8 +12,8 @@ export interface Entry extends Named {
 }
 
 /**
- * Returns the entries that have every word in their name, or as their kind. The whole name ranks before its start, that before
- * the start of a part, and that before any other place. Shorter names win.
+ * Returns the entries that have every word in their name, or as their kind. The best match is the whole name, then the
+ * start of the name, then the start of one of its parts, then any other place. Among equals, shorter names come first.
  */
 export function rank(entries: readonly Entry[], text: string): Entry[] {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);

@@ -4,7 +4,10 @@ import { plainKey, useKeys } from '../state/keys.ts';
 import type { Named } from './rank.ts';
 import { SearchDialog } from './search-dialog.tsx';
 
-/** Opens the search over all names. Its code comes with the first view, so that no key is lost while it would load. */
+/**
+ * The button that opens the search over all names. The dialog's code is loaded with the first page, so that no
+ * keystroke is lost while it loads.
+ */
 export function SearchButton({ pages }: { readonly pages: readonly Named[] }) {
   const [isOpen, setOpen] = useState(false);
   useKeys((event) => {

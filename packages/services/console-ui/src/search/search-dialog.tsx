@@ -15,7 +15,7 @@ import { sourcesOf } from './sources.ts';
 
 const SHOWN_MAX = 30;
 
-/** The names are loaded once for each opening, and searched in the browser. */
+/** The dialog that searches all names. It loads them each time it opens, and searches them in the browser. */
 export function SearchDialog({ pages, onClose }: { readonly pages: readonly Named[]; readonly onClose: () => void }) {
   const { entries, loading, missing } = useNames();
   const [text, setText] = useState('');

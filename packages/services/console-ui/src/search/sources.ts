@@ -6,7 +6,9 @@ import { connectorLink, workersPath } from '../connectors/connect-api.ts';
 import { link } from '../state/address.ts';
 import type { Named } from './rank.ts';
 
-/** A route with names of one kind. Each is asked alone, so that a slow one does not hold up the others. */
+/**
+ * A route that lists the names of one kind. Each is requested separately, so that a slow one does not delay the others.
+ */
 export interface Source {
   readonly kind: string;
   readonly path: string;

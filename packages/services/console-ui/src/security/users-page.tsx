@@ -52,7 +52,7 @@ export function UsersPage() {
   );
 }
 
-/** The name is in the query, because a path cannot have the names `.` and `..`. */
+/** Returns the API path of a user. The name is in the query, because a path cannot have the names `.` and `..`. */
 function userPath(name: string): string {
   return `${CLUSTER}/users/-${queryOf({ name })}`;
 }

@@ -10,7 +10,10 @@ import { Menu } from './menu.tsx';
 import { Router } from './router.tsx';
 import { SignInPage } from './sign-in-page.tsx';
 
-/** A console that was started again has other modes, and another token against forged requests. */
+/**
+ * The pause between polls of the session. After a restart, the console may have other options, and has a new CSRF
+ * token.
+ */
 const SESSION_POLL_MS = 15_000;
 
 /** The whole console. */

@@ -93,7 +93,10 @@ export function Menu() {
   );
 }
 
-/** Always in view, also on a phone, so that nobody takes one cluster for another. */
+/**
+ * The name and the modes of the cluster's console. They are always in view, also on a phone, so that nobody mistakes
+ * one cluster for another.
+ */
 function ClusterLabel() {
   const { title, is_read_only, is_masking } = useSession();
   if (title === '' && !is_read_only && !is_masking) return null;

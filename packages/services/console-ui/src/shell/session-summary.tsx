@@ -6,7 +6,7 @@ import { ErrorNote, Note } from '../parts/states.tsx';
 import { useSession } from '../state/session.ts';
 import { sentence } from '../text/visible.ts';
 
-/** The user, the way out, and the version of the console. */
+/** Shows the user's name, the button to sign out, and the version of the console. */
 export function SessionSummary() {
   const { user, needs_sign_in, version, sso } = useSession();
   const action = useAction();

@@ -107,7 +107,7 @@ async function goToProvider(): Promise<void> {
 }
 
 async function signIn(login: SignIn): Promise<void> {
-  // The token against forged requests may have ended with the last session.
+  // The CSRF token may have expired with the last session.
   session.set(await get<SessionInfo>('/session'));
   const signedIn = await send<SessionInfo>('POST', '/session', login);
   reloadAll();

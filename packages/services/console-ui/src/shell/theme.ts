@@ -1,4 +1,4 @@
-/** `system` follows the setting of the operating system. */
+/** The colours of the pages. `system` follows the setting of the operating system. */
 export const THEMES = ['system', 'light', 'dark'] as const;
 export type Theme = (typeof THEMES)[number];
 
@@ -16,7 +16,7 @@ export function applyTheme(theme: Theme): void {
   storage()?.setItem(KEY, theme);
 }
 
-/** A browser that blocks site data throws at the access. The theme then lasts for one visit. */
+/** Accesses the browser's storage, which throws if site data is blocked. The theme then lasts for one visit. */
 function storage(): Storage | undefined {
   try {
     return localStorage;

@@ -14,7 +14,7 @@ import type { PageProps } from '../state/page-props.ts';
 import { formatWord, NONE } from '../text/format.ts';
 import { Topology } from './topology.tsx';
 
-/** One stream processing application: its topics, stores and instances. */
+/** One stream processing application: its topics, state stores and instances. */
 export function ApplicationPage({ name }: PageProps) {
   const load = useGet<Listing<StreamsApplication>>('/streams');
   const application = load.data?.data.find(({ application_id }) => application_id === name);

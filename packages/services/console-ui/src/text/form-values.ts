@@ -1,4 +1,4 @@
-/** The texts of fields as values. Each function throws an error whose message names the field. */
+/** Parses the texts of form fields. Each function throws an error whose message names the field. */
 
 /** A whole number, possibly negative. One that a `number` cannot hold exactly is rejected, never rounded. */
 export function wholeOf(label: string, text: string): number {

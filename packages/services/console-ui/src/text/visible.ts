@@ -2,7 +2,7 @@
 const HIDDEN = /(?![\t\n])[\p{Cc}\p{Bidi_Control}\u200b\u2060\ufeff]/gu;
 const RUNS = new RegExp(`((?:${HIDDEN.source})+)`, 'u');
 
-/** Writes characters that hide or reorder text as escapes, so that two different names never look the same by them. */
+/** Escapes the characters that hide or reorder text, so that they cannot make two different names look the same. */
 export function visible(text: string): string {
   return text.replace(HIDDEN, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 }

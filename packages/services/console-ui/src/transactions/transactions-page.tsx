@@ -92,7 +92,7 @@ function HeldTable({ open }: { readonly open: readonly Open[] }) {
   return (
     <Table
       title="Partitions that they hold up"
-      // A row has the mark of its transaction if that is only last known.
+      // If a transaction is only known from an earlier response, its rows are marked as such too.
       rows={open.flatMap((each) =>
         each.partitions.map((partition) => ({
           ...(asSent(each) === undefined && each),

@@ -6,7 +6,7 @@ import type { Audit, Change } from './audit.ts';
 import { hasClusterRight } from './cluster-rights.ts';
 import type { Viewers } from './viewers.ts';
 
-/** Serves a call to a route of the gateway. Of its body, the audit log gets only what the route names. */
+/** Serves a call to a route of the gateway. The audit log gets only those fields of the body that the route names. */
 export function auditedCall(audit: Audit, call: RouteCall, run: () => Promise<Response>): Promise<Response> {
   const { c, caller, route, params = {} } = call;
   const intent = route.intent?.(call);
@@ -15,7 +15,7 @@ export function auditedCall(audit: Audit, call: RouteCall, run: () => Promise<Re
   const resource = [...names, ...(intent?.subject === undefined ? [] : [stringifyJson(intent.subject)])].join(' ');
   const outcomeIn: Change['outcomeIn'] = async (response) => {
     if (response.status !== 200) return undefined;
-    // The outcomes of a stream of records follow its status.
+    // A stream of records sends its HTTP status first. The outcome of each record comes later, in the body.
     if (response.headers.get('content-type') !== 'application/json') return 'unknown';
     // An admin route has an `error` in each item that was rejected. Within a string, the quotes would be escaped.
     return intent !== undefined && (await response.clone().text()).includes('"error":{') ? 'partly done' : undefined;
@@ -23,7 +23,10 @@ export function auditedCall(audit: Audit, call: RouteCall, run: () => Promise<Re
   return audit.change({ c, caller, action: route.id, resource: resource || 'cluster', outcomeIn }, run);
 }
 
-/** Returns the route of `/api/audit`. The entries of others name resources that the viewer may not know of. */
+/**
+ * Returns the route of `/api/audit`. The entries of other users need a right, because they name resources that the
+ * viewer may not be allowed to see.
+ */
 export function auditRoutes(viewers: Viewers, audit: Audit): Hono<HttpEnv> {
   return new Hono<HttpEnv>().get('/', async (c) => {
     const caller = await viewers.callerOf(c);

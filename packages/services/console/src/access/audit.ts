@@ -4,12 +4,12 @@ import { type Caller, HttpError, httpErrorOf } from '@moldau/http';
 import type { AuditEntry } from '../api-types.ts';
 import type { ConsoleContext } from './viewers.ts';
 
-/** Entries that the pages can show. The log has all. */
+/** The number of entries that are kept in memory for the pages. The log has all entries. */
 const AUDIT_ENTRIES_MAX = 1_000;
-/** Longer texts are cut. The longest ACL fits. */
+/** The longest text in an entry. Longer ones are truncated. The longest ACL fits. */
 const TEXT_LENGTH_MAX = 2_000;
 
-/** Something that a viewer wants to change. No field may have a secret, or the content of a record. */
+/** A change that a viewer asks for. No field may contain a secret, or the content of a record. */
 export interface Change {
   readonly c: ConsoleContext;
   readonly caller: Caller;

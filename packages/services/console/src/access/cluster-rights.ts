@@ -1,6 +1,7 @@
 /**
- * The console reaches Connect, and some registries, with a login or an address of its own. The brokers cannot judge
- * that, so the console asks them whether the viewer has an equal right on the cluster.
+ * Checks the viewer's rights on the cluster. The console calls Connect, and some registries, with its own login or from
+ * its own address, so the brokers never see who asks. The console therefore first asks the brokers whether the viewer
+ * has an equivalent right on the cluster.
  */
 import { MoldauError } from '@moldau/client';
 import { type Caller, HttpError } from '@moldau/http';
@@ -19,7 +20,7 @@ export async function hasClusterRight({ client, login }: Caller, right: ClusterR
   const admin = client.admin();
   const call = { timeoutMs: CHECK_MS_MAX };
   try {
-    // A request without moves changes nothing, and needs the right all the same.
+    // A reassignment without moves changes nothing, but the brokers still check the right for it.
     if (right === 'Alter') await admin.alterPartitionReassignments([], call);
     else await admin.describeConfigs([{ type: 'cluster', name: '' }], call);
     return true;

@@ -23,13 +23,16 @@ export function readCookie(c: Context, kind: string): string | undefined {
  */
 export function cookieOf(c: Context, kind: string, cookie: Cookie): string {
   const { value, sameSite = 'Strict', seconds, address = c.req.header('origin') } = cookie;
-  // A proxy may end TLS.
+  // The browser's address counts too, because a proxy may terminate TLS.
   const secure = [c.req.url, address].some((url) => url?.startsWith('https:')) ? '; Secure' : '';
   const age = seconds === undefined ? '' : `; Max-Age=${seconds}`;
   return `${nameOf(c, kind)}=${value}; HttpOnly; SameSite=${sameSite}${secure}${age}`;
 }
 
-/** Browsers share cookies between the ports of a host, and two consoles must not replace each other's. */
+/**
+ * Returns a cookie name of this console's own. Browsers share cookies between the ports of a host, and two consoles
+ * must not replace each other's.
+ */
 function nameOf(c: Context, kind: string): string {
   return `moldau_${kind}${/:(\d+)$/.exec(c.req.header('host') ?? '')?.[1] ?? ''}`;
 }

@@ -14,7 +14,10 @@ interface Parts {
   readonly audit: Audit;
 }
 
-/** Returns the routes of `/api/sessions`. A read-only console ends sessions too, because that leaves the cluster as it is. */
+/**
+ * Returns the routes of `/api/sessions`. A read-only console can end sessions too, because that does not change the
+ * cluster.
+ */
 export function sessionListRoutes({ viewers, sessions, sso, audit }: Parts): Hono<HttpEnv> {
   const list = async (c: ConsoleContext): Promise<ListedSession[]> => {
     const { session: own } = await viewers.lookUp(c);

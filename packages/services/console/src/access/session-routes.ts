@@ -7,10 +7,13 @@ import { SsoFlow } from './sso/sso-flow.ts';
 import type { Lookup, SsoSessions } from './sso/sso-sessions.ts';
 import { checkCsrfToken, csrfTokenOf, type Viewers } from './viewers.ts';
 
-/** A session keeps its login in memory. Tokens with many claims have some kB. */
+/**
+ * The longest user name, password or token. A session keeps its login in memory, and a token with many claims has some
+ * kB.
+ */
 const LOGIN_LENGTH_MAX = 16_384;
 
-/** What a console tells about itself. */
+/** The facts about a console that `/api/session` returns. */
 export type ConsoleFacts = Omit<SessionInfo, 'needs_sign_in' | 'is_signed_in' | 'user' | 'csrf_token' | 'sso'>;
 
 interface Parts {
@@ -62,7 +65,7 @@ export function sessionRoutes({ callers, viewers, audit, sso, facts }: Parts): H
       const note = (user: string, status: number): void =>
         audit.record({ user, address: c.env.peer, action: 'signIn', resource: 'console', status });
       const { session, cookie } = await viewers.signIn(c, login).catch((error: unknown) => {
-        // Attempts that the limit on guesses stops cost nothing, and could fill the log.
+        // Attempts that the limit on password guesses has stopped are not logged: anybody could fill the log with them.
         const { status } = httpErrorOf(error);
         if (status === 401) note('user' in login ? login.user : 'token', status);
         throw error;

@@ -18,10 +18,10 @@ export interface SessionLimits {
 const SESSION_IDLE_MS_MAX = 3_600_000;
 const SESSION_LIFETIME_MS_MAX = 43_200_000;
 export const SESSIONS_MAX = 10_000;
-/** So one user cannot push out the sessions of the others. */
+/** The most sessions of one user, so that one user cannot displace the sessions of the others. */
 const SESSIONS_PER_USER_MAX = 20;
 
-/** A session of this file, or of single sign-on. */
+/** A browser's session, which began with a password, a token, or single sign-on. */
 export interface Session {
   /** The hash of the browser's secret. */
   readonly id: string;

@@ -1,4 +1,6 @@
-/** Decides who makes a request: by the cookie of a session, or nobody in particular on a cluster without logins. */
+/**
+ * Finds out who makes a request, from the cookie of its session. On a cluster without logins, viewers are anonymous.
+ */
 import { type Caller, type Callers, type HttpEnv, HttpError, httpErrorOf, type Login } from '@moldau/http';
 import type { Context } from 'hono';
 import { cookieOf, readCookie } from './cookies.ts';
@@ -7,7 +9,10 @@ import type { Lookup, SsoSessions } from './sso/sso-sessions.ts';
 
 export type ConsoleContext = Context<HttpEnv>;
 
-/** The CSRF token where no session has a secret. Another site still cannot send it, because the console has no CORS. */
+/**
+ * The CSRF token of a cluster without logins. It is no secret, but another site still cannot send the header, because
+ * the console allows no CORS.
+ */
 const CSRF_TOKEN_WITHOUT_SESSION = 'none';
 
 export class Viewers {
@@ -24,7 +29,7 @@ export class Viewers {
   /** Returns the viewer's connection to the cluster. Streams of the request end with the session. @throws HttpError */
   async callerOf(c: ConsoleContext): Promise<Caller> {
     const { session, unknownId, reason } = await this.lookUp(c);
-    // After a 401 the pages would leave a session that works on another instance.
+    // Not 401: the pages would then give up a session that works on another instance.
     if (unknownId !== undefined)
       throw new HttpError(503, 'SESSION_UNKNOWN', `${reason}. Wait, or load the page again and sign in`);
     if (session === undefined && (await this.#callers.needsLogin()))
@@ -49,7 +54,11 @@ export class Viewers {
   /** Returns the new session and its cookie. An earlier session of the browser ends. @throws HttpError, MoldauError */
   async signIn(c: ConsoleContext, login: Login): Promise<{ readonly session: Session; readonly cookie: string }> {
     if (this.#sso?.options.isOnly)
-      throw new HttpError(403, 'SSO_ONLY', 'this console takes no password and no pasted token: use single sign-on');
+      throw new HttpError(
+        403,
+        'SSO_ONLY',
+        'this console accepts neither passwords nor pasted tokens: use single sign-on',
+      );
     const { name } = await this.#callers.logIn(c, login);
     if (name === undefined) throw new HttpError(409, 'NO_LOGINS', 'this cluster has no logins: load the page again');
     const { session: earlier } = await this.lookUp(c);
@@ -58,7 +67,7 @@ export class Viewers {
     return { session, cookie: cookieOf(c, 'session', { value: id }) };
   }
 
-  /** Ends a session of either kind at a user's request. Resolves with what is not done. */
+  /** Ends a session of either kind at a user's request. Resolves with a warning for each step that failed. */
   async end(id: string, reason: string): Promise<readonly string[]> {
     const local = this.#sessions.list().find((session) => session.id === id);
     local?.end(reason);
@@ -70,7 +79,8 @@ export class Viewers {
 export function checkCsrfToken(c: ConsoleContext, session: Session | undefined): void {
   if (c.req.method === 'GET' || c.req.method === 'HEAD') return;
   if (hashOf(c.req.header('x-csrf-token') ?? '') === hashOf(csrfTokenOf(session))) return;
-  const message = 'the header x-csrf-token is missing or old: load the page again, or send the one of /api/session';
+  const message =
+    'the header x-csrf-token is missing or out of date: load the page again, or send the token from /api/session';
   throw new HttpError(403, 'CSRF_TOKEN_INVALID', message);
 }
 

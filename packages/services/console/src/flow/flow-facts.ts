@@ -1,4 +1,7 @@
-/** Asks the cluster for the parts of the flow. Each part may be missing, and is then a gap. */
+/**
+ * Reads from the cluster what the flow graph needs. A part that cannot be read is reported as a gap, and the rest is
+ * still returned.
+ */
 import { getOrCreate, type SeriesMeasure, type SeriesScope } from '@moldau/base';
 import type { Admin, Client, GroupDescription, QueueDescription, Report } from '@moldau/client';
 import { type Gaps, plumbingTopics, queueConfigs, resentGroupOf } from '@moldau/gateway';
@@ -15,7 +18,7 @@ export interface ApplicationFacts {
   readonly groups: readonly GroupDescription[];
   readonly consumed: Rates;
   readonly produced: Rates;
-  /** Into each topic, by all writers. */
+  /** The records per second that all writers together write to each topic. */
   readonly received: Rates;
 }
 
@@ -93,7 +96,7 @@ async function readRates(admin: Admin, scope: SeriesScope, measure: SeriesMeasur
   if (set?.hasDropped)
     gaps.add(`further ${part}`, { code: 'TOO_MANY', message: 'there are more than the brokers keep' });
   for (const { nodeId, reason } of set?.missing ?? [])
-    gaps.add('some rates', { code: 'INCOMPLETE', message: `broker ${nodeId} has not told its part: ${reason}` }, [
+    gaps.add('some rates', { code: 'INCOMPLETE', message: `broker ${nodeId} has not sent its figures: ${reason}` }, [
       'rate',
     ]);
   const rates = new Map<string, Map<string, number | null>>();

@@ -8,7 +8,10 @@ type Figures = Omit<FlowEdge, 'from' | 'to'>;
 
 const UNKNOWN: Figures = { rate: null, lag: null, lag_seconds: null };
 
-/** Returns the topics of users with their writers and readers. Each program is one node, whatever roles it has. */
+/**
+ * Returns the graph of the users' topics with their writers and readers. A program is one node, also if it both writes
+ * and reads.
+ */
 export function clusterGraph(facts: ClusterFacts): Graph {
   const { reports, groups, queues, produced, received } = facts;
   const hidden = new Set([...facts.plumbing, ...reports.flatMap(({ internalTopics }) => internalTopics)]);
@@ -23,7 +26,7 @@ export function clusterGraph(facts: ClusterFacts): Graph {
     if (groupId !== '') byGroup.set(groupId, node);
     for (const topic of report.reads) graph.reads(node, topic, UNKNOWN);
     for (const topic of report.writes) {
-      // Only the mirror writes a copy.
+      // Only the mirror writes to a mirrored topic, so the topic's rate is the mirror's.
       const rate = kind === 'mirror' ? (received.get(topic)?.get('') ?? null) : writers.rate(report, topic);
       graph.writes(node, topic, { rate });
     }
@@ -52,14 +55,18 @@ export function clusterGraph(facts: ClusterFacts): Graph {
     if (deadLetterTopic) graph.writes(node, deadLetterTopic, { is_dead_letters: true });
   }
   for (const [clientId, rates] of produced) {
-    // A client id that only equals that of a member proves nothing: many programs keep the default of their library.
+    // A producer is not merged with a group member just because their client ids are equal: many programs keep the
+    // default id of their library.
     const node = byGroup.get(clientId) ?? nodeOf('producer', clientId);
     for (const [topic, rate] of rates) if (writers.count(clientId, topic) === 0) graph.writes(node, topic, { rate });
   }
   return graph.done();
 }
 
-/** Returns the steps of an application between its topics. A step that only reads or writes a topic is that topic. */
+/**
+ * Returns the graph of a streams application's steps and topics. A step that only reads or writes a topic is drawn as
+ * that topic.
+ */
 export function topologyGraph(id: string, facts: ApplicationFacts): Graph {
   const graph = new Builder();
   const report = facts.reports.find(({ kind, name }) => kind === 'application' && name === id);
@@ -90,7 +97,9 @@ class Builder {
     return getOrCreate(this.#nodes, node.id, () => node);
   }
 
-  /** Does nothing for a topic that is hidden or gone, and neither does {@link writes}. */
+  /**
+   * Adds an edge from a topic to its reader. Like {@link writes}, it does nothing for a topic that is hidden or gone.
+   */
   reads(node: FlowNode, topic: string, figures: Figures): void {
     this.link(this.#nodes.get(`topic:${topic}`), node, figures);
   }
@@ -110,7 +119,9 @@ class Builder {
   }
 }
 
-/** Brokers count records by client id and topic. This tells which connectors and applications are behind them. */
+/**
+ * Finds the connectors and applications behind client ids, because brokers count records only by client id and topic.
+ */
 class Writers {
   readonly #facts: ApplicationFacts;
   readonly #byTopic = new Map<string, ReadonlySet<string>[]>();
@@ -128,7 +139,10 @@ class Writers {
     return this.#byTopic.get(topic)?.filter((ids) => ids.has(clientId)).length ?? 0;
   }
 
-  /** The share of each is unknown if several write a topic under one client id. */
+  /**
+   * Returns the records per second that a program writes to a topic. That is unknown if several write it under one
+   * client id.
+   */
   rate({ clientIds }: Report, topic: string): number | null {
     const { produced, received } = this.#facts;
     const whole = received.get(topic)?.get('') ?? null;
@@ -169,7 +183,10 @@ function nodeOf(kind: FlowNode['kind'], name: string, note = ''): FlowNode {
   return { id: `${kind}:${name}`, kind, name, note };
 }
 
-/** The reasons of tasks may quote records, and are not part of the flow. */
+/**
+ * Describes the state of a program in a few words. The tasks' error messages are left out, because they may quote
+ * records.
+ */
 function noteOf({ isSilent, tasks, lag }: Report): string {
   if (isSilent) return 'silent';
   const state = ['failed', 'waiting', 'paused'].find((each) => tasks.some((task) => task.state === each));

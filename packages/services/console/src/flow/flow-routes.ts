@@ -7,9 +7,9 @@ import { applicationFacts, clusterFacts } from './flow-facts.ts';
 import { clusterGraph, topologyGraph } from './flow-graph.ts';
 
 const CALL_TIMEOUT_MS = 15_000;
-/** Connections in the flow of a cluster, which a browser loads every few seconds. */
+/** The most edges in the flow graph of a cluster, which a browser loads every few seconds. */
 const FLOW_EDGES_MAX = 20_000;
-/** Connections in a topology, which a browser draws whole. */
+/** The most edges in a topology, which a browser draws whole. */
 const TOPOLOGY_EDGES_MAX = 300;
 
 /** Returns the route of `/api/flow`. */

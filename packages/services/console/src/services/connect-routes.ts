@@ -7,7 +7,7 @@ import type { Viewers } from '../access/viewers.ts';
 import { type Config, checkDestination, HIDDEN, isHidden, withoutSecrets, withSecrets } from './connect-secrets.ts';
 import { askService, restOf, type ServiceOptions, type ServiceRequest, throwRejection } from './service.ts';
 
-/** `configures` can make a connector read any topic that its worker may read. */
+/** What a request does. One that `configures` can make a connector read any topic that its worker may read. */
 type Effect = 'reads' | 'validates' | 'changes' | 'configures';
 
 /** All requests that are passed on, with their actions in the audit log. `*` is a name. */
@@ -55,7 +55,7 @@ export function connectRoutes({ viewers, audit, connect, isMasking }: Parts): Ho
       throw new HttpError(
         404,
         'NO_CONNECT',
-        `this console has no workers named ${name}: start it with --connect NAME=URL`,
+        `this console has no group of Connect workers named ${name}: start it with --connect NAME=URL`,
       );
     const method = c.req.method === 'HEAD' ? 'GET' : c.req.method;
     const [, effect, action] = requestOf(method, path);
@@ -88,12 +88,16 @@ function requestOf(method: string, path: readonly string[]): (typeof REQUESTS)[n
     );
   });
   if (found !== undefined) return found;
-  throw new HttpError(404, 'NOT_FOUND', 'the console passes on only the requests about connectors and plugins');
+  throw new HttpError(
+    404,
+    'NOT_FOUND',
+    'the console forwards only requests about connectors and plugins: call the worker itself for others',
+  );
 }
 
 type Request = Pick<ServiceRequest, 'method' | 'path' | 'query'>;
 
-/** One request of a viewer, with the further ones that its secrets need. */
+/** One request of a viewer to the workers, with the further requests that are needed to hide or restore secrets. */
 class Exchange {
   readonly #name: string;
   readonly #service: ServiceOptions;
@@ -142,7 +146,10 @@ class Exchange {
     return restored;
   }
 
-  /** Configurations are below the name `config`, at several depths. A trace, a note, a task's warning and the offset of a source may quote a record. */
+  /**
+   * Hides the secrets in a response. Configurations are in fields named `config`, at several depths. The fields for a
+   * trace, a note, a task's warning and the offset of a source may quote a record.
+   */
   async #shown(json: unknown, isConfig: boolean): Promise<unknown> {
     if (Array.isArray(json)) return await Promise.all(json.map((each) => this.#shown(each, false)));
     if (typeof json !== 'object' || json === null) return json;
@@ -168,7 +175,8 @@ class Exchange {
     if (typeof plugin !== 'string') return new Set();
     const ask = async (): Promise<ReadonlySet<string>> => {
       const { status, json } = await this.#ask({ method: 'GET', path: ['connector-plugins', plugin, 'config'] });
-      // The plugin was removed, or the worker is older than KIP-769. The names of the settings must do then.
+      // The plugin was removed, or the worker is older than KIP-769. Secrets are then recognized only by the names of
+      // their settings.
       if (status === 404 || status === 405) return new Set();
       throwRejection(this.#name, { status, json });
       const settings = (Array.isArray(json) ? json : []).map(fieldsOf);

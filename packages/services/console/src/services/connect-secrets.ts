@@ -1,4 +1,4 @@
-/** Workers return configurations with their passwords. The console hides them, and puts them back into a change. */
+/** Hides the passwords in the configurations that workers return, and puts them back when a viewer saves a change. */
 import { HttpError } from '@moldau/http';
 
 export const HIDDEN = '[hidden]';
@@ -6,11 +6,14 @@ export const HIDDEN = '[hidden]';
 /** Names of secret settings that no plugin declares, such as those of converters and of overrides. */
 const SECRET_NAME =
   /passw|passphrase|secret|token|credential|jaas|authorization|user\.info|headers$|(api|access|private|account|keystore|sas)[._-]?key|keyfile/i;
-/** The value is only the place of a secret. */
+/** A value that only refers to a secret, such as `${env:PASSWORD}`. */
 const REFERENCE = /^\$\{[^{}]*\}$/;
 const PASSWORD_IN_URL = /(:\/\/[^:/@]*:)([^/]+)(?=@)/g;
 const PASSWORD_AS_PARAMETER = /((?:password|pwd|secret|token|key|sig)=)([^&;]+)/gi;
-/** A longer value is hidden whole if it may have a password, because the patterns take more than linear time. */
+/**
+ * The longest value that is searched for passwords, because the patterns take more than linear time. A longer one is
+ * hidden whole if it may have a password.
+ */
 const SEARCHED_LENGTH_MAX = 4_096;
 
 /** Settings that decide who gets a secret, and whether it is encrypted on its way. */
@@ -25,7 +28,10 @@ export function withoutSecrets(config: Config, declared: ReadonlySet<string>): C
   return Object.fromEntries(Object.entries(config).map(([name, value]) => [name, redactValue(name, value, declared)]));
 }
 
-/** Returns the configuration with the current values where it has their hidden forms, and those, the longest first. @throws HttpError */
+/**
+ * Replaces the hidden values of a configuration with the current ones. Also returns those secrets, the longest first.
+ * @throws HttpError
+ */
 export function withSecrets(
   given: Config,
   current: Config,
@@ -39,7 +45,7 @@ export function withSecrets(
       throw new HttpError(
         400,
         'INVALID_ARGUMENT',
-        `${name} is new or changed, and has ${HIDDEN}: write its secret again`,
+        `the setting ${name} is new or changed, so its ${HIDDEN} cannot be filled in: enter the secret again`,
       );
     const inner = [PASSWORD_IN_URL, PASSWORD_AS_PARAMETER].flatMap((pattern) =>
       [...kept.slice(0, SEARCHED_LENGTH_MAX).matchAll(pattern)].map(([, , secret = '']) => secret),
@@ -65,7 +71,7 @@ export function checkDestination(next: Config, current: Config, declared: Readon
     return old !== given && (DESTINATION_NAME.test(name) || DESTINATION_VALUE.test(given ?? ''));
   });
   if (changed === undefined) return;
-  const message = `${changed} is changed, and decides where secrets go: write ${kept.join(', ')} again`;
+  const message = `the setting ${changed} has changed, and decides where secrets go: enter ${kept.join(', ')} again`;
   throw new HttpError(400, 'INVALID_ARGUMENT', message);
 }
 

@@ -25,7 +25,8 @@ interface Parts {
 export function mirrorRoutes({ viewers, audit, protocol }: Parts): Hono<HttpEnv> {
   const checkProtocol = (): void => {
     if (protocol === 'grpc') return;
-    const message = 'mirrors are in a Moldau cluster: start the console with its gRPC addresses, without kafka://';
+    const message =
+      'mirrors cannot be read over the Kafka protocol: start the console with its gRPC addresses, without kafka://';
     throw new HttpError(501, 'UNSUPPORTED_VERSION', message);
   };
   const app = new Hono<HttpEnv>().get('/', async (c) => {

@@ -34,7 +34,7 @@ export function registryRoutes({ viewers, audit, registry, isMasking }: Parts): 
       throw new HttpError(404, 'NOT_FOUND', `a path of the registry begins with one of ${RESOURCES.join(', ')}`);
     const method = c.req.method === 'HEAD' ? 'GET' : c.req.method;
     const body = method === 'GET' ? undefined : await readJson(c);
-    // A check of compatibility and the search for a schema are POSTs.
+    // Two kinds of POST only read: a check of compatibility, and the search for a schema.
     const isQuestion =
       method === 'POST' && (path[0] === 'compatibility' || (path[0] === 'subjects' && path.length === 2));
     const changes = method !== 'GET' && !isQuestion;
@@ -53,8 +53,10 @@ export function registryRoutes({ viewers, audit, registry, isMasking }: Parts): 
 }
 
 /**
- * Masks name fields, so a console that masks must not give stored records another schema. An import can reuse an id. After
- * a permanent delete, a guid can come back with other references. @throws HttpError
+ * Rejects a change that could give stored records another schema. Masks select fields by name, so such a change could
+ * reveal a masked field. An import can reuse an id, and after a permanent delete a guid can come back with other
+ * references.
+ * @throws HttpError
  */
 function checkKeepsNames(query: string, body: unknown): void {
   const isPermanent = new URLSearchParams(query).getAll('permanent').some((value) => value !== 'false');

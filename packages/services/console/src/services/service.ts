@@ -17,11 +17,11 @@ const SERVICE_MS_MAX = 30_000;
 
 export interface ServiceRequest {
   readonly method: string;
-  /** Decoded segments. */
+  /** The segments of the path, decoded. */
   readonly path: readonly string[];
-  /** Empty, or with its `?`. */
+  /** The query with its `?`, or empty. */
   readonly query?: string;
-  /** JSON. */
+  /** The body as JSON text. */
   readonly body?: string | undefined;
   readonly login: Login | undefined;
 }
@@ -87,7 +87,11 @@ export async function askService(
   throw new HttpError(502, 'UNREACHABLE', message, { cause: failure });
 }
 
-/** Turns a rejection by the service into one of the console. A 401 would make the pages ask for a new sign-in. @throws HttpError */
+/**
+ * Turns the service's error response into the console's. It is never 401, which would make the pages ask for a new
+ * sign-in.
+ * @throws HttpError
+ */
 export function throwRejection(
   name: string,
   { status, json }: ServiceResponse,
@@ -107,7 +111,7 @@ export function throwRejection(
   throw new HttpError(own, 'SERVICE_REFUSED', text, { errorCode: typeof error_code === 'number' ? error_code : own });
 }
 
-/** Returns the decoded segments of a path that follow the first ones, and its query. */
+/** Returns the query of a request, and the decoded segments of its path after the route's prefix. */
 export function restOf(target: string, skipped: number): Required<Pick<ServiceRequest, 'path' | 'query'>> {
   const [path = '', query = ''] = target.split(/(?=\?)(.*)/s);
   const segments = path

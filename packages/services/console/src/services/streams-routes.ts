@@ -7,7 +7,7 @@ import type { Viewers } from '../access/viewers.ts';
 import type { Listing, StreamsApplication } from '../api-types.ts';
 
 const CALL_TIMEOUT_MS = 15_000;
-/** Applications that are described at once. Each description reads the metadata of all topics. */
+/** The most applications that are described at the same time. Each description reads the metadata of all topics. */
 const DESCRIPTIONS_AT_ONCE = 4;
 
 /** Returns the route of `/api/streams`. */

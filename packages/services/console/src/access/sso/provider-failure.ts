@@ -3,7 +3,7 @@ import { HttpError } from '@moldau/http';
 import { AuthorizationResponseError, ResponseBodyError, WWWAuthenticateChallengeError } from 'openid-client';
 
 const REASON_LENGTH_MAX = 400;
-/** Keycloak has the second one for a wrong secret. */
+/** The errors that mean that the provider rejects the console itself. Keycloak sends the second for a wrong secret. */
 const CLIENT_ERRORS = ['invalid_client', 'unauthorized_client'];
 const PASSING_ERRORS = ['server_error', 'temporarily_unavailable'];
 
@@ -29,11 +29,14 @@ export function refusal(message: string): HttpError {
   return new HttpError(401, 'SSO_REFUSED', message);
 }
 
-/** The causes hold whole responses with their tokens, so only chosen parts leave this file. */
+/**
+ * Returns the reason of an error as text. The error's causes hold whole responses with their tokens, so only chosen
+ * fields are used.
+ */
 function innermostReason(error: unknown): string {
   const { message, code, cause } = Object(error);
   // The message of a SyntaxError quotes the response.
   if (cause instanceof Error && !(cause instanceof SyntaxError)) return innermostReason(cause);
   if (cause instanceof Response) return `${message}; status ${cause.status}`;
-  return cause?.attribute === 'issuer' ? `it names itself ${cause.body?.issuer}` : String(message || code);
+  return cause?.attribute === 'issuer' ? `it reports its issuer as ${cause.body?.issuer}` : String(message || code);
 }

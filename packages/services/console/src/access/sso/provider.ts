@@ -9,13 +9,13 @@ import type { SsoOptions } from './sso-options.ts';
 /** Time for one request to the identity provider. */
 export const PROVIDER_MS_MAX = 10_000;
 const PROVIDER_RESPONSE_BYTES_MAX = 1024 * 1024;
-/** The token goes to the schema registry, which takes 16 KiB of headers. */
+/** The longest token. It is passed on to the schema registry, which accepts 16 KiB of headers. */
 const SSO_TOKEN_LENGTH_MAX = 15_000;
 /** The lifetime of a token for which the provider names none. */
 const ASSUMED_LIFETIME_SECONDS = 300;
 const USUAL_SCOPES = ['profile', 'email', 'offline_access'];
 
-/** What ties the provider's response to the request of one browser. */
+/** The values of one attempt to sign in. They tie the provider's response to the browser that asked. */
 export interface Attempt {
   readonly redirectUri: string;
   readonly state: string;
@@ -121,7 +121,7 @@ export class Provider {
   #discover(): Promise<oidc.Configuration> {
     const { clientId, clientSecret } = this.#options;
     const issuer = new URL(this.#options.issuer);
-    // Providers disagree on the escapes in Basic, so the form comes first.
+    // Providers disagree on how to escape the secret in HTTP Basic, so sending it in the form is preferred.
     const withSecret: oidc.ClientAuth = (server, ...request) => {
       const takesForm = server.token_endpoint_auth_methods_supported?.includes('client_secret_post');
       return (takesForm ? oidc.ClientSecretPost : oidc.ClientSecretBasic)(clientSecret)(server, ...request);
@@ -132,7 +132,10 @@ export class Provider {
     });
   }
 
-  /** Unlike `fetch`, the project's client takes a private authority, and limits the response. */
+  /**
+   * Sends a request of `openid-client`. Unlike `fetch`, `httpRequest` accepts a private certificate authority, and
+   * limits the size of the response.
+   */
   readonly #fetch: oidc.CustomFetch = async (url, request) => {
     const { status, headers, body, isTruncated } = await httpRequest(new URL(url), {
       method: request.method,

@@ -1,7 +1,8 @@
 /**
- * Shares the table of sign-ins through a topic of sealed events. While the topic is unavailable nobody waits for it, and
- * the events are kept for later. The topic is not compacted, because a writer could then remove the end of a sign-in.
- * A restore removes the ends after its point, so a sign-in from before a restore is over.
+ * Shares the sign-ins between the instances of the console, as encrypted events in a topic. While the topic is
+ * unavailable nobody waits for it, and the events are kept for later. The topic is not compacted, because a writer
+ * could then remove the event that ends a sign-in. A restore from a backup loses such events too, so all sign-ins from
+ * before a restore count as ended.
  */
 import { counter, gauge, type Logger, type MetricSample } from '@moldau/base';
 import { type Client, createClient, type Message, MoldauError, type NodeClientOptions } from '@moldau/client';
@@ -13,16 +14,21 @@ export const SIGN_IN_TOPIC = '_moldau-console-sessions';
 /** Time for one call to the topic of sign-ins. Then the console continues without it. */
 export const TOPIC_MS_MAX = 5_000;
 const PROBE_MS = 2_000;
-/** Events that wait for the topic: a state and a claim of each session, and as many ends. Then the oldest is lost. */
+/**
+ * The most events that wait to be written: a state and a claim for each session, and as many ends. Beyond that, the
+ * oldest is dropped.
+ */
 const UNWRITTEN_EVENTS_MAX = 30_000;
 /** Records are kept this much longer than they are valid, because clocks differ. */
 const SLACK_MS = 3_600_000;
 
-/** Older versions store no `restoreId`, as in a cluster that was never restored. */
+/**
+ * An event as it is stored. Older versions store no `restoreId`, which reads like a cluster that was never restored.
+ */
 export type StoredEvent = SignInEvent & { readonly restoreId?: string | undefined };
 
 interface Options {
-  /** With the console's own login, which only this file uses. */
+  /** The options of a client with the console's own login, which only this file uses. */
   readonly client: NodeClientOptions;
   readonly seal: Seal<StoredEvent>;
   readonly logger: Logger;
@@ -35,7 +41,7 @@ export class SignInLog {
   readonly table: SignInTable = new SignInTable();
   /** Why the topic is unavailable. */
   problem: string | undefined;
-  /** Whether the topic was ever read to its end. Before that, the table may have a sign-in without its end. */
+  /** Whether the topic was ever read to its end. Before that, the table may hold a sign-in that has already ended. */
   wasRead = false;
   readonly #options: Options;
   readonly #client: Client;
@@ -64,7 +70,10 @@ export class SignInLog {
     return this.sync();
   }
 
-  /** Resolves with whether topic and table both have all events from before the call. */
+  /**
+   * Writes the waiting events, and reads the topic to its end. Resolves with whether the topic and the table now both
+   * have all events from before the call.
+   */
   async sync(): Promise<boolean> {
     // If the running round fails, the caller does not wait for another timeout.
     if (this.problem === undefined) await this.#running;
@@ -91,7 +100,7 @@ export class SignInLog {
     this.#nextRound().catch((err: unknown) => this.#options.logger.error('console.sso_failed', { err }));
   }
 
-  /** Callers that arrive during one round share the next one. */
+  /** Starts another round of writing and reading after the running one. All callers that arrive meanwhile share it. */
   #nextRound(): Promise<void> {
     this.#next ??= this.#running.then(() => {
       this.#next = undefined;

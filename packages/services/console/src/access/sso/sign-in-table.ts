@@ -1,7 +1,8 @@
 /**
- * The sign-ins of all instances. States and ends merge in any order: the newest tokens and the latest use count, and an
- * end is final. So an instance applies its own at once and may write them late, and a copy of an old record changes
- * nothing. Only claims need the order of the topic. All times are Unix times.
+ * The sign-ins of all instances, built from three kinds of events: the state of a sign-in, its end, and a claim to
+ * refresh its tokens. States and ends can be applied in any order: the newest tokens and the latest use count, and an
+ * end is final. So an instance applies its own events at once and may write them late, and a copy of an old record
+ * changes nothing. Only claims need the order of the topic. All times are Unix times.
  */
 import { RecentlyUsed } from '@moldau/base';
 
@@ -23,7 +24,7 @@ export interface SignInState {
   readonly address: string;
   readonly csrfToken: string;
   readonly startedAtMs: number;
-  /** When it is over, unless it is used before. */
+  /** When the sign-in expires, unless it is used before. */
   readonly endsAtMs: number;
   readonly tokens: Tokens;
 }
@@ -40,7 +41,10 @@ interface Claim {
 
 export type SignInEvent = SignInState | Claim | { readonly kind: 'end'; readonly id: string; readonly reason: string };
 
-/** Ended sign-ins that are remembered. An end is needed until the last state has expired, which takes an hour. */
+/**
+ * The most ended sign-ins that are remembered. An end must be remembered until the last state of its sign-in has
+ * expired, which takes an hour.
+ */
 const ENDS_MAX = 50_000;
 
 export class SignInTable {
@@ -52,7 +56,7 @@ export class SignInTable {
     const { id } = event;
     if (this.endReason(id) !== undefined) return;
     const known = this.#states.get(id);
-    // The kinds of a newer version are ignored.
+    // Kinds of events that a newer version has added are ignored.
     if (event.kind === 'end') {
       this.#ends.set(id, event.reason);
       this.#delete(id);
@@ -71,7 +75,7 @@ export class SignInTable {
   }
 
   /** Forgets the sign-ins that have expired, and returns the others, the oldest first. */
-  sweep(nowMs: number): SignInState[] {
+  dropExpired(nowMs: number): SignInState[] {
     for (const id of this.#states.keys()) if (this.get(id, nowMs) === undefined) this.#delete(id);
     return [...this.#states.values()].sort((left, right) => left.startedAtMs - right.startedAtMs);
   }

@@ -1,6 +1,7 @@
 /**
- * The way of a browser to the identity provider and back: the code flow with PKCE, state and nonce. A sealed cookie holds
- * these, so any instance can finish the flow, and a visitor who has not signed in takes no memory.
+ * Sends a browser to the identity provider, and receives it back: OpenID Connect's code flow with PKCE, state and
+ * nonce. An encrypted cookie holds these values, so any instance can finish the flow, and a visitor who has not signed
+ * in takes no memory.
  */
 import { present, shortened } from '@moldau/base';
 import { type Callers, claimsOf, HttpError, httpErrorOf, jsonResponse, readJson, reportFailure } from '@moldau/http';
@@ -13,15 +14,20 @@ import { refusal } from './provider-failure.ts';
 import { Seal } from './seal.ts';
 import type { SsoSessions } from './sso-sessions.ts';
 
-/** Time for a viewer on the pages of the identity provider. */
+/** The time that a viewer has to sign in at the identity provider. */
 const FLOW_SECONDS_MAX = 900;
-/** Tabs of one browser that sign in at the same time. Their cookies must fit into the headers of a request. */
+/**
+ * The most tabs of one browser that can sign in at the same time. Their cookies must fit into the headers of a request.
+ */
 const FLOWS_MAX = 3;
-/** A cookie holds 4,096 bytes. A longer address of a page loses its query during single sign-on. */
+/**
+ * The longest page address to which a sign-in returns, because a cookie holds 4,096 bytes. A longer address loses its
+ * query.
+ */
 const PAGE_LENGTH_MAX = 2_000;
 const FAILURE_LENGTH_MAX = 900;
 const FAILURE_SECONDS = 120;
-/** Anybody can cause a failure without a user. The audit log gets one in this time. */
+/** The audit log gets at most one failed sign-in without a user in this time, because anybody can cause them. */
 const QUIET_MS = 1_000;
 
 interface Flow extends Attempt {
@@ -39,7 +45,10 @@ interface Parts {
 export class SsoFlow {
   readonly #parts: Parts;
   readonly #flows: Seal<Flow>;
-  /** A failure reaches the page in a cookie. With a text in the address, a link could put words on the page. */
+  /**
+   * Encrypts the cookie that brings the reason of a failure to the page. If the reason were in the address, a link
+   * could put any text on the page.
+   */
   readonly #failures: Seal<string>;
   #quietUntilMs = 0;
 
@@ -67,7 +76,7 @@ export class SsoFlow {
     };
     const response = jsonResponse({ url: (await this.#parts.sso.provider.authorizationUrl(flow)).href });
     const [oldest] = this.#slots(c).sort((left, right) => (left.flow?.untilMs ?? 0) - (right.flow?.untilMs ?? 0));
-    // The browser comes back from another site, and then sends no Strict cookie.
+    // The browser comes back from another site, and would not send a cookie with SameSite=Strict.
     const cookie = { value: this.#flows.close(flow), sameSite: 'Lax', seconds: FLOW_SECONDS_MAX } as const;
     response.headers.append('set-cookie', cookieOf(c, present(oldest, 'a slot').name, cookie));
     return response;
@@ -131,16 +140,20 @@ export class SsoFlow {
   }
 }
 
-/** A Kafka listener without the provider's keys closes the connection, and gives no reason. */
+/**
+ * Explains why the brokers did not check a token. A Kafka listener that lacks the provider's keys closes the connection
+ * without a reason.
+ */
 function throwUnchecked(cause: unknown): never {
   const { status, code, message } = httpErrorOf(cause);
-  const advice = 'see that they run, and can read the keys of the identity provider';
+  const advice = 'check that they run, and can read the keys of the identity provider';
   throw new HttpError(status, code, `the brokers have not checked your token: ${advice} (${message})`, { cause });
 }
 
 function adviceFor(token: string): string {
   const claims = claimsOf(token);
-  if (claims === undefined) return 'It is opaque: name an audience with --oidc-param, or use --oidc-token id';
+  if (claims === undefined)
+    return 'It is opaque, not a JWT: name an audience with --oidc-param, or use --oidc-token id';
   const [issuer, audience] = [claims['iss'], claims['aud']].map((claim) => JSON.stringify(claim ?? null));
   return `It has the issuer ${issuer} and the audience ${audience}. The brokers need these in sasl.oauthbearer.expected.*, and OAUTHBEARER in sasl.enabled.mechanisms`;
 }

@@ -24,7 +24,7 @@ export interface SsoOptions {
   readonly isOnly?: boolean | undefined;
 }
 
-/** Whoever has one cookie can guess the key offline. */
+/** The shortest session key. Whoever has one cookie can try keys offline. */
 const SESSION_KEY_LENGTH_MIN = 32;
 const OWN_PARAMETER = /^(client_id|redirect_uri|response_(type|mode)|scope|state|nonce|code_challenge(_method)?)$/;
 
@@ -35,10 +35,10 @@ export function checkSsoOptions({ issuer, clientId, sessionKey, parameters = {} 
   if (!(url?.protocol === 'https:' || isLocal) || url.username + url.password + url.search + url.hash !== '')
     reject('the issuer must be an https: URL without a login or a query; http: is only for this machine');
   // With such an address, the library would not compare the issuer.
-  if (issuer.includes('/.well-known/')) reject('the issuer ends before /.well-known/: leave that part out');
+  if (issuer.includes('/.well-known/')) reject('the issuer contains /.well-known/: remove that part and all after it');
   if (clientId === '') reject('the client id is empty: give the one that the identity provider has for the console');
   if (sessionKey.length < SESSION_KEY_LENGTH_MIN)
-    reject(`the session key can be guessed: give at least ${SESSION_KEY_LENGTH_MIN} random characters`);
+    reject(`the session key is too easy to guess: give at least ${SESSION_KEY_LENGTH_MIN} random characters`);
   for (const name of Object.keys(parameters))
     if (OWN_PARAMETER.test(name)) reject(`the console sets the parameter ${name} itself: leave it out`);
 }

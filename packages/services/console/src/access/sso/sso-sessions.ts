@@ -1,4 +1,4 @@
-/** The sessions of single sign-on. They have the limits of other sessions, and all instances share them. */
+/** The sessions of single sign-on. They have the same limits as other sessions, and all instances share them. */
 import { setMaxListeners } from 'node:events';
 import { boundedDelayMs, gauge, getOrCreate, type Logger, type MetricSample } from '@moldau/base';
 import type { NodeClientOptions } from '@moldau/client';
@@ -12,9 +12,12 @@ import type { SignInState } from './sign-in-table.ts';
 import type { SsoOptions } from './sso-options.ts';
 import { TokenRefresher } from './token-refresher.ts';
 
-/** How often the use of a session is written during its idle time. By default that is every five minutes. */
+/**
+ * How many times in one idle timeout the use of a session is written to the topic. By default that is every five
+ * minutes.
+ */
 const USES_PER_IDLE_TIME = 12;
-const SWEEP_MS = 5_000;
+const EXPIRY_CHECK_MS = 5_000;
 
 interface Parts {
   readonly client: NodeClientOptions;
@@ -23,7 +26,7 @@ interface Parts {
   readonly logger: Logger;
 }
 
-/** What a cookie stands for. */
+/** The result of looking up a cookie. */
 export interface Lookup {
   readonly session?: Session | undefined;
   /** Why there is no session. */
@@ -38,11 +41,11 @@ export class SsoSessions {
   readonly #parts: Parts;
   readonly #log: SignInLog;
   readonly #refresher: TokenRefresher;
-  /** The cookie is sealed, so that a made-up one causes no call to the brokers. */
+  /** Encrypts and authenticates the cookies, so that a forged one causes no call to the brokers. */
   readonly #cookies: Seal<{ readonly secret: string; readonly wasShared: boolean }>;
   /** The sessions that this instance has served, with their running requests. */
   readonly #served = new Map<string, { readonly ending: AbortController; requests: number }>();
-  readonly #sweeper: NodeJS.Timeout;
+  readonly #expiryTimer: NodeJS.Timeout;
 
   constructor(options: SsoOptions, parts: Parts) {
     const { client, logger } = parts;
@@ -54,8 +57,8 @@ export class SsoSessions {
     const onEnd = (id: string): void => this.#stopServing(id);
     this.#log = new SignInLog({ client, logger, idleMsMax, onEnd, seal: new Seal(options, 'record') });
     this.#refresher = new TokenRefresher({ provider: this.provider, log: this.#log, logger, expel: this.#expel });
-    const sweepMs = boundedDelayMs(Math.min(SWEEP_MS, idleMsMax / USES_PER_IDLE_TIME));
-    this.#sweeper = setInterval(() => this.#sweep(), sweepMs).unref();
+    const checkMs = boundedDelayMs(Math.min(EXPIRY_CHECK_MS, idleMsMax / USES_PER_IDLE_TIME));
+    this.#expiryTimer = setInterval(() => this.#endExpired(), checkMs).unref();
     this.provider
       .check()
       .catch(({ message }: Error) => logger.warn('console.sso_provider_failed', { reason: message }));
@@ -71,7 +74,7 @@ export class SsoSessions {
     const [secret, startedAtMs] = [randomToken(), Date.now()];
     const own = { id: hashOf(secret), csrfToken: randomToken(), startedAtMs, endsAtMs: this.#endAfterUse(startedAtMs) };
     const state: SignInState = { kind: 'state', ...given, ...own };
-    const displaced = displacedBy(given.user, this.#log.table.sweep(startedAtMs));
+    const displaced = displacedBy(given.user, this.#log.table.dropExpired(startedAtMs));
     this.#serve(state);
     const [wasShared] = await Promise.all([
       this.#log.append(state),
@@ -97,16 +100,18 @@ export class SsoSessions {
   /** Returns the sessions of all instances. */
   async list(): Promise<readonly SignInState[]> {
     await this.#log.sync();
-    return this.#log.table.sweep(Date.now());
+    return this.#log.table.dropExpired(Date.now());
   }
 
-  /** Ends a session, and revokes its refresh token. Resolves with what is not done. */
+  /** Ends a session, and revokes its refresh token. Resolves with a warning for each step that failed. */
   async end(id: string, reason: string): Promise<readonly string[]> {
     const state = this.#log.table.get(id, Date.now());
     const revoking = state && this.provider.revoke(state.tokens).catch((error: unknown) => httpErrorOf(error));
     const [isShared, failure] = await Promise.all([this.#log.append({ kind: 'end', id, reason }), revoking]);
     const undone = [
-      ...(isShared ? [] : [`other instances learn of it only when the topic ${SIGN_IN_TOPIC} is available again`]),
+      ...(isShared
+        ? []
+        : [`other instances of the console end the session only when the topic ${SIGN_IN_TOPIC} is available again`]),
       ...(failure ? [`the refresh token is not revoked, because ${failure.message}`] : []),
     ];
     for (const each of undone) this.#parts.logger.warn('console.sso_end_incomplete', { reason: each });
@@ -114,15 +119,15 @@ export class SsoSessions {
   }
 
   *samples(): Iterable<MetricSample> {
-    const { length } = this.#log.table.sweep(Date.now());
+    const { length } = this.#log.table.dropExpired(Date.now());
     yield gauge('moldau_console_sso_sessions', 'Sessions of single sign-on, of all instances.', length);
     yield* this.#log.samples();
     yield* this.#refresher.samples();
   }
 
-  /** The sessions stay valid. */
+  /** Stops this instance's work. The sessions stay valid. */
   async close(): Promise<void> {
-    clearInterval(this.#sweeper);
+    clearInterval(this.#expiryTimer);
     await this.#refresher.close();
     this.provider.close();
     await this.#log.close();
@@ -150,7 +155,10 @@ export class SsoSessions {
     };
   }
 
-  /** Ends a session without a request of a user. It revokes nothing, because that can end the user's other sessions. */
+  /**
+   * Ends a session although no user asked for it. It does not revoke the token, because that can end the user's other
+   * sessions.
+   */
   readonly #expel = async ({ id, user, address }: SignInState, reason: string): Promise<void> => {
     if (this.#log.table.get(id, Date.now()) === undefined) return;
     this.#parts.audit.record({ user, address, action: 'continueSession', resource: reason, status: 401 });
@@ -174,8 +182,8 @@ export class SsoSessions {
     return Math.min(Date.now() + idleMsMax, startedAtMs + lifetimeMsMax);
   }
 
-  #sweep(): void {
-    const alive = new Set(this.#log.table.sweep(Date.now()).map(({ id }) => id));
+  #endExpired(): void {
+    const alive = new Set(this.#log.table.dropExpired(Date.now()).map(({ id }) => id));
     for (const [id, { requests }] of this.#served) {
       if (!alive.has(id)) this.#stopServing(id);
       else if (requests > 0) this.#noteUse(id);

@@ -1,6 +1,7 @@
 /**
- * Keeps the tokens of sign-ins valid. A provider that rotates refresh tokens takes a second use of one for theft, and ends
- * the sign-in. So an instance first claims the refresh in the topic, and the others wait for its result.
+ * Refreshes the tokens of sign-ins before they expire. A provider that rotates refresh tokens treats a second use of
+ * one as theft, and ends the sign-in. So an instance first writes a claim to the topic of sign-ins, and the other
+ * instances wait for its result.
  */
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -12,10 +13,13 @@ import { refusal } from './provider-failure.ts';
 import { type SignInLog, TOPIC_MS_MAX } from './sign-in-log.ts';
 import type { SignInState, Tokens } from './sign-in-table.ts';
 
-/** It covers the writes of claim and result, and the requests for metadata and tokens. */
+/** How long a claim lasts: enough to write the claim and the result, and to request metadata and tokens. */
 const CLAIM_MS = 2 * TOPIC_MS_MAX + 2 * PROVIDER_MS_MAX;
 const CLAIM_POLL_MS = 25;
-/** A token with less time, or less than a quarter of its life, could expire on its way. */
+/**
+ * A token that has less than this time left, or less than a quarter of its lifetime, could expire before it reaches the
+ * brokers.
+ */
 const MARGIN_MS = 10_000;
 /** The pause after a refresh that has failed. */
 const RETRY_MS = 2_000;
@@ -24,7 +28,7 @@ interface Parts {
   readonly provider: Provider;
   readonly log: SignInLog;
   readonly logger: Logger;
-  /** Ends a sign-in that gets no more tokens. */
+  /** Ends a sign-in whose tokens can no longer be refreshed. */
   readonly expel: (state: SignInState, reason: string) => Promise<void>;
 }
 
@@ -69,7 +73,7 @@ export class TokenRefresher {
       yield counter('moldau_console_sso_refreshes_total', 'Refreshes of tokens by outcome.', count, { outcome });
   }
 
-  /** Waits for the running refreshes, whose old tokens are used up. */
+  /** Waits for the running refreshes, because their old refresh tokens no longer work. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.all(this.#running.values());
@@ -103,7 +107,8 @@ export class TokenRefresher {
     const isNeeded = (): boolean => !this.#isClosed && this.#stateWith(id, old) !== undefined;
     for (const endMs = Date.now() + CLAIM_MS; isNeeded() && Date.now() < endMs; await delay(CLAIM_POLL_MS)) {
       if ((refresher() ?? this.#owner) !== this.#owner) continue;
-      // Without the topic, the risk of a second use is taken only when the sign-in would stop working anyway.
+      // Without the topic, another instance may use the same refresh token. Risk that only if the sign-in would stop
+      // working anyway.
       if (!(await this.#claim(id, old, CLAIM_MS))) return isNeeded() && isUrgent(old);
       if (refresher() === this.#owner) return true;
     }
