@@ -43,25 +43,27 @@ interface Cell {
   readonly node: '20' | '22' | '24';
 }
 
-/** The installations that every run makes, by their folders. Programs run in these. */
-const SAMPLE = {
+/** The installations in which programs run, by their folders. */
+const INSTALLATIONS = {
   'npm-packed': { installer: 'npm 12', way: 'packed', node: '22' },
   'npm-git': { installer: 'npm 10', way: 'git', node: '20' },
   'pnpm-packed': { installer: 'pnpm', way: 'packed', node: '20' },
   'pnpm-git': { installer: 'pnpm', way: 'git', node: '24' },
 } as const satisfies Record<string, Cell>;
+type Installation = keyof typeof INSTALLATIONS;
+/** Those that every run makes: each package manager and each way once. */
+const SAMPLE: readonly Installation[] = ['npm-packed', 'pnpm-git'];
+const MADE = IS_NIGHTLY ? (Object.keys(INSTALLATIONS) as Installation[]) : SAMPLE;
 
-/** The cells outside the sample. npm 12 does not run on Node 20. */
+/** The other cells. npm 12 does not run on Node 20. */
 const OTHER_CELLS = (Object.keys(INSTALLERS) as Installer[])
   .flatMap((installer) => (Object.keys(WAYS) as Way[]).map((way) => ({ installer, way })))
   .flatMap((pair) => (['20', '22', '24'] as const).map((node): Cell => ({ ...pair, node })))
   .filter(({ installer, node }) => installer !== 'npm 12' || node !== '20')
-  .filter((cell) => !Object.values(SAMPLE).some((each) => isDeepStrictEqual(each, cell)));
+  .filter((cell) => !Object.values(INSTALLATIONS).some((each) => isDeepStrictEqual(each, cell)));
 
 const OLDEST_NODES = { cluster: '22.16', client: '22.12' } as const;
 const PINNED_NODES = { cluster: '24', client: '24' } as const;
-/** Installations whose cluster runs on the oldest Nodes. The others use the pinned one. At night each uses both. */
-const ON_OLDEST_NODES = ['npm-packed', 'pnpm-git'];
 
 /** A slow program, so only one installation has it. npm puts the zod of Moldau where the program finds it. */
 const WITH_SCHEMAS = { program: 'schemas.mts', installed: 'npm-packed' };
@@ -97,7 +99,8 @@ beforeAll(async () => {
 
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
-describe.each(Object.entries(SAMPLE))('installation %s', (installed, cell) => {
+describe.each(MADE)('installation %s', (installed) => {
+  const cell = INSTALLATIONS[installed];
   const { way } = cell;
   const folder = path.join(scratch, installed);
   const hasSchemas = installed === WITH_SCHEMAS.installed;
@@ -120,8 +123,9 @@ describe.each(Object.entries(SAMPLE))('installation %s', (installed, cell) => {
     }
   });
 
-  const sampled = ON_OLDEST_NODES.includes(installed) ? OLDEST_NODES : PINNED_NODES;
-  const pairs = IS_NIGHTLY ? [OLDEST_NODES, PINNED_NODES] : [sampled];
+  // The sample has one cluster, on which all programs run.
+  const sampled = hasSchemas ? [OLDEST_NODES] : [];
+  const pairs = IS_NIGHTLY ? [OLDEST_NODES, PINNED_NODES] : sampled;
   test.each(pairs)(
     'a cluster on Node $cluster with programs on Node $client',
     { timeout: RUN_TIMEOUT_MS },
@@ -152,10 +156,11 @@ describe.each(Object.entries(SAMPLE))('installation %s', (installed, cell) => {
   );
 });
 
-describe.each(['npm-packed', 'pnpm-git'])('tests of users with %s', (installed) => {
+describe.each(SAMPLE)('tests of users with %s', (installed) => {
   const cwd = path.join(scratch, installed);
 
-  test.each(['22.15', '24'] as const)(
+  const sampled = installed === 'npm-packed' ? '22.15' : '24';
+  test.each(IS_NIGHTLY ? (['22.15', '24'] as const) : ([sampled] as const))(
     'node:test on Node %s can start a cluster',
     { timeout: RUN_TIMEOUT_MS },
     async (node) => {
@@ -165,18 +170,24 @@ describe.each(['npm-packed', 'pnpm-git'])('tests of users with %s', (installed) 
   );
 });
 
-describe.each(['npm-git', 'pnpm-packed'])('streams and connectors of users with %s', (installed) => {
-  test('a connector in a worker feeds a topology with state on disk', { timeout: RUN_TIMEOUT_MS }, async () => {
-    const said = await run('node', ['out/pipeline.mjs'], { cwd: path.join(scratch, installed), node: nodes['22.16'] });
-    expect(said).toMatch(/^tea 2$/m);
-  });
-});
+describe.each(IS_NIGHTLY ? ['npm-git', 'pnpm-packed'] : ['pnpm-git'])(
+  'streams and connectors of users with %s',
+  (installed) => {
+    test('a connector in a worker feeds a topology with state on disk', { timeout: RUN_TIMEOUT_MS }, async () => {
+      const said = await run('node', ['out/pipeline.mjs'], {
+        cwd: path.join(scratch, installed),
+        node: nodes['22.16'],
+      });
+      expect(said).toMatch(/^tea 2$/m);
+    });
+  },
+);
 
 describe.each(IS_NIGHTLY ? (['npm-packed', 'pnpm-git'] as const) : (['npm-packed'] as const))(
   'other tools with %s',
   (installed) => {
     const cwd = path.join(scratch, installed);
-    const { way } = SAMPLE[installed];
+    const { way } = INSTALLATIONS[installed];
     const trips = (checksum: string): string =>
       `gRPC with the ${checksum} checksum\nKafka with the ${checksum} checksum\n`;
     /** Bun and Deno keep their caches out of the user's home, and ask no server for news. */
@@ -258,7 +269,7 @@ describe.each(IS_NIGHTLY ? (['npm-packed', 'pnpm-git'] as const) : (['npm-packed
 );
 
 describe('an outdated Node', () => {
-  const cwd = path.join(scratch, 'pnpm-packed');
+  const cwd = path.join(scratch, IS_NIGHTLY ? 'pnpm-packed' : 'npm-packed');
   /** With an empty cache, npm fails at once. */
   const offline = {
     XDG_CACHE_HOME: path.join(scratch, 'empty'),
