@@ -5,11 +5,11 @@ import { pathToFileURL } from 'node:url';
 import { createClient, string } from '@moldau/client';
 import { startRegistry } from '@moldau/registry';
 import { RegistryClient } from '@moldau/registry-client';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, type TestContext, test, vi } from 'vitest';
 import { openClient, whyMissing } from './interop/clients.ts';
 import { installClients } from './interop/install.ts';
 import { type CommandProcess, moldau } from './support/command.ts';
-import { freePort, LoneNodes } from './support/lone-nodes.ts';
+import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
 import {
   folderOf,
   installOld,
@@ -18,12 +18,14 @@ import {
   OLD_COMMIT,
   OLD_VERSION,
 } from './support/old-version.ts';
+import { IS_NIGHTLY } from './support/tier.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 
 /*
  * Upgrades a cluster of each released commit node by node while a Kafka client produces and consumes. One node of each role goes
  * back to the old version and forward again. Then metadata.version is raised. As soon as the cluster can tell whether a
- * node may stop, only its response holds up the next step.
+ * node may stop, only its response holds up the next step. Every run upgrades from the newest commit, and opens the data of
+ * all. The rolling upgrades from the earlier commits run at night.
  */
 
 const THIS_VERSION = '';
@@ -31,6 +33,8 @@ const CLIENT = 'confluent-kafka';
 const TOPIC = 'kept';
 const GROUP = { group: 'readers', topic: TOPIC, sessionMs: 10_000, heartbeatMs: 1000 };
 const SEND_EVERY_MS = 20;
+/** For checks that ask all brokers. */
+const POLL_MS = 200;
 const LEVEL = 17;
 
 // Nodes of the old version take these variables of the command line for unknown settings.
@@ -96,6 +100,7 @@ async function startOld(oldVersion: string, { hasBucket = false } = {}) {
     await until(
       'the cluster is healthy',
       async () => (await moldau(['-b', grpc.join(), 'cluster', 'health'])).code === 0,
+      { pollMs: POLL_MS },
     );
   };
   const untilMayStop = async (id: number): Promise<string> => {
@@ -127,7 +132,43 @@ async function startOld(oldVersion: string, { hasBucket = false } = {}) {
   return { grpc, kafkaAddresses, client, admin, change, untilHealthy };
 }
 
-test('upgrade: a cluster of the old version is upgraded node by node, and loses nothing', async (context) => {
+/** Not `test.runIf`, because a skip fails a run in CI. */
+const testAtNight = (name: string, body: (context: TestContext) => Promise<void>): void => {
+  if (IS_NIGHTLY) test(name, body);
+};
+
+test.for([OLD_COMMIT, LEVEL_9_COMMIT, LEVEL_16_COMMIT])(
+  'upgrade: the records, configs and offsets that commit %s has stored are kept',
+  async (commit, context) => {
+    const old = await installOld(commit);
+    if (old.missing !== undefined) return context.skip(`commit ${commit} cannot be installed: ${old.missing}`);
+    const nodes = new LoneNodes();
+    onTestFinished(() => nodes.close());
+    const properties = combined(await freePort(), path.join(nodes.root, 'node'));
+    const before = nodes.start('node', properties, [], old.folder);
+    {
+      await using client = createClient({ bootstrap: [(await nodes.untilReady('node', before)).grpc] });
+      await client.admin().createTopics([{ name: TOPIC, partitions: 1, configs: { 'retention.ms': '-1' } }]);
+      const producer = client.producer({ value: string() });
+      for (const value of ['one', 'two']) await producer.send(TOPIC, { value });
+      await client.admin().alterGroupOffsets(GROUP.group, [{ topic: TOPIC, partition: 0, offset: 1n }]);
+    }
+    before.child.kill('SIGTERM');
+    expect(await before.ended, before.err).toBe(0);
+
+    const { grpc } = await nodes.untilReady('node', nodes.start('node', properties));
+    await using client = createClient({ bootstrap: [grpc] });
+    const admin = client.admin();
+    await admin.updateFeatures('metadata.version', LEVEL);
+    await client.producer({ value: string() }).send(TOPIC, { value: 'three' });
+    expect((await moldau(['-b', grpc, 'consume', TOPIC, '--until-end'])).out).toBe('one\ntwo\nthree\n');
+    expect(await admin.listGroupOffsets(GROUP.group)).toMatchObject([{ topic: TOPIC, offset: 1n }]);
+    const [configs] = await admin.describeConfigs([{ type: 'topic', name: TOPIC }]);
+    expect(configs?.entries).toContainEqual(expect.objectContaining({ name: 'retention.ms', value: '-1' }));
+  },
+);
+
+testAtNight('upgrade: a cluster of the old version is upgraded node by node, and loses nothing', async (context) => {
   const [old, installed] = await Promise.all([installOld(), installClients()]);
   if (old.missing !== undefined) return context.skip(`commit ${OLD_COMMIT} cannot be installed: ${old.missing}`);
   const missing = whyMissing(CLIENT, installed);
@@ -196,50 +237,53 @@ test('upgrade: a cluster of the old version is upgraded node by node, and loses 
   await next.leave();
 });
 
-test('upgrade: a cluster of level 9 goes forward and back under transactions, and then gets the new configs', async (context) => {
-  const old = await installOld(LEVEL_9_COMMIT);
-  if (old.missing !== undefined) return context.skip(`commit ${LEVEL_9_COMMIT} cannot be installed: ${old.missing}`);
-  const { client, admin, change } = await startOld(folderOf(LEVEL_9_COMMIT));
-  const producer = client.producer({ value: string(), transactionalId: 'upgrade' });
-  const committed: string[] = [];
-  const stop = new AbortController();
-  const sending = (async () => {
-    while (!stop.signal.aborted) {
-      const values = [0, 1, 2].map((partition) => `${committed.length}-${partition}`);
-      await producer.transaction((transaction) =>
-        Promise.all(values.map((value, partition) => transaction.send(TOPIC, { partition, value }))),
-      );
-      committed.push(...values);
-      await delay(SEND_EVERY_MS);
-    }
-  })();
-  const newConfig = () =>
-    admin.alterConfigs([{ type: 'group', name: 'readers', setting: 'consumer.session.timeout.ms', value: '50000' }]);
-  const upgrading = (async () => {
-    for (const id of [...CONTROLLERS, ...BROKERS]) await change(id, THIS_VERSION);
-    await expect(newConfig()).rejects.toThrow('level 10');
-    await change(1, folderOf(LEVEL_9_COMMIT), async () => {
-      await admin.createTopics([{ name: 'meanwhile', partitions: 1, replicationFactor: 3 }]);
-      await client.producer().send('meanwhile', { value: null });
-    });
-    await until('the old broker has caught up with a topic that was created without it', async () => {
-      return (await admin.describeTopics(['meanwhile']))[0]?.partitions[0]?.isr.length === 3;
-    });
-    await change(11, folderOf(LEVEL_9_COMMIT));
-    await expect(admin.updateFeatures('metadata.version', LEVEL), 'two nodes have only level 9').rejects.toThrow();
-    for (const id of [11, 1]) await change(id, THIS_VERSION);
-    await admin.updateFeatures('metadata.version', LEVEL);
-    await newConfig();
-  })();
-  await Promise.all([sending, upgrading.finally(() => stop.abort())]);
+testAtNight(
+  'upgrade: a cluster of level 9 goes forward and back under transactions, and then gets the new configs',
+  async (context) => {
+    const old = await installOld(LEVEL_9_COMMIT);
+    if (old.missing !== undefined) return context.skip(`commit ${LEVEL_9_COMMIT} cannot be installed: ${old.missing}`);
+    const { client, admin, change } = await startOld(folderOf(LEVEL_9_COMMIT));
+    const producer = client.producer({ value: string(), transactionalId: 'upgrade' });
+    const committed: string[] = [];
+    const stop = new AbortController();
+    const sending = (async () => {
+      while (!stop.signal.aborted) {
+        const values = [0, 1, 2].map((partition) => `${committed.length}-${partition}`);
+        await producer.transaction((transaction) =>
+          Promise.all(values.map((value, partition) => transaction.send(TOPIC, { partition, value }))),
+        );
+        committed.push(...values);
+        await delay(SEND_EVERY_MS);
+      }
+    })();
+    const newConfig = () =>
+      admin.alterConfigs([{ type: 'group', name: 'readers', setting: 'consumer.session.timeout.ms', value: '50000' }]);
+    const upgrading = (async () => {
+      for (const id of [...CONTROLLERS, ...BROKERS]) await change(id, THIS_VERSION);
+      await expect(newConfig()).rejects.toThrow('level 10');
+      await change(1, folderOf(LEVEL_9_COMMIT), async () => {
+        await admin.createTopics([{ name: 'meanwhile', partitions: 1, replicationFactor: 3 }]);
+        await client.producer().send('meanwhile', { value: null });
+      });
+      await until('the old broker has caught up with a topic that was created without it', async () => {
+        return (await admin.describeTopics(['meanwhile']))[0]?.partitions[0]?.isr.length === 3;
+      });
+      await change(11, folderOf(LEVEL_9_COMMIT));
+      await expect(admin.updateFeatures('metadata.version', LEVEL), 'two nodes have only level 9').rejects.toThrow();
+      for (const id of [11, 1]) await change(id, THIS_VERSION);
+      await admin.updateFeatures('metadata.version', LEVEL);
+      await newConfig();
+    })();
+    await Promise.all([sending, upgrading.finally(() => stop.abort())]);
 
-  const assignments = [0, 1, 2].map((partition) => ({ topic: TOPIC, partition, from: 'earliest' as const }));
-  const stored: (string | null)[] = [];
-  for await (const { value } of client.consumer({ assignments, value: string() })) {
-    if (stored.push(value) === committed.length) break;
-  }
-  expect(stored.toSorted()).toEqual(committed.toSorted());
-});
+    const assignments = [0, 1, 2].map((partition) => ({ topic: TOPIC, partition, from: 'earliest' as const }));
+    const stored: (string | null)[] = [];
+    for await (const { value } of client.consumer({ assignments, value: string() })) {
+      if (stored.push(value) === committed.length) break;
+    }
+    expect(stored.toSorted()).toEqual(committed.toSorted());
+  },
+);
 
 test('upgrade: a cluster of level 16 goes forward and back with its bucket, its points and a deleted topic', async (context) => {
   const old = await installOld(LEVEL_16_COMMIT);
@@ -264,10 +308,14 @@ test('upgrade: a cluster of level 16 goes forward and back with its bucket, its 
       Promise.all([transaction.send('evicted', { value }), transaction.send(TOPIC, { value, partition: 0 })]),
     );
     committed.push(`${value}\n`);
-    await until(`${value} is evicted`, async () => {
-      const stored = (await admin.describeStorage(['evicted'])).topics[0]?.partitions[0];
-      return stored !== undefined && stored.localStartOffset >= 2 * committed.length - 1;
-    });
+    await until(
+      `${value} is evicted`,
+      async () => {
+        const stored = (await admin.describeStorage(['evicted'])).topics[0]?.partitions[0];
+        return stored !== undefined && stored.localStartOffset >= 2 * committed.length - 1;
+      },
+      { pollMs: POLL_MS },
+    );
     expect(await run('consume evicted --until-end')).toBe(committed.join(''));
     await run('backup create');
     await run('backup verify');
