@@ -6,7 +6,7 @@ import { DockerComposeEnvironment, Wait } from 'testcontainers';
 import { docker, OWN_LABEL, removeOwnContainers } from './engine.ts';
 import { IMAGE } from './image.ts';
 import type { Sandbox } from './sandbox.ts';
-import { ROOT, type Site } from './site.ts';
+import { NODES, ROOT, type Site } from './site.ts';
 
 const PROJECT = 'datacenters';
 /** Brokers that all stop at once wait in vain for a successor. */
@@ -16,12 +16,17 @@ const OLD_FILES = [...FILES, 'test-e2e/containers/old-version.yaml'];
 const OUTSIDE = 'kafka://localhost:9092,kafka://localhost:9093,kafka://localhost:9094';
 
 /** Starts the Compose file of deploy/ with a network for each datacenter. */
-export async function composeSite(sandbox: Sandbox, oldVersion: string): Promise<Site> {
-  const environment = await new DockerComposeEnvironment(ROOT, OLD_FILES)
+export async function composeSite(sandbox: Sandbox, oldVersion?: string): Promise<Site> {
+  const environment = await new DockerComposeEnvironment(ROOT, oldVersion === undefined ? FILES : OLD_FILES)
     .withProjectName(PROJECT)
-    .withEnvironment({ MOLDAU_IMAGE: IMAGE, OLD_VERSION: oldVersion })
-    .withDefaultWaitStrategy(Wait.forHealthCheck())
+    .withEnvironment({ MOLDAU_IMAGE: IMAGE, OLD_VERSION: oldVersion ?? '' })
+    .withDefaultWaitStrategy(Wait.forAll([]))
     .up();
+  const untilReady = async (names: readonly string[]): Promise<void> => {
+    const nodes = await composeNodes(PROJECT, new AbortController().signal);
+    for (const name of names) await nodes.untilReady(name);
+  };
+  await untilReady(NODES);
   const compose = (...argv: readonly string[]): Promise<string> =>
     docker(['compose', `--project-name=${PROJECT}`, ...FILES.map((file) => `--file=${file}`), ...argv], {
       MOLDAU_IMAGE: IMAGE,
@@ -39,7 +44,7 @@ export async function composeSite(sandbox: Sandbox, oldVersion: string): Promise
     },
     upgrade: async (name) => {
       await compose('up', '--detach', '--no-deps', name);
-      await (await composeNodes(PROJECT, new AbortController().signal)).untilReady(name);
+      await untilReady([name]);
     },
     runChaos: async ({ scenarioFile, directory }) => {
       const target = ['--compose', PROJECT, '-b', OUTSIDE, '--yes'];

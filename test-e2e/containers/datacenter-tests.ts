@@ -29,8 +29,8 @@ const OTHER_FAULTS = {
   'kill of a zone': { kind: 'kill', node: 'zone', downMs: FAULT_MS },
   'rolling restart': { kind: 'rolling-restart' },
 };
-/** All faults run at night, and when they are repeated for a measurement. */
-const IS_WHOLE = IS_NIGHTLY || CYCLES > 1;
+/** The upgrade and all faults run at night, and when they are repeated for a measurement. */
+export const IS_WHOLE: boolean = IS_NIGHTLY || CYCLES > 1;
 const FAULTS = { ...SAMPLED_FAULTS, ...(IS_WHOLE && OTHER_FAULTS) };
 const STANDBY = '127.0.0.1:19200';
 const STANDBY_SETTINGS = [
@@ -44,15 +44,17 @@ const STANDBY_SETTINGS = [
 ];
 const HEADER = ['fault', 'longest gap outside', 'longest gap inside', 'acknowledged', 'lost', 'failed sends'];
 
-/** One cluster goes through the upgrade and then through one fault after another, with clients inside and outside. */
+/** One cluster goes through the upgrade, in a whole run, and then through one fault after another, with clients inside and outside. */
 export function datacenterTests(sandbox: Sandbox, open: () => Promise<Site>): void {
   const rows: string[][] = [];
   let site: Site;
   let inside: Dialogue;
   let outside: Dialogue;
+  const finishUpgrade = () => sandbox.run([process.execPath, program('finish-upgrade'), site.bootstrap.outside]);
 
   beforeAll(async () => {
     site = await open();
+    if (!IS_WHOLE) await finishUpgrade();
     inside = new Dialogue(site.spawnInside([program('steady-client'), site.bootstrap.inside]));
     outside = new Dialogue(sandbox.spawn([process.execPath, program('steady-client'), site.bootstrap.outside]));
     return async () => await site.close();
@@ -84,11 +86,13 @@ export function datacenterTests(sandbox: Sandbox, open: () => Promise<Site>): vo
     }
   };
 
-  test(`rolling upgrade from ${OLD_COMMIT}: no send fails, and no record is lost`, () =>
-    witnessed('rolling upgrade', async () => {
-      for (const name of NODES) await site.upgrade(name);
-      await sandbox.run([process.execPath, program('finish-upgrade'), site.bootstrap.outside]);
-    }));
+  if (IS_WHOLE) {
+    test(`rolling upgrade from ${OLD_COMMIT}: no send fails, and no record is lost`, () =>
+      witnessed('rolling upgrade', async () => {
+        for (const name of NODES) await site.upgrade(name);
+        await finishUpgrade();
+      }));
+  }
 
   test.each(Object.entries(FAULTS))(
     '%s: no send fails, and no record is lost',

@@ -80,6 +80,9 @@ export class Engine {
     await provideCompose(place('client/cli-plugins'));
     // The machine's daemon.json is for its own engine. Names that no container has are rejected at once.
     writeFileSync(place('daemon.json'), JSON.stringify({ 'data-root': place('docker'), dns: ['127.0.0.1'] }));
+    // A build copies thousands of small files from layer to layer, which is slow on a disk. Volumes stay on the disk.
+    mkdirSync(place('docker/overlay2'), { recursive: true });
+    await sandbox.run(['mount', '--types=tmpfs', 'tmpfs', place('docker/overlay2')]);
     const daemon = sandbox.spawn(['dockerd', `--config-file=${place('daemon.json')}`, `--host=${host}`]);
     let log = '';
     for (const stream of [daemon.stdout, daemon.stderr]) {

@@ -10,13 +10,13 @@ const BROKERS = NODES.filter((name) => name.startsWith('broker')).map(addressOf)
 const OUTSIDE = BROKERS.map((address) => `kafka://${address}:9092`).join();
 
 /** Starts the datacenters without an engine, as processes in network namespaces. */
-export async function namespaceSite(sandbox: Sandbox, oldVersion: string): Promise<Site> {
+export async function namespaceSite(sandbox: Sandbox, oldVersion?: string): Promise<Site> {
   const directory = path.join(sandbox.directory, 'nodes');
   mkdirSync(directory);
   const step = async (...argv: readonly string[]): Promise<void> => {
     await sandbox.run([process.execPath, path.join(import.meta.dirname, 'namespace-steps.ts'), directory, ...argv]);
   };
-  await step('start', commandIn(oldVersion));
+  await step('start', oldVersion === undefined ? path.join(ROOT, 'lib/moldau.js') : commandIn(oldVersion));
   return {
     bootstrap: { outside: OUTSIDE, inside: BROKERS.map((address) => `${address}:19100`).join() },
     spawnInside: (argv) => sandbox.spawn(['ip', 'netns', 'exec', CLIENTS, process.execPath, ...argv]),

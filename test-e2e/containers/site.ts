@@ -9,7 +9,7 @@ type NodeName = (typeof NODES)[number];
 
 /**
  * Three datacenters with a controller and a broker each, in containers or in network namespaces. All nodes begin with
- * the old version.
+ * the old version, if one is given.
  */
 export interface Site {
   /** Addresses for clients on the host, which use the Kafka protocol, and for clients inside, which use gRPC. */
