@@ -4,13 +4,17 @@ import { pathToFileURL } from 'node:url';
 import { createClient } from '@moldau/client';
 import { startRegistry } from '@moldau/registry';
 import { frame, RegistryClient } from '@moldau/registry-client';
-import { afterAll, expect, test } from 'vitest';
+import { beforeEach, expect, test, vi } from 'vitest';
 import { moldau } from './support/command.ts';
 import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
-import { until } from './support/until.ts';
+import { START_TIMEOUT_MS, until } from './support/until.ts';
 
-const nodes = new LoneNodes();
-afterAll(() => nodes.close());
+let nodes: LoneNodes;
+// The nodes of earlier cases would keep using the processor.
+beforeEach(() => {
+  nodes = new LoneNodes();
+  return () => nodes.close();
+});
 
 // The sample is the directory of a node with both roles, after `user create`, `topic create`, `acl create` and `produce`.
 test('stored node: a directory of level 7 opens with its user, ACLs and log', async () => {
@@ -126,9 +130,9 @@ test('stored node: a directory of level 13 opens, and its topic checks formats a
   await client
     .admin()
     .alterConfigs([{ type: 'topic', name: 'days', setting: 'schema.validation.formats.enable', value: 'false' }]);
-  await expect.poll(() => send('soon')).toMatchObject({ offset: 1n });
+  expect(await vi.waitFor(() => send('soon'), { timeout: START_TIMEOUT_MS })).toMatchObject({ offset: 1n });
   await client.admin().createTopics([{ name: 'idle', configs: { 'schema.validation.formats.enable': 'true' } }]);
-  await expect.poll(() => node.out + node.err).toContain('formats.enable has no effect');
+  await node.untilSaid(/formats\.enable has no effect/);
 });
 
 // The sample is such a directory after `produce` and `broker drain-directory`, without the drained data directory.
@@ -158,7 +162,7 @@ test('stored node: a directory of level 15 reads its bucket, also without its lo
   // That manifest is gone now, so this node needs the stored `__tier_state`.
   const { node, grpc } = await start('copied');
   expect(await read(grpc)).toBe('plain\ncommitted\n');
-  await expect.poll(() => node.out + node.err).toContain('another cluster runs on a copy');
+  await node.untilSaid(/another cluster runs on a copy/);
 });
 
 // The sample is such a directory with its bucket. Its point has a group, an open transaction, and a topic that was then deleted.

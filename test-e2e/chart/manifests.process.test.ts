@@ -7,7 +7,7 @@ import { parse, stringify } from 'yaml';
 import { OPERATION_FLAGS } from '../../packages/tools/cli/src/input/acl-rights.ts';
 import { CHART, EXAMPLES, HELM, OIDC, type Release, render } from './render.ts';
 import type { Resources } from './resources.ts';
-import { findKubernetesValidate } from './tools.ts';
+import { findKubernetesValidate, VALIDATE } from './tools.ts';
 
 beforeEach((context) => context.skip(HELM.missing !== undefined, HELM.missing));
 
@@ -95,7 +95,7 @@ test('chart: the resources match the strict schemas of the oldest and the newest
   const file = path.join(folder, 'all.yaml');
   writeFileSync(file, [...documents].join('---\n'));
   const argv = ['--strict', '--kubernetes-version', '1.31', '--kubernetes-version', '1.37', file];
-  const { status, stdout, stderr } = spawnSync(validate.path, argv, { encoding: 'utf8' });
+  const { status, stdout, stderr } = spawnSync(validate.path, [...VALIDATE, ...argv], { encoding: 'utf8' });
   const lines = stdout.trim().split('\n');
   expect({ status, stderr, others: lines.filter((line) => !line.startsWith('INFO')) }).toEqual({
     status: 0,

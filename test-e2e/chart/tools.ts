@@ -41,14 +41,23 @@ export async function findHelm(): Promise<Program> {
   }
 }
 
-/** The package contains the schemas of Kubernetes, so it needs no cluster. */
+/** Arguments of Python that run kubernetes-validate. Left alone, it parses megabytes of schemas for each resource. */
+export const VALIDATE: readonly string[] = [
+  '-c',
+  `import functools, sys
+from kubernetes_validate import __main__, utils
+utils.schema_contents = functools.cache(utils.schema_contents)
+sys.exit(__main__.main())`,
+];
+
+/** Returns a Python with kubernetes-validate. The package contains the schemas of Kubernetes, so it needs no cluster. */
 export async function findKubernetesValidate(): Promise<Program> {
   const found = await cached(downloadFolder('kubernetes-validate', [VALIDATE_VERSION]), async (folder) => {
     await step('python3', ['-m', 'venv', folder]);
     const wanted = ['--quiet', '--only-binary', ':all:', `kubernetes-validate==${VALIDATE_VERSION}`];
     await step(path.join(folder, 'bin/python'), ['-m', 'pip', 'install', ...wanted]);
   });
-  return programIn(found, 'bin/kubernetes-validate');
+  return programIn(found, 'bin/python');
 }
 
 function programIn(found: Installed, file: string): Program {
