@@ -36,7 +36,7 @@ export class EpochHistory {
   }
 
   /** Records the epoch of a batch at this offset. Before the batch, the log ended at `logEnd`. */
-  note(epoch: LeaderEpoch, offset: Offset, logEnd: Offset): void {
+  observe(epoch: LeaderEpoch, offset: Offset, logEnd: Offset): void {
     if (this.epochAt(offset) === epoch) return;
     // An epoch that began at the log end and has no records must go, even if a gap separates it from the batch.
     this.truncateTo(logEnd);

@@ -1,9 +1,9 @@
 export { AgeClock } from './age-clock.ts';
 export { cleanedBatch } from './compaction/cleaned-batch.ts';
+export { AbortedBatches, EmptiedTransactions } from './compaction/emptied-transactions.ts';
 export { enterKeys } from './compaction/enter-keys.ts';
 export { KeyDigest } from './compaction/key-digest.ts';
 export { OffsetMap } from './compaction/offset-map.ts';
-export { AbortedBatches, SweptTransactions } from './compaction/swept-transactions.ts';
 export { TombstoneGuard, UNCOMPACTABLE_EVENT } from './compaction/tombstone-guard.ts';
 export type { CleanerLimits } from './directory/cleaner.ts';
 export type { LogDirectoryEvents, LogDirectoryPorts, LogObserver } from './directory/directory-core.ts';

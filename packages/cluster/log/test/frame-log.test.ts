@@ -162,7 +162,7 @@ describe('frame log recovery', () => {
     await world.settle(file.truncate((await world.settle(file.size())) - 3));
     world.kill();
     const { opening, frames } = await world.open();
-    expect(opening).toMatchObject({ kind: 'open', cutBytes: 32 + 'three'.length - 3 });
+    expect(opening).toMatchObject({ kind: 'open', truncatedBytes: 32 + 'three'.length - 3 });
     expect(frames.map(textOf)).toEqual(['1:one', '1:two']);
   });
 

@@ -55,7 +55,7 @@ export interface KeepRules {
   /** Whether the batch belongs to an aborted transaction. */
   readonly isAborted: (header: BatchHeader) => boolean;
   /** Whether the transaction that this marker ends has no batch left. Called once for each marker. */
-  readonly isSwept: (marker: BatchHeader) => boolean;
+  readonly isEmptied: (marker: BatchHeader) => boolean;
 }
 
 /** Returns the delete horizon of the batch; undefined when it has none. */
@@ -105,7 +105,7 @@ export async function cleanedBatch(
 }
 
 function uncompacted(batch: Uint8Array, { baseOffset }: BatchHeader, { guard }: KeepRules): Uint8Array {
-  guard.noteUncompactable(baseOffset);
+  guard.markUncompactable(baseOffset);
   return batch;
 }
 
@@ -141,7 +141,7 @@ async function cleanedMarker(
   header: BatchHeader,
   rules: KeepRules,
 ): Promise<Uint8Array | undefined> {
-  if (!rules.isSwept(header) || rules.isNeeded(header) || isHeld(header, rules)) return batch;
+  if (!rules.isEmptied(header) || rules.isNeeded(header) || isHeld(header, rules)) return batch;
   const horizonMs = ownHorizonMs(header, rules);
   if (horizonMs !== undefined) return horizonMs <= rules.nowMs ? undefined : batch;
   const plain = batch.subarray(BATCH_HEADER_BYTES);
@@ -180,7 +180,7 @@ async function keptRecords(
   rules: KeepRules,
 ): Promise<Survey | undefined> {
   const ranges: number[] = [];
-  let [count, hasTombstone, hasOddTime] = [0, false, false];
+  let [count, hasTombstone, hasInvalidTimestamp] = [0, false, false];
   let [earliestMs, latestMs] = [Infinity, -Infinity];
   const horizonMs = ownHorizonMs(header, rules);
   const isExpired = horizonMs !== undefined && horizonMs <= rules.nowMs && !isHeld(header, rules);
@@ -194,7 +194,7 @@ async function keptRecords(
   };
   const visit = (plain: Uint8Array, record: WalkedRecord): boolean => {
     const { timestampMs } = record;
-    hasOddTime ||= !isValidTimestamp(timestampMs);
+    hasInvalidTimestamp ||= !isValidTimestamp(timestampMs);
     if (!isKept(plain, record)) return true;
     if (ranges.at(-1) === record.start) ranges.pop();
     else ranges.push(record.start);
@@ -219,7 +219,7 @@ async function keptRecords(
       earliestMs,
       latestMs,
       maxTimestamp: isAppendTime(header) ? header.maxTimestamp : Math.max(latestMs, -1),
-      isDoubtful: hasOddTime || plain.length > FITTING_BYTES_MAX,
+      isDoubtful: hasInvalidTimestamp || plain.length > FITTING_BYTES_MAX,
     };
   } catch (error) {
     if (error instanceof MalformedBytesError) return undefined;

@@ -43,7 +43,7 @@ export class CompactedSegment {
     const segment = this.#segment;
     const aborted = abortedBy(batch, header);
     if (aborted !== undefined) this.#aborted.push(aborted);
-    this.#index.note(header.baseOffset, segment.sizeBytes, this.#indexedTimestamp);
+    this.#index.observe(header.baseOffset, segment.sizeBytes, this.#indexedTimestamp);
     this.#waiting.bytes(batch);
     segment.sizeBytes += batch.length;
     segment.createdMs = Math.min(segment.createdMs, source.createdMs);

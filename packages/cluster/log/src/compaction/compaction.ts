@@ -5,11 +5,11 @@ import { scanSegment } from '../segment/segment-scan.ts';
 import { cleanedBatch, type KeepRules } from './cleaned-batch.ts';
 import { CompactedSegment } from './compacted-segment.ts';
 import type { CompactionTarget } from './compaction-target.ts';
+import { AbortedBatches, EmptiedTransactions } from './emptied-transactions.ts';
 import { enterKeys } from './enter-keys.ts';
 import { KeyDigest } from './key-digest.ts';
 import { OffsetMap } from './offset-map.ts';
 import { type CompactionPlan, segmentGroups } from './plan.ts';
-import { AbortedBatches, SweptTransactions } from './swept-transactions.ts';
 import { TombstoneGuard } from './tombstone-guard.ts';
 
 export interface CompactionPorts extends CompressionPorts {
@@ -113,12 +113,12 @@ export class Compaction {
     const groups = segmentGroups(segments.segments, mapEnd, segmentBytesMax);
     let [sourceBytes, keptBytes, waitingBytes] = [0, 0, 0];
     let waiting: Replacement[] = [];
-    const transactions = new SweptTransactions();
-    const isSwept = (marker: BatchHeader): boolean => transactions.isSwept(marker);
+    const transactions = new EmptiedTransactions();
+    const isEmptied = (marker: BatchHeader): boolean => transactions.isEmptied(marker);
     for (const [index, sources] of groups.entries()) {
       const bytes = sources.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
       if (!this.#log.isCurrent() || !(await this.#host.hasSpace(waitingBytes + bytes))) break;
-      const rules = { map, mapEnd, guard, nowMs: this.#host.nowMs(), tombstoneMs, cleanableEnd, isNeeded, isSwept };
+      const rules = { map, mapEnd, guard, nowMs: this.#host.nowMs(), tombstoneMs, cleanableEnd, isNeeded, isEmptied };
       const { compacted, isChanged } = await this.#copy(sources, rules, transactions);
       if (isChanged) waiting.push({ sources, compacted });
       else await compacted.abandon();
@@ -160,7 +160,7 @@ export class Compaction {
   async #copy(
     sources: readonly Segment[],
     rules: Omit<KeepRules, 'isAborted'>,
-    transactions: SweptTransactions,
+    transactions: EmptiedTransactions,
   ): Promise<{ readonly compacted: CompactedSegment; readonly isChanged: boolean }> {
     const { directory, segments } = this.#log;
     const compacted = new CompactedSegment(this.#ports, directory, segments.nextGeneration);
@@ -224,14 +224,14 @@ export class Compaction {
             isEpochRight = this.#log.isEpochRight(header);
             if (!isEpochRight) return false;
             offset = batchEndOffset(header);
-            const goesOn = offset <= from || (await visit(batch, header));
+            const shouldContinue = offset <= from || (await visit(batch, header));
             await this.#host.throttle(batch.length);
-            return goesOn && this.#log.isCurrent();
+            return shouldContinue && this.#log.isCurrent();
           },
         );
         releaseChunks();
         const isDamaged = !isEpochRight || scan.fault !== undefined;
-        if (isDamaged && this.#log.isCurrent() && !segments.wasCut(segment, range)) this.#log.damaged(offset);
+        if (isDamaged && this.#log.isCurrent() && !segments.wasTruncated(segment, range)) this.#log.damaged(offset);
       });
     } catch (error) {
       // Retention has removed the segment.

@@ -43,7 +43,7 @@ export class TombstoneGuard {
     this.#isSecondPass = true;
   }
 
-  noteUncompactable(baseOffset: Offset): void {
+  markUncompactable(baseOffset: Offset): void {
     this.#uncompactable = Math.min(this.#uncompactable ?? Infinity, baseOffset);
   }
 

@@ -44,12 +44,12 @@ import type { SegmentFacts } from '../segment/segment.ts';
  * look for the replaced segments, rejects it. For the same reason, version 5 is written as long as a log has transactions.
  * Version 6 is written from the time that the shared file is allowed, so a start knows that it may use the file.
  */
-export interface Checkpoint extends CheckpointHead {
+export interface Checkpoint extends CheckpointHeader {
   readonly logs: readonly CheckpointedLog[];
 }
 
 /** The fields of a checkpoint that belong to no log. */
-export interface CheckpointHead {
+export interface CheckpointHeader {
   readonly sequence: FrameSequence;
   readonly nextLogNumber: LogNumber;
   /** Time of the age clock, as for the times of the segments. */
@@ -136,26 +136,30 @@ export function encodeLogs(logs: readonly CheckpointedLog[], lagMs: number): Enc
 }
 
 /** Joins logs that were encoded with this lag to a checkpoint of the lowest version that can describe them. */
-export function joinCheckpoint(head: CheckpointHead, logs: readonly EncodedLogs[], lagMs: number): EncodedCheckpoint {
+export function joinCheckpoint(
+  header: CheckpointHeader,
+  logs: readonly EncodedLogs[],
+  lagMs: number,
+): EncodedCheckpoint {
   const countOf = (list: keyof EncodedLogs): number => logs.reduce((sum, each) => sum + each[list].count, 0);
   const partsOf = (list: keyof EncodedLogs): Uint8Array[] => {
     return [new ByteWriter(4).uint32(countOf(list)).finish(), ...logs.map((each) => each[list].bytes)];
   };
   const parts = [
-    new ByteWriter(12).int64(head.sequence).uint32(head.nextLogNumber).finish(),
+    new ByteWriter(12).int64(header.sequence).uint32(header.nextLogNumber).finish(),
     ...partsOf('all'),
     new ByteWriter(16)
-      .int64(head.writtenMs)
-      .int64(head.writtenMs + lagMs)
+      .int64(header.writtenMs)
+      .int64(header.writtenMs + lagMs)
       .finish(),
   ];
-  const kind = lowestKind(head, {
+  const kind = lowestKind(header, {
     hasTransactions: countOf('transactional') > 0,
     isCompacted: countOf('compacted') > 0,
   });
   if (kind !== 'checkpoint') parts.push(...partsOf('compacted'));
   if (kind === 'transactionalCheckpoint' || kind === 'sharingCheckpoint') parts.push(...partsOf('transactional'));
-  const { sharedFile } = head;
+  const { sharedFile } = header;
   if (sharedFile !== undefined) {
     parts.push(new ByteWriter(12).int64(sharedFile.generation).uint32(sharedFile.sizeBytes).finish());
     parts.push(...partsOf('shared'));
@@ -212,7 +216,7 @@ export function checkpointKind(checkpoint: Checkpoint): CheckpointKind {
 }
 
 function lowestKind(
-  { sharedFile }: CheckpointHead,
+  { sharedFile }: CheckpointHeader,
   logs: Readonly<Record<'hasTransactions' | 'isCompacted', boolean>>,
 ): CheckpointKind {
   if (sharedFile !== undefined) return 'sharingCheckpoint';

@@ -2,7 +2,7 @@ import { present, type Timers, yieldToIo } from '@moldau/base';
 import type { LogNumber } from '../journal/partition-frames.ts';
 import {
   type CheckpointedLog,
-  type CheckpointHead,
+  type CheckpointHeader,
   type EncodedCheckpoint,
   type EncodedLogs,
   encodeLogs,
@@ -54,9 +54,9 @@ export class CheckpointTable {
   }
 
   /** Returns to the event loop between two pages. The table must not change until this resolves. */
-  async encode(head: CheckpointHead, wallMs: number): Promise<EncodedCheckpoint> {
-    const hasDrifted = Math.abs(wallMs - head.writtenMs - this.#lagMs) > LAG_DRIFT_MS_MAX;
-    if (hasDrifted) this.#lagMs = wallMs - head.writtenMs;
+  async encode(header: CheckpointHeader, wallMs: number): Promise<EncodedCheckpoint> {
+    const hasDrifted = Math.abs(wallMs - header.writtenMs - this.#lagMs) > LAG_DRIFT_MS_MAX;
+    if (hasDrifted) this.#lagMs = wallMs - header.writtenMs;
     const encoded: EncodedLogs[] = [];
     let encodedCount = 0;
     for (const [index, page] of this.#pages) {
@@ -70,7 +70,7 @@ export class CheckpointTable {
       }
       encoded.push(page.encoded);
     }
-    return joinCheckpoint(head, encoded, this.#lagMs);
+    return joinCheckpoint(header, encoded, this.#lagMs);
   }
 
   #pageToChange(number: LogNumber): Page {

@@ -108,12 +108,12 @@ export class Checkpointer {
   }
 
   /** Lets the next checkpoint name a log that moves here. No checkpoint may be running. */
-  adopt(entry: CheckpointedLog): void {
+  addMovedLog(entry: CheckpointedLog): void {
     this.#table.set(entry);
   }
 
   /** Deletes this directory's copy of a moving log, which is not in the shared file. No checkpoint may be running. */
-  disown(number: LogNumber): void {
+  removeMovedLog(number: LogNumber): void {
     this.#table.delete(number);
     if (!this.#core.isOffline) this.#core.put({ kind: 'delete', log: number });
   }
@@ -161,8 +161,8 @@ export class Checkpointer {
     await inSlices(this.#core, moved, (number) => this.#table.setShared(number, this.#sharedFile.recordsOf(number)));
     const { ageClock, ports } = this.#core;
     const sharedFile = this.#core.isPoolingAllowed ? this.#sharedFile.id : undefined;
-    const head = { sequence, nextLogNumber: this.#nextLogNumber(), writtenMs: ageClock.nowMs(), sharedFile };
-    const { kind, payload } = await this.#table.encode(head, ports.clock.wallMs());
+    const header = { sequence, nextLogNumber: this.#nextLogNumber(), writtenMs: ageClock.nowMs(), sharedFile };
+    const { kind, payload } = await this.#table.encode(header, ports.clock.wallMs());
     const target = { directory: this.#core.path, name: CHECKPOINT_FILE_NAME };
     await replaceRedundantFile(ports, target, kind, payload);
     await this.#sharedFile.removeReplaced();

@@ -10,7 +10,7 @@ import {
 } from '@moldau/base';
 import { AgeClock } from '../age-clock.ts';
 import { writeCheckedFile } from '../checked-file.ts';
-import type { FrameLog, WorkBeside } from '../journal/frame-log.ts';
+import type { FrameLog, LinkedWrite } from '../journal/frame-log.ts';
 import { encodeJournalFrame, type JournalFrame, type PartitionFrame } from '../journal/partition-frames.ts';
 import type { LogDirectoryConfig } from '../log-config.ts';
 import type { AppendFrame, LogHost, Rejection } from '../partition/log-host.ts';
@@ -49,11 +49,11 @@ export interface LogDirectoryEvents {
   /** Called once per flush with the logs whose flushed end or flushed start has moved. */
   onFlushed(logs: readonly PartitionLog[]): void;
   /**
-   * Called once, when the disk has failed. No more appends or flushes succeed; close the directory. `noted` resolves
+   * Called once, when the disk has failed. No more appends or flushes succeed; close the directory. `marked` resolves
    * when a note for the next start is on the disk, or when writing it took too long. Wait for it before the process
    * ends.
    */
-  onOffline(reason: unknown, noted: Promise<void>): void;
+  onOffline(reason: unknown, marked: Promise<void>): void;
   /** Called when a read has found damaged records; see {@link PartitionLog.damagedAt}. */
   onDamaged(log: PartitionLog): void;
 }
@@ -69,7 +69,7 @@ const LAZY_FLUSH_MS = 100;
 const DIRECT_CHECKPOINT_FACTOR = 8;
 
 /** Time limit for the note, since a failed disk may not answer at all. */
-const NOTE_MS_MAX = 1000;
+const FAILURE_MARKER_MS_MAX = 1000;
 
 /**
  * The parts that all logs of a data directory share: the journal and its flush loop, the memory limit of the tails, the
@@ -117,7 +117,7 @@ export class DirectoryCore implements LogHost {
   #isCheckpointing = false;
   #failure: { readonly reason: unknown } | undefined;
   #isClosed = false;
-  #isLetGo = false;
+  #areFilesClosed = false;
   #flushCount = 0;
   #releasedCount = 0;
 
@@ -199,7 +199,7 @@ export class DirectoryCore implements LogHost {
 
   /** Closes all files. Later failures are ignored, since the directory no longer has an owner. */
   async closeFiles(): Promise<void> {
-    this.#isLetGo = true;
+    this.#areFilesClosed = true;
     this.census.close();
     await this.#segmentWrites.runningEnded();
     await this.openSegments.closeAll();
@@ -287,9 +287,9 @@ export class DirectoryCore implements LogHost {
     this.put(frame);
   }
 
-  put(frame: JournalFrame, beside?: WorkBeside): void {
+  put(frame: JournalFrame, linked?: LinkedWrite): void {
     const { type, parts } = encodeJournalFrame(frame);
-    this.frames.append(type, parts, beside);
+    this.frames.append(type, parts, linked);
     this.checkpointLater();
   }
 
@@ -405,13 +405,13 @@ export class DirectoryCore implements LogHost {
    * there, and recovery recognises the rest. Otherwise all brokers that share the disk would count as damaged at once.
    */
   fail(reason: unknown): void {
-    if (this.#failure !== undefined || this.#isLetGo) return;
+    if (this.#failure !== undefined || this.#areFilesClosed) return;
     this.#failure = { reason };
     this.#lazyTimer?.cancel();
     this.#checkpointTimer?.cancel();
     this.logger.error('data directory is offline', { path: this.path, err: reason });
     const isFull = reason instanceof DiskError && reason.code === 'ENOSPC';
-    this.#events.onOffline(reason, isFull ? Promise.resolve() : this.#writeFailureNote());
+    this.#events.onOffline(reason, isFull ? Promise.resolve() : this.#tryFailureMarker());
   }
 
   /** Prepares a checkpoint. When this resolves, only the checkpoint writes to the segments until it ends. */
@@ -505,19 +505,19 @@ export class DirectoryCore implements LogHost {
     if (moved.length > 0) this.#events.onFlushed(moved);
   }
 
-  async #writeFailureNote(): Promise<void> {
+  async #tryFailureMarker(): Promise<void> {
     let timer: Timer | undefined;
     const late = new Promise<void>((resolve) => {
-      timer = this.ports.timers.after(NOTE_MS_MAX, resolve);
+      timer = this.ports.timers.after(FAILURE_MARKER_MS_MAX, resolve);
     });
-    const note = this.#writeNote().catch((err: unknown) => {
+    const written = this.#writeFailureMarker().catch((err: unknown) => {
       this.logger.error('failed to write the note for the next start', { path: this.path, err });
     });
-    await Promise.race([note, late]);
+    await Promise.race([written, late]);
     timer?.cancel();
   }
 
-  async #writeNote(): Promise<void> {
+  async #writeFailureMarker(): Promise<void> {
     await writeCheckedFile(this.ports, `${this.path}/${DAMAGED_FILE_NAME}`, 'damaged', new Uint8Array(0));
     await this.ports.disk.syncDirectory(this.path);
   }

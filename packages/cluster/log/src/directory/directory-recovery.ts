@@ -91,14 +91,14 @@ export async function recoverDirectory(
   // segments than the frames describe.
   if (opening.kind === 'open') await opening.log.settle();
   const directories = await settleDirectories(ports, redo);
-  await removeUnnamedSharedFiles(ports, checkpoint);
+  await removeUnlistedSharedFiles(ports, checkpoint);
   const logs: PartitionLog[] = [];
   let damagedNow = false;
   const waiting = redo.logs.values();
   const recoverNext = async (): Promise<void> => {
     for (const next of waiting) {
       const hasDirectory = directories.has(replicaDirectoryName(next.name));
-      const log = await recoverLog(ports, next, { isJournalSound: !isJournalLost, hasDirectory });
+      const log = await recoverLog(ports, next, { isJournalIntact: !isJournalLost, hasDirectory });
       if (log.damagedAt !== undefined && !damagedBefore.has(next.number)) damagedNow = true;
       if (log.isSharing && next.shared !== undefined)
         sharedFile.restore(next.number, next.shared, extents.get(next.number)?.intact ?? []);
@@ -136,7 +136,10 @@ async function readCheckpoint(
  * A crash during a checkpoint leaves the next generation behind, or the last one. The name of the checkpoint must be
  * durable before this runs.
  */
-async function removeUnnamedSharedFiles({ disk, directory }: RecoveryPorts, { sharedFile }: Checkpoint): Promise<void> {
+async function removeUnlistedSharedFiles(
+  { disk, directory }: RecoveryPorts,
+  { sharedFile }: Checkpoint,
+): Promise<void> {
   const named =
     sharedFile !== undefined && sharedFile.sizeBytes > 0 ? sharedFilePath(directory, sharedFile) : undefined;
   for (const { name } of await disk.list(directory))

@@ -401,7 +401,7 @@ export class LogDirectory {
     this.#core.start(journal, () => this.#checkpoints.ask());
     await this.#core.space.measure();
     if (this.verdict !== 'clean' || opened.isCheckpointDamaged) await this.#checkpoints.run({ isHurried: true });
-    await removeNote(this.#core);
+    await removeFailureMarker(this.#core);
     this.#scrubber.start();
   }
 
@@ -452,7 +452,7 @@ const NEW_LOG = {
   endOffset: 0,
   highWatermark: 0,
   damagedAt: undefined,
-  isSoundBefore: true,
+  isIntactBefore: true,
   epochs: [],
   producers: undefined,
   bytesSinceState: 0,
@@ -492,16 +492,16 @@ async function openLocked(core: DirectoryCore, options: LogDirectoryOptions): Pr
   }
   const marker = await readCheckedFile(ports, `${path}/${CLEAN_FILE_NAME}`, 'clean');
   const isClean = marker.kind === 'valid';
-  const note = await readCheckedFile(ports, `${path}/${DAMAGED_FILE_NAME}`, 'damaged');
+  const failureMarker = await readCheckedFile(ports, `${path}/${DAMAGED_FILE_NAME}`, 'damaged');
   const recovery = { ...ports, openSegments: core.openSegments, host: core, directory: path, isClean };
   const recovered = await recoverDirectory(recovery, core.config.journalFileBytesMax);
-  const isDistrusted = recovered.isJournalLost || note.kind !== 'missing';
+  const isAllSuspect = recovered.isJournalLost || failureMarker.kind !== 'missing';
   const logs = new Map<string, PartitionLog>();
   for (const log of recovered.logs) {
-    if (isDistrusted) log.distrust();
+    if (isAllSuspect) log.markPossiblyDamaged();
     logs.set(topicPartitionKey(log.name.topicId, log.name.partition), log);
   }
-  const isDamaged = isDistrusted || recovered.damagedNow;
+  const isDamaged = isAllSuspect || recovered.damagedNow;
   const found = isDamaged ? 'damaged' : isNew ? 'new' : isClean ? 'clean' : 'crashed-intact';
   const verdict = worseVerdict(before, found);
   // The next checkpoint removes the traces of the damage.
@@ -530,7 +530,7 @@ async function replaceJournal(core: DirectoryCore, firstSequence: number): Promi
 }
 
 /** Removes the note of a failed disk, after the checkpoint has recorded which logs are damaged. */
-async function removeNote(core: DirectoryCore): Promise<void> {
+async function removeFailureMarker(core: DirectoryCore): Promise<void> {
   const { disk } = core.ports;
   const entries = await disk.list(core.path);
   if (!entries.some(({ name }) => name === DAMAGED_FILE_NAME)) return;

@@ -74,7 +74,7 @@ export class LogMove {
       moving: `${path}/${MOVING_NAME}`,
       to: `${path}/${replicaDirectoryName(log.name)}`,
     };
-    this.#departure = { cut: (offset) => this.#copy.cut(offset), freeze: undefined };
+    this.#departure = { truncated: (offset) => this.#copy.truncated(offset), freeze: undefined };
     this.#segments = log.depart(this.#departure);
     this.#copy = new FileCopy(ports, this.#segments, this.#paths.moving);
     this.#rate = new WorkRate(ports, () =>
@@ -193,7 +193,7 @@ export class LogMove {
       this.#check();
       const number = this.#target.takeLogNumber();
       core.ageClock.continueFrom(this.#source.core.ageClock.nowMs());
-      checkpoints.adopt({
+      checkpoints.addMovedLog({
         ...present(this.#source.checkpoints.entryOf(this.log), 'the entry of a frozen log'),
         number,
       });
@@ -201,7 +201,7 @@ export class LogMove {
         await core.orFail(checkpoints.runLocked());
         await this.#commit(freeze, number);
       } finally {
-        if (!this.#isSwitched) checkpoints.disown(number);
+        if (!this.#isSwitched) checkpoints.removeMovedLog(number);
       }
     });
   }
@@ -243,7 +243,7 @@ export class LogMove {
     const key = topicPartitionKey(log.name.topicId, log.name.partition);
     core.observer?.moves(log, 'switched', this.#paths.to);
     this.#source.logs.delete(key);
-    this.#source.checkpoints.disown(log.number);
+    this.#source.checkpoints.removeMovedLog(log.number);
     this.#source.core.release(log);
     this.#target.logs.set(key, log);
     log.relocate(core, { number, directory: this.#paths.to, openSegments: core.openSegments });

@@ -45,7 +45,7 @@ interface ScanResult {
 /** What the recovery of the directory has found out for a log. */
 interface Findings {
   /** The journal is intact. Bytes that it does not mention were then never reported as durable. */
-  readonly isJournalSound: boolean;
+  readonly isJournalIntact: boolean;
   readonly hasDirectory: boolean;
 }
 
@@ -54,7 +54,7 @@ interface Findings {
  * file and the journal into the tail.
  */
 export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Findings): Promise<PartitionLog> {
-  const { isJournalSound, hasDirectory } = found;
+  const { isJournalIntact, hasDirectory } = found;
   const directory = `${ports.directory}/${replicaDirectoryName(redo.name)}`;
   // A log without a directory has no files. The checkpoint says whether it should have any.
   const names = hasDirectory ? (await ports.disk.list(directory)).map((entry) => entry.name) : [];
@@ -65,12 +65,12 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Fin
   const held = { facts: kept, endOffset: heldEnd, hasDirectory };
   const segments = new SegmentStore(ports, ports.openSegments, directory, held);
   if (missing !== undefined || redo.reset !== undefined || redo.lost !== undefined) await segments.makeDirectory();
-  await segments.removeUnnamed(names);
+  await segments.removeUnlisted(names);
   if (redo.reset === undefined && redo.base < redo.segmentsEnd && missing === undefined) {
     const { startOffset, base } = redo;
-    const cut = { startOffset, cutTo: base, chunks: [], aborted: [], endOffset: base };
-    await segments.apply({ ...cut, limits: LOG_CONFIG_DEFAULT, nowMs: ports.host.ageClock.nowMs() });
-    await segments.trim(cut);
+    const truncation = { startOffset, truncationPoint: base, chunks: [], aborted: [], endOffset: base };
+    await segments.apply({ ...truncation, limits: LOG_CONFIG_DEFAULT, nowMs: ports.host.ageClock.nowMs() });
+    await segments.trim(truncation);
   }
   const stateFiles = new StateFiles(ports, directory, names);
   stateFiles.truncateTo(redo.reset === undefined ? redo.base : -1);
@@ -78,7 +78,7 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Fin
   epochs.replaceWith(redo.reset?.epochs ?? redo.epochs);
   const scan = await scanUpToDamage(ports, redo, { segments, stateFiles, epochs }, missing);
   const { damage } = scan;
-  if (damage === undefined && isJournalSound && !ports.isClean) await segments.cutTornTail();
+  if (damage === undefined && isJournalIntact && !ports.isClean) await segments.truncateTornTail();
   const endOffset = damage?.offset ?? redo.base;
   epochs.truncateTo(endOffset);
   const { lost } = redo;
@@ -90,7 +90,7 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Fin
     endOffset,
     highWatermark: 0,
     damagedAt: damagedAt ?? redo.damagedAt,
-    isSoundBefore: redo.damagedAt === undefined,
+    isIntactBefore: redo.damagedAt === undefined,
     epochs: epochs.entries,
     producers: scan.producers.encode(),
     bytesSinceState: scan.bytesRead,

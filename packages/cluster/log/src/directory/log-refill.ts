@@ -103,7 +103,7 @@ export class LogRefill {
     if (part === undefined) return BUSY;
     const facts = await this.#write(part, end);
     const uncovered = replaced === undefined ? straddling : undefined;
-    if (uncovered !== undefined && !(await this.#isSound(uncovered, { from: part.start, to: start }))) {
+    if (uncovered !== undefined && !(await this.#isIntact(uncovered, { from: part.start, to: start }))) {
       // The last segment may grow, so it cannot be replaced.
       if (second === undefined)
         return { kind: 'stopped', reason: 'segment', message: `${uncovered.path} is damaged below offset ${start}` };
@@ -119,7 +119,7 @@ export class LogRefill {
       this.#core.observer?.refilled(this.log, Math.max(start, end));
       this.#core.checkpointLater();
     });
-    if (this.log.startOffset >= start) return this.#whyNot(part, start);
+    if (this.log.startOffset >= start) return this.#failureReason(part, start);
     if (replaced !== undefined) {
       await this.#checkpoints.run();
       if (!this.#core.isOffline) await segments.discard([replaced]);
@@ -127,7 +127,7 @@ export class LogRefill {
     return { kind: 'refilled', bytes: facts.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0) };
   }
 
-  #whyNot({ epochs: source }: RefillPart, ownStart: Offset): RefillOutcome {
+  #failureReason({ epochs: source }: RefillPart, ownStart: Offset): RefillOutcome {
     if (!this.#isCurrent || this.#epochs.joined({ source, own: this.log.epochs.entries, ownStart }) !== undefined)
       return BUSY;
     return mismatch(`the leader epochs below offset ${ownStart} do not lead to those of the log`);
@@ -153,7 +153,7 @@ export class LogRefill {
           segment = new CompactedSegment(this.#core.ports, this.log.directory, generation);
           this.#written.push(segment);
         }
-        this.#epochs.note(header);
+        this.#epochs.observe(header);
         const batch = bytes.subarray(position, position + header.sizeBytes);
         await segment.add(batch, { createdMs: timeMs, newestMs: timeMs });
         await this.#throttle(batch.length);
@@ -164,7 +164,7 @@ export class LogRefill {
   }
 
   /** Notes the epochs of the segment's batches in the range. Returns false if one is damaged: no scrub reads them. */
-  async #isSound(segment: Segment, { from, to }: OffsetRange): Promise<boolean> {
+  async #isIntact(segment: Segment, { from, to }: OffsetRange): Promise<boolean> {
     const { segments } = this.#target;
     this.#check();
     try {
@@ -172,7 +172,7 @@ export class LogRefill {
         const range = segments.rangeFrom(index.positionBelow(from), index, segment);
         return scanSegment(file, range, this.#core.checksum, async (batch, header) => {
           if (header.baseOffset >= to) return false;
-          if (batchEndOffset(header) > from) this.#epochs.note(header);
+          if (batchEndOffset(header) > from) this.#epochs.observe(header);
           await this.#throttle(batch.length);
           return true;
         });

@@ -25,7 +25,7 @@ export type FrameLogOpening =
       readonly kind: 'open';
       readonly log: FrameLog;
       /** Size of the cut tail: frames that were never synced or acknowledged, and the rest of a reused file. */
-      readonly cutBytes: number;
+      readonly truncatedBytes: number;
     }
   | FrameLogCorruption;
 
@@ -34,7 +34,7 @@ const FILE_BYTES_MAX_DEFAULT = 16 * 1024 * 1024;
 const WRITE_PARTS_MAX = 1024;
 
 /** A write outside the log that belongs to a frame. */
-export interface WorkBeside {
+export interface LinkedWrite {
   /** Called when the flush of the frame starts; durable when resolved. If it fails, the log fails. */
   write(): Promise<unknown>;
   /** Called when the frame and this write are durable, before the flush resolves. */
@@ -46,7 +46,7 @@ interface WaitingFrame {
   readonly sequence: FrameSequence;
   readonly parts: readonly Uint8Array[];
   readonly bytes: number;
-  readonly beside: WorkBeside | undefined;
+  readonly linked: LinkedWrite | undefined;
 }
 
 interface FlushGroup {
@@ -62,7 +62,7 @@ interface FlushGroup {
  * starts when it has ended (group commit). A new file is started only between two flushes, so all frames before a file
  * were durable when the file was created.
  *
- * A frame may describe a write to another file ({@link WorkBeside}). Both become durable together: a flush ends when
+ * A frame may describe a write to another file ({@link LinkedWrite}). Both become durable together: a flush ends when
  * its frames and all writes that belong to them are durable. Recovery asks the owner whether such a write is complete
  * ({@link FrameLogOptions.confirm}), unless a later frame or file names the frame as durable. So the owner may change
  * the written bytes only after {@link FrameLog.settle}.
@@ -89,8 +89,8 @@ export class FrameLog {
   #nextSequence: FrameSequence;
   /** A frame or a file on the disk names all frames below this as durable. */
   #namedEnd: FrameSequence;
-  /** The end of the last frame that has a {@link WorkBeside}. */
-  #besideEnd: FrameSequence;
+  /** The end of the last frame that has a {@link LinkedWrite}. */
+  #linkedEnd: FrameSequence;
   #waiting: WaitingFrame[] = [];
   #waitingBytes = 0;
   #running: FlushGroup | undefined;
@@ -119,7 +119,7 @@ export class FrameLog {
     this.#durableEnd = tail.endSequence;
     this.#nextSequence = tail.endSequence;
     this.#namedEnd = tail.namedEnd;
-    this.#besideEnd = tail.besideEnd;
+    this.#linkedEnd = tail.linkedEnd;
   }
 
   /**
@@ -141,7 +141,7 @@ export class FrameLog {
     const log = new FrameLog(ports, { directory, fileBytesMax }, found, spares);
     // An open log always has a file. So a log without files has lost them.
     if (found.file === undefined || found.endBytes >= fileBytesMax) await log.#startFile();
-    return { kind: 'open', log, cutBytes: found.cutBytes };
+    return { kind: 'open', log, truncatedBytes: found.truncatedBytes };
   }
 
   /** The sequence that the next appended frame gets. */
@@ -169,13 +169,13 @@ export class FrameLog {
    *
    * @param type 0..255, defined by the owner
    */
-  append(type: number, parts: readonly Uint8Array[], beside?: WorkBeside): FrameSequence {
+  append(type: number, parts: readonly Uint8Array[], linked?: LinkedWrite): FrameSequence {
     const bytes = byteLength(parts);
     assert(!this.#closed, 'appends need an open log', { directory: this.#directory });
     assert(bytes <= FRAME_PAYLOAD_BYTES_MAX, 'a payload is within its bound', { bytes });
     const sequence = this.#nextSequence++;
-    this.#waiting.push({ type, sequence, parts, bytes, beside });
-    if (beside !== undefined) this.#besideEnd = this.#nextSequence;
+    this.#waiting.push({ type, sequence, parts, bytes, linked });
+    if (linked !== undefined) this.#linkedEnd = this.#nextSequence;
     this.#waitingBytes += bytes + FRAME_HEADER_BYTES;
     return sequence;
   }
@@ -198,7 +198,7 @@ export class FrameLog {
    * @throws DiskError
    */
   async settle(): Promise<void> {
-    const end = this.#besideEnd;
+    const end = this.#linkedEnd;
     await this.flush();
     while (end > this.#namedEnd) await this.#nextGroup();
   }
@@ -282,7 +282,7 @@ export class FrameLog {
   async #writeAll(file: DiskFile, frames: readonly WaitingFrame[]): Promise<void> {
     const namedEnd = this.#durableEnd;
     const work: Promise<unknown>[] = [this.#write(file, frames)];
-    for (const { beside } of frames) if (beside !== undefined) work.push(beside.write());
+    for (const { linked } of frames) if (linked !== undefined) work.push(linked.write());
     try {
       await (work.length === 1 ? work[0] : Promise.all(work));
     } catch (error) {
@@ -291,7 +291,7 @@ export class FrameLog {
     }
     this.#durableEnd = this.#writtenEnd;
     this.#namedEnd = Math.max(this.#namedEnd, namedEnd);
-    for (const { beside } of frames) beside?.durable();
+    for (const { linked } of frames) linked?.durable();
   }
 
   /** Durable when resolved. */

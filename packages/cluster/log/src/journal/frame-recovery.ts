@@ -66,12 +66,12 @@ export interface FrameLogTail {
   /** A frame or a file names all frames below this as durable. */
   readonly namedEnd: FrameSequence;
   /** The end of the last confirmed frame. */
-  readonly besideEnd: FrameSequence;
+  readonly linkedEnd: FrameSequence;
 }
 
 export interface RecoveredFiles extends FrameLogTail {
   readonly kind: 'recovered';
-  readonly cutBytes: number;
+  readonly truncatedBytes: number;
 }
 
 /**
@@ -144,13 +144,13 @@ async function finishLast(
 ): Promise<RecoveredFiles | FrameLogCorruption> {
   const { file, bytes, intact } = last;
   const durableEnd = Math.max(last.scan.durableEnd, options.neededSequence ?? 0);
-  const { scan, besideEnd } = await replayFrames(last.scan, durableEnd, options, onFrame);
+  const { scan, linkedEnd } = await replayFrames(last.scan, durableEnd, options, onFrame);
   if (durableEnd > scan.endSequence) {
     await file.close();
     return lostFrames(file.path, scan.endBytes, scan.endSequence, durableEnd);
   }
-  const cutBytes = bytes.length - scan.endBytes;
-  if (cutBytes > 0) await file.truncate(scan.endBytes);
+  const truncatedBytes = bytes.length - scan.endBytes;
+  if (truncatedBytes > 0) await file.truncate(scan.endBytes);
   await file.write(unnamedStartBytes(scan), [bytes.subarray(unnamedStartBytes(scan), scan.endBytes)]);
   await file.sync();
   await ports.disk.syncDirectory(options.directory);
@@ -164,8 +164,8 @@ async function finishLast(
     endCrc: scan.endCrc,
     endSequence: scan.endSequence,
     namedEnd: Math.min(durableEnd, scan.endSequence),
-    besideEnd,
-    cutBytes,
+    linkedEnd,
+    truncatedBytes,
   };
 }
 
@@ -175,21 +175,21 @@ async function replayFrames(
   durableEnd: FrameSequence,
   { confirm }: FrameLogOptions,
   onFrame: (frame: Frame) => void,
-): Promise<{ readonly scan: FileScan; readonly besideEnd: FrameSequence }> {
+): Promise<{ readonly scan: FileScan; readonly linkedEnd: FrameSequence }> {
   let endBytes = FILE_HEADER_BYTES;
-  let besideEnd = 0;
+  let linkedEnd = 0;
   for (const [index, frame] of scan.frames.entries()) {
     const isWhole = frame.sequence < durableEnd ? undefined : await confirm?.(frame);
     if (isWhole === false) {
       const frames = scan.frames.slice(0, index);
-      const cut = { ...scan, frames, endBytes, endCrc: frame.previousCrc, endSequence: frame.sequence };
-      return { scan: cut, besideEnd };
+      const truncated = { ...scan, frames, endBytes, endCrc: frame.previousCrc, endSequence: frame.sequence };
+      return { scan: truncated, linkedEnd };
     }
-    if (isWhole) besideEnd = frame.sequence + 1;
+    if (isWhole) linkedEnd = frame.sequence + 1;
     onFrame(frame);
     endBytes += FRAME_HEADER_BYTES + frame.payload.length;
   }
-  return { scan, besideEnd };
+  return { scan, linkedEnd };
 }
 
 /**
@@ -223,8 +223,8 @@ async function dropUncreatedFile(
 }
 
 function emptyTail(endSequence: FrameSequence): RecoveredFiles {
-  const position = { salt: 0, endBytes: 0, endCrc: 0, endSequence, namedEnd: endSequence, besideEnd: 0 };
-  return { kind: 'recovered', files: [], file: undefined, ...position, cutBytes: 0 };
+  const position = { salt: 0, endBytes: 0, endCrc: 0, endSequence, namedEnd: endSequence, linkedEnd: 0 };
+  return { kind: 'recovered', files: [], file: undefined, ...position, truncatedBytes: 0 };
 }
 
 function lostFrames(

@@ -4,7 +4,7 @@ import type { PartitionFrame } from '../journal/partition-frames.ts';
 /** What a log shares with the move that takes it to another directory. */
 export interface Departure {
   /** Called when a checkpoint has cut the segments at this offset. */
-  readonly cut: (offset: Offset) => void;
+  readonly truncated: (offset: Offset) => void;
   /** Set while the files must not change. */
   freeze: Freeze | undefined;
 }

@@ -42,7 +42,7 @@ export class FileCopy {
     return this.#store.sizeBytes - this.bytes;
   }
 
-  cut(offset: Offset): void {
+  truncated(offset: Offset): void {
     const segment = this.#store.segments.findLast(({ baseOffset }) => baseOffset < offset);
     const progress = segment && this.#progress.get(segment);
     if (progress !== undefined) progress.isStale = true;
@@ -70,7 +70,7 @@ export class FileCopy {
       }
       const { abortedCount } = segment;
       if (segment === this.#store.segments.at(-1) || progress.abortedCount === abortedCount) continue;
-      await this.#copyBeside(segment);
+      await this.#copyIndexFiles(segment);
       progress.abortedCount = abortedCount;
     }
     return undefined;
@@ -80,7 +80,7 @@ export class FileCopy {
   async finish(source: string): Promise<void> {
     const { disk } = this.#ports;
     const last = this.#store.segments.at(-1);
-    if (last !== undefined) await this.#copyBeside(last);
+    if (last !== undefined) await this.#copyIndexFiles(last);
     for (const { name } of await disk.list(source))
       if (name.endsWith('.state'))
         await this.#copyFile({ from: `${source}/${name}`, to: `${this.#directory}/${name}` });
@@ -125,7 +125,7 @@ export class FileCopy {
   }
 
   /** These files have checksums of their own, and a reader rebuilds what is invalid or missing. */
-  async #copyBeside(segment: Segment): Promise<void> {
+  async #copyIndexFiles(segment: Segment): Promise<void> {
     const copy = segmentAt(this.#directory, segment);
     await this.#copyFile({ from: segment.indexPath, to: copy.indexPath });
     if (segment.abortedCount > 0) await this.#copyFile({ from: segment.abortedPath, to: copy.abortedPath });

@@ -1,6 +1,6 @@
 import type { Checksum, ErrorCode, Logger } from '@moldau/base';
 import type { AgeClock } from '../age-clock.ts';
-import type { WorkBeside } from '../journal/frame-log.ts';
+import type { LinkedWrite } from '../journal/frame-log.ts';
 import type { JournalFrame, PartitionFrame } from '../journal/partition-frames.ts';
 import type { Chunk } from '../segment/chunk.ts';
 import type { PartitionLog } from './partition-log.ts';
@@ -33,7 +33,7 @@ export interface LogHost {
   /** Adds a frame for a change of the log to the journal's next flush, after all earlier appends. */
   journal(log: PartitionLog, frame: Exclude<PartitionFrame, AppendFrame>): void;
   /** Adds a frame for an already reported change to the journal's next flush, with the write that belongs to it. */
-  put(frame: JournalFrame, beside?: WorkBeside): void;
+  put(frame: JournalFrame, linked?: LinkedWrite): void;
   /** Registers appended batches for the next flush and counts them towards the memory of the tails. */
   appended(log: PartitionLog, frame: AppendFrame): void;
   /** Reports that a direct or background write has put these chunks of the tail into their segment. */

@@ -62,7 +62,7 @@ export class LogOffsets {
   }
 
   /** Lowers all ends to the boundary in one step, so that callers never see inconsistent offsets. */
-  cut(boundary: Offset): void {
+  truncateTo(boundary: Offset): void {
     assert(boundary >= this.start, 'a log is cut at or above its start', { boundary, start: this.start });
     this.end = boundary;
     this.flushed = Math.min(this.flushed, boundary);
@@ -94,9 +94,9 @@ export class LogOffsets {
    */
   flushEnds(): boolean {
     assert(this.flushing <= this.end, 'a flush reaches no further than the log');
-    const isNews = this.flushing > this.flushed || this.flushingStart > this.flushedStart;
+    const hasMoved = this.flushing > this.flushed || this.flushingStart > this.flushedStart;
     this.flushed = Math.max(this.flushed, this.flushing);
     this.flushedStart = Math.max(this.flushedStart, this.flushingStart);
-    return isNews;
+    return hasMoved;
   }
 }

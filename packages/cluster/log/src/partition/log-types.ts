@@ -49,7 +49,7 @@ export interface LogBeginnings {
    * The records before the damage are valid, because the damage was found at `damagedAt`. False when it was only
    * concluded from a loss elsewhere.
    */
-  readonly isSoundBefore: boolean;
+  readonly isIntactBefore: boolean;
   readonly epochs: readonly EpochEntry[];
   readonly producers: Uint8Array | undefined;
   /** Size of the batches that were read because no state file covers them. */
@@ -74,7 +74,7 @@ export interface LogParts {
 
 /** A snapshot of a log that a checkpoint takes in one step and writes later. */
 export interface LogCapture {
-  readonly isWiped: boolean;
+  readonly isReset: boolean;
   readonly job: SegmentJob;
   readonly states: readonly ReplicaState[];
   /** State of the last reset at that moment. */

@@ -37,7 +37,7 @@ export class OpenTransactions {
   }
 
   /** Records a transactional batch at this offset. */
-  note(producerId: ProducerId, offset: Offset): void {
+  observe(producerId: ProducerId, offset: Offset): void {
     this.#open ??= new Map();
     if (!this.#open.has(producerId)) this.#open.set(producerId, offset);
   }

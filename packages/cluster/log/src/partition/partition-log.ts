@@ -102,11 +102,11 @@ export class PartitionLog {
   #compactableEnd: Offset | undefined;
   #damagedAt: Offset | undefined;
   /** The records before the damage are valid, as far as they have been read. */
-  #isSoundBefore: boolean;
-  #cutTo: Offset | undefined;
-  #isWiped = false;
+  #isIntactBefore: boolean;
+  #truncationPoint: Offset | undefined;
+  #isReset = false;
   /** The running checkpoint cuts or removes segments. */
-  #isCutting = false;
+  #isTruncatingFiles = false;
   /** Producer state of the last reset. The batches in this log do not contain it. */
   #resetState: ReplicaState | undefined;
   /** Producer state at the log start, after a truncation has left no other file that knows the deleted batches. */
@@ -120,7 +120,7 @@ export class PartitionLog {
   #pendingBytes = 0;
   #backlogBytes = 0;
   /** What background writes have added to the last segment. The next direct write or checkpoint names it. */
-  #unnamed: Extension | undefined;
+  #unrecorded: Extension | undefined;
   /** Bytes of batches since the last state file. */
   #bytesSinceState: number;
   /** Number of truncations and resets. A read that spans one must be repeated. */
@@ -141,7 +141,7 @@ export class PartitionLog {
     this.#at = new LogOffsets(beginnings);
     this.#tally.forget(this.#at.start, this.#at.end);
     this.#damagedAt = beginnings.damagedAt;
-    this.#isSoundBefore = beginnings.isSoundBefore;
+    this.#isIntactBefore = beginnings.isIntactBefore;
     this.#bytesSinceState = beginnings.bytesSinceState;
     this.#compactedEnd = beginnings.compactedEnd;
     this.#aborts = new RecentAborts(beginnings.aborted, beginnings.abortedEnd);
@@ -463,12 +463,12 @@ export class PartitionLog {
     try {
       const bound = this.#tail.boundary(offset) ?? (await this.#orFail(this.#segments.boundary(offset)));
       this.#checkChangeable();
-      this.#noteDamage(this.#segments.takeDamage());
+      this.#reportDamage(this.#segments.takeDamage());
       // The log start offset may lie within a batch. When that batch goes, the log is empty and keeps its start.
       const boundary = Math.max(bound, this.#at.start);
       // Transactions whose markers are cut are open again. They are unknown until the producer state is rebuilt.
       const stableMax = boundary < this.#at.highWatermark ? this.#at.start : this.lastStableOffset;
-      this.#cutEnd(boundary);
+      this.#truncateMemory(boundary);
       this.#journal({ kind: 'truncate', log: this.number, durableEnd: this.#at.flushed, endOffset: boundary });
       const durable = this.#host.durable();
       if (this.#producers.reachesBeyond(boundary)) {
@@ -491,12 +491,12 @@ export class PartitionLog {
    */
   async dropDamage(): Promise<void> {
     const damagedAt = this.#damagedAt;
-    if (damagedAt === undefined || !this.#isSoundBefore) return this.resetTo(0, [], NO_PRODUCERS);
+    if (damagedAt === undefined || !this.#isIntactBefore) return this.resetTo(0, [], NO_PRODUCERS);
     const end = Math.max(damagedAt, this.#at.start);
     if (end < this.#at.end) await this.truncateTo(end);
     else {
       // The files may still contain the damaged batches after this offset.
-      this.#cutTo = Math.min(this.#cutTo ?? end, end);
+      this.#truncationPoint = Math.min(this.#truncationPoint ?? end, end);
       this.#filesFallBehind();
     }
     if (this.#damagedAt === damagedAt) this.#damagedAt = undefined;
@@ -515,13 +515,13 @@ export class PartitionLog {
     this.#generation++;
     this.#host.released(this.#tail.clear());
     this.#stateFiles.truncateTo(-1);
-    this.#isWiped = true;
+    this.#isReset = true;
     this.#resetState = { offset, producers: this.#producers.encode() };
     this.#startState = undefined;
-    this.#cutTo = undefined;
+    this.#truncationPoint = undefined;
     this.#bytesSinceState = Infinity;
     this.#damagedAt = undefined;
-    this.#isSoundBefore = true;
+    this.#isIntactBefore = true;
     this.#compactedEnd = 0;
     this.#aborts = new RecentAborts([], offset);
     this.#at.reset(offset);
@@ -718,7 +718,7 @@ export class PartitionLog {
     if (compaction === undefined || this.#damagedAt !== undefined || this.#isClosed) return undefined;
     if (this.#departure !== undefined) return undefined;
     // A closed segment could become the last one and grow.
-    if (this.#isWiped || this.#isCutting || this.#cutTo !== undefined) return undefined;
+    if (this.#isReset || this.#isTruncatingFiles || this.#truncationPoint !== undefined) return undefined;
     const { segments } = this.#segments;
     const stableEnd = Math.min(this.#stableEnd, this.#compactableEnd ?? Infinity);
     const log = { segments, startOffset: this.#at.start, stableEnd, compactedEnd: this.#compactedEnd };
@@ -750,7 +750,7 @@ export class PartitionLog {
       endsEvicted: (batch, header) =>
         this.bounds !== undefined && (markerIn(batch, header)?.transaction?.firstOffset ?? Infinity) < this.#at.start,
       abortedIn: (segment) => this.#abortedIn(segment),
-      damaged: (offset) => this.#noteDamage(offset),
+      damaged: (offset) => this.#reportDamage(offset),
       replace: (sources, compacted) => this.#replace(sources, compacted),
       compactedTo: (endOffset) => {
         this.#compactedEnd = endOffset;
@@ -766,7 +766,8 @@ export class PartitionLog {
     const isTrimmed = first === undefined ? start <= written : start < (second?.baseOffset ?? written);
     const isCurrent = (): boolean =>
       generation === this.#generation && start === this.#at.start && this.#damagedAt === undefined && !this.#departure;
-    if (this.#isWiped || this.#isCutting || this.#cutTo !== undefined || this.#isTruncating) return undefined;
+    if (this.#isReset || this.#isTruncatingFiles || this.#truncationPoint !== undefined || this.#isTruncating)
+      return undefined;
     if (!isTrimmed || this.#isClosed || !isCurrent()) return undefined;
     return {
       segments,
@@ -779,16 +780,16 @@ export class PartitionLog {
   /**
    * Reads all segments up to the first damaged batch. Damage is reported as by any other read.
    *
-   * @param goesOn gets the size of each read; the reading ends when it returns false
+   * @param shouldContinue gets the size of each read; the reading ends when it returns false
    */
-  async verify(goesOn: (bytes: number) => Promise<boolean>): Promise<void> {
+  async verify(shouldContinue: (bytes: number) => Promise<boolean>): Promise<void> {
     let from: Offset = 0;
     for (;;) {
       from = Math.max(from, this.#at.start);
       if (this.#isClosed || this.#damagedAt !== undefined || from >= this.#at.written) return;
       const { bytes, nextOffset } = await this.#verifyFrom(from);
       const isEnd = nextOffset === from && this.#at.start <= from;
-      if (isEnd || !(await goesOn(bytes))) return;
+      if (isEnd || !(await shouldContinue(bytes))) return;
       from = nextOffset;
     }
   }
@@ -852,7 +853,7 @@ export class PartitionLog {
     if (segment === undefined) return false;
     const { positionBytes, sizeBytes, crc, maxTimestamp } = extended(
       segment,
-      this.#unnamed,
+      this.#unrecorded,
       chunks,
       this.#host.checksum,
     );
@@ -860,7 +861,7 @@ export class PartitionLog {
     this.#pending = [];
     this.#pendingBytes = 0;
     this.#backlogBytes = 0;
-    this.#unnamed = undefined;
+    this.#unrecorded = undefined;
     this.#at.captured = endOffset;
     this.#host.put(
       {
@@ -897,7 +898,7 @@ export class PartitionLog {
     const segment = this.#segments.segmentWithRoom(chunks, job);
     const last = chunks.at(-1);
     if (segment === undefined || last === undefined) return undefined;
-    this.#unnamed = extended(segment, this.#unnamed, chunks, this.#host.checksum);
+    this.#unrecorded = extended(segment, this.#unrecorded, chunks, this.#host.checksum);
     this.#at.captured = last.endOffset;
     this.#backlogBytes = this.#tail.from(last.endOffset).reduce((sum, chunk) => sum + chunk.bytes.length, 0);
     return this.#segments.extend(segment, 'checkpoint', chunks, job).then(() => this.#extended(chunks, 0));
@@ -933,7 +934,7 @@ export class PartitionLog {
   capture(): LogCapture | undefined {
     if (!this.hasChangesForFiles) return undefined;
     this.#departure?.freeze?.frames.splice(0);
-    const states: ReplicaState[] = this.#isWiped && this.#resetState !== undefined ? [this.#resetState] : [];
+    const states: ReplicaState[] = this.#isReset && this.#resetState !== undefined ? [this.#resetState] : [];
     if (this.#isStateDue) {
       states.push({ offset: this.#at.end, producers: this.#producers.encode() });
       this.#bytesSinceState = 0;
@@ -941,20 +942,20 @@ export class PartitionLog {
     const job = {
       startOffset: this.#at.start,
       endOffset: this.#at.end,
-      cutTo: this.#cutTo,
+      truncationPoint: this.#truncationPoint,
       chunks: this.#tail.from(this.#at.captured),
       aborted: this.#aborts.unsaved(),
       limits: this.#config,
       nowMs: this.#host.ageClock.nowMs(),
     };
-    const capture = { isWiped: this.#isWiped, job, states, resetState: this.#resetState, wasSharing: this.isSharing };
+    const capture = { isReset: this.#isReset, job, states, resetState: this.#resetState, wasSharing: this.isSharing };
     this.#shared = undefined;
     this.#areFilesBehind = false;
-    this.#isCutting = this.#isWiped || this.#cutTo !== undefined;
-    this.#isWiped = false;
-    this.#cutTo = undefined;
+    this.#isTruncatingFiles = this.#isReset || this.#truncationPoint !== undefined;
+    this.#isReset = false;
+    this.#truncationPoint = undefined;
     this.#backlogBytes = 0;
-    this.#unnamed = undefined;
+    this.#unrecorded = undefined;
     this.#at.captured = this.#at.end;
     return capture;
   }
@@ -966,7 +967,7 @@ export class PartitionLog {
   async write(capture: LogCapture): Promise<void> {
     if (capture.job.chunks.length > 0 || capture.states.length > 0) await this.#segments.makeDirectory();
     if (this.hasFiles) await this.#writeFiles(capture);
-    this.#isCutting = false;
+    this.#isTruncatingFiles = false;
     this.#at.written = this.#at.captured;
     if (capture.wasSharing) this.#dropBelow(this.#at.written);
     this.#aborts.saved(this.#at.captured, this.memoryStart);
@@ -1001,9 +1002,9 @@ export class PartitionLog {
    * Recovery: marks the log as damaged, because the directory has lost durable data and it is unknown which logs are
    * affected.
    */
-  distrust(): void {
+  markPossiblyDamaged(): void {
     this.#damagedAt ??= this.#at.end;
-    this.#isSoundBefore = false;
+    this.#isIntactBefore = false;
     this.#filesFallBehind();
   }
 
@@ -1032,7 +1033,7 @@ export class PartitionLog {
    */
   get #mayExtend(): boolean {
     if (this.#departure?.freeze !== undefined) return false;
-    const isSettled = this.#at.captured === this.#at.written && this.#cutTo === undefined && !this.#isWiped;
+    const isSettled = this.#at.captured === this.#at.written && this.#truncationPoint === undefined && !this.#isReset;
     return isSettled && !this.isSharing && this.#damagedAt === undefined && !this.#isClosed;
   }
 
@@ -1048,10 +1049,10 @@ export class PartitionLog {
   }
 
   async #writeFiles(capture: LogCapture): Promise<void> {
-    if (capture.isWiped) await this.#segments.wipe();
+    if (capture.isReset) await this.#segments.removeAll();
     await this.#segments.apply(capture.job);
-    if (capture.job.cutTo !== undefined) this.#departure?.cut(capture.job.cutTo);
-    this.#noteDamage(this.#segments.takeDamage());
+    if (capture.job.truncationPoint !== undefined) this.#departure?.truncated(capture.job.truncationPoint);
+    this.#reportDamage(this.#segments.takeDamage());
     for (const state of capture.states) await this.#stateFiles.save(state);
     for (let state = this.#startState; state !== undefined; state = this.#startState) {
       this.#startState = undefined;
@@ -1121,12 +1122,12 @@ export class PartitionLog {
     let maxTimestamp = -1;
     let baseOffset: Offset | undefined;
     for (const { header, position } of batches) {
-      this.#epochs.note(header.leaderEpoch, header.baseOffset, this.#at.end);
+      this.#epochs.observe(header.leaderEpoch, header.baseOffset, this.#at.end);
       if (isControl(header)) this.#takeMarker(bytes, header, position);
       else this.#producers.apply(header, nowMs);
       maxTimestamp = Math.max(maxTimestamp, header.maxTimestamp);
       baseOffset ??= header.baseOffset;
-      this.#tally.note(header, this.#at.end);
+      this.#tally.observe(header, this.#at.end);
       this.#at.end = batchEndOffset(header);
     }
     if (baseOffset === undefined) return;
@@ -1179,19 +1180,19 @@ export class PartitionLog {
     this.#departure?.freeze?.frames.push(frame);
   }
 
-  #cutEnd(boundary: Offset): void {
+  #truncateMemory(boundary: Offset): void {
     if (boundary < this.#at.highWatermark) {
       const fields = { directory: this.directory, offset: boundary, highWatermark: this.#at.highWatermark };
       this.#host.logger.warn('log is truncated below its high watermark', fields);
     }
     this.#generation++;
     this.#host.released(this.#tail.truncateTo(boundary));
-    if (boundary < this.#at.captured) this.#cutTo = Math.min(this.#cutTo ?? boundary, boundary);
+    if (boundary < this.#at.captured) this.#truncationPoint = Math.min(this.#truncationPoint ?? boundary, boundary);
     this.#stateFiles.truncateTo(boundary);
     this.#epochs.truncateTo(boundary);
     this.#compactedEnd = Math.min(this.#compactedEnd, boundary);
     this.#aborts.truncateTo(boundary);
-    this.#at.cut(boundary);
+    this.#at.truncateTo(boundary);
     this.#tally.keep(this.#at.start, this.#at.end);
   }
 
@@ -1312,7 +1313,7 @@ export class PartitionLog {
   }
 
   #damaged({ path, offset, fault }: SegmentDamage): RequestError {
-    this.#noteDamage(offset);
+    this.#reportDamage(offset);
     return new RequestError('KAFKA_STORAGE_ERROR', `${path} is damaged after offset ${offset}: ${fault}`);
   }
 
@@ -1335,7 +1336,7 @@ export class PartitionLog {
     throw new RequestError('OFFSET_OUT_OF_RANGE', `offset ${from} is outside ${range}; reset the position`);
   }
 
-  #noteDamage(offset: Offset | undefined): void {
+  #reportDamage(offset: Offset | undefined): void {
     if (offset === undefined) return;
     this.#damagedAt = Math.min(this.#damagedAt ?? offset, offset);
     this.#filesFallBehind();

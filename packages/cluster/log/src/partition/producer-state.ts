@@ -254,7 +254,7 @@ export class ProducerState {
       baseOffset: header.baseOffset,
       endOffset: batchEndOffset(header),
     };
-    if (isTransactional(header)) this.#transactions.note(header.producerId, header.baseOffset);
+    if (isTransactional(header)) this.#transactions.observe(header.producerId, header.baseOffset);
     const { producerId, producerEpoch: epoch } = header;
     if (!continues) {
       const marker = known?.marker;

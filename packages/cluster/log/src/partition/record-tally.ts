@@ -26,7 +26,7 @@ export class RecordTally {
   #unsureEnd = 0;
 
   /** Notes a batch that is appended to a log which ends at `from`. */
-  note(header: BatchHeader, from: Offset): void {
+  observe(header: BatchHeader, from: Offset): void {
     this.#lastBytes += header.sizeBytes;
     const holes = holesOf(header, from);
     if (holes === 0) return;

@@ -54,7 +54,7 @@ export async function readSegments(log: ReadableLog, from: Offset, limits: ReadL
     try {
       const result = await store.use(current, (open) => readSegment(open, current, log, from, limits));
       // This segment has no batch after `from`: its last offsets are a gap. Continue with the next segment.
-      if (result.kind !== 'read' || result.bytes > 0 || result.isCut) return result;
+      if (result.kind !== 'read' || result.bytes > 0 || result.isAtLimit) return result;
       // The segment that replaced it may hold the batches of the next one too.
       if (!store.segments.includes(current)) return { kind: 'changed' };
     } catch (error) {
@@ -76,7 +76,7 @@ async function readSegment(
   log: ReadableLog,
   from: Offset,
   limits: ReadLimits,
-): Promise<SegmentRead & { isCut?: boolean }> {
+): Promise<SegmentRead & { isAtLimit?: boolean }> {
   const { buffers } = open;
   let memory: Uint8Array | undefined;
   const releaseChunks = (): void => {
@@ -86,7 +86,7 @@ async function readSegment(
   /** A view of the read memory. The batches in it are adjacent, since they come from one read. */
   let part: Uint8Array = new Uint8Array(0);
   let nextOffset = from;
-  let isCut = false;
+  let isAtLimit = false;
   let isAtEnd = false;
   let isEpochWrong = false;
   const range = log.segments.rangeFrom(open.index.positionBelow(from), open.index, segment);
@@ -107,15 +107,15 @@ async function readSegment(
     (batch, header) => {
       const end = batchEndOffset(header);
       if (end <= from) return true;
-      isCut = end > readEnd;
-      isAtEnd = isCut && part.length === 0;
-      if (isCut) return false;
+      isAtLimit = end > readEnd;
+      isAtEnd = isAtLimit && part.length === 0;
+      if (isAtLimit) return false;
       // Use the last offset of the batch: the log, and therefore its epoch history, may start within the batch.
       isEpochWrong = header.leaderEpoch !== log.epochs.epochAt(end - 1);
       if (isEpochWrong) return false;
       const isForced = part.length === 0 && limits.minOneBatch;
-      isCut = part.length + batch.length > limits.maxBytes && !isForced;
-      if (isCut) return false;
+      isAtLimit = part.length + batch.length > limits.maxBytes && !isForced;
+      if (isAtLimit) return false;
       const start = part.length === 0 ? batch.byteOffset : part.byteOffset;
       part = new Uint8Array(batch.buffer, start, part.length + batch.length);
       nextOffset = end;
@@ -124,11 +124,11 @@ async function readSegment(
   );
   const fault = isEpochWrong ? EPOCH_FAULT : scan.fault;
   const bytes = part.length;
-  if (bytes > 0) return { kind: 'read', parts: [part], bytes, nextOffset, isCut, isAtEnd, release: releaseChunks };
+  if (bytes > 0) return { kind: 'read', parts: [part], bytes, nextOffset, isAtLimit, isAtEnd, release: releaseChunks };
   releaseChunks();
   if (fault === undefined)
-    return { kind: 'read', parts: [], bytes, nextOffset, isCut, isAtEnd, release: nothingToRelease };
-  if (log.segments.wasCut(segment, range)) return { kind: 'changed' };
+    return { kind: 'read', parts: [], bytes, nextOffset, isAtLimit, isAtEnd, release: nothingToRelease };
+  if (log.segments.wasTruncated(segment, range)) return { kind: 'changed' };
   return { kind: 'damaged', path: segment.path, offset: nextOffset, fault };
 }
 
@@ -185,7 +185,7 @@ async function findInSegment(
   });
   const fault = isEpochWrong ? EPOCH_FAULT : scan.fault;
   if (fault === undefined) return found;
-  return log.segments.wasCut(segment, range)
+  return log.segments.wasTruncated(segment, range)
     ? { kind: 'changed' }
     : { kind: 'damaged', path: segment.path, offset, fault };
 }

@@ -12,7 +12,7 @@ interface Run extends EpochEntry {
 export class EarlierEpochs {
   readonly #runs: Run[] = [];
 
-  note(header: BatchHeader): void {
+  observe(header: BatchHeader): void {
     const { leaderEpoch: epoch, baseOffset: startOffset } = header;
     const [last, end] = [this.#runs.at(-1), batchEndOffset(header)];
     if (last?.epoch === epoch) last.lastEnd = end;

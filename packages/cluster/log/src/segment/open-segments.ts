@@ -144,18 +144,18 @@ export class OpenSegments {
       index.load(source, segment.sizeBytes, this.#checksum);
       const last = index.entries.at(-1);
       let maxTimestamp = last?.maxTimestampBefore ?? -1;
-      let isTrue = last === undefined;
+      let isIndexValid = last === undefined;
       const startBytes = last?.position ?? 0;
       // A fault in the segment only ends the scan. Readers of the damaged range report it.
       const first = startBytes === 0 ? { firstOffset: segment.baseOffset } : {};
       const range = { startBytes, endBytes: segment.sizeBytes, ...first };
       await scanSegment(file, range, this.#checksum, (_, header, position) => {
-        if (position === last?.position) isTrue = header.baseOffset === last.offset;
-        else index.note(header.baseOffset, position, maxTimestamp);
+        if (position === last?.position) isIndexValid = header.baseOffset === last.offset;
+        else index.observe(header.baseOffset, position, maxTimestamp);
         maxTimestamp = Math.max(maxTimestamp, header.maxTimestamp);
-        return isTrue;
+        return isIndexValid;
       });
-      if (isTrue) return index;
+      if (isIndexValid) return index;
     }
     return new SegmentIndex();
   }

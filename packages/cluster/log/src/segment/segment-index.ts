@@ -37,7 +37,7 @@ export class SegmentIndex {
   }
 
   /** Records the position of the next batch if the last entry is far enough before it. */
-  note(offset: Offset, position: number, maxTimestampBefore: number): void {
+  observe(offset: Offset, position: number, maxTimestampBefore: number): void {
     const last = this.#entries.at(-1);
     if (last !== undefined)
       assert(position > last.position, 'index positions increase', { position, last: last.position });

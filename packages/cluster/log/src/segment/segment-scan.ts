@@ -82,8 +82,8 @@ export async function scanSegment(
       if (fault !== undefined) return { endBytes: position + at, fault };
       const start = at;
       at += sizeBytes;
-      const goesOn = visit(bytes.subarray(start, at), header, position + start);
-      if (!(typeof goesOn === 'boolean' ? goesOn : await goesOn)) {
+      const shouldContinue = visit(bytes.subarray(start, at), header, position + start);
+      if (!(typeof shouldContinue === 'boolean' ? shouldContinue : await shouldContinue)) {
         return { endBytes: position + at, fault: undefined };
       }
     }
@@ -92,8 +92,8 @@ export async function scanSegment(
     if (at > 0) wanted = windowBytes;
     else {
       wanted = bytesWanted(bytes, 0) + BATCH_PLACE_BYTES;
-      const isHopeless = isLast || wanted <= bytes.length;
-      if (isHopeless || wanted > FRAME_PAYLOAD_BYTES_MAX) {
+      const cannotBeRead = isLast || wanted <= bytes.length;
+      if (cannotBeRead || wanted > FRAME_PAYLOAD_BYTES_MAX) {
         return {
           endBytes: position,
           fault: `invalid batch size ${wanted - BATCH_PLACE_BYTES}; ${range.endBytes - position} bytes are left`,

@@ -28,7 +28,7 @@ export interface SegmentJob extends WriteJob {
   /** Segments that end at or below this offset are removed. */
   readonly startOffset: Offset;
   /** The batch boundary at which the segments are cut first, after a truncation below their end. */
-  readonly cutTo: Offset | undefined;
+  readonly truncationPoint: Offset | undefined;
   /** Appended after the cut. */
   readonly chunks: readonly Chunk[];
   /** Aborted transactions that the files do not contain yet, in the order of their markers. */
@@ -129,7 +129,7 @@ export class SegmentStore {
   /** Performs the job, except for {@link trim}. All changes are synced when this resolves. */
   async apply(job: SegmentJob): Promise<void> {
     let namesChanged = false;
-    if (job.cutTo !== undefined) namesChanged = await this.#cut(job.cutTo, job.startOffset);
+    if (job.truncationPoint !== undefined) namesChanged = await this.#truncateTo(job.truncationPoint, job.startOffset);
     await this.#catchUpIndex();
     for (let rest = job.chunks; rest.length > 0; ) {
       const count = rest.length;
@@ -227,7 +227,7 @@ export class SegmentStore {
   }
 
   /** Removes all segments, for a reset of the log. */
-  async wipe(): Promise<void> {
+  async removeAll(): Promise<void> {
     for (const segment of this.#segments.splice(0)) await this.#remove(segment);
     await this.#disk.syncDirectory(this.#directory);
   }
@@ -236,7 +236,7 @@ export class SegmentStore {
    * Cuts bytes after the last batch that a crash left behind. They belong to a flush that did not end, so no caller was
    * told that they are durable.
    */
-  async cutTornTail(): Promise<void> {
+  async truncateTornTail(): Promise<void> {
     const last = this.#segments.at(-1);
     if (last === undefined) return;
     await this.use(last, async ({ file }) => {
@@ -250,7 +250,7 @@ export class SegmentStore {
    * Removes files of segments that the last checkpoint does not name. A crash during a later checkpoint or a compaction
    * leaves them behind.
    */
-  async removeUnnamed(names: readonly string[]): Promise<void> {
+  async removeUnlisted(names: readonly string[]): Promise<void> {
     const named = new Set(this.#segments.map(segmentName));
     for (const name of names) {
       const id = segmentOfFile(name);
@@ -267,7 +267,7 @@ export class SegmentStore {
    */
   async quarantineFrom(offset: Offset, positionBytes: number): Promise<void> {
     let beginsFile = false;
-    await this.#cutAborted(offset);
+    await this.#truncateAborted(offset);
     for (
       let last = this.#segments.at(-1);
       last !== undefined && last.baseOffset >= offset;
@@ -348,7 +348,7 @@ export class SegmentStore {
    * Whether a checkpoint has cut or removed part of the range since. A fault that a scan found may then be due to the
    * cut.
    */
-  wasCut(segment: Segment, range: ScanRange): boolean {
+  wasTruncated(segment: Segment, range: ScanRange): boolean {
     return segment.sizeBytes < range.endBytes || !this.#segments.includes(segment);
   }
 
@@ -384,10 +384,10 @@ export class SegmentStore {
     let baseBelow: Offset | undefined;
     let position: number | undefined;
     const range = this.rangeFrom(startBytes, open.index, segment);
-    let soundEnd = range.firstOffset;
+    let intactEnd = range.firstOffset;
     const scan = await scanSegment(open.file, range, this.#checksum, (_, header, at) => {
       if (batchEndOffset(header) <= offset) {
-        soundEnd = batchEndOffset(header);
+        intactEnd = batchEndOffset(header);
         maxTimestamp = Math.max(maxTimestamp, header.maxTimestamp);
         return true;
       }
@@ -396,12 +396,12 @@ export class SegmentStore {
       return false;
     });
     if (scan.fault !== undefined && segment.sizeBytes < range.endBytes) return this.#locate(open, segment, offset);
-    const lostFrom = scan.fault !== undefined && soundEnd < offset ? soundEnd : undefined;
+    const lostFrom = scan.fault !== undefined && intactEnd < offset ? intactEnd : undefined;
     return { position: position ?? scan.endBytes, baseBelow, maxTimestamp, lostFrom };
   }
 
-  async #cut(offset: Offset, startOffset: Offset): Promise<boolean> {
-    let removed = await this.#cutAborted(offset);
+  async #truncateTo(offset: Offset, startOffset: Offset): Promise<boolean> {
+    let removed = await this.#truncateAborted(offset);
     for (
       let last = this.#segments.at(-1);
       last !== undefined && last.baseOffset >= offset;
@@ -493,7 +493,7 @@ export class SegmentStore {
       for (let chunk = chunks[taken]; chunk !== undefined; chunk = chunks[taken]) {
         isFull = !hasRoom(segment, chunk.bytes.length, end, job);
         if (isFull || parts.length >= WRITE_PARTS_MAX || end - segment.sizeBytes >= WRITE_BYTES_MAX) break;
-        open.index.note(chunk.baseOffset, end, maxTimestamp);
+        open.index.observe(chunk.baseOffset, end, maxTimestamp);
         parts.push(chunk.bytes);
         end += chunk.bytes.length;
         endOffset = chunk.endOffset;
@@ -562,7 +562,7 @@ export class SegmentStore {
   }
 
   /** Drops the aborted transactions of the segment at this offset whose markers are cut. Returns whether a file is removed. */
-  async #cutAborted(offset: Offset): Promise<boolean> {
+  async #truncateAborted(offset: Offset): Promise<boolean> {
     const segment = this.#segments.findLast(({ baseOffset }) => baseOffset < offset);
     if (segment === undefined || segment.abortedCount === 0) return false;
     return this.#open.use(segment, 'checkpoint', async (open) => {

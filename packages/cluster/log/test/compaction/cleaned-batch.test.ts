@@ -54,7 +54,7 @@ function survivalOf(last: Readonly<Record<string, number>>, changes: Partial<Kee
   const map = new OffsetMap(KeyDigest.random(random), { bytesMax: 10_000, keysMax: 100 });
   for (const [key, offset] of Object.entries(last)) map.put(utf8Encode(key), offset);
   const never = (): boolean => false;
-  const rules = { isNeeded: never, isAborted: never, isSwept: never, guard: new TombstoneGuard(0, () => map) };
+  const rules = { isNeeded: never, isAborted: never, isEmptied: never, guard: new TombstoneGuard(0, () => map) };
   return { map, mapEnd: 1_000, nowMs: 10_000, tombstoneMs: 500, ...rules, ...changes };
 }
 
@@ -213,16 +213,16 @@ describe('cleaned batch', () => {
       pureChecksum,
     );
     expect(await clean(marker, survivalOf({}))).toBe(marker);
-    const isSwept = (): boolean => true;
-    expect(await clean(marker, survivalOf({}, { isSwept, isNeeded: () => true }))).toBe(marker);
-    const dated = (await clean(marker, survivalOf({}, { isSwept }))) ?? marker;
+    const isEmptied = (): boolean => true;
+    expect(await clean(marker, survivalOf({}, { isEmptied, isNeeded: () => true }))).toBe(marker);
+    const dated = (await clean(marker, survivalOf({}, { isEmptied }))) ?? marker;
     const header = parseBatchHeader(dated);
     expect([deleteHorizonMs(header), isChecksumRight(dated, header, pureChecksum)]).toEqual([10_500, true]);
     expect(markerIn(dated, header)).toEqual(markerIn(marker, parseBatchHeader(marker)));
-    expect(await clean(dated, survivalOf({}, { isSwept, nowMs: 10_499 }))).toBe(dated);
-    expect(await clean(dated, survivalOf({}, { isSwept, nowMs: 10_500 }))).toBeUndefined();
+    expect(await clean(dated, survivalOf({}, { isEmptied, nowMs: 10_499 }))).toBe(dated);
+    expect(await clean(dated, survivalOf({}, { isEmptied, nowMs: 10_500 }))).toBeUndefined();
     for (const held of [marker, dated])
-      expect(await clean(held, survivalOf({}, { isSwept, nowMs: 10_500, cleanableEnd: 0 }))).toBe(held);
+      expect(await clean(held, survivalOf({}, { isEmptied, nowMs: 10_500, cleanableEnd: 0 }))).toBe(held);
   });
 
   test('is kept when its records cannot be read', async () => {

@@ -520,7 +520,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'compaction-drops-marker-early': [
     {
       file: 'cluster/log/src/compaction/cleaned-batch.ts',
-      find: 'if (!rules.isSwept(header) ||',
+      find: 'if (!rules.isEmptied(header) ||',
       replace: 'if (!rules.isNeeded(header)) return undefined; if (',
     },
   ],

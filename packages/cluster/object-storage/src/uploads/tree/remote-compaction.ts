@@ -3,10 +3,10 @@ import {
   AbortedBatches,
   type CompactionConfig,
   cleanedBatch,
+  EmptiedTransactions,
   enterKeys,
   KeyDigest,
   OffsetMap,
-  SweptTransactions,
   TombstoneGuard,
 } from '@moldau/log';
 import {
@@ -86,7 +86,7 @@ export class RemoteCompaction {
   readonly #ports: CompactionPorts;
   readonly #map: OffsetMap;
   readonly #guard: TombstoneGuard;
-  #transactions = new SweptTransactions();
+  #transactions = new EmptiedTransactions();
   readonly #dirtyStart: Offset;
   /** The offset below which records are compacted. It is lowered if the map of keys becomes full. */
   #end: Offset;
@@ -122,7 +122,7 @@ export class RemoteCompaction {
     this.#cleanedEnd = Math.max(this.#cleanedEnd, remote.manifest.start);
     if (this.isDone && this.#guard.isCollecting) {
       this.#guard.beginSecondPass();
-      this.#transactions = new SweptTransactions();
+      this.#transactions = new EmptiedTransactions();
       this.#cleanedEnd = 0;
     }
     const cleaned = await replaced(remote, pieces, step);
@@ -169,7 +169,7 @@ export class RemoteCompaction {
         isProducerReset(header) ||
         remote.manifest.epochs.slice(1).some(({ startOffset }) => startOffset === header.baseOffset),
       isAborted: (header: BatchHeader) => aborted.has(header),
-      isSwept: (marker: BatchHeader) => this.#transactions.isSwept(marker),
+      isEmptied: (marker: BatchHeader) => this.#transactions.isEmptied(marker),
     };
     const parts: Uint8Array[] = [];
     let [isChanged, maxTimestamp] = [false, -1];

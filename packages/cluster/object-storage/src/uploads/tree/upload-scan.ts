@@ -60,7 +60,7 @@ export class UploadScan {
     for (const { header, position } of splitBatches(batches)) {
       const { producerId, baseOffset, maxTimestamp } = header;
       assert(batchEndOffset(header) > this.#end, 'a batch is uploaded once', { baseOffset, end: this.#end });
-      this.#epochs.note(header.leaderEpoch, baseOffset, this.#end);
+      this.#epochs.observe(header.leaderEpoch, baseOffset, this.#end);
       this.hasGaps ||= batchEndOffset(header) - this.#end > header.recordCount;
       this.#end = batchEndOffset(header);
       const timeMs = maxTimestamp < 0 ? this.#nowMs : Math.min(maxTimestamp, this.#nowMs);

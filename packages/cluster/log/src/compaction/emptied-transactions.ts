@@ -29,7 +29,7 @@ export class AbortedBatches {
  * Finds the markers whose transactions have no batch left. A batch without its marker would look like an open transaction, so
  * a compaction removes a marker only after all of them. It visits all batches in the order of the log.
  */
-export class SweptTransactions {
+export class EmptiedTransactions {
   /** Producers with a batch that stays, and whose marker has not come yet. */
   readonly #remaining = new Set<ProducerId>();
 
@@ -39,7 +39,7 @@ export class SweptTransactions {
   }
 
   /** Returns whether the transaction that this marker ends has no batch left. */
-  isSwept({ producerId }: BatchHeader): boolean {
+  isEmptied({ producerId }: BatchHeader): boolean {
     return !this.#remaining.delete(producerId);
   }
 }
