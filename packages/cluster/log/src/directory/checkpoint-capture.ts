@@ -1,6 +1,6 @@
 import type { LogNumber } from '../journal/partition-frames.ts';
 import type { LogCapture } from '../partition/log-types.ts';
-import type { PartitionLog } from '../partition/partition-log.ts';
+import type { PartitionLog } from '../partition/replica-log.ts';
 import type { CheckpointedLog } from './checkpoint-file.ts';
 import type { DirectoryCore } from './directory-core.ts';
 import { inSlices } from './in-slices.ts';

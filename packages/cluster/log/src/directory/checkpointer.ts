@@ -1,6 +1,6 @@
 import type { FrameSequence } from '../journal/frame.ts';
 import type { LogNumber } from '../journal/partition-frames.ts';
-import type { PartitionLog } from '../partition/partition-log.ts';
+import type { PartitionLog } from '../partition/replica-log.ts';
 import { replaceRedundantFile } from '../redundant-file.ts';
 import { type Captured, type CapturedLog, CheckpointCapture } from './checkpoint-capture.ts';
 import { CHECKPOINT_FILE_NAME, type CheckpointedLog } from './checkpoint-file.ts';

@@ -8,7 +8,7 @@ import {
 import type { CompactionTarget } from '../compaction/compaction-target.ts';
 import { type CompactionPlan, compareUrgency } from '../compaction/plan.ts';
 import { UNCOMPACTABLE_EVENT } from '../compaction/tombstone-guard.ts';
-import type { PartitionLog } from '../partition/partition-log.ts';
+import type { PartitionLog } from '../partition/replica-log.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { Checkpointer } from './checkpointer.ts';
 import type { DirectoryCore } from './directory-core.ts';

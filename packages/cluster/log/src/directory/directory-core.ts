@@ -14,7 +14,7 @@ import type { FrameLog, LinkedWrite } from '../journal/frame-log.ts';
 import { encodeJournalFrame, type JournalFrame, type PartitionFrame } from '../journal/partition-frames.ts';
 import type { LogDirectoryConfig } from '../log-config.ts';
 import type { AppendFrame, LogHost, Rejection } from '../partition/log-host.ts';
-import type { PartitionLog } from '../partition/partition-log.ts';
+import type { PartitionLog } from '../partition/replica-log.ts';
 import { CHUNK_OVERHEAD_BYTES } from '../partition/tail.ts';
 import type { Chunk } from '../segment/chunk.ts';
 import { OpenSegments } from '../segment/open-segments.ts';

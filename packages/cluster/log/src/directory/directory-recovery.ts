@@ -5,7 +5,7 @@ import { FrameLog } from '../journal/frame-log.ts';
 import type { FrameLogCorruption } from '../journal/frame-recovery.ts';
 import { decodeJournalFrame } from '../journal/partition-frames.ts';
 import { MOVING_NAME } from '../move/file-copy.ts';
-import type { PartitionLog } from '../partition/partition-log.ts';
+import type { PartitionLog } from '../partition/replica-log.ts';
 import { type RedundantFile, readRedundantFile, replaceRedundantFile } from '../redundant-file.ts';
 import { CHECKPOINT_FILE_NAME, type Checkpoint, checkpointKind, decodeCheckpoint } from './checkpoint-file.ts';
 import { confirmWritten } from './confirm-written.ts';

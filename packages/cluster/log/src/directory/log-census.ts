@@ -1,5 +1,5 @@
 import type { Timer, Timers } from '@moldau/base';
-import type { PartitionLog } from '../partition/partition-log.ts';
+import type { PartitionLog } from '../partition/replica-log.ts';
 
 /**
  * When this many logs have changed, the lists are updated after this time. Otherwise the next pass would stall for all

@@ -15,7 +15,7 @@ import { readCheckedFile, replaceCheckedFile } from '../checked-file.ts';
 import { FrameLog } from '../journal/frame-log.ts';
 import type { ReplicaName } from '../journal/partition-frames.ts';
 import type { LogConfig, LogDirectoryConfig } from '../log-config.ts';
-import { PartitionLog } from '../partition/partition-log.ts';
+import { PartitionLog } from '../partition/replica-log.ts';
 import { StateFiles } from '../partition/state-files.ts';
 import { replaceRedundantFile } from '../redundant-file.ts';
 import type { RefillOutcome, RefillSource } from '../refill/refill-types.ts';

@@ -2,7 +2,7 @@ import { DiskError, deferred, isMissing, present, topicPartitionKey } from '@mol
 import type { LogNumber } from '../journal/partition-frames.ts';
 import { type Departure, type Freeze, MoveError } from '../move/departure.ts';
 import { FileCopy, MOVING_NAME } from '../move/file-copy.ts';
-import type { PartitionLog } from '../partition/partition-log.ts';
+import type { PartitionLog } from '../partition/replica-log.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
 import type { Checkpointer } from './checkpointer.ts';
 import type { DirectoryCore } from './directory-core.ts';

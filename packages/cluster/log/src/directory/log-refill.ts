@@ -1,7 +1,7 @@
 import { bytesText, DiskError, deferred, isMissing, type Offset } from '@moldau/base';
 import { batchEndOffset, splitBatches } from '@moldau/records';
 import { CompactedSegment } from '../compaction/compacted-segment.ts';
-import type { PartitionLog } from '../partition/partition-log.ts';
+import type { PartitionLog } from '../partition/replica-log.ts';
 import { EarlierEpochs } from '../refill/earlier-epochs.ts';
 import type { RefillOutcome, RefillPart, RefillSource, RefillTarget } from '../refill/refill-types.ts';
 import type { OffsetRange } from '../segment/aborted-transactions.ts';

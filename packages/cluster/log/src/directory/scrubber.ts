@@ -1,5 +1,5 @@
 import { DiskError, randomFraction, type Timer } from '@moldau/base';
-import type { PartitionLog } from '../partition/partition-log.ts';
+import type { PartitionLog } from '../partition/replica-log.ts';
 import type { Checkpointer } from './checkpointer.ts';
 import type { DirectoryCore } from './directory-core.ts';
 

@@ -1,6 +1,6 @@
 import type { Clock } from '@moldau/base';
 import type { LogDirectoryConfig } from '../log-config.ts';
-import type { PartitionLog } from '../partition/partition-log.ts';
+import type { PartitionLog } from '../partition/replica-log.ts';
 
 /**
  * Maximum number of segments that one flush writes directly, beside the journal. The logs with the most waiting bytes

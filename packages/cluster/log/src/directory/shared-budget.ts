@@ -1,4 +1,4 @@
-import type { PartitionLog } from '../partition/partition-log.ts';
+import type { PartitionLog } from '../partition/replica-log.ts';
 
 /** Maximum number of logs that one checkpoint takes out of the shared file for their age. Each costs a few syncs. */
 const OVERDUE_LOGS_MAX = 1000;

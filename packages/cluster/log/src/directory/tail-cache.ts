@@ -1,4 +1,4 @@
-import type { PartitionLog } from '../partition/partition-log.ts';
+import type { PartitionLog } from '../partition/replica-log.ts';
 
 /**
  * Minimum length at which the queue is compacted. Above it, the limit is twice the length after the last compaction.

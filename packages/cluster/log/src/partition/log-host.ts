@@ -3,7 +3,7 @@ import type { AgeClock } from '../age-clock.ts';
 import type { LinkedWrite } from '../journal/frame-log.ts';
 import type { JournalFrame, PartitionFrame } from '../journal/partition-frames.ts';
 import type { Chunk } from '../segment/chunk.ts';
-import type { PartitionLog } from './partition-log.ts';
+import type { PartitionLog } from './replica-log.ts';
 
 export type AppendFrame = Extract<PartitionFrame, { readonly kind: 'append' }>;
 

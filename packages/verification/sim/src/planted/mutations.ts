@@ -490,7 +490,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A duplicate is answered with the log end offset instead of its original offset. */
   'duplicate-answered-with-new-offset': [
     {
-      file: 'cluster/log/src/partition/partition-log.ts',
+      file: 'cluster/log/src/partition/replica-log.ts',
       find: "!== 'accepted') return verdict",
       replace: "!== 'accepted') return verdict.kind === 'duplicate' ? { ...verdict, baseOffset } : verdict",
     },
@@ -498,12 +498,12 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** Retention deletes segments that are not replicated yet. */
   'retention-above-high-watermark': [
     {
-      file: 'cluster/log/src/partition/partition-log.ts',
+      file: 'cluster/log/src/partition/replica-log.ts',
       find: 'endOffset: Math.min(end, this.#at.highWatermark)',
       replace: 'endOffset: end',
     },
     {
-      file: 'cluster/log/src/partition/partition-log.ts',
+      file: 'cluster/log/src/partition/replica-log.ts',
       find: 'assert(offset <= highWatermark,',
       replace: 'assert(true,',
     },
@@ -527,7 +527,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** Compaction takes records into account that are not replicated yet, and may never be. */
   'compaction-above-high-watermark': [
     {
-      file: 'cluster/log/src/partition/partition-log.ts',
+      file: 'cluster/log/src/partition/replica-log.ts',
       find: 'this.#at.highWatermark, this.lastStableOffset, this.#at.written',
       replace: 'this.#at.written',
     },
@@ -548,7 +548,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** Consumers with `read_committed` get records of open transactions. */
   'last-stable-offset-ignores-open-transactions': [
     {
-      file: 'cluster/log/src/partition/partition-log.ts',
+      file: 'cluster/log/src/partition/replica-log.ts',
       find: 'Math.max(start, Math.min(highWatermark,',
       replace: 'highWatermark ?? Math.max(start, Math.min(highWatermark,',
     },
@@ -564,7 +564,7 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   /** A marker that arrives twice ends the next transaction of its producer too. */
   'marker-with-equal-epoch-accepted': [
     {
-      file: 'cluster/log/src/partition/partition-log.ts',
+      file: 'cluster/log/src/partition/replica-log.ts',
       find: 'checkEnd(end)',
       replace: 'checkEnd({ ...end, raisesEpoch: false })',
     },
