@@ -27,15 +27,16 @@ export {
   type LogConfig,
   type LogDirectoryConfig,
 } from './log-config.ts';
+export type { ObservedLog } from './partition/hosted-log.ts';
 export type { Rejection } from './partition/log-host.ts';
 export type { AppendResult, LogEpochs, ReadResult } from './partition/log-types.ts';
+export type { PartitionLog } from './partition/partition-log.ts';
 export {
   forgottenProducers,
   NO_PRODUCERS,
   type ProducerDescription,
   type TransactionEnd,
 } from './partition/producer-state.ts';
-export { PartitionLog } from './partition/replica-log.ts';
 export type { ReadLimits } from './partition/tail.ts';
 export { type FoundByTimestamp, firstOf, foundInBatch, type TimestampedOffset } from './partition/timestamps.ts';
 export type { RefillOutcome, RefillPart, RefillSource } from './refill/refill-types.ts';

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { hosted } from '../src/partition/replica-log.ts';
 import { COMPACTED, createLog, DAY_MS, LIMITS, pairsOf, put, reopen } from './compaction/compaction-world.ts';
 import { LogWorld, SMALL_LOG } from './log-world.ts';
 
@@ -12,7 +13,7 @@ test('bounds: retention stops at the evictable end, which a restart forgets', as
   for (let count = 0; count < 60; count++) put(log, [['key', FILLER]]);
   await world.pass(60_000);
   directory.applyRetention();
-  expect([log.startOffset, log.retentionDueMs]).toEqual([0, Infinity]);
+  expect([log.startOffset, hosted(log).retentionDueMs]).toEqual([0, Infinity]);
   log.setBounds({ evictableEnd: 30, cleanableEnd: 0 });
   directory.applyRetention();
   const { startOffset } = log;
@@ -46,7 +47,7 @@ test('bounds: superseded values go as ever, but the time of a tombstone runs onl
 test('bounds: a running compaction is cancelled when tiering begins', async () => {
   const world = new LogWorld('begins');
   const log = await createLog(world, await world.open());
-  const { isCurrent } = log.openForCompaction();
+  const { isCurrent } = hosted(log).openForCompaction();
   expect(isCurrent()).toBe(true);
   log.setConfig({ ...COMPACTED, isTiered: true });
   expect(isCurrent()).toBe(false);

@@ -2,6 +2,7 @@ import { recordBatches } from '@moldau/records';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type LogConfig, type LogDirectory, NO_PRODUCERS, type PartitionLog } from '../src/index.ts';
+import { hosted } from '../src/partition/replica-log.ts';
 import { batchOf, LogWorld, type ReadRecord, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
 
 const TINY = { ...SMALL, tailBytesMax: 2_000, checkpointBytes: 800, journalFileBytesMax: 1_000 };
@@ -258,7 +259,7 @@ class Run {
       log.advanceStartOffset(model.startOffset);
       const expected = model.records.filter((record) => record.offset >= log.startOffset);
       expect(await readAll(this.world, log)).toEqual(expected);
-      if (log.isSharing) this.sharedStarts++;
+      if (hosted(log).isSharing) this.sharedStarts++;
       for (const entry of log.epochs.entries) {
         const first = expected.find((record) => record.offset >= entry.startOffset);
         if (first !== undefined) expect(first.epoch).toBeGreaterThanOrEqual(entry.epoch);

@@ -9,6 +9,7 @@ import {
   NO_PRODUCERS,
   type PartitionLog,
 } from '../src/index.ts';
+import { hosted } from '../src/partition/replica-log.ts';
 import { appended, batchOf, LogWorld, PATH, readAll, SMALL_LOG, TOPIC } from './log-world.ts';
 
 const CONFIG = { ...SMALL_LOG, segmentBytesMax: 500 };
@@ -106,8 +107,8 @@ describe('a damaged segment', () => {
     const world = new LogWorld(3);
     const directory = await filled(world, 60, true);
     const log = logOf(directory);
-    const segment = log.segmentFacts()[0];
-    const end = log.segmentFacts()[1]?.baseOffset ?? 0;
+    const segment = hosted(log).segmentFacts()[0];
+    const end = hosted(log).segmentFacts()[1]?.baseOffset ?? 0;
     expect([segment?.baseOffset, end > 3]).toEqual([0, true]);
     const path = pathOf(world, `/${TOPIC}-0-1/`, '00000.log');
     world.disk.flipBit(path, 100);
@@ -135,7 +136,7 @@ describe('a damaged segment', () => {
   test('the journaled batches after a missing segment are kept', async () => {
     const world = new LogWorld(3);
     const directory = await filled(world, 60, true);
-    const { endOffset, unwrittenBytes } = logOf(directory);
+    const { endOffset, unwrittenBytes } = hosted(logOf(directory));
     expect(unwrittenBytes).toBeGreaterThan(0);
     await world.settle(directory.close({ clean: false }));
     world.kill();
@@ -195,7 +196,7 @@ describe('a damaged segment', () => {
   test('damage in the first batch of a segment leaves the earlier segments unchanged', async () => {
     const world = new LogWorld(4);
     const directory = await filled(world, 30, true);
-    const bound = logOf(directory).segmentFacts()[1]?.baseOffset ?? 0;
+    const bound = hosted(logOf(directory)).segmentFacts()[1]?.baseOffset ?? 0;
     await world.settle(directory.close({ clean: false }));
     world.kill();
     const segments = world.disk
@@ -304,7 +305,7 @@ describe('a damaged segment', () => {
     }
     const path = pathOf(world, `${TOPIC}-0-`, '00000.log');
     const size = splitBatches(world.disk.contents(path) ?? new Uint8Array())[0]?.header.sizeBytes ?? 0;
-    const second = log.segmentFacts()[1]?.baseOffset ?? 0;
+    const second = hosted(log).segmentFacts()[1]?.baseOffset ?? 0;
     expect(second).toBeGreaterThan(4);
     world.disk.flipBit(path, 2 * size + byte, bit);
     const askedFor = (timestampMs: number, from = 0) => world.settle(log.offsetForTimestamp(timestampMs, from));

@@ -1,6 +1,8 @@
 import { present } from '@moldau/base';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { type LogConfig, type LogDirectory, PartitionLog } from '../src/index.ts';
+import type { LogConfig, LogDirectory, PartitionLog } from '../src/index.ts';
+import { LogWriter } from '../src/partition/log-writer.ts';
+import { hosted, ReplicaLog } from '../src/partition/replica-log.ts';
 import { COMPACTED, LIMITS } from './compaction/compaction-world.ts';
 import { appended, batchOf, LogWorld, PATH, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
 
@@ -70,14 +72,15 @@ describe('idle logs', () => {
     directory.continueFrom(Number.MAX_SAFE_INTEGER);
     await passes();
     const spies = [
-      ...(['capture', 'applyRetention', 'planCompaction'] as const).map((name) =>
-        vi.spyOn(PartitionLog.prototype, name),
-      ),
-      vi.spyOn(PartitionLog.prototype, 'sizeBytes', 'get'),
+      ...(['applyRetention', 'planCompaction'] as const).map((name) => vi.spyOn(ReplicaLog.prototype, name)),
+      vi.spyOn(ReplicaLog.prototype, 'sizeBytes', 'get'),
     ];
+    const captures = vi.spyOn(LogWriter.prototype, 'capture');
     appended(logOf(directory, 1), batch());
     await passes();
     expect(new Set(spies.flatMap((spy) => spy.mock.contexts))).toEqual(new Set([logOf(directory, 1)]));
+    const { writer } = hosted(logOf(directory, 1));
+    expect(new Set(captures.mock.contexts.map((each) => each === writer))).toEqual(new Set([true]));
     expect(sampleOf(directory, 'size_bytes')).toBe(4 * batch().length);
     await world.settle(directory.delete(TOPIC, 1));
     expect(sampleOf(directory, 'size_bytes')).toBe(2 * batch().length);
@@ -119,7 +122,7 @@ test('shared file: many logs keep their records through a checkpoint in slices, 
   }
   world.crash();
   const again = await world.open();
-  const found = [...again.logs()].filter((log) => log.endOffset === 3 && !log.hasFiles);
+  const found = [...again.logs()].filter((log) => log.endOffset === 3 && !hosted(log).hasFiles);
   expect([again.verdict, found.length]).toEqual(['crashed-intact', LOG_COUNT]);
 });
 
@@ -132,9 +135,11 @@ test('many changed logs: no turn of a checkpoint or of retention visits more tha
   await world.pass(1_000);
   for (const name of ['share', 'applyRetention'] as const) {
     for (const log of directory.logs()) appended(log, batchOf(['value']));
-    const visit = PartitionLog.prototype[name];
+    const prototype: object = name === 'share' ? LogWriter.prototype : ReplicaLog.prototype;
+    const methods = prototype as Record<typeof name, (...rest: unknown[]) => unknown>;
+    const visit = methods[name];
     const turns: number[] = [];
-    vi.spyOn(PartitionLog.prototype, name).mockImplementation(function (this: PartitionLog, ...rest: unknown[]) {
+    vi.spyOn(methods, name).mockImplementation(function (this: unknown, ...rest: unknown[]) {
       turns.push(world.scheduler.eventCount);
       return Reflect.apply(visit, this, rest);
     });
@@ -158,10 +163,11 @@ test.each([
   await world.pass(1_000);
   for (const log of directory.logs()) appended(log, batchOf(['value']));
   const first = logOf(directory, 0);
-  const { share } = PartitionLog.prototype;
+  const seventh = hosted(logOf(directory, 6)).writer;
+  const { share } = LogWriter.prototype;
   const changes: unknown[] = [];
-  vi.spyOn(PartitionLog.prototype, 'share').mockImplementation(function (this: PartitionLog, nowMs) {
-    if (first.isSharing && this.name.partition === 6 && changes.length === 0) changes.push(change(first, directory));
+  vi.spyOn(LogWriter.prototype, 'share').mockImplementation(function (this: LogWriter, nowMs) {
+    if (hosted(first).isSharing && this === seventh && changes.length === 0) changes.push(change(first, directory));
     return share.call(this, nowMs);
   });
   const before = present(sampleOf(directory, 'checkpoints_total'), 'the count');

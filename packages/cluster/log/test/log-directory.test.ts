@@ -3,6 +3,7 @@ import { recordBatches } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { TailCache } from '../src/directory/tail-cache.ts';
 import { DirectoryRejectedError, type LogDirectory, NO_PRODUCERS, type PartitionLog } from '../src/index.ts';
+import { hosted } from '../src/partition/replica-log.ts';
 import { appended, batchOf, LogWorld, PATH, readAll, SMALL, SMALL_LOG, TOPIC, watched } from './log-world.ts';
 
 const REPLICA = { topicId: TOPIC, partition: 0, incarnation: 1, config: SMALL_LOG };
@@ -125,8 +126,8 @@ describe('append', () => {
       await world.pass(5);
     }
     // About 24 appends: those that wait for a checkpoint and those that are kept after it.
-    expect(log.memoryBytes).toBeLessThan(16_000);
-    expect(log.segmentCount).toBeGreaterThan(3);
+    expect(hosted(log).memoryBytes).toBeLessThan(16_000);
+    expect(hosted(log).segmentCount).toBeGreaterThan(3);
     const records = await readAll(world, log);
     expect(records.map((record) => record.value)).toEqual(values(300));
     expect(records.map((record) => record.offset)).toEqual(values(300).map((_, index) => index));
@@ -191,7 +192,7 @@ describe('memory', () => {
       appended(reopened, batchOf(['x']));
       await world.pass(5);
     }
-    expect(reopened?.segmentCount).toBeGreaterThan(0);
+    expect(reopened && hosted(reopened).segmentCount).toBeGreaterThan(0);
   });
 
   test('of an append of 1 KiB is freed when the tail drops it', async () => {
@@ -215,14 +216,14 @@ describe('memory', () => {
     live.beginEpoch(0);
     appended(live, batchOf(['x']));
     const cache = new TailCache(1_000_000);
-    cache.added(live, live.memoryBytes);
+    cache.added(hosted(live), hosted(live).memoryBytes);
     for (let round = 1; round < 10; round++) {
       const gone = await world.settle(directory.create({ ...REPLICA, partition: round }));
       gone.beginEpoch(0);
       appended(gone, batchOf(['x'], { producerId: 7, baseSequence: 0 }));
       await world.settle(directory.delete(TOPIC, round));
-      expect([gone.producerCount, gone.memoryBytes]).toEqual([0, 0]);
-      for (let entry = 0; entry < 1_000; entry++) cache.added(gone, 0);
+      expect([hosted(gone).producerCount, hosted(gone).memoryBytes]).toEqual([0, 0]);
+      for (let entry = 0; entry < 1_000; entry++) cache.added(hosted(gone), 0);
     }
     expect(cache.count).toBeLessThanOrEqual(4096);
     await world.settle(directory.delete(TOPIC, 0));
@@ -363,7 +364,7 @@ describe('backlog of small appends', () => {
       appended(log, batchOf(['value']));
       await world.pass(50);
       expect(log.flushedEnd).toBe(log.endOffset);
-      unwrittenMax = Math.max(unwrittenMax, log.unwrittenBytes);
+      unwrittenMax = Math.max(unwrittenMax, hosted(log).unwrittenBytes);
     }
     return { world, unwrittenMax, checkpoints: checkpointsOf(directory) - before };
   }
@@ -605,7 +606,7 @@ test('early checkpoint: a new log that grows gets its segment, and the next one 
       appended(log, batchOf(values(1)));
       await world.pass(50);
     }
-    return log.segmentCount;
+    return hosted(log).segmentCount;
   };
   expect([await segmentsAfter(0, 8), await segmentsAfter(1, 12), await segmentsAfter(2, 12)]).toEqual([0, 1, 0]);
   await world.pass(world.config.checkpointMs / 10);

@@ -2,6 +2,7 @@ import { deferred, present } from '@moldau/base';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
 import { type LogConfig, LogDirectory, type LogMove, NO_PRODUCERS, type PartitionLog } from '../src/index.ts';
+import { hosted } from '../src/partition/replica-log.ts';
 import { COMPACTED, createLog, DAY_MS, LIMITS, metric, pairsOf, put } from './compaction/compaction-world.ts';
 import { appended, batchOf, LogWorld, readAll, SMALL_LOG, TOPIC } from './log-world.ts';
 import { committed, endTransaction, send } from './transactions/transaction-world.ts';
@@ -118,7 +119,7 @@ async function filled(seed: string, config: LogConfig, batchCount = 40) {
 test('move: a small log leaves the shared file, and keeps its producer', async () => {
   const { world, a, b, log } = await filled('shared', SMALL_LOG, 2);
   await world.pass(31_000);
-  expect([log.isSharing, log.hasFiles]).toEqual([true, false]);
+  expect([hosted(log).isSharing, hosted(log).hasFiles]).toEqual([true, false]);
   expect(await world.settle(move(world, log, [a, b]).ended)).toBeUndefined();
   world.crash();
   const [source, target] = await openAll(world);
@@ -174,7 +175,7 @@ test('move: a target that hangs does not keep the source from its checkpoints', 
   await world.pass(11_000);
   appended(log, batchOf(['x'.repeat(4000)]));
   await world.pass(500);
-  expect([log.flushedEnd, log.unwrittenBytes]).toEqual([41, 0]);
+  expect([log.flushedEnd, hosted(log).unwrittenBytes]).toEqual([41, 0]);
   mend();
   expect(await world.settle(ended)).toContain('a disk is too slow');
   expect(filesIn('/b')).toEqual([]);

@@ -10,6 +10,7 @@ import {
   NO_PRODUCERS,
   type PartitionLog,
 } from '../src/index.ts';
+import { hosted } from '../src/partition/replica-log.ts';
 import { appended, batchOf, LogWorld, recordsOf, SMALL_LOG, TOPIC } from './log-world.ts';
 
 async function opened(world: LogWorld, config = SMALL_LOG): Promise<{ directory: LogDirectory; log: PartitionLog }> {
@@ -78,7 +79,7 @@ describe('idempotent producer', () => {
     });
     await world.pass(2_000);
     directory.applyRetention();
-    expect(log.producerCount).toBe(0);
+    expect(hosted(log).producerCount).toBe(0);
   });
 
   test('goes on where it may have been forgotten; where it never was, its earlier batch is to come before', async () => {
@@ -182,7 +183,7 @@ test('producer snapshot: it covers only the batches below its offset', async () 
   expect(send(other, 8, 0, 1)).toMatchObject({ kind: 'duplicate', baseOffset: 2 });
   expect(send(other, 8, 1, 1)).toMatchObject({ kind: 'appended', baseOffset: 3 });
   await world.settle(other.resetTo(2, entries, log.producerSnapshot(2)));
-  expect(other.producerCount).toBe(1);
+  expect(hosted(other).producerCount).toBe(1);
 });
 
 test('producer snapshot: a producer with five batches in flight goes on in order at the new replica', async () => {
@@ -294,10 +295,10 @@ describe('retention', () => {
   test('deletes whole segments that are too old, and nothing above the high watermark', async () => {
     const { world, log } = await aged();
     log.setConfig({ ...log.config, retentionMs: 100 });
-    log.applyRetention();
+    hosted(log).applyRetention();
     expect(log.startOffset).toBe(0);
     log.setHighWatermark(20);
-    log.applyRetention();
+    hosted(log).applyRetention();
     expect(log.startOffset).toBeGreaterThan(14);
     expect(log.startOffset).toBeLessThanOrEqual(20);
     for (let round = 0; round < 20; round++) appended(log, batchOf(['x'.repeat(200)], { timestampMs: 5_000 }));
@@ -330,7 +331,7 @@ describe('retention', () => {
     log.setHighWatermark(60);
     log.setConfig({ ...log.config, retentionBytes: 3_000 });
     const sizeBytes = log.sizeBytes;
-    log.applyRetention();
+    hosted(log).applyRetention();
     expect(log.startOffset).toBeGreaterThan(10);
     expect(sizeBytes - (log.startOffset * sizeBytes) / 60).toBeGreaterThanOrEqual(3_000);
   });
@@ -350,7 +351,7 @@ describe('retention', () => {
         appended(log, batchOf(['x'.repeat(100)], { timestampMs: timeOf(round) }));
         await world.pass(5);
       }
-      expect(log.segmentCount).toBe(1);
+      expect(hosted(log).segmentCount).toBe(1);
       if (how === 'months') continue;
       await world.pass(5_000);
       const end = log.endOffset;
@@ -370,13 +371,13 @@ describe('retention', () => {
       appended(log, batchOf(['x'.repeat(100)]));
       await world.pass(50);
     }
-    expect([2, 3]).toContain(log.segmentCount);
+    expect([2, 3]).toContain(hosted(log).segmentCount);
   });
 
   test('records above the high watermark are kept', async () => {
     const { log } = await aged();
     log.setConfig({ ...log.config, retentionMs: 100 });
-    log.applyRetention();
+    hosted(log).applyRetention();
     expect(log.startOffset).toBe(0);
   });
 });
@@ -605,9 +606,9 @@ describe('retention with a wrong wall clock', () => {
     appended(log, batchOf(['a'], { producerId: 9 }));
     world.errorMs = 30 * DAY;
     directory.applyRetention();
-    expect(log.producerCount).toBe(1);
+    expect(hosted(log).producerCount).toBe(1);
     world.errorMs = 0;
     await passDays(world, directory, 2);
-    expect(log.producerCount).toBe(0);
+    expect(hosted(log).producerCount).toBe(0);
   });
 });

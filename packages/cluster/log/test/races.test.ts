@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { Redo } from '../src/directory/redo.ts';
 import type { LogDirectory, PartitionLog } from '../src/index.ts';
+import { hosted } from '../src/partition/replica-log.ts';
 import { appended, batchOf, LogWorld, SMALL_LOG, TOPIC } from './log-world.ts';
 
 /* Operations that run while a log waits for its disk. */
@@ -176,7 +177,7 @@ test('a checkpoint saves no producer state while a truncation rebuilds it', asyn
   const { log } = await filled(world, 5);
   for (const baseSequence of [0, 1]) appended(log, batchOf(['sent'], { producerId: 7, baseSequence }));
   const truncation = log.truncateTo(log.endOffset - 1);
-  log.askForState();
-  expect(log.capture()?.states).toEqual([]);
+  hosted(log).writer.askForState();
+  expect(hosted(log).writer.capture()?.states).toEqual([]);
   await world.settle(truncation);
 });

@@ -1,5 +1,6 @@
 import { recordBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
+import { hosted } from '../src/partition/replica-log.ts';
 import { createLog, reopen } from './compaction/compaction-world.ts';
 import { appended, batchOf, LogWorld, SMALL_LOG, TOPIC } from './log-world.ts';
 
@@ -34,7 +35,7 @@ test.each([0, 60_000])('truncation: they are also remembered after crashes %i ms
   for (const producerId of [1, 2, 3]) appended(log, batch(producerId));
   log.setHighWatermark(2);
   log.advanceStartOffset(1);
-  log.askForState();
+  hosted(log).writer.askForState();
   await world.pass(60_000);
   await world.settle(log.truncateTo(2));
   await world.pass(laterMs);

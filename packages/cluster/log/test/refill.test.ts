@@ -2,6 +2,7 @@ import { concatBytes, sleep } from '@moldau/base';
 import { recordBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import { type LogConfig, type LogDirectory, NO_PRODUCERS, type PartitionLog, type RefillSource } from '../src/index.ts';
+import { hosted } from '../src/partition/replica-log.ts';
 import { COMPACTED, createLog, DAY_MS, LIMITS, pairsOf, put, reopen } from './compaction/compaction-world.ts';
 import { appended, LogWorld, readAll, SMALL_LOG, TOPIC } from './log-world.ts';
 import { committed, endTransaction, send, transactionalBatch } from './transactions/transaction-world.ts';
@@ -57,7 +58,7 @@ async function shortLog(seed: string, how: 'evicted' | 'small') {
     log.setHighWatermark(log.endOffset);
   }
   await world.settle(directory.checkpoint());
-  expect([log.endOffset, log.isSharing]).toEqual([48, how === 'small']);
+  expect([log.endOffset, hosted(log).isSharing]).toEqual([48, how === 'small']);
   return { world, directory, log, source, content };
 }
 
@@ -83,7 +84,7 @@ test.each(['evicted', 'small'] as const)(
       if (events % 3 === 0) world.kill();
       else world.crash();
       const [again, found] = await reopen(world, TIERED);
-      expect([again.damaged, segmentFiles(world).length]).toEqual([[], found.segmentCount]);
+      expect([again.damaged, segmentFiles(world).length]).toEqual([[], hosted(found).segmentCount]);
       seen[found.startOffset === 0 ? 'whole' : 'short']++;
       if (found.startOffset > 0) await world.settle(again.refill(found, source));
       expect(await readAll(world, found)).toEqual(content.records);

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { hosted } from '../src/partition/replica-log.ts';
 import { pairsOf } from './compaction/compaction-world.ts';
 import { LogWorld, PATH, readAll, TOPIC } from './log-world.ts';
 import { committed } from './transactions/transaction-world.ts';
@@ -49,7 +50,11 @@ test('samples: a compacted log of level-5 has its records', async () => {
   const directory = await world.open();
   const log = directory.get(TOPIC, 1);
   if (log === undefined) throw new Error('the log is gone');
-  expect(log.segmentFacts().map(({ baseOffset, generation }) => [baseOffset, generation])).toEqual([
+  expect(
+    hosted(log)
+      .segmentFacts()
+      .map(({ baseOffset, generation }) => [baseOffset, generation]),
+  ).toEqual([
     [3, 1],
     [6, 0],
   ]);
@@ -64,7 +69,11 @@ test('samples: a log of level-6 has its transactions', async () => {
   const directory = await world.open();
   const log = directory.get(TOPIC, 2);
   if (log === undefined) throw new Error('the log is gone');
-  expect(log.segmentFacts().map(({ abortedCount }) => abortedCount)).toEqual([2]);
+  expect(
+    hosted(log)
+      .segmentFacts()
+      .map(({ abortedCount }) => abortedCount),
+  ).toEqual([2]);
   log.setHighWatermark(log.endOffset);
   expect([log.endOffset, log.lastStableOffset]).toEqual([7, 6]);
   expect(log.openTransactions).toEqual([{ producerId: 7, firstOffset: 6 }]);
@@ -81,6 +90,6 @@ test('samples: a log of level-11 has its transactions, which begin in the shared
   const log = (await world.open()).get(TOPIC, 2);
   if (log === undefined) throw new Error('the log is gone');
   log.setHighWatermark(log.endOffset);
-  expect([log.segmentCount, log.endOffset, log.lastStableOffset]).toEqual([0, 7, 6]);
+  expect([hosted(log).segmentCount, log.endOffset, log.lastStableOffset]).toEqual([0, 7, 6]);
   expect(await committed(world, log)).toEqual(['committed']);
 });

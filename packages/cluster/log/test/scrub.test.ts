@@ -1,6 +1,7 @@
 import { recordBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { LogDirectory, PartitionLog } from '../src/index.ts';
+import { hosted } from '../src/partition/replica-log.ts';
 import { appended, batchOf, LogWorld, PATH, readAll, SMALL_LOG, TOPIC } from './log-world.ts';
 
 const SCRUB_MS = 2_000;
@@ -39,7 +40,7 @@ test('scrub: finds a flipped bit in records that no client reads', async () => {
   await world.pass(SCRUB_MS);
   expect(world.damaged).toEqual([log]);
   const damagedAt = log.damagedAt ?? 0;
-  expect(damagedAt).toBeGreaterThan(log.segmentFacts()[1]?.baseOffset ?? 0);
+  expect(damagedAt).toBeGreaterThan(hosted(log).segmentFacts()[1]?.baseOffset ?? 0);
   // The damage is reported once, since a damaged log is not read any further.
   await world.pass(SCRUB_MS * 3);
   expect(world.damaged).toHaveLength(1);

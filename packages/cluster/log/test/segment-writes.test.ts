@@ -1,6 +1,7 @@
 import { type Disk, DiskError } from '@moldau/base';
 import { describe, expect, test } from 'vitest';
 import { type LogDirectory, NO_PRODUCERS, type PartitionLog } from '../src/index.ts';
+import { hosted } from '../src/partition/replica-log.ts';
 import { appended, batchOf, LogWorld, readAll, SMALL, SMALL_LOG, TOPIC, watched } from './log-world.ts';
 
 const BATCH_BYTES = batchOf(['value']).length;
@@ -100,7 +101,7 @@ describe('background write', () => {
     await flushEach(world, log, ['small', LARGE]);
     resume();
     await world.pass(200);
-    expect(log.unwrittenBytes).toBe(0);
+    expect(hosted(log).unwrittenBytes).toBe(0);
     expect(await valuesAfterCrash(world)).toEqual([...FIVE, 'small', LARGE]);
   });
 
@@ -163,7 +164,7 @@ test('direct write: a burst after small appends stays in the journal, and a last
   const inSegment: boolean[] = [];
   for (const value of [LARGE, 'small', LARGE, LARGE, LARGE, LARGE]) {
     await flushEach(world, log, [value]);
-    inSegment.push(log.unwrittenBytes === 0);
+    inSegment.push(hosted(log).unwrittenBytes === 0);
   }
   expect(inSegment).toEqual([true, false, false, false, false, true]);
 });
@@ -172,7 +173,7 @@ test('direct write: survives a loss of power, and so does the background write t
   for (let seed = 0; seed < 10; seed++) {
     const { world, log } = await withSegment(new LogWorld(seed), BACKLOG_BATCHES * BATCH_BYTES);
     await flushEach(world, log, [...FIVE.slice(1), LARGE, LARGE]);
-    expect(log.unwrittenBytes).toBe(0);
+    expect(hosted(log).unwrittenBytes).toBe(0);
     await flushEach(world, log, ['last']);
     expect(await valuesAfterCrash(world)).toEqual([...FIVE, LARGE, LARGE, 'last']);
   }

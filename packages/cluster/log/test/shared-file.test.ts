@@ -8,6 +8,7 @@ import {
   type LogDirectoryConfig,
   type PartitionLog,
 } from '../src/index.ts';
+import { hosted } from '../src/partition/replica-log.ts';
 import { appended, batchOf, LogWorld, PATH, readAll, SMALL, SMALL_LOG, TOPIC } from './log-world.ts';
 import { committed, endTransaction, send } from './transactions/transaction-world.ts';
 
@@ -85,7 +86,7 @@ class Shop {
 
   get sharing(): number[] {
     return [...this.directory.logs()]
-      .filter((log) => log.isSharing)
+      .filter((log) => hosted(log).isSharing)
       .map(({ name }) => name.partition)
       .sort();
   }
@@ -126,7 +127,7 @@ describe('shared file', () => {
     log.beginEpoch(0);
     appended(log, batchOf(['value']));
     await world.pass(40_000);
-    expect([log.segmentCount, world.disk.contents(`${PATH}/checkpoint`)?.[5]]).toEqual([1, 3]);
+    expect([hosted(log).segmentCount, world.disk.contents(`${PATH}/checkpoint`)?.[5]]).toEqual([1, 3]);
   });
 
   test('a stop with few logs writes them all to segments', async () => {
@@ -139,7 +140,7 @@ describe('shared file', () => {
     const shop = await Shop.filled(1, { sharedLogBytesMax: 2_000 });
     shop.append(1, 3);
     await shop.checkpoint();
-    expect([shop.sharing, shop.log(1).segmentCount, shop.log(1).memoryBytes]).toEqual([[0, 2], 1, 0]);
+    expect([shop.sharing, hosted(shop.log(1)).segmentCount, hosted(shop.log(1)).memoryBytes]).toEqual([[0, 2], 1, 0]);
     shop.append(1);
     await shop.stop();
     await shop.open();
@@ -167,8 +168,8 @@ describe('shared file', () => {
       await shop.checkpoint();
     }
     expect(shop.sharing).toEqual([0, 2]);
-    expect(shop.log(1).memoryBytes).toBeGreaterThan(4_000);
-    expect(shop.log(1).memoryBytes).toBeLessThanOrEqual(5_000);
+    expect(hosted(shop.log(1)).memoryBytes).toBeGreaterThan(4_000);
+    expect(hosted(shop.log(1)).memoryBytes).toBeLessThanOrEqual(5_000);
   });
 
   test('keeps producers, transactions, epochs with gaps and times over a stop', async () => {

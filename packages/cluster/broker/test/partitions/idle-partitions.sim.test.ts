@@ -1,6 +1,5 @@
-import { errorNumber } from '@moldau/base';
+import { errorNumber, present } from '@moldau/base';
 import { deleteRecords, fetch, type RequestInput, type ResponseOf } from '@moldau/kafka-protocol';
-import { PartitionLog } from '@moldau/log';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Partition } from '../../src/partitions/partition.ts';
 import { PartitionLeader } from '../../src/partitions/partition-leader.ts';
@@ -23,9 +22,9 @@ async function worldWith(partitions: number): Promise<{ world: BrokerWorld; topi
   return { world, topicId };
 }
 
-/** Returns how often the work calls a method or a getter of a replica or of its log. */
-async function callsDuring(work: () => Promise<unknown>): Promise<number> {
-  const spies = [Partition, PartitionLeader, PartitionLog].flatMap(({ prototype }) =>
+/** Returns how often the work calls a method or a getter of any replica or log. It takes the class of logs from this one. */
+async function callsDuring(log: object, work: () => Promise<unknown>): Promise<number> {
+  const spies = [Partition.prototype, PartitionLeader.prototype, Object.getPrototypeOf(log)].flatMap((prototype) =>
     Object.entries(Object.getOwnPropertyDescriptors(prototype))
       .filter(([name]) => name !== 'constructor')
       .map(([name, { get }]) => {
@@ -72,14 +71,15 @@ test('idle partitions: a minute at rest costs the same with few and with many', 
   const calls: number[] = [];
   const events: number[] = [];
   for (const size of SIZES) {
-    const { world } = await worldWith(size);
+    const { world, topicId } = await worldWith(size);
+    const { log } = present(world.replica(1, topicId), 'the first replica');
     // `world.run` would inspect every replica.
     const minute = (): Promise<unknown> => world.scheduler.run({ untilMs: world.scheduler.nowMs + 60_000 });
     // The record is written back in the first minute, and the scrub passes in the second.
-    expect(await callsDuring(minute)).toBeGreaterThan(0);
+    expect(await callsDuring(log, minute)).toBeGreaterThan(0);
     await minute();
     const before = world.scheduler.eventCount;
-    calls.push(await callsDuring(minute));
+    calls.push(await callsDuring(log, minute));
     events.push(world.scheduler.eventCount - before);
   }
   expect(calls[1]).toBe(calls[0]);

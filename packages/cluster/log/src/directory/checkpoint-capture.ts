@@ -1,6 +1,6 @@
 import type { LogNumber } from '../journal/partition-frames.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
 import type { LogCapture } from '../partition/log-types.ts';
-import type { PartitionLog } from '../partition/replica-log.ts';
 import type { CheckpointedLog } from './checkpoint-file.ts';
 import type { DirectoryCore } from './directory-core.ts';
 import { inSlices } from './in-slices.ts';
@@ -12,7 +12,7 @@ import type { SharedFile } from './shared-file.ts';
  * after a later truncation, it may reach the same offset again with other records.
  */
 export interface CapturedLog extends Omit<CheckpointedLog, 'number' | 'name' | 'segments' | 'shared'> {
-  readonly log: PartitionLog;
+  readonly log: HostedLog;
   /** undefined when the files of the log need no change. */
   readonly changes: LogCapture | undefined;
 }
@@ -31,10 +31,10 @@ export class CheckpointCapture {
   readonly #core: DirectoryCore;
   readonly #budget: SharedBudget;
   readonly #sharedFile: SharedFile;
-  readonly #captured = new Map<PartitionLog, CapturedLog>();
+  readonly #captured = new Map<HostedLog, CapturedLog>();
   readonly #deleted: LogNumber[] = [];
   /** The logs for the last step. */
-  readonly #left = new Set<PartitionLog>();
+  readonly #left = new Set<HostedLog>();
 
   /** @param isHurried a start or a stop waits for the checkpoint, so logs stay in the shared file if they can */
   constructor(core: DirectoryCore, budget: SharedBudget, sharedFile: SharedFile, isHurried: boolean) {
@@ -54,7 +54,7 @@ export class CheckpointCapture {
       await inSlices(this.#core, logs, (log) => {
         const nowMs = ageClock.nowMs();
         this.#budget.decide(log, nowMs);
-        if (this.#budget.has(log) || !(log.isClosed || log.hasChangesForFiles)) this.#capture(log, nowMs);
+        if (this.#budget.has(log) || !(log.isClosed || log.writer.hasChangesForFiles)) this.#capture(log, nowMs);
         else this.#left.add(log);
       });
     }
@@ -73,10 +73,10 @@ export class CheckpointCapture {
     return { logs: [...this.#captured.values()], deleted: this.#deleted };
   }
 
-  #capture(log: PartitionLog, nowMs: number): void {
+  #capture(log: HostedLog, nowMs: number): void {
     this.#left.delete(log);
     log.journalAppends();
-    const shared = this.#budget.has(log) ? log.share(nowMs) : undefined;
+    const shared = this.#budget.has(log) ? log.writer.share(nowMs) : undefined;
     if (shared === undefined) this.#sharedFile.remove(log.number);
     else this.#sharedFile.add(log.number, shared);
     if (log.isClosed) {
@@ -86,7 +86,7 @@ export class CheckpointCapture {
     }
     this.#captured.set(log, {
       log,
-      changes: shared === undefined ? log.capture() : undefined,
+      changes: shared === undefined ? log.writer.capture() : undefined,
       startOffset: log.startOffset,
       endOffset: shared?.segmentsEnd ?? log.endOffset,
       highWatermark: log.highWatermark,

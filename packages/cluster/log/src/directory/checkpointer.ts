@@ -1,6 +1,6 @@
 import type { FrameSequence } from '../journal/frame.ts';
 import type { LogNumber } from '../journal/partition-frames.ts';
-import type { PartitionLog } from '../partition/replica-log.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
 import { replaceRedundantFile } from '../redundant-file.ts';
 import { type Captured, type CapturedLog, CheckpointCapture } from './checkpoint-capture.ts';
 import { CHECKPOINT_FILE_NAME, type CheckpointedLog } from './checkpoint-file.ts';
@@ -38,7 +38,7 @@ export class Checkpointer {
 
   constructor(
     core: DirectoryCore,
-    recovered: { readonly sharedFile: SharedFile; readonly logs: readonly PartitionLog[] },
+    recovered: { readonly sharedFile: SharedFile; readonly logs: readonly HostedLog[] },
     nextLogNumber: () => LogNumber,
   ) {
     this.#core = core;
@@ -46,7 +46,7 @@ export class Checkpointer {
     this.#nextLogNumber = nextLogNumber;
     this.#sharedFile = recovered.sharedFile;
     this.#budget = new SharedBudget(core.config.sharedBytesMax);
-    for (const log of recovered.logs) this.#budget.set(log, log.sharedMemoryBytes);
+    for (const log of recovered.logs) this.#budget.set(log, log.writer.sharedMemoryBytes);
     core.tails.setSharedBytes(this.#budget.bytes);
   }
 
@@ -103,7 +103,7 @@ export class Checkpointer {
   }
 
   /** Returns what the last checkpoint says of the log. */
-  entryOf(log: PartitionLog): CheckpointedLog | undefined {
+  entryOf(log: HostedLog): CheckpointedLog | undefined {
     return this.#table.get(log.number);
   }
 
@@ -148,7 +148,7 @@ export class Checkpointer {
     const waiting = logs.filter(({ changes }) => changes !== undefined);
     const writeNext = async (): Promise<void> => {
       for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-        if (next.changes !== undefined) await next.log.write(next.changes);
+        if (next.changes !== undefined) await next.log.writer.write(next.changes);
       }
     };
     await Promise.all(Array.from({ length: CONCURRENCY }, writeNext));

@@ -8,7 +8,7 @@ import {
 import type { CompactionTarget } from '../compaction/compaction-target.ts';
 import { type CompactionPlan, compareUrgency } from '../compaction/plan.ts';
 import { UNCOMPACTABLE_EVENT } from '../compaction/tombstone-guard.ts';
-import type { PartitionLog } from '../partition/replica-log.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
 import type { Segment } from '../segment/segment.ts';
 import type { Checkpointer } from './checkpointer.ts';
 import type { DirectoryCore } from './directory-core.ts';
@@ -34,7 +34,7 @@ export interface CompletedCompaction {
 
 /** A log with its next compaction. */
 interface Job {
-  readonly log: PartitionLog;
+  readonly log: HostedLog;
   readonly plan: CompactionPlan;
 }
 
@@ -55,9 +55,9 @@ export class Cleaner {
   #limits: (() => CleanerLimits) | undefined;
   #running: Promise<void> = Promise.resolve();
   /** The log that is being compacted, and the end of this work. */
-  #current: { readonly log: PartitionLog; readonly done: Promise<unknown> } | undefined;
+  #current: { readonly log: HostedLog; readonly done: Promise<unknown> } | undefined;
   /** Logs whose next compaction must wait. */
-  readonly #held = new Set<PartitionLog>();
+  readonly #held = new Set<HostedLog>();
   #timer: Timer | undefined;
   #wake: () => void = () => undefined;
   #isStopped = false;
@@ -88,7 +88,7 @@ export class Cleaner {
   }
 
   /** Resolves when no compaction uses the files of this log, which must be closed or moving. */
-  async leave(log: PartitionLog): Promise<void> {
+  async leave(log: HostedLog): Promise<void> {
     if (this.#current?.log !== log) return;
     this.#rate.endPause();
     // The loop handles a failure.
@@ -96,7 +96,7 @@ export class Cleaner {
   }
 
   /** Runs the work, and begins no compaction of the log meanwhile. Returns undefined if one is running. */
-  without<T>(log: PartitionLog, work: () => Promise<T>): Promise<T> | undefined {
+  without<T>(log: HostedLog, work: () => Promise<T>): Promise<T> | undefined {
     if (this.#current?.log === log) return undefined;
     this.#held.add(log);
     return work().finally(() => this.#held.delete(log));
@@ -126,7 +126,7 @@ export class Cleaner {
 
   async #run(limits: () => CleanerLimits): Promise<void> {
     // The reason of a cancelled compaction may last, so the other logs come first.
-    const cancelled = new Set<PartitionLog>();
+    const cancelled = new Set<HostedLog>();
     while (!this.#isOver) {
       const [job] = this.#plans()
         .filter(({ log, plan }) => plan.isDue && !cancelled.has(log) && !this.#held.has(log))
@@ -187,7 +187,7 @@ export class Cleaner {
     };
   }
 
-  async #hasSpace({ directory }: PartitionLog, neededBytes: number): Promise<boolean> {
+  async #hasSpace({ directory }: HostedLog, neededBytes: number): Promise<boolean> {
     const { space, logger } = this.#core;
     await space.measure();
     const hasSpace = space.leftBytes >= neededBytes;
@@ -198,7 +198,7 @@ export class Cleaner {
   }
 
   async #swap(
-    log: PartitionLog,
+    log: HostedLog,
     target: CompactionTarget,
     replacements: readonly FinishedReplacement[],
     compactedEnd: Offset | undefined,
@@ -219,7 +219,7 @@ export class Cleaner {
     return true;
   }
 
-  #report(log: PartitionLog, summary: CompactionSummary, durationMs: number): void {
+  #report(log: HostedLog, summary: CompactionSummary, durationMs: number): void {
     const { endOffset, sourceBytes, keptBytes, mapUtilization, uncompactable } = summary;
     this.#compactionCount++;
     this.#removedBytes += Math.max(0, sourceBytes - keptBytes);

@@ -13,8 +13,9 @@ import { writeCheckedFile } from '../checked-file.ts';
 import type { FrameLog, LinkedWrite } from '../journal/frame-log.ts';
 import { encodeJournalFrame, type JournalFrame, type PartitionFrame } from '../journal/partition-frames.ts';
 import type { LogDirectoryConfig } from '../log-config.ts';
+import type { HostedLog, ObservedLog } from '../partition/hosted-log.ts';
 import type { AppendFrame, LogHost, Rejection } from '../partition/log-host.ts';
-import type { PartitionLog } from '../partition/replica-log.ts';
+import type { PartitionLog } from '../partition/partition-log.ts';
 import { CHUNK_OVERHEAD_BYTES } from '../partition/tail.ts';
 import type { Chunk } from '../segment/chunk.ts';
 import { OpenSegments } from '../segment/open-segments.ts';
@@ -34,15 +35,20 @@ export type LogDirectoryPorts = Pick<
 /** Observes all changes of the logs in a directory. The simulation compares them with the expected content. */
 export interface LogObserver {
   /** Called when the directory is open and all recovered records are in the segments or the shared file. */
-  opened(directory: LogDirectory): void;
+  opened(directory: ObservedDirectory): void;
   /** Called for each change in order, before it is durable. */
-  changed(log: PartitionLog, frame: PartitionFrame): void;
+  changed(log: ObservedLog, frame: PartitionFrame): void;
   /** Called when compacted segments have replaced others, before their files are removed. */
-  compacted(log: PartitionLog): void;
+  compacted(log: ObservedLog): void;
   /** Called when a refill has lowered the start. The segments below `end` may be new. */
-  refilled(log: PartitionLog, end: Offset): void;
+  refilled(log: ObservedLog, end: Offset): void;
   /** Called when the copy in `directory` has all changes so far, before the log switches to it, and when a move has failed. */
-  moves(log: PartitionLog, step: 'copied' | 'switched' | 'failed', directory: string): void;
+  moves(log: ObservedLog, step: 'copied' | 'switched' | 'failed', directory: string): void;
+}
+
+/** A data directory as its {@link LogObserver} sees it. */
+interface ObservedDirectory extends Pick<LogDirectory, 'path' | 'directoryId' | 'verdict'> {
+  logs(): Iterable<ObservedLog>;
 }
 
 export interface LogDirectoryEvents {
@@ -90,11 +96,11 @@ export class DirectoryCore implements LogHost {
   appendedBytes = 0;
   readonly #events: LogDirectoryEvents;
   readonly #segmentWrites: SegmentWrites;
-  readonly #overdue = new Set<PartitionLog>();
+  readonly #overdue = new Set<HostedLog>();
   #journal: FrameLog | undefined;
   /** Called when a checkpoint is due. */
   #onCheckpointDue: () => void = () => undefined;
-  #unflushed = new Set<PartitionLog>();
+  #unflushed = new Set<HostedLog>();
   #isFlushAsked = false;
   #flushing: Promise<void> | undefined;
   #lazyBytes = 0;
@@ -251,13 +257,13 @@ export class DirectoryCore implements LogHost {
     return this.#isPoolingAllowed ? this.config.sharedLogBytesMax : 0;
   }
 
-  sharedTooLong(log: PartitionLog): void {
+  sharedTooLong(log: HostedLog): void {
     this.#overdue.add(log);
     this.changed(log);
     this.#onCheckpointDue();
   }
 
-  expiryChanged(log: PartitionLog): void {
+  expiryChanged(log: HostedLog): void {
     this.census.schedule(log, Number.NEGATIVE_INFINITY);
   }
 
@@ -280,7 +286,7 @@ export class DirectoryCore implements LogHost {
     }
   }
 
-  journal(log: PartitionLog, frame: Exclude<PartitionFrame, AppendFrame>): void {
+  journal(log: HostedLog, frame: Exclude<PartitionFrame, AppendFrame>): void {
     assert(!this.#isClosed, 'changes need an open directory', { path: this.path });
     log.journalAppends();
     this.observer?.changed(log, frame);
@@ -306,7 +312,7 @@ export class DirectoryCore implements LogHost {
     return this.config.checkpointMs * (1 - randomFraction(this.ports.random) / 2);
   }
 
-  appended(log: PartitionLog, frame: AppendFrame): void {
+  appended(log: HostedLog, frame: AppendFrame): void {
     assert(!this.#isClosed, 'changes need an open directory', { path: this.path });
     this.observer?.changed(log, frame);
     const bytes = frame.batches.length;
@@ -331,7 +337,7 @@ export class DirectoryCore implements LogHost {
   }
 
   /** Forgets a log that moves to another directory. */
-  release(log: PartitionLog): void {
+  release(log: HostedLog): void {
     this.#overdue.delete(log);
     this.#unflushed.delete(log);
     this.#segmentWrites.forget(log);
@@ -340,12 +346,12 @@ export class DirectoryCore implements LogHost {
     this.#releasedCount++;
   }
 
-  flushSoon(log: PartitionLog): void {
+  flushSoon(log: HostedLog): void {
     this.#unflushed.add(log);
     this.#askFlush();
   }
 
-  changed(log: PartitionLog): void {
+  changed(log: HostedLog): void {
     this.census.changed(log);
   }
 
@@ -353,7 +359,7 @@ export class DirectoryCore implements LogHost {
     this.tails.released(bytes);
   }
 
-  replayed(log: PartitionLog, bytes: number, isWritten: boolean): void {
+  replayed(log: HostedLog, bytes: number, isWritten: boolean): void {
     if (isWritten) this.tails.added(log, bytes + CHUNK_OVERHEAD_BYTES);
     else this.#holds(log, bytes);
   }
@@ -392,11 +398,11 @@ export class DirectoryCore implements LogHost {
     while (this.#isFlushAsked && !this.isOffline) await (this.#flushing ?? this.#startFlushing());
   }
 
-  foundDamage(log: PartitionLog): void {
+  foundDamage(log: HostedLog): void {
     this.logger.error('log is damaged', { directory: log.directory, damagedAt: log.damagedAt });
     // The checkpoint records the damage for the next start.
     this.#onCheckpointDue();
-    this.#events.onDamaged(log);
+    this.#events.onDamaged(log.forBroker);
   }
 
   /**
@@ -443,7 +449,7 @@ export class DirectoryCore implements LogHost {
     if (this.isOffline) throw this.failure;
   }
 
-  #holds(log: PartitionLog, bytes: number): void {
+  #holds(log: HostedLog, bytes: number): void {
     const memory = bytes + CHUNK_OVERHEAD_BYTES;
     this.tails.added(log, memory);
     this.#bytesSinceCheckpoint += bytes;
@@ -500,8 +506,9 @@ export class DirectoryCore implements LogHost {
     }
   }
 
-  #flushed(logs: readonly PartitionLog[]): void {
-    const moved = logs.filter((log) => log.flushEnds());
+  #flushed(logs: readonly HostedLog[]): void {
+    const moved: PartitionLog[] = [];
+    for (const log of logs) if (log.flushEnds()) moved.push(log.forBroker);
     if (moved.length > 0) this.#events.onFlushed(moved);
   }
 

@@ -5,7 +5,7 @@ import { FrameLog } from '../journal/frame-log.ts';
 import type { FrameLogCorruption } from '../journal/frame-recovery.ts';
 import { decodeJournalFrame } from '../journal/partition-frames.ts';
 import { MOVING_NAME } from '../move/file-copy.ts';
-import type { PartitionLog } from '../partition/replica-log.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
 import { type RedundantFile, readRedundantFile, replaceRedundantFile } from '../redundant-file.ts';
 import { CHECKPOINT_FILE_NAME, type Checkpoint, checkpointKind, decodeCheckpoint } from './checkpoint-file.ts';
 import { confirmWritten } from './confirm-written.ts';
@@ -33,7 +33,7 @@ export interface RecoveredDirectory {
   /** The first sequence of a new journal. */
   readonly nextSequence: FrameSequence;
   readonly nextLogNumber: number;
-  readonly logs: readonly PartitionLog[];
+  readonly logs: readonly HostedLog[];
   readonly sharedFile: SharedFile;
   /** The feature level has allowed the shared file in an earlier run. */
   readonly isPoolingAllowed: boolean;
@@ -92,7 +92,7 @@ export async function recoverDirectory(
   if (opening.kind === 'open') await opening.log.settle();
   const directories = await settleDirectories(ports, redo);
   await removeUnlistedSharedFiles(ports, checkpoint);
-  const logs: PartitionLog[] = [];
+  const logs: HostedLog[] = [];
   let damagedNow = false;
   const waiting = redo.logs.values();
   const recoverNext = async (): Promise<void> => {

@@ -1,5 +1,5 @@
 import type { Timer, Timers } from '@moldau/base';
-import type { PartitionLog } from '../partition/replica-log.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
 
 /**
  * When this many logs have changed, the lists are updated after this time. Otherwise the next pass would stall for all
@@ -22,29 +22,29 @@ export interface LogTotals {
 export class LogCensus {
   readonly #timers: Timers;
   #updateTimer: Timer | undefined;
-  readonly #changed = new Set<PartitionLog>();
-  #unsaved = new Set<PartitionLog>();
-  readonly #compactable = new Set<PartitionLog>();
+  readonly #changed = new Set<HostedLog>();
+  #unsaved = new Set<HostedLog>();
+  readonly #compactable = new Set<HostedLog>();
   /** Time of the age clock from which retention has work, for each log that holds anything that can expire. */
-  readonly #retentionDueMs = new Map<PartitionLog, number>();
+  readonly #retentionDueMs = new Map<HostedLog, number>();
   #retentionDueMsMin = Number.POSITIVE_INFINITY;
   #lastRetentionMs = Number.NEGATIVE_INFINITY;
   /** What each log that is not empty has added to the totals. */
-  readonly #counted = new Map<PartitionLog, LogTotals>();
+  readonly #counted = new Map<HostedLog, LogTotals>();
   readonly #totals: LogTotals = { sizeBytes: 0, producerCount: 0 };
 
   constructor(timers: Timers) {
     this.#timers = timers;
   }
 
-  changed(log: PartitionLog): void {
+  changed(log: HostedLog): void {
     this.#changed.add(log);
     if (this.#changed.size >= UPDATE_LOGS)
       this.#updateTimer ??= this.#timers.after(UPDATE_DELAY_MS, () => this.#update());
   }
 
   /** Stops counting a log that moves to another directory. */
-  forget(log: PartitionLog): void {
+  forget(log: HostedLog): void {
     const { sizeBytes, producerCount } = this.#counted.get(log) ?? NOTHING;
     this.#totals.sizeBytes -= sizeBytes;
     this.#totals.producerCount -= producerCount;
@@ -64,7 +64,7 @@ export class LogCensus {
   }
 
   /** Returns the logs that have changed since the last call, including those that were closed. */
-  takeUnsaved(): Set<PartitionLog> {
+  takeUnsaved(): Set<HostedLog> {
     this.#update();
     const unsaved = this.#unsaved;
     this.#unsaved = new Set();
@@ -72,7 +72,7 @@ export class LogCensus {
   }
 
   /** The compacted logs that have closed segments with new records. */
-  get compactable(): ReadonlySet<PartitionLog> {
+  get compactable(): ReadonlySet<HostedLog> {
     this.#update();
     return this.#compactable;
   }
@@ -86,12 +86,12 @@ export class LogCensus {
    * Returns the logs that need retention: those that have changed since their last one, and those whose time has come.
    * The caller must {@link schedule} each of them again.
    */
-  takeDueForRetention(nowMs: number): PartitionLog[] {
+  takeDueForRetention(nowMs: number): HostedLog[] {
     this.#update();
     // After a step back of the clock, any log may have times in the future.
     const reachedMs = nowMs < this.#lastRetentionMs ? Number.POSITIVE_INFINITY : nowMs;
     this.#lastRetentionMs = nowMs;
-    const due: PartitionLog[] = [];
+    const due: HostedLog[] = [];
     if (reachedMs < this.#retentionDueMsMin) return due;
     this.#retentionDueMsMin = Number.POSITIVE_INFINITY;
     for (const [log, dueMs] of this.#retentionDueMs) {
@@ -102,7 +102,7 @@ export class LogCensus {
   }
 
   /** Sets the time of the age clock from which retention has work for an open log. */
-  schedule(log: PartitionLog, dueMs: number): void {
+  schedule(log: HostedLog, dueMs: number): void {
     this.#retentionDueMs.set(log, dueMs);
     this.#retentionDueMsMin = Math.min(this.#retentionDueMsMin, dueMs);
   }

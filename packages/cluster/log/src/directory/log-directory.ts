@@ -15,7 +15,9 @@ import { readCheckedFile, replaceCheckedFile } from '../checked-file.ts';
 import { FrameLog } from '../journal/frame-log.ts';
 import type { ReplicaName } from '../journal/partition-frames.ts';
 import type { LogConfig, LogDirectoryConfig } from '../log-config.ts';
-import { PartitionLog } from '../partition/replica-log.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
+import type { PartitionLog } from '../partition/partition-log.ts';
+import { hosted, ReplicaLog } from '../partition/replica-log.ts';
 import { StateFiles } from '../partition/state-files.ts';
 import { replaceRedundantFile } from '../redundant-file.ts';
 import type { RefillOutcome, RefillSource } from '../refill/refill-types.ts';
@@ -32,7 +34,7 @@ import {
   removeCleanMarker,
 } from './directory-recovery.ts';
 import { directorySamples } from './directory-samples.ts';
-import { LogMove, type MoveEnd, type MoveOwner } from './log-move.ts';
+import { type LogMove, type MoveEnd, type MoveOwner, RunningMove } from './log-move.ts';
 import { LogRefill } from './log-refill.ts';
 import { checkSetUp, type DirectoryMeta, holdsLogs, JOURNAL_NAME, openMeta, repairMeta } from './meta.ts';
 import { replicaDirectoryName } from './replica-directory.ts';
@@ -79,12 +81,12 @@ export class LogDirectory {
   readonly #scrubber: Scrubber;
   readonly #cleaner: Cleaner;
   readonly #unreported: UnreportedVerdict;
-  readonly #logs: Map<string, PartitionLog>;
+  readonly #logs: Map<string, HostedLog>;
   /** Directories of deleted replicas that are being removed. Their names cannot be reused before that. */
   readonly #leaving = new Map<string, Promise<void>>();
   readonly #strays: Strays;
   /** The last move from or to this directory. */
-  #move: LogMove | undefined;
+  #move: RunningMove | undefined;
   #refill: LogRefill | undefined;
   #hourEndsMs = Number.NEGATIVE_INFINITY;
   #strayWork: Promise<void> = Promise.resolve();
@@ -131,7 +133,8 @@ export class LogDirectory {
       const opened = await openLocked(core, options);
       const directory = new LogDirectory(core, lock, opened);
       await directory.#start(opened.recovered);
-      core.observer?.opened(directory);
+      const { path, directoryId, verdict } = directory;
+      core.observer?.opened({ path, directoryId, verdict, logs: () => opened.logs.values() });
       return directory;
     } catch (error) {
       core.stop();
@@ -156,11 +159,11 @@ export class LogDirectory {
   }
 
   get(topicId: TopicId, partition: PartitionId): PartitionLog | undefined {
-    return this.#logs.get(topicPartitionKey(topicId, partition));
+    return this.#logs.get(topicPartitionKey(topicId, partition))?.forBroker;
   }
 
-  logs(): Iterable<PartitionLog> {
-    return this.#logs.values();
+  *logs(): Iterable<PartitionLog> {
+    for (const log of this.#logs.values()) yield log.forBroker;
   }
 
   /** Creates an empty log, which has no directory until it has files. Durable when resolved. The partition must not have a log here. */
@@ -182,7 +185,7 @@ export class LogDirectory {
     });
     const stateFiles = new StateFiles(this.#core.ports, directory, []);
     const parts = { number, name, directory, segments, stateFiles };
-    const log = new PartitionLog(this.#core, parts, config, NEW_LOG);
+    const log = new ReplicaLog(this.#core, parts, config, NEW_LOG);
     // In one turn, so that a checkpoint captures both the frame and the log, or neither.
     this.#logs.set(key, log);
     this.#core.journal(log, { kind: 'create', log: number, name });
@@ -191,17 +194,19 @@ export class LogDirectory {
   }
 
   /** Starts to move a log to a directory that has none of its partition. The last moves of both must have ended. */
-  move(log: PartitionLog, target: LogDirectory, owner: MoveOwner): LogMove {
+  move(moved: PartitionLog, target: LogDirectory, owner: MoveOwner): LogMove {
+    const log = hosted(moved);
     const { topicId, partition } = log.name;
     assert(log.isIn(this.#core), 'a log moves from its directory', { topicId, partition });
     assert(target.get(topicId, partition) === undefined, 'a log moves to a free place', { topicId, partition });
-    this.#move = new LogMove(log, { source: this.#moveEnd(), target: target.#moveEnd() }, owner);
+    this.#move = new RunningMove(log, { source: this.#moveEnd(), target: target.#moveEnd() }, owner);
     target.#move = this.#move;
     return this.#move;
   }
 
   /** Puts one part of earlier records before a log. The next checkpoint makes that durable. One refill runs at a time. */
-  async refill(log: PartitionLog, source: RefillSource): Promise<RefillOutcome> {
+  async refill(refilled: PartitionLog, source: RefillSource): Promise<RefillOutcome> {
+    const log = hosted(refilled);
     assert(this.#refill === undefined, 'one refill runs at a time');
     const target = log.isIn(this.#core) && !this.#isClosing && !this.isOffline ? log.openForRefill() : undefined;
     if (target === undefined) return { kind: 'busy' };
@@ -215,7 +220,7 @@ export class LogDirectory {
   }
 
   /** Resolves when no compaction or refill uses the files of this log, which must be closed or moving. */
-  #leave(log: PartitionLog): Promise<void> {
+  #leave(log: HostedLog): Promise<void> {
     return this.#refill?.log === log ? this.#refill.cancel() : this.#cleaner.leave(log);
   }
 
@@ -252,7 +257,8 @@ export class LogDirectory {
    * deletion. Ignores replicas that were deleted meanwhile. Durable when resolved.
    */
   async moveToStray(replicas: readonly Pick<ReplicaName, 'topicId' | 'partition'>[]): Promise<void> {
-    for (const { topicId, partition } of replicas) this.get(topicId, partition)?.askForState();
+    for (const { topicId, partition } of replicas)
+      this.#logs.get(topicPartitionKey(topicId, partition))?.writer.askForState();
     await this.#checkpoints.run();
     this.#checkOpen();
     const there = replicas.filter(({ topicId, partition }) => this.get(topicId, partition) !== undefined);
@@ -367,10 +373,10 @@ export class LogDirectory {
   }
 
   async #writeCleanMarker(): Promise<void> {
-    const behind = [...this.#logs.values()].filter((log) => log.isStateBehind);
+    const behind = [...this.#logs.values()].filter((log) => log.writer.isStateBehind);
     // A small log may have this much in its segments since its last state, and as much again in the shared file.
     const smallBytes = behind.length > this.#core.config.stopLogsMax ? 2 * this.#core.sharedLogBytesMax : 0;
-    for (const log of behind) log.askForState(smallBytes);
+    for (const log of behind) log.writer.askForState(smallBytes);
     await this.#checkpoints.run({ isHurried: true });
     await this.#core.frames.close();
     if (!this.#isReported) return;
@@ -394,7 +400,7 @@ export class LogDirectory {
     if (journal === undefined) {
       // Write the checkpoint first, since it marks the logs as damaged. After a crash in between, the next start finds
       // the corrupt journal again.
-      for (const log of this.#logs.values()) log.askForState();
+      for (const log of this.#logs.values()) log.writer.askForState();
       await this.#checkpoints.runWithoutJournal(opened.nextSequence);
       journal = await replaceJournal(this.#core, opened.nextSequence);
     }
@@ -418,7 +424,7 @@ export class LogDirectory {
     for (const name of names) this.#core.logger.info('stray replica deleted', { path: this.path, name });
   }
 
-  #drop(topicId: TopicId, partition: PartitionId, kind: 'delete' | 'stray'): PartitionLog {
+  #drop(topicId: TopicId, partition: PartitionId, kind: 'delete' | 'stray'): HostedLog {
     const key = topicPartitionKey(topicId, partition);
     const log = this.#logs.get(key);
     assert(log !== undefined, 'a removed log exists', { key });
@@ -430,7 +436,7 @@ export class LogDirectory {
   }
 
   /** Removes the files of a log. A failure takes the directory offline. */
-  #remove(log: PartitionLog, remove: () => Promise<void>): Promise<void> {
+  #remove(log: HostedLog, remove: () => Promise<void>): Promise<void> {
     const done = this.#leave(log)
       .then(() =>
         this.#checkpoints.withoutCheckpoint(async () => {
@@ -467,7 +473,7 @@ interface Opened {
   readonly verdict: DirectoryVerdict;
   readonly unreported: UnreportedVerdict;
   readonly recovered: RecoveredDirectory;
-  readonly logs: Map<string, PartitionLog>;
+  readonly logs: Map<string, HostedLog>;
 }
 
 async function openLocked(core: DirectoryCore, options: LogDirectoryOptions): Promise<Opened> {
@@ -496,7 +502,7 @@ async function openLocked(core: DirectoryCore, options: LogDirectoryOptions): Pr
   const recovery = { ...ports, openSegments: core.openSegments, host: core, directory: path, isClean };
   const recovered = await recoverDirectory(recovery, core.config.journalFileBytesMax);
   const isAllSuspect = recovered.isJournalLost || failureMarker.kind !== 'missing';
-  const logs = new Map<string, PartitionLog>();
+  const logs = new Map<string, HostedLog>();
   for (const log of recovered.logs) {
     if (isAllSuspect) log.markPossiblyDamaged();
     logs.set(topicPartitionKey(log.name.topicId, log.name.partition), log);

@@ -2,7 +2,7 @@ import { DiskError, deferred, isMissing, present, topicPartitionKey } from '@mol
 import type { LogNumber } from '../journal/partition-frames.ts';
 import { type Departure, type Freeze, MoveError } from '../move/departure.ts';
 import { FileCopy, MOVING_NAME } from '../move/file-copy.ts';
-import type { PartitionLog } from '../partition/replica-log.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
 import type { Checkpointer } from './checkpointer.ts';
 import type { DirectoryCore } from './directory-core.ts';
@@ -18,12 +18,24 @@ const FREEZE_MS_MAX = 10_000;
 export interface MoveEnd {
   readonly core: DirectoryCore;
   readonly checkpoints: Checkpointer;
-  readonly logs: Map<string, PartitionLog>;
+  readonly logs: Map<string, HostedLog>;
   /** Removals of directories that are in progress, by path. */
   readonly leaving: ReadonlyMap<string, Promise<void>>;
   /** Resolves when no compaction or refill uses the files of the log. */
-  leave(log: PartitionLog): Promise<void>;
+  leave(log: HostedLog): Promise<void>;
   takeLogNumber(): LogNumber;
+}
+
+/** The move of a log to another data directory, as the broker follows it. */
+export interface LogMove {
+  /** Resolves after the clean-up, with the reason if the log has not moved. */
+  readonly ended: Promise<string | undefined>;
+  /** The time for which the move held back the log's flushes, and so its acknowledgements. */
+  readonly heldMs: number;
+  /** The size of the copy, and the number of offsets that it still lacks. */
+  readonly progress: { readonly copiedBytes: number; readonly offsetLag: number };
+  /** Ends the move, unless its commit has begun. */
+  cancel(reason: string): void;
 }
 
 /** What a move needs from the owner of both directories. */
@@ -46,11 +58,9 @@ export interface MoveOwner {
  *
  * A move takes the checkpoint locks of both directories, so the owner runs one at a time.
  */
-export class LogMove {
-  readonly log: PartitionLog;
-  /** Resolves after the clean-up, with the reason if the log has not moved. */
+export class RunningMove implements LogMove {
+  readonly log: HostedLog;
   readonly ended: Promise<string | undefined>;
-  /** Time for which no flush of the log counted. */
   heldMs = 0;
   readonly #source: MoveEnd;
   readonly #target: MoveEnd;
@@ -63,7 +73,7 @@ export class LogMove {
   #failure: string | undefined;
   #stage: 'copying' | 'marked' | 'committing' | 'switched' = 'copying';
 
-  constructor(log: PartitionLog, { source, target }: Record<'source' | 'target', MoveEnd>, owner: MoveOwner) {
+  constructor(log: HostedLog, { source, target }: Record<'source' | 'target', MoveEnd>, owner: MoveOwner) {
     const { path, ports } = target.core;
     this.log = log;
     this.#source = source;
@@ -83,14 +93,12 @@ export class LogMove {
     this.ended = this.#run();
   }
 
-  /** The size of the copy, and the offsets that it lacks. */
   get progress(): { readonly copiedBytes: number; readonly offsetLag: number } {
     const { startOffset, endOffset } = this.log;
     const offsetLag = Math.max(0, endOffset - Math.max(startOffset, this.#copy.endOffset));
     return { copiedBytes: this.#copy.bytes, offsetLag };
   }
 
-  /** Ends the move, unless its commit has begun. */
   cancel(reason: string): void {
     this.#failure ??= reason;
     this.#rate.endPause();
@@ -127,7 +135,7 @@ export class LogMove {
       const fault = await this.#copy.pass((bytes) => this.#copied(bytes));
       if (fault !== undefined && fault === lastFault) {
         // The log reports the damage that its own reads find, and is then repaired from another replica.
-        await this.log.verify((bytes) => this.#copied(bytes).then(() => true));
+        await this.log.openForCheck().verify((bytes) => this.#copied(bytes).then(() => true));
         throw new MoveError(`the replica is damaged: ${fault}`);
       }
       // A cut looks like damage until its checkpoint has ended.

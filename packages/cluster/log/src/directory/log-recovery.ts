@@ -2,11 +2,12 @@ import type { Checksum, Disk, Offset } from '@moldau/base';
 import { type BatchHeader, batchEndOffset, markerIn } from '@moldau/records';
 import { EpochHistory } from '../epoch-history.ts';
 import { LOG_CONFIG_DEFAULT, type LogConfig } from '../log-config.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
 import type { LogHost } from '../partition/log-host.ts';
 import type { RedoOperation } from '../partition/log-types.ts';
 import { ProducerState } from '../partition/producer-state.ts';
 import { restoreProducers } from '../partition/rebuild-producers.ts';
-import { PartitionLog } from '../partition/replica-log.ts';
+import { ReplicaLog } from '../partition/replica-log.ts';
 import { StateFiles } from '../partition/state-files.ts';
 import { type AbortedTransaction, abortedBy } from '../segment/aborted-transactions.ts';
 import type { OpenSegments } from '../segment/open-segments.ts';
@@ -53,7 +54,7 @@ interface Findings {
  * Recovers one log: cuts its segments at the base, rebuilds the producer state, and puts the appends from the shared
  * file and the journal into the tail.
  */
-export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Findings): Promise<PartitionLog> {
+export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Findings): Promise<HostedLog> {
   const { isJournalIntact, hasDirectory } = found;
   const directory = `${ports.directory}/${replicaDirectoryName(redo.name)}`;
   // A log without a directory has no files. The checkpoint says whether it should have any.
@@ -85,7 +86,7 @@ export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Fin
   const damagedAt = damage?.offset ?? lost?.offset;
   const areFilesBehind = redo.areFilesBehind || damagedAt !== undefined || stateFiles.hasObsolete;
   const parts = { number: redo.number, name: redo.name, directory, segments, stateFiles };
-  const log = new PartitionLog(ports.host, parts, UNTIL_CONFIGURED, {
+  const log = new ReplicaLog(ports.host, parts, UNTIL_CONFIGURED, {
     startOffset: Math.min(redo.startOffset, endOffset),
     endOffset,
     highWatermark: 0,

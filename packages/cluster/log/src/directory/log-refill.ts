@@ -1,7 +1,7 @@
 import { bytesText, DiskError, deferred, isMissing, type Offset } from '@moldau/base';
 import { batchEndOffset, splitBatches } from '@moldau/records';
 import { CompactedSegment } from '../compaction/compacted-segment.ts';
-import type { PartitionLog } from '../partition/replica-log.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
 import { EarlierEpochs } from '../refill/earlier-epochs.ts';
 import type { RefillOutcome, RefillPart, RefillSource, RefillTarget } from '../refill/refill-types.ts';
 import type { OffsetRange } from '../segment/aborted-transactions.ts';
@@ -38,7 +38,7 @@ class Ended extends Error {
  * replaced, and so is a compacted one: below the start, compaction may have removed a tombstone and kept the value.
  */
 export class LogRefill {
-  readonly log: PartitionLog;
+  readonly log: HostedLog;
   /** Rejects with the errors of the source. A disk error takes the directory offline. */
   readonly ended: Promise<RefillOutcome>;
   readonly #core: DirectoryCore;
@@ -55,7 +55,7 @@ export class LogRefill {
 
   constructor(
     directory: { readonly core: DirectoryCore; readonly checkpoints: Checkpointer },
-    { log, target }: { readonly log: PartitionLog; readonly target: RefillTarget },
+    { log, target }: { readonly log: HostedLog; readonly target: RefillTarget },
     source: RefillSource,
   ) {
     this.log = log;

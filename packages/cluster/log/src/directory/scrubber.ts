@@ -1,5 +1,5 @@
 import { DiskError, randomFraction, type Timer } from '@moldau/base';
-import type { PartitionLog } from '../partition/replica-log.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
 import type { Checkpointer } from './checkpointer.ts';
 import type { DirectoryCore } from './directory-core.ts';
 
@@ -12,12 +12,12 @@ const START_MS = 60_000;
  * Reads all segments of a data directory again and again. Clients may not read old records for years, while the disks
  * of all replicas deteriorate. The scrub finds damage while another replica still has the records.
  *
- * Damaged records are reported as by any other read ({@link PartitionLog.damagedAt}). Files that can be rebuilt from
+ * Damaged records are reported as by any other read ({@link HostedLog.damagedAt}). Files that can be rebuilt from
  * the records are repaired.
  */
 export class Scrubber {
   readonly #core: DirectoryCore;
-  readonly #logs: ReadonlyMap<string, PartitionLog>;
+  readonly #logs: ReadonlyMap<string, HostedLog>;
   readonly #checkpoints: Checkpointer;
   /** Repairs files that belong to no log. */
   readonly #repairDirectory: () => Promise<void>;
@@ -30,7 +30,7 @@ export class Scrubber {
 
   constructor(
     core: DirectoryCore,
-    logs: ReadonlyMap<string, PartitionLog>,
+    logs: ReadonlyMap<string, HostedLog>,
     checkpoints: Checkpointer,
     repairDirectory: () => Promise<void>,
   ) {
@@ -84,12 +84,13 @@ export class Scrubber {
     for (const log of [...logs.slice(first), ...logs.slice(0, first)]) {
       // A log may move to another directory at any time. That one then handles its files and their errors.
       const isHere = (): boolean => log.isIn(this.#core);
+      const check = log.openForCheck();
       try {
-        if (isHere()) await log.verify(async (bytes) => (await this.#paced(bytes)) && isHere());
+        if (isHere()) await check.verify(async (bytes) => (await this.#paced(bytes)) && isHere());
       } catch (error) {
         if (isHere() || !(error instanceof DiskError)) throw error;
       }
-      await log.repair((work) => this.#withoutCheckpoint(() => (isHere() ? work() : Promise.resolve())));
+      await check.repair((work) => this.#withoutCheckpoint(() => (isHere() ? work() : Promise.resolve())));
     }
     await this.#withoutCheckpoint(this.#repairDirectory);
     if (this.#isOver) return;

@@ -1,6 +1,6 @@
 import type { Clock } from '@moldau/base';
 import type { LogDirectoryConfig } from '../log-config.ts';
-import type { PartitionLog } from '../partition/replica-log.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
 
 /**
  * Maximum number of segments that one flush writes directly, beside the journal. The logs with the most waiting bytes
@@ -48,7 +48,7 @@ export interface SegmentWritesHost {
 export class SegmentWrites {
   readonly #host: SegmentWritesHost;
   /** The logs that wait for a background write, in order. */
-  readonly #waiting = new Set<PartitionLog>();
+  readonly #waiting = new Set<HostedLog>();
   #running: Promise<void> | undefined;
   #largeFlushesInRow = 0;
   #nextEarlyCheckpointMs = Number.NEGATIVE_INFINITY;
@@ -58,7 +58,7 @@ export class SegmentWrites {
   }
 
   /** Adds direct writes to the flush of these logs that is about to start. */
-  flushStarts(logs: readonly PartitionLog[]): void {
+  flushStarts(logs: readonly HostedLog[]): void {
     const { directBytesMin } = this.#host.config;
     const due = logs.filter((log) => log.pendingBytes >= directBytesMin);
     this.#largeFlushesInRow = due.length === 0 ? 0 : this.#largeFlushesInRow + 1;
@@ -67,24 +67,24 @@ export class SegmentWrites {
     if (due.length > SEGMENTS_PER_FLUSH_MAX) due.sort((left, right) => right.pendingBytes - left.pendingBytes);
     let left = SEGMENTS_PER_FLUSH_MAX;
     for (const log of due) {
-      const isWorthIt = isLasting || log.backlogBytes === log.pendingBytes;
+      const isWorthIt = isLasting || log.writer.backlogBytes === log.pendingBytes;
       if (left > 0 && isWorthIt && log.writeDirectly()) left--;
     }
   }
 
   /** Starts background writes for the logs of a flush that has ended. */
-  flushEnded(logs: readonly PartitionLog[]): void {
+  flushEnded(logs: readonly HostedLog[]): void {
     if (!this.#host.mayWrite()) return;
     const { backlogBytesMin } = this.#host.config;
     for (const log of logs) {
-      if (log.backlogBytes - log.pendingBytes < backlogBytesMin) continue;
+      if (log.writer.backlogBytes - log.pendingBytes < backlogBytesMin) continue;
       if (log.segmentCount === 0 || log.isSharing) this.#askForSegment(log);
       else this.#waiting.add(log);
     }
     if (this.#running === undefined && this.#waiting.size > 0) this.#writeNext();
   }
 
-  forget(log: PartitionLog): void {
+  forget(log: HostedLog): void {
     this.#waiting.delete(log);
   }
 
@@ -98,8 +98,8 @@ export class SegmentWrites {
     const { backlogBytesMin } = this.#host.config;
     for (const log of this.#waiting) {
       this.#waiting.delete(log);
-      if (!this.#host.mayWrite() || log.backlogBytes < backlogBytesMin) continue;
-      const write = log.writeInBackground(BACKGROUND_BYTES_MAX);
+      if (!this.#host.mayWrite() || log.writer.backlogBytes < backlogBytesMin) continue;
+      const write = log.writer.writeInBackground(BACKGROUND_BYTES_MAX);
       if (write === undefined) continue;
       this.#waiting.add(log);
       this.#running = write.then(() => this.#writeNext()).catch((error: unknown) => this.#host.report(error));
@@ -107,7 +107,7 @@ export class SegmentWrites {
     }
   }
 
-  #askForSegment({ backlogBytes }: PartitionLog): void {
+  #askForSegment({ writer: { backlogBytes } }: HostedLog): void {
     const { backlogBytesMin, checkpointMs } = this.#host.config;
     const nowMs = this.#host.clock.nowMs();
     if (backlogBytes < backlogBytesMin * EARLY_CHECKPOINT_FACTOR || nowMs < this.#nextEarlyCheckpointMs) return;

@@ -1,4 +1,4 @@
-import type { PartitionLog } from '../partition/replica-log.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
 
 /** Maximum number of logs that one checkpoint takes out of the shared file for their age. Each costs a few syncs. */
 const OVERDUE_LOGS_MAX = 1000;
@@ -10,11 +10,11 @@ const HURRY_FACTOR = 2;
 export class SharedBudget {
   readonly #bytesMax: number;
   /** Memory of the batches that each log has in the shared file. */
-  readonly #memory = new Map<PartitionLog, number>();
+  readonly #memory = new Map<HostedLog, number>();
   #bytes = 0;
   #isHurried = false;
   /** The logs that the running checkpoint takes out for their age. */
-  readonly #overdue = new Set<PartitionLog>();
+  readonly #overdue = new Set<HostedLog>();
 
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
@@ -29,12 +29,12 @@ export class SharedBudget {
     return this.#memory.size;
   }
 
-  has(log: PartitionLog): boolean {
+  has(log: HostedLog): boolean {
     return this.#memory.has(log);
   }
 
   /** @param bytes 0 for a log that is not in the shared file */
-  set(log: PartitionLog, bytes: number): void {
+  set(log: HostedLog, bytes: number): void {
     this.#bytes += bytes - (this.#memory.get(log) ?? 0);
     if (bytes > 0) this.#memory.set(log, bytes);
     else this.#memory.delete(log);
@@ -47,17 +47,17 @@ export class SharedBudget {
   }
 
   /** Decides whether a changed log is in the shared file after this checkpoint, unless it changes again or is evicted. */
-  decide(log: PartitionLog, nowMs: number): void {
-    const bytes = log.memoryToShare(nowMs);
-    const isOverdue = bytes > 0 && log.sharedUntilMs(nowMs) <= nowMs;
+  decide(log: HostedLog, nowMs: number): void {
+    const bytes = log.writer.memoryToShare(nowMs);
+    const isOverdue = bytes > 0 && log.writer.sharedUntilMs(nowMs) <= nowMs;
     if (isOverdue && log.isSharing && !this.#isHurried && this.#overdue.size < OVERDUE_LOGS_MAX) this.#overdue.add(log);
     this.set(log, isOverdue && (!log.isSharing || this.#overdue.has(log)) ? 0 : bytes);
   }
 
   /** Returns the logs that leave for the budget: the largest ones, since they free the most memory for a sync. */
-  evict(): PartitionLog[] {
+  evict(): HostedLog[] {
     const bytesMax = this.#bytesMax * (this.#isHurried ? HURRY_FACTOR : 1);
-    const evicted: PartitionLog[] = [];
+    const evicted: HostedLog[] = [];
     if (this.#bytes <= bytesMax) return evicted;
     for (const [log] of [...this.#memory].sort((left, right) => right[1] - left[1])) {
       this.set(log, 0);

@@ -1,4 +1,4 @@
-import type { PartitionLog } from '../partition/replica-log.ts';
+import type { HostedLog } from '../partition/hosted-log.ts';
 
 /**
  * Minimum length at which the queue is compacted. Above it, the limit is twice the length after the last compaction.
@@ -17,7 +17,7 @@ const SKIPPED_MAX = 16;
 export class TailCache {
   readonly #bytesMax: number;
   /** One entry for each append. The entry of a truncated append counts for a later append of the same log. */
-  #queue: PartitionLog[] = [];
+  #queue: HostedLog[] = [];
   #head = 0;
   #compactAt = COMPACT_MIN;
   #bytes = 0;
@@ -37,7 +37,7 @@ export class TailCache {
   }
 
   /** @param bytes additional memory of the tail, including overhead */
-  added(log: PartitionLog, bytes: number): void {
+  added(log: HostedLog, bytes: number): void {
     if (!log.isSharing) this.#queue.push(log);
     this.#bytes += bytes;
     this.shrink();
@@ -54,7 +54,7 @@ export class TailCache {
   }
 
   /** Stops counting a log that moves to another directory. */
-  forget(log: PartitionLog): void {
+  forget(log: HostedLog): void {
     this.#bytes -= log.memoryBytes;
     this.#queue = this.#queue.slice(this.#head).filter((each) => each !== log);
     this.#head = 0;
@@ -85,6 +85,6 @@ export class TailCache {
   }
 }
 
-function isCached(log: PartitionLog): boolean {
+function isCached(log: HostedLog): boolean {
   return log.memoryBytes > 0 && !log.isSharing;
 }

@@ -3,7 +3,7 @@ import type { AgeClock } from '../age-clock.ts';
 import type { LinkedWrite } from '../journal/frame-log.ts';
 import type { JournalFrame, PartitionFrame } from '../journal/partition-frames.ts';
 import type { Chunk } from '../segment/chunk.ts';
-import type { PartitionLog } from './replica-log.ts';
+import type { HostedLog } from './hosted-log.ts';
 
 export type AppendFrame = Extract<PartitionFrame, { readonly kind: 'append' }>;
 
@@ -31,29 +31,29 @@ export interface LogHost {
   /** Returns why logs can no longer change: the directory is closing, or its disk has failed. */
   ended(): Rejection | undefined;
   /** Adds a frame for a change of the log to the journal's next flush, after all earlier appends. */
-  journal(log: PartitionLog, frame: Exclude<PartitionFrame, AppendFrame>): void;
+  journal(log: HostedLog, frame: Exclude<PartitionFrame, AppendFrame>): void;
   /** Adds a frame for an already reported change to the journal's next flush, with the write that belongs to it. */
   put(frame: JournalFrame, linked?: LinkedWrite): void;
   /** Registers appended batches for the next flush and counts them towards the memory of the tails. */
-  appended(log: PartitionLog, frame: AppendFrame): void;
+  appended(log: HostedLog, frame: AppendFrame): void;
   /** Reports that a direct or background write has put these chunks of the tail into their segment. */
   written(chunks: readonly Chunk[], savedBytes: number): void;
   /** Requests a flush without an append, since a caller may wait for a new start offset or for the end of a move. */
-  flushSoon(log: PartitionLog): void;
+  flushSoon(log: HostedLog): void;
   /** Counts batches of a recovery or a move towards the memory of the tails. `isWritten`: no checkpoint must write them. */
-  replayed(log: PartitionLog, bytes: number, isWritten: boolean): void;
+  replayed(log: HostedLog, bytes: number, isWritten: boolean): void;
   /** Requests a checkpoint, because the batches of the log have been in the shared file for too long. */
-  sharedTooLong(log: PartitionLog): void;
+  sharedTooLong(log: HostedLog): void;
   /** Reports that retention may have work for the log earlier than it knows. */
-  expiryChanged(log: PartitionLog): void;
+  expiryChanged(log: HostedLog): void;
   /** Reports any change of the log, its config or its files. Checkpoints, retention and metrics look at no other logs. */
-  changed(log: PartitionLog): void;
+  changed(log: HostedLog): void;
   /** Reports that the tail has dropped batches of this size. */
   released(bytes: number): void;
   /** Resolves when all frames added so far are durable. */
   durable(): Promise<void>;
   /** Reports that a read found damaged bytes. */
-  foundDamage(log: PartitionLog): void;
+  foundDamage(log: HostedLog): void;
   /** Reports a failure of the disk. The directory stays offline. */
   fail(error: unknown): void;
 }

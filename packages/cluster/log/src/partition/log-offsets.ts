@@ -26,6 +26,8 @@ export class LogOffsets {
   captured: Offset;
   /** The segments hold the log below this offset, and are synced. */
   written: Offset;
+  /** The shared file holds the log from `written` up to this offset; undefined when the log is not in that file. */
+  sharedEnd: Offset | undefined;
   highWatermark: Offset;
 
   constructor(of: { readonly startOffset: Offset; readonly endOffset: Offset; readonly highWatermark: Offset }) {

@@ -47,6 +47,13 @@ export class RecentAborts {
     this.#transactions.splice(0, countBelow(this.#transactions, start));
   }
 
+  /** Forgets all transactions, because the log is emptied and starts at this offset. */
+  reset(offset: Offset): void {
+    this.#transactions = [];
+    this.#startOffset = offset;
+    this.#savedEnd = offset;
+  }
+
   truncateTo(endOffset: Offset): void {
     this.#transactions.length = countBelow(this.#transactions, endOffset);
     this.#startOffset = Math.min(this.#startOffset, endOffset);

@@ -4,6 +4,15 @@ import { type BatchHeader, batchEndOffset, isControl } from '@moldau/records';
 /** Size of the batches of one stretch, and so of the read that counts it again. */
 export const STRETCH_BYTES: number = 4 * 1024 * 1024;
 
+/** The number of records in a log. */
+export interface RecordCount {
+  /** An upper bound, unless `isExact` is true. */
+  readonly records: number;
+  readonly isExact: boolean;
+  /** The share of the log's offsets whose batches have yet to be read for the count, from 0 to 1. */
+  readonly unreadShare: number;
+}
+
 /** The offsets `[start, end)`. */
 export interface Stretch {
   readonly start: Offset;
@@ -55,10 +64,7 @@ export class RecordTally {
   }
 
   /** Returns the records of a log with these offsets, or an upper bound. */
-  count(
-    logStart: Offset,
-    logEnd: Offset,
-  ): { readonly records: number; readonly isExact: boolean; readonly unreadShare: number } {
+  count(logStart: Offset, logEnd: Offset): RecordCount {
     const offsets = logEnd - logStart;
     let [records, unreadCount] = [offsets, 0];
     for (const { start, end, holes } of this.#stretches) {

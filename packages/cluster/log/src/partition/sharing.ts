@@ -29,9 +29,13 @@ const STAY_MS_MIN = 60_000;
  * Returns the age-clock time at which the batches must go to a segment; -Infinity when they should not enter the file.
  *
  * @param first the oldest chunk that no segment holds
- * @param shared undefined for a log that is not in the shared file yet
+ * @param times `sinceMs` is undefined for a log that is not in the shared file yet
  */
-export function sharedUntilMs(config: LogConfig, first: Chunk, shared: SharedPart | undefined, nowMs: number): number {
+export function sharedUntilMs(
+  config: LogConfig,
+  first: Chunk,
+  { sinceMs, nowMs }: { readonly sinceMs: number | undefined; readonly nowMs: number },
+): number {
   const retentionMs = config.retentionMs < 0 ? Number.POSITIVE_INFINITY : config.retentionMs;
   const shortestMs = Math.min(
     config.segmentMsMax,
@@ -39,6 +43,6 @@ export function sharedUntilMs(config: LogConfig, first: Chunk, shared: SharedPar
     config.compaction?.lagMsMax ?? Number.POSITIVE_INFINITY,
   );
   const expiryMs = first.maxTimestamp < 0 ? Number.POSITIVE_INFINITY : first.maxTimestamp + retentionMs;
-  const untilMs = Math.min((shared?.sinceMs ?? nowMs) + shortestMs * DELAY_SHARE, expiryMs);
-  return shared === undefined && untilMs < nowMs + STAY_MS_MIN ? Number.NEGATIVE_INFINITY : untilMs;
+  const untilMs = Math.min((sinceMs ?? nowMs) + shortestMs * DELAY_SHARE, expiryMs);
+  return sinceMs === undefined && untilMs < nowMs + STAY_MS_MIN ? Number.NEGATIVE_INFINITY : untilMs;
 }

@@ -2,6 +2,7 @@ import { type Disk, pureChecksum } from '@moldau/base';
 import { recordBatches } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { dumpSegment, type LogConfig, type LogDirectory, NO_PRODUCERS, type PartitionLog } from '../../src/index.ts';
+import { hosted } from '../../src/partition/replica-log.ts';
 import { appended, LogWorld, PATH, TOPIC, watched } from '../log-world.ts';
 import { COMPACTED, createLog, DAY_MS, keyedBatch, LIMITS, metric, pairsOf, put, reopen } from './compaction-world.ts';
 
@@ -53,7 +54,7 @@ describe('compaction', () => {
     expect(version()).toBe(4);
     expect(metric(directory, 'kafka_log_logcleanermanager_max_dirty_percent')).toBe(0);
     const found = await pairsOf(world, log);
-    const openStart = log.segmentFacts().at(-1)?.baseOffset ?? 0;
+    const openStart = hosted(log).segmentFacts().at(-1)?.baseOffset ?? 0;
     const repeated = found.filter((pair) => pair.includes('key-')).map((pair) => Number(pair.split(' ')[0]));
     expect(repeated.filter((offset) => offset < openStart)).toHaveLength(3);
     expect(found.filter((pair) => pair.includes('once-'))).toHaveLength(40);
@@ -110,7 +111,7 @@ describe('compaction', () => {
       };
       await more();
       // That version has counted the tombstones as compacted.
-      log.openForCompaction().compactedTo(end);
+      hosted(log).openForCompaction().compactedTo(end);
       directory.allowCompaction(() => ({ ...LIMITS, mapBytesMax, backoffMs: 3_600_000 }));
       let pairs: string[] = [];
       for (let day = 0; day < 5; day++) {
@@ -228,16 +229,16 @@ describe('compacted log', () => {
     const world = new LogWorld('retention');
     const [directory, log] = await filled(world, { rounds: 60 });
     await compacted(world, directory);
-    const [before, count] = [await pairsOf(world, log), log.segmentCount];
+    const [before, count] = [await pairsOf(world, log), hosted(log).segmentCount];
     log.setConfig({ ...COMPACTED, retentionBytes: 1_600 });
-    log.applyRetention();
+    hosted(log).applyRetention();
     await world.pass(40_000);
-    expect(log.segmentCount).toBeLessThan(count);
-    expect(log.startOffset).toBe(log.segmentFacts()[0]?.baseOffset);
+    expect(hosted(log).segmentCount).toBeLessThan(count);
+    expect(log.startOffset).toBe(hosted(log).segmentFacts()[0]?.baseOffset);
     const pairs = await pairsOf(world, log);
     expect(before.slice(-pairs.length)).toEqual(pairs);
     expect(pairs.length).toBeLessThan(before.length);
-    expect(logFiles(world)).toHaveLength(log.segmentCount);
+    expect(logFiles(world)).toHaveLength(hosted(log).segmentCount);
   });
 
   test('is read by the scrub, which finds a flipped bit', async () => {
@@ -348,7 +349,7 @@ describe('cancelled compaction', () => {
       }
       world.kill();
       const [again, found] = await reopen(world);
-      expect([again.damaged, logFiles(world).length]).toEqual([[], found.segmentCount]);
+      expect([again.damaged, logFiles(world).length]).toEqual([[], hosted(found).segmentCount]);
       const pairs = await pairsOf(world, found);
       expect(before.filter((pair) => pairs.includes(pair))).toEqual(pairs);
       // The last value before the truncation, and those of keys that occur once.

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { LogDirectory, PartitionLog } from '../../src/index.ts';
+import { hosted } from '../../src/partition/replica-log.ts';
 import { LogWorld, PATH } from '../log-world.ts';
 import { COMPACTED, createLog, LIMITS, metric, pairsOf, put, reopen } from './compaction-world.ts';
 
@@ -25,7 +26,7 @@ async function start(seed: number): Promise<[LogWorld, LogDirectory, PartitionLo
     await world.pass(50);
   }
   await world.pass(40_000);
-  expect(log.segmentCount).toBeGreaterThan(3);
+  expect(hosted(log).segmentCount).toBeGreaterThan(3);
   log.setConfig(MERGED);
   directory.allowCompaction(() => ({ ...LIMITS, backoffMs: 1e9 }));
   return [world, directory, log];
@@ -72,7 +73,7 @@ test.each([
     seen[isNew ? 'new' : 'old']++;
     // Nothing is left of the other segments.
     const stems = new Set(segmentNames(crashed).map((path) => path.replace(/\.(log|index)$/, '')));
-    expect(stems.size).toBe(found.segmentCount);
+    expect(stems.size).toBe(hosted(found).segmentCount);
     // The producer goes on with its next sequence.
     put(found, [['more', '1']], { producer: { producerId: 5, producerEpoch: 0, baseSequence: 32 } });
   }

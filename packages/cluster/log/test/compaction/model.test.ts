@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Compaction, type FinishedReplacement } from '../../src/compaction/compaction.ts';
 import type { LogConfig, LogDirectory, PartitionLog } from '../../src/index.ts';
+import { hosted } from '../../src/partition/replica-log.ts';
 import { appended, LogWorld } from '../log-world.ts';
 import { COMPACTED, createLog, keyedBatch, LIMITS, type Pair, pairsOf, reopen } from './compaction-world.ts';
 
@@ -225,7 +226,7 @@ class Run {
       );
     const last = lastOf(this.#records);
     const lastCompacted = lastOf(this.#records.slice(0, compactedEnd));
-    const open = this.#log.segmentFacts().at(-1);
+    const open = hosted(this.#log).segmentFacts().at(-1);
     // After a truncation the last segment may be a compacted one.
     const openStart = open?.generation === 0 ? open.baseOffset : endOffset;
     for (const [offset, record] of this.#records.entries()) {
@@ -242,13 +243,13 @@ class Run {
 
   /** Compacts everything again. That must change nothing, apart from joining segments. */
   async #checkSecond(): Promise<void> {
-    const [ports, plan] = [this.#world.running, this.#log.planCompaction()];
+    const [ports, plan] = [this.#world.running, hosted(this.#log).planCompaction()];
     if (ports === undefined || plan === undefined || this.#log.compactedEnd !== plan.end) return;
     // After a truncation, the compacted part may end within the last segment.
-    const [, ...later] = this.#log.segmentFacts();
+    const [, ...later] = hosted(this.#log).segmentFacts();
     if (!later.some(({ baseOffset }) => baseOffset === plan.end)) return;
     // Later appends may have made batches of producers obsolete, which a second compaction removes.
-    const target = { ...this.#log.openForCompaction(), producerEnds: new AllOffsets() };
+    const target = { ...hosted(this.#log).openForCompaction(), producerEnds: new AllOffsets() };
     const host = {
       nowMs: () => 0,
       mapBytesMax: 100_000,

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LogDirectory, PartitionLog } from '../../src/index.ts';
+import { hosted } from '../../src/partition/replica-log.ts';
 import { appended, batchOf, LogWorld, SMALL_LOG, TOPIC } from '../log-world.ts';
 import { committed, endTransaction, send } from './transaction-world.ts';
 
@@ -182,7 +183,9 @@ class Run {
     expect(log.recordCount.records).toBeGreaterThanOrEqual(records);
     while (log.recordCount.unreadShare > 0) await this.#world.settle(log.countMore());
     expect(log.recordCount).toMatchObject({ records, isExact: true });
-    this.abortedOnDisk += log.segmentFacts().reduce((sum, { abortedCount }) => sum + abortedCount, 0);
+    this.abortedOnDisk += hosted(log)
+      .segmentFacts()
+      .reduce((sum, { abortedCount }) => sum + abortedCount, 0);
   }
 }
 

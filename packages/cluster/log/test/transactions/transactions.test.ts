@@ -1,6 +1,7 @@
 import { recordBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { LogDirectory, PartitionLog } from '../../src/index.ts';
+import { hosted } from '../../src/partition/replica-log.ts';
 import { appended, batchOf, LogWorld, PATH, SMALL_LOG, TOPIC } from '../log-world.ts';
 import { committed, endTransaction, send, transactionalBatch } from './transaction-world.ts';
 
@@ -79,7 +80,7 @@ test('transactions: an open one is never forgotten', async () => {
   replicate(log);
   await world.pass(5_000);
   directory.applyRetention();
-  expect([log.producerCount, log.lastStableOffset]).toEqual([1, 0]);
+  expect([hosted(log).producerCount, log.lastStableOffset]).toEqual([1, 0]);
 });
 
 test('transactions: an older producer goes on after its marker where its sequence was forgotten', async () => {
@@ -94,7 +95,7 @@ test('transactions: an older producer goes on after its marker where its sequenc
   expect([mark(), send(log, P, 1).kind, mark()]).toEqual(['appended', 'appended', 'appended']);
   await world.pass(5_000);
   directory.applyRetention();
-  expect(log.producerCount).toBe(0);
+  expect(hosted(log).producerCount).toBe(0);
   expect([mark(), send(log, P, 2).kind]).toEqual(['appended', 'appended']);
   expect(send(log, P, 4)).toMatchObject({ code: 'OUT_OF_ORDER_SEQUENCE_NUMBER' });
   // One that was never here must begin at 0.
@@ -235,7 +236,8 @@ test('transactions: a damaged list of aborted ones is rebuilt, and mended by the
   const { log: again } = await reopened(world);
   replicate(again);
   expect(await committed(world, again)).toEqual(expected);
-  await world.settle(again.repair((work) => work()));
+  const check = hosted(again).openForCheck();
+  await world.settle(check.repair((work) => work()));
   expect(lists.every(({ path }, index) => `${world.disk.contents(path)}` !== `${before[index]}`)).toBe(true);
   expect(await committed(world, again)).toEqual(expected);
   expect(lists[0]?.path.startsWith(PATH)).toBe(true);

@@ -5,7 +5,7 @@
 
 import { type DirectoryId, MalformedBytesError, type NodeId, type Offset, pureChecksum } from '@moldau/base';
 import type { BrokerInspection } from '@moldau/broker';
-import { type PartitionFrame, type PartitionLog, segmentName } from '@moldau/log';
+import { type ObservedLog, type PartitionFrame, segmentName } from '@moldau/log';
 import type { DirectoryVerdict } from '@moldau/proto';
 import { BATCH_HEADER_BYTES, type BatchHeader, isChecksumRight, parseBatchHeader } from '@moldau/records';
 import type { Coverage } from '../../coverage.ts';
@@ -33,7 +33,7 @@ interface LogHost {
 
 /** The parts of a log that its observer needs. */
 export type SeenLog = Pick<
-  PartitionLog,
+  ObservedLog,
   | 'name'
   | 'directory'
   | 'startOffset'

@@ -1,0 +1,137 @@
+import type { CompactionTarget } from '../compaction/compaction-target.ts';
+import type { CompactionPlan } from '../compaction/plan.ts';
+import type { LogNumber } from '../journal/partition-frames.ts';
+import type { Departure, Freeze } from '../move/departure.ts';
+import type { RefillTarget } from '../refill/refill-types.ts';
+import type { Chunk } from '../segment/chunk.ts';
+import type { OpenSegments } from '../segment/open-segments.ts';
+import type { SegmentFacts } from '../segment/segment.ts';
+import type { SegmentStore } from '../segment/segment-store.ts';
+import type { LogCheck } from './log-check.ts';
+import type { LogHost } from './log-host.ts';
+import type { LogWrites } from './log-writer.ts';
+import type { LogStatus, PartitionLog } from './partition-log.ts';
+
+/**
+ * The log of one replica, as its data directory uses it: to flush, checkpoint, compact, check, move and close it. It has
+ * no member that appends or truncates. Only the broker does that, through {@link PartitionLog}.
+ */
+export interface HostedLog extends ObservedLog {
+  /** The same object, for the results and events that the data directory passes to the broker. */
+  readonly forBroker: PartitionLog;
+
+  /** The number by which the journal and the checkpoint refer to the log. A move to another data directory changes it. */
+  readonly number: LogNumber;
+
+  /** Brings the files of the log up to date. */
+  readonly writer: LogWrites;
+
+  /** Whether the log has its own directory. It gets one with its first file. */
+  readonly hasFiles: boolean;
+
+  /** Whether the last checkpoint left batches of this log in the shared file. */
+  readonly isSharing: boolean;
+
+  readonly segmentCount: number;
+
+  readonly producerCount: number;
+
+  /** The memory of the tail: its batches and the overhead of each append. */
+  readonly memoryBytes: number;
+
+  /** The size of the batches that no segment holds yet. */
+  readonly unwrittenBytes: number;
+
+  /** The size of the appends since the last flush began. */
+  readonly pendingBytes: number;
+
+  /** The time of the age clock before which {@link applyRetention} has no work, unless the log changes. */
+  readonly retentionDueMs: number;
+
+  /** Whether the log is compacted by its config, and has closed segments with records that no compaction has covered. */
+  readonly hasUncompactedSegments: boolean;
+
+  /** Whether the log belongs to this data directory now. */
+  isIn(host: LogHost): boolean;
+
+  /** Adds the pending appends to the journal's next flush. */
+  journalAppends(): void;
+
+  /**
+   * Writes the pending appends, and earlier ones that no segment has, directly to the last segment during the journal's
+   * next flush. Must not be called during a checkpoint. Returns false when the segment cannot take them now.
+   */
+  writeDirectly(): boolean;
+
+  /** Called when a flush starts that covers all frames so far. */
+  flushStarts(): void;
+
+  /**
+   * Called when that flush has ended. Marks what it covered as durable, except what was truncated meanwhile. Returns
+   * whether this changed anything.
+   */
+  flushEnds(): boolean;
+
+  /** Drops the oldest chunk of the tail if the segments hold it. Returns the freed bytes. */
+  dropOldest(): number;
+
+  /** Moves the log start offset past expired segments, within the bounds of a tiered log, and expires idle producers. */
+  applyRetention(): void;
+
+  /**
+   * Returns what the next compaction would do. Returns undefined when the log is not compacted, is damaged, closed or
+   * moving, or when its files have yet to follow a truncation or a reset.
+   */
+  planCompaction(): CompactionPlan | undefined;
+
+  /** Returns the access to the log for one compaction. */
+  openForCompaction(): CompactionTarget;
+
+  /**
+   * Returns the access to the log for one refill. Returns undefined until a checkpoint has applied all truncations to the
+   * segments, and has removed the segments below the log start.
+   */
+  openForRefill(): RefillTarget | undefined;
+
+  /** Returns a new check of the log's files for damage. */
+  openForCheck(): LogCheck;
+
+  /** Begins or ends a move to another data directory. Returns the segments, which no compaction changes meanwhile. */
+  depart(departure: Departure | undefined): SegmentStore;
+
+  /**
+   * Makes the next checkpoint write all batches to the segments, and blocks all other writes to them until {@link thaw}.
+   * Returns false during a truncation.
+   */
+  freeze(freeze: Freeze): boolean;
+
+  thaw(): void;
+
+  /** Switches to another data directory, which has the same files and frames. Running reads finish in the old files. */
+  relocate(host: LogHost, to: LogPlace): void;
+
+  /** Marks the log as damaged during recovery: the data directory has lost durable data, and it is unknown of which logs. */
+  markPossiblyDamaged(): void;
+
+  /** Closes the files of the segments. */
+  closeFiles(): Promise<void>;
+
+  /** Closes the log, because it is deleted or its data directory is closed. Running reads fail. */
+  close(): void;
+}
+
+/** A log as the checkers of the simulation see it. They compare its files and its memory with the expected records. */
+export interface ObservedLog extends LogStatus {
+  /** The appends that no segment holds yet. */
+  readonly unwrittenChunks: readonly Chunk[];
+
+  /** Describes the segments, as the checkpoint file lists them. */
+  segmentFacts(): readonly SegmentFacts[];
+}
+
+/** The place of a log in the data directory that it moves to. */
+export interface LogPlace {
+  readonly number: LogNumber;
+  readonly directory: string;
+  readonly openSegments: OpenSegments;
+}

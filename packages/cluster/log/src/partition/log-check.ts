@@ -1,0 +1,87 @@
+import { type Offset, RequestError } from '@moldau/base';
+import type { Segment } from '../segment/segment.ts';
+import type { SegmentStore } from '../segment/segment-store.ts';
+import type { LogOffsets } from './log-offsets.ts';
+import type { ReadResult } from './log-types.ts';
+import type { LogWriter } from './log-writer.ts';
+import type { LogStatus } from './partition-log.ts';
+import type { ReadLimits } from './tail.ts';
+
+/** Size of one read of {@link LogCheck.verify}. */
+const VERIFY_BYTES = 1024 * 1024;
+
+/** What a check needs from its log. */
+export interface CheckedLog extends Pick<LogStatus, 'isClosed' | 'damagedAt'> {
+  /** The current segments. A move to another data directory replaces them. */
+  readonly segments: SegmentStore;
+  /** Reads batches from the segments, also those that are in memory, and reports damage to the data directory. */
+  readSegments(from: Offset, limits: ReadLimits): Promise<ReadResult>;
+}
+
+/**
+ * One check of the files of a log, for a scrub or a move. It reads the batches to find damage, and repairs the files that
+ * can be rebuilt from them. Damaged batches are only reported: the broker fetches them again from another replica.
+ */
+export class LogCheck {
+  readonly #log: CheckedLog;
+  readonly #at: Readonly<Pick<LogOffsets, 'start' | 'written'>>;
+  readonly #writer: LogWriter;
+  /** The batches below this offset are verified. */
+  #verifiedEnd: Offset = 0;
+
+  constructor(log: CheckedLog, at: LogOffsets, writer: LogWriter) {
+    this.#log = log;
+    this.#at = at;
+    this.#writer = writer;
+  }
+
+  /**
+   * Reads all segments up to the first damaged batch. Damage is reported as by any other read.
+   *
+   * @param shouldContinue gets the size of each read; the reading ends when it returns false
+   */
+  async verify(shouldContinue: (bytes: number) => Promise<boolean>): Promise<void> {
+    for (;;) {
+      const from = Math.max(this.#verifiedEnd, this.#at.start);
+      if (this.#isClosedOrDamaged || from >= this.#at.written) return;
+      const { bytes, nextOffset } = await this.#verifyFrom(from);
+      this.#verifiedEnd = nextOffset;
+      const isEnd = nextOffset === from && this.#at.start <= from;
+      if (isEnd || !(await shouldContinue(bytes))) return;
+    }
+  }
+
+  /**
+   * Repairs the files that can be rebuilt from the batches: indexes, lists of aborted transactions and state files.
+   *
+   * @param withoutCheckpoint runs work while no checkpoint writes. Each call must be short, since appends may have to
+   *   wait for the next checkpoint.
+   */
+  async repair(withoutCheckpoint: (work: () => Promise<void>) => Promise<void>): Promise<void> {
+    for (const segment of [...this.#log.segments.segments]) await withoutCheckpoint(() => this.#repairIndexes(segment));
+    await withoutCheckpoint(() => this.#writer.repairStateFiles());
+  }
+
+  get #isClosedOrDamaged(): boolean {
+    return this.#log.isClosed || this.#log.damagedAt !== undefined;
+  }
+
+  async #verifyFrom(from: Offset): Promise<Pick<ReadResult, 'bytes' | 'nextOffset'>> {
+    try {
+      const limits = { maxBytes: VERIFY_BYTES, end: this.#at.written, minOneBatch: true };
+      const { bytes, nextOffset, release } = await this.#log.readSegments(from, limits);
+      release();
+      return { bytes, nextOffset };
+    } catch (error) {
+      // The log is damaged, which the read has reported. Or the log was closed, or its start has moved.
+      if (!(error instanceof RequestError)) throw error;
+      return { bytes: 0, nextOffset: from };
+    }
+  }
+
+  async #repairIndexes(segment: Segment): Promise<void> {
+    if (this.#isClosedOrDamaged) return;
+    if (await this.#log.segments.repairIndex(segment)) this.#writer.markFilesBehind();
+    await this.#log.segments.repairAborted(segment);
+  }
+}

@@ -1,0 +1,485 @@
+import { assert, type Offset } from '@moldau/base';
+import type { EpochEntry } from '../epoch-history.ts';
+import type { Departure } from '../move/departure.ts';
+import type { Chunk } from '../segment/chunk.ts';
+import type { SegmentStore, WriteJob } from '../segment/segment-store.ts';
+import { type Extension, extended } from './extension.ts';
+import type { HostedLog } from './hosted-log.ts';
+import type { LogHost } from './log-host.ts';
+import type { LogOffsets } from './log-offsets.ts';
+import type { LogBeginnings, LogCapture } from './log-types.ts';
+import type { PartitionLog } from './partition-log.ts';
+import type { ProducerState } from './producer-state.ts';
+import { rebuildProducers } from './rebuild-producers.ts';
+import type { RecentAborts } from './recent-aborts.ts';
+import { type SharedCapture, type SharedPart, sharedUntilMs } from './sharing.ts';
+import type { ReplicaState, StateFiles } from './state-files.ts';
+import { memoryOf, type Tail } from './tail.ts';
+
+/**
+ * Bytes of batches after which a new state file is written. Recovery reads up to this much of the segments to rebuild
+ * the producer state.
+ */
+const STATE_INTERVAL_BYTES = 4 * 1024 * 1024;
+
+/** The members of a {@link LogWriter} that the data directory uses. The others are for the writer's own log. */
+export type LogWrites = Pick<
+  LogWriter,
+  | 'hasChangesForFiles'
+  | 'capture'
+  | 'write'
+  | 'isStateBehind'
+  | 'askForState'
+  | 'memoryToShare'
+  | 'sharedUntilMs'
+  | 'sharedMemoryBytes'
+  | 'share'
+  | 'backlogBytes'
+  | 'writeInBackground'
+>;
+
+/** What a writer needs from its log, in addition to what the data directory sees. */
+export interface WrittenLog extends HostedLog, Pick<PartitionLog, 'memoryStart' | 'read'> {
+  /** The data directory and the segments. A move to another data directory replaces both. */
+  readonly host: LogHost;
+  readonly segments: SegmentStore;
+  /** Set during such a move. */
+  readonly departure: Departure | undefined;
+  /** The size of all batches that the log has taken since it was opened. It never falls. */
+  readonly takenBytes: number;
+  /** Whether a truncation is rebuilding the producer state, which has too many batches or too few meanwhile. */
+  readonly isRebuildingProducers: boolean;
+  /** The entries of `epochs`, without the objects that it allocates. */
+  readonly epochEntries: readonly EpochEntry[];
+  reportDamage(offset: Offset | undefined): void;
+}
+
+/** The content of a log in memory, which the writer copies to the files. */
+interface LogMemory {
+  readonly at: LogOffsets;
+  readonly tail: Tail;
+  readonly producers: ProducerState;
+  readonly aborts: RecentAborts;
+}
+
+/**
+ * Brings the files of one log up to date with its memory, and knows what they still lack. Batches reach the files in
+ * four ways:
+ *
+ * - A checkpoint calls {@link capture}, and then {@link write}. Only this way applies truncations and resets, removes
+ *   segments, and saves the producer state.
+ * - For a small log, a checkpoint calls {@link share} instead, which leaves the batches in the shared file.
+ * - Between checkpoints, {@link writeDirectly} extends the last segment during a flush, in place of the journal.
+ * - Between checkpoints, {@link writeInBackground} extends it with batches that the journal has already.
+ *
+ * Only the writer advances the offsets `captured`, `written` and `sharedEnd`. An append does not call the writer, which
+ * finds the new bytes by comparing {@link WrittenLog.takenBytes} with earlier values of it.
+ */
+export class LogWriter {
+  readonly #log: WrittenLog;
+  readonly #at: LogOffsets;
+  readonly #tail: Tail;
+  readonly #producers: ProducerState;
+  readonly #aborts: RecentAborts;
+  readonly #stateFiles: StateFiles;
+  /** The next checkpoint must visit the files, even if it has no batches for them. */
+  #areFilesBehind: boolean;
+  /** The offset to which the next checkpoint must truncate the segments. */
+  #truncationPoint: Offset | undefined;
+  /** The log was reset, so the next checkpoint must remove all segments. */
+  #isReset = false;
+  /** The running checkpoint applies a truncation or a reset to the segments. */
+  #isTruncatingFiles = false;
+  /** The producer state of the last reset. The batches in this log do not contain it. */
+  #resetState: ReplicaState | undefined;
+  /** The producer state at the log start. It must be saved when a truncation leaves no state file that covers the deleted batches. */
+  #startState: ReplicaState | undefined;
+  /** The log's `takenBytes` when the producer state was last captured; -Infinity when the next checkpoint must save it. */
+  #takenAtState: number;
+  /** The log's `takenBytes` at the start of the {@link backlogBytes}. */
+  #takenAtBacklog = 0;
+  /** See {@link SharedPart.sinceMs}; undefined when the log is not in the shared file. */
+  #sharedSinceMs: number | undefined;
+  /** What background writes have added to the last segment. The next direct write or checkpoint records it. */
+  #unrecorded: Extension | undefined;
+
+  constructor(
+    log: WrittenLog,
+    memory: LogMemory,
+    stateFiles: StateFiles,
+    { areFilesBehind, bytesSinceState }: Pick<LogBeginnings, 'areFilesBehind' | 'bytesSinceState'>,
+  ) {
+    this.#log = log;
+    this.#at = memory.at;
+    this.#tail = memory.tail;
+    this.#producers = memory.producers;
+    this.#aborts = memory.aborts;
+    this.#stateFiles = stateFiles;
+    this.#areFilesBehind = areFilesBehind;
+    this.#takenAtState = log.takenBytes - bytesSinceState;
+  }
+
+  // Checkpoints.
+
+  /** Whether {@link capture} would return changes. */
+  get hasChangesForFiles(): boolean {
+    return this.#isStateDue || this.#areFilesBehind || this.#at.captured !== this.#at.end;
+  }
+
+  /**
+   * Captures all changes since the last checkpoint; undefined when the files need none. The next capture must wait for
+   * the {@link write} of this one.
+   */
+  capture(): LogCapture | undefined {
+    if (!this.hasChangesForFiles) return undefined;
+    const log = this.#log;
+    log.departure?.freeze?.frames.splice(0);
+    const states: ReplicaState[] = this.#isReset && this.#resetState !== undefined ? [this.#resetState] : [];
+    if (this.#isStateDue) {
+      states.push({ offset: this.#at.end, producers: this.#producers.encode() });
+      this.#takenAtState = log.takenBytes;
+    }
+    const job = {
+      startOffset: this.#at.start,
+      endOffset: this.#at.end,
+      truncationPoint: this.#truncationPoint,
+      chunks: this.#tail.from(this.#at.captured),
+      aborted: this.#aborts.unsaved(),
+      ...this.#writeJob(),
+    };
+    const capture = { isReset: this.#isReset, job, states, resetState: this.#resetState, wasSharing: log.isSharing };
+    this.#setShared(undefined);
+    this.#areFilesBehind = false;
+    this.#isTruncatingFiles = this.#isTruncationPending;
+    this.#isReset = false;
+    this.#truncationPoint = undefined;
+    this.#takenAtBacklog = log.takenBytes;
+    this.#unrecorded = undefined;
+    this.#at.captured = this.#at.end;
+    return capture;
+  }
+
+  /**
+   * Writes the captured changes to the files. Synced when resolved. Later changes wait for the next checkpoint. This
+   * includes truncations, since the files may follow a truncation only after its frame is durable.
+   */
+  async write(capture: LogCapture): Promise<void> {
+    const log = this.#log;
+    if (capture.job.chunks.length > 0 || capture.states.length > 0) await log.segments.makeDirectory();
+    if (log.hasFiles) await this.#writeFiles(capture);
+    this.#isTruncatingFiles = false;
+    this.#at.written = this.#at.captured;
+    if (capture.wasSharing) this.dropFromMemory(this.#at.written);
+    this.#aborts.saved(this.#at.captured, log.memoryStart);
+    log.host.changed(log);
+  }
+
+  async #writeFiles(capture: LogCapture): Promise<void> {
+    const log = this.#log;
+    if (capture.isReset) await log.segments.removeAll();
+    await log.segments.apply(capture.job);
+    if (capture.job.truncationPoint !== undefined) log.departure?.truncated(capture.job.truncationPoint);
+    log.reportDamage(log.segments.takeDamage());
+    for (const state of capture.states) await this.#stateFiles.save(state);
+    for (let state = this.#startState; state !== undefined; state = this.#startState) {
+      this.#startState = undefined;
+      await this.#stateFiles.save(state);
+    }
+    // After a truncation or a reset in the meantime, some of the saved states no longer belong to the history of this
+    // log.
+    this.#stateFiles.truncateTo(capture.resetState === this.#resetState ? this.#at.captured : -1);
+    await this.#stateFiles.tidy();
+    // Segments are removed last, because only now does a state file hold the producers of their batches.
+    await log.segments.trim(capture.job);
+  }
+
+  /** Makes the next checkpoint visit the files. */
+  markFilesBehind(): void {
+    this.#areFilesBehind = true;
+    this.#log.host.changed(this.#log);
+  }
+
+  /** Drops the chunks below this offset from the tail. The segments must hold them. */
+  dropFromMemory(end: Offset): void {
+    for (let freed = this.#tail.dropOldest(end); freed > 0; freed = this.#tail.dropOldest(end))
+      this.#log.host.released(freed);
+  }
+
+  // Changes of the log that the files must follow.
+
+  /** Whether the segments have yet to follow a truncation or a reset, in the running checkpoint or in the next one. */
+  get hasUnappliedTruncation(): boolean {
+    return this.#isTruncatingFiles || this.#isTruncationPending;
+  }
+
+  get #isTruncationPending(): boolean {
+    return this.#isReset || this.#truncationPoint !== undefined;
+  }
+
+  /** Called when the log is truncated to this batch boundary, before its offsets are lowered. */
+  truncated(boundary: Offset): void {
+    if (boundary < this.#at.captured) this.truncateSegmentsTo(boundary);
+    this.#stateFiles.truncateTo(boundary);
+  }
+
+  /** Makes the next checkpoint that visits the files truncate the segments to this offset, or to a lower one. */
+  truncateSegmentsTo(offset: Offset): void {
+    this.#truncationPoint = Math.min(this.#truncationPoint ?? offset, offset);
+  }
+
+  /** Called when the log is emptied and starts at this offset, after it has got its new producer state. */
+  reset(offset: Offset): void {
+    this.#stateFiles.truncateTo(-1);
+    this.#isReset = true;
+    this.#resetState = { offset, producers: this.#producers.encode() };
+    this.#startState = undefined;
+    this.#truncationPoint = undefined;
+    this.#takenAtState = Number.NEGATIVE_INFINITY;
+  }
+
+  /**
+   * Called before recovery replays batches. They are no backlog, since the next checkpoint writes them.
+   *
+   * @param shared the first of these batches, if they stay in the shared file
+   */
+  replayStarts(shared: SharedPart | undefined, bytes: number): void {
+    this.#setShared(shared);
+    this.#takenAtBacklog += bytes;
+  }
+
+  /** Continues with the copies of the state files in this directory. */
+  relocate(directory: string): void {
+    this.#stateFiles.relocate(directory);
+  }
+
+  /** Frees the producer states, which can take megabytes. */
+  close(): void {
+    this.#resetState = undefined;
+    this.#startState = undefined;
+  }
+
+  // The state files, which save the producer state.
+
+  /** Whether no file has the producer state as of the log end. */
+  get isStateBehind(): boolean {
+    return this.#bytesSinceState > 0 || this.#stateFiles.newestOffset !== this.#at.end;
+  }
+
+  /**
+   * Makes the next checkpoint write all batches to the segments and save the producer state, unless a file has it already.
+   *
+   * @param unlessBelowBytes nothing is done if recovery can rebuild the state from fewer bytes of batches than this
+   */
+  askForState(unlessBelowBytes = 0): void {
+    const readableFrom = Math.max(this.#at.start, this.#log.segments.segments[0]?.baseOffset ?? this.#at.written);
+    if (this.#bytesSinceState < unlessBelowBytes && this.#stateFiles.newestOffset >= readableFrom) return;
+    if (this.isStateBehind) this.markStateBehind();
+  }
+
+  /** Makes the next checkpoint save the producer state. */
+  markStateBehind(): void {
+    this.#takenAtState = Number.NEGATIVE_INFINITY;
+    this.markFilesBehind();
+  }
+
+  /**
+   * Keeps the producer state as of the log start for the next checkpoint, if a truncation has left no saved state that
+   * covers the deleted batches. A checkpoint during the rebuild captures no other state, and removes the state files
+   * above the truncation point.
+   */
+  keepStartState(): void {
+    const { start: startOffset, end: endOffset } = this.#at;
+    if (Math.max(this.#stateFiles.newestOffset, this.#resetState?.offset ?? 0) >= startOffset) return;
+    this.#producers.rewind({ startOffset, endOffset });
+    this.#startState = { offset: startOffset, producers: this.#producers.encode() };
+  }
+
+  /** Rebuilds the producer state after a truncation, from the newest saved state and the batches after it. */
+  async rebuildProducers(): Promise<void> {
+    const hasResetState = this.#resetState !== undefined && this.#resetState.offset <= this.#at.end;
+    const state = (await this.#stateFiles.load(this.#at.end)) ?? (hasResetState ? this.#resetState : undefined);
+    await rebuildProducers(this.#producers, state, {
+      startOffset: this.#at.start,
+      endOffset: this.#at.end,
+      nowMs: this.#log.ageNowMs,
+      read: (from, limits) => this.#log.read(from, limits),
+    });
+    this.#producers.replicated(this.#at.highWatermark);
+    if ((state?.offset ?? 0) < this.#at.start) this.markStateBehind();
+  }
+
+  /** Checks the state files. If one is damaged, the next checkpoint saves a new one. Must not run during a checkpoint. */
+  async repairStateFiles(): Promise<void> {
+    if (!this.#log.isClosed && (await this.#stateFiles.dropDamaged())) this.markStateBehind();
+  }
+
+  /** The size of the batches since the last state file. */
+  get #bytesSinceState(): number {
+    return this.#log.takenBytes - this.#takenAtState;
+  }
+
+  /**
+   * Whether the next capture includes the producer state. A clean stop with many small logs saves no state for them. So
+   * small logs save theirs earlier, when their files are written anyway: when they leave the shared file, and when the
+   * log start passes their newest state file.
+   */
+  get #isStateDue(): boolean {
+    if (this.#log.isRebuildingProducers) return false;
+    const { sharedLogBytesMax } = this.#log.host;
+    if (sharedLogBytesMax > 0 && this.#stateFiles.newestOffset < this.#at.start) return true;
+    return this.#bytesSinceState >= (this.#log.isSharing ? sharedLogBytesMax : STATE_INTERVAL_BYTES);
+  }
+
+  // The shared file, which holds the batches of small logs in place of segments.
+
+  /** See {@link SharedPart.sinceMs}; undefined when the log is not in the shared file. */
+  get sharedSinceMs(): number | undefined {
+    return this.#sharedSinceMs;
+  }
+
+  /** The memory of the batches that are in the shared file. The tail holds them too, since reads do not use that file. */
+  get sharedMemoryBytes(): number {
+    const endOffset = this.#at.sharedEnd ?? -1;
+    const chunks = this.#log.unwrittenChunks;
+    return chunks.reduce((sum, chunk) => sum + (chunk.endOffset <= endOffset ? memoryOf(chunk) : 0), 0);
+  }
+
+  /**
+   * Returns the memory that the log would keep if a checkpoint left its batches in the shared file. Returns 0 when it has
+   * no such batches, or must write its own files. The shared file takes only appends, and only those that would neither
+   * roll a segment nor make one expire.
+   */
+  memoryToShare(nowMs: number): number {
+    const log = this.#log;
+    const hasOnlyAppends = !this.#areFilesBehind && log.damagedAt === undefined && !log.isClosed;
+    if (!hasOnlyAppends || this.#bytesSinceState >= STATE_INTERVAL_BYTES) return 0;
+    const { bytes, memory } = this.#tail.sizeFrom(this.#at.written);
+    if (memory === 0 || memory > log.host.sharedLogBytesMax) return 0;
+    const { segmentBytesMax, retentionBytes } = log.config;
+    if (retentionBytes >= 0 && bytes >= retentionBytes) return 0;
+    if (log.segmentCount === 0) return bytes <= segmentBytesMax ? memory : 0;
+    const segment = log.segments.segmentWithRoom(log.unwrittenChunks, { limits: log.config, nowMs });
+    return segment === undefined ? 0 : memory;
+  }
+
+  /** Returns the time of the age clock at which the unwritten batches must go to a segment. */
+  sharedUntilMs(nowMs: number): number {
+    const [first] = this.#log.unwrittenChunks;
+    if (first === undefined) return Number.POSITIVE_INFINITY;
+    return sharedUntilMs(this.#log.config, first, { sinceMs: this.#sharedSinceMs, nowMs });
+  }
+
+  /** Captures the appends since the last checkpoint for the shared file, in place of {@link capture}. */
+  share(nowMs: number): SharedCapture {
+    const { written, captured, end, sharedEnd } = this.#at;
+    assert(!this.#areFilesBehind && captured === written, 'the files of a log in the shared file are current');
+    const chunks = this.#tail.from(sharedEnd ?? written);
+    const sinceMs = Math.min(this.#sharedSinceMs ?? nowMs, nowMs);
+    // Retention decides when the log must leave the shared file, so it must learn the new time.
+    if (sinceMs !== this.#sharedSinceMs) this.#log.host.expiryChanged(this.#log);
+    this.#setShared({ endOffset: end, sinceMs });
+    this.#takenAtBacklog = this.#log.takenBytes;
+    this.dropFromMemory(written);
+    return { endOffset: end, sinceMs, segmentsEnd: written, chunks };
+  }
+
+  #setShared(shared: SharedPart | undefined): void {
+    this.#at.sharedEnd = shared?.endOffset;
+    this.#sharedSinceMs = shared?.sinceMs;
+  }
+
+  // Writes between checkpoints.
+
+  /** The size of the appends that no checkpoint, direct write or background write has taken yet, including truncated ones. */
+  get backlogBytes(): number {
+    return this.#log.takenBytes - this.#takenAtBacklog;
+  }
+
+  /**
+   * Writes all appends that no segment has to the last segment, during the journal's next flush. Returns false when the
+   * segment cannot take them now.
+   *
+   * @param savedBytes the size of those appends that the journal then does not get
+   */
+  writeDirectly(savedBytes: number): boolean {
+    if (!this.#mayExtend) return false;
+    const log = this.#log;
+    const { captured, end: endOffset, flushed: durableEnd } = this.#at;
+    const chunks = this.#tail.from(captured);
+    const job = this.#writeJob();
+    const segment = log.segments.segmentWithRoom(chunks, job);
+    if (segment === undefined) return false;
+    const { positionBytes, sizeBytes, crc, maxTimestamp } = extended(
+      segment,
+      this.#unrecorded,
+      chunks,
+      log.host.checksum,
+    );
+    this.#takenAtBacklog = log.takenBytes;
+    this.#unrecorded = undefined;
+    this.#at.captured = endOffset;
+    log.host.put(
+      {
+        kind: 'written',
+        log: log.number,
+        durableEnd,
+        endOffset,
+        segment: segment.baseOffset,
+        positionBytes,
+        sizeBytes,
+        crc,
+        maxTimestamp,
+        epochs: log.epochEntries,
+      },
+      {
+        write: () => log.segments.extend(segment, 'journal', chunks, job),
+        durable: () => this.#extended(chunks, savedBytes),
+      },
+    );
+    return true;
+  }
+
+  /**
+   * Copies the oldest flushed appends that no segment has to the last segment, and syncs it. No frame records this write,
+   * so recovery would truncate these bytes and take the appends from the journal. Must not be called during a checkpoint,
+   * and the next checkpoint must wait for it. Returns undefined when the segment cannot take the appends now.
+   *
+   * @param bytesMax size after which no more appends are taken
+   */
+  writeInBackground(bytesMax: number): Promise<void> | undefined {
+    if (!this.#mayExtend) return undefined;
+    const log = this.#log;
+    const chunks = this.#tail.within({ from: this.#at.captured, to: this.#at.flushed }, bytesMax);
+    const job = this.#writeJob();
+    const segment = log.segments.segmentWithRoom(chunks, job);
+    const last = chunks.at(-1);
+    if (segment === undefined || last === undefined) return undefined;
+    this.#unrecorded = extended(segment, this.#unrecorded, chunks, log.host.checksum);
+    this.#at.captured = last.endOffset;
+    const backlogBytes = this.#tail.from(last.endOffset).reduce((sum, chunk) => sum + chunk.bytes.length, 0);
+    this.#takenAtBacklog = log.takenBytes - backlogBytes;
+    return log.segments.extend(segment, 'checkpoint', chunks, job).then(() => this.#extended(chunks, 0));
+  }
+
+  /**
+   * Whether the last segment may grow before the next checkpoint. It may not while a write runs, or when that checkpoint
+   * must first truncate it or take the log out of the shared file.
+   */
+  get #mayExtend(): boolean {
+    const log = this.#log;
+    if (log.departure?.freeze !== undefined) return false;
+    const isSettled = this.#at.captured === this.#at.written && !this.#isTruncationPending;
+    return isSettled && !log.isSharing && log.damagedAt === undefined && !log.isClosed;
+  }
+
+  #writeJob(): WriteJob {
+    return { limits: this.#log.config, nowMs: this.#log.ageNowMs };
+  }
+
+  #extended(chunks: readonly Chunk[], savedBytes: number): void {
+    // This is below the end of the chunks if the log was truncated meanwhile. The next checkpoint then truncates the segment.
+    this.#at.written = this.#at.captured;
+    this.markFilesBehind();
+    this.#log.host.written(chunks, savedBytes);
+  }
+}

@@ -1,0 +1,211 @@
+import type { LeaderEpoch, Offset, ProducerId } from '@moldau/base';
+import type { BatchHeader, RecordBatches } from '@moldau/records';
+import type { EpochEntry } from '../epoch-history.ts';
+import type { ReplicaName } from '../journal/partition-frames.ts';
+import type { LogConfig } from '../log-config.ts';
+import type { AppendResult, LogBounds, LogEpochs, ReadResult } from './log-types.ts';
+import type { ProducerDescription, TransactionEnd } from './producer-state.ts';
+import type { RecordCount } from './record-tally.ts';
+import type { ReadLimits } from './tail.ts';
+import type { FoundByTimestamp } from './timestamps.ts';
+
+/**
+ * The log of one replica, as the broker uses it. Its data directory sees the same object as a `HostedLog`.
+ *
+ * Appends are synchronous and visible at once. They become durable with the next flush of the data directory. Only one
+ * owner may change a log, and it must make no other change while a truncation or a reset is not durable yet.
+ */
+export interface PartitionLog extends LogStatus {
+  /** Everything below this offset survives a loss of power. */
+  readonly flushedEnd: Offset;
+
+  /** The highest log start offset that survives a loss of power. */
+  readonly flushedStart: Offset;
+
+  /**
+   * All transactions with records below this offset have ended, and their markers are replicated. It equals the high
+   * watermark when no transaction is open.
+   */
+  readonly lastStableOffset: Offset;
+
+  /** The first offset in memory. A {@link read} from this offset on does not use the disk. */
+  readonly memoryStart: Offset;
+
+  /** Whether the disk is nearly full. Appends are then rejected until space is free. */
+  readonly isFull: boolean;
+
+  /** The highest timestamp of all records; -1 when the log is empty or no record has a timestamp. */
+  readonly maxTimestamp: number;
+
+  /** The number of records, as far as it is known without a read. {@link countMore} makes it more exact. */
+  readonly recordCount: RecordCount;
+
+  /** The open transactions, by first offset. */
+  readonly openTransactions: readonly { readonly producerId: ProducerId; readonly firstOffset: Offset }[];
+
+  /**
+   * The number of aborted transactions whose markers are in the log. Truncated markers still count until the next
+   * checkpoint has truncated the files.
+   */
+  readonly abortedTransactionCount: number;
+
+  /** The producers that this log remembers. */
+  readonly producers: readonly ProducerDescription[];
+
+  /** The limits for retention and compaction of a tiered log; undefined when the log is not tiered. */
+  readonly bounds: LogBounds | undefined;
+
+  /** Applies a change of the topic's configs. */
+  setConfig(config: LogConfig): void;
+
+  /** Sets the {@link bounds}. A log with bounds counts as tiered even before its config says so. Undefined removes them. */
+  setBounds(bounds: LogBounds | undefined): void;
+
+  /** Makes compactions that begin from now on end at or below this offset. Undefined removes the limit. */
+  limitCompaction(end: Offset | undefined): void;
+
+  /** Begins a leader epoch of this replica at the log end. */
+  beginEpoch(epoch: LeaderEpoch): void;
+
+  /**
+   * Appends batches whose headers and checksums the caller has checked. Writes their offsets and epoch into the bytes,
+   * which belong to the log from then on. Batches of an idempotent producer must be appended one at a time.
+   *
+   * @param leaderEpoch the epoch of the last {@link beginEpoch}
+   */
+  appendAsLeader(records: RecordBatches, leaderEpoch: LeaderEpoch): AppendResult;
+
+  /**
+   * Appends batches of another cluster at their own offsets, with this leader's epoch. Gaps are allowed, and sequences
+   * are not checked. The caller has checked the headers and checksums.
+   */
+  appendMirrored(records: RecordBatches, leaderEpoch: LeaderEpoch): AppendResult;
+
+  /**
+   * Appends a leader's batches unchanged, with their offsets and epochs. Gaps are allowed.
+   *
+   * @throws RequestError KAFKA_STORAGE_ERROR when the disk rejects appends; CORRUPT_MESSAGE when the batches do not
+   *   continue the log
+   */
+  appendAsFollower(records: RecordBatches): { endOffset: Offset };
+
+  /** Whether the batch is the next one that its producer may append. False for a duplicate and after a gap in the sequence. */
+  isNextOfProducer(header: BatchHeader): boolean;
+
+  /** Whether the transactional batch would be the first one of a transaction in this partition. */
+  beginsTransaction(header: BatchHeader): boolean;
+
+  /** Returns the end offset of the producer's last marker; -1 when there is none. It changes when a transaction ends. */
+  lastMarkerEnd(producerId: ProducerId): Offset;
+
+  /** Appends the marker that ends a producer's transaction. A marker without an open transaction does no harm. */
+  endTransaction(end: TransactionEnd, leaderEpoch: LeaderEpoch): AppendResult;
+
+  /** Raises the high watermark. Ignores a lower offset, which comes from an older message. */
+  setHighWatermark(offset: Offset): void;
+
+  /**
+   * Raises the log start offset. Records below it can no longer be read, and the next checkpoint deletes segments that
+   * end below it. Set the high watermark first.
+   */
+  advanceStartOffset(offset: Offset): void;
+
+  /**
+   * Returns whole batches, starting with the one that contains or follows `from`. Answers synchronously from memory;
+   * otherwise reads the segments and checks each batch's checksum. May return fewer batches than the limits allow; the
+   * next read starts at `nextOffset`.
+   *
+   * @throws RequestError OFFSET_OUT_OF_RANGE, or KAFKA_STORAGE_ERROR when the records are damaged
+   */
+  read(from: Offset, limits: ReadLimits): ReadResult | Promise<ReadResult>;
+
+  /**
+   * Finds the first record at or after `fromOffset` (default 0) whose timestamp is at or above `timestampMs`. Returns
+   * undefined when there is none.
+   *
+   * @throws RequestError KAFKA_STORAGE_ERROR when the records that may match are damaged
+   */
+  offsetForTimestamp(timestampMs: number, fromOffset?: Offset): Promise<FoundByTimestamp | undefined>;
+
+  /** Reads some of the batches whose records {@link recordCount} has not counted yet. @throws as {@link read} does */
+  countMore(): Promise<void>;
+
+  /**
+   * Returns a lower bound for the size of the batches from this offset on. If the offset lies within a segment, the
+   * batches of that segment count only as far as they are in memory.
+   */
+  bytesFrom(offset: Offset): number;
+
+  /**
+   * Returns the log start offset that this retention would leave. It would delete nothing from the high watermark or
+   * from `end` on, which is the log end by default.
+   */
+  retainedFrom(retention: Pick<LogConfig, 'retentionMs' | 'retentionBytes'>, end?: Offset): Offset;
+
+  /**
+   * Returns the producer state for a follower that starts at this offset. It must not include later batches: if such a
+   * batch never reached the follower, the follower would answer a retry of it as a duplicate, and the record would be
+   * lost.
+   */
+  producerSnapshot(below: Offset): Uint8Array;
+
+  /**
+   * Truncates the log to this offset, or to the start of the batch that contains it, together with its epochs and
+   * producer state. Durable when resolved.
+   *
+   * @throws RequestError when the log was deleted or closed while its segments were read: the journal must not get a
+   *   frame after that of the deletion
+   */
+  truncateTo(offset: Offset): Promise<void>;
+
+  /**
+   * Truncates the log before the damage, so that the rest can be fetched again. Empties the log when it is unknown what
+   * else is damaged. Call it only for a follower that cannot be elected. Durable when resolved. The log stays damaged if
+   * more damage is found meanwhile.
+   */
+  dropDamage(): Promise<void>;
+
+  /**
+   * Empties the log and starts it at this offset, because the leader's log begins after the end of this one, or because
+   * this log is damaged. Durable when resolved.
+   */
+  resetTo(offset: Offset, epochs: readonly EpochEntry[], producers: Uint8Array): Promise<void>;
+}
+
+/** The properties of a log that both the broker and the data directory may read. */
+export interface LogStatus {
+  readonly name: ReplicaName;
+
+  /** The path of the log's files. It changes when the log moves to another data directory. */
+  readonly directory: string;
+
+  readonly config: LogConfig;
+
+  readonly startOffset: Offset;
+
+  /** The log end offset: the offset of the next append. */
+  readonly endOffset: Offset;
+
+  readonly highWatermark: Offset;
+
+  /** The offset from which durable records are lost or damaged; undefined for an undamaged log. */
+  readonly damagedAt: Offset | undefined;
+
+  /** Compaction has removed the superseded records below this offset. */
+  readonly compactedEnd: Offset;
+
+  /** The leader epochs of the log. Replicas compare them to find where their logs diverge. */
+  readonly epochs: LogEpochs;
+
+  /** The size of all batches, including those that are not in segments yet. */
+  readonly sizeBytes: number;
+
+  /** Whether transactions have left any state in the log. Versions without transactions cannot read its files then. */
+  readonly hasTransactions: boolean;
+
+  /** The current time of the age clock, by which retention and compaction measure ages. */
+  readonly ageNowMs: number;
+
+  /** Whether the log is deleted, or its data directory is closed. */
+  readonly isClosed: boolean;
+}
