@@ -1,7 +1,13 @@
-import type { CheckAccessResponse, Acl as WireAcl, AclFilter as WireFilter } from '@moldau/proto';
-import { checkObject, checkText } from '../checks.ts';
+import { findUnknownOption } from '@moldau/base';
+import { ApiService, type CheckAccessResponse, type Acl as WireAcl, type AclFilter as WireFilter } from '@moldau/proto';
+import { checkList, checkObject, checkText } from '../checks.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { MoldauError } from '../errors.ts';
-import type { AccessDecision, Acl, AclFilter, NewAcl } from './acl-types.ts';
+import type { AccessCheck, AccessDecision, Acl, AclFilter, NewAcl } from './acl-types.ts';
+import { askAnyBroker, changeCluster } from './admin-calls.ts';
+import { ACCESS_OPTIONS, ACL_OPTIONS } from './admin-option-names.ts';
+import { type AdminOptions, warnOfUnknown } from './admin-options.ts';
+import { throwRejected } from './item-outcomes.ts';
 
 /** The values that each field may have; undefined for any text. */
 const FIELDS: ReadonlyMap<string, readonly string[] | undefined> = new Map([
@@ -32,8 +38,60 @@ const FIELDS: ReadonlyMap<string, readonly string[] | undefined> = new Map([
   ['permission', ['allow', 'deny']],
 ]);
 
+export async function createAcls(source: ClientParts, acls: readonly NewAcl[], options: AdminOptions): Promise<void> {
+  checkList('acls', acls);
+  for (const acl of acls) warnOfUnknown(source, 'createAcls', acl, ACL_OPTIONS);
+  const request = { acls: acls.map((acl, index) => wireAcl(`acls[${index}]`, acl)) };
+  const { outcomes } = await changeCluster(source, ApiService.createAcls, request, options);
+  throwRejected(
+    acls.map((_, index) => ({ name: `acls[${index}]`, topic: undefined })),
+    outcomes,
+  );
+}
+
+export async function describeAcls(
+  source: ClientParts,
+  filter: AclFilter,
+  options: AdminOptions,
+): Promise<readonly Acl[]> {
+  warnOfUnknown(source, 'describeAcls', filter, ACL_OPTIONS);
+  return sortedAcls((await askAnyBroker(source, ApiService.describeAcls, wireFilter('filter', filter), options)).acls);
+}
+
+export async function deleteAcls(
+  source: ClientParts,
+  filters: readonly AclFilter[],
+  options: AdminOptions,
+): Promise<readonly Acl[]> {
+  checkList('filters', filters);
+  for (const [index, filter] of filters.entries()) {
+    // A filter without the misspelt field would select more.
+    const given = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined));
+    const unknown = findUnknownOption<AclFilter>(given, ACL_OPTIONS);
+    if (unknown === undefined) continue;
+    throw new MoldauError('INVALID_ARGUMENT', `filters[${index}] has no field ${unknown.option}: ${unknown.advice}`);
+  }
+  const request = { filters: filters.map((filter, index) => wireFilter(`filters[${index}]`, filter)) };
+  const { results } = await changeCluster(source, ApiService.deleteAcls, request, options);
+  throwRejected(
+    filters.map((_, index) => ({ name: `filters[${index}]`, topic: undefined })),
+    results.map(({ outcome }) => outcome),
+  );
+  return sortedAcls(results.flatMap(({ acls }) => acls));
+}
+
+export async function checkAccess(
+  source: ClientParts,
+  check: AccessCheck,
+  options: AdminOptions,
+): Promise<AccessDecision> {
+  warnOfUnknown(source, 'checkAccess', check, ACCESS_OPTIONS);
+  const request = { ...wireAcl('check', check), host: check.host ?? '' };
+  return decisionOf(await askAnyBroker(source, ApiService.checkAccess, request, options));
+}
+
 /** @throws MoldauError INVALID_ARGUMENT */
-export function wireAcl(name: string, acl: NewAcl): WireAcl {
+function wireAcl(name: string, acl: NewAcl): WireAcl {
   checkFields(name, acl);
   const {
     principal,
@@ -50,7 +108,7 @@ export function wireAcl(name: string, acl: NewAcl): WireAcl {
 }
 
 /** @throws MoldauError INVALID_ARGUMENT */
-export function wireFilter(name: string, filter: AclFilter): WireFilter {
+function wireFilter(name: string, filter: AclFilter): WireFilter {
   checkFields(name, filter);
   const {
     principal,
@@ -65,13 +123,13 @@ export function wireFilter(name: string, filter: AclFilter): WireFilter {
 }
 
 /** Returns each ACL once, sorted by principal and resource. @throws MoldauError UNSUPPORTED_VERSION */
-export function sortedAcls(acls: readonly WireAcl[]): Acl[] {
+function sortedAcls(acls: readonly WireAcl[]): Acl[] {
   const byKey = new Map(acls.map(aclOf).map((acl) => [JSON.stringify(acl), acl]));
   return [...byKey].sort(([left], [right]) => (left < right ? -1 : 1)).map(([, acl]) => acl);
 }
 
 /** @throws MoldauError UNSUPPORTED_VERSION */
-export function decisionOf({ allowed, reason, acl, host }: CheckAccessResponse): AccessDecision {
+function decisionOf({ allowed, reason, acl, host }: CheckAccessResponse): AccessDecision {
   if (reason === 'unspecified') throw unknownValue();
   return { allowed, reason, acl: acl && aclOf(acl), host };
 }

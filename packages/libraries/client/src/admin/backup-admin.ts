@@ -1,32 +1,37 @@
-// A misspelt field would choose other records than the caller meant, so these calls reject it.
-import { findUnknownOption, type KnownOptions, type OptionName, present, RequestError } from '@moldau/base';
-import type {
-  ForkTopicRequest,
-  PurgeDeletedTopicRequest,
-  RestoreBackupRequest,
-  RestoreProgress,
-  UndeleteTopicRequest,
-  VerifyBackupRequest,
-  VerifyBackupResponse,
+/** The admin's calls for backups, forks and deleted topics. They reject a misspelt field, which would choose other records. */
+
+import { findUnknownOption, type KnownOptions, type OptionName, present } from '@moldau/base';
+import {
+  BackupApiService,
+  type ForkTopicRequest,
+  type PurgeDeletedTopicRequest,
+  type RestoreBackupRequest,
+  type RestoreProgress,
+  type UndeleteTopicRequest,
+  type VerifyBackupRequest,
+  type VerifyBackupResponse,
 } from '@moldau/proto';
 import { checkNumber, checkObject, checkText } from '../checks.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { MoldauError } from '../errors.ts';
+import { askStorageCoordinator, takeMetadataOffset, type Unversioned } from './admin-calls.ts';
+import type { AdminOptions } from './admin-options.ts';
 import type {
   BackupVerification,
   DeletedTopic,
   ForkSpec,
+  MadeTopic,
   PointChoice,
   RestoreDescription,
+  RestorePoint,
   RestoreSpec,
+  StoreDescription,
   UndeleteSpec,
 } from './backup-types.ts';
 
 /** Damages that a verification lists. An emptied bucket has one for each extent. */
 const DAMAGES_MAX = 1000;
-
-/** A request without the offset of the metadata, which the admin adds. */
-export type Unversioned<Request> = Omit<Request, 'metadataOffset'>;
 
 const POINT: KnownOptions<keyof PointChoice> = {
   names: { storeId: true, pointId: true },
@@ -44,7 +49,109 @@ const UNDELETE: KnownOptions<keyof UndeleteSpec> = {
   names: { name: true, topicId: true, newName: true, configs: true },
 };
 
+export async function listBackups(
+  source: ClientParts,
+  options: AdminOptions & { readonly allStores?: boolean | undefined; readonly storeId?: string | undefined },
+): Promise<readonly StoreDescription[]> {
+  const { storeId = '' } = options;
+  checkText('storeId', storeId);
+  const request = { allStores: options.allStores === true || storeId !== '', storeId };
+  return (await askStorageCoordinator(source, BackupApiService.listBackups, request, options)).stores;
+}
+
+export async function createBackup(source: ClientParts, options: AdminOptions): Promise<RestorePoint> {
+  return present(
+    (await askStorageCoordinator(source, BackupApiService.createBackup, {}, options)).point,
+    'the new point',
+  );
+}
+
 export async function verifyBackup(
+  source: ClientParts,
+  choice: PointChoice,
+  options: AdminOptions & { readonly onProgress?: ((soFar: BackupVerification) => void) | undefined },
+): Promise<BackupVerification> {
+  return await verifyInParts(
+    choice,
+    (part) => askStorageCoordinator(source, BackupApiService.verifyBackup, part, options),
+    options.onProgress,
+  );
+}
+
+export async function restoreBackup(
+  source: ClientParts,
+  spec: RestoreSpec,
+  options: AdminOptions,
+): Promise<RestoreDescription> {
+  const { restore } = takeMetadataOffset(
+    source,
+    await askStorageCoordinator(source, BackupApiService.restoreBackup, wireRestore(spec), options),
+  );
+  return restoreOf(present(restore, 'the restore that has begun'));
+}
+
+export async function describeRestore(
+  source: ClientParts,
+  options: AdminOptions,
+): Promise<RestoreDescription | undefined> {
+  const { restore } = takeMetadataOffset(
+    source,
+    await askStorageCoordinator(source, BackupApiService.describeRestore, {}, options),
+  );
+  return restore && restoreOf(restore);
+}
+
+export async function retireStore(
+  source: ClientParts,
+  storeId: string,
+  options: AdminOptions & { readonly force?: boolean | undefined },
+): Promise<void> {
+  checkText('storeId', storeId);
+  await askStorageCoordinator(
+    source,
+    BackupApiService.retireStore,
+    { storeId, force: options.force === true },
+    options,
+  );
+}
+
+export async function forkTopic(source: ClientParts, spec: ForkSpec, options: AdminOptions): Promise<MadeTopic> {
+  const request = wireFork(spec);
+  return {
+    name: request.name,
+    ...takeMetadataOffset(source, await askStorageCoordinator(source, BackupApiService.forkTopic, request, options)),
+  };
+}
+
+export async function undeleteTopic(
+  source: ClientParts,
+  spec: UndeleteSpec,
+  options: AdminOptions,
+): Promise<MadeTopic> {
+  const request = wireUndelete(spec);
+  return {
+    name: request.newName,
+    ...takeMetadataOffset(
+      source,
+      await askStorageCoordinator(source, BackupApiService.undeleteTopic, request, options),
+    ),
+  };
+}
+
+export async function listDeletedTopics(source: ClientParts, options: AdminOptions): Promise<readonly DeletedTopic[]> {
+  const { topics } = await askStorageCoordinator(source, BackupApiService.listDeletedTopics, { name: '' }, options);
+  return [...topics].sort((left, right) => right.deletedMs - left.deletedMs);
+}
+
+export async function purgeDeletedTopic(
+  source: ClientParts,
+  topic: Pick<DeletedTopic, 'name' | 'topicId'>,
+  options: AdminOptions,
+): Promise<void> {
+  await askStorageCoordinator(source, BackupApiService.purgeDeletedTopic, wirePurge(topic), options);
+}
+
+async function verifyInParts(
   choice: PointChoice,
   ask: (request: Unversioned<VerifyBackupRequest>) => Promise<VerifyBackupResponse>,
   onProgress: ((soFar: BackupVerification) => void) | undefined,
@@ -74,17 +181,17 @@ export async function verifyBackup(
   return sum;
 }
 
-export function wireRestore(spec: RestoreSpec): Unversioned<RestoreBackupRequest> {
+function wireRestore(spec: RestoreSpec): Unversioned<RestoreBackupRequest> {
   checkFields('restoreBackup', spec, RESTORE);
   checkText('storeId', spec.storeId);
   return { ...wirePoint(spec), partial: spec.partial === true, keepsProtection: spec.keepsProtection === true };
 }
 
-export function restoreOf(progress: RestoreProgress): RestoreDescription {
+function restoreOf(progress: RestoreProgress): RestoreDescription {
   return { ...progress, point: present(progress.point, 'a restore has its point') };
 }
 
-export function wireFork(spec: ForkSpec): Unversioned<ForkTopicRequest> {
+function wireFork(spec: ForkSpec): Unversioned<ForkTopicRequest> {
   checkFields('forkTopic', spec, FORK);
   const { source, name, timeMs, replicationFactor } = spec;
   checkTopicName(source);
@@ -103,7 +210,7 @@ export function wireFork(spec: ForkSpec): Unversioned<ForkTopicRequest> {
   };
 }
 
-export function wireUndelete(spec: UndeleteSpec): Unversioned<UndeleteTopicRequest> {
+function wireUndelete(spec: UndeleteSpec): Unversioned<UndeleteTopicRequest> {
   checkFields('undeleteTopic', spec, UNDELETE);
   const { name, topicId = '', newName = name } = spec;
   checkTopicName(name);
@@ -112,18 +219,12 @@ export function wireUndelete(spec: UndeleteSpec): Unversioned<UndeleteTopicReque
   return { name, topicId, newName, configs: wireConfigs(spec.configs) };
 }
 
-export function wirePurge(topic: Pick<DeletedTopic, 'name' | 'topicId'>): Unversioned<PurgeDeletedTopicRequest> {
+function wirePurge(topic: Pick<DeletedTopic, 'name' | 'topicId'>): Unversioned<PurgeDeletedTopicRequest> {
   checkObject('the argument of purgeDeletedTopic', topic);
   const { name, topicId } = topic;
   checkTopicName(name);
   checkText('topicId', topicId);
   return { name, topicId };
-}
-
-/** The keeper has applied all changes of this client before it answers. So a topic that it lacks is not worth a retry. */
-export function throwFinal(error: unknown): never {
-  if (!(error instanceof RequestError) || error.code !== 'UNKNOWN_TOPIC_OR_PARTITION') throw error;
-  throw new MoldauError(error.code, error.message, { retriable: false, cause: error });
 }
 
 function wirePoint({ storeId = '', pointId = '' }: PointChoice): { storeId: string; pointId: string } {

@@ -8,7 +8,8 @@ import { isSchemaPart, type SchemaPart } from '../typed/topic-part.ts';
 import { type DeclaredTopic, isDeclaredTopic } from '../typed/typed-topic.ts';
 import type { FieldPlace } from '../typed/validation.ts';
 import { abortable, throwIfAborted } from '../waiting.ts';
-import type { Admin, AdminOptions } from './admin.ts';
+import type { Admin } from './admin.ts';
+import type { AdminOptions } from './admin-options.ts';
 
 /** Patterns that the message of an error names. */
 const PROBLEMS_IN_MESSAGE_MAX = 5;

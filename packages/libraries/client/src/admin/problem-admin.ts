@@ -1,5 +1,8 @@
-import type { DescribeProblemsRequest, DescribeProblemsResponse } from '@moldau/proto';
+import { ApiService, type DescribeProblemsRequest, type DescribeProblemsResponse } from '@moldau/proto';
 import { checkObject, checkText } from '../checks.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import { askAnyBroker } from './admin-calls.ts';
+import type { AdminOptions } from './admin-options.ts';
 import type { ClusterProblem, ClusterProblemKind, Diagnosis, ProblemFilter, ProblemSubject } from './problem-types.ts';
 import { wireSubject } from './timeline-admin.ts';
 
@@ -10,8 +13,12 @@ const OLD_UNCHECKED = {
   reason: 'the broker that answered has an older version',
 };
 
+export async function diagnose(source: ClientParts, filter: ProblemFilter, options: AdminOptions): Promise<Diagnosis> {
+  return diagnosisOf(await askAnyBroker(source, ApiService.describeProblems, wireProblemFilter(filter), options));
+}
+
 /** @throws MoldauError INVALID_ARGUMENT */
-export function wireProblemFilter(filter: ProblemFilter): DescribeProblemsRequest {
+function wireProblemFilter(filter: ProblemFilter): DescribeProblemsRequest {
   const subject = wireSubject(filter);
   const { about } = filter;
   if (about !== undefined) {

@@ -1,6 +1,16 @@
-import type { DescribedQuotas, QuotaEntityPart, QuotaFilter, QuotaAlteration as WireAlteration } from '@moldau/proto';
-import { checkObject, checkText, kindOf } from '../checks.ts';
+import {
+  ApiService,
+  type DescribedQuotas,
+  type QuotaEntityPart,
+  type QuotaFilter,
+  type QuotaAlteration as WireAlteration,
+} from '@moldau/proto';
+import { checkList, checkObject, checkText, kindOf } from '../checks.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { MoldauError } from '../errors.ts';
+import { askAnyBroker, changeCluster } from './admin-calls.ts';
+import type { AdminOptions, ChangeOptions } from './admin-options.ts';
+import { throwRejected } from './item-outcomes.ts';
 import type { QuotaAlteration, QuotaDescription, QuotaEntity } from './quota-types.ts';
 
 /** The fields of an entity with Kafka's names for them. */
@@ -10,15 +20,39 @@ const PARTS = [
   ['ip', 'ip'],
 ] as const;
 
+export async function describeQuotas(
+  source: ClientParts,
+  filter: QuotaEntity,
+  options: AdminOptions,
+): Promise<readonly QuotaDescription[]> {
+  const request = { filters: wireQuotaFilters(filter), strict: false };
+  return sortedQuotas((await askAnyBroker(source, ApiService.describeClientQuotas, request, options)).entries);
+}
+
+export async function alterQuotas(
+  source: ClientParts,
+  changes: readonly QuotaAlteration[],
+  options: ChangeOptions,
+): Promise<void> {
+  checkList('changes', changes);
+  const alterations = changes.map((change, index) => wireAlteration(`changes[${index}]`, change));
+  const request = { alterations, validateOnly: options.validateOnly ?? false };
+  const { outcomes } = await changeCluster(source, ApiService.alterClientQuotas, request, options);
+  throwRejected(
+    changes.map((_, index) => ({ name: `changes[${index}]`, topic: undefined })),
+    outcomes,
+  );
+}
+
 /** @throws MoldauError INVALID_ARGUMENT */
-export function wireQuotaFilters(filter: QuotaEntity): QuotaFilter[] {
+function wireQuotaFilters(filter: QuotaEntity): QuotaFilter[] {
   return partsOf('filter', filter).map(({ type, name }) => {
     return { type, match: name === undefined ? 'default' : 'name', name: name ?? '' };
   });
 }
 
 /** @throws MoldauError INVALID_ARGUMENT */
-export function wireAlteration(name: string, { entity, values }: QuotaAlteration): WireAlteration {
+function wireAlteration(name: string, { entity, values }: QuotaAlteration): WireAlteration {
   checkObject(`${name}.values`, values);
   const given = Object.entries<unknown>(values).filter(([, value]) => value !== undefined);
   const changes = given.map(([key, value]) => {
@@ -29,7 +63,7 @@ export function wireAlteration(name: string, { entity, values }: QuotaAlteration
 }
 
 /** Sorts by user, then client id, then address. A default comes before the names. */
-export function sortedQuotas(entries: readonly DescribedQuotas[]): QuotaDescription[] {
+function sortedQuotas(entries: readonly DescribedQuotas[]): QuotaDescription[] {
   const keyed = entries.map(({ entity: parts, values }) => {
     const entity: { -readonly [Field in keyof QuotaEntity]: QuotaEntity[Field] } = {};
     let key = '';

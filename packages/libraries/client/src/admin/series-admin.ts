@@ -1,12 +1,16 @@
 import { decodeCells, INT32_MAX, type SeriesFilter, type SeriesSet, seriesSetOf } from '@moldau/base';
-import type { DescribeSeriesRequest, DescribeSeriesResponse } from '@moldau/proto';
+import { ApiService } from '@moldau/proto';
 import { checkList, checkObject, checkText } from '../checks.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { MoldauError } from '../errors.ts';
+import { askAnyBroker } from './admin-calls.ts';
+import type { AdminOptions } from './admin-options.ts';
 
 /** @throws MoldauError */
 export async function describeSeries(
+  source: ClientParts,
   filter: SeriesFilter,
-  ask: (request: DescribeSeriesRequest) => Promise<DescribeSeriesResponse>,
+  options: AdminOptions,
 ): Promise<SeriesSet> {
   checkObject('filter', filter);
   const { scope, names = [], measures = [], sinceMs = 0, steps = INT32_MAX, total = false } = filter;
@@ -19,6 +23,7 @@ export async function describeSeries(
     throw new MoldauError('INVALID_ARGUMENT', 'filter.sinceMs must be a whole number');
   if (!Number.isInteger(steps) || steps < 1)
     throw new MoldauError('INVALID_ARGUMENT', 'filter.steps must be a whole number from 1');
-  const response = await ask({ scope, names, measures, sinceMs, steps: Math.min(steps, INT32_MAX), total });
+  const request = { scope, names, measures, sinceMs, steps: Math.min(steps, INT32_MAX), total };
+  const response = await askAnyBroker(source, ApiService.describeSeries, request, options);
   return seriesSetOf({ ...response, cells: decodeCells(response.cells) });
 }

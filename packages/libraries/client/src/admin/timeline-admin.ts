@@ -1,7 +1,16 @@
-import type { DescribeEventsRequest, DescribeEventsResponse, SubjectFilter as WireSubject } from '@moldau/proto';
+import {
+  ApiService,
+  type DescribeEventsRequest,
+  type DescribeEventsResponse,
+  type SubjectFilter as WireSubject,
+} from '@moldau/proto';
 import { checkList, checkObject, checkPartition, checkText } from '../checks.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { checkTopicName } from '../cluster/topic-name.ts';
 import { MoldauError } from '../errors.ts';
+import { askAnyBroker } from './admin-calls.ts';
+import { EVENT_OPTIONS } from './admin-option-names.ts';
+import { type AdminOptions, warnOfUnknown } from './admin-options.ts';
 import {
   CLUSTER_EVENT_KINDS,
   type ClusterEventKind,
@@ -9,6 +18,15 @@ import {
   type EventPage,
   type SubjectFilter,
 } from './timeline-types.ts';
+
+export async function describeEvents(
+  source: ClientParts,
+  filter: EventFilter,
+  options: AdminOptions,
+): Promise<EventPage> {
+  warnOfUnknown(source, 'describeEvents', filter, EVENT_OPTIONS);
+  return pageOf(await askAnyBroker(source, ApiService.describeEvents, wireEventFilter(filter), options));
+}
 
 /** @throws MoldauError INVALID_ARGUMENT */
 export function wireSubject(filter: SubjectFilter): WireSubject {
@@ -22,7 +40,7 @@ export function wireSubject(filter: SubjectFilter): WireSubject {
 }
 
 /** @throws MoldauError INVALID_ARGUMENT */
-export function wireEventFilter(filter: EventFilter): DescribeEventsRequest {
+function wireEventFilter(filter: EventFilter): DescribeEventsRequest {
   const subject = wireSubject(filter);
   const { kinds = [], sinceMs = 0, untilMs, after = '', limit } = filter;
   checkList('filter.kinds', kinds);
@@ -39,7 +57,7 @@ export function wireEventFilter(filter: EventFilter): DescribeEventsRequest {
   return { subject, kinds, sinceMs, untilMs, after, limit: limit ?? 0 };
 }
 
-export function pageOf({ events, next, completeSinceMs, unanswered }: DescribeEventsResponse): EventPage {
+function pageOf({ events, next, completeSinceMs, unanswered }: DescribeEventsResponse): EventPage {
   return {
     events: events.map((event) => ({ ...event, kind: event.kind as ClusterEventKind })),
     next: next === '' ? undefined : next,

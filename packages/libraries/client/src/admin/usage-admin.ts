@@ -1,13 +1,24 @@
 import { getOrCreate, NO_ERROR, type UnaryMethod } from '@moldau/base';
-import { ApiService, type BrokerInfo, type LogDirInfo, type RecordCount, type StoredPartition } from '@moldau/proto';
+import {
+  ApiService,
+  type BrokerInfo,
+  type LogDirInfo,
+  type MetadataResponse,
+  type RecordCount,
+  type StoredPartition,
+} from '@moldau/proto';
+import { checkList } from '../checks.ts';
 import type { ClientParts } from '../cluster/client-parts.ts';
 import { EARLIEST, LATEST } from '../cluster/list-offsets.ts';
+import { checkTopicNames } from '../cluster/topic-name.ts';
 import type { CoordinatorOptions } from '../coordinator/coordinator.ts';
 import { errorFromCall, MoldauError } from '../errors.ts';
 import { partitionKey } from '../partition-name.ts';
 import { throwIfAborted } from '../waiting.ts';
+import { askMetadata } from './admin-calls.ts';
+import { type AdminOptions, callOptions } from './admin-options.ts';
 import type { LogDirDescription } from './admin-types.ts';
-import type { LeaderSurvey } from './leader-survey.ts';
+import { LeaderSurvey } from './leader-survey.ts';
 import type {
   BrokerTraffic,
   ClusterTraffic,
@@ -21,8 +32,21 @@ import type {
 /** Time for which one silent broker delays the responses of the others. */
 const BROKER_TIMEOUT_MS = 3_000;
 
+export async function describeTopicUsage(
+  source: ClientParts,
+  names: readonly string[],
+  options: AdminOptions & { readonly withRecords?: boolean | undefined },
+): Promise<readonly TopicUsage[]> {
+  checkList('names', names);
+  checkTopicNames(names);
+  const metadata = (): Promise<MetadataResponse> =>
+    askMetadata(source, { topics: [...new Set(names)], brokersOnly: false }, options);
+  const limits = { ...callOptions(options), withRecords: options.withRecords ?? false };
+  return await describeUsage(source, new LeaderSurvey(source, metadata, limits), limits);
+}
+
 /** Topics that do not exist or that the caller may not describe are left out. @throws MoldauError without metadata */
-export async function describeUsage(
+async function describeUsage(
   source: ClientParts,
   survey: LeaderSurvey,
   options: CoordinatorOptions & { readonly withRecords: boolean },

@@ -1,9 +1,21 @@
-import { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, utf8Encode } from '@moldau/base';
-import type { AlterScramCredentialsRequest, ScramCredentialInfo } from '@moldau/proto';
-import { checkList, checkNumber, checkObject } from '../checks.ts';
+import { errorCodeFromNumber, SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, utf8Encode } from '@moldau/base';
+import {
+  type AlterScramCredentialsRequest,
+  ApiService,
+  type DescribedScramUser,
+  type Outcome,
+  type ScramCredentialInfo,
+  type ScramOutcome,
+} from '@moldau/proto';
+import { checkList, checkNumber, checkObject, checkText } from '../checks.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
 import { MoldauError } from '../errors.ts';
 import { type ClientPorts, cryptoOf } from '../ports.ts';
 import { checkCredential, type ScramMechanismName } from '../security/security-options.ts';
+import { askAnyBroker, changeCluster } from './admin-calls.ts';
+import { PASSWORD_OPTIONS } from './admin-option-names.ts';
+import { type AdminOptions, warnOfUnknown } from './admin-options.ts';
+import { throwRejected } from './item-outcomes.ts';
 
 /** A user with a password. */
 export interface UserDescription {
@@ -23,7 +35,75 @@ export interface NewPassword {
 const HASHES = ['sha-256', 'sha-512'] as const;
 const SALT_BYTES = 24;
 
-export function userOf(name: string, found: readonly ScramCredentialInfo[]): UserDescription {
+export async function describeUsers(
+  source: ClientParts,
+  names: readonly string[],
+  options: AdminOptions,
+): Promise<readonly UserDescription[]> {
+  const users = await describeCredentials(source, names, options);
+  throwRejectedUsers(users);
+  return users
+    .map(({ user, credentials }) => userOf(user, credentials))
+    .sort((left, right) => (left.name < right.name ? -1 : 1));
+}
+
+export async function setPassword(
+  source: ClientParts,
+  user: NewPassword,
+  options: AdminOptions,
+): Promise<UserDescription> {
+  warnOfUnknown(source, 'setPassword', user, PASSWORD_OPTIONS);
+  checkNewPassword(user);
+  const found = (await describeCredentials(source, [user.name], options)).filter(
+    ({ outcome }) => !isUnknownUser(outcome),
+  );
+  throwRejectedUsers(found);
+  const change = await passwordChange(source.ports, user, found[0]?.credentials ?? []);
+  throwRejectedUsers((await changeCluster(source, ApiService.alterScramCredentials, change, options)).outcomes);
+  return userOf(user.name, change.upsertions);
+}
+
+export async function deleteUsers(source: ClientParts, names: readonly string[], options: AdminOptions): Promise<void> {
+  checkList('names', names);
+  // For the brokers, an empty list means all users.
+  if (names.length === 0) return;
+  const users = await describeCredentials(source, names, options);
+  const deletions = users.flatMap(({ user, credentials }) => credentials.map(({ mechanism }) => ({ user, mechanism })));
+  const { outcomes } = await changeCluster(
+    source,
+    ApiService.alterScramCredentials,
+    { deletions, upsertions: [] },
+    options,
+  );
+  throwRejectedUsers([...outcomes, ...users.filter(({ credentials }) => credentials.length === 0)]);
+}
+
+async function describeCredentials(
+  source: ClientParts,
+  names: readonly string[],
+  options: AdminOptions,
+): Promise<readonly DescribedScramUser[]> {
+  checkList('names', names);
+  for (const [index, name] of names.entries()) checkText(`names[${index}]`, name);
+  return (await askAnyBroker(source, ApiService.describeScramCredentials, { users: [...new Set(names)] }, options))
+    .users;
+}
+
+/** @throws PartialFailureError */
+function throwRejectedUsers(users: readonly ScramOutcome[]): void {
+  throwRejected(
+    users.map(({ user }) => ({ name: user, topic: undefined })),
+    users.map(({ user, outcome }) =>
+      outcome && isUnknownUser(outcome) ? { ...outcome, message: `there is no user ${user}` } : outcome,
+    ),
+  );
+}
+
+function isUnknownUser(outcome: Outcome | undefined): boolean {
+  return outcome !== undefined && errorCodeFromNumber(outcome.errorCode) === 'RESOURCE_NOT_FOUND';
+}
+
+function userOf(name: string, found: readonly ScramCredentialInfo[]): UserDescription {
   const credentials = HASHES.flatMap((hash) =>
     found
       .filter(({ mechanism }) => mechanism === hash)
@@ -33,7 +113,7 @@ export function userOf(name: string, found: readonly ScramCredentialInfo[]): Use
 }
 
 /** @throws MoldauError INVALID_ARGUMENT */
-export function checkNewPassword(user: NewPassword): void {
+function checkNewPassword(user: NewPassword): void {
   checkObject('user', user);
   const { name, password, mechanisms, iterations = SCRAM_ITERATIONS_MIN } = user;
   checkCredential('name', name);
@@ -48,7 +128,7 @@ export function checkNewPassword(user: NewPassword): void {
 }
 
 /** Hashes the password. The user's other credentials are deleted, because they would keep the old password valid. */
-export async function passwordChange(
+async function passwordChange(
   ports: ClientPorts,
   { name: user, password, mechanisms, iterations: wanted }: NewPassword,
   before: readonly ScramCredentialInfo[],

@@ -4,7 +4,8 @@ import type { ClientParts } from '../cluster/client-parts.ts';
 import { endsWithObstacles, LATEST, listOffsets } from '../cluster/list-offsets.ts';
 import { MoldauError } from '../errors.ts';
 import type { PartitionName } from '../partition-name.ts';
-import type { Admin, AdminOptions } from './admin.ts';
+import type { Admin } from './admin.ts';
+import type { AdminOptions } from './admin-options.ts';
 import type { PartitionDescription } from './admin-types.ts';
 
 /** Whether the records of producers get through to the consumers of a partition. */

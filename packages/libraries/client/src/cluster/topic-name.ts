@@ -12,3 +12,7 @@ export function checkTopicName(name: unknown): void {
   const given = name === '' ? 'empty' : String(name);
   throw new MoldauError('INVALID_ARGUMENT', `the name of a topic must be text that is not empty, not ${given}`);
 }
+
+export function checkTopicNames(names: readonly string[]): void {
+  for (const name of names) checkTopicName(name);
+}

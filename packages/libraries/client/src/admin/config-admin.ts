@@ -1,0 +1,59 @@
+/** The admin's calls for configs. */
+
+import { ApiService } from '@moldau/proto';
+import { checkList } from '../checks.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import { askAnyBroker, changeCluster, QUICK_ATTEMPT_MS } from './admin-calls.ts';
+import type { AdminOptions, ChangeOptions } from './admin-options.ts';
+import type { ConfigAlteration, ConfigDescription, ConfigTarget } from './admin-types.ts';
+import { askBroker } from './cluster-admin.ts';
+import { throwRejected } from './item-outcomes.ts';
+
+export async function describeConfigs(
+  source: ClientParts,
+  targets: readonly ConfigTarget[],
+  options: AdminOptions & { readonly brokerId?: number | undefined },
+): Promise<readonly ConfigDescription[]> {
+  checkList('targets', targets);
+  const request = { resources: targets.map(({ type, name }) => ({ resourceType: type, resourceName: name })) };
+  const { resources } = await (options.brokerId === undefined
+    ? askAnyBroker(source, ApiService.describeConfigs, request, options, QUICK_ATTEMPT_MS)
+    : askBroker(source, options.brokerId, ApiService.describeConfigs, request, options));
+  throwRejected(
+    targets.map((target) => ({ name: nameOf(target), topic: topicOf(target) })),
+    resources.map((resource) => resource.outcome),
+  );
+  return targets.map((target, index) => ({ ...target, entries: resources[index]?.entries ?? [] }));
+}
+
+export async function alterConfigs(
+  source: ClientParts,
+  changes: readonly ConfigAlteration[],
+  options: ChangeOptions,
+): Promise<void> {
+  checkList('changes', changes);
+  const request = {
+    changes: changes.map(({ type, name, setting, value }) => ({
+      resourceType: type,
+      resourceName: name,
+      name: setting,
+      value,
+      listChange: 'unspecified' as const,
+    })),
+    resources: [],
+    validateOnly: options.validateOnly ?? false,
+  };
+  const { outcomes } = await changeCluster(source, ApiService.alterConfigs, request, options);
+  throwRejected(
+    changes.map((change) => ({ name: `${nameOf(change)}: ${change.setting}`, topic: topicOf(change) })),
+    outcomes,
+  );
+}
+
+function nameOf({ type, name }: ConfigTarget): string {
+  return name === '' ? type : `${type} ${name}`;
+}
+
+function topicOf({ type, name }: ConfigTarget): string | undefined {
+  return type === 'topic' ? name : undefined;
+}

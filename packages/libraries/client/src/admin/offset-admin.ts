@@ -1,0 +1,55 @@
+/** The admin's calls for the offsets of partitions. */
+
+import { checkList, checkPartition, checkPartitions } from '../checks.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import { deleteRecords } from '../cluster/delete-records.ts';
+import { checkIsolation, ISOLATION, type Isolation } from '../cluster/isolation.ts';
+import { EARLIEST, LATEST, listOffsets } from '../cluster/list-offsets.ts';
+import { checkTopicNames } from '../cluster/topic-name.ts';
+import { MoldauError } from '../errors.ts';
+import { type AdminOptions, callOptions } from './admin-options.ts';
+import type { OffsetSpec, PartitionOffset, RecordDeletion } from './admin-types.ts';
+
+export async function listPartitionOffsets(
+  source: ClientParts,
+  specs: readonly OffsetSpec[],
+  options: AdminOptions & { readonly isolation?: Isolation | undefined },
+): Promise<readonly PartitionOffset[]> {
+  const { isolation = ISOLATION } = options;
+  checkIsolation(isolation);
+  checkList('specs', specs);
+  checkTopicNames(specs.map(({ topic }) => topic));
+  for (const [index, { partition }] of specs.entries()) checkPartition(`specs[${index}].partition`, partition);
+  const queries = specs.map(({ topic, partition, at }) => ({
+    topic,
+    partition,
+    timestamp: at === 'earliest' ? EARLIEST : at === 'latest' ? LATEST : at.timestamp,
+  }));
+  const found = await listOffsets(source, queries, { ...callOptions(options), isolation });
+  return specs.map(({ topic, partition }, index) => ({
+    topic,
+    partition,
+    offset: BigInt(found[index]?.offset ?? -1),
+    timestamp: found[index]?.timestamp ?? -1,
+  }));
+}
+
+export async function deleteRecordsBefore(
+  source: ClientParts,
+  deletions: readonly RecordDeletion[],
+  options: AdminOptions,
+): Promise<readonly bigint[]> {
+  checkPartitions('deletions', deletions);
+  checkTopicNames(deletions.map(({ topic }) => topic));
+  const queries = deletions.map(({ topic, partition, before }) => {
+    return { topic, partition, beforeOffset: wireOffset(before) };
+  });
+  const starts = await deleteRecords(source, queries, callOptions(options));
+  return starts.map(BigInt);
+}
+
+/** Checks an offset. A negative number would have another meaning for the broker: -1 is the end. */
+function wireOffset(offset: bigint): number {
+  if (offset >= 0n && offset <= BigInt(Number.MAX_SAFE_INTEGER)) return Number(offset);
+  throw new MoldauError('INVALID_ARGUMENT', `${offset} is not a valid offset: offsets start at 0`);
+}

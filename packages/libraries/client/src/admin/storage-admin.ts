@@ -1,0 +1,29 @@
+/** The admin's calls that change tiered storage. */
+
+import { ApiService } from '@moldau/proto';
+import { checkPartitions } from '../checks.ts';
+import type { ClientParts } from '../cluster/client-parts.ts';
+import { checkTopicNames } from '../cluster/topic-name.ts';
+import { MoldauError } from '../errors.ts';
+import { changeCluster } from './admin-calls.ts';
+import type { AdminOptions } from './admin-options.ts';
+import { throwRejected } from './item-outcomes.ts';
+
+export async function adoptPartitions(
+  source: ClientParts,
+  partitions: readonly { readonly topic: string; readonly partition: number }[],
+  options: AdminOptions,
+): Promise<void> {
+  checkPartitions('partitions', partitions);
+  checkTopicNames(partitions.map(({ topic }) => topic));
+  const { outcomes } = await changeCluster(source, ApiService.adoptPartitions, { partitions }, options);
+  throwRejected(
+    partitions.map(({ topic, partition }) => ({ name: `${topic}/${partition}`, topic, partition })),
+    outcomes,
+  );
+}
+
+export async function resetStorage(source: ClientParts, storeId: string, options: AdminOptions): Promise<string> {
+  if (typeof storeId !== 'string') throw new MoldauError('INVALID_ARGUMENT', 'storeId must be a string');
+  return (await changeCluster(source, ApiService.resetStorage, { storeId }, options)).storeId;
+}
