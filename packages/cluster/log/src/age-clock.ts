@@ -1,22 +1,23 @@
 import type { Clock } from '@moldau/base';
 
 /**
- * The clock for the ages of segments, producers and strays: the wall clock, as far as it can be trusted.
+ * The clock by which the ages of segments, producers and stray replicas are measured. It follows the wall clock as far
+ * as that can be trusted.
  *
  * A wall clock may start wrong and be corrected in one step, or it may be set wrong later. The broker cannot tell the
  * two apart, and data deleted for its age is lost. So this clock never advances faster than the monotonic clock, and it
  * follows the wall clock back. As a result nothing is deleted too early. After a step back, times in the future count
  * as the current time.
  *
- * After a restart the clock continues from the last known time. A machine that was off cannot be told from a wrong
- * clock either, so the time in between does not count.
+ * After a restart the clock continues from the last known time. The broker also cannot tell whether the machine was off
+ * or its clock is wrong, so the time in between does not count.
  */
 export class AgeClock {
   readonly #clock: Clock;
   #ageMs: number;
   #monotonicMs: number;
 
-  /** Trusts the wall clock until {@link continueFrom} is called. */
+  /** Creates a clock that trusts the wall clock until {@link continueFrom} is called. */
   constructor(clock: Clock) {
     this.#clock = clock;
     this.#monotonicMs = clock.nowMs();

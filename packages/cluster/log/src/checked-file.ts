@@ -9,7 +9,7 @@ import {
 } from '@moldau/base';
 
 /**
- * Small files that are written whole and are valid only as a whole.
+ * A checked file is a small file with one checksum. It is written whole, and is valid only as a whole.
  *
  *      0  u32  magic "MOLD"
  *      4  u8   kind, one per use
@@ -116,7 +116,7 @@ async function readFile(disk: Disk, path: string, lane: DiskLane): Promise<Uint8
   }
 }
 
-/** Returns no bytes when the file is missing. */
+/** Reads a whole file. Returns no bytes when the file is missing. */
 export async function readIfThere(disk: Disk, path: string, lane: DiskLane): Promise<Uint8Array> {
   try {
     return await readFile(disk, path, lane);
@@ -126,7 +126,7 @@ export async function readIfThere(disk: Disk, path: string, lane: DiskLane): Pro
   }
 }
 
-/** The file may be gone already: after a crash the same work is done again. */
+/** Removes a file unless it is gone already, which happens when work is repeated after a crash. */
 export async function removeIfThere(disk: Disk, path: string): Promise<void> {
   try {
     await disk.removeFile(path);

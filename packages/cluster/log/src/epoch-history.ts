@@ -12,7 +12,10 @@ export interface EpochEntry {
  * next one begins.
  */
 export class EpochHistory {
-  /** Replaced and never changed, so a checkpoint needs no copy. `concat` reserves no room for further entries. */
+  /**
+   * The entries. The array is replaced and never changed, so a checkpoint needs no copy. It grows with `concat`, which
+   * reserves no memory for further entries.
+   */
   #entries: readonly EpochEntry[] = [];
 
   get entries(): readonly EpochEntry[] {
@@ -38,7 +41,7 @@ export class EpochHistory {
   /** Records the epoch of a batch at this offset. Before the batch, the log ended at `logEnd`. */
   observe(epoch: LeaderEpoch, offset: Offset, logEnd: Offset): void {
     if (this.epochAt(offset) === epoch) return;
-    // An epoch that began at the log end and has no records must go, even if a gap separates it from the batch.
+    // An epoch that began at the log end and has no records must be removed, even if a gap separates it from the batch.
     this.truncateTo(logEnd);
     this.begin(epoch, offset);
   }

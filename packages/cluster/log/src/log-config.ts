@@ -17,21 +17,29 @@ export interface LogConfig {
    * Default -1.
    */
   readonly retentionBytes: number;
-  /** Removes records for which the log has a later record of the same key. Default undefined: keeps all. */
+  /**
+   * The settings of compaction, which removes records for which the log has a later record of the same key. Default
+   * undefined: the log is not compacted.
+   */
   readonly compaction: CompactionConfig | undefined;
-  /** A bucket has a copy of the log, so retention and compaction keep to the log's bounds. Default false. */
+  /**
+   * Whether the log is tiered. Retention and compaction then stay within the log's bounds, so that they remove nothing
+   * that the bucket still needs. Default false.
+   */
   readonly isTiered: boolean;
 }
 
 /** When a log is compacted, and which records it keeps for a time. */
 export interface CompactionConfig {
-  /** Share of the log, in bytes, that must be new since the last compaction for the next one: a number from 0 to 1. */
+  /**
+   * The share of the log's bytes that must be new since the last compaction before the next one starts, from 0 to 1.
+   */
   readonly dirtyRatioMin: number;
   /** Age that all records of a segment must have before it is compacted. */
   readonly lagMsMin: number;
   /** Age of a segment from which it is compacted whatever the share of new bytes is. */
   readonly lagMsMax: number;
-  /** Time for which the record that deletes a key is kept after the first compaction that found it. */
+  /** Time for which a tombstone is kept after the first compaction that found it. */
   readonly tombstoneMs: number;
 }
 
@@ -60,9 +68,12 @@ export interface LogDirectoryConfig {
    * this size. Default 48 KiB: slightly less than a full batch of 64 KiB.
    */
   readonly directBytesMin: number;
-  /** Bytes of a log that are only in the journal, from which a background write copies them to its segment. Default 192 KiB. */
+  /**
+   * A background write copies a log's batches to its segment when this many of their bytes are only in the journal.
+   * Default 192 KiB.
+   */
   readonly backlogBytesMin: number;
-  /** Bytes written to the journal since the last checkpoint that start the next one. Default 32 MiB. */
+  /** The next checkpoint starts when this many bytes were written to the journal since the last one. Default 32 MiB. */
   readonly checkpointBytes: number;
   /** Maximum time between two checkpoints when there were appends. Default 30 s. */
   readonly checkpointMs: number;
@@ -71,7 +82,7 @@ export interface LogDirectoryConfig {
    * more. Default 96 MiB; at most 512 MiB, since positions in the file have 32 bits.
    */
   readonly sharedBytesMax: number;
-  /** The most that one log may have of that memory. Default 64 KiB. */
+  /** The largest part of `sharedBytesMax` that one log may use. Default 64 KiB. */
   readonly sharedLogBytesMax: number;
   /**
    * A clean stop writes segments and producer state for all logs if at most this many need it. With more, it leaves the

@@ -13,7 +13,9 @@ import {
  */
 export interface RedundantFile {
   readonly file: CheckedFile;
-  /** The one of the two that is invalid or out of date. The caller writes it again; the other one was read. */
+  /**
+   * Which of the two files is invalid or out of date. The other one was read, and the caller must write this one again.
+   */
   readonly damaged: 'none' | 'file' | 'copy';
 }
 
@@ -35,8 +37,8 @@ export async function readRedundantFile(
 }
 
 /**
- * After a crash each of the two holds the old or the new payload, and the copy is never newer than the file. Durable
- * when resolved.
+ * Replaces the file and its copy. After a crash each of the two holds the old or the new payload, and the copy is never
+ * newer than the file. Durable when resolved.
  */
 export async function replaceRedundantFile(
   ports: FilePorts,

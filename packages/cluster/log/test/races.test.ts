@@ -35,7 +35,7 @@ describe('truncation that waits for the disk', () => {
     const { directory, log } = await filled(world);
     const truncation = outcome(log.truncateTo(5));
     await world.settle(directory.delete(TOPIC, 0));
-    expect(await world.settle(truncation)).toMatch(/this replica is gone/);
+    expect(await world.settle(truncation)).toMatch(/this replica was deleted or closed/);
     world.kill();
     const again = await world.open();
     expect([again.verdict, [...again.logs()]]).toEqual(['crashed-intact', []]);
@@ -49,7 +49,7 @@ describe('truncation that waits for the disk', () => {
       await world.pass(seed / 10);
       const truncation = outcome(log.truncateTo(2));
       await world.settle(closing);
-      expect(await world.settle(truncation)).toMatch(/done|being closed|this replica is gone|was closed/);
+      expect(await world.settle(truncation)).toMatch(/done|being closed|this replica was deleted or closed|was closed/);
       expect(world.offline).toEqual([]);
     }
   });
@@ -168,7 +168,7 @@ test('read: fails with the right error when the log is deleted while its segment
   const asked = outcome(Promise.resolve(log.read(0, { maxBytes: 400, end: 90, minOneBatch: true })));
   world.disk.slowness = 1;
   await world.settle(directory.delete(TOPIC, 0));
-  expect(await world.settle(asked)).toMatch(/this replica is gone/);
+  expect(await world.settle(asked)).toMatch(/this replica was deleted or closed/);
   expect(world.offline).toEqual([]);
 });
 

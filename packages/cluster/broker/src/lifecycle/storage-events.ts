@@ -31,7 +31,7 @@ export class StorageEvents {
 
   /**
    * Called when a data directory has failed. Its replicas stay offline. Without any other directory the process stops,
-   * after the note for the next start is written.
+   * after the failure marker is written.
    */
   directoryFailed(directory: LogDirectory, reason: unknown, noted: Promise<void> = Promise.resolve()): void {
     const { directories, logger, ports, replicas, timeline } = this.#parts;

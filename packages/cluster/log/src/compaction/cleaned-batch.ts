@@ -29,7 +29,10 @@ import type { TombstoneGuard } from './tombstone-guard.ts';
 
 /** Maximum size of a compacted batch. The journal of a follower must hold it as one frame. */
 const BATCH_BYTES_MAX = FRAME_PAYLOAD_BYTES_MAX - APPEND_PREFIX_BYTES;
-/** Records of up to this size always fit that, also with longer timestamp deltas and without any gain from their codec. */
+/**
+ * Records of up to this total size always fit into such a batch, even with longer timestamp deltas and no gain from
+ * compression.
+ */
 const FITTING_BYTES_MAX = BATCH_BYTES_MAX / 3;
 
 /** The rules by which a pass keeps records. */
@@ -43,14 +46,14 @@ export interface KeepRules {
   /** Time for which tombstones are kept after the pass that removed the earlier records of their keys. */
   readonly tombstoneMs: number;
   /**
-   * The batches come from a leader. Its clock has set their delete horizons, and may be behind this one, so they count
-   * from now on.
+   * Whether the batches come from a leader. Its clock has set their delete horizons and may be behind this broker's
+   * clock, so the horizons are set again from now.
    */
   readonly isFromLeader?: boolean;
   /** Tombstones and markers from this offset on neither expire nor get their first horizon. Default: no limit. */
   readonly cleanableEnd?: Offset;
   readonly guard: TombstoneGuard;
-  /** Whether the batch stays when it has no records left. */
+  /** Whether the batch must be kept as an empty header when it has no records left. */
   readonly isNeeded: (header: BatchHeader) => boolean;
   /** Whether the batch belongs to an aborted transaction. */
   readonly isAborted: (header: BatchHeader) => boolean;
@@ -64,8 +67,8 @@ export function deleteHorizonMs({ attributes, baseTimestamp }: BatchHeader): num
 }
 
 /**
- * Returns the batch without the records that compaction removes: the same bytes when it keeps all of them, undefined when the batch
- * goes. The batch keeps its offsets, epoch, codec and producer.
+ * Returns the batch without the records that compaction removes: the same bytes when it keeps all of them, undefined
+ * when the whole batch is removed. The batch keeps its offsets, epoch, codec and producer.
  *
  * Batches that cannot be read are kept, since it is unknown what they contain, and so are the tombstones after them. Records of aborted transactions are removed. The marker
  * of a transaction stays as long as one of its batches, and for the time of a tombstone after that: a consumer that has read
@@ -97,7 +100,7 @@ export async function cleanedBatch(
     !rules.guard.keeps(batchEndOffset(header) - 1);
   const horizonMs = newHorizonMs(rules);
   const isHorizonDue = kept.hasTombstone && (hasForeignHorizon || isFirstDue) && isInReach(kept, horizonMs);
-  // Tombstones whose batch cannot take a horizon stay.
+  // If the batch cannot be given a delete horizon, its tombstones are kept.
   const dated = isHorizonDue ? await rebuiltBatch(ports, header, kept, horizonMs) : undefined;
   if (dated !== undefined) return dated;
   if (kept.count === header.recordCount) return batch;
@@ -126,7 +129,7 @@ function ownHorizonMs(header: BatchHeader, { isFromLeader = false }: KeepRules):
   return isFromLeader ? undefined : deleteHorizonMs(header);
 }
 
-/** Whether the bucket may still have records that the batch cancels. */
+/** Whether the bucket may still have records that the batch's tombstones delete, or that its marker ends. */
 function isHeld(header: BatchHeader, { cleanableEnd = Infinity }: KeepRules): boolean {
   return batchEndOffset(header) > cleanableEnd;
 }
@@ -172,7 +175,7 @@ interface Survey extends KeptRecords {
   readonly isDoubtful: boolean;
 }
 
-/** Returns undefined when the records cannot be read. */
+/** Decides which records of the batch are kept. Returns undefined when the records cannot be read. */
 async function keptRecords(
   ports: CompressionPorts,
   batch: Uint8Array,
@@ -227,7 +230,7 @@ async function keptRecords(
   }
 }
 
-/** Returns undefined when the batch would be too large for a follower or a consumer. */
+/** Encodes a batch with the kept records. Returns undefined when it would be too large for a follower or a consumer. */
 async function rebuiltBatch(
   ports: CompressionPorts & { readonly checksum: Checksum },
   header: BatchHeader,

@@ -17,7 +17,7 @@ export class CompactedSegment {
   readonly #generation: number;
   readonly #index = new SegmentIndex();
   readonly #aborted: AbortedTransaction[] = [];
-  /** undefined before the first batch, which gives the segment its name. */
+  /** The new segment; undefined before the first batch, which gives the segment its name. */
   #segment: Segment | undefined;
   #file: DiskFile | undefined;
   #waiting = new ByteWriter();
@@ -123,7 +123,7 @@ export class CompactedSegment {
     }
   }
 
-  /** Truncates the file, since an interrupted removal may have left one of this name. */
+  /** Creates the file and truncates it, since an interrupted removal may have left one of this name. */
   async #create(path: string): Promise<DiskFile> {
     const file = await this.#ports.disk.open(path, { lane: 'bulk', mode: 'createOrOpen' });
     await file.truncate(0);

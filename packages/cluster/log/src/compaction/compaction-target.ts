@@ -4,22 +4,26 @@ import type { AbortedTransaction } from '../segment/aborted-transactions.ts';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
 
-/** The access of one compaction to a log. */
+/** The interface through which one compaction reads and changes its log. */
 export interface CompactionTarget {
   readonly directory: string;
   readonly segments: SegmentStore;
   readonly segmentBytesMax: number;
   /** End offsets of the batches that contain the newest state of the known producers, among those that cannot be truncated. */
   readonly producerEnds: ReadonlySet<Offset>;
-  /** The bound of a tiered log; Infinity in any other. */
+  /** In a tiered log, the offset from which tombstones and markers must stay untouched. Infinity in any other log. */
   readonly cleanableEnd: Offset;
-  /** False after a truncation, a reset, a deletion, the discovery of damage or a fall of that bound. The compaction then changes nothing more. */
+  /**
+   * Whether the compaction may continue. It may not once the log is truncated, reset, deleted, found damaged or moving,
+   * or `cleanableEnd` has fallen. The compaction then changes nothing more.
+   */
   readonly isCurrent: () => boolean;
   /** Compares the epoch of a batch, which its checksum does not cover, with the epochs of the log. */
   readonly isEpochRight: (header: BatchHeader) => boolean;
   /**
-   * Whether the batch is the first one of a leader epoch after epoch 0. A follower learns from it where the epoch
-   * before ends. With a later end it would, as a leader, let other replicas keep records that were never committed.
+   * Whether the batch is the first one of a leader epoch after epoch 0. A follower learns from this batch where the
+   * previous epoch ends. If the batch were removed, the follower would assume a later end. As a leader it would then
+   * let other replicas keep records that were never committed.
    */
   readonly beginsEpoch: (header: BatchHeader) => boolean;
   /**

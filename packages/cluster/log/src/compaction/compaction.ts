@@ -30,7 +30,7 @@ export interface CompactionHost {
   /**
    * Replaces the segments durably, and removes the files of the old ones. Returns false when the compaction was cancelled.
    *
-   * @param compactedEnd end of the compacted part of the log, with the last segments
+   * @param compactedEnd the new end of the compacted part of the log; set only in the last swap of a compaction
    */
   readonly swap: (replacements: readonly FinishedReplacement[], compactedEnd: Offset | undefined) => Promise<boolean>;
 }
@@ -41,13 +41,16 @@ interface Replacement {
   readonly compacted: CompactedSegment;
 }
 
-/** The new segment is durable. It is undefined when the sources have no record left. */
+/** A replacement whose new segment is durable. `compacted` is undefined when the sources have no record left. */
 export interface FinishedReplacement {
   readonly sources: readonly Segment[];
   readonly compacted: SegmentFacts | undefined;
 }
 
-/** Size of the segments that are replaced at once. Each time needs a checkpoint, and space for the copies until then. */
+/**
+ * Total size of the segments that are replaced at once. Each swap needs a checkpoint, and space for the copies until
+ * then.
+ */
 const SWAP_BYTES = 64 * 1024 * 1024;
 
 export interface CompactionSummary {
@@ -82,7 +85,10 @@ export class Compaction {
     this.#plan = plan;
   }
 
-  /** Returns undefined when the compaction was cancelled, or when the disk has too little space. @throws DiskError */
+  /**
+   * Runs the compaction. Returns undefined when it was cancelled, or when the disk has too little space. @throws
+   * DiskError
+   */
   async run(): Promise<CompactionSummary | undefined> {
     const { dirtyStart, end } = this.#plan;
     const newMap = (keysMax: number): OffsetMap =>
@@ -136,11 +142,11 @@ export class Compaction {
     return undefined;
   }
 
-  /** Enters the keys of the new records. Returns the offset up to which the map has all of them. */
+  /** Puts the keys of the new records into the map. Returns the offset up to which the map has all of them. */
   async #fill(map: OffsetMap): Promise<Offset> {
     const { dirtyStart, end } = this.#plan;
     let mapEnd = end;
-    // A copy, since retention may remove segments in the meantime.
+    // Iterate over a copy, since retention may remove segments in the meantime.
     for (const segment of [...this.#log.segments.segments]) {
       if (segment.baseOffset >= mapEnd || !this.#log.isCurrent()) break;
       if ((this.#log.segments.next(segment)?.baseOffset ?? end) <= dirtyStart) continue;
@@ -184,7 +190,10 @@ export class Compaction {
     return { compacted, isChanged };
   }
 
-  /** Returns false when the compaction was cancelled. The new segments are not used then. */
+  /**
+   * Makes the new segments durable, and swaps them in. Returns false when the compaction was cancelled; the new
+   * segments are not used then.
+   */
   async #swap(replacements: readonly Replacement[], compactedEnd: Offset | undefined): Promise<boolean> {
     const finished: FinishedReplacement[] = [];
     for (const { sources, compacted } of replacements) {

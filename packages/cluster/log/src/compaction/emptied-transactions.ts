@@ -4,7 +4,7 @@ import type { AbortedTransaction } from '../segment/aborted-transactions.ts';
 
 /** The aborted transactions of one segment. Batches must be looked up in the order of the log. */
 export class AbortedBatches {
-  /** By producer, in the order of the markers. */
+  /** The transactions of each producer, the one with the last marker first. */
   readonly #transactions = new Map<ProducerId, AbortedTransaction[]>();
 
   constructor(transactions: readonly AbortedTransaction[]) {
@@ -30,7 +30,7 @@ export class AbortedBatches {
  * a compaction removes a marker only after all of them. It visits all batches in the order of the log.
  */
 export class EmptiedTransactions {
-  /** Producers with a batch that stays, and whose marker has not come yet. */
+  /** Producers with a batch that is kept, and whose marker has not come yet. */
   readonly #remaining = new Set<ProducerId>();
 
   /** Records a batch that the compaction keeps. */

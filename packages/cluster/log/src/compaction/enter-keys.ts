@@ -3,7 +3,10 @@ import { type BatchHeader, type CompressionPorts, decompressedRecords, inSteps }
 import type { OffsetMap } from './offset-map.ts';
 import { walkInOrder } from './record-walk.ts';
 
-/** Maps the keys of a batch from this offset on. Returns the offset of the first record for which the map has no room. */
+/**
+ * Puts the keys of a batch's records into the map, from the offset `from` on. If the map is full, returns the offset of
+ * the first record that did not fit.
+ */
 export async function enterKeys(
   ports: CompressionPorts,
   map: OffsetMap,

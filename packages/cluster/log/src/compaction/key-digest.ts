@@ -7,15 +7,15 @@ const COMPRESSION_ROUNDS = 2;
 const FINAL_ROUNDS = 4;
 
 /**
- * Digests of record keys with 128 bits: SipHash-2-4 (Aumasson and Bernstein, 2012). The secret is random for each pass of the
- * cleaner. Two of a billion keys therefore have the same digest with a probability of 10^-21, and no client can look for such keys.
- * An unkeyed digest would have to be cryptographic, which takes 80 times as long here.
+ * Computes 128-bit digests of record keys with SipHash-2-4 (Aumasson and Bernstein, 2012). The secret is random for
+ * each pass of the cleaner. Two of a billion keys therefore have the same digest with a probability of 10^-21, and no
+ * client can look for such keys. An unkeyed digest would have to be cryptographic, which takes 80 times as long here.
  */
 export class KeyDigest {
   /** The digest of the last {@link update}, as four words. A result object per key would cost more than the digest. */
   readonly words: Int32Array = new Int32Array(4);
   readonly #start: Int32Array;
-  /** v0 to v3, each as its upper and its lower half. */
+  /** SipHash's state v0 to v3, each as its upper and its lower half. */
   readonly #state = new Int32Array(8);
 
   constructor(secret: Uint8Array) {
@@ -71,7 +71,7 @@ export class KeyDigest {
     this.words[word + 1] = (state[1] ?? 0) ^ (state[3] ?? 0) ^ (state[5] ?? 0) ^ (state[7] ?? 0);
   }
 
-  /** Keeps the state in local variables, which takes a third of the time. */
+  /** Runs rounds of SipHash. It keeps the state in local variables, which takes a third of the time. */
   #rounds(count: number): void {
     const state = this.#state;
     let h0 = state[0] ?? 0;
@@ -126,7 +126,7 @@ export class KeyDigest {
   }
 }
 
-/** Little endian. */
+/** Reads a 32-bit word in little-endian order. */
 function wordAt(bytes: Uint8Array, at: number): number {
   return (bytes[at] ?? 0) | ((bytes[at + 1] ?? 0) << 8) | ((bytes[at + 2] ?? 0) << 16) | ((bytes[at + 3] ?? 0) << 24);
 }

@@ -14,7 +14,7 @@ export class OffsetMap {
   readonly #digest: KeyDigest;
   readonly #slotCount: number;
   readonly #digests: Int32Array;
-  /** Offset plus 1; 0 marks a free slot. */
+  /** For each slot, the offset plus 1; 0 marks a free slot. */
   readonly #offsets: Float64Array;
   #size = 0;
 
@@ -50,7 +50,7 @@ export class OffsetMap {
     return true;
   }
 
-  /** Returns -1 for an unknown key. */
+  /** Returns the last offset of the key; -1 for an unknown key. */
   lastOffset(key: Uint8Array): Offset {
     return (this.#offsets[this.#slotOf(key)] ?? 0) - 1;
   }

@@ -7,12 +7,12 @@ export const UNCOMPACTABLE_EVENT = 'a batch cannot be compacted, so the tombston
  * Keeps a tombstone for as long as an earlier value of its key may be in the log. Usually the compaction that maps a
  * tombstone removes these values. Two kinds of batches break that rule:
  *
- * - One that cannot be compacted. All tombstones after it stay.
- * - A doubtful one, which an earlier compaction may have passed over. The tombstones after it are then not among the
- *   new records, so the map lacks them. The first pass leaves the batch as it is, and collects them. A second pass
- *   removes their values, and only then lets them expire.
+ * - A batch that cannot be compacted. All tombstones after it are kept.
+ * - A doubtful batch, which an earlier compaction may have skipped. The tombstones after it are then not among the new
+ *   records, so the map lacks them. The first pass leaves the batch as it is, and collects them. A second pass removes
+ *   their values, and only then lets them expire.
  *
- * It sees the batches in the order of the log, from its start. States: first pass -> collecting -> second pass.
+ * The guard sees the batches in the order of the log, from its start. States: first pass -> collecting -> second pass.
  */
 export class TombstoneGuard {
   readonly #dirtyStart: Offset;
@@ -47,7 +47,7 @@ export class TombstoneGuard {
     this.#uncompactable = Math.min(this.#uncompactable ?? Infinity, baseOffset);
   }
 
-  /** Notes a doubtful batch. Returns whether it waits for the second pass. */
+  /** Records a doubtful batch. Returns whether it waits for the second pass. */
   defers(baseOffset: Offset): boolean {
     if (this.#isSecondPass || baseOffset >= this.#dirtyStart) return false;
     this.#collected ??= this.#newMap(this.#dirtyStart - baseOffset);

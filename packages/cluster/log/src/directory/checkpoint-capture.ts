@@ -8,12 +8,12 @@ import type { SharedBudget } from './shared-budget.ts';
 import type { SharedFile } from './shared-file.ts';
 
 /**
- * The entry of a log in the checkpoint file, without what the writes decide. The high watermark must be captured too:
- * after a later truncation, it may reach the same offset again with other records.
+ * The entry of a log in the checkpoint file, without the fields that are known only after its files are written. The
+ * high watermark must be captured too: after a later truncation, it may reach the same offset again with other records.
  */
 export interface CapturedLog extends Omit<CheckpointedLog, 'number' | 'name' | 'segments' | 'shared'> {
   readonly log: HostedLog;
-  /** undefined when the files of the log need no change. */
+  /** What to write to the files of the log; undefined when they need no change. */
   readonly changes: LogCapture | undefined;
 }
 
@@ -24,8 +24,8 @@ export interface Captured {
 
 /**
  * Captures the changed logs for one checkpoint, as they are at one point of the journal. Thousands of logs in one step
- * would stall the broker. So those whose own files need no change are captured ahead, in slices. Such a capture holds
- * until the log changes, and the census then names the log again. The last step captures the rest.
+ * would stall the broker. So those whose own files need no change are captured ahead, in slices. Such a capture stays
+ * valid until the log changes, and the census then reports the log again. The last step captures the rest.
  */
 export class CheckpointCapture {
   readonly #core: DirectoryCore;
@@ -36,7 +36,9 @@ export class CheckpointCapture {
   /** The logs for the last step. */
   readonly #left = new Set<HostedLog>();
 
-  /** @param isHurried a start or a stop waits for the checkpoint, so logs stay in the shared file if they can */
+  /**
+   * @param isHurried the broker's start or stop waits for the checkpoint, so logs stay in the shared file if they can
+   */
   constructor(core: DirectoryCore, budget: SharedBudget, sharedFile: SharedFile, isHurried: boolean) {
     this.#core = core;
     this.#budget = budget;
@@ -44,7 +46,10 @@ export class CheckpointCapture {
     budget.begin(isHurried);
   }
 
-  /** Each round takes the logs that changed during the one before. The rounds end when they no longer halve them. */
+  /**
+   * Captures logs ahead of the last step, in rounds. Each round takes the logs that changed during the previous one.
+   * The rounds end when one no longer halves the number of changed logs.
+   */
   async ahead(): Promise<void> {
     const { census, config, ageClock } = this.#core;
     let countMax = Number.POSITIVE_INFINITY;
@@ -60,7 +65,10 @@ export class CheckpointCapture {
     }
   }
 
-  /** The last step. The journal then has the frames of all that is captured, and no others. */
+  /**
+   * Captures the remaining logs in one step. The journal then has the frames of everything that is captured, and no
+   * others.
+   */
   finish(): Captured {
     const nowMs = this.#core.ageClock.nowMs();
     for (const log of this.#core.census.takeUnsaved()) {

@@ -21,7 +21,7 @@ import type { SegmentFacts } from '../segment/segment.ts';
  *     u32  number that the next created log gets
  *     u32  count of logs; each:
  *          u32 number, 16 bytes topic id, i32 partition, i64 incarnation
- *          i64 start offset, i64 end offset, i64 high watermark, i64 damaged at (-1: sound)
+ *          i64 start offset, i64 end offset, i64 high watermark, i64 damaged at (-1: undamaged)
  *          u32 count of epochs; each: i32 epoch, i64 start offset
  *          u32 count of segments; each: i64 base offset, u32 bytes, i64 wall time
  *          of its first write, i64 time of its newest record, i64 highest timestamp
@@ -40,9 +40,10 @@ import type { SegmentFacts } from '../segment/segment.ts';
  *          u32 count of extents; each: u32 position, u32 bytes, u32 their CRC-32C
  *
  * Segment times are stored as wall-clock times, for older versions that do not know the age clock. Those versions do
- * not write the last two fields either. Version 4 is written as soon as a log has been compacted: an older program, which would
- * look for the replaced segments, rejects it. For the same reason, version 5 is written as long as a log has transactions.
- * Version 6 is written from the time that the shared file is allowed, so a start knows that it may use the file.
+ * not write the last two fields either. Version 4 is written as soon as a log has been compacted: an older program,
+ * which would look for the replaced segments, rejects it. For the same reason, version 5 is written as long as a log
+ * has transactions. Version 6 is written from the time that the shared file is allowed, so recovery knows that it may
+ * use the file.
  */
 export interface Checkpoint extends CheckpointHeader {
   readonly logs: readonly CheckpointedLog[];
@@ -54,17 +55,17 @@ export interface CheckpointHeader {
   readonly nextLogNumber: LogNumber;
   /** Time of the age clock, as for the times of the segments. */
   readonly writtenMs: number;
-  /** undefined until the feature level allows the shared file. */
+  /** The current shared file; undefined until the feature level allows the shared file. */
   readonly sharedFile: SharedFileId | undefined;
 }
 
 export interface SharedFileId {
   readonly generation: number;
-  /** Later bytes are ignored. 0: there is no file. */
+  /** The valid size of the file: later bytes are ignored. 0 means that there is no file. */
   readonly sizeBytes: number;
 }
 
-/** Whole batches of one log in the shared file. */
+/** A range of the shared file that holds whole batches of one log. */
 export interface Extent {
   readonly positionBytes: number;
   readonly sizeBytes: number;
@@ -72,10 +73,11 @@ export interface Extent {
 }
 
 export interface SharedRecords extends SharedPart {
-  /** In the order of their offsets. */
+  /** The extents that hold the log's batches, in the order of their offsets. */
   readonly extents: readonly Extent[];
 }
 
+/** The entry of one log in the checkpoint file. */
 export interface CheckpointedLog {
   readonly number: LogNumber;
   readonly name: ReplicaName;
@@ -84,7 +86,10 @@ export interface CheckpointedLog {
   readonly endOffset: Offset;
   readonly highWatermark: Offset;
   readonly damagedAt: Offset | undefined;
-  /** Used to check the epochs of the batches in the segments, which the batch checksums do not cover. */
+  /**
+   * The leader epochs of the log. They are used to check the epochs of the batches in the segments, which the batch
+   * checksums do not cover.
+   */
   readonly epochs: readonly EpochEntry[];
   readonly segments: readonly SegmentFacts[];
   /** Compaction has removed the superseded records below this offset; 0 for a log that was never compacted. */
@@ -102,7 +107,7 @@ export interface EncodedCheckpoint {
   readonly payload: Uint8Array;
 }
 
-/** Some logs, encoded for each list of the file. */
+/** A group of logs, encoded once for each of the lists in the checkpoint file. */
 export type EncodedLogs = Readonly<Record<'all' | 'compacted' | 'transactional' | 'shared', EncodedList>>;
 
 interface EncodedList {
@@ -135,7 +140,9 @@ export function encodeLogs(logs: readonly CheckpointedLog[], lagMs: number): Enc
   };
 }
 
-/** Joins logs that were encoded with this lag to a checkpoint of the lowest version that can describe them. */
+/**
+ * Joins groups of logs, all encoded with this `lagMs`, into a checkpoint of the lowest version that can describe them.
+ */
 export function joinCheckpoint(
   header: CheckpointHeader,
   logs: readonly EncodedLogs[],
@@ -280,7 +287,10 @@ function shiftTimesBack(log: CheckpointedLog, lagMs: number): CheckpointedLog {
   return { ...log, segments };
 }
 
-/** The last known time for a checkpoint without one: the time of the last write. Infinity when nothing was written. */
+/**
+ * Returns the last known time for a checkpoint of an older version, which stores no time: the time of the last write.
+ * Infinity when nothing was written.
+ */
 function newestTime(logs: readonly CheckpointedLog[]): number {
   let newestMs = -1;
   for (const { segments } of logs) {

@@ -14,18 +14,21 @@ import {
 const PAGE_LOGS = 256;
 
 /**
- * The stored times contain the lag of the age clock behind the wall clock, so all pages are encoded again when it has
- * changed by more than this. The checkpoint names the lag that was used.
+ * All pages are encoded again when the lag of the age clock behind the wall clock has changed by more than this,
+ * because the stored times contain that lag. The checkpoint records the lag that was used.
  */
 const LAG_DRIFT_MS_MAX = 1000;
 
 interface Page {
   readonly logs: Map<LogNumber, CheckpointedLog>;
-  /** undefined after a change. */
+  /** The encoded logs; undefined after a change. */
   encoded: EncodedLogs | undefined;
 }
 
-/** The logs as the next checkpoint file names them. It keeps their bytes, and encodes only the pages that have changed. */
+/**
+ * The entries of all logs for the next checkpoint file, in pages. The table keeps the encoded bytes of each page, and
+ * encodes only the pages that have changed.
+ */
 export class CheckpointTable {
   readonly #timers: Timers;
   readonly #pages = new Map<number, Page>();
@@ -53,7 +56,10 @@ export class CheckpointTable {
     this.#pageToChange(number).logs.delete(number);
   }
 
-  /** Returns to the event loop between two pages. The table must not change until this resolves. */
+  /**
+   * Encodes the checkpoint, and returns to the event loop between two pages. The table must not change until this
+   * resolves.
+   */
   async encode(header: CheckpointHeader, wallMs: number): Promise<EncodedCheckpoint> {
     const hasDrifted = Math.abs(wallMs - header.writtenMs - this.#lagMs) > LAG_DRIFT_MS_MAX;
     if (hasDrifted) this.#lagMs = wallMs - header.writtenMs;

@@ -18,12 +18,12 @@ const CONCURRENCY = 8;
 
 /**
  * Copies the journal's content to the segments and trims the journal. A checkpoint waits for running flushes, captures
- * the changed logs, waits until the journal holds what was captured, writes and syncs the segments, and then names
- * them in the checkpoint file. Only then is the journal before the capture no longer needed, since the files have also
+ * the changed logs, waits until the journal holds what was captured, writes and syncs the segments, and then lists them
+ * in the checkpoint file. Only then is the journal before the capture no longer needed, since the files have also
  * followed its truncations and deletions. The batches of small logs go to the shared file instead of segments.
  *
- * Apart from the direct writes of flushes, only checkpoints change the files of replicas, one at a time. {@link
- * Checkpointer.alone} is for code that removes or moves these files.
+ * Apart from the direct writes of flushes, only checkpoints change the files of replicas, one at a time.
+ * {@link Checkpointer.withoutCheckpoint} is for code that removes or moves these files.
  */
 export class Checkpointer {
   readonly #core: DirectoryCore;
@@ -55,7 +55,10 @@ export class Checkpointer {
     return { logCount: this.#budget.logCount, sizeBytes: this.#sharedFile.id.sizeBytes };
   }
 
-  /** Lets the next checkpoint write the shared file anew: in any case, or only if it holds garbage. That needs free space. */
+  /**
+   * Makes the next checkpoint rewrite the shared file: always, or only if it holds garbage. It does nothing while the
+   * disk is full.
+   */
   renewSharedFile(when: 'always' | 'garbage'): void {
     if (this.#core.isFull) return;
     if (when === 'always' || this.#sharedFile.garbageBytes > 0) this.#sharedFile.askForRenewal();
@@ -77,13 +80,13 @@ export class Checkpointer {
   /**
    * Runs a checkpoint of everything that was appended before the call.
    *
-   * @param options `isHurried`: a start or a stop waits for it, so logs stay in the shared file if they can
+   * @param options `isHurried`: the broker's start or stop waits for it, so logs stay in the shared file if they can
    */
   run(options: { readonly isHurried: boolean } = { isHurried: false }): Promise<void> {
     return this.withoutCheckpoint(() => this.runLocked(options));
   }
 
-  /** Like {@link run}, within the work of {@link withoutCheckpoint}. */
+  /** Runs a checkpoint as {@link run} does, for a caller that is already inside {@link withoutCheckpoint}. */
   async runLocked(options: { readonly isHurried: boolean } = { isHurried: false }): Promise<void> {
     if (this.#core.isOffline || this.#isStopped) return;
     await this.#core.checkpointPrepares();
@@ -102,12 +105,12 @@ export class Checkpointer {
     await this.#core.space.measure();
   }
 
-  /** Returns what the last checkpoint says of the log. */
+  /** Returns the log's entry in the last checkpoint. */
   entryOf(log: HostedLog): CheckpointedLog | undefined {
     return this.#table.get(log.number);
   }
 
-  /** Lets the next checkpoint name a log that moves here. No checkpoint may be running. */
+  /** Adds a log that moves to this directory to the next checkpoint. No checkpoint may be running. */
   addMovedLog(entry: CheckpointedLog): void {
     this.#table.set(entry);
   }
@@ -125,7 +128,7 @@ export class Checkpointer {
 
   /**
    * Resolves when the queued work has ended. No checkpoint runs after that, not even one that was requested before: it
-   * would find closed logs, and take them for deleted.
+   * would find closed logs, and treat them as deleted.
    */
   stop(): Promise<void> {
     return this.withoutCheckpoint(async () => {

@@ -19,7 +19,7 @@ export interface CleanerLimits {
   readonly bytesPerSecondMax: number;
   /** Memory for the keys of one log. */
   readonly mapBytesMax: number;
-  /** Time between two searches for a log to compact, when there was none. */
+  /** Time between two searches for a log to compact, when the first one found none. */
   readonly backoffMs: number;
 }
 
@@ -45,8 +45,8 @@ const COPY_FACTOR = 1.1;
  * Compacts the logs of a data directory, one at a time, the one with the highest share of new bytes first. It removes records for
  * which the log has a later one of the same key.
  *
- * New segments are complete and synced before a checkpoint names them in the place of the old ones, whose files are removed after
- * it. A crash at any time leaves either the old or the new segments. The next start removes the files of the others.
+ * New segments are complete and synced before a checkpoint lists them in place of the old ones, whose files are removed
+ * after it. A crash at any time leaves either the old or the new segments. Recovery removes the files of the others.
  */
 export class Cleaner {
   readonly #core: DirectoryCore;
@@ -54,7 +54,7 @@ export class Cleaner {
   readonly #rate: WorkRate;
   #limits: (() => CleanerLimits) | undefined;
   #running: Promise<void> = Promise.resolve();
-  /** The log that is being compacted, and the end of this work. */
+  /** The log that is being compacted, and a promise that settles when this compaction ends. */
   #current: { readonly log: HostedLog; readonly done: Promise<unknown> } | undefined;
   /** Logs whose next compaction must wait. */
   readonly #held = new Set<HostedLog>();
@@ -91,11 +91,14 @@ export class Cleaner {
   async leave(log: HostedLog): Promise<void> {
     if (this.#current?.log !== log) return;
     this.#rate.endPause();
-    // The loop handles a failure.
+    // The loop in `#run` handles a failure of the compaction.
     await this.#current.done.catch(() => undefined);
   }
 
-  /** Runs the work, and begins no compaction of the log meanwhile. Returns undefined if one is running. */
+  /**
+   * Runs the work, and begins no compaction of the log meanwhile. Returns undefined, without running the work, if the
+   * log is being compacted.
+   */
   without<T>(log: HostedLog, work: () => Promise<T>): Promise<T> | undefined {
     if (this.#current?.log === log) return undefined;
     this.#held.add(log);
@@ -125,7 +128,7 @@ export class Cleaner {
   }
 
   async #run(limits: () => CleanerLimits): Promise<void> {
-    // The reason of a cancelled compaction may last, so the other logs come first.
+    // A cancelled compaction may be cancelled again for the same reason, so the other logs come first.
     const cancelled = new Set<HostedLog>();
     while (!this.#isOver) {
       const [job] = this.#plans()
@@ -145,7 +148,7 @@ export class Cleaner {
     });
   }
 
-  /** Returns false when the compaction was cancelled. */
+  /** Compacts one log. Returns false when the compaction was cancelled. */
   async #compact({ log, plan }: Job, limits: CleanerLimits): Promise<boolean> {
     const target = this.#withStickyCancel(log.openForCompaction());
     const host: CompactionHost = {
@@ -214,7 +217,7 @@ export class Cleaner {
     });
     if (isCancelled) return false;
     await this.#checkpoints.run();
-    // The files stay until the checkpoint is durable. If that failed, the next start decides which ones are needed.
+    // The files stay until the checkpoint is durable. If that failed, recovery decides which ones are needed.
     if (!this.#core.isOffline) await target.segments.discard(replaced);
     return true;
   }

@@ -42,7 +42,10 @@ export interface LogObserver {
   compacted(log: ObservedLog): void;
   /** Called when a refill has lowered the start. The segments below `end` may be new. */
   refilled(log: ObservedLog, end: Offset): void;
-  /** Called when the copy in `directory` has all changes so far, before the log switches to it, and when a move has failed. */
+  /**
+   * Called at three steps of a move to `directory`: when the copy has all changes so far, right before the log switches
+   * to it, and when the move has failed.
+   */
   moves(log: ObservedLog, step: 'copied' | 'switched' | 'failed', directory: string): void;
 }
 
@@ -56,8 +59,8 @@ export interface LogDirectoryEvents {
   onFlushed(logs: readonly PartitionLog[]): void;
   /**
    * Called once, when the disk has failed. No more appends or flushes succeed; close the directory. `marked` resolves
-   * when a note for the next start is on the disk, or when writing it took too long. Wait for it before the process
-   * ends.
+   * when the failure marker, a file that tells the next start about the failure, is on the disk, or when writing it
+   * took too long. Wait for it before the process ends.
    */
   onOffline(reason: unknown, marked: Promise<void>): void;
   /** Called when a read has found damaged records; see {@link PartitionLog.damagedAt}. */
@@ -74,7 +77,7 @@ const LAZY_FLUSH_MS = 100;
  */
 const DIRECT_CHECKPOINT_FACTOR = 8;
 
-/** Time limit for the note, since a failed disk may not answer at all. */
+/** Time limit for writing the failure marker, since a failed disk may not answer at all. */
 const FAILURE_MARKER_MS_MAX = 1000;
 
 /**
@@ -108,7 +111,7 @@ export class DirectoryCore implements LogHost {
   #checkpointTimer: Timer | undefined;
   /** Bytes appended since the last checkpoint began, except those that direct writes kept out of the journal. */
   #bytesSinceCheckpoint = 0;
-  /** Bytes of direct and background writes since then. */
+  /** Bytes of direct and background writes since the last checkpoint began. */
   #directBytesSinceCheckpoint = 0;
   /**
    * Memory of the appends that are not in segments yet: those since the last checkpoint began, and those that the
@@ -219,7 +222,9 @@ export class DirectoryCore implements LogHost {
   ended(): Rejection | undefined {
     if (this.#isClosed) return rejection(`${this.path} is being closed`);
     if (this.#failure !== undefined)
-      return rejection(`${this.path} is offline because its disk failed; see the log of this broker`);
+      return rejection(
+        `${this.path} is offline because its disk failed; see the log of this broker, and npx moldau cluster health`,
+      );
     return undefined;
   }
 
@@ -244,7 +249,10 @@ export class DirectoryCore implements LogHost {
     this.#isDirectAllowed = true;
   }
 
-  /** Whether the feature level allows reused and shared files. A start learns this from the checkpoint. */
+  /**
+   * Whether the feature level allows reused journal files and the shared file. Recovery learns this from the
+   * checkpoint.
+   */
   get isPoolingAllowed(): boolean {
     return this.#isPoolingAllowed;
   }
@@ -267,7 +275,7 @@ export class DirectoryCore implements LogHost {
     this.census.schedule(log, Number.NEGATIVE_INFINITY);
   }
 
-  /** Applies retention to the logs that need it. Many logs take several turns. */
+  /** Applies retention to the logs that need it. With many logs this takes several turns of the event loop. */
   applyRetention(): void {
     inSlices(this, this.census.takeDueForRetention(this.ageClock.nowMs()), (log) => {
       if (this.#isClosed || this.isOffline || log.isClosed || !log.isIn(this)) return;
@@ -276,7 +284,10 @@ export class DirectoryCore implements LogHost {
     }).catch((error: unknown) => this.report(error));
   }
 
-  /** Applies retention to the overdue logs that have left the shared file, so that they need not wait for its next check. */
+  /**
+   * Applies retention to the logs that were in the shared file for too long and have left it, so that they need not
+   * wait for the next periodic check.
+   */
   resumeRetention(): void {
     if (this.#isClosed || this.isOffline) return;
     for (const log of this.#overdue) {
@@ -305,8 +316,8 @@ export class DirectoryCore implements LogHost {
   }
 
   /**
-   * Random, because all replicas of a partition get their appends at the same time. If they checkpointed together, each
-   * acknowledgement would wait for all of them at once.
+   * Returns the time until the next checkpoint. It is random, because all replicas of a partition get their appends at
+   * the same time. If they checkpointed together, each acknowledgement would wait for all of them at once.
    */
   #checkpointDelayMs(): number {
     return this.config.checkpointMs * (1 - randomFraction(this.ports.random) / 2);
@@ -373,7 +384,7 @@ export class DirectoryCore implements LogHost {
     await Promise.all([this.orFail(this.frames.settle()), this.#backgroundWriteEnded()]);
   }
 
-  /** Passes on the result. A disk error also takes the directory offline. */
+  /** Returns the result of the work. A disk error also takes the directory offline. */
   async orFail<T>(work: Promise<T>): Promise<T> {
     try {
       return await work;
@@ -383,7 +394,10 @@ export class DirectoryCore implements LogHost {
     }
   }
 
-  /** Handles the error of work that has no caller. Anything but a disk error is a bug and stops the process. */
+  /**
+   * Handles the error of background work, for which no caller waits. Anything but a disk error is a bug and stops the
+   * process.
+   */
   report(error: unknown): void {
     if (error instanceof DiskError) this.fail(error);
     else
@@ -407,8 +421,9 @@ export class DirectoryCore implements LogHost {
 
   /**
    * Takes the directory offline after a disk error. The content of the disk is then unknown, so nothing is retried, and
-   * a note tells the next start, if the disk still accepts it. A full disk gets no note: everything durable is still
-   * there, and recovery recognises the rest. Otherwise all brokers that share the disk would count as damaged at once.
+   * a failure marker tells the next start, if the disk still accepts that file. A full disk gets no marker: everything
+   * durable is still there, and recovery recognises the rest. Otherwise all brokers that share the disk would count as
+   * damaged at once.
    */
   fail(reason: unknown): void {
     if (this.#failure !== undefined || this.#areFilesClosed) return;
@@ -443,7 +458,10 @@ export class DirectoryCore implements LogHost {
     if (this.#isCheckpointDue()) this.#onCheckpointDue();
   }
 
-  /** Fails if the disk has failed by then, so that the caller changes no more files. */
+  /**
+   * Waits for the running background write. Throws if the disk has failed by then, so that the caller changes no more
+   * files.
+   */
   async #backgroundWriteEnded(): Promise<void> {
     await this.#segmentWrites.runningEnded();
     if (this.isOffline) throw this.failure;
@@ -518,7 +536,10 @@ export class DirectoryCore implements LogHost {
       timer = this.ports.timers.after(FAILURE_MARKER_MS_MAX, resolve);
     });
     const written = this.#writeFailureMarker().catch((err: unknown) => {
-      this.logger.error('failed to write the note for the next start', { path: this.path, err });
+      this.logger.error('failed to write the marker that tells the next start about the disk failure', {
+        path: this.path,
+        err,
+      });
     });
     await Promise.race([written, late]);
     timer?.cancel();

@@ -23,7 +23,7 @@ export const DAMAGED_FILE_NAME = 'damaged';
 const CONCURRENCY = 8;
 
 export interface RecoveredDirectory {
-  /** undefined when the journal is corrupt. It is then replaced after the next checkpoint. */
+  /** The open journal; undefined when it is corrupt. It is then replaced after the next checkpoint. */
   readonly journal: FrameLog | undefined;
   readonly corruption: FrameLogCorruption | undefined;
   /** The corrupt journal held changes that the segments do not have, and it is unknown which logs are affected. */
@@ -87,8 +87,8 @@ export async function recoverDirectory(
   const isGapped = [...redo.logs.values()].some((log) => log.damagedAt !== undefined && !damagedBefore.has(log.number));
   const isOutdated = damaged === 'file' && (isGapped || (opening.kind === 'corrupt' && opening.isTrimmed));
   if (isOutdated) throw checkpointRejected(ports.directory, 'it is damaged, and its copy is older than the journal');
-  // Settle before any segment is changed. If this start fails halfway, the next one would find other bytes in the
-  // segments than the frames describe.
+  // Record all frames as durable before any segment is changed. If this start fails halfway, the next one would find
+  // other bytes in the segments than the frames describe.
   if (opening.kind === 'open') await opening.log.settle();
   const directories = await settleDirectories(ports, redo);
   await removeUnlistedSharedFiles(ports, checkpoint);
@@ -124,7 +124,7 @@ async function readCheckpoint(
   const { file, damaged } = await readRedundantFile(ports, target, 'checkpoint');
   if (file.kind === 'valid') {
     const checkpoint = decodeCheckpoint(file.payload);
-    // An older copy may name segments or a shared file that were replaced. The recovery removes these files.
+    // An older copy may list segments or a shared file that were replaced. The recovery removes these files.
     const kind = checkpointKind(checkpoint);
     if (damaged === 'copy' && kind !== 'checkpoint') await replaceRedundantFile(ports, target, kind, file.payload);
     return { checkpoint, damaged };
@@ -133,8 +133,8 @@ async function readCheckpoint(
 }
 
 /**
- * A crash during a checkpoint leaves the next generation behind, or the last one. The name of the checkpoint must be
- * durable before this runs.
+ * Removes the shared files that the checkpoint does not list. A crash during a checkpoint leaves the next or the
+ * previous generation behind. The directory entry of the checkpoint file must be durable before this runs.
  */
 async function removeUnlistedSharedFiles(
   { disk, directory }: RecoveryPorts,
@@ -147,7 +147,7 @@ async function removeUnlistedSharedFiles(
 }
 
 function checkpointRejected(directory: string, fault: string): DirectoryRejectedError {
-  const message = `${directory}/${CHECKPOINT_FILE_NAME} cannot be used: ${fault}. Restore it`;
+  const message = `${directory}/${CHECKPOINT_FILE_NAME} cannot be used: ${fault}. Restore the file`;
   return new DirectoryRejectedError('damaged', message);
 }
 

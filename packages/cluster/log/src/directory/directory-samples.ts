@@ -19,7 +19,7 @@ export function directorySamples(
   const counter = (name: string, help: string, value: number): MetricSample => {
     return { name: `moldau_log_${name}_total`, help, type: 'counter', labels, value };
   };
-  /** Under the name that Kafka's exporters give it. */
+  /** Returns a gauge with the name that Kafka's exporters give it. */
   const kafka = (name: string, help: string, value: number): MetricSample => {
     return { name: `kafka_log_${name}`, help, type: 'gauge', labels, value };
   };
@@ -31,7 +31,7 @@ export function directorySamples(
     gauge('partitions', 'Logs in the data directory', logCount),
     gauge('size_bytes', 'Batches of all logs', sizeBytes),
     gauge('producers', 'Idempotent producers that are known, each counted in every partition', producerCount),
-    gauge('tail_bytes', 'Memory of the batches that are kept there', core.tails.bytes),
+    gauge('tail_bytes', 'Memory of the recent batches that the logs keep for reads and writes', core.tails.bytes),
     gauge('unwritten_bytes', 'Memory of appended batches that wait for a checkpoint', core.unwrittenBytes),
     gauge('shared_partitions', 'Logs that have batches in the shared file', checkpoints.shared.logCount),
     gauge('shared_bytes', 'Size of the shared file', checkpoints.shared.sizeBytes),

@@ -6,8 +6,8 @@ const ASK_INTERVAL_MS = 100;
 const STALE_MS = 1000;
 
 /**
- * Each appended byte is written twice: to the journal and to its segment. Direct writes are corrected afterwards by
- * `save`.
+ * Each appended byte is written twice: to the journal and to its segment. A direct write writes it only once, and
+ * {@link FreeSpace.save} then corrects the estimate.
  */
 const WRITES_PER_BYTE = 2;
 
@@ -44,7 +44,7 @@ export class FreeSpace {
     return this.#leftBytes;
   }
 
-  /** The last response of the disk. */
+  /** The result of the last query of the disk. */
   get measured(): DiskSpace | undefined {
     return this.#measured;
   }

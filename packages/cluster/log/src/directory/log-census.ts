@@ -2,8 +2,8 @@ import type { Timer, Timers } from '@moldau/base';
 import type { HostedLog } from '../partition/hosted-log.ts';
 
 /**
- * When this many logs have changed, the lists are updated after this time. Otherwise the next pass would stall for all
- * logs that changed since the last one. The delay limits the updates of a busy log.
+ * When `UPDATE_LOGS` logs have changed, the census updates its lists after `UPDATE_DELAY_MS`. Otherwise the next pass
+ * would stall for all logs that changed since the last one. The delay limits the updates of a busy log.
  */
 const UPDATE_LOGS = 256;
 const UPDATE_DELAY_MS = 250;
@@ -15,9 +15,9 @@ export interface LogTotals {
 }
 
 /**
- * Tells each periodic pass of a data directory which logs have work for it, so that no pass visits an idle log. A log
- * reports each change of its own, which costs one insertion into a set. The lists are updated when a pass asks for one,
- * and soon after many changes.
+ * Tracks which logs of a data directory have work for each periodic pass (checkpoints, retention, compaction and
+ * metrics), so that no pass visits an idle log. A log reports each change of its own, which costs one insertion into a
+ * set. The lists are updated when a pass asks for one, and soon after many changes.
  */
 export class LogCensus {
   readonly #timers: Timers;
@@ -29,7 +29,7 @@ export class LogCensus {
   readonly #retentionDueMs = new Map<HostedLog, number>();
   #retentionDueMsMin = Number.POSITIVE_INFINITY;
   #lastRetentionMs = Number.NEGATIVE_INFINITY;
-  /** What each log that is not empty has added to the totals. */
+  /** The amounts that each non-empty log has added to the totals. */
   readonly #counted = new Map<HostedLog, LogTotals>();
   readonly #totals: LogTotals = { sizeBytes: 0, producerCount: 0 };
 
@@ -83,8 +83,8 @@ export class LogCensus {
   }
 
   /**
-   * Returns the logs that need retention: those that have changed since their last one, and those whose time has come.
-   * The caller must {@link schedule} each of them again.
+   * Returns the logs that need retention: those that have changed since retention last visited them, and those whose
+   * time has come. The caller must {@link schedule} each of them again.
    */
   takeDueForRetention(nowMs: number): HostedLog[] {
     this.#update();

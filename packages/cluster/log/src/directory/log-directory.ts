@@ -45,7 +45,10 @@ import { type DirectoryVerdict, UnreportedVerdict, worseVerdict } from './verdic
 /** The checkpoint stores the next log number in 32 bits. */
 const LOG_NUMBER_END = 2 ** 32 - 1;
 
-/** Interval for the deletion of old strays and of garbage in the shared file, and maximum time between two checkpoints. */
+/**
+ * Interval for the deletion of old stray replicas and of garbage in the shared file, and maximum time between two
+ * checkpoints.
+ */
 const HOUR_MS = 60 * 60 * 1000;
 
 export interface LogDirectoryOptions {
@@ -71,7 +74,7 @@ export interface LogDirectoryOptions {
 export class LogDirectory {
   readonly path: string;
   readonly directoryId: DirectoryId;
-  /** The result of this start. The controller must get it; see {@link reported}. */
+  /** What recovery found out about the last run. The controller must get it; see {@link reported}. */
   readonly verdict: DirectoryVerdict;
   /** Replicas that have lost durable records. They are read-only until the records are fetched again. */
   readonly damaged: readonly ReplicaName[];
@@ -186,7 +189,7 @@ export class LogDirectory {
     const stateFiles = new StateFiles(this.#core.ports, directory, []);
     const parts = { number, name, directory, segments, stateFiles };
     const log = new ReplicaLog(this.#core, parts, config, NEW_LOG);
-    // In one turn, so that a checkpoint captures both the frame and the log, or neither.
+    // Both happen in one turn of the event loop, so that a checkpoint captures both the frame and the log, or neither.
     this.#logs.set(key, log);
     this.#core.journal(log, { kind: 'create', log: number, name });
     await this.#core.durable();
@@ -204,7 +207,10 @@ export class LogDirectory {
     return this.#move;
   }
 
-  /** Puts one part of earlier records before a log. The next checkpoint makes that durable. One refill runs at a time. */
+  /**
+   * Fetches one part of a log's earlier records from the source, and puts it before the log's start. The next
+   * checkpoint makes that durable. One refill runs at a time.
+   */
   async refill(refilled: PartitionLog, source: RefillSource): Promise<RefillOutcome> {
     const log = hosted(refilled);
     assert(this.#refill === undefined, 'one refill runs at a time');
@@ -235,10 +241,13 @@ export class LogDirectory {
     };
   }
 
-  /** A number that wrapped could be that of another log, and a recovery would mix their frames. @throws DiskError */
+  /**
+   * Returns the number for a new log. Numbers never wrap: a wrapped one could be that of another log, and a recovery
+   * would mix their frames. @throws DiskError
+   */
   #takeLogNumber(): number {
     if (this.#nextLogNumber < LOG_NUMBER_END) return this.#nextLogNumber++;
-    const message = `${LOG_NUMBER_END} replicas were created in this data directory, which is its limit: replace it`;
+    const message = `${LOG_NUMBER_END} replicas were created in this data directory, which is its limit: replace it with npx moldau broker replace-directory`;
     const error = new DiskError('EOTHER', this.path, message);
     this.#core.fail(error);
     throw error;
@@ -271,13 +280,14 @@ export class LogDirectory {
     await Promise.all(moved);
   }
 
-  /** Runs a checkpoint. The changes so far then outlive a corrupt journal. */
+  /** Runs a checkpoint. The changes so far then survive even if the journal becomes corrupt. */
   checkpoint(): Promise<void> {
     return this.#checkpoints.run();
   }
 
   /**
-   * Sets the age clock back to this time if it is ahead. Until then it trusts only the wall clock of this machine.
+   * Sets the age clock back to this time if it is ahead. Before this call it trusts only the wall clock of this
+   * machine.
    */
   continueFrom(unixMs: number): void {
     this.#core.ageClock.continueFrom(unixMs);
@@ -285,7 +295,10 @@ export class LogDirectory {
     this.#checkpoints.ask();
   }
 
-  /** Applies retention to all logs. The next checkpoint deletes the expired segments. Old strays are deleted too. */
+  /**
+   * Applies retention to all logs. The next checkpoint deletes the expired segments. Old stray replicas are deleted
+   * too.
+   */
   applyRetention(): void {
     this.#core.applyRetention();
     const nowMs = this.#core.ports.clock.nowMs();
@@ -315,17 +328,17 @@ export class LogDirectory {
     this.#core.allowDirectWrites();
   }
 
-  /** Allows reused and shared files, which versions below level 11 cannot open. */
+  /** Allows reused journal files and the shared file, which versions below level 11 cannot open. */
   allowPooledFiles(): void {
     if (this.#core.isPoolingAllowed || this.#isClosed) return;
     this.#core.allowPooledFiles();
-    // The checkpoint tells the next start, which would otherwise write a segment for each log in the journal.
+    // The checkpoint records this for recovery, which would otherwise write a segment for each log in the journal.
     this.#checkpoints.ask();
   }
 
   /**
-   * Starts to compact logs whose config asks for it. The cluster's feature level must allow the checkpoints that name compacted
-   * segments. Later calls have no effect.
+   * Starts to compact logs whose config asks for it. The cluster's feature level must allow the checkpoints that list
+   * compacted segments. Later calls have no effect.
    *
    * @param limits returns the limits in force
    */
@@ -333,7 +346,10 @@ export class LogDirectory {
     if (!this.#isClosed) this.#cleaner.start(limits);
   }
 
-  /** The last known space of the disk, and the room before appends are rejected. It also asks the disk again. */
+  /**
+   * Returns the last known space of the disk, and how much can be appended before appends are rejected. It also starts
+   * a new query of the disk if the last one is old.
+   */
   space(): (DiskSpace & { readonly roomBytes: number }) | undefined {
     const { space } = this.#core;
     if (!this.#isClosed && !this.isOffline) space.refresh();
@@ -341,7 +357,8 @@ export class LogDirectory {
   }
 
   samples(): Iterable<MetricSample> {
-    // For the next scrape: without appends nothing else would notice what other programs write to the disk.
+    // Refresh the free space for the next scrape: without appends nothing else would notice what other programs write
+    // to the disk.
     if (!this.#isClosed && !this.isOffline) this.#core.space.refresh();
     return directorySamples(this.#core, this.#checkpoints, this.#scrubber, this.#cleaner, this.#logs.size);
   }
@@ -412,8 +429,8 @@ export class LogDirectory {
   }
 
   /**
-   * Must be called after an `await`, since the directory may have been closed meanwhile. A failed disk is reported
-   * elsewhere.
+   * Throws if the directory is closed. Call it after an `await`, since the directory may have been closed meanwhile. A
+   * failed disk is reported elsewhere.
    */
   #checkOpen(): void {
     if (this.#isClosed) throw new DiskError('EOTHER', this.path, 'the data directory was closed');
@@ -535,7 +552,7 @@ async function replaceJournal(core: DirectoryCore, firstSequence: number): Promi
   return opening.log;
 }
 
-/** Removes the note of a failed disk, after the checkpoint has recorded which logs are damaged. */
+/** Removes the failure marker of the last run, after the checkpoint has recorded which logs are damaged. */
 async function removeFailureMarker(core: DirectoryCore): Promise<void> {
   const { disk } = core.ports;
   const entries = await disk.list(core.path);

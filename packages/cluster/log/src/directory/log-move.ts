@@ -9,9 +9,9 @@ import type { DirectoryCore } from './directory-core.ts';
 import { replicaDirectoryName } from './replica-directory.ts';
 import { WorkRate } from './work-rate.ts';
 
-/** Bytes of segments that a move may have left to copy when it freezes the files. */
+/** A move freezes the log's files only when at most this many bytes of segments are left to copy. */
 const REST_BYTES_MAX = 8 * 1024 * 1024;
-/** Time for which the checkpoints of a directory wait for the target of a move. */
+/** Maximum time for which a move's last step may block the checkpoints of the source directory. */
 const FREEZE_MS_MAX = 10_000;
 
 /** The parts of a data directory that a move uses. */
@@ -42,8 +42,9 @@ export interface LogMove {
 export interface MoveOwner {
   bytesPerSecondMax(): number;
   /**
-   * Stores whose copy a start must put aside, outside of both directories. Durable when resolved. After a failure the
-   * valid copy is unknown, so the promise must then never settle.
+   * Records which copy of the log is invalid, so that recovery puts it aside. The record is stored outside both
+   * directories, and is durable when resolved. If storing it fails, it is unknown which copy is valid, so the promise
+   * must then never settle.
    */
   markVoid(copy: 'source' | 'target' | 'none'): Promise<void>;
   /** Called in the turn in which the log changes its directory. */
@@ -51,7 +52,7 @@ export interface MoveOwner {
 }
 
 /**
- * Moves an open log to another data directory. The steps and their reasons: docs/design/disk-moves.md.
+ * Moves an open log to another data directory. The steps and their reasons are in docs/design/disk-moves.md.
  *
  *     copying ──> frozen ──> held ──> committing ──> switched
  *        └──────────┴─────────┴───────────┴──> failed: the log stays in the source
@@ -138,7 +139,7 @@ export class RunningMove implements LogMove {
         await this.log.openForCheck().verify((bytes) => this.#copied(bytes).then(() => true));
         throw new MoveError(`the replica is damaged: ${fault}`);
       }
-      // A cut looks like damage until its checkpoint has ended.
+      // A truncation looks like damage until its checkpoint has ended.
       if (fault !== undefined) await this.#source.checkpoints.run();
       lastFault = fault;
     } while (lastFault !== undefined || this.#copy.leftBytes > REST_BYTES_MAX);
@@ -155,7 +156,10 @@ export class RunningMove implements LogMove {
     this.#check();
   }
 
-  /** Returns without a switch if a truncation came in between. */
+  /**
+   * Freezes the log's files, copies the rest, and switches the log to the target. Returns without a switch if a
+   * truncation came in between.
+   */
   async #freeze(): Promise<void> {
     const { core, checkpoints } = this.#source;
     let transfer: Promise<void> | undefined;
@@ -172,7 +176,7 @@ export class RunningMove implements LogMove {
         const late = deferred<void>();
         const timer = core.ports.timers.after(FREEZE_MS_MAX, () => {
           if (this.#stage !== 'marked') return;
-          this.cancel(`the last step took more than ${FREEZE_MS_MAX} ms: a disk is too slow`);
+          this.cancel(`the last step of the move took more than ${FREEZE_MS_MAX} ms: a disk is too slow`);
           late.resolve();
         });
         await Promise.race([transfer, late.promise]);
@@ -217,7 +221,8 @@ export class RunningMove implements LogMove {
   async #commit(freeze: Freeze, number: LogNumber): Promise<void> {
     const { core } = this.#target;
     const { clock } = core.ports;
-    // The first round has the frames of two checkpoints. It keeps them out of the pause.
+    // The first round forwards the frames that gathered during two checkpoints, so that they are written before flushes
+    // are held back.
     this.#check();
     this.#forward(freeze, number);
     await core.durable();
@@ -259,12 +264,13 @@ export class RunningMove implements LogMove {
     this.#owner.switched();
   }
 
-  /** Removes the copy that does not count. On a failed disk it stays, with its mark. */
+  /** Removes the copy that the log does not use. On a failed disk the copy stays, and stays marked as invalid. */
   async #cleanUp(): Promise<void> {
     const { from, moving, to } = this.#paths;
     const { core, checkpoints } = this.#isSwitched ? this.#source : this.#target;
     if (!this.#isSwitched) core.observer?.moves(this.log, 'failed', to);
-    // Also in a directory that is offline: it may be for lack of this space.
+    // The unfinished copy is removed even from an offline directory, which may have gone offline because the copy
+    // filled it.
     await this.#orFail(() => this.#remove(moving));
     if (this.#stage === 'copying') return;
     await this.#orFail(async () => {
@@ -274,7 +280,8 @@ export class RunningMove implements LogMove {
         for (const segment of this.#segments.segments) await core.orFail(this.#segments.closeFile(segment));
       }
       await core.orFail(this.#remove(this.#isSwitched ? from : to));
-      // Until then only a frame deletes the copy, and a corrupt journal would bring it back.
+      // Until the next checkpoint only a journal frame records the deletion of the copy, and a corrupt journal would
+      // bring it back.
       await checkpoints.run();
       if (!core.isOffline) await this.#owner.markVoid('none');
     });
@@ -288,7 +295,7 @@ export class RunningMove implements LogMove {
     }
   }
 
-  /** Keeps the first reason why the move fails. */
+  /** Runs the work. If the disk or the move fails, keeps the first reason instead of throwing. */
   async #orFail(work: () => Promise<void>): Promise<void> {
     try {
       await work();

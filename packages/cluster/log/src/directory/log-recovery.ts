@@ -28,8 +28,9 @@ export interface RecoveryPorts {
 }
 
 /**
- * The configs of the topic are unknown until the broker has registered, which may take long. Nothing may expire before,
- * because the topic may keep its records for longer than the default.
+ * The config of a recovered log until it gets that of its topic. The topic's configs are unknown until the broker has
+ * registered, which may take long. Nothing may expire before then, because the topic may keep its records for longer
+ * than the default.
  */
 const UNTIL_CONFIGURED: LogConfig = { ...LOG_CONFIG_DEFAULT, retentionMs: -1, retentionBytes: -1 };
 
@@ -51,8 +52,8 @@ interface Findings {
 }
 
 /**
- * Recovers one log: cuts its segments at the base, rebuilds the producer state, and puts the appends from the shared
- * file and the journal into the tail.
+ * Recovers one log: truncates its segments to the base (see {@link LogRedo}), rebuilds the producer state, and puts the
+ * appends from the shared file and the journal into the tail.
  */
 export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Findings): Promise<HostedLog> {
   const { isJournalIntact, hasDirectory } = found;
@@ -145,7 +146,7 @@ async function saveUnappendable(disk: Disk, directory: string, redo: LogRedo, da
   await disk.syncDirectory(directory);
 }
 
-/** Returns the first segment that the checkpoint names and that is missing although it was still needed. */
+/** Returns the first segment that the checkpoint lists and that is missing although it was still needed. */
 function firstMissing(
   facts: readonly SegmentFacts[],
   kept: readonly SegmentFacts[],
@@ -210,13 +211,13 @@ async function scanSegments(
   }
   const state = await stateFiles.load(redo.base);
   const known = restoreProducers(producers, state, segments.segments[0]?.baseOffset ?? redo.base);
-  // A state beyond the base may be the only one that knows the deleted batches.
+  // A state file beyond the base may be the only one that knows the deleted batches.
   const later = (state?.offset ?? 0) < known ? await stateFiles.loadObsolete() : undefined;
   if (later !== undefined) {
     producers.replaceWith(later.producers);
     producers.rewind({ startOffset: known, endOffset: redo.base });
   }
-  // The checkpoint that removes that file must write another.
+  // The checkpoint that removes that state file must write another one.
   let bytesRead = later === undefined ? 0 : Number.POSITIVE_INFINITY;
   if (ports.isClean && known === redo.base && redo.abortedEnd === redo.base)
     return { producers, damage: undefined, bytesRead, aborted: [] };
@@ -233,7 +234,7 @@ async function scanSegments(
   const from = Math.min(known, redo.abortedEnd, Math.max(redo.base - 1, 0));
   const damage = await scanFrom({ segments, epochs, checksum: ports.checksum }, from, redo.base, take);
   const last = segments.segments.at(-1);
-  // A cut at the base ends at the last valid batch before it. The records in between are lost.
+  // A truncation to the base ends at the last valid batch before it. The records in between are lost.
   const lostFrom = segments.takeDamage();
   const short = lostFrom === undefined ? undefined : { offset: lostFrom, positionBytes: last?.sizeBytes ?? 0 };
   return { producers, damage: damage ?? short, bytesRead, aborted };

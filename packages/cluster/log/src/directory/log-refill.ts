@@ -18,7 +18,7 @@ const RATE_SHARE_MIN = 1 / 8;
 
 const BUSY: RefillOutcome = { kind: 'busy' };
 
-/** Ends a refill from within its steps. */
+/** The error with which a step of a refill ends the whole refill. */
 class Ended extends Error {
   readonly outcome: RefillOutcome;
 
@@ -29,17 +29,23 @@ class Ended extends Error {
 }
 
 /**
- * Puts one part of earlier records before a log, and lowers its start. No compaction of the log may run meanwhile.
+ * One refill of a log. It fetches one part of the log's earlier records from a source, puts it before the log, and
+ * lowers the log start offset. No compaction of the log may run meanwhile.
  *
- * The new segments are complete and synced before a checkpoint names them with the new start. After a crash before that,
- * the log is as it was, and recovery removes their files. They have a generation, as compacted ones do, so they never grow.
+ * The new segments are complete and synced before a checkpoint lists them with the new start. After a crash before
+ * that, the log is as it was, and recovery removes their files. Like compacted segments, they have a generation above
+ * 0, so nothing is appended to them.
  *
- * The first segment may begin below the start. If it is as it was appended, its batches count again. A damaged one is
- * replaced, and so is a compacted one: below the start, compaction may have removed a tombstone and kept the value.
+ * The log's first segment may begin below the log start. If it is unchanged since it was appended, its batches below
+ * the start become readable again. It is replaced if it is damaged or compacted: below the start, compaction may have
+ * removed a tombstone and kept the value.
  */
 export class LogRefill {
   readonly log: HostedLog;
-  /** Rejects with the errors of the source. A disk error takes the directory offline. */
+  /**
+   * Resolves with the outcome of the refill, or rejects with an error of the source. A disk error takes the directory
+   * offline.
+   */
   readonly ended: Promise<RefillOutcome>;
   readonly #core: DirectoryCore;
   readonly #checkpoints: Checkpointer;
@@ -68,7 +74,7 @@ export class LogRefill {
     this.ended = this.#run();
   }
 
-  /** Resolves when the refill no longer uses the files. It does not wait for the source. */
+  /** Cancels the refill. Resolves when it no longer uses the files. It does not wait for the source. */
   async cancel(): Promise<void> {
     this.#isCancelled = true;
     this.#cancelled.resolve(undefined);
@@ -130,7 +136,9 @@ export class LogRefill {
   #failureReason({ epochs: source }: RefillPart, ownStart: Offset): RefillOutcome {
     if (!this.#isCurrent || this.#epochs.joined({ source, own: this.log.epochs.entries, ownStart }) !== undefined)
       return BUSY;
-    return mismatch(`the leader epochs below offset ${ownStart} do not lead to those of the log`);
+    return mismatch(
+      `the leader epochs of the fetched records below offset ${ownStart} do not match those of the local log`,
+    );
   }
 
   async #write(part: RefillPart, end: Offset): Promise<SegmentFacts[]> {
@@ -146,7 +154,8 @@ export class LogRefill {
       const timeMs = Math.min(writtenMs, this.log.ageNowMs);
       for (const { header, position } of splitBatches(bytes)) {
         if (batchEndOffset(header) <= part.start || header.baseOffset >= end) continue;
-        if (batchEndOffset(header) > end) throw new Ended(mismatch(`no batch of the copy ends at offset ${end}`));
+        if (batchEndOffset(header) > end)
+          throw new Ended(mismatch(`no fetched batch ends at offset ${end}, where the local log continues`));
         let segment = this.#written.at(-1);
         if (segment === undefined || segment.sizeBytes + header.sizeBytes > this.log.config.segmentBytesMax) {
           finished.push(await segment?.finish());
@@ -163,7 +172,10 @@ export class LogRefill {
     return finished.filter((each) => each !== undefined);
   }
 
-  /** Notes the epochs of the segment's batches in the range. Returns false if one is damaged: no scrub reads them. */
+  /**
+   * Checks the segment's batches in the range, and collects their epochs. Returns false if one is damaged. They lie
+   * below the log start, so no scrub has checked them.
+   */
   async #isIntact(segment: Segment, { from, to }: OffsetRange): Promise<boolean> {
     const { segments } = this.#target;
     this.#check();
@@ -203,7 +215,8 @@ export class LogRefill {
   async #throttle(bytes: number): Promise<void> {
     const { appendedBytes } = this.#core;
     const yielded = Math.min(appendedBytes - this.#appendedBytes, bytes / RATE_SHARE_MIN - bytes);
-    // Appends come in bursts. What this batch has not made up for counts for the next ones, for up to a second.
+    // Appends come in bursts. Appended bytes for which this batch has not slowed down are carried over to the next
+    // batches, up to one second of the rate.
     this.#appendedBytes = Math.max(this.#appendedBytes + yielded, appendedBytes - this.#source.bytesPerSecondMax());
     this.#check();
     await this.#rate.throttle(bytes + yielded);

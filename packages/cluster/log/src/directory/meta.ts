@@ -17,7 +17,10 @@ import { parseReplicaDirectoryName } from './replica-directory.ts';
 import { isSharedFileName } from './shared-file.ts';
 import type { UnreportedVerdict } from './verdict.ts';
 
-/** Owner and id of a data directory: a checked file with 16 bytes cluster id, i32 node id, 16 bytes directory id. */
+/**
+ * The owner and the id of a data directory. They are stored in a checked file with 16 bytes cluster id, i32 node id, 16
+ * bytes directory id.
+ */
 export interface DirectoryMeta {
   readonly clusterId: ClusterId;
   readonly nodeId: NodeId;
@@ -28,6 +31,8 @@ const META_FILE_NAME = 'meta';
 export const JOURNAL_NAME = 'journal';
 
 /**
+ * The reason why a data directory cannot be opened.
+ *
  * - `foreign`: the directory belongs to another cluster or node, or its owner is unknown
  * - `damaged`: the meta or checkpoint file is damaged
  * - `empty`: the directory is empty, but held replicas before
@@ -64,7 +69,8 @@ export async function checkSetUp(disk: Disk, path: string): Promise<void> {
     throw error;
   });
   const isSetUp = holdsLogs(entries) || entries.some(({ name }) => name === META_FILE_NAME);
-  if (!isSetUp) throw new DirectoryRejectedError('empty', `${path} is empty, and held replicas. Mount its disk`);
+  if (!isSetUp)
+    throw new DirectoryRejectedError('empty', `${path} is empty, although it held replicas before. Mount its disk`);
 }
 
 /**
@@ -83,7 +89,10 @@ export async function openMeta(
   const target = { directory: path, name: META_FILE_NAME };
   const { file, damaged } = await readRedundantFile(ports, target, 'meta');
   if (file.kind === 'invalid') {
-    throw new DirectoryRejectedError('damaged', `${path}/${META_FILE_NAME}: ${file.fault}. Restore it`);
+    throw new DirectoryRejectedError(
+      'damaged',
+      `${path}/${META_FILE_NAME} is damaged, and has no valid copy: ${file.fault}. Restore the file`,
+    );
   }
   if (file.kind === 'missing') {
     if (!isEmpty) {
@@ -98,14 +107,14 @@ export async function openMeta(
   }
   const meta = decodeMeta(file.payload);
   if (meta.clusterId !== owner.clusterId) {
-    const advice = `this node's is ${owner.clusterId}: point it at its own directory`;
+    const advice = `this node belongs to cluster ${owner.clusterId}: set log.dirs to the node's own directory`;
     throw new DirectoryRejectedError('foreign', `${path} belongs to cluster ${meta.clusterId}, ${advice}`);
   }
   if (meta.nodeId !== owner.nodeId) {
-    const advice = `this is node ${owner.nodeId}`;
+    const advice = `this is node ${owner.nodeId}: give each node its own directory`;
     throw new DirectoryRejectedError('foreign', `${path} belongs to node ${meta.nodeId}, ${advice}`);
   }
-  // A missing copy waits for the first scrub. A start writes as little as possible, since the disk may be full.
+  // A missing copy waits for the first scrub. Recovery writes as little as possible, since the disk may be full.
   if (damaged === 'file') await replaceRedundantFile(ports, target, 'meta', file.payload);
   return { ...meta, isNew: false };
 }

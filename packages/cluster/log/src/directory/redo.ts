@@ -16,11 +16,11 @@ import type { Checkpoint, CheckpointedLog, SharedRecords } from './checkpoint-fi
 import type { FoundExtents } from './shared-file.ts';
 
 /**
- * The changes that a journal adds to a checkpoint, collected before any file is changed.
+ * The changes that the journal adds to one log of a checkpoint. Recovery collects them before any file is changed.
  *
  * Each log has one offset called the base. Below it the segments hold the log; above it their content is ignored. A
  * truncation below the base lowers it, and a direct write to the segments raises it. So it does not matter how far the
- * segments had followed the journal before the crash: they are cut at the base, and the collected appends follow.
+ * segments had followed the journal before the crash: they are truncated to the base, and the collected appends follow.
  * The batches in the shared file are the first of these appends.
  */
 export interface LogRedo {
@@ -30,7 +30,7 @@ export interface LogRedo {
   segments: readonly SegmentFacts[];
   /** Epochs of the records in the segments. */
   epochs: readonly EpochEntry[];
-  /** End offset of the segments, before any cut. */
+  /** End offset of the segments, before any truncation. */
   segmentsEnd: Offset;
   startOffset: Offset;
   /** High watermark of the current content. A truncation lowers it, since later appends replace replicated records. */
@@ -39,7 +39,7 @@ export interface LogRedo {
   end: Offset;
   /** The files of the segments contain all aborted transactions whose markers lie below this offset. */
   abortedEnd: Offset;
-  /** Ordered; all at or above the base. */
+  /** The appends and new epochs to apply again, in order. All of them lie at or above the base. */
   operations: RedoOperation[];
   /** Set when the log was reset: the files in its directory are then ignored. */
   reset: { readonly epochs: readonly EpochEntry[]; readonly producers: Uint8Array } | undefined;
@@ -53,6 +53,7 @@ export interface LogRedo {
   lost: { readonly offset: Offset; readonly parts: readonly Uint8Array[] } | undefined;
 }
 
+/** Applies the frames of the journal to a checkpoint in memory, and so collects a {@link LogRedo} for each log. */
 export class Redo {
   readonly logs: Map<LogNumber, LogRedo> = new Map();
   readonly deleted: ReplicaName[] = [];
@@ -154,7 +155,10 @@ export class Redo {
   }
 }
 
-/** The epochs come first. Batches alone would not show where an epoch begins that has a gap before its first one. */
+/**
+ * Returns the operations for a log's batches in the shared file. The epochs come first. Batches alone would not show
+ * where an epoch begins that has a gap before its first one.
+ */
 function sharedOperations(log: CheckpointedLog, found: FoundExtents | undefined): Pick<LogRedo, 'operations' | 'lost'> {
   const { shared } = log;
   if (shared === undefined) return { operations: [], lost: undefined };
@@ -184,7 +188,7 @@ function append(log: LogRedo, frame: Extract<PartitionFrame, { kind: 'append' }>
 
 function written(log: LogRedo, frame: WrittenFrame, nowMs: number): void {
   const last = log.segments.at(-1);
-  // As with appends, nothing counts after missing records.
+  // As with appends, a write that follows missing records is ignored.
   if (last?.baseOffset !== frame.segment || last.sizeBytes !== frame.positionBytes) {
     log.damagedAt ??= log.end;
     return;

@@ -9,8 +9,9 @@ const BYTES_PER_SECOND = 8 * 1024 * 1024;
 const START_MS = 60_000;
 
 /**
- * Reads all segments of a data directory again and again. Clients may not read old records for years, while the disks
- * of all replicas deteriorate. The scrub finds damage while another replica still has the records.
+ * Runs the scrub, which periodically reads all segments of a data directory to find damage. Clients may not read old
+ * records for years, while the disks of all replicas deteriorate. The scrub finds damage while another replica still
+ * has the records.
  *
  * Damaged records are reported as by any other read ({@link HostedLog.damagedAt}). Files that can be rebuilt from
  * the records are repaired.

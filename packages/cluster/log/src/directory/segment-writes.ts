@@ -3,15 +3,16 @@ import type { LogDirectoryConfig } from '../log-config.ts';
 import type { HostedLog } from '../partition/hosted-log.ts';
 
 /**
- * Maximum number of segments that one flush writes directly, beside the journal. The logs with the most waiting bytes
- * are chosen. Each of them uses the disk's lane for flushes, which the journal needs too. Measured with 64 KiB batches
- * in 16 logs: 138 MB/s through the journal, 120-196 MB/s with 4 segments, 93 MB/s with 16.
+ * Maximum number of segments that one flush writes directly, in addition to the journal. The logs with the most waiting
+ * bytes are chosen. Each of them uses the disk's lane for flushes, which the journal needs too. Measured with 64 KiB
+ * batches in 16 logs: 138 MB/s through the journal, 120-196 MB/s with 4 segments, 93 MB/s with 16.
  */
 const SEGMENTS_PER_FLUSH_MAX = 4;
 
 /**
- * Number of flushes in a row with large appends from which a load counts as lasting. Before that, a log with a backlog uses
- * the journal. Its small appends have only piled up during a pause, and a direct write would make that pause longer.
+ * Number of flushes in a row with large appends from which the load counts as sustained. Before that, a log with a
+ * backlog uses the journal. Its small appends have only piled up during a pause, and a direct write would make that
+ * pause longer.
  */
 const LASTING_FLUSHES_MIN = 4;
 
@@ -19,8 +20,8 @@ const LASTING_FLUSHES_MIN = 4;
 const BACKGROUND_BYTES_MAX = 1024 * 1024;
 
 /**
- * Both kinds of writes need a segment, and only a checkpoint gives a new or small log one. That checkpoint starts early,
- * when the log has gathered this many times `backlogBytesMin`, so that it has little to write.
+ * Direct and background writes need a segment, and only a checkpoint gives a new or small log one. That checkpoint
+ * starts early, when the log has gathered this many times `backlogBytesMin`, so that it has little to write.
  */
 const EARLY_CHECKPOINT_FACTOR = 2;
 

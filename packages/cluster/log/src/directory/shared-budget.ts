@@ -1,9 +1,14 @@
 import type { HostedLog } from '../partition/hosted-log.ts';
 
-/** Maximum number of logs that one checkpoint takes out of the shared file for their age. Each costs a few syncs. */
+/**
+ * Maximum number of logs that one checkpoint takes out of the shared file because of their age. Each costs a few syncs.
+ */
 const OVERDUE_LOGS_MAX = 1000;
 
-/** A start or a stop may exceed the budget by this factor, so that it does not wait for the segments of many logs. */
+/**
+ * The checkpoint of the broker's start or stop may exceed the budget by this factor, so that it does not wait for the
+ * segments of many logs.
+ */
 const HURRY_FACTOR = 2;
 
 /** Decides which logs keep their batches in memory and in the shared file, and which ones write them to segments. */
@@ -13,7 +18,7 @@ export class SharedBudget {
   readonly #memory = new Map<HostedLog, number>();
   #bytes = 0;
   #isHurried = false;
-  /** The logs that the running checkpoint takes out for their age. */
+  /** The logs that the running checkpoint takes out of the shared file because of their age. */
   readonly #overdue = new Set<HostedLog>();
 
   constructor(bytesMax: number) {
@@ -54,7 +59,10 @@ export class SharedBudget {
     this.set(log, isOverdue && (!log.isSharing || this.#overdue.has(log)) ? 0 : bytes);
   }
 
-  /** Returns the logs that leave for the budget: the largest ones, since they free the most memory for a sync. */
+  /**
+   * Takes logs out of the shared file until the budget is met, and returns them. The largest ones leave first, since
+   * they free the most memory per sync.
+   */
   evict(): HostedLog[] {
     const bytesMax = this.#bytesMax * (this.#isHurried ? HURRY_FACTOR : 1);
     const evicted: HostedLog[] = [];

@@ -9,30 +9,31 @@ const NAME_PATTERN = /^shared-\d+$/;
 /** Size at which gathered extents are written and synced. A flush of the journal may have to wait for one such write. */
 const WRITE_BYTES = 512 * 1024;
 
-/** The extents of one log as a start finds them. */
+/** The extents of one log as recovery finds them. */
 export interface FoundExtents {
-  /** Those before the first damaged one. */
+  /** The extents before the first damaged one. */
   readonly intact: readonly Uint8Array[];
-  /** The first damaged one and all after it, as far as the file has them. */
+  /** The first damaged extent and all after it, as far as the file has them. */
   readonly rest: readonly Uint8Array[];
 }
 
 interface SharingLog {
   records: SharedRecords;
-  /** All its batches. These are the bytes of the log's tail, not copies. */
+  /** All batches of the log in the shared file. These are the bytes of the log's tail, not copies. */
   parts: readonly Uint8Array[];
   /** Number of parts that the extents hold. */
   writtenCount: number;
 }
 
 /**
- * The file that holds the batches of small logs in place of their segments. A checkpoint appends one extent for each log
- * that has new ones. The file has batches and nothing else: the checkpoint names each extent with its checksum, so damage
- * concerns only the log whose extent it is in. Only a start reads the file, since the tails hold all that it has.
+ * The file that holds the batches of small logs in place of their segments. A checkpoint appends one extent for each
+ * log that has new ones. The file has batches and nothing else: the checkpoint lists each extent with its checksum, so
+ * damage concerns only the log whose extent it is in. Only recovery reads the file, since the tails hold all its
+ * batches in memory.
  *
- * The extents of a log become garbage when it gets segments or is deleted. When more than half of the file is garbage, a
- * checkpoint writes the next generation from memory. So a byte is written here at most twice on average. Bytes that a
- * checkpoint names are never written over, and a file is removed after the checkpoint that no longer names it.
+ * The extents of a log become garbage when it gets segments or is deleted. When more than half of the file is garbage,
+ * a checkpoint writes the next generation from memory. So a byte is written here at most twice on average. Bytes that a
+ * checkpoint lists are never overwritten, and a file is removed after the first checkpoint that no longer lists it.
  */
 export class SharedFile {
   readonly #ports: FilePorts;
@@ -64,7 +65,7 @@ export class SharedFile {
     return this.#logs.get(number)?.records;
   }
 
-  /** Recovery: keeps the extents of a log. */
+  /** Registers the extents of a log that recovery has found. */
   restore(number: LogNumber, records: SharedRecords, parts: readonly Uint8Array[]): void {
     this.#logs.set(number, { records, parts: [...parts], writtenCount: parts.length });
     this.#liveBytes += byteLength(parts);
@@ -93,7 +94,7 @@ export class SharedFile {
     this.#grown.delete(number);
   }
 
-  /** Lets the next {@link write} make a new generation, which has neither garbage nor damage. */
+  /** Makes the next {@link write} create a new generation, which has neither garbage nor damage. */
   askForRenewal(): void {
     this.#isRenewalAsked = true;
   }
@@ -125,7 +126,7 @@ export class SharedFile {
     return numbers;
   }
 
-  /** Removes the last generation. Call this when the checkpoint and its copy name the new one. */
+  /** Removes the previous generation of the file. Call this when the checkpoint and its copy list the new one. */
   async removeReplaced(): Promise<void> {
     const path = this.#replacedPath;
     this.#replacedPath = undefined;
@@ -161,7 +162,7 @@ export function isSharedFileName(name: string): boolean {
   return NAME_PATTERN.test(name);
 }
 
-/** Reads and checks the extents that the checkpoint names. If the file is missing, all of them are damaged. */
+/** Reads and checks the extents that the checkpoint lists. If the file is missing, all of them are damaged. */
 export async function readSharedFile(
   ports: FilePorts,
   directory: string,
@@ -175,7 +176,7 @@ export async function readSharedFile(
   return found;
 }
 
-/** Returns copies, since views would keep the whole file in memory. */
+/** Checks a log's extents in the bytes of the file. Returns copies, since views would keep the whole file in memory. */
 export function findExtents(file: Uint8Array, extents: readonly Extent[], checksum: Checksum): FoundExtents {
   const intact: Uint8Array[] = [];
   const rest: Uint8Array[] = [];

@@ -3,7 +3,7 @@ import { parseReplicaDirectoryName } from './replica-directory.ts';
 
 const STRAY_NAME = 'stray';
 
-/** `<replica>.<wall time of the move, ms>` */
+/** The name of a stray replica's directory: `<replica>.<wall time of the move, ms>`. */
 const PATTERN = /^(.+)\.(\d{1,16})$/;
 
 /**
@@ -39,7 +39,7 @@ export class Strays {
     await this.#disk.syncDirectory(this.#directory);
   }
 
-  /** Deletes the strays that were moved before this time. Returns their names. */
+  /** Deletes the stray replicas that were moved before this time. Returns their names. */
   async removeOlder(thanWallMs: number): Promise<string[]> {
     const removed: string[] = [];
     for (const { name, kind } of await this.#list()) {

@@ -6,7 +6,8 @@ import type { HostedLog } from '../partition/hosted-log.ts';
 const COMPACT_MIN = 4096;
 
 /**
- * Maximum number of appends that are skipped because their segments do not have them yet. Later ones may be in theirs.
+ * Maximum number of appends that one shrink skips because no segment has them yet. It looks past them, since later
+ * appends of other logs may be in segments already.
  */
 const SKIPPED_MAX = 16;
 

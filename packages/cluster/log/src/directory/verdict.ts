@@ -2,6 +2,8 @@ import { ByteReader, ByteWriter, MalformedBytesError } from '@moldau/base';
 import { type FilePorts, readCheckedFile, replaceCheckedFile } from '../checked-file.ts';
 
 /**
+ * What recovery has found out about the last run of a data directory. The broker reports it to the controller.
+ *
  * - `clean`: the last stop was clean
  * - `crashed-intact`: the last run crashed, and all durable data is there
  * - `damaged`: durable data is lost, or the disk failed in the last run
@@ -16,9 +18,9 @@ const FILE_NAME = 'unreported';
 
 /**
  * A verdict that the controller does not have yet. Metadata regards a replica as complete until the controller knows of
- * a loss. The first start after a loss also removes its traces, so a second start would find an undamaged directory. So
- * a verdict worse than a crash is written to a file before the traces are removed, and stays until it is reported. The
- * file is a checked file of one byte. A crash needs no file: the missing clean marker shows it.
+ * a loss. The first start after a loss also removes its traces, so a second start would find an undamaged directory.
+ * Therefore a verdict worse than a crash is written to a file before the traces are removed, and stays until it is
+ * reported. The file is a checked file of one byte. A crash needs no file: the missing clean marker shows it.
  */
 export class UnreportedVerdict {
   readonly #ports: FilePorts;
@@ -39,14 +41,14 @@ export class UnreportedVerdict {
     return file.kind === 'valid' ? decode(file.payload) : 'damaged';
   }
 
-  /** Durable when resolved. */
+  /** Stores the verdict for later starts. Durable when resolved. */
   async leave(verdict: DirectoryVerdict): Promise<void> {
     this.#isThere = true;
     const payload = new ByteWriter(1).int8(VERDICTS_BY_LOSS.indexOf(verdict)).finish();
     await replaceCheckedFile(this.#ports, { directory: this.#directory, name: FILE_NAME }, 'unreported', payload);
   }
 
-  /** Durable when resolved. */
+  /** Removes the stored verdict. Durable when resolved. */
   async remove(): Promise<void> {
     if (!this.#isThere) return;
     await this.#ports.disk.removeFile(`${this.#directory}/${FILE_NAME}`);

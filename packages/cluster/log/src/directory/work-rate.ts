@@ -1,6 +1,6 @@
 import { type Clock, type Timer, type Timers, yieldToIo } from '@moldau/base';
 
-/** Work after which the event loop gets a turn: up to 2 ms for small records. */
+/** Bytes of work after which the event loop gets a turn. They take up to 2 ms with small records. */
 const SLICE_BYTES = 64 * 1024;
 /** Shortest pause. Shorter ones are added up, since timers are not exact. */
 const PAUSE_MS_MIN = 10;
@@ -26,7 +26,7 @@ export class WorkRate {
     this.#countedMs = clock.nowMs();
   }
 
-  /** Resolves when the work may go on. */
+  /** Counts these bytes, and resolves when the work may continue. */
   async throttle(bytes: number): Promise<void> {
     this.#sliceBytes += bytes;
     if (this.#sliceBytes < SLICE_BYTES) return;

@@ -20,11 +20,12 @@ import {
 } from './frame-recovery.ts';
 import { SpareFiles } from './spare-files.ts';
 
+/** The result of {@link FrameLog.open}. */
 export type FrameLogOpening =
   | {
       readonly kind: 'open';
       readonly log: FrameLog;
-      /** Size of the cut tail: frames that were never synced or acknowledged, and the rest of a reused file. */
+      /** Size of the truncated tail: frames that were never synced or acknowledged, and the rest of a reused file. */
       readonly truncatedBytes: number;
     }
   | FrameLogCorruption;
@@ -33,7 +34,7 @@ const FILE_BYTES_MAX_DEFAULT = 16 * 1024 * 1024;
 /** Maximum number of buffers in one write. Linux accepts no more in one writev. */
 const WRITE_PARTS_MAX = 1024;
 
-/** A write outside the log that belongs to a frame. */
+/** A write to another file that belongs to a frame, and becomes durable in the same flush. */
 export interface LinkedWrite {
   /** Called when the flush of the frame starts; durable when resolved. If it fails, the log fails. */
   write(): Promise<unknown>;
@@ -64,7 +65,7 @@ interface FlushGroup {
  *
  * A frame may describe a write to another file ({@link LinkedWrite}). Both become durable together: a flush ends when
  * its frames and all writes that belong to them are durable. Recovery asks the owner whether such a write is complete
- * ({@link FrameLogOptions.confirm}), unless a later frame or file names the frame as durable. So the owner may change
+ * ({@link FrameLogOptions.confirm}), unless a later frame or file records the frame as durable. So the owner may change
  * the written bytes only after {@link FrameLog.settle}.
  *
  * After a failed write or sync the log stays failed: the content of the disk is then unknown, and a second sync may
@@ -77,7 +78,7 @@ export class FrameLog {
   readonly #ports: FrameLogPorts;
   readonly #directory: string;
   readonly #fileBytesMax: number;
-  /** Oldest first. Frames are written to the last one. */
+  /** The files, oldest first. Frames are written to the last one. */
   readonly #files: FrameLogFile[];
   readonly #spares: SpareFiles;
   #file: DiskFile | undefined;
@@ -87,7 +88,7 @@ export class FrameLog {
   #writtenEnd: FrameSequence;
   #durableEnd: FrameSequence;
   #nextSequence: FrameSequence;
-  /** A frame or a file on the disk names all frames below this as durable. */
+  /** A frame or a file on the disk records all frames below this as durable. */
   #namedEnd: FrameSequence;
   /** The end of the last frame that has a {@link LinkedWrite}. */
   #linkedEnd: FrameSequence;
@@ -124,7 +125,7 @@ export class FrameLog {
 
   /**
    * Opens or creates the log, and calls `onFrame` for each frame in order before it resolves. Frames beyond the last
-   * named durable end may have been in the page cache only, so they are written again and synced first.
+   * recorded durable end may have been in the page cache only, so they are written again and synced first.
    *
    * @throws DiskError
    */
@@ -192,8 +193,8 @@ export class FrameLog {
   }
 
   /**
-   * Flushes as {@link FrameLog.flush} does, and makes the disk name these frames as durable. Recovery then accepts them
-   * without a check of the writes that belong to them, so the owner may change those bytes.
+   * Flushes as {@link FrameLog.flush} does, and records on the disk that these frames are durable. Recovery then
+   * accepts them without a check of the writes that belong to them, so the owner may change those bytes.
    *
    * @throws DiskError
    */
@@ -204,11 +205,11 @@ export class FrameLog {
   }
 
   /**
-   * Removes the files that hold only frames below `sequence`. The oldest file goes first, so that the remaining files
-   * are a suffix of the log after a crash. The file being written stays.
+   * Removes the files that hold only frames below `sequence`. The oldest file is removed first, so that the remaining
+   * files are a suffix of the log after a crash. The file being written stays.
    *
-   * @param options `reuse`: a busy log keeps some of the files and writes over them, in a format that needs level 11 of
-   * `metadata.version`. Default false: their space is freed, and that of files which earlier trims have kept.
+   * @param options `reuse`: a busy log keeps some of the files and overwrites them, in a format that needs level 11 of
+   *   `metadata.version`. Default false: their space is freed, and that of files which earlier trims have kept.
    */
   async trim(sequence: FrameSequence, { reuse = false }: { readonly reuse?: boolean } = {}): Promise<void> {
     assert(sequence <= this.#durableEnd, 'only durable frames are trimmed', { sequence, durableEnd: this.#durableEnd });
@@ -256,7 +257,7 @@ export class FrameLog {
       this.#spares.count(this.#waitingBytes);
       this.#waitingBytes = 0;
       try {
-        // settle() may ask for a flush without frames: the header of a new file then names the frames before it as
+        // settle() may ask for a flush without frames: the header of a new file then records the frames before it as
         // durable.
         const isNamingDue = frames.length === 0 && this.#namedEnd < this.#writtenEnd;
         const hasRoom = this.#endBytes < this.#fileBytesMax && !isNamingDue;
@@ -294,7 +295,7 @@ export class FrameLog {
     for (const { linked } of frames) linked?.durable();
   }
 
-  /** Durable when resolved. */
+  /** Writes the frames to the file. Durable when resolved. */
   async #write(file: DiskFile, frames: readonly WaitingFrame[]): Promise<void> {
     const headers = new Uint8Array(frames.length * FRAME_HEADER_BYTES);
     let parts: Uint8Array[] = [];
@@ -352,7 +353,10 @@ export class FrameLog {
     return file;
   }
 
-  /** The header is durable before the file gets its name. With its old header the file would count as corrupt. */
+  /**
+   * Turns a spare file into the next file of the log. The new header is durable before the file gets its new name. With
+   * its old header the file would count as corrupt.
+   */
   async #reuse(spare: string, path: string, header: FileHeader): Promise<void> {
     const file = await this.#ports.disk.open(spare, { lane: 'journal', mode: 'existing' });
     try {

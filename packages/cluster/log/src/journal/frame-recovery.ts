@@ -13,13 +13,13 @@ export interface FrameLogOptions {
   /** Sequence of the first frame of a log without files. Default 0. */
   readonly firstSequence?: FrameSequence;
   /**
-   * Frames below this were durable and may have been trimmed; this frame and later ones are needed. Known to the owner
+   * Frames below this were durable and may have been trimmed; this frame and later ones are needed. The owner knows it
    * from another file. Default: unknown.
    */
   readonly neededSequence?: FrameSequence;
   /**
    * Returns whether the write that belongs to a frame is complete, and makes it durable; undefined if the frame has
-   * none. Called in order, before `onFrame`, for the frames that nothing on the disk names as durable. The log ends
+   * none. Called in order, before `onFrame`, for the frames that nothing on the disk records as durable. The log ends
    * before the first incomplete one, whose flush was never reported. Default: no frame has such a write.
    */
   readonly confirm?: (frame: Frame) => Promise<boolean> | undefined;
@@ -31,14 +31,17 @@ export interface FrameLogPorts {
   readonly random: Random;
 }
 
-/** Durable data is missing or changed. Nothing was cut, and the intact frames before it were passed to `onFrame`. */
+/**
+ * The result of opening a log whose durable data is missing or changed. Nothing was truncated, and the intact frames
+ * before it were passed to `onFrame`.
+ */
 export interface FrameLogCorruption {
   readonly kind: 'corrupt';
   readonly path: string;
   readonly positionBytes: number;
   /** The first lost frame. */
   readonly sequence: FrameSequence;
-  /** A later frame or file, or the owner, names the frames below this as durable. */
+  /** A later frame or file, or the owner, records the frames below this as durable. */
   readonly durableEnd: FrameSequence;
   /** The files are intact, but start after the needed frame: they were trimmed after a newer checkpoint or snapshot. */
   readonly isTrimmed: boolean;
@@ -63,9 +66,9 @@ export interface FrameLogTail {
   readonly endBytes: number;
   readonly endCrc: number;
   readonly endSequence: FrameSequence;
-  /** A frame or a file names all frames below this as durable. */
+  /** A frame or a file records all frames below this as durable. */
   readonly namedEnd: FrameSequence;
-  /** The end of the last confirmed frame. */
+  /** The end of the last frame whose linked write was confirmed. */
   readonly linkedEnd: FrameSequence;
 }
 
@@ -133,8 +136,8 @@ interface LastFile {
 }
 
 /**
- * Cuts the torn tail, also in a reused file: torn frames have the present salt, and new frames could chain to them.
- * Writes again and syncs the frames that nothing names as durable.
+ * Truncates the torn tail, also in a reused file: torn frames have the present salt, and new frames could chain to
+ * them. Writes again and syncs the frames that nothing records as durable.
  */
 async function finishLast(
   ports: FrameLogPorts,
@@ -193,7 +196,7 @@ async function replayFrames(
 }
 
 /**
- * The position of the first frame that no frame or file names as durable. If this is the first frame of the file, the
+ * The position of the first frame that no frame or file records as durable. If this is the first frame of the file, the
  * position is 0: the sync of the header may have failed, and a later sync does not repair that.
  */
 function unnamedStartBytes(scan: FileScan): number {
@@ -206,8 +209,8 @@ function unnamedStartBytes(scan: FileScan): number {
 }
 
 /**
- * The creation of the last file did not become durable. The log ends with the file before it, and the next flush
- * creates a new file.
+ * Removes the last file, whose creation did not become durable. The log ends with the file before it, and the next
+ * flush creates a new file.
  */
 async function dropUncreatedFile(
   ports: FrameLogPorts,

@@ -15,7 +15,7 @@ import { RangeChecksums } from './range-checksums.ts';
  * The content of one file of a frame log, decided from its bytes alone.
  *
  * Recovery must know whether invalid bytes were ever reported as durable. They were if a frame written later says so:
- * each frame names the durable end at the time of its writing. Valid frames after the invalid bytes do not prove it,
+ * each frame records the durable end at the time of its writing. Valid frames after the invalid bytes do not prove it,
  * since the sectors of one write of several frames may reach the disk in any order.
  */
 export interface FileScan {
@@ -28,17 +28,23 @@ export interface FileScan {
   /** The CRC that the next frame or file chains to. */
   readonly endCrc: number;
   readonly endSequence: FrameSequence;
-  /** The highest durable end that a valid frame of this file names, including frames after invalid bytes. */
+  /** The highest durable end that a valid frame of this file records, including frames after invalid bytes. */
   readonly durableEnd: FrameSequence;
 }
 
 export interface ScanExpectation {
   readonly firstSequence: FrameSequence;
-  /** undefined for the oldest remaining file, since the file before it was trimmed. */
+  /**
+   * The CRC of the last frame of the previous file; undefined for the oldest remaining file, since the file before it
+   * was trimmed.
+   */
   readonly previousCrc: number | undefined;
 }
 
-/** Returns undefined when the file has no valid header, or when its header does not follow the file before it. */
+/**
+ * Finds the valid frames of a file. Returns undefined when the file has no valid header, or when its header does not
+ * follow the file before it.
+ */
 export function scanFile(bytes: Uint8Array, expected: ScanExpectation, checksum: Checksum): FileScan | undefined {
   const header = decodeFileHeader(bytes.subarray(0, FILE_HEADER_BYTES), checksum);
   if (header === undefined || header.firstSequence !== expected.firstSequence) return undefined;
@@ -47,7 +53,7 @@ export function scanFile(bytes: Uint8Array, expected: ScanExpectation, checksum:
   let position = FILE_HEADER_BYTES;
   let crc = header.previousCrc;
   let sequence = header.firstSequence;
-  // The file was created after all frames before it were synced, so its header names a durable end too.
+  // The file was created after all frames before it were synced, so its header records a durable end too.
   let durableEnd = header.firstSequence;
   const checksumOf = (start: number, end: number): number => checksum.crc32c(bytes.subarray(start, end), header.salt);
   for (;;) {
@@ -71,9 +77,9 @@ export function scanFile(bytes: Uint8Array, expected: ScanExpectation, checksum:
 }
 
 /**
- * The highest durable end that a valid frame after `position` names, or the known one. In the payload of a torn frame,
- * every few bytes may look like the start of a long frame. Checking one of them costs no more than reading a header.
- * The frames of a file's earlier life name lower ends than its header, so they are not even checked.
+ * Returns the highest durable end that a valid frame after `position` records, or the known one. In the payload of a
+ * torn frame, every few bytes may look like the start of a long frame. Checking one of them costs no more than reading
+ * a header. The old frames in a reused file record lower ends than its header, so they are not even checked.
  */
 function durableEndBehind(
   bytes: Uint8Array,

@@ -16,7 +16,7 @@ import type { Checksum } from '@moldau/base';
  *
  * The CRC proves a frame on its own, and the chain proves its position. So recovery can look for later frames after
  * invalid bytes. The salt is random and stays on the disk, so a client cannot send a record whose bytes look like a
- * valid frame. A reused file gets a new salt, so the frames of its earlier life are invalid bytes too.
+ * valid frame. A reused file gets a new salt, so its old frames are invalid bytes too.
  */
 export const FILE_HEADER_BYTES = 32;
 export const FRAME_HEADER_BYTES = 32;
@@ -39,7 +39,7 @@ export interface FileHeader {
   readonly firstSequence: FrameSequence;
   readonly previousCrc: number;
   readonly salt: number;
-  /** The frames are written over an earlier content, whose rest follows them. */
+  /** Whether the file is reused: its frames overwrite old content, the rest of which follows them. */
   readonly isReused: boolean;
 }
 
@@ -69,7 +69,7 @@ export function encodeFileHeader(header: FileHeader, checksum: Checksum): Uint8A
   return bytes;
 }
 
-/** Returns undefined when the bytes are not a valid header of a known version. */
+/** Decodes the header of a file. Returns undefined when the bytes are not a valid header of a known version. */
 export function decodeFileHeader(bytes: Uint8Array, checksum: Checksum): FileHeader | undefined {
   if (bytes.length < FILE_HEADER_BYTES) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -103,7 +103,10 @@ export function encodeFrameHeader(
   return crc;
 }
 
-/** Checks two bytes only, which keeps a search through megabytes of torn tail cheap. */
+/**
+ * Whether a frame may start at this position. It checks two bytes only, which keeps a search through megabytes of torn
+ * tail cheap.
+ */
 export function mayBeFrame(bytes: Uint8Array, position: number): boolean {
   return bytes[position + 12] === FRAME_MAGIC >> 8 && bytes[position + 13] === (FRAME_MAGIC & 255);
 }

@@ -14,7 +14,7 @@ import type { Frame } from './frame.ts';
 
 /**
  * The frames of a data directory's journal. Every payload starts with the number that the directory gave to the log.
- * Frames that change the end of a log name the end that was durable when they were written.
+ * Frames that change the end of a log record the end that was durable when they were written.
  *
  *     1 append    u32 log, i64 durable end, i64 base offset, i64 end offset, batches
  *     2 truncate  u32 log, i64 durable end, i64 new end, which is a batch boundary
@@ -62,9 +62,9 @@ export type PartitionFrame =
   | { readonly kind: 'epoch'; readonly log: LogNumber; readonly epoch: LeaderEpoch; readonly startOffset: Offset };
 
 /**
- * The segments hold the log up to its end offset. A direct write, beside the journal, added these bytes to the last
- * segment. The frame replaces all earlier frames of the log. It is written only at a feature level that allows it,
- * since older versions reject it.
+ * The frame of a direct write, which added these bytes to the last segment instead of the journal. The segments then
+ * hold the log up to `endOffset`. The frame replaces all earlier frames of the log. It is written only at a feature
+ * level that allows it, since older versions reject it.
  */
 export interface WrittenFrame {
   readonly kind: 'written';
@@ -99,7 +99,7 @@ const TYPES = {
 /** Bytes of an append frame's payload before the batches. */
 export const APPEND_PREFIX_BYTES = 28;
 
-/** The batches are not copied. */
+/** Encodes a frame. The batches are not copied. */
 export function encodeJournalFrame(frame: JournalFrame): { type: number; parts: Uint8Array[] } {
   const writer = new ByteWriter(APPEND_PREFIX_BYTES).uint32(frame.log);
   const parts: Uint8Array[] = [];

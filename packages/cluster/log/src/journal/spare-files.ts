@@ -2,25 +2,32 @@ import type { Disk } from '@moldau/base';
 
 const SUFFIX = '.spare';
 
-/** A checkpoint of a busy directory trims two or three files. */
+/** Maximum number of spare files. A checkpoint of a busy directory trims two or three files. */
 const SPARES_MAX = 4;
 
 /** A log is quiet between two trims if it writes less than this share of a file. */
 const QUIET_SHARE = 1 / 16;
 
-/** Quiet trims in a row that end the reuse. One is not enough: under load, a trim may follow another at once. */
+/**
+ * The number of quiet trims in a row after which files are no longer reused. One is not enough: under load, a trim may
+ * follow another at once.
+ */
 const QUIET_TRIMS_MAX = 3;
 
 /**
- * The trimmed files of a busy frame log, which it writes over. Such a file has its blocks, so a sync writes no metadata
- * of the file system. Its pages are in the page cache, and nothing is deleted under load. No file is filled in advance:
- * a log has spare files only after it has needed them, and a quiet log has none.
+ * The trimmed files that a busy frame log keeps in order to overwrite them, instead of creating new ones. The blocks of
+ * such a file are already allocated, so a sync writes no metadata of the file system. Its pages are in the page cache,
+ * and nothing is deleted under load. No file is filled in advance: a log has spare files only after it has needed them,
+ * and a quiet log has none.
  */
 export class SpareFiles {
   readonly #disk: Disk;
   readonly #directory: string;
   readonly #quietBytesMax: number;
-  /** These names are durable. Otherwise a loss of power could give a file with a new header its old name back. */
+  /**
+   * The paths of the spare files. A file is listed only when its rename is durable. Otherwise a loss of power could
+   * give a file with a new header its old name back.
+   */
   readonly #paths: string[];
   #bytesSinceTrim = 0;
   #quietTrims: number;

@@ -5,18 +5,24 @@ import { type Segment, segmentAt } from '../segment/segment.ts';
 import { scanSegment } from '../segment/segment-scan.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
 
-/** The directory, within a data directory, of the copy that a move is making. A start removes it. */
+/** The directory, within a data directory, of the copy that a move is making. Recovery removes it. */
 export const MOVING_NAME = 'moving';
 
 interface Progress {
   bytes: number;
-  /** The count of aborted transactions with which the files beside the closed segment were copied. */
+  /**
+   * The segment's number of aborted transactions when its `.index` and `.aborted` files were copied; undefined before
+   * that.
+   */
   abortedCount: number | undefined;
-  /** The source was cut, so the copy may hold other batches. */
+  /** The source segment was truncated, so the copy may hold other batches. */
   isStale: boolean;
 }
 
-/** A copy of the files of a log that grows, loses segments and is cut meanwhile. Each pass brings it closer. */
+/**
+ * Copies the files of a log for a move. Meanwhile the log may grow, lose segments and be truncated, so the copy is made
+ * in passes. Each pass copies what has changed since the last one.
+ */
 export class FileCopy {
   readonly #ports: FilePorts;
   readonly #store: SegmentStore;
@@ -49,8 +55,8 @@ export class FileCopy {
   }
 
   /**
-   * Copies what the segments have gained, durably. Returns why a segment could not be read to its end: it is damaged, or
-   * it was cut meanwhile.
+   * Copies and syncs the batches that the segments have gained. If a segment could not be read to its end, returns the
+   * reason: it is damaged, or it was truncated meanwhile.
    *
    * @param copied is awaited after each piece
    */
@@ -124,7 +130,10 @@ export class FileCopy {
     return { piece, fault };
   }
 
-  /** These files have checksums of their own, and a reader rebuilds what is invalid or missing. */
+  /**
+   * Copies the `.index` and `.aborted` files without checking them. They have checksums of their own, and a reader
+   * rebuilds what is invalid or missing.
+   */
   async #copyIndexFiles(segment: Segment): Promise<void> {
     const copy = segmentAt(this.#directory, segment);
     await this.#copyFile({ from: segment.indexPath, to: copy.indexPath });

@@ -4,6 +4,8 @@ import { FRAME_PAYLOAD_BYTES_MAX } from '../journal/frame.ts';
 import { APPEND_PREFIX_BYTES } from '../journal/partition-frames.ts';
 import type { Rejection } from './log-host.ts';
 
+export const CLOSED_MESSAGE = 'this replica was deleted or closed on this broker; refresh the metadata';
+
 /**
  * Returns why a leader's log rejects these batches, apart from checks of producer state; undefined when it accepts
  * them.
@@ -14,11 +16,11 @@ export function leaderRejection(
   log: { readonly isClosed: boolean; readonly damagedAt: Offset | undefined; readonly endOffset: Offset },
 ): Rejection | undefined {
   const reject = (code: Rejection['code'], message: string): Rejection => ({ kind: 'rejected', code, message });
-  if (log.isClosed) return reject('NOT_LEADER_OR_FOLLOWER', 'this replica is gone; refresh the metadata');
+  if (log.isClosed) return reject('NOT_LEADER_OR_FOLLOWER', CLOSED_MESSAGE);
   if (log.damagedAt !== undefined) {
     return reject(
       'KAFKA_STORAGE_ERROR',
-      `the disk lost records from offset ${log.damagedAt} on: this replica is read-only`,
+      `this replica is read-only, because its disk has lost records from offset ${log.damagedAt} on; see npx moldau why`,
     );
   }
   if (bytes.length > FRAME_PAYLOAD_BYTES_MAX - APPEND_PREFIX_BYTES) {

@@ -4,7 +4,10 @@ import type { WrittenFrame } from '../journal/partition-frames.ts';
 import type { Chunk } from '../segment/chunk.ts';
 import type { Segment } from '../segment/segment.ts';
 
-/** The bytes that the last segment has got since a frame or a checkpoint named its size, as a `written` frame has them. */
+/**
+ * The bytes that were added to the last segment since a frame or a checkpoint recorded its size, in the form of a
+ * `written` frame.
+ */
 export type Extension = Pick<WrittenFrame, 'positionBytes' | 'sizeBytes' | 'crc' | 'maxTimestamp'>;
 
 /** Returns the extension of a segment after these chunks. Call it before they are written. */

@@ -13,7 +13,7 @@ export interface Rejection {
   readonly message: string;
 }
 
-/** The interface of a data directory for its logs. */
+/** The data directory as its logs see it. */
 export interface LogHost {
   /** Clock for everything that expires. */
   readonly ageClock: AgeClock;
@@ -40,11 +40,14 @@ export interface LogHost {
   written(chunks: readonly Chunk[], savedBytes: number): void;
   /** Requests a flush without an append, since a caller may wait for a new start offset or for the end of a move. */
   flushSoon(log: HostedLog): void;
-  /** Counts batches of a recovery or a move towards the memory of the tails. `isWritten`: no checkpoint must write them. */
+  /**
+   * Counts the batches that recovery or a move has put into a tail towards the memory of the tails. `isWritten` means
+   * that a file has them already, so that no checkpoint has to write them.
+   */
   replayed(log: HostedLog, bytes: number, isWritten: boolean): void;
   /** Requests a checkpoint, because the batches of the log have been in the shared file for too long. */
   sharedTooLong(log: HostedLog): void;
-  /** Reports that retention may have work for the log earlier than it knows. */
+  /** Reports that retention may have work for the log earlier than it is scheduled. */
   expiryChanged(log: HostedLog): void;
   /** Reports any change of the log, its config or its files. Checkpoints, retention and metrics look at no other logs. */
   changed(log: HostedLog): void;

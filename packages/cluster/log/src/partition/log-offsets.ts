@@ -55,7 +55,10 @@ export class LogOffsets {
     this.highWatermark = offset;
   }
 
-  /** Lowers the start for a refill. The flushed start says what is deleted for good, so it follows at once. */
+  /**
+   * Lowers the start for a refill. The flushed start marks which records are permanently deleted, so it is lowered at
+   * once too.
+   */
   lowerStart(offset: Offset): void {
     assert(offset < this.start, 'a refill lowers the start', { offset, start: this.start });
     this.start = offset;
@@ -65,7 +68,7 @@ export class LogOffsets {
 
   /** Lowers all ends to the boundary in one step, so that callers never see inconsistent offsets. */
   truncateTo(boundary: Offset): void {
-    assert(boundary >= this.start, 'a log is cut at or above its start', { boundary, start: this.start });
+    assert(boundary >= this.start, 'a log is truncated at or above its start', { boundary, start: this.start });
     this.end = boundary;
     this.flushed = Math.min(this.flushed, boundary);
     this.flushing = Math.min(this.flushing, boundary);

@@ -22,7 +22,7 @@ export interface ReadResult {
   readonly bytes: number;
   /** Offset of the next read; `from` when nothing was read. */
   readonly nextOffset: Offset;
-  /** Aborted transactions that may have records in the parts. Only for a read that requests them. */
+  /** Aborted transactions that may have records in the parts. It is set only for a read that requests them. */
   readonly aborted?: readonly AbortedTransaction[];
   /**
    * Returns the memory of the parts for reuse. A reader calls it at most once, when it no longer uses the parts. A
@@ -31,7 +31,10 @@ export interface ReadResult {
   readonly release: () => void;
 }
 
-/** What a tiered log may give up, because the bucket is ahead of it. Not stored: both are 0 after a start. */
+/**
+ * The limits for retention and compaction of a tiered log. They protect what the bucket still needs from the local
+ * copy. They are not stored, so both are 0 after a restart.
+ */
 export interface LogBounds {
   /** Retention deletes nothing from this offset on. */
   readonly evictableEnd: Offset;
@@ -77,7 +80,7 @@ export interface LogCapture {
   readonly isReset: boolean;
   readonly job: SegmentJob;
   readonly states: readonly ReplicaState[];
-  /** State of the last reset at that moment. */
+  /** The producer state of the last reset before the capture. */
   readonly resetState: ReplicaState | undefined;
   /** The log leaves the shared file with this checkpoint. */
   readonly wasSharing: boolean;
@@ -98,7 +101,7 @@ export interface LogReplay {
   readonly operations: readonly RedoOperation[];
   readonly startOffset: Offset;
   readonly end: Offset;
-  /** The first appends, if they stay in the shared file. */
+  /** The part of these appends that stays in the shared file, if any. */
   readonly shared: SharedPart | undefined;
 }
 

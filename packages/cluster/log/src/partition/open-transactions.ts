@@ -11,9 +11,12 @@ export interface EndedTransaction {
  * high watermark yet. Consumers with `read_committed` read only what lies before all of them.
  */
 export class OpenTransactions {
-  /** First offset of each open transaction, ascending: a later transaction begins at a higher offset. Most logs never need it. */
+  /**
+   * First offset of each open transaction, ascending: a later transaction begins at a higher offset. The map is created
+   * on first use, since most logs have no transactions.
+   */
   #open: Map<ProducerId, Offset> | undefined;
-  /** Ascending markers. */
+  /** The ended transactions, in the order of their markers. */
   #ended: EndedTransaction[] = [];
   /** Lowest first offset in `#ended`. */
   #endedFrom: Offset = Number.POSITIVE_INFINITY;

@@ -46,9 +46,15 @@ interface ProducerEntry {
   lastAppendMs: number;
   /** The last {@link BATCHES_REMEMBERED} batches of this epoch, oldest first. */
   batches: RememberedBatch[];
-  /** Base sequences of up to {@link EARLIER_BATCHES_MAX} batches right before those, oldest first. Not stored. */
+  /**
+   * The base sequences of up to {@link EARLIER_BATCHES_MAX} batches right before `batches`, oldest first. They are kept
+   * in memory only.
+   */
   earlier: number[];
-  /** The last of those earlier batches. If all remembered ones are in flight, it is the last replicated one. Not stored. */
+  /**
+   * The batch right before `batches`. If all of `batches` are in flight, it is the last replicated one. It is kept in
+   * memory only.
+   */
   previous: RememberedBatch | undefined;
   marker: LastMarker | undefined;
 }
@@ -94,7 +100,10 @@ const PRODUCERS_MAX = 20_000;
 /** Maximum number of open transactions per partition. Their producers are never forgotten, so there must be fewer of them. */
 export const TRANSACTIONS_MAX = 10_000;
 
-/** Base sequence in place of one that this log has forgotten, and of batches from coordinators, which have none. */
+/**
+ * The placeholder for a base sequence that this log has forgotten. Batches from coordinators have it too, since they
+ * have no sequence.
+ */
 const SEQUENCE_UNKNOWN = -1;
 
 /** Base offset of a duplicate whose batch is no longer remembered. */
@@ -111,11 +120,11 @@ const ACCEPTED: SequenceVerdict = { kind: 'accepted' };
  * State of the idempotent producers of a partition and of their transactions (KIP-98). Sequence numbers are contiguous
  * within a producer epoch, and wrap to 0 after 2^31 - 1. A batch that is sent again gets the offsets of its first append.
  *
- * A producer that may have been forgotten here goes on with whatever sequence it has reached. One that never was here must start at
- * sequence 0: another number would let the second of two batches in flight be appended after a failover while the first is still on its
- * way.
+ * A producer that this log may have forgotten continues with whatever sequence it has reached. A producer that never
+ * wrote to this log must start at sequence 0: another number would let the second of two batches in flight be appended
+ * after a failover while the first is still on its way.
  *
- * A client takes a duplicate for a success. So a batch is a duplicate only if a known batch has its first and its last
+ * A client treats a duplicate as a success. So a batch is a duplicate only if a known batch has its first and its last
  * sequence. Any other batch with old sequences may or may not be in the log, and is rejected.
  */
 export class ProducerState {
@@ -140,7 +149,7 @@ export class ProducerState {
     return this.#transactions.open;
   }
 
-  /** Whether the state may contain anything that only transactions leave behind. */
+  /** Whether the state may contain open transactions or markers. */
   get hasTransactions(): boolean {
     return this.#transactions.size > 0 || this.#hasMarkers;
   }
@@ -161,7 +170,10 @@ export class ProducerState {
     return this.#producers.get(producerId)?.marker?.endOffset ?? -1;
   }
 
-  /** Returns what a marker at this offset ends; undefined when the producer has no open transaction. */
+  /**
+   * Returns the transaction that a marker at this offset would end; undefined when the producer has no open
+   * transaction.
+   */
   transactionToEnd(producerId: ProducerId, markerOffset: Offset): MarkedTransaction | undefined {
     const firstOffset = this.#transactions.firstOffsetOf(producerId);
     if (firstOffset === undefined) return undefined;
@@ -211,7 +223,10 @@ export class ProducerState {
       return rejected('INVALID_PRODUCER_EPOCH', `came after epoch ${known.epoch} had begun`);
     const newestEpoch = known.marker?.coordinatorEpoch ?? -1;
     if (coordinatorEpoch >= newestEpoch) return undefined;
-    return rejected('TRANSACTION_COORDINATOR_FENCED', `has coordinator epoch ${coordinatorEpoch}, not ${newestEpoch}`);
+    return rejected(
+      'TRANSACTION_COORDINATOR_FENCED',
+      `has the old coordinator epoch ${coordinatorEpoch}; the newest is ${newestEpoch}`,
+    );
   }
 
   #checkProducer(header: BatchHeader): SequenceVerdict {
@@ -221,10 +236,14 @@ export class ProducerState {
     if (!hasSequence && header.producerEpoch >= (entry?.epoch ?? 0)) return ACCEPTED;
     if (entry === undefined) {
       if (header.baseSequence === 0 || header.producerId <= this.#forgottenMax) return ACCEPTED;
-      return reject('OUT_OF_ORDER_SEQUENCE_NUMBER', header, 'is new here; sequence 0 is to come before');
+      return reject(
+        'OUT_OF_ORDER_SEQUENCE_NUMBER',
+        header,
+        'is out of order; a producer that is new to a partition must start at sequence 0',
+      );
     }
     if (header.producerEpoch < entry.epoch) {
-      return reject('INVALID_PRODUCER_EPOCH', header, `is fenced by its epoch ${entry.epoch}`);
+      return reject('INVALID_PRODUCER_EPOCH', header, `is fenced; the producer has the newer epoch ${entry.epoch}`);
     }
     if (header.producerEpoch > entry.epoch) {
       if (header.baseSequence === 0) return ACCEPTED;
@@ -246,7 +265,8 @@ export class ProducerState {
       return;
     }
     const known = this.#producers.get(header.producerId);
-    // The leader may have forgotten what this replica still knows. Sequences that do not follow one another tell no duplicates.
+    // The leader may have forgotten what this replica still knows. After a gap in the sequences, the earlier batches
+    // cannot be used to detect duplicates, so they are dropped.
     const continues = known?.epoch === header.producerEpoch && nextSequence(known) === header.baseSequence;
     const batch = {
       baseSequence: header.baseSequence,
@@ -261,7 +281,8 @@ export class ProducerState {
       this.#put(producerId, { epoch, lastAppendMs: nowMs, batches: [batch], earlier: [], previous: undefined, marker });
       return;
     }
-    // The entry is changed in place. With many partitions a new one would live long enough to burden the old heap.
+    // The entry is changed in place. With many partitions, a new entry would live long enough to reach the garbage
+    // collector's old generation.
     remember(known, batch);
     known.lastAppendMs = nowMs;
     if (this.#producers.size > 1) this.#put(producerId, known);
@@ -273,8 +294,8 @@ export class ProducerState {
   }
 
   /**
-   * A marker ends the transaction. If it raises the epoch, the next sequence is 0. Markers of older producers do not, and those
-   * go on with their sequence, which may have been forgotten here.
+   * Applies a marker, which ends the producer's transaction. If it raises the epoch, the next sequence is 0. Markers of
+   * older producers do not, and those producers continue with their sequence, which may have been forgotten here.
    */
   #end(header: BatchHeader, { coordinatorEpoch }: EndTransactionMarker, nowMs: number): void {
     const { producerId, producerEpoch, baseOffset } = header;
@@ -324,7 +345,10 @@ export class ProducerState {
     return ends;
   }
 
-  /** Sets the last append of every producer to `nowMs`. For a state from another broker, whose clock differs. */
+  /**
+   * Sets the last append of every producer to `nowMs`. This is needed for a state from another broker, whose clock
+   * differs.
+   */
   setLastAppendTimes(nowMs: number): void {
     for (const entry of this.#producers.values()) entry.lastAppendMs = nowMs;
   }
@@ -499,7 +523,7 @@ function checkSequence(entry: ProducerEntry, header: BatchHeader): SequenceVerdi
   const following = entry.earlier[index + 1] ?? oldest?.baseSequence;
   if (oldest !== undefined && index >= 0 && following === sequenceAfter(lastSequence, 1))
     return { kind: 'duplicate', baseOffset: OFFSET_FORGOTTEN, endOffset: oldest.baseOffset };
-  return reject('OUT_OF_ORDER_SEQUENCE_NUMBER', header, `is out of order; ${expected} is next`);
+  return reject('OUT_OF_ORDER_SEQUENCE_NUMBER', header, `is out of order; the next sequence must be ${expected}`);
 }
 
 function nextSequence({ batches }: ProducerEntry): number {
@@ -530,7 +554,8 @@ function readTransactions(
     const marker = { coordinatorEpoch: reader.int32(), endOffset: reader.int64() };
     const transactionStart = reader.int64();
     const entry = producers.get(producerId);
-    if (entry === undefined) throw new MalformedBytesError(`producer ${producerId} has a transaction only`);
+    if (entry === undefined)
+      throw new MalformedBytesError(`producer ${producerId} has a transaction, but no entry in the producer state`);
     if (marker.endOffset >= 0) entry.marker = marker;
     if (transactionStart >= 0) open.push([producerId, transactionStart]);
   }

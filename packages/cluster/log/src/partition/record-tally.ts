@@ -1,7 +1,7 @@
 import type { Offset } from '@moldau/base';
 import { type BatchHeader, batchEndOffset, isControl } from '@moldau/records';
 
-/** Size of the batches of one stretch, and so of the read that counts it again. */
+/** The size of the batches in one stretch, and so of the read that counts the stretch again. */
 export const STRETCH_BYTES: number = 4 * 1024 * 1024;
 
 /** The number of records in a log. */
@@ -13,28 +13,34 @@ export interface RecordCount {
   readonly unreadShare: number;
 }
 
-/** The offsets `[start, end)`. */
+/** A range of offsets, `[start, end)`, that may have holes. */
 export interface Stretch {
   readonly start: Offset;
   readonly end: Offset;
-  /** Offsets without a record; undefined until the stretch is read. */
+  /** The number of offsets without a record; undefined until the stretch is read. */
   readonly holes: number | undefined;
 }
 
 /**
- * Counts the records of a log in memory. Every offset is a record, except for holes: markers of transactions, and what
- * compaction has removed. Only stretches with holes are kept, so most logs need none. Appends are counted as they come. A
- * stretch must be read if the log had it at its opening, if compaction has rewritten it, or if a part of it is cut off.
+ * Counts the records of a log. The count is kept in memory only. Every offset is a record, except for holes: markers of
+ * transactions, and what compaction has removed. Only the ranges with holes (stretches) are kept, so most logs need
+ * none. Appends are counted as they come. A stretch must be read if the log had it at its opening, if compaction has
+ * rewritten it, or if a part of it is truncated or deleted.
  */
 export class RecordTally {
-  /** Ascending and disjoint. */
+  /** The stretches, in the order of their offsets. They do not overlap. */
   #stretches: Stretch[] = [];
-  /** Size of the batches since the start of the last stretch. Infinity if that takes no more. */
+  /**
+   * Size of the batches since the start of the last stretch. Infinity if no more batches may be added to that stretch.
+   */
   #lastBytes = Infinity;
-  /** End of a batch with holes in which the log starts. Its header does not tell on which side they are. */
+  /**
+   * The end of the batch that contains the log start, if it has holes. Its header does not say whether they lie before
+   * or after the start.
+   */
   #unsureEnd = 0;
 
-  /** Notes a batch that is appended to a log which ends at `from`. */
+  /** Counts a batch that is appended to a log which ends at `from`. */
   observe(header: BatchHeader, from: Offset): void {
     this.#lastBytes += header.sizeBytes;
     const holes = holesOf(header, from);
@@ -48,7 +54,7 @@ export class RecordTally {
     });
   }
 
-  /** The log has only these offsets left. */
+  /** Called when the log has only the offsets `[start, end)` left. */
   keep(start: Offset, end: Offset): void {
     const last = this.#stretches.at(-1);
     this.#stretches = this.#stretches.flatMap((each) =>
@@ -57,13 +63,13 @@ export class RecordTally {
     if (this.#stretches.at(-1) !== last) this.#lastBytes = Infinity;
   }
 
-  /** The log has these offsets, and nothing is known of them. */
+  /** Forgets all counts, and marks the log's offsets `[start, end)` as unread. */
   forget(start: Offset, end: Offset): void {
     this.#stretches = unread(start, end);
     this.#lastBytes = Infinity;
   }
 
-  /** Returns the records of a log with these offsets, or an upper bound. */
+  /** Returns the number of records in a log with these offsets, or an upper bound. */
   count(logStart: Offset, logEnd: Offset): RecordCount {
     const offsets = logEnd - logStart;
     let [records, unreadCount] = [offsets, 0];
@@ -82,7 +88,9 @@ export class RecordTally {
     return this.#stretches.find(({ holes }) => holes === undefined);
   }
 
-  /** Takes the batches of a read from the start of an unread stretch, unless that has changed meanwhile. */
+  /**
+   * Counts the batches that were read from the start of an unread stretch, unless the stretch has changed meanwhile.
+   */
   read(stretch: Stretch, headers: readonly BatchHeader[]): void {
     const index = this.#stretches.indexOf(stretch);
     if (index < 0) return;
@@ -96,7 +104,7 @@ export class RecordTally {
   }
 }
 
-/** Returns the holes from an offset to the end of the batch that contains or follows it. */
+/** Returns the number of holes from an offset to the end of the batch that contains or follows it. */
 function holesOf(header: BatchHeader, from: Offset): number {
   return Math.max(0, batchEndOffset(header) - from - (isControl(header) ? 0 : header.recordCount));
 }

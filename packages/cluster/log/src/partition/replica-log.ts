@@ -29,7 +29,14 @@ import { type AbortedTransaction, abortedBy } from '../segment/aborted-transacti
 import type { Chunk } from '../segment/chunk.ts';
 import type { Segment, SegmentFacts } from '../segment/segment.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
-import { assignBatches, copyIfOversized, endOf, followerFault, leaderRejection } from './append-checks.ts';
+import {
+  assignBatches,
+  CLOSED_MESSAGE,
+  copyIfOversized,
+  endOf,
+  followerFault,
+  leaderRejection,
+} from './append-checks.ts';
 import type { HostedLog, LogPlace } from './hosted-log.ts';
 import { type CheckedLog, LogCheck } from './log-check.ts';
 import { LogDamage } from './log-damage.ts';
@@ -359,9 +366,10 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       const bound = this.#tail.boundary(offset) ?? (await this.#orFail(this.#segments.boundary(offset)));
       this.#checkChangeable();
       this.reportDamage(this.#segments.takeDamage());
-      // The log start offset may lie within a batch. When that batch goes, the log is empty and keeps its start.
+      // The log start offset may lie within a batch. When that batch is truncated, the log is empty and keeps its
+      // start.
       const boundary = Math.max(bound, this.#at.start);
-      // Transactions whose markers are cut are open again. They are unknown until the producer state is rebuilt.
+      // Transactions whose markers are truncated are open again. They are unknown until the producer state is rebuilt.
       const stableMax = boundary < this.#at.highWatermark ? this.#at.start : this.lastStableOffset;
       this.#truncateMemory(boundary);
       this.#journal({ kind: 'truncate', log: this.number, durableEnd: this.#at.flushed, endOffset: boundary });
@@ -823,8 +831,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   }
 
   /**
-   * Ignores damage that the reads find: a damaged log accepts no producers, and it gets new producer state when it is
-   * emptied.
+   * Rebuilds the producer state, and ignores damage that its reads find: a damaged log accepts no producers, and it
+   * gets new producer state when it is emptied.
    */
   async #rebuildUnlessDamaged(): Promise<void> {
     try {
@@ -897,7 +905,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
 
   #checkOpen(): void {
     if (!this.#isClosed) return;
-    throw new RequestError('NOT_LEADER_OR_FOLLOWER', 'this replica is gone; refresh the metadata');
+    throw new RequestError('NOT_LEADER_OR_FOLLOWER', CLOSED_MESSAGE);
   }
 
   /** Checks that the log may change. Call this after each `await`: the log may be deleted or closed by then. */
@@ -915,8 +923,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   }
 
   /**
-   * Takes the directory offline after any disk error, also of a read: a disk that cannot read is not trusted with
-   * writes. Missing files of a deleted log are no error.
+   * Awaits a read of files, and takes the data directory offline if it has a disk error: a disk that cannot read is not
+   * trusted with writes. Missing files of a deleted log are no error.
    */
   async #orFail<T>(work: Promise<T>): Promise<T> {
     const host = this.#host;

@@ -25,13 +25,16 @@ export interface SegmentDamage {
 /** Batches from the segments of a log. */
 export interface SegmentBatches extends ReadResult {
   readonly kind: 'read';
-  /** The segments have no batch after `from`, at least none up to the end of the read: the next one is in the tail. */
+  /**
+   * Whether the segments have no further batch between `from` and the end of the read. The next batch is then in the
+   * tail.
+   */
   readonly isAtEnd: boolean;
 }
 
 export type SegmentRead = SegmentBatches | SegmentsChanged | SegmentDamage;
 
-/** Extra bytes of each read, since the index entry may be this far before the requested offset. */
+/** The extra bytes that each read fetches, since the index entry may be this far before the requested offset. */
 const INDEX_SLACK_BYTES = 64 * 1024;
 /** Maximum size of one read. Larger reads are no cheaper, and each running read holds this much memory. */
 const READ_BYTES_MAX = 1024 * 1024;

@@ -5,7 +5,7 @@ import type { Chunk } from '../segment/chunk.ts';
 /** The part of a log that the shared file holds: everything from the end of its segments up to this offset. */
 export interface SharedPart {
   readonly endOffset: Offset;
-  /** Age-clock time of the checkpoint that took the first of these batches. */
+  /** The time of the checkpoint that wrote the first of these batches to the shared file, by the age clock. */
   readonly sinceMs: number;
 }
 
@@ -17,8 +17,9 @@ export interface SharedCapture extends SharedPart {
 }
 
 /**
- * Rolling, retention and compaction work on segments, and count some ages from the write of a segment. Batches stay in
- * the shared file for this share of the shortest of their times, so none of them is late by more.
+ * Batches stay in the shared file for this share of the shortest of `segment.ms`, `retention.ms` and
+ * `max.compaction.lag.ms`. Rolling, retention and compaction work only on segments, and count some ages from the write
+ * of a segment, so each of them is late by at most this share.
  */
 const DELAY_SHARE = 0.1;
 

@@ -7,26 +7,27 @@ const NAME_PATTERN = /^(\d{20})\.state$/;
 /** The second newest file is kept for a truncation below the newest one. */
 const FILES_KEPT = 2;
 
-/** The producer state of the batches below an offset, which makes reading them again unnecessary. */
+/** A snapshot of the producer state at an offset. With it, recovery need not read the batches below that offset. */
 export interface ReplicaState {
   readonly offset: Offset;
   readonly producers: Uint8Array;
 }
 
 /**
- * The `.state` files of one log: the producer state as of the offset in the file name (checked files). A missing or
- * invalid file only costs time, because the state is rebuilt from the batches. The exception is the file of a reset:
- * the batches below its offset are not in this log.
+ * The `.state` files of one log: checked files that each hold the producer state as of the offset in their name, like
+ * Kafka's producer snapshots. A missing or invalid file only costs time, because the state is rebuilt from the batches.
+ * The exception is the file of a reset: the batches below its offset are not in this log.
  */
 export class StateFiles {
   readonly #ports: FilePorts;
   #directory: string;
-  /** Ascending. */
+  /** The offsets of the valid state files, ascending. */
   #offsets: Offset[];
   /** Offsets of state files that cover truncated batches. */
   #obsolete: Offset[] = [];
   /**
-   * Initially false: a killed process may have removed a file without a sync, and a loss of power would bring it back.
+   * Whether {@link tidy} has nothing to do. It is false at first: a killed process may have removed a file without a
+   * sync, and a loss of power would bring it back.
    */
   #isTidy = false;
 
@@ -104,8 +105,8 @@ export class StateFiles {
   }
 
   /**
-   * Removes obsolete and old files, and makes all names durable. This must happen before a checkpoint names the new log
-   * end, since recovery would otherwise accept an obsolete state below it.
+   * Removes obsolete and old files, and makes all names durable. This must happen before a checkpoint records the new
+   * log end, since recovery would otherwise accept an obsolete state below it.
    */
   async tidy(): Promise<void> {
     if (this.#isTidy) return;

@@ -13,8 +13,8 @@ import { type FoundByTimestamp, foundInBatch, type TimestampQuery } from './time
 export const CHUNK_OVERHEAD_BYTES = 512;
 
 /**
- * The smallest chunk whose memory is freed when it is dropped. Chunks outlive the collections of new objects. Left to V8, 10 MB/s
- * of them cause a full collection each second.
+ * The size from which the memory of a chunk is freed explicitly when it is dropped. Chunks outlive the collections of
+ * new objects. If they were left to V8's garbage collector, 10 MB/s of them would cause a full collection each second.
  */
 const RELEASE_BYTES_MIN = 1024;
 
@@ -30,7 +30,8 @@ const DROPPED_MAX = 1024;
  */
 export class Tail {
   /**
-   * {@link DROPPED} replaces dropped chunks before the head, since moving the others for each drop would cost too much.
+   * The chunks, oldest first. {@link DROPPED} replaces dropped chunks before `#head`, since moving the others for each
+   * drop would cost too much.
    */
   #chunks: Chunk[] = [];
   #head = 0;
@@ -46,7 +47,7 @@ export class Tail {
     return this.#chunks[this.#head]?.baseOffset;
   }
 
-  /** -1 when the tail is empty. */
+  /** The highest timestamp of the batches; -1 when the tail is empty. */
   get maxTimestamp(): number {
     return this.#chunks.reduce((max, chunk) => Math.max(max, chunk.maxTimestamp), -1);
   }
@@ -75,7 +76,10 @@ export class Tail {
     return chunks;
   }
 
-  /** Returns the size and the memory of the chunks that {@link from} returns. Visits the fewer: these or the others. */
+  /**
+   * Returns the size and the memory of the chunks that {@link from} returns. It sums either these chunks or the others,
+   * whichever are fewer.
+   */
   sizeFrom(offset: Offset): { readonly bytes: number; readonly memory: number } {
     const first = Math.max(this.#head, this.#indexOf(offset));
     const count = this.#chunks.length - first;
@@ -264,8 +268,8 @@ function headOf(chunk: Chunk, boundary: Offset): Chunk {
 }
 
 /**
- * `baseBelow` is the base offset of the batch that contains the offset, or undefined when the offset is a batch
- * boundary.
+ * Finds the first batch that ends after the offset. `baseBelow` is the base offset of the batch that contains the
+ * offset, or undefined when the offset is a batch boundary.
  */
 function batchAtOrAfter(chunk: Chunk, offset: Offset): { baseBelow: Offset | undefined } | undefined {
   for (let position = 0; position < chunk.bytes.length; ) {

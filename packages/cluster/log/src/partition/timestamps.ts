@@ -15,15 +15,15 @@ export interface TimestampedOffset {
   readonly leaderEpoch: LeaderEpoch;
 }
 
-/** Searches for the first record at or after an offset whose timestamp is at or above `timestampMs`. */
+/** A search for the first record at or after an offset whose timestamp is at or above `timestampMs`. */
 export interface TimestampQuery {
   readonly timestampMs: number;
   readonly fromOffset: Offset;
 }
 
 /**
- * The record, or the compressed batch that must contain it, since the log does not decompress. The reader owns the
- * bytes of the batch.
+ * The result of a search by timestamp: the record, or the compressed batch that must contain it, since the log does not
+ * decompress. The reader owns the bytes of the batch.
  */
 export type FoundByTimestamp =
   | { readonly kind: 'record'; readonly record: TimestampedOffset }
@@ -61,8 +61,8 @@ export function firstOf({ baseOffset, maxTimestamp, leaderEpoch }: BatchHeader, 
 }
 
 /**
- * Returns no records when the batch is malformed: its checksum proves only that the producer wrote it this way, and
- * nothing has parsed the records before.
+ * Parses the records of a batch. Returns none when the batch is malformed: its checksum proves only that the producer
+ * wrote it this way, and nothing has parsed the records before.
  */
 function recordsOf(batch: Uint8Array, header: BatchHeader): BatchRecord[] {
   try {

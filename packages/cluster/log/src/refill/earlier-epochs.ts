@@ -2,13 +2,16 @@ import type { LeaderEpoch, Offset } from '@moldau/base';
 import { type BatchHeader, batchEndOffset } from '@moldau/records';
 import { type EpochEntry, EpochHistory } from '../epoch-history.ts';
 
-/** Neighbouring batches of one epoch. */
+/** A run of consecutive batches with the same leader epoch. */
 interface Run extends EpochEntry {
   readonly firstEnd: Offset;
   lastEnd: Offset;
 }
 
-/** Finds the epochs of the batches that a refill puts before a log. Every read compares a batch with them. */
+/**
+ * Collects the leader epochs of the batches that a refill puts before a log. The log needs them, because every read
+ * compares the epoch of a batch with its epoch history.
+ */
 export class EarlierEpochs {
   readonly #runs: Run[] = [];
 
@@ -20,9 +23,11 @@ export class EarlierEpochs {
   }
 
   /**
-   * Returns the epochs of the longer log; undefined if the batches and the log belong to different histories.
+   * Returns the epoch history of the log with these batches before it; undefined if the batches and the log belong to
+   * different histories.
    *
-   * @param of `source` counts before the batches, since compaction may have removed the first batch of an epoch
+   * @param of the epochs of `source` take precedence over those of the batches, since compaction may have removed the
+   *   first batch of an epoch
    */
   joined(of: {
     readonly source: readonly EpochEntry[];

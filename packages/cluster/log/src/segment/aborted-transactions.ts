@@ -13,7 +13,8 @@ import { type BatchHeader, markerIn } from '@moldau/records';
  *     24  i64  offset below which no transaction was open after the marker
  *     32  u32  CRC-32C of [0, 32)
  *
- * The checkpoint says how many entries count. Markers contain all fields, so a damaged file is rebuilt from its segment.
+ * The checkpoint says how many entries are valid. Markers contain all fields, so a damaged file is rebuilt from its
+ * segment.
  */
 export interface AbortedTransaction {
   readonly producerId: ProducerId;

@@ -12,7 +12,7 @@ export interface OpenSegment {
   readonly index: SegmentIndex;
   /** Memory for reads of the file. */
   readonly buffers: ReadBuffers;
-  /** Returns the aborted transactions whose markers are in the segment, as far as its file counts them. */
+  /** Returns the aborted transactions whose markers are in the segment, up to the segment's `abortedCount`. */
   readonly aborted: () => Promise<readonly AbortedTransaction[]>;
   /** Reports that the segment's number of aborted transactions has changed. */
   readonly abortedChanged: () => void;
@@ -27,9 +27,9 @@ interface Slot {
   index: Promise<SegmentIndex> | undefined;
   aborted: Promise<readonly AbortedTransaction[]> | undefined;
   users: number;
-  /** The number of its last use, among all uses of the directory. */
+  /** The value of the directory's use counter when the segment was last used. */
   lastUse: number;
-  /** The last user closes the files: the segment was evicted or removed, or a use of it failed. */
+  /** Whether the last user must close the files: the segment was evicted or removed, or a use of it failed. */
   isLeaving: boolean;
 }
 
@@ -55,8 +55,8 @@ export class OpenSegments {
   /**
    * Keeps the segment open while `run` runs, and opens it first if necessary.
    *
-   * @param lane readers of old records queue in one lane. A checkpoint has its own, because appends would be rejected if
-   *   it had to wait for readers. The writes of a flush wait for neither.
+   * @param lane the disk queue to use. Readers of old records share one lane. A checkpoint has its own, because appends
+   *   would be rejected if it had to wait for readers. The writes of a flush wait for neither.
    */
   async use<T>(segment: Segment, lane: DiskLane, run: (open: OpenSegment) => Promise<T>): Promise<T> {
     const slot = this.#slots.get(segment.path) ?? this.#addSlot(segment.path);

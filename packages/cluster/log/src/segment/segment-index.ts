@@ -27,6 +27,7 @@ export interface IndexEntry {
   readonly maxTimestampBefore: number;
 }
 
+/** The index of one segment in memory. It also knows which of its entries the index file has. */
 export class SegmentIndex {
   readonly #entries: IndexEntry[] = [];
   /** Entries that are in the index file. */
@@ -86,8 +87,9 @@ export class SegmentIndex {
   }
 
   /**
-   * Returns the content that the file must have now. @param isClosed the segment is complete, so the file gets all
-   * entries
+   * Returns the content that the file must have now.
+   *
+   * @param isClosed the segment is complete, so the file gets all entries
    */
   fileBytes(checksum: Checksum, isClosed: boolean): Uint8Array {
     if (isClosed) this.#savedCount = this.#entries.length;

@@ -23,7 +23,8 @@ export interface SegmentScan {
 }
 
 /**
- * Returns false to stop after this batch. The bytes are valid during the call; the scan waits for a returned promise.
+ * Gets each batch of a scan, and returns false to stop after it. The bytes are valid during the call; the scan waits
+ * for a returned promise.
  */
 export type BatchVisitor = (batch: Uint8Array, header: BatchHeader, position: number) => boolean | Promise<boolean>;
 
@@ -69,8 +70,8 @@ export async function scanSegment(
   while (position < range.endBytes) {
     const window = memory(Math.min(wanted, range.endBytes - position));
     const bytes = window.subarray(0, await file.read(position, window));
-    // The file may be shorter than its range after a crash between a cut of the file and the checkpoint that records
-    // it.
+    // The file may be shorter than its range after a crash between a truncation of the file and the checkpoint that
+    // records it.
     const isLast = position + bytes.length >= range.endBytes || bytes.length < window.length;
     let at = 0;
     while (at < bytes.length) {

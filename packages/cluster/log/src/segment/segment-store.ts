@@ -27,9 +27,9 @@ export interface WriteJob {
 export interface SegmentJob extends WriteJob {
   /** Segments that end at or below this offset are removed. */
   readonly startOffset: Offset;
-  /** The batch boundary at which the segments are cut first, after a truncation below their end. */
+  /** The batch boundary to which the segments are truncated first, after a truncation below their end. */
   readonly truncationPoint: Offset | undefined;
-  /** Appended after the cut. */
+  /** The chunks to append after that truncation. */
   readonly chunks: readonly Chunk[];
   /** Aborted transactions that the files do not contain yet, in the order of their markers. */
   readonly aborted: readonly AbortedTransaction[];
@@ -44,18 +44,19 @@ const WRITE_PARTS_MAX = 1024;
 /**
  * The segment files of one log. Checkpoints change them, one at a time, and other writes extend the last one between
  * checkpoints. Reads may run at any time. A checkpoint decides where a segment ends, and nothing records the decision
- * before the checkpoint is complete. After a crash recovery cuts the segments back to the last checkpoint and decides
- * again.
+ * before the checkpoint is complete. After a crash recovery truncates the segments back to the last checkpoint and
+ * decides again.
  */
 export class SegmentStore {
   readonly #disk: Disk;
   readonly #checksum: Checksum;
   readonly #open: OpenSegments;
   readonly #directory: string;
-  /** Ordered by offset. Appends go to the last one. */
+  /** The segments, ordered by offset. Appends go to the last one. */
   readonly #segments: Segment[];
   /**
-   * No batch in the files ends after this offset. After a truncation it stays until the next checkpoint cuts the files.
+   * No batch in the files ends after this offset. After a truncation it stays until the next checkpoint truncates the
+   * files.
    */
   #endOffset: Offset;
   #damagedAt: Offset | undefined;
@@ -78,7 +79,7 @@ export class SegmentStore {
     this.#hasDirectory = held.hasDirectory;
   }
 
-  /** Returns the store of copies of these files. */
+  /** Returns a new store for the copies of these files in another directory. */
   copyAt(open: OpenSegments, directory: string): SegmentStore {
     const held = { facts: this.facts(), endOffset: this.#endOffset, hasDirectory: this.#hasDirectory };
     return new SegmentStore({ disk: this.#disk, checksum: this.#checksum }, open, directory, held);
@@ -192,8 +193,9 @@ export class SegmentStore {
   }
 
   /**
-   * Puts a compacted segment, whose files are durable, in the place of its sources; without one, the sources had no record left.
-   * Must not run during a checkpoint, which names the segments. Sources that retention has removed in the meantime are ignored.
+   * Puts a compacted segment, whose files are durable, in the place of its sources; without one, the sources had no
+   * record left. Must not run during a checkpoint, which lists the segments. Sources that retention has removed in the
+   * meantime are ignored.
    *
    * @returns the segments whose files the caller removes with {@link discard} after the next checkpoint: the sources, or the new
    *   segment if no source was left
@@ -233,8 +235,8 @@ export class SegmentStore {
   }
 
   /**
-   * Cuts bytes after the last batch that a crash left behind. They belong to a flush that did not end, so no caller was
-   * told that they are durable.
+   * Truncates the bytes that a crash left after the last batch. They belong to a flush that did not end, so no caller
+   * was told that they are durable.
    */
   async truncateTornTail(): Promise<void> {
     const last = this.#segments.at(-1);
@@ -247,7 +249,7 @@ export class SegmentStore {
   }
 
   /**
-   * Removes files of segments that the last checkpoint does not name. A crash during a later checkpoint or a compaction
+   * Removes files of segments that the last checkpoint does not list. A crash during a later checkpoint or a compaction
    * leaves them behind.
    */
   async removeUnlisted(names: readonly string[]): Promise<void> {
@@ -329,7 +331,7 @@ export class SegmentStore {
     return this.#open.use(segment, 'bulk', run);
   }
 
-  /** Returns the range for a scan of the current segment from a position that its index names. */
+  /** Returns the range for a scan of the current segment from a position in its index. */
   rangeFrom(
     startBytes: number,
     index: SegmentIndex,
@@ -345,8 +347,8 @@ export class SegmentStore {
   }
 
   /**
-   * Whether a checkpoint has cut or removed part of the range since. A fault that a scan found may then be due to the
-   * cut.
+   * Whether a checkpoint has truncated or removed part of the range since the scan began. A fault that the scan found
+   * may then be due to that, and not to damage.
    */
   wasTruncated(segment: Segment, range: ScanRange): boolean {
     return segment.sizeBytes < range.endBytes || !this.#segments.includes(segment);
@@ -416,8 +418,8 @@ export class SegmentStore {
     if (last === undefined) return removed;
     const isEmpty = await this.#open.use(last, 'checkpoint', async (open) => {
       const { position, maxTimestamp, lostFrom } = await this.#locate(open, last, offset);
-      // A cut at the log start offset leaves an empty log. A cut before a crash may already have removed the batch that
-      // contained the start.
+      // A truncation to the log start offset leaves an empty log. A truncation before a crash may already have removed
+      // the batch that contained the start.
       if (offset > startOffset) this.#damagedAt ??= lostFrom;
       this.#endOffset = offset;
       if (position === 0) return true;
@@ -457,7 +459,7 @@ export class SegmentStore {
     return { segment, isNew: true };
   }
 
-  /** Truncates the file, since a segment of the same name may have been removed before a crash. */
+  /** Creates the file and truncates it, since a segment of the same name may have been removed before a crash. */
   async #create(segment: Segment): Promise<void> {
     const file = await this.#disk.open(segment.path, { lane: 'checkpoint', mode: 'createOrOpen' });
     await file.truncate(0);
@@ -549,7 +551,7 @@ export class SegmentStore {
     return isNew;
   }
 
-  /** @param at number of the first entry to write. The file is cut there, since a crash may have left others. */
+  /** @param at number of the first entry to write. The file is truncated there, since a crash may have left others. */
   async #writeAborted(segment: Segment, at: number, transactions: readonly AbortedTransaction[]): Promise<void> {
     const file = await this.#disk.open(segment.abortedPath, { lane: 'checkpoint', mode: 'createOrOpen' });
     try {
@@ -561,7 +563,10 @@ export class SegmentStore {
     }
   }
 
-  /** Drops the aborted transactions of the segment at this offset whose markers are cut. Returns whether a file is removed. */
+  /**
+   * Drops the aborted transactions of the segment at this offset whose markers are truncated. Returns whether a file is
+   * removed.
+   */
   async #truncateAborted(offset: Offset): Promise<boolean> {
     const segment = this.#segments.findLast(({ baseOffset }) => baseOffset < offset);
     if (segment === undefined || segment.abortedCount === 0) return false;
@@ -599,15 +604,18 @@ interface Location {
   /** Base offset of the batch that contains the offset; undefined when the offset is a batch boundary. */
   readonly baseBelow: Offset | undefined;
   /**
-   * Start of the durable records between the last valid batch and the offset. The cut loses them, so the replica must
-   * fetch them again.
+   * Start of the durable records between the last valid batch and the offset. The truncation loses them, so the replica
+   * must fetch them again.
    */
   readonly lostFrom: Offset | undefined;
   /** Highest timestamp of the batches before the position. */
   readonly maxTimestamp: number;
 }
 
-/** An empty segment takes a chunk of any size, since a single batch may exceed the limit. */
+/**
+ * Whether the segment can take this many more bytes. An empty segment takes a chunk of any size, since a single batch
+ * may exceed the limit.
+ */
 function hasRoom(segment: Segment, bytes: number, sizeBytes: number, { limits, nowMs }: WriteJob): boolean {
   if (sizeBytes === 0) return true;
   // After a truncation, a compacted segment may be the last one. It holds only what this replica has compacted.

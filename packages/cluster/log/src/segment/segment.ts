@@ -1,6 +1,6 @@
 import type { Offset } from '@moldau/base';
 
-/** Padding that makes names sort in the order of their offsets. */
+/** The number of digits in a file name. The padding makes names sort in the order of their offsets. */
 const NAME_DIGITS = 20;
 const NAME_PATTERN = /^(\d{20})(?:\.(\d{1,15}))?\.(?:log|index|aborted)$/;
 
@@ -48,7 +48,7 @@ export function segmentName({ baseOffset, generation }: SegmentId): string {
   return generation === 0 ? offset : `${offset}.${generation}`;
 }
 
-/** Returns undefined when the file belongs to no segment. */
+/** Returns the segment to which a file belongs; undefined when the file belongs to no segment. */
 export function segmentOfFile(fileName: string): SegmentId | undefined {
   const [, digits, generation = 0] = NAME_PATTERN.exec(fileName) ?? [];
   return digits === undefined ? undefined : { baseOffset: Number(digits), generation: Number(generation) };

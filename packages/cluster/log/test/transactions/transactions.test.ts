@@ -187,7 +187,7 @@ test('transactions: a repeated marker does not end the next transaction', async 
   expect(await committed(world, log)).toEqual(['second']);
 });
 
-test('transactions: a truncation opens those whose markers it cuts', async () => {
+test('transactions: a truncation opens those whose markers it removes', async () => {
   const world = new LogWorld(1);
   const { log } = await opened(world);
   appended(log, batchOf(['a']));
@@ -223,7 +223,7 @@ test('transactions: a follower that begins later has the open ones', async () =>
   expect([other.openTransactions.length, other.endOffset, other.lastStableOffset]).toEqual([1, 3, 2]);
 });
 
-test('transactions: a damaged list of aborted ones is rebuilt, and mended by the scrub', async () => {
+test('transactions: a damaged list of aborted ones is rebuilt, and repaired by the scrub', async () => {
   const world = new LogWorld(1);
   const { directory, log } = await opened(world);
   const expected = await history(world, log);

@@ -95,7 +95,7 @@ const TROUBLES: readonly Trouble[] = [
   { what: 'locked by damage', reason: /EIO/, begin: fails('lock', 'EIO') },
   {
     what: 'not mounted',
-    reason: /\/data\/a is empty, and held replicas. Mount its disk/,
+    reason: /\/data\/a is empty, although it held replicas before. Mount its disk/,
     async begin(world, id) {
       await world.moveDirectory(id, A, '/elsewhere/a');
       return () => world.moveDirectory(id, '/elsewhere/a', A);
@@ -289,7 +289,7 @@ test('offline directory: a broker does not start when its only directory is unex
   await stop(world, 1);
   await world.moveDirectory(1, '/data/log', '/elsewhere/log');
   await expect(world.startBroker(1)).rejects.toThrow(
-    '/data/log is empty, and held replicas. Mount its disk. If the data is lost for good, put an empty disk in its place and run on this machine: npx moldau broker replace-directory 1 /data/log --stopped',
+    '/data/log is empty, although it held replicas before. Mount its disk. If the data is lost for good, put an empty disk in its place and run on this machine: npx moldau broker replace-directory 1 /data/log --stopped',
   );
   world.kill(1);
   expect(

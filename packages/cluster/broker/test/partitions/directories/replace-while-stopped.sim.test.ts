@@ -23,7 +23,7 @@ test('only directory: it is made anew only after an operator gave it up, and tha
       },
     });
   const expectRejectedStart = async (): Promise<void> => {
-    await expect(world.startBroker(1)).rejects.toThrow('/data/log is empty, and held replicas');
+    await expect(world.startBroker(1)).rejects.toThrow('/data/log is empty, although it held replicas before');
     world.kill(1);
   };
 
