@@ -85,6 +85,7 @@ export { ANONYMOUS_PRINCIPAL, userPrincipal } from './principal.ts';
 export { printable, printableLines } from './printable.ts';
 export { type Property, readProperties } from './properties.ts';
 export { RecentlyUsed } from './recently-used.ts';
+export { checkCount, type Denial, enforce } from './request-checks.ts';
 export { RAISE_LEVEL_COMMAND, requiredLevel } from './required-level.ts';
 export { SCRAM_ITERATIONS_MAX, SCRAM_ITERATIONS_MIN, type ScramKeys, scramKeys } from './scram-keys.ts';
 export * from './series/cells.ts';

@@ -1,8 +1,8 @@
-import { type MetadataOffset, RequestError, type RpcContext, type UnaryMethod } from '@moldau/base';
+import { enforce, type MetadataOffset, RequestError, type RpcContext, type UnaryMethod } from '@moldau/base';
 import { allowsBackups, type ClusterImage, TIER_STATE_TOPIC, topicByName } from '@moldau/metadata';
 import type { StorageCoordinatorClient } from '@moldau/object-storage';
 import { ControllerService, type MadeTopicResponse } from '@moldau/proto';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import type { Action, ClusterAction } from '../access/authorization/permissions.ts';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
 import { withAudit } from '../requests/forwarding/forward.ts';

@@ -1,9 +1,8 @@
-import { errorNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import { checkCount, errorNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import type { ConfigResource, ResolvedConfig } from '@moldau/metadata';
 import { ApiService, ConfigEntry, DescribedResource } from '@moldau/proto';
 import { isSecret } from '@moldau/settings';
 import type { Access } from '../access/authorization/access.ts';
-import { checkCount } from '../requests/check-count.ts';
 import { describeResource, RESOURCES_MAX } from '../requests/describe-configs.ts';
 import { Repeats } from '../requests/repeats.ts';
 import type { RequestContext } from '../requests/request-context.ts';

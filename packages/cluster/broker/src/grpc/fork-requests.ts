@@ -1,6 +1,6 @@
 // A fork or an undelete reads one topic and writes another, so it needs what a consumer and a producer would need.
 // docs/reference/permissions.md has the rules. All functions throw RequestError.
-import { counted, RequestError, RpcError } from '@moldau/base';
+import { counted, enforce, RequestError, RpcError } from '@moldau/base';
 import { CLUSTER_RESOURCE } from '@moldau/metadata';
 import { changesValidation, notKept } from '@moldau/object-storage';
 import {
@@ -15,7 +15,6 @@ import {
   type PurgeDeletedTopicResponse,
   type UndeleteTopicRequest,
 } from '@moldau/proto';
-import { enforce } from '../access/authorization/access.ts';
 import { PastAccess } from '../access/authorization/past-access.ts';
 import type { BackupCall } from './backup-call.ts';
 

@@ -1,4 +1,4 @@
-import { type ErrorCode, errorNumber, NO_ERROR, type RpcHandler, unaryHandler } from '@moldau/base';
+import { checkCount, type ErrorCode, errorNumber, NO_ERROR, type RpcHandler, unaryHandler } from '@moldau/base';
 import { NO_BYTES } from '@moldau/coordinators';
 import {
   ApiService,
@@ -17,7 +17,6 @@ import {
   ListGroupsResponse,
   SyncGroupResponse,
 } from '@moldau/proto';
-import { checkCount } from '../requests/check-count.ts';
 import type { ClientGroups } from '../requests/client-groups.ts';
 import type { GroupsOf } from '../requests/services.ts';
 import { consumerGroupHandlers, describeAsClassic } from './consumer-group-requests.ts';

@@ -1,8 +1,7 @@
-import { type Disk, DiskError, type RpcHandler, unaryHandler } from '@moldau/base';
+import { type Disk, DiskError, enforce, type RpcHandler, unaryHandler } from '@moldau/base';
 import type { LogDirectory } from '@moldau/log';
 import { type ClusterImage, topicByName } from '@moldau/metadata';
 import { ApiService, LogDirInfo, type ReplicaSize } from '@moldau/proto';
-import { enforce } from '../access/authorization/access.ts';
 import type { Authorizer } from '../access/authorization/authorizer.ts';
 import type { DataDirectories } from '../partitions/directories/data-directories.ts';
 import type { MoveParts } from '../partitions/disk-moves/move-parts.ts';

@@ -1,7 +1,6 @@
-import { errorNumber, NO_ERROR, type RpcHandler, unaryHandler } from '@moldau/base';
+import { checkCount, errorNumber, NO_ERROR, type RpcHandler, unaryHandler } from '@moldau/base';
 import type { TransactionEnd } from '@moldau/log';
 import { CoordinationService, type TransactionMarkers } from '@moldau/proto';
-import { checkCount } from '../requests/check-count.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import { MARKERS_MAX, writeMarker } from '../requests/transaction-markers.ts';
 

@@ -1,4 +1,4 @@
-import { errorNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import { checkCount, enforce, errorNumber, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import {
   type ClusterImage,
   isCordoned,
@@ -8,10 +8,9 @@ import {
   topicMinInsyncZones,
 } from '@moldau/metadata';
 import { ApiService, BrokerInfo, ControllerService, MetadataResponse, PartitionInfo, TopicInfo } from '@moldau/proto';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import { askController } from '../controller-link/controller-requests.ts';
 import { checkAccess, listAcls } from '../requests/acls.ts';
-import { checkCount } from '../requests/check-count.ts';
 import { describeClientQuotas } from '../requests/client-quotas.ts';
 import { checkCurrent } from '../requests/leadership.ts';
 import { Repeats } from '../requests/repeats.ts';

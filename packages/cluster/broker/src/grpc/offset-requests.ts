@@ -1,4 +1,13 @@
-import { errorNumber, NO_ERROR, RequestError, type RpcHandler, type Timers, unaryHandler } from '@moldau/base';
+import {
+  checkCount,
+  enforce,
+  errorNumber,
+  NO_ERROR,
+  RequestError,
+  type RpcHandler,
+  type Timers,
+  unaryHandler,
+} from '@moldau/base';
 import {
   ApiService,
   type DeleteRecordsItem,
@@ -6,8 +15,7 @@ import {
   type ListOffsetsItem,
   ListOffsetsResult,
 } from '@moldau/proto';
-import { type Access, enforce } from '../access/authorization/access.ts';
-import { checkCount } from '../requests/check-count.ts';
+import type { Access } from '../access/authorization/access.ts';
 import { countRecords } from '../requests/count-records.ts';
 import { deleteRecords } from '../requests/delete-records.ts';
 import { describeProducers } from '../requests/describe-producers.ts';

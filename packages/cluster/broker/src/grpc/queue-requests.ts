@@ -1,9 +1,8 @@
-import { errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import { checkCount, errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { decodeRecords, type ShareStateCoordinator } from '@moldau/coordinators';
 import { ShareApiService, ShareCoordinationService } from '@moldau/proto';
 import { coordinatedQueues, READ_MS_MAX, withCounts } from '../queues/coordinated-queues.ts';
 import type { ShareDelivery } from '../queues/share-delivery.ts';
-import { checkCount } from '../requests/check-count.ts';
 import type { Services } from '../requests/services.ts';
 
 /** Maximum number of groups that one request names. */

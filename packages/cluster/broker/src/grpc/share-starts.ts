@@ -1,7 +1,6 @@
-import { errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
+import { checkCount, errorNumber, NO_ERROR, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { ShareApiService, StartShareResult } from '@moldau/proto';
 import { type ShareDelivery, shareDenial } from '../queues/share-delivery.ts';
-import { checkCount } from '../requests/check-count.ts';
 import { leaderInstead } from '../requests/leadership.ts';
 import { ITEMS_PER_MESSAGE_MAX } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';

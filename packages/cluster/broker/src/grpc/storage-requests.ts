@@ -1,7 +1,6 @@
-import { type RpcHandler, unaryHandler } from '@moldau/base';
+import { enforce, type RpcHandler, unaryHandler } from '@moldau/base';
 import { topicUndeleteMs } from '@moldau/metadata';
 import { ApiService, type StoredPartition } from '@moldau/proto';
-import { enforce } from '../access/authorization/access.ts';
 import type { Partition } from '../partitions/partition.ts';
 import { checkCurrent, isLedHere } from '../requests/leadership.ts';
 import type { Services } from '../requests/services.ts';

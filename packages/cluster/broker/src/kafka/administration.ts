@@ -1,6 +1,5 @@
-import { errorNumber, NO_ERROR, RequestError } from '@moldau/base';
+import { type Denial, errorNumber, NO_ERROR, RequestError } from '@moldau/base';
 import type { Outcome } from '@moldau/proto';
-import type { Denial } from '../access/authorization/access.ts';
 import type { Forward } from '../requests/forwarding/forward.ts';
 import type { KafkaContext } from './kafka-context.ts';
 import type { KafkaCall } from './kafka-handler.ts';

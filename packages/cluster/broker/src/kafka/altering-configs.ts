@@ -1,8 +1,8 @@
-import { errorCodeFromNumber, NO_ERROR, RequestError } from '@moldau/base';
+import { enforce, errorCodeFromNumber, NO_ERROR, RequestError } from '@moldau/base';
 import type { ConfigResource } from '@moldau/metadata';
 import { AlterConfigsRequest, ConfigChange, type ListChange, type Outcome } from '@moldau/proto';
 import { configProblem } from '@moldau/settings';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import { forwardAlterConfigs } from '../requests/forwarding/config-changes.ts';
 import { askedLevel } from './broker-loggers.ts';
 import {

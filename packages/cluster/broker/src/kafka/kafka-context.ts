@@ -1,4 +1,5 @@
 import {
+  type Denial,
   type Disk,
   type ErrorCode,
   type LogThreshold,
@@ -10,7 +11,7 @@ import {
   type TopicId,
 } from '@moldau/base';
 import { type BrokerState, type ClusterImage, type TopicImage, topicById, topicByName } from '@moldau/metadata';
-import type { Access, Denial } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import type { NamedAction } from '../access/authorization/permissions.ts';
 import type { DataDirectories } from '../partitions/directories/data-directories.ts';
 import type { Cordons } from '../partitions/disk-moves/cordons.ts';

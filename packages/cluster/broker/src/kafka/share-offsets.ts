@@ -1,7 +1,16 @@
-import { type ErrorCode, errorCodeFromNumber, NO_ERROR, RequestError, requiredLevel, type TopicId } from '@moldau/base';
+import {
+  type Denial,
+  type ErrorCode,
+  enforce,
+  errorCodeFromNumber,
+  NO_ERROR,
+  RequestError,
+  requiredLevel,
+  type TopicId,
+} from '@moldau/base';
 import { type TopicImage, topicById, topicByName } from '@moldau/metadata';
 import type { ShareStateSummary } from '@moldau/proto';
-import { type Access, type Denial, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import type { SharedPartition } from '../queues/share-sessions.ts';
 import type { KafkaContext } from './kafka-context.ts';
 import type { KafkaCall } from './kafka-handler.ts';

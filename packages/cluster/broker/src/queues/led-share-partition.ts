@@ -1,10 +1,18 @@
-import { Backoff, type Deferred, deferred, type ErrorCode, type Offset, RequestError, sleep } from '@moldau/base';
+import {
+  Backoff,
+  type Deferred,
+  type Denial,
+  deferred,
+  type ErrorCode,
+  type Offset,
+  RequestError,
+  sleep,
+} from '@moldau/base';
 import type { SharePartitionKey } from '@moldau/coordinators';
 import type { ReadResult } from '@moldau/log';
 import { type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
 import type { ShareEpochStart } from '@moldau/proto';
 import { type BatchAt, batchEndOffset, splitBatches } from '@moldau/records';
-import type { Denial } from '../access/authorization/access.ts';
 import { HistoryUnavailable } from '../partitions/history.ts';
 import type { Partition, PartitionReader } from '../partitions/partition.ts';
 import type { PartitionLeader } from '../partitions/partition-leader.ts';

@@ -1,4 +1,4 @@
-import { type MetricSample, type Ports, RecentlyUsed, RequestError, requiredLevel } from '@moldau/base';
+import { type Denial, type MetricSample, type Ports, RecentlyUsed, RequestError, requiredLevel } from '@moldau/base';
 import {
   type CountTimes,
   coordinatorKey,
@@ -16,7 +16,7 @@ import {
   shareGroupConfig,
 } from '@moldau/metadata';
 import type { ClusterProblem, QueueCounts } from '@moldau/proto';
-import type { Access, Denial } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import type { CountsByName } from '../counters.ts';
 import { isLedHere, notLedHere } from '../requests/leadership.ts';
 import { CountMemories } from './count-memory.ts';

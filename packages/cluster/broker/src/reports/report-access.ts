@@ -1,7 +1,7 @@
-import { quoted, RequestError } from '@moldau/base';
+import { enforce, quoted, RequestError } from '@moldau/base';
 import { CLUSTER_RESOURCE } from '@moldau/metadata';
 import type { MergedReport, SendReportsRequest, WorkReport } from '@moldau/proto';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 
 /** Length of the reports of one instance, as JSON. */
 const REQUEST_LENGTH_MAX = 1024 * 1024;

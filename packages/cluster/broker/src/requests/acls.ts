@@ -1,7 +1,7 @@
-import { canonicalIp, isIpAddress, RequestError } from '@moldau/base';
+import { canonicalIp, enforce, isIpAddress, RequestError } from '@moldau/base';
 import { isPrincipal, selectAcls } from '@moldau/metadata';
 import type { Acl, AclFilter, CheckAccessRequest, CheckAccessResponse } from '@moldau/proto';
-import { type Access, type Caller, enforce } from '../access/authorization/access.ts';
+import type { Access, Caller } from '../access/authorization/access.ts';
 import { checkCurrent } from './leadership.ts';
 import type { Services } from './services.ts';
 

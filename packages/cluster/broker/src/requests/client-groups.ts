@@ -1,4 +1,4 @@
-import { type ErrorCode, INT32_MAX } from '@moldau/base';
+import { type Denial, type ErrorCode, enforce, INT32_MAX } from '@moldau/base';
 import {
   type CommitRequest,
   type FetchedTopic,
@@ -21,7 +21,7 @@ import {
 } from '@moldau/coordinators';
 import type { BrokerState } from '@moldau/metadata';
 import type { StuckRecord } from '@moldau/proto';
-import { type Access, type Denial, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import type { NamedAction } from '../access/authorization/permissions.ts';
 import { Screening } from '../access/authorization/screening.ts';
 

@@ -1,7 +1,7 @@
-import { RequestError } from '@moldau/base';
+import { enforce, RequestError } from '@moldau/base';
 import type { ClientQuotas, ClusterImage, QuotaEntity } from '@moldau/metadata';
 import type { DescribeClientQuotasRequest, DescribedQuotas, QuotaFilter } from '@moldau/proto';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 
 const TYPES: readonly string[] = ['user', 'client-id', 'ip'];
 

@@ -1,4 +1,4 @@
-import type { ErrorCode } from '@moldau/base';
+import { type ErrorCode, enforce } from '@moldau/base';
 import type {
   EndRequest,
   InitRequest,
@@ -9,7 +9,7 @@ import type {
   TransactionFilter,
 } from '@moldau/coordinators';
 import { type BrokerState, type ClusterImage, topicByName } from '@moldau/metadata';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 
 type Outcomes = readonly (ErrorCode | undefined)[];
 

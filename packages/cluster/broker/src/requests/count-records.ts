@@ -1,6 +1,6 @@
-import { errorNumber, RequestError } from '@moldau/base';
+import { enforce, errorNumber, RequestError } from '@moldau/base';
 import { type CountedPartition, RecordCount } from '@moldau/proto';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import { readFault } from './fetch.ts';
 import { ledPartition } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';

@@ -1,10 +1,10 @@
 // Delegation tokens (KIP-48, KIP-373). The broker authorises a request and knows the secrets. The controller decides
 // by its own clock.
-import { ANONYMOUS_PRINCIPAL, present, RequestError, userPrincipal } from '@moldau/base';
+import { ANONYMOUS_PRINCIPAL, enforce, present, RequestError, userPrincipal } from '@moldau/base';
 import { type DelegationToken, mayRenewToken } from '@moldau/metadata';
 import { ControllerService } from '@moldau/proto';
 import type { TokenSecret } from '../access/authentication/token-secret.ts';
-import { type Caller, enforce } from '../access/authorization/access.ts';
+import type { Caller } from '../access/authorization/access.ts';
 import { changeMetadata } from '../controller-link/controller-requests.ts';
 import type { Services } from './services.ts';
 

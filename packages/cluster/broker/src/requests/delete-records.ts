@@ -1,8 +1,8 @@
-import { type ErrorCode, type Offset, RequestError } from '@moldau/base';
+import { type ErrorCode, enforce, type Offset, RequestError } from '@moldau/base';
 import { isInternalTopic, topicConfigValue } from '@moldau/metadata';
 import type { DeleteRecordsItem } from '@moldau/proto';
 import { listValue } from '@moldau/settings';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import { withBucketDeadline } from './bucket-deadline.ts';
 import { aheadOfDeposed, type LedPartition, ledPartition, replicationWaitMs } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';

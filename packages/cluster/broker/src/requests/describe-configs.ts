@@ -1,4 +1,4 @@
-import { RequestError } from '@moldau/base';
+import { enforce, RequestError } from '@moldau/base';
 import {
   type ConfigResource,
   describeConfigs,
@@ -6,7 +6,7 @@ import {
   type ResolvedConfig,
   topicByName,
 } from '@moldau/metadata';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import { configRejection } from '../access/authorization/config-access.ts';
 import { unknownTopic } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';

@@ -1,6 +1,6 @@
-import { type PartitionId, RequestError, type TopicId } from '@moldau/base';
+import { enforce, type PartitionId, RequestError, type TopicId } from '@moldau/base';
 import type { ProducerInfo } from '@moldau/proto';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import { notLedHere } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 

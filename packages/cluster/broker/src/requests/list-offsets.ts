@@ -1,6 +1,6 @@
-import { type LeaderEpoch, type Offset, RequestError } from '@moldau/base';
+import { enforce, type LeaderEpoch, type Offset, RequestError } from '@moldau/base';
 import type { ListOffsetsItem } from '@moldau/proto';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import { withBucketDeadline } from './bucket-deadline.ts';
 import { readableEnd } from './fetch.ts';
 import { epochFault, type LedPartition, ledPartition } from './leadership.ts';

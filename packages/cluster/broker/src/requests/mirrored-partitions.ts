@@ -1,4 +1,4 @@
-import { type ErrorCode, type Offset, RequestError } from '@moldau/base';
+import { type ErrorCode, enforce, type Offset, RequestError } from '@moldau/base';
 import type { AppendResult } from '@moldau/log';
 import type { AppendMirroredRequest, MirroredPartition, MirroredResult } from '@moldau/proto';
 import {
@@ -10,7 +10,7 @@ import {
   validateBatches,
 } from '@moldau/records';
 import type { MirrorState } from '@moldau/settings';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import { withBucketDeadline } from './bucket-deadline.ts';
 import { type LedPartition, ledPartition } from './leadership.ts';
 import { CODEC_MAX } from './record-rules.ts';

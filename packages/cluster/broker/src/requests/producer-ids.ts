@@ -1,6 +1,6 @@
-import { type BrokerEpoch, type NodeId, type ProducerId, RequestError, RpcError } from '@moldau/base';
+import { type BrokerEpoch, enforce, type NodeId, type ProducerId, RequestError, RpcError } from '@moldau/base';
 import { AllocateProducerIdsRequest, ControllerService } from '@moldau/proto';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 
 const ALLOCATE_TIMEOUT_MS = 5000;

@@ -1,6 +1,6 @@
-import { errorNumber, NO_ERROR } from '@moldau/base';
+import { enforce, errorNumber, NO_ERROR } from '@moldau/base';
 import type { Outcome, ReplicaLogDirMove } from '@moldau/proto';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import type { DiskMoves } from '../partitions/disk-moves/disk-moves.ts';
 import { withAudit } from './forwarding/forward.ts';
 

@@ -1,8 +1,7 @@
-import { errorNumber, NO_ERROR } from '@moldau/base';
+import { checkCount, enforce, errorNumber, NO_ERROR } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
 import type { DescribedScramUser, ScramCredentialInfo } from '@moldau/proto';
-import { type Access, enforce } from '../access/authorization/access.ts';
-import { checkCount } from './check-count.ts';
+import type { Access } from '../access/authorization/access.ts';
 import { findDuplicates } from './repeats.ts';
 
 /** Maximum number of names in one request. A client that needs more asks for all users. */

@@ -1,6 +1,7 @@
 /** A broker that has started, or was cut off, copies the steps of which another broker has more. */
 import {
   type Clock,
+  checkCount,
   decodeCells,
   encodeCells,
   getOrCreate,
@@ -10,7 +11,6 @@ import {
   unaryHandler,
 } from '@moldau/base';
 import { type ReadStepsRequest, SeriesService, type StoredRow } from '@moldau/proto';
-import { checkCount } from '../requests/check-count.ts';
 import { cellIndex, isCountScope, isScope, type Row, rowKey, type SeriesStore, STEPS_KEPT } from './series-store.ts';
 
 /** Rows in one response: under 2 MB, and a few ms of work. */

@@ -1,4 +1,6 @@
 import {
+  checkCount,
+  enforce,
   quoted,
   RequestError,
   SERIES_MEASURES,
@@ -9,9 +11,8 @@ import {
   unreachable,
 } from '@moldau/base';
 import type { DescribeSeriesRequest, SeriesName } from '@moldau/proto';
-import { type Access, enforce } from '../access/authorization/access.ts';
+import type { Access } from '../access/authorization/access.ts';
 import { mayDescribeReport } from '../reports/report-access.ts';
-import { checkCount } from '../requests/check-count.ts';
 import type { SeriesReader } from './select-series.ts';
 import { isScope } from './series-store.ts';
 

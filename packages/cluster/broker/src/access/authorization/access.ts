@@ -1,4 +1,4 @@
-import { type ErrorCode, peerHost, RequestError, type TopicId } from '@moldau/base';
+import { type Denial, type ErrorCode, peerHost, type TopicId } from '@moldau/base';
 import { CLUSTER_RESOURCE, type ClusterImage, topicById } from '@moldau/metadata';
 import type { AuditLog } from '../audit/audit-log.ts';
 import {
@@ -35,12 +35,6 @@ export interface AccessContext {
   readonly metadataState: () => MetadataState;
 }
 
-/** Why a request or one of its items is not served. It is no `Error`, since one request may cause many. */
-export interface Denial {
-  readonly code: ErrorCode;
-  readonly message: string;
-}
-
 export const NOT_CURRENT: Denial = {
   code: 'NOT_LEADER_OR_FOLLOWER',
   message: 'this broker does not have the current ACLs yet; try again, or use another broker',
@@ -48,11 +42,6 @@ export const NOT_CURRENT: Denial = {
 /** A response may repeat a message for each partition, so long names are cut. */
 const SHOWN_LENGTH_MAX = 100;
 const UNKNOWN_ID: Denial = { code: 'UNKNOWN_TOPIC_ID', message: 'this broker does not know this topic (yet)' };
-
-/** @throws RequestError if there is a denial */
-export function enforce(denial: Denial | undefined): void {
-  if (denial !== undefined) throw new RequestError(denial.code, denial.message);
-}
 
 /** The rights of one caller. Every check uses the ACLs of that moment, so a stream may keep this object. */
 export class Access {

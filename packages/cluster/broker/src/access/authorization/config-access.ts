@@ -1,7 +1,8 @@
+import type { Denial } from '@moldau/base';
 import { type ClusterImage, type ConfigResource, createsDeadLetterTopics, topicByName } from '@moldau/metadata';
 import type { ConfigChange } from '@moldau/proto';
 import { keptValue } from '@moldau/settings';
-import type { Access, Denial } from './access.ts';
+import type { Access } from './access.ts';
 
 const DEAD_LETTER_TOPIC = 'errors.deadletterqueue.topic.name';
 

@@ -2,10 +2,10 @@
  * ACLs go by name, and both names and ACLs change. So the records of a deleted topic or of a restore point also keep the
  * ACLs of their time. Whoever may create ACLs could give itself any right, and is exempt.
  */
-import { canonicalIp, groupBy } from '@moldau/base';
+import { canonicalIp, type Denial, groupBy } from '@moldau/base';
 import { ACL_WILDCARD, ALL_USERS, CLUSTER_RESOURCE } from '@moldau/metadata';
 import type { Acl } from '@moldau/proto';
-import type { Access, Denial } from './access.ts';
+import type { Access } from './access.ts';
 import { type NamedAction, PERMISSIONS, type Permission } from './permissions.ts';
 import type { Policy, Subject } from './policy.ts';
 

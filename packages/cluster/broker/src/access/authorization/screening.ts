@@ -1,4 +1,4 @@
-import type { Denial } from './access.ts';
+import type { Denial } from '@moldau/base';
 
 /** The items of a request, divided into those that are served and those that are denied. */
 export class Screening<Item> {

@@ -1,5 +1,6 @@
+import type { Denial } from '@moldau/base';
 import { type ClusterImage, topicByName } from '@moldau/metadata';
-import type { Access, Denial } from './access.ts';
+import type { Access } from './access.ts';
 
 /** Decides about deleting a topic by name. A caller that may describe the topic learns when it does not exist. */
 export function topicDeletionRejection(access: Access, image: ClusterImage, name: string): Denial | undefined {

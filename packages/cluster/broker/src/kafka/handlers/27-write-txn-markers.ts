@@ -1,8 +1,7 @@
-import { errorNumber, NO_ERROR } from '@moldau/base';
+import { checkCount, errorNumber, NO_ERROR } from '@moldau/base';
 import { type RequestOf, writeTxnMarkers } from '@moldau/kafka-protocol';
 import type { TransactionEnd } from '@moldau/log';
 import { topicByName } from '@moldau/metadata';
-import { checkCount } from '../../requests/check-count.ts';
 import { unknownTopicHere } from '../../requests/leadership.ts';
 import { MARKERS_MAX, writeMarker } from '../../requests/transaction-markers.ts';
 import type { KafkaContext } from '../kafka-context.ts';

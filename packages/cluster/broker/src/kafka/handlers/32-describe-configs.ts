@@ -1,9 +1,9 @@
-import { RequestError, yieldToIo } from '@moldau/base';
+import { enforce, RequestError, yieldToIo } from '@moldau/base';
 import { describeConfigs, type RequestOf, type ResponseInput } from '@moldau/kafka-protocol';
 import type { ResolvedConfig } from '@moldau/metadata';
 import type { ConfigType } from '@moldau/settings';
 import { isSecret } from '@moldau/settings';
-import { type Access, enforce } from '../../access/authorization/access.ts';
+import type { Access } from '../../access/authorization/access.ts';
 import { describeResource, RESOURCES_MAX } from '../../requests/describe-configs.ts';
 import { Repeats } from '../../requests/repeats.ts';
 import { describeLoggers } from '../broker-loggers.ts';

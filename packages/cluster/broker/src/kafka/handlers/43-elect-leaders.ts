@@ -1,8 +1,7 @@
-import { errorNumber, NO_ERROR, NO_LEADER, RequestError } from '@moldau/base';
+import { enforce, errorNumber, NO_ERROR, NO_LEADER, RequestError } from '@moldau/base';
 import { electLeaders, type ResponseInput } from '@moldau/kafka-protocol';
 import type { ClusterImage, PartitionState } from '@moldau/metadata';
 import type { PartitionName } from '@moldau/proto';
-import { enforce } from '../../access/authorization/access.ts';
 import { forwardElectLeaders } from '../../requests/forwarding/cluster-changes.ts';
 import { checkCurrent } from '../../requests/leadership.ts';
 import { changeCluster, outcomeAt, toErrorFields } from '../administration.ts';

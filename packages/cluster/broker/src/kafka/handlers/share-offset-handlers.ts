@@ -1,4 +1,4 @@
-import { type ErrorCode, NO_ERROR, RequestError } from '@moldau/base';
+import { checkCount, type ErrorCode, NO_ERROR, RequestError } from '@moldau/base';
 import {
   alterShareGroupOffsets,
   deleteShareGroupOffsets,
@@ -8,7 +8,6 @@ import {
 } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
 import type { Access } from '../../access/authorization/access.ts';
-import { checkCount } from '../../requests/check-count.ts';
 import { Repeats } from '../../requests/repeats.ts';
 import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';

@@ -1,5 +1,5 @@
 // Changes that need one permission on the cluster. Each names its action and says what the audit log gets.
-import type { UnaryMethod } from '@moldau/base';
+import { enforce, type UnaryMethod } from '@moldau/base';
 import { aclText } from '@moldau/metadata';
 import {
   type AddVoterRequest,
@@ -30,7 +30,6 @@ import {
   type UpdateFeaturesRequest,
   type UpdateFeaturesResponse,
 } from '@moldau/proto';
-import { enforce } from '../../access/authorization/access.ts';
 import type { ClusterAction } from '../../access/authorization/permissions.ts';
 import { askController, type ControllerAccess, changeMetadata } from '../../controller-link/controller-requests.ts';
 import { checkAuthorizer } from '../acls.ts';

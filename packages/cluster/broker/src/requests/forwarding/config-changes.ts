@@ -1,4 +1,4 @@
-import { NO_ERROR } from '@moldau/base';
+import { type Denial, NO_ERROR } from '@moldau/base';
 import { configResourceKey } from '@moldau/metadata';
 import {
   type AlterConfigsRequest,
@@ -8,7 +8,6 @@ import {
   ControllerService,
   type Outcome,
 } from '@moldau/proto';
-import type { Denial } from '../../access/authorization/access.ts';
 import { configRejection, deadLetterRejection } from '../../access/authorization/config-access.ts';
 import { Screening } from '../../access/authorization/screening.ts';
 import { changeMetadata } from '../../controller-link/controller-requests.ts';

@@ -1,8 +1,16 @@
 // A broker authorizes an administrative request, sends the allowed part to the active controller as a node, and audits
 // the outcome. The controller does not know the client.
-import { type ErrorCode, errorCodeFromNumber, errorNumber, NO_ERROR, RequestError } from '@moldau/base';
+import {
+  type Denial,
+  type ErrorCode,
+  enforce,
+  errorCodeFromNumber,
+  errorNumber,
+  NO_ERROR,
+  RequestError,
+} from '@moldau/base';
 import type { Outcome } from '@moldau/proto';
-import { type Access, type Denial, enforce } from '../../access/authorization/access.ts';
+import type { Access } from '../../access/authorization/access.ts';
 import type { Action } from '../../access/authorization/permissions.ts';
 import type { Services } from '../services.ts';
 
