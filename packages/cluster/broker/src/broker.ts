@@ -17,13 +17,14 @@ import { Authorizer } from './access/authorization/authorizer.ts';
 import { ClientQuotaManager } from './access/quotas/client-quota-manager.ts';
 import { type BrokerHealthFact, brokerHealth } from './broker-health.ts';
 import { brokerDetails, brokerSamples } from './broker-metrics.ts';
+import type { BrokerView } from './broker-view.ts';
 import type { BrokerConfig } from './config.ts';
 import { askController, changeMetadata } from './controller-link/controller-requests.ts';
 import { IsrProposer } from './controller-link/isr-proposer.ts';
 import { MetadataObserver } from './controller-link/metadata-observer.ts';
 import { Registration } from './controller-link/registration.ts';
 import { ReplicaReports } from './controller-link/replica-reports.ts';
-import { BrokerCounters, CountsByName } from './counters.ts';
+import { BrokerCounters } from './counters.ts';
 import { type BrokerInspection, inspectPartition } from './inspection.ts';
 import { GroupLag } from './lag/group-lag.ts';
 import { Activation } from './lifecycle/activation.ts';
@@ -57,12 +58,14 @@ import { ClientGroups } from './requests/client-groups.ts';
 import { ClientTransactions } from './requests/client-transactions.ts';
 import { Departures } from './requests/departures.ts';
 import { InFlightBytes } from './requests/in-flight-bytes.ts';
+import { checkCurrent } from './requests/leadership.ts';
 import { ProducerIds } from './requests/producer-ids.ts';
 import type { RequestContext } from './requests/request-context.ts';
 import { SchemaValidation } from './requests/schema-validation.ts';
 import type { Services } from './requests/services.ts';
 import { TransactionStarts } from './requests/transaction-starts.ts';
 import { BrokerSeries } from './series/broker-series.ts';
+import { CountsByName } from './series/counts-by-name.ts';
 import { ReportRates } from './series/report-rates.ts';
 import { BrokerTimeline } from './timeline/broker-timeline.ts';
 import { Turn } from './turn.ts';
@@ -127,21 +130,20 @@ export class Broker {
       patienceMs,
       applied: (next, delta) => applyMetadata(parts, { activation, upkeep, shutdown }, next, delta),
     });
-    const workReports = new BrokerReports(ports, {
-      nodeId,
-      image,
-      isInTouch: () => !lease.fenced && !lease.over(ports.clock.nowMs()),
-      catchesUp: config.keepsTimeline === true,
-    });
-    const timeline: BrokerTimeline = new BrokerTimeline(ports, logger, {
+    const early = {
       nodeId,
       link,
       image,
+      isInTouch: () => !lease.fenced && !lease.over(ports.clock.nowMs()),
       ownProblems: () => [
         ...coordinators.outages().map((outage) => outageProblem(nodeId, outage)),
         ...share.problems(),
         ...timeline.load.problems,
       ],
+    };
+    const workReports = new BrokerReports(ports, { ...early, catchesUp: config.keepsTimeline === true });
+    const timeline: BrokerTimeline = new BrokerTimeline(ports, logger, {
+      ...early,
       store: config.keepsTimeline === true ? opened.keyValues : undefined,
     });
     const { events } = timeline;
@@ -312,19 +314,26 @@ export class Broker {
       newProducerId,
       settings: coordinators.shareSettings,
     });
-    const lag = new GroupLag(ports, nodeId, image);
-    const series = new BrokerSeries(ports, logger, {
-      nodeId,
-      image,
-      stepMs: config.seriesStepMs,
+    const view: BrokerView = {
+      ...early,
       isCurrent: requests.isCurrent,
-      topicCounters: () => replicas.topicCounters(),
-      produced: requests.produced,
-      done: share.done,
-      lag: () => lag.measure(coordinators.groups.progress()),
+      checkCurrent: () => checkCurrent(requests.isCurrent),
+      replicas,
+      directories,
+      groups: coordinators.groups,
+      transactions,
       queues: () => withCounts(requests, share, coordinatedQueues(coordinators.shareStates, image()), 'sample'),
       queueShards: () => [...coordinators.shareStates.shards].filter(({ fault }) => fault === undefined).length,
-      diskPaths: () => directories.online.map(({ path }) => path),
+      storageCoordinator: storageCoordination.coordinator,
+      tiering,
+    };
+    const lag = new GroupLag(ports, nodeId, image);
+    const series = new BrokerSeries(ports, logger, {
+      ...view,
+      stepMs: config.seriesStepMs,
+      produced: requests.produced,
+      done: share.done,
+      lag: () => lag.measure(view.groups.progress()),
     });
     const reportRates = new ReportRates();
     series.addSource(() => reportRates.step(workReports.running));
@@ -345,19 +354,7 @@ export class Broker {
       transactions: (caller) => new ClientTransactions(coordinators.transactions, authorizer.admit(caller), image()),
     };
 
-    const problems = new BrokerProblems({
-      ports,
-      config,
-      observer,
-      coordinators,
-      replicas,
-      directories,
-      series,
-      storageCoordinator: storageCoordination.coordinator,
-      tiering,
-      timeline,
-      workReports,
-    });
+    const problems = new BrokerProblems({ ports, broker: view, series, timeline, workReports });
 
     // The lifecycle.
     const parts: BrokerParts = {

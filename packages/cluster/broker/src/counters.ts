@@ -1,4 +1,3 @@
-import type { TopicId } from '@moldau/base';
 import { Durations } from './durations.ts';
 
 /** Counters of a broker. They are plain fields because the hot path increments them. */
@@ -27,38 +26,4 @@ export class TopicCounters {
   fetchRequests = 0;
   failedProduceRequests = 0;
   failedFetchRequests = 0;
-}
-
-/** Pairs of a topic and a client id or queue that a broker counts in one step of the series. */
-const COUNTED_NAMES_MAX = 10_000;
-/** Characters of a client id or group id that has series. */
-export const COUNTED_NAME_LENGTH_MAX = 255;
-
-/** Counts by topic and name, since the last {@link drain}. */
-export class CountsByName {
-  /** Whether a name was not counted. */
-  hasDropped = false;
-  readonly #topics = new Map<TopicId, Map<string, number>>();
-  #size = 0;
-
-  add(topicId: TopicId, name: string, count: number): void {
-    const names = this.#topics.get(topicId);
-    const before = names?.get(name);
-    if (before !== undefined) names?.set(name, before + count);
-    else if (this.#size >= COUNTED_NAMES_MAX || name.length > COUNTED_NAME_LENGTH_MAX) this.hasDropped = true;
-    else {
-      this.#size++;
-      this.#topics.set(topicId, (names ?? new Map<string, number>()).set(name, count));
-    }
-  }
-
-  drain(): { readonly topicId: TopicId; readonly name: string; readonly count: number }[] {
-    const counts = [...this.#topics].flatMap(([topicId, names]) =>
-      [...names].map(([name, count]) => ({ topicId, name, count })),
-    );
-    this.#topics.clear();
-    this.#size = 0;
-    this.hasDropped = false;
-    return counts;
-  }
 }

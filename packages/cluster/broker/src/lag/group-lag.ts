@@ -2,8 +2,8 @@ import { getOrCreate, type NodeId, type Offset, type Ports, type TopicId, yieldT
 import { BrokerChannels, type GroupProgress } from '@moldau/coordinators';
 import { type ClusterImage, type PartitionState, topicByName } from '@moldau/metadata';
 import type { Backlog, LagPosition } from '@moldau/proto';
-import { NO_RECORD, TIME_UNKNOWN } from '../requests/record-times.ts';
 import type { GroupPositions, Position } from './lag-metrics.ts';
+import { NO_RECORD, TIME_UNKNOWN } from './lag-protocol.ts';
 import { LeaderSurvey } from './leader-survey.ts';
 
 // Finds the lag of the groups that this broker coordinates, for each scrape and each step of the series.

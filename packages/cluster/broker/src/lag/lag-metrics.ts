@@ -1,5 +1,5 @@
 import { gauge, type MetricSample, type Offset } from '@moldau/base';
-import { NO_RECORD, TIME_UNKNOWN } from '../requests/record-times.ts';
+import { NO_RECORD, TIME_UNKNOWN } from './lag-protocol.ts';
 
 /** An offset of a partition that one or more groups have committed, and what its leader has said about it. */
 export interface Position {

@@ -2,11 +2,10 @@ import { type Ports, RequestError, type RpcHandler, type Timers, unaryHandler, y
 import { ApiService, type LagPosition, LagService } from '@moldau/proto';
 import { BACKLOG_UNKNOWN, countBacklog } from '../requests/backlog.ts';
 import { isLedHere } from '../requests/leadership.ts';
-import { nextRecordTime, TIME_UNKNOWN } from '../requests/record-times.ts';
+import { nextRecordTime } from '../requests/record-times.ts';
 import type { Services } from '../requests/services.ts';
+import { LAG_ITEMS_MAX, TIME_UNKNOWN } from './lag-protocol.ts';
 
-/** Maximum number of partitions or positions in one request. */
-export const LAG_ITEMS_MAX = 1_000;
 /** Time after which a leader answers with what it has found. */
 const SEARCH_MS_MAX = 250;
 /** Time after which other work gets a turn. Records in memory are found in microtasks alone. */

@@ -1,6 +1,6 @@
 import { type Clock, NO_ERROR, type Offset, type RpcChannel, RpcError } from '@moldau/base';
 import { ApiService, type Backlog, type LagPartition, type LagPosition, LagService } from '@moldau/proto';
-import { LAG_ITEMS_MAX } from './lag-requests.ts';
+import { LAG_ITEMS_MAX } from './lag-protocol.ts';
 
 /** Timeout of one request: the time for which a silent leader delays a scrape. */
 const CALL_TIMEOUT_MS = 1_000;
@@ -43,7 +43,7 @@ export class LeaderSurvey {
     });
   }
 
-  /** The results are those of {@link nextRecordTime}. */
+  /** A result is a timestamp, `NO_RECORD` or `TIME_UNKNOWN`. */
   recordTimes(all: readonly LagPosition[]): Promise<readonly number[]> {
     return this.#inParts(all, async (positions, options) => {
       return (await this.#channel.call(LagService.findRecordTimes, { positions }, options)).timestamps;

@@ -77,7 +77,7 @@ export class Listeners {
 
   #handlers(services: Services, upkeep: DirectoryUpkeep): RpcHandler[] {
     const { coordinators, counters, ports, replicas, server, share, timeline } = this.#parts;
-    const { authorizer, requests } = services;
+    const { authorizer } = services;
     return [
       server.handler(),
       ...grpcHandlers(services, ports.timers),
@@ -89,7 +89,7 @@ export class Listeners {
       ...this.#parts.tiering.handlers(),
       ...lagHandlers(services, ports.timers),
       ...timeline.handlers(authorizer),
-      ...this.#parts.problems.handlers(authorizer, requests.isCurrent),
+      ...this.#parts.problems.handlers(authorizer),
       trafficHandler(services, counters, () => replicas.topicCounters()),
       ...this.#parts.series.handlers(authorizer),
       shareHandler(services, share, ports.random),

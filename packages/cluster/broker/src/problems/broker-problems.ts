@@ -15,8 +15,7 @@ import {
   TimelineService,
   type UncheckedPart,
 } from '@moldau/proto';
-import type { Authorizer } from '../access/authorization/authorizer.ts';
-import { checkCurrent } from '../requests/leadership.ts';
+import type { Authorizer } from '../broker-view.ts';
 import { Subject } from '../timeline/subject.ts';
 import type { Silence } from '../timeline/timeline-survey.ts';
 import { flappingBrokers, metadataProblems } from './metadata-rules.ts';
@@ -56,18 +55,17 @@ export class BrokerProblems {
     });
   }
 
-  /** @param isCurrent whether the broker has applied current metadata since it started */
-  handlers(authorizer: Authorizer, isCurrent: () => boolean): RpcHandler[] {
+  handlers(authorizer: Authorizer): RpcHandler[] {
     return [
       unaryHandler(ApiService.describeProblems, async (request, call) => {
-        const subject = new Subject(this.#parts.observer.image, authorizer.admit(call), request.subject);
+        const subject = new Subject(this.#parts.broker.image(), authorizer.admit(call), request.subject);
         const { kind = 'group' } = request.about ?? {};
         if (!SUBJECT_KINDS.includes(kind))
           throw new RequestError(
             'INVALID_REQUEST',
             `no problem is about a ${quoted(kind)}: use ${SUBJECT_KINDS.join(', ')}`,
           );
-        checkCurrent(isCurrent);
+        this.#parts.broker.checkCurrent();
         return await this.#describe(subject, request.about);
       }),
       unaryHandler(TimelineService.readFindings, async ({ groupId }) => this.#own.read(groupId)),
@@ -77,10 +75,10 @@ export class BrokerProblems {
 
   /** Every broker serves the problems of the whole flow, so that an alert outlasts the broker that found its cause. */
   async samples(): Promise<MetricSample[]> {
-    const { observer, timeline } = this.#parts;
+    const { broker, timeline } = this.#parts;
     const { problems, unchecked, reports } = await this.#collect('');
     // Nodes and partitions have metrics of their own. Here they only explain other problems away.
-    const causes = metadataProblems({ image: observer.image, timeline: timeline.copy, starts: [] }, EVERYTHING);
+    const causes = metadataProblems({ image: broker.image(), timeline: timeline.copy, starts: [] }, EVERYTHING);
     const samples = new Map<string, MetricSample>();
     const offline = causes.filter(({ kind }) => kind === 'offline');
     for (const { kind, subject, topics } of withoutEffects([...problems, ...offline], reports)) {
@@ -98,7 +96,7 @@ export class BrokerProblems {
   }
 
   async #describe(subject: Subject, about: ProblemSubject | undefined): Promise<DescribeProblemsResponse> {
-    const { config, observer, ports, timeline } = this.#parts;
+    const { broker, ports, timeline } = this.#parts;
     const { survey } = timeline;
     const { access, filter } = subject;
     const [{ starts, silence }, reported, controllers, { problems, notes, unchecked, reports, groupCount }] =
@@ -109,7 +107,7 @@ export class BrokerProblems {
         this.#collect(filter.groupId ?? (about?.kind === 'group' ? about.name : '')),
       ]);
     const all = [
-      ...metadataProblems({ image: observer.image, timeline: timeline.copy, starts }, subject),
+      ...metadataProblems({ image: broker.image(), timeline: timeline.copy, starts }, subject),
       ...(controllers.quorum === undefined ? [] : voterProblems(controllers.quorum, ports.clock.wallMs())),
       ...controllers.problems,
       ...reported,
@@ -118,7 +116,7 @@ export class BrokerProblems {
     const selected = selectProblems({ problems: all, reports }, subject, about);
     if (silence !== undefined && !silence.isOld) {
       // Every caller is told, because all other findings may be out of date.
-      const summary = `broker ${config.nodeId} reaches no active controller, so its metadata may be old`;
+      const summary = `broker ${broker.nodeId} reaches no active controller, so its metadata may be old`;
       const cause = silence.nodeId < 0 ? '' : `controller ${silence.nodeId} was active, and ${silence.reason}`;
       selected.unshift(problemOf('no-active-controller', { summary, cause }));
     }
@@ -148,11 +146,11 @@ export class BrokerProblems {
   }
 
   async #collect(groupId: string): Promise<Collected> {
-    const { observer, ports, timeline, workReports } = this.#parts;
+    const { broker, ports, timeline, workReports } = this.#parts;
     const { responses, silences } = await timeline.survey.askBrokers(TimelineService.readFindings, { groupId });
     const findings = [this.#own.read(groupId), ...responses];
     const hanging = await this.#explain(findings.flatMap(({ blocked }) => blocked));
-    const [image, wallMs, reports] = [observer.image, ports.clock.wallMs(), workReports.all()];
+    const [image, wallMs, reports] = [broker.image(), ports.clock.wallMs(), workReports.all()];
     const resting = new Set(reports.filter(isResting).map((each) => each.work?.groupId));
     const { queues, work } = this.#seriesFindings();
     const problems = [
@@ -180,10 +178,10 @@ export class BrokerProblems {
   }
 
   #seriesFindings(): { readonly queues: QueueFindings; readonly work: readonly ClusterProblem[] } {
-    const { observer, ports, series, workReports } = this.#parts;
+    const { broker, ports, series, workReports } = this.#parts;
     this.#ofSeries ??= {
-      queues: queueFindings(series, observer.image),
-      work: workFindings(series, workFacts(workReports.all(), observer.image, ports.clock.wallMs())),
+      queues: queueFindings(series, broker.image()),
+      work: workFindings(series, workFacts(workReports.all(), broker.image(), ports.clock.wallMs())),
     };
     return this.#ofSeries;
   }
@@ -200,7 +198,7 @@ export class BrokerProblems {
   }
 
   #isLed(topic: string): boolean {
-    return topicByName(this.#parts.observer.image, topic)?.partitions.every(({ leader }) => leader >= 0) ?? true;
+    return topicByName(this.#parts.broker.image(), topic)?.partitions.every(({ leader }) => leader >= 0) ?? true;
   }
 }
 

@@ -1,7 +1,7 @@
 import { counted, durationText, getOrCreate, shortened } from '@moldau/base';
 import { ABANDONED_MS, isThrowawayGroup, NORMAL_WAIT_MS, problemOf } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
-import { NO_RECORD, TIME_UNKNOWN } from '../requests/record-times.ts';
+import { NO_RECORD, TIME_UNKNOWN } from '../lag/lag-protocol.ts';
 import { IF_NORMAL, restlessness, whyStalled } from './group-causes.ts';
 import type { GroupFacts, Late, WatchedPosition } from './group-facts.ts';
 import { PartitionProgress, type Sighting } from './partition-progress.ts';

@@ -1,7 +1,8 @@
-import { getOrCreate, type NodeId, type Offset, type Ports, yieldToIo } from '@moldau/base';
-import type { GroupActivity, GroupCoordinator, GroupProgress } from '@moldau/coordinators';
-import { type ClusterImage, normalWaitMs, type Timeline, topicByName, topicConfig } from '@moldau/metadata';
+import { getOrCreate, type Offset, type Ports, yieldToIo } from '@moldau/base';
+import type { GroupActivity, GroupProgress } from '@moldau/coordinators';
+import { normalWaitMs, type Timeline, topicByName, topicConfig } from '@moldau/metadata';
 import type { ClusterEvent } from '@moldau/proto';
+import type { BrokerView } from '../broker-view.ts';
 import { GroupLag, type MeasuredLag } from '../lag/group-lag.ts';
 import type { GroupPositions } from '../lag/lag-metrics.ts';
 import { BacklogCounts, type StandingPlace } from './backlog-counts.ts';
@@ -11,11 +12,8 @@ import { GroupRules } from './group-rules.ts';
 /** Partitions that are looked at in one turn of the event loop: a few ms. */
 const PARTITIONS_PER_TURN = 2_000;
 
-interface GroupParts {
-  readonly nodeId: NodeId;
-  readonly image: () => ClusterImage;
+interface GroupParts extends Pick<BrokerView, 'nodeId' | 'image' | 'groups'> {
   readonly timeline: Timeline;
-  readonly groups: Pick<GroupCoordinator, 'activity'>;
 }
 
 /** Gives the rules of each group that this broker coordinates their facts. */

@@ -1,12 +1,9 @@
-import { counted, getOrCreate, type NodeId, type Offset, type Ports, type ProducerId } from '@moldau/base';
-import { type Coordinators, OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
-import type { LogDirectory } from '@moldau/log';
-import { bySeverity, type ClusterImage, normalWaitMs, topicByName } from '@moldau/metadata';
-import type { StorageCoordinator, Tiering } from '@moldau/object-storage';
+import { counted, getOrCreate, type Offset, type Ports, type ProducerId } from '@moldau/base';
+import { OFFSETS_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
+import { bySeverity, normalWaitMs, topicByName } from '@moldau/metadata';
 import type { BlockedPartition, Findings, FindTransactionsResponse } from '@moldau/proto';
+import type { BrokerView, Replica } from '../broker-view.ts';
 import type { MeasuredLag } from '../lag/group-lag.ts';
-import type { Partition } from '../partitions/partition.ts';
-import type { ReplicaManager } from '../partitions/replica-manager.ts';
 import type { ReportsView } from '../reports/broker-reports.ts';
 import type { SeriesView } from '../series/series-view.ts';
 import type { BrokerTimeline } from '../timeline/broker-timeline.ts';
@@ -20,14 +17,8 @@ const LATE_MS_MAX = 20_000;
 
 export interface WatchedParts {
   readonly ports: Ports;
-  readonly config: { readonly nodeId: NodeId };
-  readonly observer: { readonly image: ClusterImage };
-  readonly coordinators: Coordinators;
-  readonly replicas: ReplicaManager;
-  readonly directories: { readonly online: readonly LogDirectory[] };
+  readonly broker: BrokerView;
   readonly series: SeriesView;
-  readonly storageCoordinator: Pick<StorageCoordinator, 'problems'>;
-  readonly tiering: Pick<Tiering, 'problems'>;
   readonly timeline: BrokerTimeline;
   readonly workReports: ReportsView;
 }
@@ -38,28 +29,28 @@ export class OwnFindings {
   readonly #groups: GroupWatch;
   #disks = new Map<string, DiskRules>();
   /** The first offset of the oldest open transaction of each partition, and when it was first seen. */
-  #open = new Map<Partition, { readonly offset: Offset; readonly seenMs: number }>();
+  #open = new Map<Replica, { readonly offset: Offset; readonly seenMs: number }>();
   #last: { readonly nowMs: number; readonly shards: ReadonlySet<number>; readonly skipped: number } | undefined;
   #isStepping = false;
 
   constructor(parts: WatchedParts) {
-    const { ports, config, observer, timeline, coordinators } = parts;
+    const { ports, broker, timeline } = parts;
     this.#parts = parts;
     this.#groups = new GroupWatch(ports, {
-      nodeId: config.nodeId,
-      image: () => observer.image,
+      nodeId: broker.nodeId,
+      image: broker.image,
       timeline: timeline.copy,
-      groups: coordinators.groups,
+      groups: broker.groups,
     });
   }
 
   async step(lag: MeasuredLag): Promise<void> {
-    const { ports, coordinators, replicas } = this.#parts;
+    const { ports, broker } = this.#parts;
     const nowMs = ports.clock.nowMs();
     this.#stepDisks();
     const before = this.#open;
     this.#open = new Map();
-    for (const partition of replicas.led()) {
+    for (const partition of broker.replicas.led()) {
       const { lastStableOffset: offset, highWatermark } = partition;
       const known = before.get(partition);
       if (offset < highWatermark)
@@ -68,7 +59,7 @@ export class OwnFindings {
     if (this.#isStepping) return;
     this.#isStepping = true;
     // A shard that was loaded while the lag was measured has groups, and none of them among the measured.
-    const { shards: all } = coordinators.groups;
+    const { shards: all } = broker.groups;
     const measured = new Set(lag.groups.map(({ groupId }) => all.of(groupId)));
     const covered = [...all].filter(
       (each) => each.fault === undefined && (each.offsets.size === 0 || measured.has(each)),
@@ -80,7 +71,7 @@ export class OwnFindings {
 
   /** @param groupId leaves out the other groups; empty for all */
   read(groupId: string): Findings {
-    const { ports, config, series } = this.#parts;
+    const { ports, broker, series } = this.#parts;
     const { rules } = this.#groups;
     const groups = groupId === '' ? [...rules.values()] : [rules.get(groupId) ?? []].flat();
     const problems = groups.flatMap((each) => each.problems).sort(bySeverity);
@@ -88,28 +79,28 @@ export class OwnFindings {
     const undecided = groups.filter((each) => each.isUndecided && each.problems.length === 0).length;
     const last = this.#last;
     const isLate = last === undefined || ports.clock.nowMs() - last.nowMs > series.stepMs + LATE_MS_MAX;
-    const broker = `broker ${config.nodeId}`;
+    const name = `broker ${broker.nodeId}`;
     const unchecked = [
-      isLate && { part: `the groups and disks of ${broker}`, reason: 'it has just started, or is too busy' },
+      isLate && { part: `the groups and disks of ${name}`, reason: 'it has just started, or is too busy' },
       !isLate &&
         this.#led(OFFSETS_TOPIC).some((each) => !last.shards.has(each)) && {
-          part: `some groups of ${broker}`,
+          part: `some groups of ${name}`,
           reason: 'it has just taken them over, or cannot load them',
         },
       undecided > 0 && {
-        part: `${counted(undecided, 'group')} of ${broker}`,
+        part: `${counted(undecided, 'group')} of ${name}`,
         reason: 'the backlog is unknown, or has not been watched for long enough',
       },
       (Math.max(problems.length, blocked.length) > FINDINGS_MAX || (last?.skipped ?? 0) > 0) && {
-        part: `further groups and transactions of ${broker}`,
+        part: `further groups and transactions of ${name}`,
         reason: 'there are too many; ask for a group by its name',
       },
     ];
     return {
       problems: [
         ...[...this.#disks.values()].flatMap(({ problem }) => problem ?? []),
-        ...this.#parts.storageCoordinator.problems(),
-        ...this.#parts.tiering.problems().sort(bySeverity).slice(0, FINDINGS_MAX),
+        ...broker.storageCoordinator.problems(),
+        ...broker.tiering.problems().toSorted(bySeverity).slice(0, FINDINGS_MAX),
         ...problems.slice(0, FINDINGS_MAX),
       ],
       unchecked: unchecked.filter((each) => each !== false),
@@ -121,7 +112,7 @@ export class OwnFindings {
 
   /** Returns the open transactions of these producers that this broker coordinates. */
   transactionsOf(producerIds: readonly ProducerId[]): FindTransactionsResponse {
-    const ready = [...this.#parts.coordinators.transactions.shards].filter(({ fault }) => fault === undefined);
+    const ready = [...this.#parts.broker.transactions.shards].filter(({ fault }) => fault === undefined);
     const wanted = new Set(producerIds);
     const transactions = ready.flatMap((shard) =>
       [...shard.all()].flatMap(([transactionalId, { producerId, state, timeoutMs, partitions }]) => {
@@ -139,14 +130,14 @@ export class OwnFindings {
   }
 
   #led(topic: string): number[] {
-    const { observer, config } = this.#parts;
-    const partitions = topicByName(observer.image, topic)?.partitions ?? [];
-    return partitions.filter(({ leader }) => leader === config.nodeId).map(({ partition }) => partition);
+    const { broker } = this.#parts;
+    const partitions = topicByName(broker.image(), topic)?.partitions ?? [];
+    return partitions.filter(({ leader }) => leader === broker.nodeId).map(({ partition }) => partition);
   }
 
   #blocked(): BlockedPartition[] {
-    const { ports, observer } = this.#parts;
-    const normalMs = normalWaitMs(observer.image);
+    const { ports, broker } = this.#parts;
+    const normalMs = normalWaitMs(broker.image());
     return [...this.#open].flatMap(([{ topic, partition, leader, log }, { offset, seenMs }]) => {
       const openMs = Math.round(ports.clock.nowMs() - seenMs);
       if (openMs < normalMs || leader === undefined) return [];
@@ -157,15 +148,15 @@ export class OwnFindings {
   }
 
   #stepDisks(): void {
-    const { ports, config, directories, replicas, series } = this.#parts;
+    const { ports, broker, series } = this.#parts;
     const before = this.#disks;
     this.#disks = new Map();
-    for (const directory of directories.online) {
+    for (const directory of broker.directories.online) {
       const [path, space] = [directory.path, directory.space()];
       if (space === undefined) continue;
       const topics = new Map<string, Pick<TopicOnDisk, 'config'> & { bytes: number; partitions: number[] }>();
       for (const { name, sizeBytes } of directory.logs()) {
-        const replica = replicas.get(name.topicId, name.partition);
+        const replica = broker.replicas.get(name.topicId, name.partition);
         if (replica === undefined) continue;
         const topic = getOrCreate(topics, replica.topic, () => ({ bytes: 0, partitions: [], config: replica.config }));
         topic.bytes += sizeBytes;
@@ -174,7 +165,7 @@ export class OwnFindings {
       const rules = before.get(path) ?? new DiskRules();
       rules.step({
         ...space,
-        nodeId: config.nodeId,
+        nodeId: broker.nodeId,
         path,
         wallMs: ports.clock.wallMs(),
         stepMs: series.stepMs,

@@ -1,6 +1,6 @@
 import { CLUSTER_RESOURCE } from '@moldau/metadata';
 import type { ClusterProblem, MergedReport, ProblemSubject } from '@moldau/proto';
-import type { Access } from '../access/authorization/access.ts';
+import type { Access } from '../broker-view.ts';
 import { mayDescribeReport, visibleReports } from '../reports/report-access.ts';
 import type { Subject } from '../timeline/subject.ts';
 import { joined, keyOf, withoutEffects } from './one-cause.ts';

@@ -12,9 +12,8 @@ import {
   unaryHandler,
 } from '@moldau/base';
 import { BrokerChannels } from '@moldau/coordinators';
-import type { ClusterImage } from '@moldau/metadata';
 import { ApiService, type MergedReport, type ReportCopy, ReportsService } from '@moldau/proto';
-import type { Authorizer } from '../access/authorization/authorizer.ts';
+import type { Authorizer, BrokerView } from '../broker-view.ts';
 import { admitReports, visibleReports } from './report-access.ts';
 import { type Entry, ReportTable } from './report-table.ts';
 
@@ -32,11 +31,7 @@ export interface ReportsView {
   readonly gap: string;
 }
 
-interface ReportParts {
-  readonly nodeId: NodeId;
-  readonly image: () => ClusterImage;
-  /** Whether the broker is unfenced and in touch with the controller. Otherwise the others pass nothing on to it. */
-  readonly isInTouch: () => boolean;
+interface ReportParts extends Pick<BrokerView, 'nodeId' | 'image' | 'isInTouch'> {
   /** Whether it asks the others for their reports after its start. */
   readonly catchesUp: boolean;
 }

@@ -1,7 +1,7 @@
 import { enforce, quoted, RequestError } from '@moldau/base';
 import { CLUSTER_RESOURCE } from '@moldau/metadata';
 import type { MergedReport, SendReportsRequest, WorkReport } from '@moldau/proto';
-import type { Access } from '../access/authorization/access.ts';
+import type { Access } from '../broker-view.ts';
 
 /** Length of the reports of one instance, as JSON. */
 const REQUEST_LENGTH_MAX = 1024 * 1024;

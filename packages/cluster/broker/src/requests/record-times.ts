@@ -1,17 +1,12 @@
 import { DiskError, MalformedBytesError, type Offset, RequestError } from '@moldau/base';
 import type { LagPosition } from '@moldau/proto';
 import { type BatchHeader, batchEndOffset, isAppendTime, isControl, parseBatchHeader } from '@moldau/records';
+import { NO_RECORD, TIME_UNKNOWN } from '../lag/lag-protocol.ts';
 import { withBucketDeadline } from './bucket-deadline.ts';
 import { isAborted } from './is-aborted.ts';
 import { isLedHere, type LedPartition } from './leadership.ts';
 import type { RequestContext } from './request-context.ts';
 
-/**
- * Stands for an unknown time: the partition is not led here, its log cannot be read, or the record has no timestamp.
- */
-export const TIME_UNKNOWN = -1;
-/** No record for consumers follows the position. */
-export const NO_RECORD = -2;
 /** Maximum number of batches that are read for one position. All but the last hold markers, or were aborted or emptied. */
 const BATCHES_MAX = 16;
 /** Time that one position waits for the bucket. The others of a request wait meanwhile. */

@@ -25,8 +25,7 @@ import {
 } from '@moldau/base';
 import { BrokerChannels } from '@moldau/coordinators';
 import { ApiService, type SeriesSample, SeriesService } from '@moldau/proto';
-import type { Authorizer } from '../access/authorization/authorizer.ts';
-import { checkCurrent } from '../requests/leadership.ts';
+import type { Authorizer, BrokerView } from '../broker-view.ts';
 import { copyHandlers, copySteps } from './copy-steps.ts';
 import { type OwnSample, type SampledParts, Sampler } from './sampler.ts';
 import { selectSeries } from './select-series.ts';
@@ -45,11 +44,9 @@ const COMPARED_BROKERS = 2;
 /** Time for which a request waits while the past is copied. */
 const COPY_WAIT_MS = 2_000;
 
-interface SeriesParts extends SampledParts {
+interface SeriesParts extends SampledParts, Pick<BrokerView, 'isCurrent' | 'checkCurrent'> {
   /** Undefined: the broker takes no samples. */
   readonly stepMs: number | undefined;
-  /** Whether the broker has applied current metadata since it started. */
-  readonly isCurrent: () => boolean;
 }
 
 export class BrokerSeries implements SeriesView {
@@ -121,7 +118,7 @@ export class BrokerSeries implements SeriesView {
       unaryHandler(ApiService.describeSeries, async (request, call) => {
         const filter = filterOf(request);
         if (this.#copying !== undefined) await waitAtMost(timers, COPY_WAIT_MS, this.#copying);
-        checkCurrent(this.#parts.isCurrent);
+        this.#parts.checkCurrent();
         const found = selectSeries(
           this.#store,
           this.#parts.image(),

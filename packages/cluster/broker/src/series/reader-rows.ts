@@ -3,7 +3,7 @@ import { getOrCreate, joinCells, partialCell, SERIES_MEASURES } from '@moldau/ba
 import type { QueueCounts, QueuePartition, SampledRow } from '@moldau/proto';
 import type { MeasuredLag } from '../lag/group-lag.ts';
 import { ageSeconds, type Position } from '../lag/lag-metrics.ts';
-import { NO_RECORD } from '../requests/record-times.ts';
+import { NO_RECORD } from '../lag/lag-protocol.ts';
 
 /** The progress of a group in a topic at the step before. */
 interface Progress {

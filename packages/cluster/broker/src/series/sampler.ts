@@ -1,8 +1,9 @@
-import { DiskError, type NodeId, type Ports, SERIES_MEASURES, type SeriesScope } from '@moldau/base';
-import { type ClusterImage, topicByName } from '@moldau/metadata';
-import type { QueuePartition, SampledRow, SeriesSample } from '@moldau/proto';
-import { COUNTED_NAME_LENGTH_MAX, type CountsByName, type TopicCounters } from '../counters.ts';
+import { DiskError, type Ports, SERIES_MEASURES, type SeriesScope } from '@moldau/base';
+import { topicByName } from '@moldau/metadata';
+import type { SampledRow, SeriesSample } from '@moldau/proto';
+import type { BrokerView, TopicCounters } from '../broker-view.ts';
 import type { MeasuredLag } from '../lag/group-lag.ts';
+import { COUNTED_NAME_LENGTH_MAX, type CountsByName } from './counts-by-name.ts';
 import { GroupRows, queueRows } from './reader-rows.ts';
 import { ROWS_MAX } from './series-store.ts';
 import type { OwnMeasurements } from './series-view.ts';
@@ -11,17 +12,12 @@ import { waitAtMost } from './wait-at-most.ts';
 /** Time for which a disk that does not tell its free space delays a sample. */
 const SPACE_MS_MAX = 1_000;
 
-export interface SampledParts {
-  readonly nodeId: NodeId;
-  readonly image: () => ClusterImage;
-  readonly topicCounters: () => ReadonlyMap<string, TopicCounters>;
+export interface SampledParts
+  extends Pick<BrokerView, 'nodeId' | 'image' | 'replicas' | 'directories' | 'queues' | 'queueShards'> {
   /** Records by client id, and finished records by queue. */
   readonly produced: CountsByName;
   readonly done: CountsByName;
   readonly lag: () => Promise<MeasuredLag>;
-  readonly queues: () => Promise<readonly QueuePartition[]>;
-  readonly queueShards: () => number;
-  readonly diskPaths: () => readonly string[];
 }
 
 export interface OwnSample extends SeriesSample {
@@ -93,7 +89,7 @@ export class Sampler {
 
   #topicRows(seconds: number, idOf: (topic: string) => string): SampledRow[] {
     const rows: SampledRow[] = [];
-    for (const [topic, counters] of this.#parts.topicCounters()) {
+    for (const [topic, counters] of this.#parts.replicas.topicCounters()) {
       const counts = [counters.messagesIn, counters.bytesIn, counters.bytesOut];
       const before = this.#counted.get(counters);
       const cells = counts.map((count, at) => (count - (before?.[at] ?? 0)) / seconds);
@@ -106,7 +102,7 @@ export class Sampler {
 
   async #diskRows(): Promise<SampledRow[]> {
     const { disk, timers } = this.#ports;
-    const paths = this.#parts.diskPaths();
+    const paths = this.#parts.directories.online.map(({ path }) => path);
     const found = new Map<string, number[]>();
     const ask = async (path: string): Promise<void> => {
       this.#asked.add(path);

@@ -11,7 +11,7 @@ import {
   unreachable,
 } from '@moldau/base';
 import type { DescribeSeriesRequest, SeriesName } from '@moldau/proto';
-import type { Access } from '../access/authorization/access.ts';
+import type { Access } from '../broker-view.ts';
 import { mayDescribeReport } from '../reports/report-access.ts';
 import type { SeriesReader } from './select-series.ts';
 import { isScope } from './series-store.ts';

@@ -1,9 +1,7 @@
 import { type Clock, getOrCreate, type NodeId, type PartitionId } from '@moldau/base';
 import { AffectedTopics, type ClusterDelta, type Happening, type Timeline } from '@moldau/metadata';
 import type { ReplicaLogDirMove } from '@moldau/proto';
-import type { ReachedLimit } from '../access/quotas/client-limit.ts';
-import type { IsrChange } from '../partitions/partition-leader.ts';
-import type { WaitingReplicas } from '../partitions/replication/replication-quotas.ts';
+import type { IsrChange, ReachedLimit, WaitingReplicas } from '../broker-view.ts';
 
 /** Throttles are counted for this time before they reach the timeline, and so the other nodes. */
 const THROTTLES_COLLECTED_MS = 5_000;

@@ -1,8 +1,7 @@
-import { type KeyValueStore, type Logger, type NodeId, type Ports, type RpcHandler, unaryHandler } from '@moldau/base';
-import { type ClusterImage, LoadMeter, Timeline } from '@moldau/metadata';
+import { type KeyValueStore, type Logger, type Ports, type RpcHandler, unaryHandler } from '@moldau/base';
+import { LoadMeter, Timeline } from '@moldau/metadata';
 import { ApiService, type ClusterProblem, TimelineService } from '@moldau/proto';
-import type { Authorizer } from '../access/authorization/authorizer.ts';
-import type { ControllerLink } from '../controller-link/controller-link.ts';
+import type { Authorizer, BrokerView } from '../broker-view.ts';
 import { BrokerEvents } from './broker-events.ts';
 import { checkEventFilter, selectEvents } from './select-events.ts';
 import { Subject } from './subject.ts';
@@ -10,12 +9,7 @@ import { TimelineKeeper } from './timeline-keeper.ts';
 import { TimelineStore } from './timeline-store.ts';
 import { TimelineSurvey } from './timeline-survey.ts';
 
-interface TimelineParts {
-  readonly nodeId: NodeId;
-  readonly link: ControllerLink;
-  readonly image: () => ClusterImage;
-  /** What is wrong on this broker and does not show in the metadata. */
-  readonly ownProblems: () => ClusterProblem[];
+interface TimelineParts extends Pick<BrokerView, 'nodeId' | 'link' | 'image' | 'ownProblems'> {
   /** Undefined: the broker neither saves its copy nor exchanges events in the background. */
   readonly store: KeyValueStore | undefined;
 }

@@ -2,7 +2,7 @@ import { enforce, type PartitionId, RequestError } from '@moldau/base';
 import { OFFSETS_TOPIC, partitionForKey } from '@moldau/coordinators';
 import { type ClusterImage, topicByName } from '@moldau/metadata';
 import type { SubjectFilter } from '@moldau/proto';
-import type { Access } from '../access/authorization/access.ts';
+import type { Access } from '../broker-view.ts';
 
 /** The part of the cluster that a client asks about, limited to what the client may see. */
 export class Subject {

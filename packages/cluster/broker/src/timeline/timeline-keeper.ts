@@ -8,7 +8,7 @@
 import { type Logger, type Ports, RequestError, type RpcChannel, RpcError } from '@moldau/base';
 import type { LoadMeter, Timeline } from '@moldau/metadata';
 import { type EventCursor, TimelineService } from '@moldau/proto';
-import type { ControllerLink } from '../controller-link/controller-link.ts';
+import type { ControllerLink } from '../broker-view.ts';
 import type { TimelineStore } from './timeline-store.ts';
 
 /** Time for which a read waits for an event. A silent controller is noticed after twice this time. */

@@ -10,7 +10,7 @@ import {
   type SilentNode,
   TimelineService,
 } from '@moldau/proto';
-import type { ControllerLink } from '../controller-link/controller-link.ts';
+import type { ControllerLink } from '../broker-view.ts';
 
 /** Time for which a silent node delays a response. */
 const CALL_TIMEOUT_MS = 1_000;

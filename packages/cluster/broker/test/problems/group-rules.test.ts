@@ -1,9 +1,9 @@
 import type { GroupActivity } from '@moldau/coordinators';
 import { expect, test } from 'vitest';
+import { NO_RECORD } from '../../src/lag/lag-protocol.ts';
 import type { CountedBacklog } from '../../src/problems/backlog-counts.ts';
 import type { GroupFacts } from '../../src/problems/group-facts.ts';
 import { GroupRules } from '../../src/problems/group-rules.ts';
-import { NO_RECORD } from '../../src/requests/record-times.ts';
 
 const START_MS = 1_800_000_000_000;
 const DAY = 86_400;

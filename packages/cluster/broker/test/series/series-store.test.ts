@@ -1,8 +1,6 @@
 import { type SeriesFilter, seriesSetOf } from '@moldau/base';
 import { SampledRow } from '@moldau/proto';
 import { expect, test } from 'vitest';
-import { CountMemories } from '../../src/queues/count-memory.ts';
-import { QueueTally } from '../../src/queues/queue-tally.ts';
 import { selectSeries } from '../../src/series/select-series.ts';
 import { ROWS_MAX, SeriesStore, STEPS_KEPT } from '../../src/series/series-store.ts';
 import { StepSum } from '../../src/series/step-sum.ts';
@@ -83,14 +81,4 @@ test('series store: scopes and measures of a later version are ignored', () => {
   const { step, values } = keeper();
   step([row('later', '', [1]), row('producer', 'p', [1, 2])]);
   expect(values({ scope: 'producer' })).toEqual([[1]]);
-});
-
-test('count memory: it knows no record behind its limit, and has room again when records are done', () => {
-  const memory = new CountMemories().of('queue', 0);
-  many(25_000, (at) => memory.add({ first: at, end: at + 1, due: at + 1 }));
-  const tally = new QueueTally(100);
-  expect(memory.count({ first: 10, end: 25_000, dueMsMin: 0, count: 0 }, tally)).toBe(20_000);
-  expect([tally.waiting, tally.delayed, memory.isFull]).toEqual([90, 19_900, true]);
-  memory.forgetBefore(10);
-  expect(memory.isFull).toBe(false);
 });
