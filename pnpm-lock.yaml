@@ -234,6 +234,9 @@ importers:
       '@moldau/metadata':
         specifier: workspace:*
         version: link:../metadata
+      '@moldau/monitoring':
+        specifier: workspace:*
+        version: link:../monitoring
       '@moldau/object-storage':
         specifier: workspace:*
         version: link:../object-storage
@@ -342,6 +345,34 @@ importers:
       '@moldau/settings':
         specifier: workspace:*
         version: link:../../foundation/settings
+
+  packages/cluster/monitoring:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/coordinators':
+        specifier: workspace:*
+        version: link:../coordinators
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../metadata
+      '@moldau/proto':
+        specifier: workspace:*
+        version: link:../../foundation/proto
+    devDependencies:
+      '@moldau/broker':
+        specifier: workspace:*
+        version: link:../broker
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../../libraries/client
+      '@moldau/records':
+        specifier: workspace:*
+        version: link:../../foundation/records
+      '@moldau/sim-host':
+        specifier: workspace:*
+        version: link:../../verification/sim-host
 
   packages/cluster/object-storage:
     dependencies:

@@ -60,6 +60,7 @@ const SHARED: readonly { readonly name: string; readonly modules: RegExp }[] = [
   { name: 'controller', modules: /^controller\// },
   { name: 'coordinators', modules: /^coordinators\// },
   { name: 'object-storage', modules: /^object-storage\// },
+  { name: 'monitoring', modules: /^monitoring\// },
   { name: 'broker', modules: /^broker\// },
   {
     name: 'supervisor',

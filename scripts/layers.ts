@@ -90,6 +90,12 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
     tests: ['broker', 'client', 'kafka-protocol'],
     pure: true,
   },
+  monitoring: {
+    workspace: ['base', 'coordinators', 'metadata', 'proto'],
+    npm: [],
+    tests: ['broker', 'client', 'records'],
+    pure: true,
+  },
   broker: {
     workspace: [
       'base',
@@ -100,6 +106,7 @@ export const LAYERS: Readonly<Record<string, Layer>> = {
       'kafka-protocol',
       'records',
       'settings',
+      'monitoring',
       'object-storage',
     ],
     npm: [],
@@ -292,17 +299,7 @@ const BROKER_SHARED = [
  */
 export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   broker: {
-    lifecycle: [
-      ...BROKER_SHARED,
-      'kafka',
-      'grpc',
-      'lag',
-      'series',
-      'problems',
-      'partitions/replication',
-      'reports',
-      'timeline',
-    ],
+    lifecycle: [...BROKER_SHARED, 'kafka', 'grpc', 'partitions/replication'],
     kafka: BROKER_SHARED,
     grpc: BROKER_SHARED,
     queues: ['requests', 'access/authorization', 'partitions', 'controller-link'],
@@ -311,18 +308,6 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     'access/authorization': ['access/audit'],
     'access/audit': [],
     'access/quotas': [],
-    reports: ['access/authorization'],
-    lag: ['requests'],
-    problems: ['requests', 'access/authorization', 'partitions', 'lag', 'series', 'reports', 'timeline'],
-    series: ['requests', 'access/authorization', 'lag', 'reports'],
-    timeline: [
-      'requests',
-      'access/authorization',
-      'access/quotas',
-      'controller-link',
-      'partitions',
-      'partitions/replication',
-    ],
     'controller-link': ['partitions'],
     'partitions/replication': ['partitions', 'partitions/directories'],
     'partitions/disk-moves': ['partitions', 'partitions/directories'],
@@ -334,6 +319,13 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     transactions: ['runtime'],
     share: ['runtime'],
     runtime: [],
+  },
+  monitoring: {
+    problems: ['series', 'timeline', 'reports', 'lag'],
+    series: ['reports', 'lag'],
+    timeline: [],
+    reports: [],
+    lag: [],
   },
   'object-storage': {
     backups: ['scrub', 'uploads', 'coordinator', 'garbage-collection', 'reads', 'formats'],

@@ -8,6 +8,16 @@ import {
   type TransactionCoordinator,
 } from '@moldau/coordinators';
 import { brokerDynamicConfig, type ClusterImage, zonesIn } from '@moldau/metadata';
+import type { BrokerView } from '@moldau/monitoring';
+import {
+  BrokerProblems,
+  BrokerReports,
+  BrokerSeries,
+  BrokerTimeline,
+  CountsByName,
+  GroupLag,
+  ReportRates,
+} from '@moldau/monitoring';
 import { StorageCoordination, type StorageCoordinator, Tiering } from '@moldau/object-storage';
 import { ControllerService, type MayStopResponse } from '@moldau/proto';
 import { AuditLog } from './access/audit/audit-log.ts';
@@ -17,7 +27,6 @@ import { Authorizer } from './access/authorization/authorizer.ts';
 import { ClientQuotaManager } from './access/quotas/client-quota-manager.ts';
 import { type BrokerHealthFact, brokerHealth } from './broker-health.ts';
 import { brokerDetails, brokerSamples } from './broker-metrics.ts';
-import type { BrokerView } from './broker-view.ts';
 import type { BrokerConfig } from './config.ts';
 import { askController, changeMetadata } from './controller-link/controller-requests.ts';
 import { IsrProposer } from './controller-link/isr-proposer.ts';
@@ -26,7 +35,6 @@ import { Registration } from './controller-link/registration.ts';
 import { ReplicaReports } from './controller-link/replica-reports.ts';
 import { BrokerCounters } from './counters.ts';
 import { type BrokerInspection, inspectPartition } from './inspection.ts';
-import { GroupLag } from './lag/group-lag.ts';
 import { Activation } from './lifecycle/activation.ts';
 import { applyMetadata } from './lifecycle/apply-metadata.ts';
 import type { BrokerParts, OpenedBroker } from './lifecycle/broker-parts.ts';
@@ -47,12 +55,10 @@ import { ReplicaManager } from './partitions/replica-manager.ts';
 import { ReplicationClient } from './partitions/replication/replication-client.ts';
 import { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
 import { ReplicationServer } from './partitions/replication/replication-server.ts';
-import { BrokerProblems } from './problems/broker-problems.ts';
 import { coordinatedQueues, withCounts } from './queues/coordinated-queues.ts';
 import { ShareDelivery } from './queues/share-delivery.ts';
 import { Recurring } from './recurring.ts';
 import { replicasInSync } from './replicas-in-sync.ts';
-import { BrokerReports } from './reports/broker-reports.ts';
 import { BatchPreparation } from './requests/batch-preparation.ts';
 import { ClientGroups } from './requests/client-groups.ts';
 import { ClientTransactions } from './requests/client-transactions.ts';
@@ -64,10 +70,6 @@ import type { RequestContext } from './requests/request-context.ts';
 import { SchemaValidation } from './requests/schema-validation.ts';
 import type { Services } from './requests/services.ts';
 import { TransactionStarts } from './requests/transaction-starts.ts';
-import { BrokerSeries } from './series/broker-series.ts';
-import { CountsByName } from './series/counts-by-name.ts';
-import { ReportRates } from './series/report-rates.ts';
-import { BrokerTimeline } from './timeline/broker-timeline.ts';
 import { Turn } from './turn.ts';
 
 /** A running broker. `start` creates it. This class only wires the parts; `lifecycle/` has the logic that spans them. */

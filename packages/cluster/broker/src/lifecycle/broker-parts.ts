@@ -1,6 +1,7 @@
 import type { KeyValueStore, Logger, Ports } from '@moldau/base';
 import type { Coordinators } from '@moldau/coordinators';
 import type { ClusterImage, MetadataStore } from '@moldau/metadata';
+import type { BrokerProblems, BrokerReports, BrokerSeries, BrokerTimeline, GroupLag } from '@moldau/monitoring';
 import type { StorageCoordination, Tiering } from '@moldau/object-storage';
 import type { AuditLog } from '../access/audit/audit-log.ts';
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
@@ -11,7 +12,6 @@ import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
 import type { Registration } from '../controller-link/registration.ts';
 import type { ReplicaReports } from '../controller-link/replica-reports.ts';
 import type { BrokerCounters } from '../counters.ts';
-import type { GroupLag } from '../lag/group-lag.ts';
 import type { DataDirectories } from '../partitions/directories/data-directories.ts';
 import type { MoveLedger } from '../partitions/directories/move-ledger.ts';
 import type { Cordons } from '../partitions/disk-moves/cordons.ts';
@@ -23,12 +23,8 @@ import type { ReplicaManager } from '../partitions/replica-manager.ts';
 import type { ReplicationClient } from '../partitions/replication/replication-client.ts';
 import type { ReplicationQuotas } from '../partitions/replication/replication-quotas.ts';
 import type { ReplicationServer } from '../partitions/replication/replication-server.ts';
-import type { BrokerProblems } from '../problems/broker-problems.ts';
 import type { ShareDelivery } from '../queues/share-delivery.ts';
-import type { BrokerReports } from '../reports/broker-reports.ts';
 import type { Departures } from '../requests/departures.ts';
-import type { BrokerSeries } from '../series/broker-series.ts';
-import type { BrokerTimeline } from '../timeline/broker-timeline.ts';
 
 /** The resources that `start` opens for the broker. */
 export interface OpenedBroker {

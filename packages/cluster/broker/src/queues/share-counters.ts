@@ -1,4 +1,4 @@
-import { CountsByName } from '../series/counts-by-name.ts';
+import { CountsByName } from '@moldau/monitoring';
 
 /** Counters of a broker's share groups since its start. They are plain fields, read at each scrape. */
 export class ShareCounters {

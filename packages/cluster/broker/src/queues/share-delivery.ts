@@ -15,10 +15,10 @@ import {
   type ShareGroupConfig,
   shareGroupConfig,
 } from '@moldau/metadata';
+import type { CountsByName } from '@moldau/monitoring';
 import type { ClusterProblem, QueueCounts } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { isLedHere, notLedHere } from '../requests/leadership.ts';
-import type { CountsByName } from '../series/counts-by-name.ts';
 import { CountMemories } from './count-memory.ts';
 import { deadLetterProblems } from './dead-letter-problems.ts';
 import { DelayMemory } from './delay-memory.ts';

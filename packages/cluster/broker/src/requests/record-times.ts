@@ -1,7 +1,7 @@
 import { DiskError, MalformedBytesError, type Offset, RequestError } from '@moldau/base';
+import { NO_RECORD, TIME_UNKNOWN } from '@moldau/monitoring';
 import type { LagPosition } from '@moldau/proto';
 import { type BatchHeader, batchEndOffset, isAppendTime, isControl, parseBatchHeader } from '@moldau/records';
-import { NO_RECORD, TIME_UNKNOWN } from '../lag/lag-protocol.ts';
 import { withBucketDeadline } from './bucket-deadline.ts';
 import { isAborted } from './is-aborted.ts';
 import { isLedHere, type LedPartition } from './leadership.ts';

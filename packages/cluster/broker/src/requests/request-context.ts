@@ -1,9 +1,9 @@
 import type { Checksum, Clock, Logger, NodeId, PartitionId, Timers, TopicId } from '@moldau/base';
 import type { TransactionPartitions } from '@moldau/coordinators';
 import type { ClusterImage } from '@moldau/metadata';
+import type { CountsByName } from '@moldau/monitoring';
 import type { ReadBudgets } from '../partitions/disk-reads.ts';
 import type { Partition } from '../partitions/partition.ts';
-import type { CountsByName } from '../series/counts-by-name.ts';
 import type { Turn } from '../turn.ts';
 import type { BatchPreparation } from './batch-preparation.ts';
 import type { SchemaValidation } from './schema-validation.ts';

@@ -1,10 +1,10 @@
 import type { Logger } from '@moldau/base';
+import { AclWorld, allow, BOOTSTRAP, EVERYTHING } from '@moldau/broker/test-support';
 import { Client, type OwnReport } from '@moldau/client';
 import { ApiService, SendReportsRequest, WorkReport } from '@moldau/proto';
 import { expect, test } from 'vitest';
-import { ReportTable } from '../src/reports/report-table.ts';
-import { ReportRates } from '../src/series/report-rates.ts';
-import { AclWorld, allow, BOOTSTRAP, EVERYTHING } from './access/permissions/acl-world.ts';
+import { ReportTable } from '../../src/reports/report-table.ts';
+import { ReportRates } from '../../src/series/report-rates.ts';
 
 const RUNNING = { id: '0', state: 'running', reason: '' } as const;
 const FAILED = { id: '0', state: 'failed', reason: 'no disk' } as const;

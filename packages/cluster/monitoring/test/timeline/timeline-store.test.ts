@@ -2,7 +2,7 @@ import { DiskError, type KeyValueStore } from '@moldau/base';
 import { Timeline } from '@moldau/metadata';
 import { LogRing, Scheduler, SimLogger, SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
-import { TimelineStore } from '../src/timeline/timeline-store.ts';
+import { TimelineStore } from '../../src/timeline/timeline-store.ts';
 
 const CLOCK = { nowMs: () => 1, wallMs: () => 1 };
 

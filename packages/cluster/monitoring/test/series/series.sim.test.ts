@@ -10,12 +10,12 @@ import {
   sleep,
   utf8Encode,
 } from '@moldau/base';
+import { REJECT, ShareMember, ShareWorld } from '@moldau/broker/test-support';
 import { Client } from '@moldau/client';
 import { ApiService, DescribeSeriesRequest } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test, vi } from 'vitest';
 import { Sampler } from '../../src/series/sampler.ts';
-import { REJECT, ShareMember, ShareWorld } from '../support/share-world.ts';
 
 const STEP_MS = 10_000;
 const ALL = [1, 2, 3];

@@ -1,9 +1,8 @@
+import { AuditLog, Authorizer } from '@moldau/broker/test-support';
 import { aboutBroker, EMPTY_IMAGE, problemOf } from '@moldau/metadata';
 import { type Acl, type ClusterProblem, MergedReport, SubjectFilter, WorkReport } from '@moldau/proto';
 import { LogRing, Scheduler, SimClock, SimLogger, SimProcess, SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
-import { AuditLog } from '../../src/access/audit/audit-log.ts';
-import { Authorizer } from '../../src/access/authorization/authorizer.ts';
 import { selectProblems } from '../../src/problems/select-problems.ts';
 import { Subject } from '../../src/timeline/subject.ts';
 

@@ -1,9 +1,9 @@
 import { type MetricSample, present, pureChecksum, unaryHandler, utf8Encode } from '@moldau/base';
+import { GroupWorld } from '@moldau/broker/test-support';
 import { ApiService, CoordinationService, LagService, ListOffsetsResult } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { LeaderSurvey } from '../src/lag/leader-survey.ts';
-import { GroupWorld } from './support/group-world.ts';
+import { LeaderSurvey } from '../../src/lag/leader-survey.ts';
 
 const RECORDS = 'kafka_consumergroup_lag';
 const SECONDS = 'moldau_consumergroup_lag_seconds';

@@ -1,8 +1,8 @@
 /** Prints what one broker spends to decode, sum and keep the samples of a cluster in which every topic is busy. */
 import { SampledRow, SeriesSample } from '@moldau/proto';
-import { SeriesStore } from '../src/series/series-store.ts';
-import { StepSum } from '../src/series/step-sum.ts';
-import { idOf, topicImage } from './series/topic-image.ts';
+import { SeriesStore } from '../../src/series/series-store.ts';
+import { StepSum } from '../../src/series/step-sum.ts';
+import { idOf, topicImage } from './topic-image.ts';
 
 for (const [topics, groups, brokers] of [
   [700, 200, 3],

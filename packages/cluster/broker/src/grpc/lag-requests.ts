@@ -1,10 +1,10 @@
 import { type Ports, RequestError, type RpcHandler, type Timers, unaryHandler, yieldToIo } from '@moldau/base';
+import { LAG_ITEMS_MAX, TIME_UNKNOWN } from '@moldau/monitoring';
 import { ApiService, type LagPosition, LagService } from '@moldau/proto';
 import { BACKLOG_UNKNOWN, countBacklog } from '../requests/backlog.ts';
 import { isLedHere } from '../requests/leadership.ts';
 import { nextRecordTime } from '../requests/record-times.ts';
 import type { Services } from '../requests/services.ts';
-import { LAG_ITEMS_MAX, TIME_UNKNOWN } from './lag-protocol.ts';
 
 /** Time after which a leader answers with what it has found. */
 const SEARCH_MS_MAX = 250;

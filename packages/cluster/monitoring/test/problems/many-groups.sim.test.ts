@@ -1,8 +1,8 @@
 import { pureChecksum, utf8Encode } from '@moldau/base';
+import { GroupWorld } from '@moldau/broker/test-support';
 import { ApiService, DescribeProblemsRequest } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { GroupWorld } from '../support/group-world.ts';
 
 const GROUPS = 10_000;
 
