@@ -291,6 +291,7 @@ const BROKER_SHARED = [
   'partitions/directories',
   'partitions/disk-moves',
   'controller-link',
+  'metrics/counters',
 ];
 
 /**
@@ -300,18 +301,20 @@ const BROKER_SHARED = [
 export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   broker: {
     lifecycle: [...BROKER_SHARED, 'kafka', 'grpc', 'partitions/replication'],
+    metrics: [...BROKER_SHARED, 'kafka', 'partitions/replication'],
     kafka: BROKER_SHARED,
     grpc: BROKER_SHARED,
     queues: ['requests', 'access/authorization', 'partitions', 'controller-link'],
-    requests: [...BROKER_ACCESS, 'partitions', 'partitions/disk-moves', 'controller-link'],
+    requests: [...BROKER_ACCESS, 'partitions', 'partitions/disk-moves', 'controller-link', 'metrics/counters'],
     'access/authentication': ['access/audit', 'access/quotas'],
     'access/authorization': ['access/audit'],
     'access/audit': [],
     'access/quotas': [],
-    'controller-link': ['partitions'],
+    'controller-link': ['partitions', 'metrics/counters'],
     'partitions/replication': ['partitions', 'partitions/directories'],
     'partitions/disk-moves': ['partitions', 'partitions/directories'],
-    partitions: ['partitions/directories'],
+    partitions: ['partitions/directories', 'metrics/counters'],
+    'metrics/counters': [],
     'partitions/directories': [],
   },
   coordinators: {

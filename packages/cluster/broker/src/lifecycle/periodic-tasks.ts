@@ -1,6 +1,6 @@
-import type { Recurring } from '../recurring.ts';
 import type { BrokerParts } from './broker-parts.ts';
 import type { DirectoryUpkeep } from './directory-upkeep.ts';
+import type { Recurring } from './recurring.ts';
 
 /** Interval at which timeouts of acks=all, of slow followers and of groups are checked. A timeout is late by at most this. */
 const ACK_SWEEP_MS = 100;

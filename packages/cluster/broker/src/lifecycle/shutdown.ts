@@ -1,10 +1,10 @@
 import { sleep } from '@moldau/base';
 import type { ClusterImage } from '@moldau/metadata';
-import type { Recurring } from '../recurring.ts';
 import type { Activation } from './activation.ts';
 import type { BrokerParts } from './broker-parts.ts';
 import type { DirectoryUpkeep } from './directory-upkeep.ts';
 import type { Listeners } from './listeners.ts';
+import type { Recurring } from './recurring.ts';
 
 const CONTROLLED_SHUTDOWN_MS = 10_000;
 /**

@@ -6,7 +6,7 @@ import type { Authorizer } from '../access/authorization/authorizer.ts';
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
 import type { ControllerLink } from '../controller-link/controller-link.ts';
 import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
-import type { Durations } from '../durations.ts';
+import type { Durations } from '../metrics/counters/durations.ts';
 import type { ClientGroups } from './client-groups.ts';
 import type { ClientTransactions } from './client-transactions.ts';
 import type { Departures } from './departures.ts';

@@ -1,7 +1,7 @@
 import { applyBatch, EMPTY_IMAGE } from '@moldau/metadata';
 import { type MetadataRecord, PartitionRecord } from '@moldau/proto';
 import { expect, test } from 'vitest';
-import { replicasInSync } from '../../src/replicas-in-sync.ts';
+import { replicasInSync } from '../../src/lifecycle/replicas-in-sync.ts';
 
 test.each([
   ['in the ISR', { isr: [2, 1], leader: 2 }, 'in sync'],

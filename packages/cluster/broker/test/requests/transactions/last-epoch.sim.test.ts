@@ -4,7 +4,7 @@ import { addPartitionsToTxn, endTxn, initProducerId, produce } from '@moldau/kaf
 import { BatchBuilder } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { storeRecords } from '../../support/stored-records.ts';
-import { TransactionWorld } from './transaction-world.ts';
+import { TransactionWorld } from './transaction-coordinator-world.ts';
 
 const TIMEOUT_MS = 5000;
 const FENCED = errorNumber('PRODUCER_FENCED');

@@ -17,7 +17,7 @@ import {
 } from '@moldau/kafka-protocol';
 import { BatchBuilder, readBatchRecords, splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { BROKERS, TIMEOUT_MS, TransactionWorld } from './transaction-world.ts';
+import { BROKERS, TIMEOUT_MS, TransactionWorld } from './transaction-coordinator-world.ts';
 
 const ATTEMPTS_MAX = 300;
 const INPUT = 0;

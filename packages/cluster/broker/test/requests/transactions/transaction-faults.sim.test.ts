@@ -18,7 +18,7 @@ import {
 import { BatchBuilder } from '@moldau/records';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
-import { BROKERS, TIMEOUT_MS, TransactionWorld } from './transaction-world.ts';
+import { BROKERS, TIMEOUT_MS, TransactionWorld } from './transaction-coordinator-world.ts';
 
 const TRANSACTIONS = 12;
 const LIMITS = { timeoutMs: 3000 };

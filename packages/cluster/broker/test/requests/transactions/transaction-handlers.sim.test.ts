@@ -14,7 +14,7 @@ import { ApiService, EndTransactionRequest, InitProducerIdRequest, ListTransacti
 import { expect, test } from 'vitest';
 import { BrokerWorld } from '../../support/broker-world.ts';
 import type { KafkaTestClient } from '../../support/kafka-test-client.ts';
-import { TIMEOUT_MS, TransactionWorld } from './transaction-world.ts';
+import { TIMEOUT_MS, TransactionWorld } from './transaction-coordinator-world.ts';
 
 const TIMEOUT = { transactionTimeoutMs: TIMEOUT_MS };
 

@@ -1,6 +1,6 @@
 import type { GroupCoordinator, PartitionInTransaction } from '@moldau/coordinators';
 import { expect, test } from 'vitest';
-import { TransactionWorld } from '../../support/transaction-world.ts';
+import { TransactionWorld } from './transactional-offsets-world.ts';
 
 const PRODUCER = { producerId: 7, producerEpoch: 3 };
 

@@ -1,6 +1,6 @@
 import { BrokerChannels, PartitionJoiner } from '@moldau/coordinators';
 import { expect, test } from 'vitest';
-import { BROKERS, TransactionWorld } from './transaction-world.ts';
+import { BROKERS, TransactionWorld } from './transaction-coordinator-world.ts';
 
 async function open(...of: ConstructorParameters<typeof TransactionWorld>): Promise<TransactionWorld> {
   const world = new TransactionWorld(...of);

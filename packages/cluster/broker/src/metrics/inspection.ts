@@ -2,7 +2,7 @@ import type { BrokerEpoch, LeaderEpoch, NodeId, Offset, PartitionEpoch, TopicId 
 import type { CoordinatorOutage } from '@moldau/coordinators';
 import type { EpochEntry, PartitionLog } from '@moldau/log';
 import type { ClusterImage } from '@moldau/metadata';
-import type { Partition } from './partitions/partition.ts';
+import type { Partition } from '../partitions/partition.ts';
 
 /** Read-only state of one replica for the checkers of the simulation. */
 export interface PartitionInspection {

@@ -1,6 +1,6 @@
 import type { BrokerEpoch } from '@moldau/base';
-import type { MetadataObserver } from './controller-link/metadata-observer.ts';
-import type { OfflineDirectory } from './partitions/directories/data-directories.ts';
+import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
+import type { OfflineDirectory } from '../partitions/directories/data-directories.ts';
 
 /** One condition for the readiness of a broker. */
 export interface BrokerHealthFact {

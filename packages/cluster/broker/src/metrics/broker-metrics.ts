@@ -4,19 +4,19 @@ import { isReassigning, replicationFactor } from '@moldau/metadata';
 import type { BrokerSeries, MeasuredLag } from '@moldau/monitoring';
 import { lagSamples, partitionLagSamples } from '@moldau/monitoring';
 import type { StorageCoordinator, Tiering } from '@moldau/object-storage';
-import type { AuditLog } from './access/audit/audit-log.ts';
-import type { LoginGate } from './access/authentication/login-gate.ts';
-import type { ClientQuotaManager } from './access/quotas/client-quota-manager.ts';
-import type { BrokerCounters, TopicCounters } from './counters.ts';
-import type { KafkaCounters } from './kafka/kafka-counters.ts';
+import type { AuditLog } from '../access/audit/audit-log.ts';
+import type { LoginGate } from '../access/authentication/login-gate.ts';
+import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
+import type { KafkaCounters } from '../kafka/kafka-counters.ts';
+import type { DataDirectories } from '../partitions/directories/data-directories.ts';
+import type { DiskMoves } from '../partitions/disk-moves/disk-moves.ts';
+import type { Partition } from '../partitions/partition.ts';
+import type { ReplicaManager } from '../partitions/replica-manager.ts';
+import type { ReplicationQuotas } from '../partitions/replication/replication-quotas.ts';
+import type { ShareDelivery } from '../queues/share-delivery.ts';
+import type { SchemaValidation } from '../requests/schema-validation.ts';
+import type { BrokerCounters, TopicCounters } from './counters/counters.ts';
 import { isAtMinimum, partitionSamples } from './partition-metrics.ts';
-import type { DataDirectories } from './partitions/directories/data-directories.ts';
-import type { DiskMoves } from './partitions/disk-moves/disk-moves.ts';
-import type { Partition } from './partitions/partition.ts';
-import type { ReplicaManager } from './partitions/replica-manager.ts';
-import type { ReplicationQuotas } from './partitions/replication/replication-quotas.ts';
-import type { ShareDelivery } from './queues/share-delivery.ts';
-import type { SchemaValidation } from './requests/schema-validation.ts';
 
 /** Metrics of a broker under the names of Kafka's, for existing dashboards. Computed at each scrape. */
 export function* brokerSamples(of: {

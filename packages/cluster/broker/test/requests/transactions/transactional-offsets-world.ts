@@ -8,8 +8,8 @@ import {
   type TransactionProducer,
 } from '@moldau/coordinators';
 import { BatchBuilder, encodeMarker, recordBatches } from '@moldau/records';
-import type { Partition } from '../../src/partitions/partition.ts';
-import { GroupWorld } from './group-world.ts';
+import type { Partition } from '../../../src/partitions/partition.ts';
+import { GroupWorld } from '../../support/group-world.ts';
 
 const NO_MEMBER: MemberInGeneration = { memberId: '', instanceId: null, generation: -1 };
 

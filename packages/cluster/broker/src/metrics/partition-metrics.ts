@@ -1,7 +1,7 @@
 import { gauge, type MetricSample } from '@moldau/base';
 import { meetsMinimum, replicationFactor } from '@moldau/metadata';
-import type { Partition } from './partitions/partition.ts';
-import { isLedHere } from './requests/leadership.ts';
+import type { Partition } from '../partitions/partition.ts';
+import { isLedHere } from '../requests/leadership.ts';
 
 /**
  * Metrics of single partitions. Only the leader serves them, so sums over brokers are right. The result may be read over
