@@ -4,13 +4,13 @@ import { addPartitionsToTxn, endTxn, initProducerId, produce } from '@moldau/kaf
 import { BatchBuilder } from '@moldau/records';
 import { describe, expect, test } from 'vitest';
 import { storeRecords } from '../../support/stored-records.ts';
-import { TransactionWorld } from './transaction-coordinator-world.ts';
+import { TransactionCoordinatorWorld } from './transaction-coordinator-world.ts';
 
 const TIMEOUT_MS = 5000;
 const FENCED = errorNumber('PRODUCER_FENCED');
 
 /** A cluster whose transactional id `x` has a stored state. */
-class StoredWorld extends TransactionWorld {
+class StoredWorld extends TransactionCoordinatorWorld {
   async store(changes: Partial<Transaction>): Promise<ProducerIdentity> {
     const value = { ...present(await this.state('x'), 'the state'), ...changes };
     const at = { topicId: this.stateTopicId, partition: this.partitionOf('x') };

@@ -28,7 +28,7 @@ class Coordinator {
   }
 }
 
-class TransactionWorld extends BrokerWorld {
+class PartitionTransactionWorld extends BrokerWorld {
   readonly coordinator: Coordinator;
   topicId = '';
 
@@ -103,7 +103,7 @@ function offsetsIn(records: Uint8Array | null): number[] {
 }
 
 test('transactions: consumers with read_committed wait for the end, and get the aborted ones', async () => {
-  const world = new TransactionWorld('read committed');
+  const world = new PartitionTransactionWorld('read committed');
   await world.start(3);
   expect(await world.produce(batch(0))).toBe(0);
   expect(await world.produce(batch(1))).toBe(0);
@@ -134,7 +134,7 @@ test('transactions: consumers with read_committed wait for the end, and get the 
 });
 
 test('transactions: the latest offset depends on the isolation level', async () => {
-  const world = new TransactionWorld('list offsets');
+  const world = new PartitionTransactionWorld('list offsets');
   await world.start();
   await world.produce(batch(0));
   const topics = [{ name: 't', partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
@@ -156,7 +156,7 @@ test.each<[ErrorCode, number, ErrorCode]>([
   ['CONCURRENT_TRANSACTIONS', 11, 'NOT_ENOUGH_REPLICAS'],
   ['COORDINATOR_NOT_AVAILABLE', 12, 'NOT_ENOUGH_REPLICAS'],
 ])('transactions: %s of the coordinator reaches producers of version %i as %s', async (error, version, code) => {
-  const world = new TransactionWorld('errors');
+  const world = new PartitionTransactionWorld('errors');
   await world.start();
   world.coordinator.respond = () => Promise.resolve(error);
   expect(await world.produce(batch(0), version)).toBe(errorNumber(code));
@@ -165,12 +165,12 @@ test.each<[ErrorCode, number, ErrorCode]>([
 });
 
 test('transactions: batches that need none are rejected, and those of older levels', async () => {
-  const world = new TransactionWorld('refusals');
+  const world = new PartitionTransactionWorld('refusals');
   await world.start();
   expect(await world.produce(batch(0), 13, null)).toBe(errorNumber('TRANSACTIONAL_ID_AUTHORIZATION_FAILED'));
   expect(await world.produce(batch(0))).toBe(0);
   expect(await world.produce(batch(1, 0, false))).toBe(errorNumber('INVALID_TXN_STATE'));
-  const older = new TransactionWorld('older');
+  const older = new PartitionTransactionWorld('older');
   await older.start(1, 5);
   expect(await older.produce(batch(0))).toBe(errorNumber('INVALID_RECORD'));
   expect(await older.mark(1, true)).toBe(errorNumber('UNSUPPORTED_VERSION'));
@@ -181,7 +181,7 @@ test.each<[boolean, ErrorCode]>([
   [false, 'INVALID_PRODUCER_EPOCH'],
   [true, 'NOT_ENOUGH_REPLICAS'],
 ])('transactions: a batch that is still opened at the marker is rejected, keepsEpoch %s', async (keepsEpoch, code) => {
-  const world = new TransactionWorld('opened');
+  const world = new PartitionTransactionWorld('opened');
   await world.start();
   expect(await world.produce(batch(0))).toBe(0);
   // Each frame is a job for a thread.
@@ -196,7 +196,7 @@ test.each<[boolean, ErrorCode]>([
 });
 
 test('transactions: later batches of the producer wait for the response in order, others do not', async () => {
-  const world = new TransactionWorld('order');
+  const world = new PartitionTransactionWorld('order');
   await world.start();
   let respond = (_: ErrorCode | undefined): void => undefined;
   world.coordinator.respond = () => new Promise((resolve) => (respond = resolve));
@@ -216,7 +216,7 @@ test('transactions: later batches of the producer wait for the response in order
 });
 
 /** A late batch of an old producer, which keeps its epoch, arrives together with the marker of its transaction. */
-async function lateBatch(world: TransactionWorld): Promise<number> {
+async function lateBatch(world: PartitionTransactionWorld): Promise<number> {
   await world.start();
   let respond = (_: ErrorCode | undefined): void => undefined;
   world.coordinator.respond = () => new Promise((resolve) => (respond = resolve));
@@ -228,7 +228,7 @@ async function lateBatch(world: TransactionWorld): Promise<number> {
 }
 
 test('transactions: a marker that arrives before the response wins over the batch', async () => {
-  const world = new TransactionWorld('guard');
+  const world = new PartitionTransactionWorld('guard');
   expect(await lateBatch(world)).toBe(errorNumber('NOT_ENOUGH_REPLICAS'));
   expect(world.replica(1, world.topicId)).toMatchObject({
     endOffset: 1,
@@ -238,7 +238,7 @@ test('transactions: a marker that arrives before the response wins over the batc
 });
 
 test('transactions: a late batch does not block consumers', async () => {
-  const world = new TransactionWorld('no guard');
+  const world = new PartitionTransactionWorld('no guard');
   await world.start();
   await world.produce(batch(0), 9);
   await world.mark(0, false, true);
@@ -248,7 +248,7 @@ test('transactions: a late batch does not block consumers', async () => {
 });
 
 test('WriteTxnMarkers and DescribeProducers: every version is answered', async () => {
-  const world = new TransactionWorld('operators');
+  const world = new PartitionTransactionWorld('operators');
   await world.start();
   await world.produce(batch(0));
   const client = world.kafka(1);
@@ -276,7 +276,7 @@ test('WriteTxnMarkers and DescribeProducers: every version is answered', async (
 });
 
 test('transactions: markers of earlier epochs and coordinators are rejected', async () => {
-  const world = new TransactionWorld('fenced markers');
+  const world = new PartitionTransactionWorld('fenced markers');
   await world.start();
   await world.produce(batch(0));
   expect(await world.mark(0, true)).toBe(errorNumber('INVALID_PRODUCER_EPOCH'));
@@ -293,7 +293,7 @@ test.each<[Readonly<Record<string, number>>, ErrorCode]>([
   [{ producerId: RESET_PRODUCER_ID }, 'INVALID_REQUEST'],
   [{ coordinatorEpoch: -2 }, 'TRANSACTION_COORDINATOR_FENCED'],
 ])('transactions: a marker with %o is rejected with %s, and nothing is stored', async (values, code) => {
-  const world = new TransactionWorld('impossible markers');
+  const world = new PartitionTransactionWorld('impossible markers');
   await world.start();
   await world.produce(batch(0));
   const of = { producerId: 8, producerEpoch: 0, coordinatorEpoch: 0, ...values };

@@ -17,7 +17,7 @@ import {
 } from '@moldau/kafka-protocol';
 import { BatchBuilder, readBatchRecords, splitBatches } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { BROKERS, TIMEOUT_MS, TransactionWorld } from './transaction-coordinator-world.ts';
+import { BROKERS, TIMEOUT_MS, TransactionCoordinatorWorld } from './transaction-coordinator-world.ts';
 
 const ATTEMPTS_MAX = 300;
 const INPUT = 0;
@@ -28,7 +28,7 @@ type Place = 'group' | 'transaction' | number;
 
 /** Reads a partition, and writes each record to two others, with its offset, in one transaction. Speaks the Kafka protocol. */
 class Pipeline {
-  readonly #world: TransactionWorld;
+  readonly #world: TransactionCoordinatorWorld;
   /** Whether it uses the requests of Kafka 4: KIP-848 and KIP-890. */
   readonly #isNew: boolean;
   #producer = { producerId: -1, producerEpoch: -1 };
@@ -36,7 +36,7 @@ class Pipeline {
   /** Next sequence number of the producer's epoch by partition. */
   #sequences = new Map<number, number>();
 
-  constructor(world: TransactionWorld, isNew: boolean) {
+  constructor(world: TransactionCoordinatorWorld, isNew: boolean) {
     this.#world = world;
     this.#isNew = isNew;
   }
@@ -188,7 +188,7 @@ test.each([
   ['with the requests of Kafka 4', true],
   ['with the requests of earlier clients', false],
 ])('pipeline: offsets and records have one outcome, whatever broker fails, %s', async (name, isNew) => {
-  const world = new TransactionWorld(name);
+  const world = new TransactionCoordinatorWorld(name);
   await world.openAll();
   // The records have timestamps of 1970.
   world.controller.setConfig('t', 'retention.ms', '-1');

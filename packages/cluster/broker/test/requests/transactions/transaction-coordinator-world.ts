@@ -17,7 +17,7 @@ export const BROKERS = [1, 2, 3];
 const BYTES_MAX = 1_000_000;
 
 /** Three brokers that allow transactions, with a topic `t`, and direct access to their coordinators. */
-export class TransactionWorld extends BrokerWorld {
+export class TransactionCoordinatorWorld extends BrokerWorld {
   topicId = '';
   readonly #partitions: number;
 

@@ -18,7 +18,7 @@ import {
 import { BatchBuilder } from '@moldau/records';
 import { SimRandom } from '@moldau/sim-host';
 import { expect, test } from 'vitest';
-import { BROKERS, TIMEOUT_MS, TransactionWorld } from './transaction-coordinator-world.ts';
+import { BROKERS, TIMEOUT_MS, TransactionCoordinatorWorld } from './transaction-coordinator-world.ts';
 
 const TRANSACTIONS = 12;
 const LIMITS = { timeoutMs: 3000 };
@@ -26,12 +26,12 @@ const ATTEMPTS_MAX = 500;
 
 /** A transactional producer and an operator of brokers, which are killed and started at any moment. */
 class Run {
-  readonly world: TransactionWorld;
+  readonly world: TransactionCoordinatorWorld;
   readonly random: SimRandom;
 
   constructor(seed: string) {
     this.random = new SimRandom(`transaction faults ${seed}`);
-    this.world = new TransactionWorld(seed, { topicPartitions: 1 });
+    this.world = new TransactionCoordinatorWorld(seed, { topicPartitions: 1 });
   }
 
   /** Kills a broker a moment later, or starts one that is down. */
@@ -205,7 +205,7 @@ test.each<[request: string, response: string | undefined, ask: Ask]>([
   ],
   ['an abort of an unknown transactional id', 'TRANSACTIONAL_ID_NOT_FOUND', (at) => at.abort('y')],
 ])('transactions: %s gets its final response only when the followers confirm the state', async (_, response, ask) => {
-  const world = new TransactionWorld('stale', { topicPartitions: 1 });
+  const world = new TransactionCoordinatorWorld('stale', { topicPartitions: 1 });
   await world.openAll();
   const first = await world.initialize('x');
   await world.add('x', first, 0);
@@ -220,7 +220,7 @@ test.each<[request: string, response: string | undefined, ask: Ask]>([
 });
 
 test('transactions: a confirmation delays no other request, and leaves no state at the next coordinator', async () => {
-  const world = new TransactionWorld('confirmed', { topicPartitions: 1 });
+  const world = new TransactionCoordinatorWorld('confirmed', { topicPartitions: 1 });
   await world.openAll();
   const producer = await world.initialize('x');
   await world.add('x', producer, 0);

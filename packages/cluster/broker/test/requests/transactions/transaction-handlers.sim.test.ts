@@ -14,17 +14,17 @@ import { ApiService, EndTransactionRequest, InitProducerIdRequest, ListTransacti
 import { expect, test } from 'vitest';
 import { BrokerWorld } from '../../support/broker-world.ts';
 import type { KafkaTestClient } from '../../support/kafka-test-client.ts';
-import { TIMEOUT_MS, TransactionWorld } from './transaction-coordinator-world.ts';
+import { TIMEOUT_MS, TransactionCoordinatorWorld } from './transaction-coordinator-world.ts';
 
 const TIMEOUT = { transactionTimeoutMs: TIMEOUT_MS };
 
-async function open(seed: string): Promise<[TransactionWorld, KafkaTestClient]> {
-  const world = new TransactionWorld(seed);
+async function open(seed: string): Promise<[TransactionCoordinatorWorld, KafkaTestClient]> {
+  const world = new TransactionCoordinatorWorld(seed);
   await world.openAll();
   return [world, world.kafka(await world.coordinatorId('x'))];
 }
 
-async function grpc(world: TransactionWorld): Promise<RpcChannel> {
+async function grpc(world: TransactionCoordinatorWorld): Promise<RpcChannel> {
   const address = `broker-${await world.coordinatorId('x')}:19100`;
   return world.client.rpc.connect(address, { purpose: 'client', clientId: 'test' });
 }

@@ -1,11 +1,11 @@
 import type { GroupCoordinator, PartitionInTransaction } from '@moldau/coordinators';
 import { expect, test } from 'vitest';
-import { TransactionWorld } from './transactional-offsets-world.ts';
+import { TransactionalOffsetsWorld } from './transactional-offsets-world.ts';
 
 const PRODUCER = { producerId: 7, producerEpoch: 3 };
 
-async function open(seed: string, settings = {}): Promise<TransactionWorld> {
-  const world = new TransactionWorld(seed, settings);
+async function open(seed: string, settings = {}): Promise<TransactionalOffsetsWorld> {
+  const world = new TransactionalOffsetsWorld(seed, settings);
   await world.openWith(3);
   return world;
 }

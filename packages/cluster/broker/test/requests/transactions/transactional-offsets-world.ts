@@ -14,7 +14,7 @@ import { GroupWorld } from '../../support/group-world.ts';
 const NO_MEMBER: MemberInGeneration = { memberId: '', instanceId: null, generation: -1 };
 
 /** Brokers whose groups get offsets of transactions. The test writes the markers. */
-export class TransactionWorld extends GroupWorld {
+export class TransactionalOffsetsWorld extends GroupWorld {
   constructor(seed: string, settings: ConstructorParameters<typeof GroupWorld>[1] = {}) {
     super(seed, { topicPartitions: 1, ...settings });
   }

@@ -1,9 +1,11 @@
 import { BrokerChannels, PartitionJoiner } from '@moldau/coordinators';
 import { expect, test } from 'vitest';
-import { BROKERS, TransactionWorld } from './transaction-coordinator-world.ts';
+import { BROKERS, TransactionCoordinatorWorld } from './transaction-coordinator-world.ts';
 
-async function open(...of: ConstructorParameters<typeof TransactionWorld>): Promise<TransactionWorld> {
-  const world = new TransactionWorld(...of);
+async function open(
+  ...of: ConstructorParameters<typeof TransactionCoordinatorWorld>
+): Promise<TransactionCoordinatorWorld> {
+  const world = new TransactionCoordinatorWorld(...of);
   await world.openAll();
   return world;
 }
