@@ -1,4 +1,3 @@
-export type { BrokerView } from './broker-view.ts';
 export { GroupLag, type MeasuredLag } from './lag/group-lag.ts';
 export { lagSamples, partitionLagSamples } from './lag/lag-metrics.ts';
 export { LAG_ITEMS_MAX, NO_RECORD, TIME_UNKNOWN } from './lag/lag-protocol.ts';

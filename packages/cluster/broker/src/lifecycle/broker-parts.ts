@@ -38,7 +38,7 @@ export interface OpenedBroker {
   readonly link: ControllerLink;
 }
 
-/** The parts of a broker that its lifecycle acts on. `broker.ts` wires them. */
+/** The parts of a broker that its lifecycle acts on. `wiring.ts` makes them. */
 export interface BrokerParts extends OpenedBroker {
   readonly ports: Ports;
   readonly logger: Logger;

@@ -7,7 +7,10 @@ import type { BrokerParts } from './broker-parts.ts';
 import type { Listeners } from './listeners.ts';
 
 /** Returns what a broker tells the controller when it registers. */
-export function registrationFacts({ config, directories }: BrokerParts, listeners: Listeners): RegistrationFacts {
+export function registrationFacts(
+  { config, directories }: Pick<BrokerParts, 'config' | 'directories'>,
+  listeners: Listeners,
+): RegistrationFacts {
   const { nodeId, rack = '', host = '' } = config;
   const { address: grpcAddress, kafkaAddress } = listeners;
   assert(grpcAddress !== '', 'a broker listens before it registers');

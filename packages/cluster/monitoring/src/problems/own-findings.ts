@@ -17,7 +17,18 @@ const LATE_MS_MAX = 20_000;
 
 export interface WatchedParts {
   readonly ports: Ports;
-  readonly broker: BrokerView;
+  readonly broker: Pick<
+    BrokerView,
+    | 'nodeId'
+    | 'image'
+    | 'checkCurrent'
+    | 'replicas'
+    | 'directories'
+    | 'groups'
+    | 'transactions'
+    | 'storageCoordinator'
+    | 'tiering'
+  >;
   readonly series: SeriesView;
   readonly timeline: BrokerTimeline;
   readonly workReports: ReportsView;
