@@ -291,7 +291,6 @@ const BROKER_SHARED = [
   'partitions/directories',
   'partitions/disk-moves',
   'controller-link',
-  'metrics/counters',
 ];
 
 /**
@@ -305,16 +304,15 @@ export const FOLDERS: Readonly<Record<string, Readonly<Record<string, readonly s
     kafka: BROKER_SHARED,
     grpc: BROKER_SHARED,
     queues: ['requests', 'access/authorization', 'partitions', 'controller-link'],
-    requests: [...BROKER_ACCESS, 'partitions', 'partitions/disk-moves', 'controller-link', 'metrics/counters'],
+    requests: [...BROKER_ACCESS, 'partitions', 'partitions/disk-moves', 'controller-link'],
     'access/authentication': ['access/audit', 'access/quotas'],
     'access/authorization': ['access/audit'],
     'access/audit': [],
     'access/quotas': [],
-    'controller-link': ['partitions', 'metrics/counters'],
+    'controller-link': ['partitions'],
     'partitions/replication': ['partitions', 'partitions/directories'],
     'partitions/disk-moves': ['partitions', 'partitions/directories'],
-    partitions: ['partitions/directories', 'metrics/counters'],
-    'metrics/counters': [],
+    partitions: ['partitions/directories'],
     'partitions/directories': [],
   },
   coordinators: {

@@ -133,7 +133,7 @@ export class Broker {
 
   #samples(): ReturnType<MetricsSource['samples']> {
     const { client, coordinators, observer, ports } = this.#parts;
-    const { authentication, inFlight, requests } = this.#parts.services;
+    const { authentication, inFlight, produceDurations, requests } = this.#parts.services;
     return brokerSamples({
       ...this.#parts,
       kafka: this.#parts.listeners.kafkaCounters,
@@ -143,6 +143,7 @@ export class Broker {
       outages: coordinators.outages().length,
       validation: requests.validation,
       logins: authentication.gate,
+      produceDurations,
       inFlightBytes: inFlight.bytes,
       diskReads: requests.diskReads.count,
       waitingReplicas: client.waitingReplicas,

@@ -37,7 +37,7 @@ import { Recurring } from './lifecycle/recurring.ts';
 import { registrationFacts } from './lifecycle/registration-facts.ts';
 import { Shutdown } from './lifecycle/shutdown.ts';
 import { StorageEvents } from './lifecycle/storage-events.ts';
-import { BrokerCounters } from './metrics/counters/counters.ts';
+import { BrokerCounters } from './partitions/counters.ts';
 import { Cordons } from './partitions/disk-moves/cordons.ts';
 import { DiskMoves } from './partitions/disk-moves/disk-moves.ts';
 import { BUCKET_READS_MAX, DiskReads } from './partitions/disk-reads.ts';
@@ -55,6 +55,7 @@ import { BatchPreparation } from './requests/batch-preparation.ts';
 import { ClientGroups } from './requests/client-groups.ts';
 import { ClientTransactions } from './requests/client-transactions.ts';
 import { Departures } from './requests/departures.ts';
+import { Durations } from './requests/durations.ts';
 import { InFlightBytes } from './requests/in-flight-bytes.ts';
 import { checkCurrent } from './requests/leadership.ts';
 import { ProducerIds } from './requests/producer-ids.ts';
@@ -439,7 +440,7 @@ function wireMonitoring(
 
 /** What the handlers of both APIs use. */
 function wireServices(
-  { link, departures, counters }: Basics,
+  { link, departures }: Basics,
   parts: Parts<
     | 'requests'
     | 'authentication'
@@ -459,7 +460,7 @@ function wireServices(
     authorizer,
     audit,
     inFlight: new InFlightBytes(),
-    produceDurations: counters.grpcProduceDurations,
+    produceDurations: new Durations(),
     quotas: clientQuotas,
     observer,
     link,

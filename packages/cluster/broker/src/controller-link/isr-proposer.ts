@@ -16,7 +16,7 @@ import {
   type AlterPartitionResult,
   ControllerService,
 } from '@moldau/proto';
-import type { BrokerCounters } from '../metrics/counters/counters.ts';
+import type { BrokerCounters } from '../partitions/counters.ts';
 import type { Partition } from '../partitions/partition.ts';
 import type { IsrProposal, PartitionLeader } from '../partitions/partition-leader.ts';
 import type { Turn, TurnTask } from '../turn.ts';

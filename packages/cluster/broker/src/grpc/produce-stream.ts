@@ -13,8 +13,8 @@ import { ApiService, type ProduceItem, type ProduceRequest, type ProduceResponse
 import type { Access } from '../access/authorization/access.ts';
 import type { QuotaClient } from '../access/quotas/client-limit.ts';
 import type { ClientThrottle } from '../access/quotas/client-throttle.ts';
-import type { Durations } from '../metrics/counters/durations.ts';
 import type { Partition, ProduceWait } from '../partitions/partition.ts';
+import type { Durations } from '../requests/durations.ts';
 import type { ConnectionBytes } from '../requests/in-flight-bytes.ts';
 import { leaderInstead } from '../requests/leadership.ts';
 import {

@@ -1,7 +1,7 @@
 import { type RpcHandler, unaryHandler } from '@moldau/base';
 import { CLUSTER_RESOURCE } from '@moldau/metadata';
 import { ApiService } from '@moldau/proto';
-import type { BrokerCounters, TopicCounters } from '../metrics/counters/counters.ts';
+import type { BrokerCounters, TopicCounters } from '../partitions/counters.ts';
 import type { Services } from '../requests/services.ts';
 
 /** Answers with this broker's counters of the topics that the caller may describe. They begin now. */

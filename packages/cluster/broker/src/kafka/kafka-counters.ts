@@ -1,5 +1,5 @@
 import { counter, errorCodeFromNumber, gauge, type MetricSample } from '@moldau/base';
-import { Durations } from '../metrics/counters/durations.ts';
+import { Durations } from '../requests/durations.ts';
 
 /** The quantiles of Kafka's histograms, as its exporter writes them. */
 const QUANTILES: readonly string[] = ['0.50', '0.75', '0.95', '0.98', '0.99', '0.999'];

@@ -11,7 +11,7 @@ import type { IsrProposer } from '../controller-link/isr-proposer.ts';
 import type { MetadataObserver } from '../controller-link/metadata-observer.ts';
 import type { Registration } from '../controller-link/registration.ts';
 import type { ReplicaReports } from '../controller-link/replica-reports.ts';
-import type { BrokerCounters } from '../metrics/counters/counters.ts';
+import type { BrokerCounters } from '../partitions/counters.ts';
 import type { DataDirectories } from '../partitions/directories/data-directories.ts';
 import type { MoveLedger } from '../partitions/directories/move-ledger.ts';
 import type { Cordons } from '../partitions/disk-moves/cordons.ts';

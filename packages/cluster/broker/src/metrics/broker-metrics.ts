@@ -8,14 +8,15 @@ import type { AuditLog } from '../access/audit/audit-log.ts';
 import type { LoginGate } from '../access/authentication/login-gate.ts';
 import type { ClientQuotaManager } from '../access/quotas/client-quota-manager.ts';
 import type { KafkaCounters } from '../kafka/kafka-counters.ts';
+import type { BrokerCounters, TopicCounters } from '../partitions/counters.ts';
 import type { DataDirectories } from '../partitions/directories/data-directories.ts';
 import type { DiskMoves } from '../partitions/disk-moves/disk-moves.ts';
 import type { Partition } from '../partitions/partition.ts';
 import type { ReplicaManager } from '../partitions/replica-manager.ts';
 import type { ReplicationQuotas } from '../partitions/replication/replication-quotas.ts';
 import type { ShareDelivery } from '../queues/share-delivery.ts';
+import type { Durations } from '../requests/durations.ts';
 import type { SchemaValidation } from '../requests/schema-validation.ts';
-import type { BrokerCounters, TopicCounters } from './counters/counters.ts';
 import { isAtMinimum, partitionSamples } from './partition-metrics.ts';
 
 /** Metrics of a broker under the names of Kafka's, for existing dashboards. Computed at each scrape. */
@@ -35,6 +36,7 @@ export function* brokerSamples(of: {
   readonly validation: SchemaValidation;
   readonly audit: AuditLog;
   readonly logins: LoginGate;
+  readonly produceDurations: Durations;
   readonly inFlightBytes: number;
   readonly diskReads: number;
   readonly quotas: ReplicationQuotas;
@@ -124,7 +126,7 @@ export function* brokerSamples(of: {
   yield* of.moves.samples();
   for (const directory of of.directories.opened) yield* directory.samples();
   yield* of.kafka.samples(of.nowMs);
-  yield* counters.grpcProduceDurations.samples({ protocol: 'grpc', request: 'Produce' });
+  yield* of.produceDurations.samples({ protocol: 'grpc', request: 'Produce' });
   yield* of.groups.samples();
   yield* of.transactions.samples();
   yield* of.storageCoordinator.samples();

@@ -1,7 +1,7 @@
 import type { Clock, NodeId, PartitionId } from '@moldau/base';
 import type { ZoneOf } from '@moldau/metadata';
-import type { BrokerCounters } from '../metrics/counters/counters.ts';
 import type { Turn } from '../turn.ts';
+import type { BrokerCounters } from './counters.ts';
 import type { FollowerPaces } from './follower-paces.ts';
 import type { Lease } from './lease.ts';
 import type { Partition } from './partition.ts';

@@ -19,9 +19,9 @@ import {
 } from '@moldau/metadata';
 import type { Accepted, Push, StartAt } from '@moldau/proto';
 import type { RecordBatches } from '@moldau/records';
-import type { TopicCounters } from '../metrics/counters/counters.ts';
 import type { TurnTask } from '../turn.ts';
 import { AckQueue, type WaitingAck } from './ack-queue.ts';
+import type { TopicCounters } from './counters.ts';
 import type { FollowerLog } from './divergence.ts';
 import { FirstBatch } from './first-batch.ts';
 import { History } from './history.ts';

@@ -28,7 +28,7 @@ import {
 } from '@moldau/metadata';
 import type { ReplicaFault } from '@moldau/proto';
 import { idleTopicConfigs } from '@moldau/settings';
-import { TopicCounters } from '../metrics/counters/counters.ts';
+import { TopicCounters } from './counters.ts';
 import type { DataDirectories } from './directories/data-directories.ts';
 import type { ReplicaId } from './directories/move-ledger.ts';
 import { Partition } from './partition.ts';

@@ -1,5 +1,3 @@
-import { Durations } from './durations.ts';
-
 /** Counters of a broker. They are plain fields because the hot path increments them. */
 export class BrokerCounters {
   isrShrinks = 0;
@@ -10,8 +8,6 @@ export class BrokerCounters {
   replicationBytesOut = 0;
   truncations = 0;
   truncatedBelowHighWatermark = 0;
-  /** Times from the arrival of a batch on a gRPC stream to its response. */
-  readonly grpcProduceDurations: Durations = new Durations();
 }
 
 export class TopicCounters {

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { Durations } from '../../../src/metrics/counters/durations.ts';
+import { Durations } from '../../src/requests/durations.ts';
 
 function observed(values: readonly number[]): Durations {
   const durations = new Durations();
