@@ -15,7 +15,9 @@ import type { Partition } from './partitions/partition.ts';
 import type { ShareDelivery } from './queues/share-delivery.ts';
 import { type WiredBroker, wireBroker } from './wiring.ts';
 
-/** A running broker. `start` creates it. `wiring.ts` makes its parts, and `lifecycle/` has the logic that spans them. */
+/**
+ * A running broker. `start` creates it. `wiring.ts` makes its parts, and `lifecycle/` has the logic that spans them.
+ */
 export class Broker {
   readonly metrics: MetricsSource;
   /** Group coordinator for gRPC and Kafka clients. */

@@ -1,8 +1,8 @@
 /**
- * Creates the parts of a broker and connects them. Each function names the parts that it gets and the parts that it makes.
+ * Creates the parts of a broker and connects them. Each function names the parts that it gets and those that it makes.
  *
- * Some parts call one another in circles. A function reaches a part that is made after it through `later()`, and only in
- * callbacks: `later()` throws until all parts exist.
+ * Some parts call one another in circles. A function reaches a part that is made after it through `later()`, and only
+ * in callbacks: `later()` throws until all parts exist.
  */
 import type { BrokerEpoch, Logger, NodeId, Ports } from '@moldau/base';
 import { Coordinators, outageProblem, type StorageMetadata } from '@moldau/coordinators';

@@ -27,7 +27,9 @@ export interface BrokerView {
   readonly queues: () => Promise<readonly QueuePartition[]>;
   /** Returns how many partitions of the topic of share state this broker has loaded. */
   readonly queueShards: () => number;
-  /** Returns the problems of this broker that the metadata does not show, such as a coordinator that is out of service. */
+  /**
+   * Returns the problems of this broker that the metadata does not show, such as a coordinator that is out of service.
+   */
   readonly ownProblems: () => ClusterProblem[];
   /** The storage coordinator. It has problems only on the broker where it is active. */
   readonly storageCoordinator: { problems(): readonly ClusterProblem[] };

@@ -14,17 +14,20 @@ import { LeaderSurvey } from './leader-survey.ts';
 
 /** Maximum number of committed offsets in one scrape. The lag of further groups is unknown. */
 const OFFSETS_MAX = 200_000;
-/** Offsets that are copied in one turn of the event loop: a few ms. */
+/** Offsets that are copied in one turn of the event loop. They take a few milliseconds. */
 const OFFSETS_PER_TURN = 5_000;
 /** Time after which a scrape sends no more requests to leaders. */
 const SURVEY_MS_MAX = 2_000;
 /**
- * Time for which the timestamp at a position is used again. A stopped group then causes few reads of the disk, and a
- * record that retention has deleted does not count for long.
+ * Time for which the timestamp at a position is cached. It is long enough that a stopped group causes few disk reads,
+ * and short enough that a record deleted by retention soon stops counting.
  */
 const TIMESTAMP_KEPT_MS = 300_000;
 
-/** The same if the leader found no timestamp: the record may have none, or the leader may have changed. */
+/**
+ * Time for which it is cached that the leader found no timestamp. The record may have none, or the leader may have
+ * changed.
+ */
 const NO_TIMESTAMP_KEPT_MS = 60_000;
 
 /** The result of one scrape. */
@@ -32,7 +35,7 @@ export interface MeasuredLag {
   readonly groups: readonly GroupPositions[];
   /** Number of committed offsets whose lag in records or seconds is unknown. */
   readonly unknown: number;
-  /** Those of them whose groups are left out, because there are too many. */
+  /** How many of the unknown offsets belong to groups that were left out, because there are too many. */
   readonly skipped: number;
   readonly wallMs: number;
 }
@@ -51,7 +54,7 @@ interface PartitionPositions {
   readonly byOffset: Map<Offset, TimedPosition>;
 }
 
-/** By topic id and partition. */
+/** The positions of all partitions, by topic id and partition. */
 type Positions = Map<TopicId, Map<number, PartitionPositions>>;
 
 type LagPorts = Pick<Ports, 'clock' | 'timers' | 'rpc' | 'logger' | 'stopProcess'>;
@@ -61,7 +64,7 @@ export class GroupLag {
   readonly #ports: LagPorts;
   readonly #image: () => ClusterImage;
   readonly #channels: BrokerChannels;
-  /** The positions of the last scrape, for their timestamps. */
+  /** The positions of the last scrape, whose timestamps are used again. */
   #last: Positions = new Map();
   #isClosed = false;
 
@@ -74,7 +77,7 @@ export class GroupLag {
     });
   }
 
-  /** Resolves within seconds, whatever the leaders do. */
+  /** Measures the lag of these groups. Resolves within seconds, even if leaders do not answer. */
   async measure(progress: Iterable<GroupProgress>): Promise<MeasuredLag> {
     const { clock } = this.#ports;
     const { groups, positions, skipped } = await this.#copy(progress);
@@ -89,7 +92,10 @@ export class GroupLag {
     return { groups, unknown, skipped, wallMs: clock.wallMs() };
   }
 
-  /** Has a leader count the records at the first of these positions. An older or silent one counts none. */
+  /**
+   * Asks a leader to count the records after these positions. It may answer only for the first few. A leader that has
+   * an older version or does not answer gives no results.
+   */
   async backlogs(leader: NodeId, positions: readonly LagPosition[]): Promise<readonly Backlog[]> {
     const { clock } = this.#ports;
     const channel = this.#channels.to(leader);
@@ -151,7 +157,7 @@ export class GroupLag {
   }
 }
 
-/** Whether the leader would answer as it did before. */
+/** Whether a cached timestamp is still valid, so that the leader need not be asked again. */
 function isStillTrue({ timestampMs, foundMs, lag: lagBefore = 0 }: TimedPosition, lag: number, nowMs: number): boolean {
   if (foundMs === undefined) return false;
   if (timestampMs === NO_RECORD) return lag === lagBefore;

@@ -31,7 +31,7 @@ export function* lagSamples(
   }
 }
 
-/** Yields the same for each partition. */
+/** Yields the metrics of lag for each single partition. */
 export function* partitionLagSamples(groups: readonly GroupPositions[], wallMs: number): Iterable<MetricSample> {
   for (const { groupId: consumergroup, topics } of groups) {
     for (const [topic, positions] of topics) {

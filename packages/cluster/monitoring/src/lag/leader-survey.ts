@@ -8,8 +8,8 @@ const CALL_TIMEOUT_MS = 1_000;
 const LATEST = -1;
 
 /**
- * The questions of one scrape to one leader. After the deadline or the first failed call it asks nothing more. Its
- * results are in the order of the questions, and lack those that were not answered.
+ * Sends the requests of one scrape to one partition leader. It sends none after the deadline, or after a call has
+ * failed. Results are in the order of the questions, and end where the answers end.
  */
 export class LeaderSurvey {
   readonly #clock: Clock;
@@ -23,7 +23,7 @@ export class LeaderSurvey {
     this.#deadlineMs = deadlineMs;
   }
 
-  /** A result is -1 if the leader does not know it. */
+  /** Returns the high watermarks of these partitions; -1 where the leader does not know one. */
   highWatermarks(all: readonly LagPartition[]): Promise<readonly Offset[]> {
     return this.#inParts(all, async (partitions, options) => {
       try {
@@ -43,14 +43,17 @@ export class LeaderSurvey {
     });
   }
 
-  /** A result is a timestamp, `NO_RECORD` or `TIME_UNKNOWN`. */
+  /** Returns the timestamp of the next record at each position, `NO_RECORD` or `TIME_UNKNOWN`. */
   recordTimes(all: readonly LagPosition[]): Promise<readonly number[]> {
     return this.#inParts(all, async (positions, options) => {
       return (await this.#channel.call(LagService.findRecordTimes, { positions }, options)).timestamps;
     });
   }
 
-  /** Makes one call, so that the counts take a small share of the leader's time. */
+  /**
+   * Returns the number of records after each position. It makes only one call, so that counting takes little of the
+   * leader's time.
+   */
   async backlogs(all: readonly LagPosition[]): Promise<readonly Backlog[]> {
     try {
       const request = { positions: all.slice(0, LAG_ITEMS_MAX) };

@@ -3,21 +3,23 @@ import { type ClusterImage, topicByName } from '@moldau/metadata';
 import type { Backlog, LagPosition } from '@moldau/proto';
 import type { GroupLag } from '../lag/group-lag.ts';
 
-/** Time for which a count is continued and not begun again. Retention and compaction may lower it meanwhile. */
+/**
+ * Time after which a count starts again from the group's offset, because retention and compaction may have lowered it.
+ */
 const KEPT_MS = 300_000;
 
-/** An offset at which a group stands. */
+/** The committed offset of a group that may be late. */
 export interface StandingPlace {
   readonly topic: string;
   readonly partition: number;
   readonly offset: Offset;
-  /** The high watermark of this step. */
+  /** The high watermark of the partition in this step. */
   readonly end: Offset;
 }
 
-/** What waits at such a place. */
+/** The records that wait after a committed offset. */
 export interface CountedBacklog extends Backlog {
-  /** No record is found yet, and the next step reads on. */
+  /** Whether the count has found no record so far, and continues in the next step. */
   readonly isPending: boolean;
 }
 
@@ -25,11 +27,17 @@ interface Entry {
   readonly backlog: CountedBacklog;
   readonly begunMs: number;
   readonly askedMs: number;
-  /** Under another leader the log may have been truncated, and another topic may have got the name. */
+  /**
+   * The topic id and leader epoch of the count. Another leader may have truncated the log, and a new topic may have the
+   * same name.
+   */
   readonly log: string;
 }
 
-/** Has the leaders count the records that wait for late groups. A count goes on where the last step has left it. */
+/**
+ * Asks partition leaders to count the records that wait for late groups. Each step continues the count of the one
+ * before.
+ */
 export class BacklogCounts {
   readonly #clock: Ports['clock'];
   readonly #lag: Pick<GroupLag, 'backlogs'>;
@@ -40,12 +48,14 @@ export class BacklogCounts {
     this.#lag = lag;
   }
 
-  /** Undefined if the place was not in the last step, or its leader has not answered. */
+  /**
+   * Returns the count at this offset; undefined if the last step did not ask for it, or the leader has not answered.
+   */
   at(place: Omit<StandingPlace, 'end'>): CountedBacklog | undefined {
     return this.#entries.get(keyOf(place))?.backlog;
   }
 
-  /** Forgets all other places. */
+  /** Updates the counts at these offsets, and forgets all others. */
   async step(places: readonly StandingPlace[], image: ClusterImage): Promise<void> {
     const nowMs = this.#clock.nowMs();
     const before = this.#entries;
@@ -70,7 +80,7 @@ export class BacklogCounts {
     }
     const askedMs = (key: string): number => entries.get(key)?.askedMs ?? -Number.MAX_VALUE;
     const asked = [...questions].map(async ([leader, all]) => {
-      // A leader answers as many as its time allows.
+      // A leader answers only as many as it has time for, so the counts that have waited longest go first.
       all.sort((left, right) => askedMs(left.key) - askedMs(right.key));
       const answers = await this.#lag.backlogs(leader, all);
       for (const [index, { key, log, offset }] of all.entries()) {
@@ -85,7 +95,9 @@ export class BacklogCounts {
   }
 }
 
-/** A count that has stopped early is continued only until it finds a record. */
+/**
+ * Whether a count must continue. One that stopped before the last stable offset continues only until it finds a record.
+ */
 function needsMore({ records, countedEnd, stableEnd }: Backlog, end: Offset): boolean {
   return countedEnd < end && (records === 0 || countedEnd >= stableEnd);
 }

@@ -1,6 +1,7 @@
 /**
- * Answers what is wrong in the whole cluster. The rules that need a past run after each step of the series. A request
- * or a scrape collects their findings from all nodes, and adds those of the metadata and the reports.
+ * Tells clients and metrics what is wrong in the whole cluster. Rules that need a history run on each broker after each
+ * step of the series. A request or a scrape collects their findings from all nodes, and adds the problems that the
+ * metadata and the reports show.
  */
 import { counted, gauge, type MetricSample, quoted, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
@@ -26,7 +27,7 @@ import { type QueueFindings, queueFindings, WORK_KINDS, workFacts, workFindings 
 import { transactionProblems } from './transaction-rules.ts';
 import { isResting, stoppedWork } from './work-rules.ts';
 
-/** Problems in one response. */
+/** Maximum number of problems in one response. */
 const PROBLEMS_MAX = 500;
 const NOTES_MAX = 100;
 const SUBJECT_KINDS = ['group', 'queue', 'transaction', ...WORK_KINDS, 'topic', 'broker'];
@@ -43,7 +44,7 @@ interface Collected {
 export class BrokerProblems {
   readonly #parts: WatchedParts;
   readonly #own: OwnFindings;
-  /** Found at the first request after a step. */
+  /** The problems that the series show. They are computed at the first request after each step. */
   #ofSeries: { readonly queues: QueueFindings; readonly work: readonly ClusterProblem[] } | undefined;
 
   constructor(parts: WatchedParts) {
@@ -73,11 +74,15 @@ export class BrokerProblems {
     ];
   }
 
-  /** Every broker serves the problems of the whole flow, so that an alert outlasts the broker that found its cause. */
+  /**
+   * Returns a metric for each problem. Every broker reports those of the whole cluster, so an alert goes on if the
+   * broker that found the cause stops.
+   */
   async samples(): Promise<MetricSample[]> {
     const { broker, timeline } = this.#parts;
     const { problems, unchecked, reports } = await this.#collect('');
-    // Nodes and partitions have metrics of their own. Here they only explain other problems away.
+    // Nodes and partitions have metrics of their own. Offline partitions are used here only to drop the problems that
+    // they cause.
     const causes = metadataProblems({ image: broker.image(), timeline: timeline.copy, starts: [] }, EVERYTHING);
     const samples = new Map<string, MetricSample>();
     const offline = causes.filter(({ kind }) => kind === 'offline');
@@ -115,7 +120,7 @@ export class BrokerProblems {
     ];
     const selected = selectProblems({ problems: all, reports }, subject, about);
     if (silence !== undefined && !silence.isOld) {
-      // Every caller is told, because all other findings may be out of date.
+      // Every caller sees this problem, whatever its ACLs, because all other findings may be out of date.
       const summary = `broker ${broker.nodeId} reaches no active controller, so its metadata may be old`;
       const cause = silence.nodeId < 0 ? '' : `controller ${silence.nodeId} was active, and ${silence.reason}`;
       selected.unshift(problemOf('no-active-controller', { summary, cause }));
@@ -186,6 +191,9 @@ export class BrokerProblems {
     return this.#ofSeries;
   }
 
+  /**
+   * Asks the transaction coordinators about the transactions that block these partitions, and returns their problems.
+   */
   async #explain(blocked: readonly BlockedPartition[]): Promise<ClusterProblem[]> {
     if (blocked.length === 0) return [];
     const { ports, timeline } = this.#parts;
@@ -197,6 +205,7 @@ export class BrokerProblems {
     return transactionProblems(blocked, { transactions, isComplete }, ports.clock.wallMs());
   }
 
+  /** Whether all partitions of the topic have a leader. True if the topic does not exist. */
   #isLed(topic: string): boolean {
     return topicByName(this.#parts.broker.image(), topic)?.partitions.every(({ leader }) => leader >= 0) ?? true;
   }

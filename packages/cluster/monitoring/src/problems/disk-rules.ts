@@ -1,22 +1,28 @@
 /**
- * Predicts when a disk is full. Retention frees whole segments, so free space falls for a long time and then jumps.
- * The fall is no trend if the logs that grow reach the limits of their retention before the disk is full.
+ * Predicts when a disk will be full. Retention deletes whole segments, so free space falls for a long time and then
+ * jumps up. Falling space is therefore no problem if the growing logs reach their retention limits before the disk is
+ * full.
  */
 import { bytesText, durationText, lagTrend, type NodeId } from '@moldau/base';
 import { aboutBroker, problemOf, type TopicConfig } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 
-/** The times over which a trend is sought: 90 s, 10 min and an hour by default. */
+/** Lengths of the windows in which the rules look for a trend, in steps: 90 s, 10 min and an hour by default. */
 const WINDOW_STEPS = [9, 60, 360];
-/** A trend is extended to at most this many times its own length. */
+/** A prediction looks ahead at most this many times the length of its window. */
 const FORESIGHT = 24;
+/** A disk is nearly full when less than this share of it is free. */
 const FREE_SHARE_MIN = 0.15;
-/** Logs that are smaller than this share of the free space are not threatened by a disk that others have filled. */
+/**
+ * A nearly full disk is no problem if the logs are smaller than this share of the free space: other files have filled
+ * it.
+ */
 const LOGS_SHARE_MIN = 0.1;
 /** Steps over which the growth of a topic is averaged. */
 const RATE_STEPS = 30;
 const NEXT_STEP = 'shorten the retention of large topics, enlarge the disk, or move replicas to other brokers';
 
+/** The state of one data directory in one step. */
 export interface DiskFacts {
   readonly nodeId: NodeId;
   readonly path: string;
@@ -24,7 +30,7 @@ export interface DiskFacts {
   readonly stepMs: number;
   readonly freeBytes: number;
   readonly totalBytes: number;
-  /** What can be written before records are rejected. */
+  /** Bytes that can be written before records are rejected. */
   readonly roomBytes: number;
   readonly topics: ReadonlyMap<string, TopicOnDisk>;
 }
@@ -38,7 +44,7 @@ export interface TopicOnDisk {
 interface Growing extends TopicOnDisk {
   readonly topic: string;
   readonly bytesPerMs: number;
-  /** Steps since it began to grow. */
+  /** Steps since the topic began to grow, up to {@link RATE_STEPS}. */
   readonly steps: number;
 }
 
@@ -81,12 +87,13 @@ export class DiskRules {
   #grown(topic: string, now: TopicOnDisk, stepMs: number): Growing {
     const before = this.#topics.get(topic) ?? { ...now, topic, bytesPerMs: 0, steps: 0 };
     const rate = (now.bytes - before.bytes) / stepMs;
-    // A step with a deletion does not show what was written.
+    // A step in which segments were deleted does not show how much was written.
     if (rate < 0 || (rate === 0 && before.steps === 0)) return { ...before, ...now };
     const steps = Math.min(before.steps + 1, RATE_STEPS);
     return { ...now, topic, steps, bytesPerMs: before.bytesPerMs + (rate - before.bytesPerMs) / steps };
   }
 
+  /** Returns the time until the disk is full, if this many steps show such a trend, and whether other files fill it. */
   #filling(
     { stepMs, roomBytes, freeBytes }: DiskFacts,
     steps: number,
@@ -101,12 +108,13 @@ export class DiskRules {
     if (first === undefined || last === undefined || trend?.direction !== 'falling') return undefined;
     const leftMs = (roomBytes / -trend.perSecond) * 1000;
     if (leftMs > samples.length * stepMs * FORESIGHT) return undefined;
-    // The journal doubles what is written for a while, and the brokers of a local cluster share a disk.
+    // The logs may explain only a small part of the fall: the journal holds a second copy of new records for a while,
+    // and the brokers of a local cluster share a disk.
     const isByOthers = last.logBytes - first.logBytes < (first.freeBytes - last.freeBytes) / 8;
     const isTrend = isByOthers
       ? this.#samples.every((each) => each.freeBytes >= freeBytes)
       : [...this.#topics.values()].reduce((sum, each) => sum + furtherBytes(each, leftMs * FORESIGHT), 0) >= roomBytes;
-    // The trend has the slower of two paces, which promises too much time when the growth has just begun.
+    // `lagTrend` takes the slower of two rates, which predicts too much time when the growth has just begun.
     const third = Math.floor(samples.length / 3);
     const latestBytesPerMs = Math.max(1, (samples.at(-1 - third) ?? first).freeBytes - freeBytes) / (third * stepMs);
     return isTrend ? { leftMs: Math.min(leftMs, roomBytes / latestBytesPerMs), isByOthers } : undefined;
@@ -119,7 +127,7 @@ function furtherBytes({ bytes, bytesPerMs, partitions, config }: Growing, timeMs
     config.localRetentionBytes < 0 ? Number.POSITIVE_INFINITY : config.localRetentionBytes * partitions.length;
   const byAge = config.localRetentionMs < 0 ? Number.POSITIVE_INFINITY : config.localRetentionMs * bytesPerMs;
   const bytesMax = Math.min(bySize, byAge) + config.segmentBytes * partitions.length;
-  // Eviction waits for uploads. A topic beyond its limit shows that they are behind.
+  // Local segments are deleted only after their upload. A tiered topic above its limit shows that uploads are behind.
   if (config.isTiered && bytes > bytesMax) return bytesPerMs * timeMs;
   return Math.max(0, Math.min(bytesMax - bytes, bytesPerMs * timeMs));
 }

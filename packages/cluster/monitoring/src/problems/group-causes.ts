@@ -1,22 +1,30 @@
 /**
- * Says why a group is late. A committed offset is only a lower bound: a consumer may hang at a later record, or in another
- * partition. So a record is named only if the consumer has reported it, or if no other record waits for that consumer.
+ * Explains why a group is late. A committed offset is only a lower bound: a consumer may hang at a later record, or in
+ * another partition. So a cause names a record only if the consumer has reported it, or if no other record waits for
+ * that consumer.
  */
 import { durationText, shortened } from '@moldau/base';
 import type { ActiveMember } from '@moldau/coordinators';
 import type { ClusterProblem, ProblemRecord } from '@moldau/proto';
 import type { GroupFacts, Late } from './group-facts.ts';
 
-/** A group is restless after so many rebalances in this time, without progress. */
+/** Rebalances count as the cause if a group has had this many within the window below, and made no progress. */
 const REBALANCES_MIN = 3;
 const REBALANCE_WINDOW_MS = 1_200_000;
-/** A record counts as the cause after this time in a handler, or after half of the group's normal wait. */
+/**
+ * Time in a handler after which a record counts as the cause. Half of the group's `normal.wait.ms` applies if that is
+ * shorter.
+ */
 const STUCK_MS = 60_000;
 export const IF_NORMAL = 'if this is normal, raise its config `normal.wait.ms`';
 
 type Explanation = Pick<ClusterProblem, 'cause' | 'nextStep'> & Partial<ClusterProblem>;
 
-/** @param stalled the partitions of one topic in which the group stands still, the worst first */
+/**
+ * Returns the cause and the next step for a group that makes no progress.
+ *
+ * @param stalled the partitions of one topic in which its offsets do not move, the worst first
+ */
 export function whyStalled(facts: GroupFacts, stalled: readonly [Late, ...Late[]]): Explanation {
   const { members, emptyMs, isRebalancing } = facts.activity;
   const [worst] = stalled;
@@ -30,7 +38,7 @@ export function whyStalled(facts: GroupFacts, stalled: readonly [Late, ...Late[]
     const nextStep = `start its consumers, or delete the group if it is no longer used; ${IF_NORMAL}`;
     if (emptyMs !== undefined)
       return { cause: `no consumer runs: the last one left ${durationText(emptyMs)} ago`, nextStep };
-    // Its offsets may only have been set by hand.
+    // This is only a warning, because somebody may just have set the offsets by hand.
     return { cause: 'no consumer has joined it, and none commits new offsets', nextStep, isWarning: true };
   }
   const holder = members.find((member) => holds(member, worst));
@@ -56,11 +64,12 @@ export function whyStalled(facts: GroupFacts, stalled: readonly [Late, ...Late[]
   return { cause, nextStep: `look at that record and in the consumer's log; ${IF_NORMAL}`, record };
 }
 
+/** Returns an explanation if the group has rebalanced again and again while it was late. */
 export function restlessness({ rebalances, wallMs, activity }: GroupFacts, { verdict }: Late): Explanation | undefined {
   const during = rebalances.filter(({ timeMs }) => timeMs >= wallMs - Math.min(verdict.forMs, REBALANCE_WINDOW_MS));
   const [first, last] = [during[0], during.at(-1)];
   if (first === undefined || last === undefined || during.length < REBALANCES_MIN) return undefined;
-  // Consumers that start or stop together cause a burst, which is then over.
+  // Consumers that start or stop together cause one burst of rebalances. A burst that is over explains nothing.
   if (Math.max(wallMs - last.timeMs, activity.emptyMs ?? 0) > last.timeMs - first.timeMs) return undefined;
   return {
     cause: `its consumers keep joining and leaving, ${during.length} times lately; the last time, ${last.cause}`,
@@ -68,6 +77,7 @@ export function restlessness({ rebalances, wallMs, activity }: GroupFacts, { ver
   };
 }
 
+/** Returns an explanation if a consumer has reported in its heartbeats that it is stuck at a record. */
 function reportedRecord({ activity, normalMs }: GroupFacts, stalled: readonly Late[]): Explanation | undefined {
   for (const member of activity.members) {
     if (member.stuckAt === undefined || member.stuckAt.forMs < Math.min(STUCK_MS, normalMs / 2)) continue;
@@ -83,6 +93,7 @@ function reportedRecord({ activity, normalMs }: GroupFacts, stalled: readonly La
   return undefined;
 }
 
+/** Returns the record that waits for this consumer, if there is exactly one in all of its partitions. */
 function onlyRecord(
   { topics }: GroupFacts,
   holder: ActiveMember,

@@ -3,24 +3,31 @@ import type { Position } from '../lag/lag-metrics.ts';
 import type { CountedBacklog } from './backlog-counts.ts';
 import type { Sighting, Verdict } from './partition-progress.ts';
 
-/** A group in one step. */
+/** What the rules know about a consumer group in one step of the series. */
 export interface GroupFacts {
   readonly groupId: string;
   readonly nowMs: number;
   readonly wallMs: number;
+  /** The group's `normal.wait.ms`: how long records may wait before that is a problem. */
   readonly normalMs: number;
   readonly activity: GroupActivity;
   readonly topics: ReadonlyMap<string, readonly WatchedPosition[]>;
-  /** Those that the timeline has, the oldest first. */
+  /** The group's rebalances that the timeline still has, the oldest first. */
   readonly rebalances: readonly { readonly timeMs: number; readonly cause: string }[];
   hasLeader(topic: string, partition: number): boolean;
   isMirrored(topic: string): boolean;
 }
 
+/** The offset of a group in one partition, with its lag. */
 export interface WatchedPosition extends Position {
-  /** The group has committed nothing. The offset is where the log ended when the broker first saw a member hold it. */
+  /**
+   * Whether the group has committed nothing here. The offset is then the end of the log when the broker first saw the
+   * partition assigned.
+   */
   readonly isAssumed?: boolean;
-  /** Only where the rules have asked for it, and the leader has answered. */
+  /**
+   * The counted records after the offset. Set only if the rules have asked for a count, and the leader has answered.
+   */
   readonly backlog?: CountedBacklog | undefined;
 }
 

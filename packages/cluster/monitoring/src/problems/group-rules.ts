@@ -6,30 +6,37 @@ import { IF_NORMAL, restlessness, whyStalled } from './group-causes.ts';
 import type { GroupFacts, Late, WatchedPosition } from './group-facts.ts';
 import { PartitionProgress, type Sighting } from './partition-progress.ts';
 
-/** So many offsets in a row may be markers of transactions. */
+/** A lag of up to this many offsets may consist only of transaction markers. */
 const MARKERS_MAX = 16;
-/** A group whose whole life was shorter has been tried out, and is no reader that has stopped. */
+/** A group that existed for less than this time was only a trial. It does not count as a reader that has stopped. */
 const TRIAL_MS_MAX = NORMAL_WAIT_MS;
 
-/** The rules for one consumer group. It has at most one problem of its own for each topic. */
+/** Finds the problems of one consumer group. The group itself causes at most one for each topic. */
 export class GroupRules {
   problems: readonly ClusterProblem[] = [];
-  /** In place of the problems of a group that was only tried out. */
+  /** Notes that take the place of problems if the group was only a trial. */
   notes: readonly ClusterProblem[] = [];
   /** Whether a lag is unknown, or looks old and has not been watched for long enough. */
   isUndecided = false;
   #progress = new Map<string, Map<number, PartitionProgress>>();
-  /** The topics that its members held when it was last stable. A group keeps the offsets of topics that it has left. */
+  /**
+   * The topics that were assigned when the group was last stable. A group keeps the offsets of topics that it no longer
+   * reads.
+   */
   #read: ReadonlySet<string> | undefined;
 
-  /** The generation with which it ended as a trial. The timeline may lose its events later. */
+  /**
+   * The generation in which the group was found to be a trial. It is remembered because the timeline may drop the
+   * events later.
+   */
   #trialGeneration: number | undefined;
 
   /** Whether the next step needs the count of the records that wait at this position. */
   needsCount(topic: string, { partition, offset, lag = 0, timestampMs }: WatchedPosition, normalMs: number): boolean {
     const progress = this.#progress.get(topic)?.get(partition);
     if (progress === undefined || lag === 0 || timestampMs === NO_RECORD) return false;
-    // A count has shown that it has read all that it can. The offsets alone would make it look late again.
+    // A count has shown that the group has read all it can. Without a new count, its offsets would make it look late
+    // again.
     const wasCounted = progress.last.isCounted === true && progress.last.offset === offset;
     return wasCounted || progress.needsCount(normalMs);
   }
@@ -50,7 +57,7 @@ export class GroupRules {
     const found = (isInUse(facts) ? [...facts.topics] : []).flatMap(([topic, positions]) => {
       // A mirror copies the offsets of groups that run on its source.
       if (this.#read?.has(topic) === false || (members.length === 0 && facts.isMirrored(topic))) return [];
-      // It may have skipped the earlier records, or hang at the first of them.
+      // A group without commits may have skipped the earlier records, or may hang at the first of them.
       if (positions.every(({ isAssumed }) => isAssumed) && positions.some(({ offset }) => offset > 0))
         this.isUndecided = true;
       const late = positions.flatMap((each) =>
@@ -64,12 +71,15 @@ export class GroupRules {
     if (wasTrial) this.isUndecided = false;
   }
 
+  /**
+   * Updates the group's progress in one partition. Returns one entry if the group is late there, and none otherwise.
+   */
   #follow(facts: GroupFacts, topic: string, position: WatchedPosition, known: PartitionProgress | undefined): Late[] {
     const { partition, offset } = position;
     let seen = sightingOf(facts, position);
     if (seen === undefined) {
       this.isUndecided = true;
-      // What waited at this offset still waits.
+      // The lag is unknown now, but records that waited at this offset before are still waiting.
       if (known?.last.offset === offset) seen = { ...known.last, nowMs: facts.nowMs };
       else return [];
     }
@@ -83,6 +93,10 @@ export class GroupRules {
   }
 }
 
+/**
+ * Whether the rules apply to a group. They skip those of one-off tools, abandoned ones, and those with
+ * `normal.wait.ms=-1`.
+ */
 function isInUse({ groupId, activity, topics, normalMs }: GroupFacts): boolean {
   if (isThrowawayGroup(groupId) || !Number.isFinite(normalMs)) return false;
   const limitMs = normalMs + ABANDONED_MS;
@@ -92,13 +106,16 @@ function isInUse({ groupId, activity, topics, normalMs }: GroupFacts): boolean {
   );
 }
 
-/** Whether the timeline has all rebalances of an empty group, and the first was shortly before its end. */
+/**
+ * Whether an empty group was only a trial: the timeline has all its rebalances, and the first was shortly before the
+ * last member left.
+ */
 function isTrial({ activity: { emptyMs, generation }, rebalances, wallMs }: GroupFacts): boolean {
   const first = generation > 0 ? rebalances.at(-generation) : undefined;
   return first !== undefined && emptyMs !== undefined && wallMs - emptyMs - first.timeMs < TRIAL_MS_MAX;
 }
 
-/** Returns undefined if it is not known whether records wait. */
+/** Returns what waits for the group at this position; undefined if it is not known whether any record waits. */
 function sightingOf({ nowMs, wallMs }: GroupFacts, position: WatchedPosition): Sighting | undefined {
   const { offset, lag, timestampMs, backlog } = position;
   if (lag === undefined) return undefined;
@@ -124,7 +141,10 @@ function sightingOf({ nowMs, wallMs }: GroupFacts, position: WatchedPosition): S
   return { nowMs, offset, lag, recordAgeMs, waiting };
 }
 
-/** The group is not to blame. `one-cause.ts` turns this into a problem of the transaction or of the topic. */
+/**
+ * Returns a problem if the group waits behind an open transaction. The group is not at fault, so `one-cause.ts` turns
+ * this into a problem of the transaction or of the topic.
+ */
 function blockedProblem(facts: GroupFacts, blocked: readonly Late[]): ClusterProblem[] {
   const [first] = blocked;
   if (first === undefined || facts.activity.members.length === 0) return [];

@@ -9,22 +9,25 @@ import { BacklogCounts, type StandingPlace } from './backlog-counts.ts';
 import type { WatchedPosition } from './group-facts.ts';
 import { GroupRules } from './group-rules.ts';
 
-/** Partitions that are looked at in one turn of the event loop: a few ms. */
+/** Partitions that are checked in one turn of the event loop. They take a few milliseconds. */
 const PARTITIONS_PER_TURN = 2_000;
 
 interface GroupParts extends Pick<BrokerView, 'nodeId' | 'image' | 'groups'> {
   readonly timeline: Timeline;
 }
 
-/** Gives the rules of each group that this broker coordinates their facts. */
+/** Collects the facts about each group that this broker coordinates, and runs the group's rules on them. */
 export class GroupWatch {
   rules: ReadonlyMap<string, GroupRules> = new Map();
   readonly #ports: Ports;
   readonly #parts: GroupParts;
-  /** Measures the partitions that are held and have no committed offset. A consumer may hang at its first record. */
+  /**
+   * Measures the lag in partitions that are assigned but have no committed offset. A consumer may hang at its first
+   * record.
+   */
   readonly #uncommitted: GroupLag;
   readonly #backlogs: BacklogCounts;
-  /** Where their logs ended at first sight. */
+  /** The end offsets of those partitions when the broker first saw them assigned. */
   #firstEnds = new Map<string, Offset>();
 
   constructor(ports: Ports, parts: GroupParts) {
@@ -102,6 +105,7 @@ export class GroupWatch {
     return backlog === undefined ? position : { ...position, backlog };
   }
 
+  /** Returns positions for the assigned partitions without a committed offset, by group and topic. */
   async #assumedPositions(groups: readonly GroupPositions[]): Promise<Map<string, Map<string, WatchedPosition[]>>> {
     const keyOf = (groupId: string, topic: string, partition: number): string => `${topic}/${partition}/${groupId}`;
     const before = this.#firstEnds;

@@ -1,11 +1,13 @@
 import type { Series, SeriesSet } from '@moldau/base';
 
-/** Steps for which a lost or failed record stays a problem: ten minutes by default. */
+/** Steps for which a dropped or failed record counts as a problem: ten minutes by default. */
 export const RECENT_STEPS = 60;
 
 export type Values = Series['values'];
 
-/** Returns the sum of the counts of the recent steps, and when the first of them ended; undefined if the sum is 0. */
+/**
+ * Sums the counts of the recent steps. `sinceMs` is the end of the first step with a count. Undefined if the sum is 0.
+ */
 export function growthOf(
   counts: Values,
   { stepMs, endMs }: Pick<SeriesSet, 'stepMs' | 'endMs'>,

@@ -1,6 +1,6 @@
 /**
- * Finds what is wrong now in the metadata. The active controller knows since when, and the timeline knows why. Where
- * the controller does not know, the time of the event that caused the problem takes its place.
+ * Finds the problems of brokers and partitions in the metadata. The active controller knows when each began, and the
+ * timeline knows its cause. If the controller does not know the start, the time of the causing event is used.
  */
 import { durationText, getOrCreate, type NodeId, type PartitionId } from '@moldau/base';
 import {
@@ -24,9 +24,14 @@ import {
 import type { ClusterEvent, ClusterProblem, ProblemStart } from '@moldau/proto';
 import type { Subject } from '../timeline/subject.ts';
 
-/** An event that is this much older than a problem has not caused it, though the clocks of nodes differ. */
+/**
+ * An event that is this much older than a problem is not its cause. The margin allows for clocks that differ between
+ * nodes.
+ */
 const CAUSE_AGE_MS_MAX = 5_000;
-/** A broker flaps if it fails this often in this time. A stop that was asked for is no failure. */
+/**
+ * A broker counts as flapping if it fails this often within the window below. A controlled shutdown is not a failure.
+ */
 const FLAPS_MIN = 3;
 const FLAP_WINDOW_MS = 900_000;
 
@@ -36,6 +41,7 @@ interface ProblemSources {
   readonly starts: readonly ProblemStart[];
 }
 
+/** A partition that has a problem. */
 interface Troubled {
   readonly topic: string;
   readonly state: PartitionState;
@@ -48,7 +54,10 @@ interface Troubled {
 
 type Since = Pick<ClusterProblem, 'sinceMs' | 'isSinceExact' | 'cause'>;
 
-/** The partitions that a caller asks about and may see. They are chosen first, because one problem stands for many. */
+/**
+ * The partitions that a caller asks about and may see. They are selected first, because one problem covers many
+ * partitions.
+ */
 type Selection = Pick<Subject, 'includesTopic' | 'includesPartition'>;
 
 export function metadataProblems(sources: ProblemSources, subject: Selection): ClusterProblem[] {
@@ -128,7 +137,7 @@ function fencedProblem(
   return problemOf('broker-fenced', {
     summary: `broker ${brokerId} is down`,
     ...aboutBroker(brokerId),
-    // As in a rolling restart. Partitions that suffer from it have their own problem.
+    // Stopping and starting are normal in a rolling restart. Partitions that are affected have a problem of their own.
     isWarning: shuttingDown || isStarting,
     ...since,
     cause,
@@ -213,7 +222,7 @@ function summaryOf(kind: PartitionProblem, missing: readonly NodeId[]): string {
 }
 
 function sinceOf(knownMs: number | undefined, event: ClusterEvent | undefined): Since {
-  // The timeline keeps Kafka's term.
+  // Events use Kafka's term "fenced". Problems use plainer words.
   const cause = event?.cause.replace('was fenced', 'went down') ?? '';
   return { sinceMs: knownMs ?? event?.lastTimeMs, isSinceExact: knownMs !== undefined, cause };
 }

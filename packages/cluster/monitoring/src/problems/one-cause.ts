@@ -1,4 +1,7 @@
-/** Makes one problem of each cause. It runs after the ACLs, so a caller who may not see a cause still sees its effect. */
+/**
+ * Merges problems that have the same cause. It runs after the ACL checks, so a caller who may not see a cause still
+ * sees its effect.
+ */
 import { getOrCreate } from '@moldau/base';
 import { bySeverity, firstPartitions } from '@moldau/metadata';
 import type { ClusterProblem, MergedReport, ProblemSubject } from '@moldau/proto';
@@ -6,7 +9,7 @@ import type { ClusterProblem, MergedReport, ProblemSubject } from '@moldau/proto
 const AFFECTED_MAX = 100;
 const STOPPED: readonly string[] = ['task-failed', 'worker-silent', 'task-waiting'];
 
-/** Drops each problem that another one explains, and names its subject among the affected of that one. */
+/** Drops each problem that another one causes, and adds its subject to the `affected` list of that cause. */
 export function withoutEffects(
   problems: readonly ClusterProblem[],
   reports: readonly MergedReport[],
@@ -30,7 +33,7 @@ export function withoutEffects(
     if (kind === 'mirror-behind') return stopped.get(keyOf(subject));
     if (kind === 'queue-aging') return fullQueues.get(queueOf(problem));
     if (subject?.kind !== 'group') return undefined;
-    // A group that is known to hang at a record stands for a reason of its own.
+    // A group that is known to hang at a record has a cause of its own.
     const places = record === undefined && kind !== 'group-behind' ? placesOf(problem) : [];
     const blockKind = kind === 'transaction-hanging' ? kind : 'offline';
     const block = places.map((place) => blocks.get(`${blockKind} ${place}`)).find((each) => each !== undefined);
@@ -51,7 +54,9 @@ export function withoutEffects(
   });
 }
 
-/** A group waits behind a transaction that the caller may not see, or that is not yet a problem for the cluster. */
+/**
+ * Makes the topic the subject, for a transaction that the caller may not see or that is not yet reported as a problem.
+ */
 function ofTopic(problem: ClusterProblem): ClusterProblem {
   return { ...problem, subject: { kind: 'topic', name: problem.topics[0]?.topic ?? '' } };
 }
@@ -64,7 +69,10 @@ function placesOf({ topics }: ClusterProblem): string[] {
   return topics.flatMap(({ topic, partitions }) => partitions.map((partition) => `${topic}/${partition}`));
 }
 
-/** Joins the problems that a group, a transaction or a topic has in several places. The words are those of the worst. */
+/**
+ * Joins the problems that a group, a transaction or a topic has in several partitions. The texts are those of the most
+ * severe one.
+ */
 export function joined(problems: readonly ClusterProblem[]): ClusterProblem[] {
   const alike = new Map<unknown, { readonly worst: ClusterProblem; readonly all: ClusterProblem[] }>();
   for (const each of [...problems].sort(bySeverity)) {
@@ -83,7 +91,8 @@ export function joined(problems: readonly ClusterProblem[]): ClusterProblem[] {
     const affected = new Map(all.flatMap((each) => each.affected).map((each) => [keyOf(each), each]));
     const [only, other] = topics;
     return {
-      // A consumer that hangs at one record stands still in its other topics too.
+      // A consumer that hangs at one record stalls in its other topics too, so the problem that names a record comes
+      // first.
       ...(all.find(({ kind, record }) => kind === worst.kind && record !== undefined) ?? worst),
       // Queues and dead letters name whole topics.
       ...(first.partitionCount > 0 && first),

@@ -10,11 +10,12 @@ import type { BrokerTimeline } from '../timeline/broker-timeline.ts';
 import { DiskRules, type TopicOnDisk } from './disk-rules.ts';
 import { GroupWatch } from './group-watch.ts';
 
-/** Problems of groups, and blocked partitions, that one broker passes on. */
+/** Maximum number of problems, notes or blocked partitions of one kind that a broker returns. */
 const FINDINGS_MAX = 1_000;
 /** Findings count as unchecked if no step has renewed them for this time beyond the length of a step. */
 const LATE_MS_MAX = 20_000;
 
+/** What the rules for problems read. */
 export interface WatchedParts {
   readonly ports: Ports;
   readonly broker: Pick<
@@ -34,7 +35,10 @@ export interface WatchedParts {
   readonly workReports: ReportsView;
 }
 
-/** Runs the rules for what only this broker sees: the groups that it coordinates, the partitions that it leads, its disks. */
+/**
+ * Runs the rules for what only this broker sees: the groups that it coordinates, the partitions that it leads, and its
+ * disks.
+ */
 export class OwnFindings {
   readonly #parts: WatchedParts;
   readonly #groups: GroupWatch;
@@ -69,7 +73,7 @@ export class OwnFindings {
     }
     if (this.#isStepping) return;
     this.#isStepping = true;
-    // A shard that was loaded while the lag was measured has groups, and none of them among the measured.
+    // A shard that was loaded while the lag was being measured has groups that were not measured. It stays unchecked.
     const { shards: all } = broker.groups;
     const measured = new Set(lag.groups.map(({ groupId }) => all.of(groupId)));
     const covered = [...all].filter(
@@ -80,7 +84,11 @@ export class OwnFindings {
     this.#isStepping = false;
   }
 
-  /** @param groupId leaves out the other groups; empty for all */
+  /**
+   * Returns the findings of the last step.
+   *
+   * @param groupId selects one group; empty for all
+   */
   read(groupId: string): Findings {
     const { ports, broker, series } = this.#parts;
     const { rules } = this.#groups;
@@ -146,13 +154,14 @@ export class OwnFindings {
     return partitions.filter(({ leader }) => leader === broker.nodeId).map(({ partition }) => partition);
   }
 
+  /** Returns the partitions in which a transaction has been open for longer than `group.normal.wait.ms`. */
   #blocked(): BlockedPartition[] {
     const { ports, broker } = this.#parts;
     const normalMs = normalWaitMs(broker.image());
     return [...this.#open].flatMap(([{ topic, partition, leader, log }, { offset, seenMs }]) => {
       const openMs = Math.round(ports.clock.nowMs() - seenMs);
       if (openMs < normalMs || leader === undefined) return [];
-      // It may have ended since the step, and its coordinator would then not know it.
+      // The transaction may have ended since the last step, and its coordinator would then not know it.
       const open = log.openTransactions.find(({ firstOffset }) => firstOffset <= offset);
       return open === undefined ? [] : { topic, partition, offset, producerId: open.producerId, openMs };
     });

@@ -1,32 +1,41 @@
 /**
- * Follows one group in one partition. Waits are measured by the broker's clock: if the log ended at an offset ten
- * minutes ago and the group has not reached it, a record has waited for ten minutes. Timestamps of records would
- * raise alarms for every import of old data. They only tell about the time before the broker began to watch.
+ * Tracks the progress of one group in one partition. Waiting times are measured with the broker's clock: if the log
+ * ended at some offset ten minutes ago and the group has not reached it, a record has waited for ten minutes.
+ * Timestamps of records would raise an alarm at every import of old data. They are used only for the time before the
+ * broker began to watch.
  */
 import { type LagTrend, lagTrend, type Offset, TREND_STEPS } from '@moldau/base';
 
-/** Marks within one wait. Their distance grows with the wait, so a year needs about a hundred. */
+/**
+ * Log ends that are remembered within one waiting time. Their distance grows with the wait, so a year needs about a
+ * hundred.
+ */
 const MARKS_PER_WAIT = 8;
 /** A group that reads old records may take this long to catch up. */
 const REPLAY_MS_MAX = 6 * 3_600_000;
 /** Time in which the members of a group find their new coordinator and commit. */
 const SETTLE_MS = 20_000;
 
+/** What the broker has seen of a group in one partition in one step. */
 export interface Sighting {
   readonly nowMs: number;
   readonly offset: Offset;
-  /** In offsets; 0 if no committed record can be read. */
+  /** The lag in offsets; 0 if no committed record can be read. */
   readonly lag: number;
-  /** In records. Unless the number is exact, it is an upper bound. */
+  /** The number of records that wait. Unless it is exact, it is an upper bound. */
   readonly waiting: { readonly count: number; readonly isExact: boolean };
   /** Whether only a count of the records has shown that none waits. */
   readonly isCounted?: boolean;
   /** The start of the open transaction, if the group has read all before it. */
   readonly blockedAt?: Offset | undefined;
-  /** By the timestamp of the next record; 0 if it is unknown. */
+  /** The age of the next record, by its timestamp; 0 if it is unknown. */
   readonly recordAgeMs: number;
 }
 
+/**
+ * How a group does in one partition. `stalled`: records wait and its offset does not move. `blocked`: it waits behind
+ * an open transaction. `behind`: it moves, but does not catch up in time. `forMs` is how long this has lasted.
+ */
 export type Verdict =
   | { readonly kind: 'well' | 'undecided' }
   | { readonly kind: 'stalled' | 'blocked'; readonly forMs: number }
@@ -37,15 +46,18 @@ export class PartitionProgress {
   readonly #firstMs: number;
   /** Since when records have waited at this offset. */
   #stillMs: number;
-  /** Since when the group has not caught up with the step before. */
+  /** The last time at which the group had reached the log end of the step before, or was reset. */
   #behindMs: number;
-  /** Since when it has stood before the same open transaction. */
+  /** Since when the group has waited behind the same open transaction. */
   #blockedMs: number;
-  /** Whether its backlog comes from a start or a reset, and not from falling behind. */
+  /** Whether the backlog comes from the group's start or from a reset of its offsets, and not from falling behind. */
   #isReplay = true;
-  /** Ends of the log that the group has not reached, the oldest first. */
+  /** Earlier observations whose log end the group has not reached yet, the oldest first. */
   #marks: Sighting[] = [];
-  /** The latest sightings just after a commit. Those in between would show the saw teeth of rare commits. */
+  /**
+   * The latest observations that directly follow a commit. Between rare commits the lag rises, which would hide the
+   * trend.
+   */
   #moves: Sighting[] = [];
 
   constructor(first: Sighting, commitAgeMs: number) {
@@ -61,7 +73,7 @@ export class PartitionProgress {
     return this.#last;
   }
 
-  /** Whether a verdict is near, so that the records at its offset should be counted. */
+  /** Whether the group is about to count as late, so that the records after its offset should be counted. */
   needsCount(normalMs: number): boolean {
     const { nowMs, lag } = this.#last;
     return lag > 0 && (nowMs - this.#stillMs >= normalMs / 2 || this.verdict(normalMs).kind === 'behind');

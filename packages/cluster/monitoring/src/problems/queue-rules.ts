@@ -4,10 +4,10 @@ import type { ClusterProblem } from '@moldau/proto';
 import { IF_NORMAL } from './group-causes.ts';
 import { growthOf, type Values } from './growth.ts';
 
-/** Queues exist to take bursts. One that is worked off within this time is no problem. */
+/** A backlog that the workers finish within this time is no problem, because queues exist to absorb bursts. */
 const DRAIN_MS_MAX = 600_000;
 
-/** The recent steps of a queue in one topic. */
+/** What the rules know about a queue in one topic: its settings, and its series over the recent steps. */
 export interface QueueFacts extends Pick<SeriesSet, 'stepMs' | 'endMs'> {
   readonly name: string;
   readonly topic: string;
@@ -29,12 +29,13 @@ export function queueProblems(facts: QueueFacts): ClusterProblem[] {
     : [...aging(facts), ...failing(facts)].map((each) => ({ ...each, ...about }));
 }
 
+/** Returns a problem if jobs wait too long, and the workers will not finish them soon. */
 function aging({ name, normalMs, stepMs, endMs, ...series }: QueueFacts): ClusterProblem[] {
   const known = (values: Values): number[] => values.slice(-TREND_STEPS).filter((each) => each !== undefined);
   const [waiting, ages, done] = [known(series.waiting), known(series.oldestSeconds), known(series.done)];
   const [count, oldestMs] = [waiting.at(-1) ?? 0, (ages.at(-1) ?? 0) * 1000];
   const trend = lagTrend(waiting, stepMs);
-  // The age comes from a timestamp, which may be old. So jobs must also have been seen waiting.
+  // The age comes from a record's timestamp, which may be old. So jobs must also have been waiting in all recent steps.
   if (oldestMs < normalMs || trend === undefined || waiting.includes(0)) return [];
   if ((trend.catchUpSeconds ?? Number.POSITIVE_INFINITY) * 1000 <= Math.max(normalMs, DRAIN_MS_MAX)) return [];
   const perSecond = done.reduce((sum, rate) => sum + rate / done.length, 0);
@@ -66,6 +67,7 @@ function aging({ name, normalMs, stepMs, endMs, ...series }: QueueFacts): Cluste
     : [];
 }
 
+/** Returns a problem if jobs have failed for good in the recent steps. */
 function failing(facts: QueueFacts): ClusterProblem[] {
   let before: number | undefined;
   const counts = facts.failed.map((level) => {

@@ -15,7 +15,7 @@ export function selectProblems(
   const visible = problems.flatMap((each) => visiblePart(access, each));
   const works = visibleReports(access, reports);
   const { topic, groupId } = subject.filter;
-  // A failed sink is a problem of its group and of its topics.
+  // A failed sink connector is also shown to a caller who asks about its group or its topics.
   const related = works.flatMap(({ kind, work }) =>
     work && (topic === undefined ? work.groupId === groupId : [...work.reads, ...work.writes].includes(topic))
       ? keyOf({ kind, name: work.name })
@@ -46,6 +46,10 @@ export function maySee(access: Access, { kind, name }: ProblemSubject): boolean 
   return access.allows('describeCluster', CLUSTER_RESOURCE);
 }
 
+/**
+ * Returns the problem without the topics that the caller may not describe, or nothing if the caller may not see it at
+ * all.
+ */
 function visiblePart(access: Access, problem: ClusterProblem): ClusterProblem[] {
   const { subject } = problem;
   const topics = problem.topics.filter(({ topic }) => access.allows('describeTopic', topic));
@@ -54,7 +58,7 @@ function visiblePart(access: Access, problem: ClusterProblem): ClusterProblem[] 
     return isWhole && (topics.length > 0 || access.allows('describeCluster', CLUSTER_RESOURCE)) ? [problem] : [];
   if (!maySee(access, subject)) return [];
   if (isWhole) return [problem];
-  // These are about the hidden topic. The others name it only in their cause.
+  // Problems of these subjects are about the hidden topic itself. The others name it only in their cause.
   return ['group', 'queue', 'transaction'].includes(subject.kind) ? [] : [{ ...problem, topics, cause: '' }];
 }
 

@@ -1,4 +1,7 @@
-/** Gives the rules of queues and of reported work their facts. Every broker has the same series and reports. */
+/**
+ * Runs the rules for queues, connectors, applications and mirrors on the series and reports, which are the same on
+ * every broker.
+ */
 import { counted, type Series, type SeriesMeasure, type SeriesSet } from '@moldau/base';
 import { SHARE_STATE_TOPIC } from '@moldau/coordinators';
 import { type ClusterImage, normalWaitMs, shareGroupConfig, topicByName } from '@moldau/metadata';
@@ -8,7 +11,7 @@ import { RECENT_STEPS, type Values } from './growth.ts';
 import { queueProblems } from './queue-rules.ts';
 import { ailingWork, type WorkFacts } from './work-rules.ts';
 
-/** A queue without counts in so many steps has been deleted, or its partitions have a problem of their own. */
+/** A queue without counts for this many steps has been deleted, or its partitions have a problem of their own. */
 const ABSENT_STEPS = 3;
 
 export const WORK_KINDS = ['connector', 'application', 'mirror'] as const;
@@ -37,7 +40,8 @@ export function queueFindings(view: SeriesView, image: ClusterImage): QueueFindi
     // A large backlog is counted only in part.
     const waiting = values.map((count, index) => count ?? atLeast.get(index));
     const of = (wanted: SeriesMeasure): Values => valuesOf(name, topic, wanted);
-    // A queue that was absent from two whole samples is new. Its first jobs may fail before its first sample.
+    // A queue that two complete samples did not have is new. Its jobs may have failed before its first sample, so it
+    // starts from 0.
     const first = waiting.findIndex((each) => each !== undefined);
     const isNew = sampled[first - 1] !== undefined && sampled[first - 2] !== undefined;
     return queueProblems({

@@ -1,4 +1,7 @@
-/** The rules for connectors, streams applications and mirrors, from what they report. */
+/**
+ * Finds the problems of connectors, streams applications and mirrors in their reports. The three are called "work"
+ * here.
+ */
 import { counted, durationText, lagTrend, type SeriesSet, shortened, TREND_STEPS } from '@moldau/base';
 import { problemOf } from '@moldau/metadata';
 import type { ClusterProblem, MergedReport, ReportedTask, WorkReport } from '@moldau/proto';
@@ -10,7 +13,7 @@ export interface WorkFacts extends Pick<MergedReport, 'kind' | 'isSilent' | 'hea
   readonly normalMs: number;
 }
 
-/** The recent steps of one connector, application or mirror. */
+/** The series of one connector, application or mirror over the recent steps. */
 export interface WorkSeries extends Pick<SeriesSet, 'stepMs' | 'endMs'> {
   readonly deadLetters: Values;
   readonly lateRecords: Values;
@@ -18,12 +21,15 @@ export interface WorkSeries extends Pick<SeriesSet, 'stepMs' | 'endMs'> {
   readonly recordsOut: Values;
 }
 
-/** Whether its group commits nothing on purpose. A task that hangs meanwhile is reported as waiting. */
+/**
+ * Whether the work's group commits nothing on purpose: it is paused, or holds records back. A task that hangs meanwhile
+ * is reported as waiting.
+ */
 export function isResting({ work, isSilent }: MergedReport): boolean {
   return work !== undefined && (isPaused(work.tasks) || (work.isCollecting && !isSilent));
 }
 
-/** Returns why the work has stopped, if it has. */
+/** Returns a problem if the work has stopped: a task has failed or waits too long, or no report arrives. */
 export function stoppedWork({ kind, work, isSilent, heardMs, wallMs, normalMs }: WorkFacts): ClusterProblem[] {
   const { tasks, name } = work;
   const subject = { kind, name };
@@ -56,7 +62,7 @@ export function stoppedWork({ kind, work, isSilent, heardMs, wallMs, normalMs }:
   return waiting.length === 0 ? [] : [problemOf('task-waiting', { ...about(waiting, 'is waiting'), nextStep })];
 }
 
-/** Returns what the work loses or delays while it runs. */
+/** Returns the problems of work that runs: dead letters, dropped late records, and the lag of a mirror. */
 export function ailingWork(facts: WorkFacts, series: WorkSeries): ClusterProblem[] {
   const { kind, work } = facts;
   const title = `${kind} ${shortened(work.name)}`;
@@ -90,13 +96,13 @@ export function ailingWork(facts: WorkFacts, series: WorkSeries): ClusterProblem
 function laggingMirror({ work, normalMs, wallMs }: WorkFacts, series: WorkSeries): ClusterProblem | undefined {
   const { name, tasks, lag = 0, lagSeconds = 0 } = work;
   const direction = lagTrend(series.lag, series.stepMs)?.direction;
-  // The first copy of a cluster is far behind, and catches up.
+  // A new mirror is far behind at first. That is no problem while its lag falls.
   if (lagSeconds * 1000 < normalMs || isPaused(tasks) || (direction !== 'rising' && direction !== 'steady'))
     return undefined;
   const copied = series.recordsOut
     .slice(-TREND_STEPS)
     .reduce((sum: number, rate = 0) => sum + (rate * series.stepMs) / 1000, 0);
-  // Records with old timestamps pass quickly.
+  // A small lag is no problem even if its records have old timestamps, because they are copied soon.
   if (series.lag.slice(-TREND_STEPS).includes(0) || lag < copied / 2) return undefined;
   return problemOf('mirror-behind', {
     summary: `mirror ${shortened(name)} is ${durationText(lagSeconds * 1000)} behind its source, with at most ${counted(lag, 'record')} waiting`,

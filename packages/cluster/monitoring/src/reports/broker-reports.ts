@@ -1,6 +1,7 @@
 /**
- * A client reports to any broker, which passes the report on to the others. A broker may miss some. So it compares its
- * table with another one after its start, and before it calls an instance silent.
+ * Receives the reports of connectors, streams applications and mirrors. Each of their processes (an instance) reports
+ * to any one broker, which forwards the report to the others. A broker may miss some. So it compares its table with
+ * another broker's after it starts, and before it declares an instance silent.
  */
 import {
   type NodeId,
@@ -18,21 +19,24 @@ import { admitReports, visibleReports } from './report-access.ts';
 import { type Entry, ReportTable } from './report-table.ts';
 
 const CALL = { timeoutMs: 2_000 };
-/** Time within which every instance that runs has reported. */
+/** Time within which every running instance sends a report. */
 const HEARD_ALL_MS = 7_000;
-/** Copies on their way to one broker. A broker that gets no further ones asks for them later. */
+/**
+ * Maximum number of forwarded reports in flight to one broker. Further ones are dropped, and that broker asks for them
+ * later.
+ */
 const COPIES_MAX = 64;
 
 /** The reports as the rules see them. */
 export interface ReportsView {
-  /** Sorted by kind and name, and not filtered by any rights. */
+  /** Returns all reports, sorted by kind and name. ACLs are not applied. */
   all(): readonly MergedReport[];
   /** Why reports may be missing; empty if none is. */
   readonly gap: string;
 }
 
 interface ReportParts extends Pick<BrokerView, 'nodeId' | 'image' | 'isInTouch'> {
-  /** Whether it asks the others for their reports after its start. */
+  /** Whether the broker asks the others for their reports after it starts. */
   readonly catchesUp: boolean;
 }
 
@@ -42,7 +46,10 @@ export class BrokerReports implements ReportsView {
   readonly #table = new ReportTable();
   readonly #channels: BrokerChannels;
   readonly #copyCounts = new Map<NodeId, number>();
-  /** From when the table has all instances that run. Undefined while the broker is out of touch. */
+  /**
+   * The time from which the table has all running instances. Undefined while the broker is fenced or out of touch with
+   * the controller: the others forward nothing to it then.
+   */
   #completeMs: number | undefined;
   #isComparing = false;
   #isClosed = false;
@@ -67,7 +74,7 @@ export class BrokerReports implements ReportsView {
     return this.#table.isFull(this.#ports.clock.nowMs()) ? `broker ${nodeId} has no room for further reports` : '';
   }
 
-  /** The last request of each instance that runs. */
+  /** The last request of each running instance. */
   get running(): ReadonlyMap<string, Entry> {
     return this.#table.running;
   }
@@ -97,7 +104,9 @@ export class BrokerReports implements ReportsView {
     ];
   }
 
-  /** Must be called about once a second. */
+  /**
+   * Forgets old reports, and compares the table with another broker's if necessary. Must be called about once a second.
+   */
   tick(): void {
     const nowMs = this.#ports.clock.nowMs();
     this.#table.sweep(nowMs);
@@ -141,7 +150,10 @@ export class BrokerReports implements ReportsView {
     this.#isComparing = false;
   }
 
-  /** Returns undefined for this broker, and for one that is fenced, silent or too old. */
+  /**
+   * Calls another broker. Returns undefined for this broker itself, and for one that is fenced, does not answer, or has
+   * an older version.
+   */
   async #ask<T>(peerId: NodeId, call: (channel: RpcChannel) => Promise<T>): Promise<T | undefined> {
     const channel = this.#channels.to(peerId);
     try {

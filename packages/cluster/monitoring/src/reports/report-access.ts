@@ -3,14 +3,17 @@ import { CLUSTER_RESOURCE } from '@moldau/metadata';
 import type { MergedReport, SendReportsRequest, WorkReport } from '@moldau/proto';
 import type { Access } from '../broker-view.ts';
 
-/** Length of the reports of one instance, as JSON. */
+/** Maximum length of the reports of one instance, as JSON. */
 const REQUEST_LENGTH_MAX = 1024 * 1024;
-/** Length of a name or a reason in a report. They are repeated in problems and series. */
+/** Maximum length of a name or a reason in a report. Problems and series repeat these texts. */
 const TEXT_LENGTH_MAX = 1_024;
 const KINDS = ['connector', 'application', 'mirror'];
 const STATES = ['running', 'waiting', 'failed', 'paused'];
 
-/** Whether a caller may see a report, and what follows from it. These rights show the same facts elsewhere. */
+/**
+ * Whether a caller may see a report, and the problems and series made from it. It needs the same rights that show these
+ * facts elsewhere.
+ */
 export function mayDescribeReport(access: Access, kind: string, name: string): boolean {
   if (kind === 'connector') return access.allows('describeClusterConfigs', CLUSTER_RESOURCE);
   return kind === 'mirror' ? access.allows('consume', '__mirrors') : access.allows('describeGroup', name);
@@ -22,7 +25,10 @@ export function visibleReports(access: Access, reports: readonly MergedReport[])
   );
 }
 
-/** Returns what a broker keeps of a request. @throws RequestError */
+/**
+ * Checks a request with reports and its sender's rights, and returns the part that the broker keeps. @throws
+ * RequestError
+ */
 export function admitReports(access: Access, request: SendReportsRequest): SendReportsRequest {
   const { kind, owner, reports } = request;
   enforce(kind === 'mirror' ? access.clusterRejection('writeMirrored') : access.rejection('joinGroup', owner));
@@ -47,7 +53,10 @@ function problemOf(request: SendReportsRequest): string | undefined {
   return counts.some((count) => count < 0) ? 'the counts of a report cannot be negative' : undefined;
 }
 
-/** A report stands in for its group and producer, and hides its internal topics. So its sender must be able to use them. */
+/**
+ * Removes from a report the group and the topics that its sender may not use. Tools show a report in place of its group
+ * and producer, and hide its internal topics, so a sender must not claim those of others.
+ */
 function ownWork(access: Access, work: WorkReport): WorkReport {
   const writes = (topic: string): boolean => access.allows('produce', topic);
   return {

@@ -1,26 +1,32 @@
 /**
- * The last reports of each instance. An instance runs, and then ends: it says so, or it falls silent. What it said last
- * stays until another instance of its owner has taken over, or for an hour.
+ * The last reports of each instance: one process of a Connect worker, a streams application or a mirror. An instance
+ * ends when it says so, or when its reports stop. Its last reports are kept for an hour, or until another instance of
+ * the same owner has taken over.
  */
 import { getOrCreate } from '@moldau/base';
 import type { MergedReport, ReportCopy, SendReportsRequest, WorkReport } from '@moldau/proto';
 
-/** Time without a report after which an instance is silent. It reports every 5 s, and may have to try several brokers. */
+/**
+ * Time without a report after which an instance counts as silent. It reports every 5 s, and may have to try several
+ * brokers.
+ */
 const SILENT_MS = 20_000;
 /** Time for which a broker remembers an instance that has ended. */
 const KEPT_MS = 3_600_000;
-/** Length of all reports as JSON, which follows their size in memory better than their encoding does. */
+/**
+ * Maximum length of all reports as JSON. That length predicts their size in memory better than their encoded size does.
+ */
 const TABLE_LENGTH_MAX = 8 * 1024 * 1024;
-/** Length of the reports of one principal to which ACLs apply. */
+/** Maximum length of the reports of one principal to which ACLs apply. */
 const SHARE_LENGTH_MAX = 2 * 1024 * 1024;
-/** Length that the reports of an instance count at least, which bounds the number of instances. */
+/** The reports of an instance count as at least this long, which limits the number of instances. */
 const INSTANCE_LENGTH_MIN = 2_048;
 
 /** The last request of an instance. */
 export interface Entry {
   readonly principal: string;
   readonly sent: SendReportsRequest;
-  /** By the monotonic clock. */
+  /** When the request arrived, by the monotonic clock. */
   readonly heardMs: number;
   readonly length: number;
 }
@@ -33,7 +39,8 @@ export class ReportTable {
   #refusedMs = Number.NEGATIVE_INFINITY;
 
   /**
-   * Keeps a copy unless it has a later one. Returns false if running instances fill the table.
+   * Stores the reports of an instance, unless the table has later ones. Returns false if running instances fill the
+   * table.
    *
    * @param isRestricted whether ACLs apply to the principal, which then gets only a share of the table
    */
@@ -62,12 +69,15 @@ export class ReportTable {
     return nowMs - this.#refusedMs < SILENT_MS;
   }
 
-  /** Whether an instance seems to have fallen silent. This broker may also have missed its reports. */
+  /** Whether the reports of an instance are overdue. It may have stopped, or this broker may have missed them. */
   hasOverdue(nowMs: number): boolean {
     return [...this.running.values()].some(({ heardMs }) => nowMs - heardMs > SILENT_MS);
   }
 
-  /** Notes that the table has what the other brokers had at that time. Only this makes an instance silent. */
+  /**
+   * Notes that the table has all that the other brokers had at this time. An instance counts as silent only after such
+   * a comparison.
+   */
   compared(atMs: number): void {
     this.#comparedMs = atMs;
   }
@@ -77,7 +87,8 @@ export class ReportTable {
     const ownerOf = ({ sent }: Entry): string => `${sent.kind} ${sent.owner}`;
     const latestMs = new Map<string, number>();
     for (const each of this.#entries.values()) {
-      // Instances that died together become silent some seconds apart, and have taken over nothing.
+      // Instances that died together sent their last reports a few seconds apart. The later one has not taken over from
+      // the earlier.
       const heardMs = each.sent.isLast ? each.heardMs : each.heardMs - SILENT_MS / 2;
       latestMs.set(ownerOf(each), Math.max(latestMs.get(ownerOf(each)) ?? heardMs, heardMs));
     }
@@ -97,7 +108,11 @@ export class ReportTable {
     });
   }
 
-  /** @param zeroMs Unix time at which the monotonic clock was 0 */
+  /**
+   * Returns one report for each connector, application and mirror, merged from its instances.
+   *
+   * @param zeroMs Unix time at which the monotonic clock was 0
+   */
   merged(zeroMs: number): MergedReport[] {
     const parts = new Map<string, (Entry & { readonly work: WorkReport })[]>();
     for (const entry of [...this.#entries.values()].sort((left, right) => right.heardMs - left.heardMs)) {
@@ -144,7 +159,11 @@ export class ReportTable {
   }
 }
 
-/** @param works the latest first. It decides about a task that has moved. */
+/**
+ * Adds up the reports of several instances.
+ *
+ * @param works the latest first. If a task has moved between instances, the latest report of it counts.
+ */
 function sumOf(works: readonly WorkReport[]): Partial<WorkReport> {
   const union = (of: (work: WorkReport) => readonly string[]): string[] => [...new Set(works.flatMap(of))].sort();
   const sum = (of: (work: WorkReport) => number): number =>

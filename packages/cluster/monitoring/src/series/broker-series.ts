@@ -1,6 +1,7 @@
 /**
- * At each step of its wall clock a broker takes a sample, reads those of the other brokers, and stores their sum. So
- * each broker has the past of the whole cluster. docs/design/monitoring.md has the reasons.
+ * Keeps the last hour of the cluster's figures. Time is divided into steps, of 10 s by default. At the end of each step
+ * a broker takes a sample, reads the samples of the other brokers, and stores their sum. So each broker has the history
+ * of the whole cluster. docs/design/monitoring.md has the reasons.
  */
 
 import {
@@ -35,17 +36,19 @@ import type { OwnMeasurements, SeriesView, SourceRow } from './series-view.ts';
 import { StepSum } from './step-sum.ts';
 import { waitAtMost } from './wait-at-most.ts';
 
-/** The step that a broker names if it takes no samples. */
+/** The length of a step that a broker reports if it takes no samples. */
 const STEP_MS = 10_000;
-/** Time that a broker has for its sample. Silent leaders delay one by seconds. */
+/**
+ * Time that another broker gets to take its sample. A partition leader that does not answer delays a sample by seconds.
+ */
 const SAMPLE_MS_MAX = 5_000;
-/** Brokers with which one compares its past. The first may have a gap of its own. */
+/** Number of brokers from which missed steps are copied. The first one may have a gap of its own. */
 const COMPARED_BROKERS = 2;
-/** Time for which a request waits while the past is copied. */
+/** Time for which a request waits while missed steps are being copied. */
 const COPY_WAIT_MS = 2_000;
 
 interface SeriesParts extends SampledParts, Pick<BrokerView, 'isCurrent' | 'checkCurrent'> {
-  /** Undefined: the broker takes no samples. */
+  /** The length of a step. If it is undefined, the broker takes no samples. */
   readonly stepMs: number | undefined;
 }
 
@@ -59,7 +62,7 @@ export class BrokerSeries implements SeriesView {
   readonly #channels: BrokerChannels;
   readonly #listeners: ((own: OwnMeasurements) => void)[] = [];
   readonly #sources: (() => Iterable<SourceRow>)[] = [];
-  /** The sequence of the last sample of each other broker. */
+  /** The sequence number of the last sample of each broker. */
   readonly #sequences = new Map<NodeId, number>();
   #sequence = 0;
   #latest: Promise<OwnSample> | undefined;
@@ -159,7 +162,11 @@ export class BrokerSeries implements SeriesView {
     this.#channels.close();
   }
 
-  /** @param earlyMs how long before its end a step counts as ended */
+  /**
+   * Returns the end of the last step that has ended.
+   *
+   * @param earlyMs how long before its end a step counts as ended
+   */
   #lastEnd(earlyMs: number): StepEnd {
     const { clock } = this.#ports;
     const nowMs = clock.wallMs();
@@ -178,10 +185,13 @@ export class BrokerSeries implements SeriesView {
     });
   }
 
-  /** A step stays unknown while the work of an earlier one goes on. */
+  /**
+   * Takes this broker's sample, and stores the sum of all. The step stays unknown if the work of an earlier one is
+   * still running.
+   */
   async #step(end: StepEnd): Promise<void> {
     if (this.#isSampling) {
-      // The others must not take the late sample for that of this step.
+      // Other brokers must not mistake the late sample for the sample of this step.
       this.#offer(undefined);
       return;
     }
@@ -239,8 +249,9 @@ export class BrokerSeries implements SeriesView {
   }
 
   /**
-   * Returns the sample that is nearest to now, whatever the clock of the caller says. A caller that has the latest one
-   * waits longer for the next: otherwise one at the very limit would skip some samples and get others twice.
+   * Returns the sample that is nearest to now, whatever the caller's clock says. It waits for the next sample if that
+   * is due soon. A caller that already has the latest one waits longer. Otherwise a caller whose requests arrive right
+   * at the limit would skip some samples and get others twice.
    */
   async #sampleAfter(after: number): Promise<SeriesSample> {
     const waitMsMax = this.stepMs / (after === this.#sequence ? 2 : 4);
@@ -262,7 +273,7 @@ export class BrokerSeries implements SeriesView {
     return [...this.#parts.image().brokers.keys()].filter((id) => id !== this.#parts.nodeId);
   }
 
-  /** Returns why the broker has not answered. */
+  /** Calls another broker. Returns why the call failed, or undefined if it succeeded. */
   async #ask(id: NodeId, ask: (channel: RpcChannel) => Promise<void>): Promise<string | undefined> {
     const channel = this.#channels.to(id);
     if (channel === undefined) return 'it is down';

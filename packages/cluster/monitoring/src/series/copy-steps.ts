@@ -1,4 +1,4 @@
-/** A broker that has started, or was cut off, copies the steps of which another broker has more. */
+/** Fills the gaps in the series of a broker that has just started or was cut off, from those of another broker. */
 import {
   type Clock,
   checkCount,
@@ -13,13 +13,13 @@ import {
 import { type ReadStepsRequest, SeriesService, type StoredRow } from '@moldau/proto';
 import { cellIndex, isCountScope, isScope, type Row, rowKey, type SeriesStore, STEPS_KEPT } from './series-store.ts';
 
-/** Rows in one response: under 2 MB, and a few ms of work. */
+/** Maximum number of rows in one response. They take under 2 MB, and a few milliseconds of work. */
 const PAGE_ROWS = 200;
-/** Responses of one copy. They cover more than a broker keeps. */
+/** Maximum number of responses in one copy. They hold more rows than a broker keeps. */
 const PAGES_MAX = 400;
 const CALL = { timeoutMs: 3_000 };
 
-/** @throws RpcError */
+/** Copies each step in which the other broker has the samples of more brokers than this one. @throws RpcError */
 export async function copySteps(store: SeriesStore, clock: Clock, channel: RpcChannel): Promise<void> {
   const theirs = await channel.call(SeriesService.listSteps, {}, CALL);
   if (theirs.stepMs !== store.stepMs) return;

@@ -1,13 +1,13 @@
 import type { TopicId } from '@moldau/base';
 
-/** Pairs of a topic and a client id or queue that a broker counts in one step of the series. */
+/** Maximum number of pairs of a topic and a client id or queue that a broker counts in one step of the series. */
 const COUNTED_NAMES_MAX = 10_000;
-/** Characters of a client id or group id that has series. */
+/** Maximum length of a client id or group id. Longer ones get no series. */
 export const COUNTED_NAME_LENGTH_MAX = 255;
 
-/** Counts by topic and name, since the last {@link drain}. */
+/** Counts records by topic and by client id or queue, since the last {@link drain}. */
 export class CountsByName {
-  /** Whether a name was not counted. */
+  /** Whether a name was left out, because it is too long or there are too many. */
   hasDropped = false;
   readonly #topics = new Map<TopicId, Map<string, number>>();
   #size = 0;

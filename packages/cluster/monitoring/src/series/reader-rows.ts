@@ -5,10 +5,10 @@ import type { MeasuredLag } from '../lag/group-lag.ts';
 import { ageSeconds, type Position } from '../lag/lag-metrics.ts';
 import { NO_RECORD } from '../lag/lag-protocol.ts';
 
-/** The progress of a group in a topic at the step before. */
+/** The progress of a group in one topic, as of the previous step. */
 interface Progress {
   readonly positions: readonly Position[];
-  /** It had lag, no members, and did not move. */
+  /** Whether the group had lag, had no members, and did not move. */
   readonly isStopped: boolean;
 }
 
@@ -17,7 +17,11 @@ type IdOf = (topic: string) => string;
 export class GroupRows {
   #before = new Map<string, Progress>();
 
-  /** @param seconds since the call before */
+  /**
+   * Returns the rows of one step.
+   *
+   * @param seconds the time since the previous call
+   */
   next({ groups, wallMs }: MeasuredLag, seconds: number, idOf: IdOf): SampledRow[] {
     const progress = new Map<string, Progress>();
     const rows: SampledRow[] = [];
@@ -26,13 +30,14 @@ export class GroupRows {
         const part = idOf(topic);
         let [lag, lagSeconds] = [0, 0];
         for (const each of positions) {
-          // A reader that has all records often stays before the marker of a transaction.
+          // A consumer that has read all records often stays just before a transaction marker. That is no lag.
           lag = joinCells('lag', lag, each.timestampMs === NO_RECORD ? 0 : (each.lag ?? Number.NaN));
           lagSeconds = joinCells('lagSeconds', lagSeconds, ageSeconds(each, wallMs) ?? Number.NaN);
         }
         const before = this.#before.get(part + name);
         const moved = movedOffsets(before?.positions ?? [], positions);
-        // The offsets of a stopped group move by a reset. A consumer that assigns its partitions counts from its second step.
+        // If the offsets of a stopped group move, somebody has reset them. A consumer that assigns partitions to itself
+        // looks the same, so its rate is known only from its second step on.
         const isReset = before?.isStopped === true && members === 0 && moved !== 0;
         progress.set(part + name, { positions, isStopped: members === 0 && moved === 0 && lag !== 0 });
         const cells = [lag, lagSeconds, isReset ? Number.NaN : moved / seconds];
@@ -44,7 +49,7 @@ export class GroupRows {
   }
 }
 
-/** The part of a partition is unknown if its offset is new or went back. */
+/** Returns by how much the offsets have advanced. A partition whose offset is new or went back counts as unknown. */
 function movedOffsets(before: readonly Position[], now: readonly Position[]): number {
   const offsets = new Map(before.map(({ partition, offset }) => [partition, offset]));
   return now.reduce((sum, { partition, offset }) => {
@@ -75,7 +80,7 @@ export function queueRows(queues: readonly QueuePartition[], idOf: IdOf): Sample
   return [...rows.values()];
 }
 
-/** The leaders add what is done. */
+/** Returns the values of one partition of a queue. `done` is 0 here, because the partition leaders count it. */
 function queueCells({ waiting, delayed, running, oldestMs, failed, unread }: QueueCounts) {
   const certain = (count: number): number => (unread === 0 ? count : partialCell(Math.max(0, count - unread)));
   // If only unread records wait, the oldest of them may not be due yet.

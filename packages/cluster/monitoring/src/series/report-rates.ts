@@ -9,11 +9,14 @@ interface Reading {
   readonly scope: SeriesScope;
   readonly work: WorkReport;
   readonly heardMs: number;
-  /** In the order of {@link COUNTERS}. Undefined after the first report, and after a count has fallen. */
+  /** The rates, in the order of {@link COUNTERS}. Undefined after the first report, and after a count has fallen. */
   readonly rates: readonly number[] | undefined;
 }
 
-/** Turns counts into rates. It divides by the time between two reports, because reports do not keep to the steps. */
+/**
+ * Turns the counts in reports into rates. It divides by the time between two reports, because reports are not aligned
+ * with the steps.
+ */
 export class ReportRates {
   #readings = new Map<string, Reading>();
 

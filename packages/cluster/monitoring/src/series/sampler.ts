@@ -9,13 +9,14 @@ import { ROWS_MAX } from './series-store.ts';
 import type { OwnMeasurements } from './series-view.ts';
 import { waitAtMost } from './wait-at-most.ts';
 
-/** Time for which a disk that does not tell its free space delays a sample. */
+/** Maximum time for which a sample waits for the free space of a disk. */
 const SPACE_MS_MAX = 1_000;
 
 export interface SampledParts
   extends Pick<BrokerView, 'nodeId' | 'image' | 'replicas' | 'directories' | 'queues' | 'queueShards'> {
-  /** Records by client id, and finished records by queue. */
+  /** Produced records, by client id. */
   readonly produced: CountsByName;
+  /** Records that workers have finished, by queue. */
   readonly done: CountsByName;
   readonly lag: () => Promise<MeasuredLag>;
 }
@@ -24,7 +25,10 @@ export interface OwnSample extends SeriesSample {
   readonly measured: OwnMeasurements;
 }
 
-/** Measures what this broker leads and coordinates. Samples have rates, so no other broker sees a counter restart. */
+/**
+ * Measures what this broker leads and coordinates. Samples hold rates instead of counts, so other brokers need not
+ * handle a counter that restarts.
+ */
 export class Sampler {
   readonly #ports: Ports;
   readonly #parts: SampledParts;
@@ -41,7 +45,7 @@ export class Sampler {
     this.#stepMs = stepMs;
   }
 
-  /** Resolves within seconds. Calls must not overlap. */
+  /** Takes a sample, within seconds. Calls must not overlap. */
   async take(sequence: number): Promise<OwnSample> {
     const parts = this.#parts;
     const nowMs = this.#ports.clock.nowMs();

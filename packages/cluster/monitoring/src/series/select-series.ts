@@ -12,7 +12,7 @@ import { type ClusterImage, topicById } from '@moldau/metadata';
 import type { SeriesName } from '@moldau/proto';
 import { cellIndex, hasTopic, NO_ROW, rowKey, type SeriesStore } from './series-store.ts';
 
-/** What a reader may get. */
+/** The series that a caller may see, and how many values it may get. */
 export interface SeriesReader {
   readonly sees: (name: SeriesName) => boolean;
   readonly valuesMax: number;

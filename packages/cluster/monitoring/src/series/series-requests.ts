@@ -16,12 +16,12 @@ import { mayDescribeReport } from '../reports/report-access.ts';
 import type { SeriesReader } from './select-series.ts';
 import { isScope } from './series-store.ts';
 
-/** Values that one request for series reads: 2 MB, or the whole hour of about 460 topics. */
+/** Maximum number of values that one request for series reads: 2 MB, or the whole hour of about 460 topics. */
 const VALUES_MAX = 500_000;
-/** Names in one request for series. */
+/** Maximum number of names in one request for series. */
 const NAMES_MAX = 10_000;
 
-/** @throws RequestError */
+/** Checks a request for series, and returns its filter. @throws RequestError */
 export function filterOf({ scope, names, measures, sinceMs, steps, total }: DescribeSeriesRequest): SeriesFilter {
   if (!isScope(scope))
     throw new RequestError('INVALID_REQUEST', `there is no scope ${quoted(scope)}: use ${SERIES_SCOPES.join(', ')}`);
@@ -43,7 +43,7 @@ export function filterOf({ scope, names, measures, sinceMs, steps, total }: Desc
   };
 }
 
-/** A caller sees the past of what it may see now. @throws RequestError */
+/** Returns what a caller may read: the history of everything that it may describe now. @throws RequestError */
 export function readerOf(access: Access, scope: SeriesScope): SeriesReader {
   return { sees: visibility(access, scope), valuesMax: VALUES_MAX };
 }

@@ -1,15 +1,16 @@
 /**
- * The last {@link STEPS_KEPT} steps of all series. A row has all measures of one name in one ring of cells.
+ * Stores the last {@link STEPS_KEPT} steps of all series. A row belongs to one name, such as a topic or a group. It is
+ * a ring buffer with one cell for each measure and step.
  *
- * Steps are numbered by the monotonic clock, and only the newest has a time of day. So a wall clock that jumps moves
- * the whole past with it, and neither erases nor overwrites it.
+ * Steps are numbered by the monotonic clock, and only the newest has a time of day. So if the wall clock jumps, the
+ * whole history moves with it, and nothing is erased or overwritten.
  */
 import { getOrCreate, SERIES_MEASURES, type SeriesScope } from '@moldau/base';
 import type { SeriesStep } from '@moldau/proto';
 
-/** An hour at the default step. A row takes 1440 bytes for each measure. */
+/** Number of steps that are kept: an hour by default. A row takes 1440 bytes for each measure. */
 export const STEPS_KEPT = 360;
-/** Rows of each scope. All together take 140 MB. Endless names in one scope leave the others alone. */
+/** Maximum number of rows in each scope; 140 MB in all. A flood of names in one scope does not affect the others. */
 export const ROWS_MAX: Readonly<Record<SeriesScope, number>> = {
   cluster: 1,
   broker: 1_000,
@@ -23,14 +24,20 @@ export const ROWS_MAX: Readonly<Record<SeriesScope, number>> = {
   mirror: 100,
 };
 
-/** The cell of a row that did not exist, such as a topic that the group did not read yet. A total needs no part of it. */
+/**
+ * The value of a cell whose row did not exist in that step, such as a topic that the group did not read yet. Totals
+ * skip it.
+ */
 export const NO_ROW: number = Number.NEGATIVE_INFINITY;
 
 export interface RowName {
   readonly scope: SeriesScope;
-  /** Empty for a topic. */
+  /** The client id, group, broker id or other name. It is empty in the scope `topic`. */
   readonly name: string;
-  /** The id of the topic, so that a new topic of the same name has no past; the path of a disk; or empty. */
+  /**
+   * The topic id, the path of a disk, or empty. Because it is an id, a new topic with the same name starts without a
+   * history.
+   */
   readonly part: string;
 }
 
@@ -41,7 +48,7 @@ export interface RowValues extends RowName {
 }
 
 export interface Row extends RowName {
-  /** Rises in the order of {@link SeriesStore.rows}. */
+  /** A number that rises in the order of {@link SeriesStore.rows}. A copy uses it to ask for the next page. */
   readonly serial: number;
   readonly ring: Float32Array;
   /** The newest step that had a value for it. */
@@ -64,11 +71,11 @@ export const cellIndex = (measure: number, step: number): number => measure * ST
 
 export class SeriesStore {
   readonly stepMs: number;
-  /** By {@link rowKey}. */
+  /** The rows, by {@link rowKey}. */
   readonly rows: Map<string, Row> = new Map();
-  /** By number. A step that this broker has missed has no entry. */
+  /** The steps, by number. A step that this broker has missed has no entry. */
   readonly steps: Map<number, SeriesStep> = new Map();
-  /** The numbers begin high enough for a past that is copied. */
+  /** The number of the newest step. It starts high enough that steps copied from other brokers get positive numbers. */
   newest: number = STEPS_KEPT;
   end: StepEnd;
   /** Rows that were removed or not admitted for lack of room. */
@@ -85,16 +92,21 @@ export class SeriesStore {
     return step <= this.newest && step > this.newest - STEPS_KEPT;
   }
 
-  /** The cell of a row that no sample had. */
+  /** Returns the value for a row that no sample of this step had: unknown, zero or {@link NO_ROW}. */
   absentCell(scope: SeriesScope, number: number): number {
     const step = this.steps.get(number);
     if (step === undefined || step.dropped.includes(scope)) return Number.NaN;
-    // One sample has all topics of a group.
+    // A group has one coordinator, so its rows never lack the part of a missing broker.
     if (step.missing.length > 0 && scope !== 'group') return Number.NaN;
     return isCountScope(scope) ? 0 : NO_ROW;
   }
 
-  /** Adds the next step. @param values by {@link rowKey} @param exists false for a row of a deleted topic */
+  /**
+   * Adds the next step.
+   *
+   * @param values the rows of the step, by {@link rowKey}
+   * @param exists returns false for a row of a deleted topic
+   */
   append(
     end: StepEnd,
     step: Omit<SeriesStep, 'number'>,
@@ -111,7 +123,8 @@ export class SeriesStore {
     for (const row of this.rows.values()) {
       if (this.holds(row.seenStep) && exists(row)) this.clear(row, numbers);
       else this.#remove(row);
-      // The coordinator of this topic's state may be moving, while that of the queue's other topics is not.
+      // A queue's row that has just vanished counts as unknown. The coordinator of this topic's state may be moving,
+      // while that of the queue's other topics is not.
       if (row.scope === 'queue' && row.seenStep === newest - passed) this.clear(row, [newest], Number.NaN);
     }
     const newcomers = new Map<SeriesScope, RowValues[]>();
@@ -131,7 +144,7 @@ export class SeriesStore {
     }
   }
 
-  /** The ring of a row that no sample has had. */
+  /** Returns the ring buffer for a row that no sample has had. */
   emptyRing(scope: SeriesScope): Float32Array {
     const ring = new Float32Array(SERIES_MEASURES[scope].length * STEPS_KEPT);
     this.clear({ scope, ring }, this.#lastNumbers(STEPS_KEPT));
@@ -147,7 +160,9 @@ export class SeriesStore {
     return row;
   }
 
-  /** Notes that a row which is absent in the steps up to this one may have had a value. */
+  /**
+   * Notes that rows of this scope were dropped. Up to step `until`, a missing row then means unknown instead of zero.
+   */
   markDropped(scope: SeriesScope, until: number): void {
     for (const [number, step] of this.steps) {
       if (number <= until && !step.dropped.includes(scope))
@@ -155,7 +170,10 @@ export class SeriesStore {
     }
   }
 
-  /** In a full scope, the rows that have been silent for longest give way. Then idle ones give way to busy ones. */
+  /**
+   * Adds new rows. If the scope is full, the rows that have had no value for longest are removed first. Then idle rows
+   * make room for busy ones.
+   */
   #admit(scope: SeriesScope, newcomers: RowValues[], values: ReadonlyMap<string, RowValues>): void {
     const ring = this.emptyRing(scope);
     const spare: Row[] = [];

@@ -31,6 +31,7 @@ export class StepSum {
     }
   }
 
+  /** Adds a row that this broker knows completely, without the samples of others. */
   addWhole({ scope, name, values, isPartial }: SourceRow): void {
     const cells = SERIES_MEASURES[scope].map((measure) => Math.max(0, values[measure] ?? Number.NaN));
     this.#join({
@@ -43,6 +44,7 @@ export class StepSum {
     });
   }
 
+  /** Notes that the sample of a broker is missing or incomplete. */
   lack(nodeId: NodeId, reason: string): void {
     this.#missing.push({ nodeId, reason });
   }
@@ -52,7 +54,8 @@ export class StepSum {
       !hasTopic(scope) || topicById(image, part) !== undefined;
     const missing = this.#missing.sort((left, right) => left.nodeId - right.nodeId);
     const silent = new Set(missing.map(({ nodeId }) => nodeId));
-    // A partition that no coordinator has a state of is not in the queue yet.
+    // If all shards of share state were counted, a partition without state is just not in the queue yet. Otherwise it
+    // may be missing.
     const lacksStates = this.#queueShards !== topicByName(image, SHARE_STATE_TOPIC)?.partitions.length;
     for (const [key, row] of this.#rows) {
       const partitions = row.scope === 'queue' ? (topicById(image, row.part)?.partitions.length ?? 0) : 0;
@@ -67,7 +70,7 @@ export class StepSum {
   #join(row: SummedRow): void {
     const key = rowKey(row);
     const sum = this.#rows.get(key);
-    // A group has one coordinator. A second row for it is no further part.
+    // A group has one coordinator. A second row for it replaces the first, and is not added to it.
     if (sum === undefined || row.scope === 'group') {
       this.#rows.set(key, row);
       return;

@@ -3,9 +3,9 @@ import { AffectedTopics, type ClusterDelta, type Happening, type Timeline } from
 import type { ReplicaLogDirMove } from '@moldau/proto';
 import type { IsrChange, ReachedLimit, WaitingReplicas } from '../broker-view.ts';
 
-/** Throttles are counted for this time before they reach the timeline, and so the other nodes. */
+/** Throttling is counted for this time before it becomes an event, which then reaches the other nodes. */
 const THROTTLES_COLLECTED_MS = 5_000;
-/** Limits that are told apart in that time. Further ones share one event. */
+/** Maximum number of quotas that get an event of their own in that time. Further ones share one event. */
 const THROTTLES_MAX = 100;
 
 interface Collected {
@@ -19,7 +19,10 @@ interface Throttle extends Collected {
   count: number;
 }
 
-/** Records what a broker decides itself. It does no I/O, so callers on the path of requests may use it. */
+/**
+ * Records the events that a broker causes or notices itself. It does no I/O, so it may be called while a request is
+ * handled.
+ */
 export class BrokerEvents {
   readonly #clock: Clock;
   readonly #nodeId: NodeId;
@@ -35,7 +38,9 @@ export class BrokerEvents {
     this.#flushedMs = clock.nowMs();
   }
 
-  /** The metadata shows a change that this broker has proposed as leader. {@link applied} records it. */
+  /**
+   * Notes that the metadata shows an ISR change that this broker proposed as leader. {@link applied} records the event.
+   */
   isrChanged(topic: string, partition: PartitionId, { brokerId, hasJoined, cause }: IsrChange): void {
     const collected = getOrCreate(this.#isrChanges, `${brokerId} ${cause}`, (): Collected => {
       const summary = `broker ${brokerId} ${hasJoined ? 'joined' : 'left'} the ISR`;
@@ -48,7 +53,7 @@ export class BrokerEvents {
     collected.topics.add(topic, partition);
   }
 
-  /** Called when all partitions have seen a batch of metadata. */
+  /** Records the noted ISR changes. Called when all partitions have seen a batch of metadata. */
   applied({ brokers }: Pick<ClusterDelta, 'brokers'>): void {
     for (const { happening, topics } of this.#isrChanges.values()) {
       // The controller has fenced the follower before the proposal arrived, and records that itself.
@@ -93,7 +98,7 @@ export class BrokerEvents {
     });
   }
 
-  /** Called each second with the replicas that wait for a throttled rate. */
+  /** Counts the replicas that wait because of a replication throttle. Called each second. */
   tick(waiting: Iterable<WaitingReplicas>): void {
     for (const { config, bytesPerSecond, isLeader, partitions } of waiting) {
       const { topics } = this.#count(`${config} ${bytesPerSecond} ${isLeader}`, () => ({

@@ -10,7 +10,10 @@ import { TimelineStore } from './timeline-store.ts';
 import { TimelineSurvey } from './timeline-survey.ts';
 
 interface TimelineParts extends Pick<BrokerView, 'nodeId' | 'link' | 'image' | 'ownProblems'> {
-  /** Undefined: the broker neither saves its copy nor exchanges events in the background. */
+  /**
+   * Where the broker saves its copy of the timeline. If it is undefined, the broker neither saves events nor exchanges
+   * them in the background.
+   */
   readonly store: KeyValueStore | undefined;
 }
 

@@ -5,12 +5,12 @@ import type { Subject } from './subject.ts';
 
 const EVENTS_DEFAULT = 200;
 const EVENTS_PER_PAGE_MAX = 1_000;
-/** More than there are kinds. */
+/** Maximum number of kinds in one filter. Fewer kinds exist. */
 const KINDS_MAX = 100;
-/** Time, metadata offset and id. The order of these texts is that of the events. */
+/** The format of a paging cursor: time, metadata offset and id. Cursors sort in the order of their events. */
 const PLACE = /^\d{16}\.\d{16}\../;
 
-/** @throws RequestError */
+/** Rejects a request for events whose limit, kinds or cursor are invalid. @throws RequestError */
 export function checkEventFilter({ limit, kinds, after }: DescribeEventsRequest): void {
   if (limit > EVENTS_PER_PAGE_MAX)
     throw new RequestError(
@@ -60,7 +60,7 @@ function visiblePart(event: ClusterEvent, subject: Subject): ClusterEvent | unde
     return isSelected && access.allows('describeGroup', event.groupId) ? event : undefined;
   }
   if (event.topics.length === 0) {
-    // A throttle tells the name of a user and its quota.
+    // An event about throttling reveals the name of a user and its quota.
     const action = event.kind === 'client-throttled' ? 'describeQuotas' : 'describeCluster';
     return subject.includesNodes && access.allows(action, CLUSTER_RESOURCE) ? event : undefined;
   }

@@ -8,7 +8,7 @@ import type { Access } from '../broker-view.ts';
 export class Subject {
   readonly filter: SubjectFilter;
   readonly access: Access;
-  /** The partitions of a group are the one that stores it: its leader is the coordinator. */
+  /** The partition of the offsets topic that stores the group of the filter. Its leader is the group's coordinator. */
   readonly #ofGroup: PartitionId | undefined;
 
   /** @throws RequestError when the filter is invalid, or names something that the client may not describe */
@@ -25,7 +25,7 @@ export class Subject {
     this.#ofGroup = groupId === undefined || count === undefined ? undefined : partitionForKey(groupId, count);
   }
 
-  /** Whether it selects what is about no topic and no group. */
+  /** Whether the filter names no topic and no group, and so includes what is only about brokers and controllers. */
   get includesNodes(): boolean {
     return this.filter.topic === undefined && this.filter.groupId === undefined;
   }

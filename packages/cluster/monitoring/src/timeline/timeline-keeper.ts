@@ -1,8 +1,8 @@
 /**
- * Keeps a broker's copy of the timeline whole, so that no event depends on the node that recorded it. Three loops:
+ * Keeps a broker's copy of the timeline complete, so that events outlive their node. It runs three loops:
  *
  *   read    waits at the active controller for the events of all other nodes
- *   write   sends the active controller the events that it has not sent itself: all of them after an election
+ *   write   sends the active controller the events that did not come from it; after an election, all events
  *   save    writes the copy to disk
  */
 import { type Logger, type Ports, RequestError, type RpcChannel, RpcError } from '@moldau/base';
@@ -14,12 +14,12 @@ import type { TimelineStore } from './timeline-store.ts';
 /** Time for which a read waits for an event. A silent controller is noticed after twice this time. */
 const READ_WAIT_MS = 2_000;
 const WRITE_TIMEOUT_MS = 2_000;
-/** Pause after each call and each save, in which further events gather. */
+/** Pause after each call and each save, so that the next one carries several events. */
 const GATHER_MS = 50;
 const RETRY_MS = 250;
-/** A controller of an older version is asked this rarely. */
+/** Pause between calls to a controller whose version has no timeline. */
 const OLD_VERSION_RETRY_MS = 5_000;
-/** Time for which a broker that stops tries to pass on its last events. */
+/** Time for which a stopping broker tries to send its last events. */
 const LAST_WRITE_MS_MAX = 300;
 
 export class TimelineKeeper {
@@ -31,11 +31,14 @@ export class TimelineKeeper {
   readonly #store: TimelineStore;
   /** Callbacks, each of which ends a pause or a wait for a change. */
   readonly #sleepers = new Set<() => void>();
-  /** The run of the active controller; empty until it has answered. */
+  /**
+   * The id of the active controller's run, which changes when it restarts or another takes over. Empty until it has
+   * answered.
+   */
   #controllerRun = '';
-  /** What that run has received. */
+  /** How far that run has received this broker's events. */
   #written: EventCursor | undefined;
-  /** Counts the reasons to write and save. */
+  /** Counts the changes after which the loops must write and save again. */
   #changes = 0;
   #onChange: (() => void)[] = [];
   #saving: Promise<void> = Promise.resolve();
@@ -86,7 +89,7 @@ export class TimelineKeeper {
       loop.catch(this.#ports.stopProcess);
   }
 
-  /** Ends the loops, then saves and passes on the last events. Resolves soon, whatever the controller does. */
+  /** Ends the loops, then saves and sends the last events. Resolves soon, even if the controller does not answer. */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -106,7 +109,12 @@ export class TimelineKeeper {
     ]);
   }
 
-  /** @param work returns the pause after it. After one longer than {@link GATHER_MS} it has failed, and is repeated. */
+  /**
+   * Runs the work again after each change.
+   *
+   * @param work returns how long to pause. A pause longer than {@link GATHER_MS} means that it failed, and it is then
+   * repeated.
+   */
   async #afterEachChange(work: () => Promise<number>): Promise<void> {
     while (!this.#isClosed) {
       const seen = this.#changes;
@@ -141,7 +149,9 @@ export class TimelineKeeper {
     this.#changed();
   }
 
-  /** Calls the active controller. A failure must not make the link search for another one: the heartbeats decide that. */
+  /**
+   * Calls the active controller. A failure must not make the link search for another one: the heartbeats decide that.
+   */
   #call(work: (channel: RpcChannel) => Promise<void>): Promise<number> {
     return this.#attempt(async () => {
       const { address } = await this.#link.find();
@@ -149,7 +159,7 @@ export class TimelineKeeper {
     });
   }
 
-  /** Returns the pause before the next call. */
+  /** Makes one call, and returns how long to pause before the next. */
   async #attempt(work: () => Promise<void>): Promise<number> {
     try {
       await work();

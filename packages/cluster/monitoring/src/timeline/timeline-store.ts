@@ -29,7 +29,7 @@ export class TimelineStore {
     this.#timeline = timeline;
   }
 
-  /** A broker starts also if these entries cannot be read. */
+  /** Reads the saved events. If the disk fails, it logs a warning, and the broker still starts. */
   async load(): Promise<void> {
     try {
       await this.#load();

@@ -12,11 +12,11 @@ import {
 } from '@moldau/proto';
 import type { ControllerLink } from '../broker-view.ts';
 
-/** Time for which a silent node delays a response. */
+/** Timeout of one call. A node that does not answer delays the client's response by this time. */
 const CALL_TIMEOUT_MS = 1_000;
-/** The same on an overloaded broker. The client still waits then. */
+/** The longest timeout, on an overloaded broker. It is still shorter than the client's. */
 const CALL_TIMEOUT_MS_MAX = 4_000;
-/** Calls to one node in one survey. They cover more than a timeline can hold. */
+/** Maximum number of calls to one node in one fetch of events. They carry more events than a timeline can hold. */
 const CALLS_MAX = 100;
 
 type SurveyPorts = Pick<Ports, 'rpc' | 'clock' | 'logger' | 'stopProcess'>;
@@ -27,7 +27,10 @@ export interface Silence extends SilentNode {
   readonly isOld: boolean;
 }
 
-/** Asks the other nodes when a client wants a response, so that it has the latest events also without a quorum. */
+/**
+ * Asks the other nodes for their events and problems when a client asks. So the response is up to date even without a
+ * quorum.
+ */
 export class TimelineSurvey {
   readonly #nodeId: NodeId;
   readonly #timeline: Timeline;
@@ -35,9 +38,9 @@ export class TimelineSurvey {
   readonly #link: ControllerLink;
   readonly #image: () => ClusterImage;
   readonly #channels: BrokerChannels;
-  /** By broker; -1 for the active controller. */
+  /** How far the events of each broker have been read. The key -1 stands for the active controller. */
   readonly #cursors = new Map<NodeId, EventCursor | undefined>();
-  /** By broker, from its response in the latest survey. */
+  /** The problems that each node reported in the latest fetch of events, under the same keys. */
   readonly #problems = new Map<NodeId, readonly ClusterProblem[]>();
   #running: Promise<readonly Silence[]> | undefined;
   #isClosed = false;
@@ -63,7 +66,9 @@ export class TimelineSurvey {
     });
   }
 
-  /** Fetches the new events of all nodes, and returns those that did not answer. Concurrent callers share the calls. */
+  /**
+   * Fetches the new events of all nodes, and returns the nodes that did not answer. Concurrent callers share the calls.
+   */
   fetchEvents(): Promise<readonly Silence[]> {
     this.#running ??= this.#fetchEvents().finally(() => {
       this.#running = undefined;
@@ -76,7 +81,7 @@ export class TimelineSurvey {
     return [...this.#problems.values()].flat();
   }
 
-  /** Returns since when the problems exist, as far as the active controller knows. */
+  /** Returns when each problem began, as far as the active controller knows. */
   async problemStarts(): Promise<{ readonly starts: readonly ProblemStart[]; readonly silence: Silence | undefined }> {
     let starts: readonly ProblemStart[] = [];
     const silence = await this.#askController(async (channel) => {
