@@ -61,12 +61,12 @@ export class Broker {
    */
   async open(): Promise<void> {
     const { listeners, observer, ports, recurring, registration, series, services, timeline, upkeep } = this.#parts;
-    if (timeline.keeper !== undefined) await timeline.keeper.load();
+    if (timeline.sync !== undefined) await timeline.sync.load();
     this.storage.reportStart();
     await listeners.open(services, upkeep);
     upkeep.followFeatures(observer.image);
     observer.start();
-    timeline.keeper?.start();
+    timeline.sync?.start();
     series.start();
     registration.run().catch(ports.stopProcess);
     startPeriodicTasks(recurring, this.#parts, upkeep);

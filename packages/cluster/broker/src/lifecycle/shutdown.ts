@@ -71,7 +71,7 @@ export class Shutdown {
     parts.lag.close();
     parts.workReports.close();
     parts.timeline.close();
-    await Promise.all([listeners.close(), parts.timeline.keeper?.close(), parts.config.recordValidator?.close()]);
+    await Promise.all([listeners.close(), parts.timeline.sync?.close(), parts.config.recordValidator?.close()]);
     parts.registration.close();
     await parts.observer.close();
     parts.link.close();

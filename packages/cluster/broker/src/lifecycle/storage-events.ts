@@ -38,12 +38,12 @@ export class StorageEvents {
     const { path } = directory;
     const ifLost = directories.replaceCommand(path);
     logger.error('data directory has failed; its replicas are offline', { path, err: reason, ifLost });
-    const { events, keeper } = timeline;
+    const { events, sync } = timeline;
     events.diskFailed({ path, reason: reasonOf(reason) });
     replicas.directoryOffline(directory);
     if (directories.online.length > 0) return;
     // The event is the only trace of the cause that outlives this process.
-    const recorded = keeper === undefined ? noted : Promise.all([noted, keeper.close()]);
+    const recorded = sync === undefined ? noted : Promise.all([noted, sync.close()]);
     recorded.then(() => ports.stopProcess(reason)).catch(ports.stopProcess);
   }
 

@@ -4,7 +4,7 @@ import { type ClusterImage, type PartitionState, topicByName } from '@moldau/met
 import type { Backlog, LagPosition } from '@moldau/proto';
 import type { GroupPositions, Position } from './lag-metrics.ts';
 import { NO_RECORD, TIME_UNKNOWN } from './lag-protocol.ts';
-import { LeaderSurvey } from './leader-survey.ts';
+import { LeaderQueries } from './leader-queries.ts';
 
 // Finds the lag of the groups that this broker coordinates, for each scrape and each step of the series.
 //
@@ -17,7 +17,7 @@ const OFFSETS_MAX = 200_000;
 /** Offsets that are copied in one turn of the event loop. They take a few milliseconds. */
 const OFFSETS_PER_TURN = 5_000;
 /** Time after which a scrape sends no more requests to leaders. */
-const SURVEY_MS_MAX = 2_000;
+const QUERIES_MS_MAX = 2_000;
 /**
  * Time for which the timestamp at a position is cached. It is long enough that a stopped group causes few disk reads,
  * and short enough that a record deleted by retention soon stops counting.
@@ -81,13 +81,13 @@ export class GroupLag {
   async measure(progress: Iterable<GroupProgress>): Promise<MeasuredLag> {
     const { clock } = this.#ports;
     const { groups, positions, skipped } = await this.#copy(progress);
-    const deadlineMs = clock.nowMs() + SURVEY_MS_MAX;
-    const surveys = [...byLeader(positions)].map(async ([leader, partitions]) => {
+    const deadlineMs = clock.nowMs() + QUERIES_MS_MAX;
+    const asked = [...byLeader(positions)].map(async ([leader, partitions]) => {
       const channel = this.#channels.to(leader);
-      if (channel !== undefined) await this.#survey(new LeaderSurvey(clock, channel, deadlineMs), partitions);
+      if (channel !== undefined) await this.#askLeader(new LeaderQueries(clock, channel, deadlineMs), partitions);
       return unknownCount(partitions);
     });
-    const unknown = (await Promise.all(surveys)).reduce((sum, count) => sum + count, skipped);
+    const unknown = (await Promise.all(asked)).reduce((sum, count) => sum + count, skipped);
     this.#last = positions;
     return { groups, unknown, skipped, wallMs: clock.wallMs() };
   }
@@ -100,7 +100,7 @@ export class GroupLag {
     const { clock } = this.#ports;
     const channel = this.#channels.to(leader);
     if (channel === undefined) return [];
-    return await new LeaderSurvey(clock, channel, clock.nowMs() + SURVEY_MS_MAX).backlogs(positions);
+    return await new LeaderQueries(clock, channel, clock.nowMs() + QUERIES_MS_MAX).backlogs(positions);
   }
 
   close(): void {
@@ -130,8 +130,8 @@ export class GroupLag {
     return { groups, positions, skipped };
   }
 
-  async #survey(survey: LeaderSurvey, partitions: readonly PartitionPositions[]): Promise<void> {
-    const ends = await survey.highWatermarks(partitions.map(({ state }) => state));
+  async #askLeader(queries: LeaderQueries, partitions: readonly PartitionPositions[]): Promise<void> {
+    const ends = await queries.highWatermarks(partitions.map(({ state }) => state));
     const nowMs = this.#ports.clock.nowMs();
     const untimed: TimedPosition[] = [];
     for (const [index, { state, byOffset }] of partitions.entries()) {
@@ -149,7 +149,7 @@ export class GroupLag {
       }
     }
     untimed.sort((left, right) => (right.lag ?? 0) - (left.lag ?? 0));
-    const timestamps = await survey.recordTimes(untimed);
+    const timestamps = await queries.recordTimes(untimed);
     for (const [index, position] of untimed.entries()) {
       position.timestampMs = timestamps[index] ?? TIME_UNKNOWN;
       if (index < timestamps.length) position.foundMs = nowMs;

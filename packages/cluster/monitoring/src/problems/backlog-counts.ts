@@ -9,7 +9,7 @@ import type { GroupLag } from '../lag/group-lag.ts';
 const KEPT_MS = 300_000;
 
 /** The committed offset of a group that may be late. */
-export interface StandingPlace {
+export interface CommittedOffset {
   readonly topic: string;
   readonly partition: number;
   readonly offset: Offset;
@@ -51,12 +51,12 @@ export class BacklogCounts {
   /**
    * Returns the count at this offset; undefined if the last step did not ask for it, or the leader has not answered.
    */
-  at(place: Omit<StandingPlace, 'end'>): CountedBacklog | undefined {
+  at(place: Omit<CommittedOffset, 'end'>): CountedBacklog | undefined {
     return this.#entries.get(keyOf(place))?.backlog;
   }
 
   /** Updates the counts at these offsets, and forgets all others. */
-  async step(places: readonly StandingPlace[], image: ClusterImage): Promise<void> {
+  async step(places: readonly CommittedOffset[], image: ClusterImage): Promise<void> {
     const nowMs = this.#clock.nowMs();
     const before = this.#entries;
     const entries = new Map<string, Entry>();
@@ -109,6 +109,6 @@ function continued(known: Backlog | undefined, more: Backlog, from: Offset): Cou
   return { ...more, records, firstOffset, isPending };
 }
 
-function keyOf({ topic, partition, offset }: Omit<StandingPlace, 'end'>): string {
+function keyOf({ topic, partition, offset }: Omit<CommittedOffset, 'end'>): string {
   return `${topic}/${partition}/${offset}`;
 }

@@ -17,15 +17,15 @@ import {
   type UncheckedPart,
 } from '@moldau/proto';
 import type { Authorizer } from '../broker-view.ts';
+import type { Silence } from '../timeline/node-queries.ts';
 import { Subject } from '../timeline/subject.ts';
-import type { Silence } from '../timeline/timeline-survey.ts';
 import { flappingBrokers, metadataProblems } from './metadata-rules.ts';
 import { withoutEffects } from './one-cause.ts';
 import { OwnFindings, type WatchedParts } from './own-findings.ts';
 import { maySee, selectProblems } from './select-problems.ts';
 import { type QueueFindings, queueFindings, WORK_KINDS, workFacts, workFindings } from './series-findings.ts';
 import { transactionProblems } from './transaction-rules.ts';
-import { isResting, stoppedWork } from './work-rules.ts';
+import { pausesCommits, stoppedWorkProblems } from './work-rules.ts';
 
 /** Maximum number of problems in one response. */
 const PROBLEMS_MAX = 500;
@@ -102,13 +102,13 @@ export class BrokerProblems {
 
   async #describe(subject: Subject, about: ProblemSubject | undefined): Promise<DescribeProblemsResponse> {
     const { broker, ports, timeline } = this.#parts;
-    const { survey } = timeline;
+    const { queries } = timeline;
     const { access, filter } = subject;
     const [{ starts, silence }, reported, controllers, { problems, notes, unchecked, reports, groupCount }] =
       await Promise.all([
-        survey.problemStarts(),
+        queries.problemStarts(),
         timeline.reportedProblems(),
-        survey.askStandbys(),
+        queries.askStandbys(),
         this.#collect(filter.groupId ?? (about?.kind === 'group' ? about.name : '')),
       ]);
     const all = [
@@ -152,19 +152,19 @@ export class BrokerProblems {
 
   async #collect(groupId: string): Promise<Collected> {
     const { broker, ports, timeline, workReports } = this.#parts;
-    const { responses, silences } = await timeline.survey.askBrokers(TimelineService.readFindings, { groupId });
+    const { responses, silences } = await timeline.queries.askBrokers(TimelineService.readFindings, { groupId });
     const findings = [this.#own.read(groupId), ...responses];
     const hanging = await this.#explain(findings.flatMap(({ blocked }) => blocked));
     const [image, wallMs, reports] = [broker.image(), ports.clock.wallMs(), workReports.all()];
-    const resting = new Set(reports.filter(isResting).map((each) => each.work?.groupId));
+    const paused = new Set(reports.filter(pausesCommits).map((each) => each.work?.groupId));
     const { queues, work } = this.#seriesFindings();
     const problems = [
       ...findings
         .flatMap((each) => each.problems)
-        .filter(({ subject }) => subject?.kind !== 'group' || !resting.has(subject.name)),
+        .filter(({ subject }) => subject?.kind !== 'group' || !paused.has(subject.name)),
       ...hanging,
       ...queues.problems,
-      ...workFacts(reports, image, wallMs).flatMap(stoppedWork),
+      ...workFacts(reports, image, wallMs).flatMap(stoppedWorkProblems),
       ...work,
       ...flappingBrokers({ image, timeline: timeline.copy }, wallMs),
     ];
@@ -198,7 +198,9 @@ export class BrokerProblems {
     if (blocked.length === 0) return [];
     const { ports, timeline } = this.#parts;
     const producerIds = [...new Set(blocked.map(({ producerId }) => producerId))];
-    const { responses, silences } = await timeline.survey.askBrokers(TimelineService.findTransactions, { producerIds });
+    const { responses, silences } = await timeline.queries.askBrokers(TimelineService.findTransactions, {
+      producerIds,
+    });
     const all = [this.#own.transactionsOf(producerIds), ...responses];
     const isComplete = silences.length === 0 && this.#isLed(TRANSACTIONS_TOPIC) && all.every((each) => each.isComplete);
     const transactions = all.flatMap((each) => each.transactions);

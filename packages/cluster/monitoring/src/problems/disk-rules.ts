@@ -10,7 +10,7 @@ import type { ClusterProblem } from '@moldau/proto';
 /** Lengths of the windows in which the rules look for a trend, in steps: 90 s, 10 min and an hour by default. */
 const WINDOW_STEPS = [9, 60, 360];
 /** A prediction looks ahead at most this many times the length of its window. */
-const FORESIGHT = 24;
+const LOOKAHEAD_FACTOR = 24;
 /** A disk is nearly full when less than this share of it is free. */
 const FREE_SHARE_MIN = 0.15;
 /**
@@ -107,13 +107,14 @@ export class DiskRules {
     );
     if (first === undefined || last === undefined || trend?.direction !== 'falling') return undefined;
     const leftMs = (roomBytes / -trend.perSecond) * 1000;
-    if (leftMs > samples.length * stepMs * FORESIGHT) return undefined;
+    if (leftMs > samples.length * stepMs * LOOKAHEAD_FACTOR) return undefined;
     // The logs may explain only a small part of the fall: the journal holds a second copy of new records for a while,
     // and the brokers of a local cluster share a disk.
     const isByOthers = last.logBytes - first.logBytes < (first.freeBytes - last.freeBytes) / 8;
     const isTrend = isByOthers
       ? this.#samples.every((each) => each.freeBytes >= freeBytes)
-      : [...this.#topics.values()].reduce((sum, each) => sum + furtherBytes(each, leftMs * FORESIGHT), 0) >= roomBytes;
+      : [...this.#topics.values()].reduce((sum, each) => sum + furtherBytes(each, leftMs * LOOKAHEAD_FACTOR), 0) >=
+        roomBytes;
     // `lagTrend` takes the slower of two rates, which predicts too much time when the growth has just begun.
     const third = Math.floor(samples.length / 3);
     const latestBytesPerMs = Math.max(1, (samples.at(-1 - third) ?? first).freeBytes - freeBytes) / (third * stepMs);

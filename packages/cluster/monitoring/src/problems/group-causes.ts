@@ -32,7 +32,7 @@ export function whyStalled(facts: GroupFacts, stalled: readonly [Late, ...Late[]
   const place = `${topic}/${position.partition}`;
   if (!facts.hasLeader(topic, position.partition))
     return { cause: `no broker serves ${place}`, nextStep: 'start the brokers that have its copies' };
-  const explained = reportedRecord(facts, stalled) ?? restlessness(facts, worst);
+  const explained = reportedRecord(facts, stalled) ?? repeatedRebalances(facts, worst);
   if (explained !== undefined) return explained;
   if (members.length === 0) {
     const nextStep = `start its consumers, or delete the group if it is no longer used; ${IF_NORMAL}`;
@@ -65,7 +65,10 @@ export function whyStalled(facts: GroupFacts, stalled: readonly [Late, ...Late[]
 }
 
 /** Returns an explanation if the group has rebalanced again and again while it was late. */
-export function restlessness({ rebalances, wallMs, activity }: GroupFacts, { verdict }: Late): Explanation | undefined {
+export function repeatedRebalances(
+  { rebalances, wallMs, activity }: GroupFacts,
+  { verdict }: Late,
+): Explanation | undefined {
   const during = rebalances.filter(({ timeMs }) => timeMs >= wallMs - Math.min(verdict.forMs, REBALANCE_WINDOW_MS));
   const [first, last] = [during[0], during.at(-1)];
   if (first === undefined || last === undefined || during.length < REBALANCES_MIN) return undefined;

@@ -1,7 +1,7 @@
 import type { GroupActivity } from '@moldau/coordinators';
 import type { Position } from '../lag/lag-metrics.ts';
 import type { CountedBacklog } from './backlog-counts.ts';
-import type { Sighting, Verdict } from './partition-progress.ts';
+import type { Observation, Verdict } from './partition-progress.ts';
 
 /** What the rules know about a consumer group in one step of the series. */
 export interface GroupFacts {
@@ -35,6 +35,6 @@ export interface WatchedPosition extends Position {
 export interface Late {
   readonly topic: string;
   readonly position: WatchedPosition;
-  readonly seen: Sighting;
+  readonly seen: Observation;
   readonly verdict: Extract<Verdict, { forMs: number }>;
 }

@@ -2,9 +2,9 @@ import { counted, durationText, getOrCreate, shortened } from '@moldau/base';
 import { ABANDONED_MS, isThrowawayGroup, NORMAL_WAIT_MS, problemOf } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 import { NO_RECORD, TIME_UNKNOWN } from '../lag/lag-protocol.ts';
-import { IF_NORMAL, restlessness, whyStalled } from './group-causes.ts';
+import { IF_NORMAL, repeatedRebalances, whyStalled } from './group-causes.ts';
 import type { GroupFacts, Late, WatchedPosition } from './group-facts.ts';
-import { PartitionProgress, type Sighting } from './partition-progress.ts';
+import { type Observation, PartitionProgress } from './partition-progress.ts';
 
 /** A lag of up to this many offsets may consist only of transaction markers. */
 const MARKERS_MAX = 16;
@@ -76,7 +76,7 @@ export class GroupRules {
    */
   #follow(facts: GroupFacts, topic: string, position: WatchedPosition, known: PartitionProgress | undefined): Late[] {
     const { partition, offset } = position;
-    let seen = sightingOf(facts, position);
+    let seen = observationOf(facts, position);
     if (seen === undefined) {
       this.isUndecided = true;
       // The lag is unknown now, but records that waited at this offset before are still waiting.
@@ -116,7 +116,7 @@ function isTrial({ activity: { emptyMs, generation }, rebalances, wallMs }: Grou
 }
 
 /** Returns what waits for the group at this position; undefined if it is not known whether any record waits. */
-function sightingOf({ nowMs, wallMs }: GroupFacts, position: WatchedPosition): Sighting | undefined {
+function observationOf({ nowMs, wallMs }: GroupFacts, position: WatchedPosition): Observation | undefined {
   const { offset, lag, timestampMs, backlog } = position;
   if (lag === undefined) return undefined;
   const none = {
@@ -184,7 +184,7 @@ function lateProblem(facts: GroupFacts, all: readonly Late[]): ClusterProblem[] 
       ? `it reads ${direction === 'rising' ? 'more slowly' : 'no faster'} than records arrive`
       : `at its pace it needs ${durationText(catchUpSeconds * 1000)} to catch up`;
   const nextStep = `make its consumers faster, or add some, up to one for each partition; ${IF_NORMAL}`;
-  return [problemOf('group-behind', { ...about, summary, cause, nextStep, ...restlessness(facts, worst) })];
+  return [problemOf('group-behind', { ...about, summary, cause, nextStep, ...repeatedRebalances(facts, worst) })];
 }
 
 function trialNote(facts: GroupFacts, late: readonly Late[]): ClusterProblem[] {

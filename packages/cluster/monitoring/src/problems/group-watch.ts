@@ -5,7 +5,7 @@ import type { ClusterEvent } from '@moldau/proto';
 import type { BrokerView } from '../broker-view.ts';
 import { GroupLag, type MeasuredLag } from '../lag/group-lag.ts';
 import type { GroupPositions } from '../lag/lag-metrics.ts';
-import { BacklogCounts, type StandingPlace } from './backlog-counts.ts';
+import { BacklogCounts, type CommittedOffset } from './backlog-counts.ts';
 import type { WatchedPosition } from './group-facts.ts';
 import { GroupRules } from './group-rules.ts';
 
@@ -85,8 +85,8 @@ export class GroupWatch {
   async #placesToCount(
     groups: readonly GroupPositions[],
     positionsOf: (group: GroupPositions) => ReadonlyMap<string, readonly WatchedPosition[]>,
-  ): Promise<StandingPlace[]> {
-    const places: StandingPlace[] = [];
+  ): Promise<CommittedOffset[]> {
+    const places: CommittedOffset[] = [];
     await this.#forEach(groups, (group) => {
       const rules = this.rules.get(group.groupId);
       const normalMs = normalWaitMs(this.#parts.image(), group.groupId);

@@ -42,7 +42,7 @@ interface ProblemSources {
 }
 
 /** A partition that has a problem. */
-interface Troubled {
+interface TroubledPartition {
   readonly topic: string;
   readonly state: PartitionState;
   readonly kind: PartitionProblem;
@@ -188,8 +188,8 @@ function ofPartitions({ image, timeline, starts }: ProblemSources, subject: Sele
   return [...alike.values()].map(({ problem, topics }) => ({ ...problem, topics: topics.sorted() }));
 }
 
-function troubledPartitions(image: ClusterImage, subject: Selection): Map<string, Map<PartitionId, Troubled>> {
-  const troubled = new Map<string, Map<PartitionId, Troubled>>();
+function troubledPartitions(image: ClusterImage, subject: Selection): Map<string, Map<PartitionId, TroubledPartition>> {
+  const troubled = new Map<string, Map<PartitionId, TroubledPartition>>();
   for (const { name: topic, partitions } of image.topics.values()) {
     if (!subject.includesTopic(topic)) continue;
     const minimum = inSyncMinimum(image, topic);
@@ -207,7 +207,10 @@ function troubledPartitions(image: ClusterImage, subject: Selection): Map<string
   return troubled;
 }
 
-function explainsProblem({ kind, nodeIds: [brokerId = -1], lastTimeMs }: ClusterEvent, found: Troubled): boolean {
+function explainsProblem(
+  { kind, nodeIds: [brokerId = -1], lastTimeMs }: ClusterEvent,
+  found: TroubledPartition,
+): boolean {
   const isOffline = found.kind === 'offline';
   const sinceMs = found.starts.get(isOffline ? 'offline' : 'under-replicated') ?? 0;
   if (lastTimeMs < sinceMs - CAUSE_AGE_MS_MAX) return false;

@@ -17,7 +17,7 @@ const REPLAY_MS_MAX = 6 * 3_600_000;
 const SETTLE_MS = 20_000;
 
 /** What the broker has seen of a group in one partition in one step. */
-export interface Sighting {
+export interface Observation {
   readonly nowMs: number;
   readonly offset: Offset;
   /** The lag in offsets; 0 if no committed record can be read. */
@@ -42,7 +42,7 @@ export type Verdict =
   | { readonly kind: 'behind'; readonly forMs: number; readonly waitMs: number; readonly trend: LagTrend };
 
 export class PartitionProgress {
-  #last: Sighting;
+  #last: Observation;
   readonly #firstMs: number;
   /** Since when records have waited at this offset. */
   #stillMs: number;
@@ -53,14 +53,14 @@ export class PartitionProgress {
   /** Whether the backlog comes from the group's start or from a reset of its offsets, and not from falling behind. */
   #isReplay = true;
   /** Earlier observations whose log end the group has not reached yet, the oldest first. */
-  #marks: Sighting[] = [];
+  #marks: Observation[] = [];
   /**
    * The latest observations that directly follow a commit. Between rare commits the lag rises, which would hide the
    * trend.
    */
-  #moves: Sighting[] = [];
+  #moves: Observation[] = [];
 
-  constructor(first: Sighting, commitAgeMs: number) {
+  constructor(first: Observation, commitAgeMs: number) {
     this.#last = first;
     this.#firstMs = first.nowMs;
     this.#behindMs = first.nowMs;
@@ -69,7 +69,7 @@ export class PartitionProgress {
     if (first.lag > 0) this.#marks.push(first);
   }
 
-  get last(): Sighting {
+  get last(): Observation {
     return this.#last;
   }
 
@@ -79,7 +79,7 @@ export class PartitionProgress {
     return lag > 0 && (nowMs - this.#stillMs >= normalMs / 2 || this.verdict(normalMs).kind === 'behind');
   }
 
-  see(seen: Sighting, normalMs: number): void {
+  see(seen: Observation, normalMs: number): void {
     const { nowMs, offset, lag } = seen;
     const before = this.#last;
     const isReset = offset < before.offset;

@@ -9,7 +9,7 @@ import type { ClusterProblem, MergedReport, UncheckedPart } from '@moldau/proto'
 import type { SeriesView } from '../series/series-view.ts';
 import { RECENT_STEPS, type Values } from './growth.ts';
 import { queueProblems } from './queue-rules.ts';
-import { ailingWork, type WorkFacts } from './work-rules.ts';
+import { runningWorkProblems, type WorkFacts } from './work-rules.ts';
 
 /** A queue without counts for this many steps has been deleted, or its partitions have a problem of their own. */
 const ABSENT_STEPS = 3;
@@ -32,10 +32,10 @@ export function queueFindings(view: SeriesView, image: ClusterImage): QueueFindi
   };
   const steps = RECENT_STEPS + 1;
   const names = namesOf(latest.series.filter(isSuspect));
-  const past = names.length === 0 ? { ...latest, series: [] } : view.read({ scope: 'queue', names, steps });
+  const history = names.length === 0 ? { ...latest, series: [] } : view.read({ scope: 'queue', names, steps });
   const sampled = view.read({ scope: 'cluster', measures: ['recordsIn'], steps }).series[0]?.values ?? [];
-  const valuesOf = lookup(past);
-  const problems = past.series.flatMap(({ name, topic, measure, values, atLeast }) => {
+  const valuesOf = lookup(history);
+  const problems = history.series.flatMap(({ name, topic, measure, values, atLeast }) => {
     if (measure !== 'waiting') return [];
     // A large backlog is counted only in part.
     const waiting = values.map((count, index) => count ?? atLeast.get(index));
@@ -45,7 +45,7 @@ export function queueFindings(view: SeriesView, image: ClusterImage): QueueFindi
     const first = waiting.findIndex((each) => each !== undefined);
     const isNew = sampled[first - 1] !== undefined && sampled[first - 2] !== undefined;
     return queueProblems({
-      ...past,
+      ...history,
       name,
       topic,
       normalMs: normalWaitMs(image, name),
@@ -77,13 +77,13 @@ export function workFacts(reports: readonly MergedReport[], image: ClusterImage,
 
 export function workFindings(view: SeriesView, works: readonly WorkFacts[]): ClusterProblem[] {
   return WORK_KINDS.flatMap((scope) => {
-    const past = view.read({ scope, steps: RECENT_STEPS });
-    const valuesOf = lookup(past);
+    const history = view.read({ scope, steps: RECENT_STEPS });
+    const valuesOf = lookup(history);
     return works.flatMap((facts) => {
       if (facts.kind !== scope) return [];
       const of = (measure: SeriesMeasure): Values => valuesOf(facts.work.name, '', measure);
       const losses = { deadLetters: of('deadLetters'), lateRecords: of('lateRecords') };
-      return ailingWork(facts, { ...past, ...losses, lag: of('lag'), recordsOut: of('recordsOut') });
+      return runningWorkProblems(facts, { ...history, ...losses, lag: of('lag'), recordsOut: of('recordsOut') });
     });
   });
 }

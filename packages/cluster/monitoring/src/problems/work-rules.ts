@@ -25,12 +25,12 @@ export interface WorkSeries extends Pick<SeriesSet, 'stepMs' | 'endMs'> {
  * Whether the work's group commits nothing on purpose: it is paused, or holds records back. A task that hangs meanwhile
  * is reported as waiting.
  */
-export function isResting({ work, isSilent }: MergedReport): boolean {
+export function pausesCommits({ work, isSilent }: MergedReport): boolean {
   return work !== undefined && (isPaused(work.tasks) || (work.isCollecting && !isSilent));
 }
 
 /** Returns a problem if the work has stopped: a task has failed or waits too long, or no report arrives. */
-export function stoppedWork({ kind, work, isSilent, heardMs, wallMs, normalMs }: WorkFacts): ClusterProblem[] {
+export function stoppedWorkProblems({ kind, work, isSilent, heardMs, wallMs, normalMs }: WorkFacts): ClusterProblem[] {
   const { tasks, name } = work;
   const subject = { kind, name };
   const title = `${kind} ${shortened(name)}`;
@@ -63,7 +63,7 @@ export function stoppedWork({ kind, work, isSilent, heardMs, wallMs, normalMs }:
 }
 
 /** Returns the problems of work that runs: dead letters, dropped late records, and the lag of a mirror. */
-export function ailingWork(facts: WorkFacts, series: WorkSeries): ClusterProblem[] {
+export function runningWorkProblems(facts: WorkFacts, series: WorkSeries): ClusterProblem[] {
   const { kind, work } = facts;
   const title = `${kind} ${shortened(work.name)}`;
   const growth = (rates: Values) =>

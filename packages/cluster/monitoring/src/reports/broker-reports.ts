@@ -109,7 +109,7 @@ export class BrokerReports implements ReportsView {
    */
   tick(): void {
     const nowMs = this.#ports.clock.nowMs();
-    this.#table.sweep(nowMs);
+    this.#table.forgetEnded(nowMs);
     if (!this.#parts.isInTouch()) this.#completeMs = undefined;
     else if (!this.#isComparing) {
       const isBack = this.#completeMs === undefined;
@@ -146,7 +146,7 @@ export class BrokerReports implements ReportsView {
       break;
     }
     if (this.#isComplete) this.#table.compared(startMs);
-    this.#table.sweep(this.#ports.clock.nowMs());
+    this.#table.forgetEnded(this.#ports.clock.nowMs());
     this.#isComparing = false;
   }
 

@@ -83,7 +83,7 @@ export class ReportTable {
   }
 
   /** Forgets the instances that have ended long ago, or whose work another one has taken over. */
-  sweep(nowMs: number): void {
+  forgetEnded(nowMs: number): void {
     const ownerOf = ({ sent }: Entry): string => `${sent.kind} ${sent.owner}`;
     const latestMs = new Map<string, number>();
     for (const each of this.#entries.values()) {

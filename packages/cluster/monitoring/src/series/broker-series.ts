@@ -220,10 +220,11 @@ export class BrokerSeries implements SeriesView {
     const before = store.steps.get(store.newest);
     const sum = new StepSum();
     const add = (id: NodeId, sample: SeriesSample): void => {
-      if (sample.sequence === this.#sequences.get(id) && sample.sequence > 1) sum.lack(id, 'it has no new sample');
+      if (sample.sequence === this.#sequences.get(id) && sample.sequence > 1)
+        sum.markMissing(id, 'it has no new sample');
       else sum.add(id, sample);
       this.#sequences.set(id, sample.sequence);
-      if (sample.sequence === 1 && before?.brokers.includes(id)) sum.lack(id, 'it has restarted');
+      if (sample.sequence === 1 && before?.brokers.includes(id)) sum.markMissing(id, 'it has restarted');
     };
     // A broker that was fenced during the whole step has served nobody.
     const served = this.#peers().filter((id) => before?.brokers.includes(id) || !image().brokers.get(id)?.fenced);
@@ -233,7 +234,7 @@ export class BrokerSeries implements SeriesView {
       const silence = await this.#ask(id, async (channel) =>
         add(id, await channel.call(SeriesService.readSample, request, limits)),
       );
-      if (silence !== undefined) sum.lack(id, silence);
+      if (silence !== undefined) sum.markMissing(id, silence);
     });
     const [sample] = await Promise.all([own, ...reading]);
     if (this.#isClosed) return;

@@ -176,16 +176,17 @@ export class SeriesStore {
    */
   #admit(scope: SeriesScope, newcomers: RowValues[], values: ReadonlyMap<string, RowValues>): void {
     const ring = this.emptyRing(scope);
-    const spare: Row[] = [];
+    const removable: Row[] = [];
     if (newcomers.length > this.#room(scope)) {
-      for (const [key, row] of this.rows) if (row.scope === scope && values.get(key)?.isIdle !== false) spare.push(row);
-      spare.sort((left, right) => right.seenStep - left.seenStep);
+      for (const [key, row] of this.rows)
+        if (row.scope === scope && values.get(key)?.isIdle !== false) removable.push(row);
+      removable.sort((left, right) => right.seenStep - left.seenStep);
       newcomers.sort((left, right) => Number(left.isIdle) - Number(right.isIdle));
     }
     let lostUntil = 0;
     for (const each of newcomers) {
       if (this.#room(scope) === 0) {
-        const victim = spare.pop();
+        const victim = removable.pop();
         if (victim !== undefined && (victim.seenStep < this.newest || !each.isIdle)) this.#remove(victim);
         lostUntil = victim?.seenStep ?? this.newest;
         this.droppedRows++;

@@ -45,7 +45,7 @@ export class StepSum {
   }
 
   /** Notes that the sample of a broker is missing or incomplete. */
-  lack(nodeId: NodeId, reason: string): void {
+  markMissing(nodeId: NodeId, reason: string): void {
     this.#missing.push({ nodeId, reason });
   }
 

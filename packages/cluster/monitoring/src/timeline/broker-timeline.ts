@@ -3,11 +3,11 @@ import { LoadMeter, Timeline } from '@moldau/metadata';
 import { ApiService, type ClusterProblem, TimelineService } from '@moldau/proto';
 import type { Authorizer, BrokerView } from '../broker-view.ts';
 import { BrokerEvents } from './broker-events.ts';
+import { NodeQueries } from './node-queries.ts';
 import { checkEventFilter, selectEvents } from './select-events.ts';
 import { Subject } from './subject.ts';
-import { TimelineKeeper } from './timeline-keeper.ts';
 import { TimelineStore } from './timeline-store.ts';
-import { TimelineSurvey } from './timeline-survey.ts';
+import { TimelineSync } from './timeline-sync.ts';
 
 interface TimelineParts extends Pick<BrokerView, 'nodeId' | 'link' | 'image' | 'ownProblems'> {
   /**
@@ -21,10 +21,10 @@ interface TimelineParts extends Pick<BrokerView, 'nodeId' | 'link' | 'image' | '
 export class BrokerTimeline {
   readonly events: BrokerEvents;
   readonly load: LoadMeter;
-  readonly keeper: TimelineKeeper | undefined;
+  readonly sync: TimelineSync | undefined;
   readonly #parts: TimelineParts;
   readonly copy: Timeline;
-  readonly survey: TimelineSurvey;
+  readonly queries: NodeQueries;
 
   constructor(ports: Ports, logger: Logger, parts: TimelineParts) {
     const { nodeId, link, image, store } = parts;
@@ -34,16 +34,16 @@ export class BrokerTimeline {
     this.events = new BrokerEvents(ports.clock, nodeId, timeline);
     const load = new LoadMeter({ clock: ports.clock, logger }, { role: 'broker', nodeId, timeline });
     this.load = load;
-    this.survey = new TimelineSurvey(ports, nodeId, { timeline, link, image, load });
-    this.keeper =
+    this.queries = new NodeQueries(ports, nodeId, { timeline, link, image, load });
+    this.sync =
       store &&
-      new TimelineKeeper(ports, logger, { link, timeline, load, store: new TimelineStore(store, logger, timeline) });
+      new TimelineSync(ports, logger, { link, timeline, load, store: new TimelineStore(store, logger, timeline) });
   }
 
   /** Fetches the latest events, and returns what the brokers and the active controller have reported with them. */
   async reportedProblems(): Promise<ClusterProblem[]> {
-    await this.survey.fetchEvents();
-    return [...this.#parts.ownProblems(), ...this.survey.problems];
+    await this.queries.fetchEvents();
+    return [...this.#parts.ownProblems(), ...this.queries.problems];
   }
 
   handlers(authorizer: Authorizer): RpcHandler[] {
@@ -53,7 +53,7 @@ export class BrokerTimeline {
       unaryHandler(ApiService.describeEvents, async (request, call) => {
         const subject = new Subject(image(), authorizer.admit(call), request.subject);
         checkEventFilter(request);
-        const unanswered = await this.survey.fetchEvents();
+        const unanswered = await this.queries.fetchEvents();
         this.events.flush();
         return { ...selectEvents(timeline, subject, request), unanswered };
       }),
@@ -66,6 +66,6 @@ export class BrokerTimeline {
 
   close(): void {
     this.events.flush();
-    this.survey.close();
+    this.queries.close();
   }
 }

@@ -3,7 +3,7 @@ import { GroupWorld } from '@moldau/broker/test-support';
 import { ApiService, CoordinationService, LagService, ListOffsetsResult } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import { expect, test } from 'vitest';
-import { LeaderSurvey } from '../../src/lag/leader-survey.ts';
+import { LeaderQueries } from '../../src/lag/leader-queries.ts';
 
 const RECORDS = 'kafka_consumergroup_lag';
 const SECONDS = 'moldau_consumergroup_lag_seconds';
@@ -197,11 +197,11 @@ test('lag: a leader of an older version gives its high watermarks, in parts, and
   });
   const { rpc, clock } = world.client;
   await world.settle(rpc.listen({ address: 'client:1', listener: 'grpc', handlers: [handler] }));
-  const survey = new LeaderSurvey(clock, rpc.connect('client:1', { purpose: 'lag', clientId: 'test' }), Infinity);
+  const queries = new LeaderQueries(clock, rpc.connect('client:1', { purpose: 'lag', clientId: 'test' }), Infinity);
   const positions = Array.from({ length: 1_001 }, (_, partition) => ({ topicId: 'id', partition, offset: 0 }));
-  const ends = await world.settle(survey.highWatermarks(positions));
+  const ends = await world.settle(queries.highWatermarks(positions));
   expect([sizes, ends.slice(0, 3), ends.at(-1)]).toEqual([[1_000, 1], [0, -1, 2], 1_000]);
-  expect(await world.settle(survey.recordTimes(positions))).toEqual([]);
+  expect(await world.settle(queries.recordTimes(positions))).toEqual([]);
 });
 
 test('lag: a leader knows nothing of partitions that it does not lead, and rejects too many at once', async () => {

@@ -3,7 +3,12 @@ import { expect, test } from 'vitest';
 import { DiskRules, type TopicOnDisk } from '../../src/problems/disk-rules.ts';
 import { type QueueFacts, queueProblems } from '../../src/problems/queue-rules.ts';
 import { transactionProblems } from '../../src/problems/transaction-rules.ts';
-import { ailingWork, isResting, stoppedWork, type WorkSeries } from '../../src/problems/work-rules.ts';
+import {
+  pausesCommits,
+  runningWorkProblems,
+  stoppedWorkProblems,
+  type WorkSeries,
+} from '../../src/problems/work-rules.ts';
 
 const NOW_MS = 1_800_000_000_000;
 const STEPS = { stepMs: 10_000, endMs: NOW_MS };
@@ -73,12 +78,12 @@ test.each<[string, Partial<WorkReport> & { isSilent?: true }, Partial<WorkSeries
     normalMs: 120_000,
   };
   const past = { ...STEPS, deadLetters: [], lateRecords: [], lag: [], recordsOut: [], ...series };
-  expect(told([...stoppedWork(facts), ...ailingWork(facts, past)])).toMatch(expected);
+  expect(told([...stoppedWorkProblems(facts), ...runningWorkProblems(facts, past)])).toMatch(expected);
 });
 
 test('work rules: a sink that collects excuses its group, and one with a mere note does not', () => {
   const works = [true, false].map((isCollecting) => WorkReport.create({ tasks: [task('running')], isCollecting }));
-  expect(works.map((work) => isResting(MergedReport.create({ work })))).toEqual([true, false]);
+  expect(works.map((work) => pausesCommits(MergedReport.create({ work })))).toEqual([true, false]);
 });
 
 /** Each story gives the MiB of the topic `logs` and of foreign files at a step. A larger topic does not grow. */

@@ -174,7 +174,7 @@ test('report table: it refuses beyond its size, gives up silent instances first,
   expect([names(), table.isFull(0)]).toEqual(['abcdefgh', true]);
   table.compared(30_000);
   expect([put('i', 30_000), names(), table.isFull(30_000)]).toEqual([true, 'bcdefghi', false]);
-  table.sweep(3_610_000);
+  table.forgetEnded(3_610_000);
   expect(names()).toBe('i');
 });
 

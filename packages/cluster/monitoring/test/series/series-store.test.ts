@@ -11,7 +11,7 @@ const row = (scope: string, name: string, cells: number[], more: Partial<Sampled
   SampledRow.create({ scope, name, cells, part: idOf(0), ...more });
 const many = <T>(length: number, make: (at: number) => T): T[] => Array.from({ length }, (_, at) => make(at));
 
-function keeper() {
+function storeWithSteps() {
   const store = new SeriesStore(1, { wallMs: 0, monotonicMs: 0 });
   const read = (filter: SeriesFilter, hidden = 'none') =>
     seriesSetOf(selectSeries(store, image, filter, { sees: ({ topic }) => topic !== hidden, valuesMax: 1_000 }));
@@ -29,7 +29,7 @@ function keeper() {
 }
 
 test('series store: endless client ids displace silent ones, whose past then is unknown', () => {
-  const { store, step, read, values } = keeper();
+  const { store, step, read, values } = storeWithSteps();
   const steady = row('producer', 'steady', [1]);
   step([steady, row('producer', 'rare', [7])]);
   step([...many(ROWS_MAX.producer, (at) => row('producer', `random-${at}`, [1])), steady]);
@@ -45,7 +45,7 @@ test('series store: endless client ids displace silent ones, whose past then is 
 });
 
 test('series store: abandoned groups give way to one that reads, and not to each other', () => {
-  const { step, values } = keeper();
+  const { step, values } = storeWithSteps();
   const abandoned = many(ROWS_MAX.group, (at) => row('group', `old-${at}`, [1], { isIdle: true }));
   step(abandoned);
   for (const lag of [5, 6])
@@ -54,7 +54,7 @@ test('series store: abandoned groups give way to one that reads, and not to each
 });
 
 test('series store: a row ends with its last value', () => {
-  const { store, step } = keeper();
+  const { store, step } = storeWithSteps();
   step([row('group', 'deleted', [1])]);
   many(STEPS_KEPT - 1, () => step([]));
   expect(store.rows.size).toBe(1);
@@ -63,7 +63,7 @@ test('series store: a row ends with its last value', () => {
 });
 
 test('series store: a total has the visible topics that the group read then, and is marked if one is unknown', () => {
-  const { step, read, values } = keeper();
+  const { step, read, values } = storeWithSteps();
   const first = row('group', 'g', [1, 30]);
   // From the old coordinator and the new one.
   step([first], [first]);
@@ -78,7 +78,7 @@ test('series store: a total has the visible topics that the group read then, and
 });
 
 test('series store: scopes and measures of a later version are ignored', () => {
-  const { step, values } = keeper();
+  const { step, values } = storeWithSteps();
   step([row('later', '', [1]), row('producer', 'p', [1, 2])]);
   expect(values({ scope: 'producer' })).toEqual([[1]]);
 });

@@ -22,7 +22,7 @@ const OLD_VERSION_RETRY_MS = 5_000;
 /** Time for which a stopping broker tries to send its last events. */
 const LAST_WRITE_MS_MAX = 300;
 
-export class TimelineKeeper {
+export class TimelineSync {
   readonly #ports: Pick<Ports, 'timers' | 'stopProcess'>;
   readonly #logger: Logger;
   readonly #load: LoadMeter;

@@ -11,7 +11,7 @@ const LATEST = -1;
  * Sends the requests of one scrape to one partition leader. It sends none after the deadline, or after a call has
  * failed. Results are in the order of the questions, and end where the answers end.
  */
-export class LeaderSurvey {
+export class LeaderQueries {
   readonly #clock: Clock;
   readonly #channel: RpcChannel;
   readonly #deadlineMs: number;

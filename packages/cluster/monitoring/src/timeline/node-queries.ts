@@ -19,7 +19,7 @@ const CALL_TIMEOUT_MS_MAX = 4_000;
 /** Maximum number of calls to one node in one fetch of events. They carry more events than a timeline can hold. */
 const CALLS_MAX = 100;
 
-type SurveyPorts = Pick<Ports, 'rpc' | 'clock' | 'logger' | 'stopProcess'>;
+type QueryPorts = Pick<Ports, 'rpc' | 'clock' | 'logger' | 'stopProcess'>;
 
 /** Why a node has not answered. */
 export interface Silence extends SilentNode {
@@ -31,7 +31,7 @@ export interface Silence extends SilentNode {
  * Asks the other nodes for their events and problems when a client asks. So the response is up to date even without a
  * quorum.
  */
-export class TimelineSurvey {
+export class NodeQueries {
   readonly #nodeId: NodeId;
   readonly #timeline: Timeline;
   readonly #load: LoadMeter;
@@ -46,7 +46,7 @@ export class TimelineSurvey {
   #isClosed = false;
 
   constructor(
-    ports: SurveyPorts,
+    ports: QueryPorts,
     nodeId: NodeId,
     parts: {
       readonly timeline: Timeline;
