@@ -64,9 +64,9 @@ export type ProblemKind = (typeof ERRORS)[number] | (typeof WARNINGS)[number];
 
 /** For the kinds whose next step is always the same. */
 const NEXT_STEPS: { readonly [K in ProblemKind]?: string } = {
-  'no-active-controller': 'start a majority of the controllers, or mend the network to them',
-  'voter-silent': 'start the controller, or mend the network to it',
-  offline: 'start the brokers that have the copies, or mend their disks',
+  'no-active-controller': 'start a majority of the controllers, or fix the network to them',
+  'voter-silent': 'start the controller, or fix the network to it',
+  offline: 'start the brokers that have the copies, or fix their disks',
   'below-min-isr': 'start the missing brokers; if they run, check their disks and network',
   'under-min-zones': 'start the brokers of the missing zones',
   'under-replicated': 'start the broker if it is down; its copies then catch up by themselves',

@@ -131,7 +131,10 @@ export class BrokerProblems {
       unchecked.push({ part: 'brokers and disks', reason: 'you may not describe the cluster' });
     if (selected.length > PROBLEMS_MAX) {
       const part = counted(selected.length - PROBLEMS_MAX, 'further problem');
-      unchecked.push({ part, reason: 'they do not fit into one answer; ask for one subject' });
+      unchecked.push({
+        part,
+        reason: 'they do not fit into one response; ask about one subject, as in `moldau why topic TOPIC`',
+      });
     }
     const count = (kind: string, names: readonly string[]) => {
       return { kind, count: names.filter((name) => maySee(access, { kind, name })).length };

@@ -20,7 +20,8 @@ const FREE_SHARE_MIN = 0.15;
 const LOGS_SHARE_MIN = 0.1;
 /** Steps over which the growth of a topic is averaged. */
 const RATE_STEPS = 30;
-const NEXT_STEP = 'shorten the retention of large topics, enlarge the disk, or move replicas to other brokers';
+const NEXT_STEP =
+  'shorten the retention of large topics with `moldau topic config set`, enlarge the disk, or move replicas to other brokers with `moldau reassign apply`';
 
 /** The state of one data directory in one step. */
 export interface DiskFacts {

@@ -16,7 +16,8 @@ const REBALANCE_WINDOW_MS = 1_200_000;
  * shorter.
  */
 const STUCK_MS = 60_000;
-export const IF_NORMAL = 'if this is normal, raise its config `normal.wait.ms`';
+export const IF_NORMAL =
+  'if this is normal, allow a longer wait with `moldau group config set GROUP normal.wait.ms=MS`';
 
 type Explanation = Pick<ClusterProblem, 'cause' | 'nextStep'> & Partial<ClusterProblem>;
 
@@ -35,7 +36,7 @@ export function whyStalled(facts: GroupFacts, stalled: readonly [Late, ...Late[]
   const explained = reportedRecord(facts, stalled) ?? repeatedRebalances(facts, worst);
   if (explained !== undefined) return explained;
   if (members.length === 0) {
-    const nextStep = `start its consumers, or delete the group if it is no longer used; ${IF_NORMAL}`;
+    const nextStep = `start its consumers, or delete the group with \`moldau group delete GROUP\` if it is no longer used; ${IF_NORMAL}`;
     if (emptyMs !== undefined)
       return { cause: `no consumer runs: the last one left ${durationText(emptyMs)} ago`, nextStep };
     // This is only a warning, because somebody may just have set the offsets by hand.
@@ -51,7 +52,7 @@ export function whyStalled(facts: GroupFacts, stalled: readonly [Late, ...Late[]
   if (position.isAssumed === true) {
     const cause = `${memberText(holder)} holds ${place}, and has never committed an offset there`;
     const nextStep =
-      "look in that consumer's log; if it commits nothing on purpose, set the group's config `normal.wait.ms` to -1";
+      "look in that consumer's log; if it commits nothing on purpose, run `moldau group config set GROUP normal.wait.ms=-1`";
     return { cause, nextStep, isWarning: true };
   }
   const record = onlyRecord(facts, holder, worst);
@@ -89,7 +90,7 @@ function reportedRecord({ activity, normalMs }: GroupFacts, stalled: readonly La
     if (late === undefined || !holds(member, late)) continue;
     return {
       cause: `${memberText(member)} holds ${topic}/${partition}, and does not get past offset ${offset}`,
-      nextStep: `look at that record and in the consumer's log, then mend the consumer or move the group past the record; ${IF_NORMAL}`,
+      nextStep: `look at that record and in the consumer's log, then fix the consumer, or move the group past the record with \`moldau group seek\`; ${IF_NORMAL}`,
       record: { topic, partition, offset },
     };
   }

@@ -112,7 +112,7 @@ export class OwnFindings {
       },
       (Math.max(problems.length, blocked.length) > FINDINGS_MAX || (last?.skipped ?? 0) > 0) && {
         part: `further groups and transactions of ${name}`,
-        reason: 'there are too many; ask for a group by its name',
+        reason: 'there are too many; ask about one group with `moldau why group GROUP`',
       },
     ];
     return {

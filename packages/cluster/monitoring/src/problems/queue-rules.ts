@@ -83,8 +83,8 @@ function failing(facts: QueueFacts): ClusterProblem[] {
       cause: 'a worker rejected the job, or every attempt failed',
       nextStep:
         facts.config.deadLetterTopic === ''
-          ? "look for the errors in the workers' logs, and give the queue a dead-letter topic to keep such jobs"
-          : 'read the errors in its dead letters, mend the worker or the job, and send them back',
+          ? "look for the errors in the workers' logs, and give the queue a dead-letter topic (`errors.deadletterqueue.topic.name`) to keep such jobs"
+          : 'read the errors with `moldau dead-letter list TOPIC`, fix the worker or the job, and send the jobs back with `moldau dead-letter resend TOPIC`',
       sinceMs: growth.sinceMs,
     }),
   ];

@@ -28,20 +28,20 @@ export function transactionProblems(
 }
 
 function explanationOf(known: OpenTransaction | undefined, isComplete: boolean): Partial<ClusterProblem> {
-  const mend = 'mend the problems of brokers and partitions first';
+  const fixFirst = 'first fix the problems of brokers and partitions that `moldau why` shows';
   if (known?.isEnding)
-    return { cause: 'its outcome is decided, but cannot be written to all partitions', nextStep: mend };
+    return { cause: 'its outcome is decided, but cannot be written to all partitions', nextStep: fixFirst };
   if (known !== undefined) {
     return {
       cause: `its producer has neither committed nor aborted it; its timeout is ${durationText(known.timeoutMs)}`,
       nextStep:
-        'look in the log of the producer; if that is gone, abort the transaction in the console or with `moldau txn abort`',
+        'look in the log of the producer; if the producer is gone, abort the transaction in the console or with `moldau txn abort`',
       isWarning: true,
     };
   }
-  if (!isComplete) return { cause: 'not all brokers that manage transactions answer', nextStep: mend };
+  if (!isComplete) return { cause: 'some transaction coordinators do not answer', nextStep: fixFirst };
   return {
-    cause: 'no broker manages it any more, so it will never time out',
+    cause: 'no transaction coordinator knows it any more, so it will never time out',
     nextStep: 'abort it on the page of transactions in the console',
   };
 }

@@ -48,17 +48,17 @@ export function stoppedWorkProblems({ kind, work, isSilent, heardMs, wallMs, nor
     return [
       problemOf('task-failed', {
         ...about(failed, 'has failed'),
-        nextStep: `mend the cause, then restart the ${kind}${kind === 'connector' ? ' on its page or with `moldau connect restart`' : ''}`,
+        nextStep: `fix the cause, then restart the ${kind}${kind === 'connector' ? ' on its page or with `moldau connect restart`' : ''}`,
       }),
     ];
   if (isSilent && !isPaused(tasks)) {
     const cause = 'its processes have crashed, hang, or cannot reach the brokers';
     const nextStep = `look in their logs, and start ${kind === 'connector' ? 'a Connect worker' : 'it'} again`;
-    const summary = `${title} gives no sign of life`;
+    const summary = `${title} has stopped reporting to the brokers`;
     return [problemOf('worker-silent', { subject, summary, cause, nextStep, sinceMs: heardMs, isSinceExact: true })];
   }
   const waiting = inState('waiting').filter(({ sinceMs }) => wallMs - sinceMs >= normalMs);
-  const nextStep = 'check what it waits for; it then goes on by itself';
+  const nextStep = 'check what it waits for; it continues by itself when that is available';
   return waiting.length === 0 ? [] : [problemOf('task-waiting', { ...about(waiting, 'is waiting'), nextStep })];
 }
 
@@ -75,9 +75,9 @@ export function runningWorkProblems(facts: WorkFacts, series: WorkSeries): Clust
   const problems = [
     dead &&
       problemOf('dead-letters-growing', {
-        summary: `${title} has set ${counted(dead.count, 'record')} aside lately`,
+        summary: `${title} has recently sent ${counted(dead.count, 'record')} to its dead-letter topic`,
         cause: 'it could not read or process such a record',
-        nextStep: 'read the errors in its dead letters, and mend the producer or the reader',
+        nextStep: 'read the errors with `moldau dead-letter list TOPIC`, and fix the producer or the reader',
         sinceMs: dead.sinceMs,
         topics: work.deadLetterTopics.map((topic) => ({ topic, partitions: [] })),
       }),
@@ -85,7 +85,7 @@ export function runningWorkProblems(facts: WorkFacts, series: WorkSeries): Clust
       problemOf('late-records-dropped', {
         summary: `${title} has dropped ${counted(late.count, 'late record')}`,
         cause: 'their time windows had closed before they arrived',
-        nextStep: "check the clocks and delays of the producers, or lengthen the windows' grace",
+        nextStep: 'check the clocks and delays of the producers, or lengthen the grace period of the windows',
         sinceMs: late.sinceMs,
       }),
     kind === 'mirror' ? laggingMirror(facts, series) : undefined,

@@ -41,14 +41,14 @@ function problemOf(request: SendReportsRequest): string | undefined {
   const { kind, owner, instance, clientId, reports } = request;
   if (!KINDS.includes(kind)) return `there are no reports of kind ${quoted(kind)}: use ${KINDS.join(', ')}`;
   if (JSON.stringify(request).length > REQUEST_LENGTH_MAX)
-    return `the reports of one instance may have ${REQUEST_LENGTH_MAX} characters as JSON`;
+    return `the reports of one instance may have at most ${REQUEST_LENGTH_MAX} characters as JSON`;
   if (kind !== 'connector' && reports.some(({ name }) => name !== owner))
     return `a report of kind ${kind} must have the name of its owner`;
   const tasks = reports.flatMap((work) => work.tasks);
   if (tasks.some(({ state }) => !STATES.includes(state))) return `the state of a task is one of ${STATES.join(', ')}`;
   const texts = [...reports.map(({ name }) => name), ...tasks.flatMap(({ id, reason }) => [id, reason])];
   if ([owner, instance, clientId, ...texts].some(({ length }) => length > TEXT_LENGTH_MAX))
-    return `a name or a reason in a report may have ${TEXT_LENGTH_MAX} characters`;
+    return `a name or a reason in a report may have at most ${TEXT_LENGTH_MAX} characters`;
   const counts = reports.flatMap((work) => [work.recordsIn, work.recordsOut, work.lateRecords, work.deadLetters]);
   return counts.some((count) => count < 0) ? 'the counts of a report cannot be negative' : undefined;
 }

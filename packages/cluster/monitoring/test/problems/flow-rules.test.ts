@@ -143,7 +143,7 @@ test.each<[string, Partial<OpenTransaction>, boolean, RegExp]>([
   ['its markers wait', { isEnding: true }, true, /outcome is decided/],
   ['no coordinator knows it', { producerId: 8 }, true, /of producer 7 .* never time out/],
   ['its producer has gone on elsewhere', { topics: [] }, true, /never time out/],
-  ['a coordinator is silent', { producerId: 8 }, false, /not all brokers/],
+  ['a coordinator is silent', { producerId: 8 }, false, /coordinators do not answer/],
 ])('transaction rules: %s', (_, given, isComplete, expected) => {
   const known = {
     transactionalId: 'shop',
