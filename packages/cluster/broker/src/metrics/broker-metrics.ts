@@ -1,8 +1,7 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
 import type { GroupCoordinator, TransactionCoordinator } from '@moldau/coordinators';
 import { isReassigning, replicationFactor } from '@moldau/metadata';
-import type { BrokerSeries, MeasuredLag } from '@moldau/monitoring';
-import { lagSamples, partitionLagSamples } from '@moldau/monitoring';
+import { type BrokerSeries, lagSamples, type MeasuredLag, partitionLagSamples } from '@moldau/monitoring';
 import type { StorageCoordinator, Tiering } from '@moldau/object-storage';
 import type { AuditLog } from '../access/audit/audit-log.ts';
 import type { LoginGate } from '../access/authentication/login-gate.ts';
