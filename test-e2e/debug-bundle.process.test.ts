@@ -9,7 +9,8 @@ import { readNodeInfo } from '@moldau/server';
 import { parseProperties } from '@moldau/settings';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { type Envelope, envelopeOf, moldau } from './support/command.ts';
-import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
+import { combined, LoneNodes } from './support/lone-nodes.ts';
+import { freePort } from './support/ports.ts';
 import { until } from './support/until.ts';
 
 const nodes = new LoneNodes();

@@ -5,7 +5,8 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { createClient } from '@moldau/client';
 import { afterAll, expect, test } from 'vitest';
 import { envelopeOf, moldau } from './support/command.ts';
-import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
+import { combined, LoneNodes } from './support/lone-nodes.ts';
+import { freePort } from './support/ports.ts';
 import { IS_NIGHTLY } from './support/tier.ts';
 import { until } from './support/until.ts';
 

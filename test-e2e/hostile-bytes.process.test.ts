@@ -7,7 +7,8 @@ import { BatchBuilder } from '@moldau/records';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { CommandProcess } from './support/command.ts';
 import { KafkaWire } from './support/kafka-wire.ts';
-import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
+import { combined, LoneNodes } from './support/lone-nodes.ts';
+import { freePort } from './support/ports.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 
 /*

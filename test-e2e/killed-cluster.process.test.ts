@@ -4,7 +4,7 @@ import path from 'node:path';
 import { readNodeInfo } from '@moldau/server';
 import { afterAll, expect, test } from 'vitest';
 import { CommandProcess, moldau } from './support/command.ts';
-import { freePort } from './support/lone-nodes.ts';
+import { freePort } from './support/ports.ts';
 import { until } from './support/until.ts';
 
 /*

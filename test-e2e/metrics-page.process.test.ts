@@ -5,7 +5,8 @@ import { initAuthority } from '@moldau/cli/authority';
 import { createClient } from '@moldau/client';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { moldau } from './support/command.ts';
-import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
+import { combined, LoneNodes } from './support/lone-nodes.ts';
+import { freePort } from './support/ports.ts';
 import { installPromtool, MONITORING, promtool, testQueries } from './support/promtool.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 

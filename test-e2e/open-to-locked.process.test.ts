@@ -5,7 +5,8 @@ import { type Client, createClient, string } from '@moldau/client';
 import { afterAll, expect, test } from 'vitest';
 import { type CommandProcess, moldau } from './support/command.ts';
 import { clientTls } from './support/locked-cluster.ts';
-import { freePort, LoneNodes } from './support/lone-nodes.ts';
+import { LoneNodes } from './support/lone-nodes.ts';
+import { freePort } from './support/ports.ts';
 import { until } from './support/until.ts';
 
 /*

@@ -3,7 +3,8 @@ import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { CommandProcess, moldau } from './support/command.ts';
-import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
+import { combined, LoneNodes } from './support/lone-nodes.ts';
+import { freePort } from './support/ports.ts';
 import { START_TIMEOUT_MS } from './support/until.ts';
 
 /* Runs what README.md and the guides tell a new user to type, as it stands there. */

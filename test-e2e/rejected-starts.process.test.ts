@@ -4,7 +4,8 @@ import path from 'node:path';
 import { findFreePorts } from '@moldau/local-cluster';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { CommandProcess } from './support/command.ts';
-import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
+import { combined, LoneNodes } from './support/lone-nodes.ts';
+import { freePort } from './support/ports.ts';
 import { START_TIMEOUT_MS } from './support/until.ts';
 
 /*

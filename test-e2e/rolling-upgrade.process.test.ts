@@ -9,7 +9,7 @@ import { expect, onTestFinished, type TestContext, test, vi } from 'vitest';
 import { openClient, whyMissing } from './interop/clients.ts';
 import { installClients } from './interop/install.ts';
 import { type CommandProcess, moldau } from './support/command.ts';
-import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
+import { combined, LoneNodes } from './support/lone-nodes.ts';
 import {
   folderOf,
   installOld,
@@ -18,6 +18,7 @@ import {
   OLD_COMMIT,
   OLD_VERSION,
 } from './support/old-version.ts';
+import { freePort } from './support/ports.ts';
 import { IS_NIGHTLY } from './support/tier.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 

@@ -6,7 +6,8 @@ import { startRegistry } from '@moldau/registry';
 import { frame, RegistryClient } from '@moldau/registry-client';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { moldau } from './support/command.ts';
-import { combined, freePort, LoneNodes } from './support/lone-nodes.ts';
+import { combined, LoneNodes } from './support/lone-nodes.ts';
+import { freePort } from './support/ports.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 
 let nodes: LoneNodes;

@@ -10,7 +10,7 @@ import { type NodeConfig, nodeConfig } from '@moldau/server/composition';
 import { readSettings } from '@moldau/settings';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { allListeners } from '../../packages/cluster/server/src/listeners.ts';
-import { freePort } from '../support/lone-nodes.ts';
+import { freePort } from '../support/ports.ts';
 import { LocalPod, type Surroundings } from './local-pod.ts';
 import { HELM, OIDC, render } from './render.ts';
 import type { Resources } from './resources.ts';

@@ -6,7 +6,7 @@ import { fetch, metadata } from '@moldau/kafka-protocol';
 import { type BatchHeader, splitBatches } from '@moldau/records';
 import { CommandProcess, moldau } from '../support/command.ts';
 import { KafkaWire } from '../support/kafka-wire.ts';
-import { freePort } from '../support/lone-nodes.ts';
+import { freePort } from '../support/ports.ts';
 import { until } from '../support/until.ts';
 
 /** gRPC and admin ports of six nodes, and Kafka ports of three. */

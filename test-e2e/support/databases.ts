@@ -19,13 +19,13 @@ import path from 'node:path';
 import process from 'node:process';
 import { configOf, RetriableError } from '@moldau/connect';
 import { killOnExit } from '@moldau/harness';
-import { findFreePorts } from '@moldau/local-cluster';
 import { CONNECTION_FIELDS, openDatabase } from '../../packages/services/connectors/src/sql/connection.ts';
 import type { Cell, Database } from '../../packages/services/connectors/src/sql/database.ts';
 import { SET_TEXT_FORMS } from '../../packages/services/connectors/src/sql/drivers/postgres.ts';
 import { installConda } from './conda.ts';
 import { installDebian } from './debian.ts';
 import type { Installed } from './installed.ts';
+import { freePort } from './ports.ts';
 import { until } from './until.ts';
 
 export const USER = 'moldau';
@@ -116,7 +116,7 @@ export class DatabaseServer implements AsyncDisposable {
 
   /** `settings` are `name=value`. */
   static async postgres(installed: string, settings: readonly string[] = []): Promise<DatabaseServer> {
-    const server = new DatabaseServer('postgresql', installed, Number(await findFreePorts(1)));
+    const server = new DatabaseServer('postgresql', installed, await freePort());
     const programs = postgresPrograms(server.#root);
     writeFileSync(server.#file('password'), PASSWORD);
     const login = ['-U', USER, '-A', 'scram-sha-256', '--pwfile', 'password'];
@@ -125,7 +125,7 @@ export class DatabaseServer implements AsyncDisposable {
   }
 
   static async mariadb(installed: string): Promise<DatabaseServer> {
-    const server = new DatabaseServer('mariadb', installed, Number(await findFreePorts(1)));
+    const server = new DatabaseServer('mariadb', installed, await freePort());
     const usr = path.join(server.#root, 'usr');
     const data = server.#file('data');
     mkdirSync(data);
@@ -158,7 +158,7 @@ export class DatabaseServer implements AsyncDisposable {
 
   /** Starts a streaming standby of this PostgreSQL. Its physical slot is `standby_PORT`, and outlives it. */
   async standby(settings: readonly string[] = []): Promise<DatabaseServer> {
-    const standby = new DatabaseServer('postgresql', this.#root, Number(await findFreePorts(1)));
+    const standby = new DatabaseServer('postgresql', this.#root, await freePort());
     const copy = ['-D', 'data', '-d', this.#login(), '--checkpoint=fast', '--no-sync', '--no-manifest'];
     const follow = ['--write-recovery-conf', '--create-slot', `--slot=standby_${standby.port}`];
     standby.#run([`${postgresPrograms(this.#root)}/pg_basebackup`, ...copy, ...follow]);
@@ -167,7 +167,7 @@ export class DatabaseServer implements AsyncDisposable {
 
   /** Starts PgBouncer in transaction mode before this PostgreSQL, without TLS. */
   async pgBouncer(installed: string, poolSize = 1): Promise<DatabaseServer> {
-    const pool = new DatabaseServer('postgresql', installed, Number(await findFreePorts(1)));
+    const pool = new DatabaseServer('postgresql', installed, await freePort());
     const lines = [
       ...['[databases]', `postgres = ${this.#login()}`, '[pgbouncer]'],
       ...['listen_addr = 127.0.0.1', `listen_port = ${pool.port}`, 'unix_socket_dir ='],

@@ -6,8 +6,6 @@ import { CommandProcess } from './command.ts';
 import { commandIn } from './old-version.ts';
 import { until } from './until.ts';
 
-export { freePort } from './ports.ts';
-
 /** Runs single nodes in one temporary directory. `close` ends all processes and deletes the directory. */
 export class LoneNodes {
   readonly root: string = mkdtempSync(path.join(tmpdir(), 'moldau-e2e-'));
