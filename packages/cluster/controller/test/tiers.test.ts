@@ -19,8 +19,8 @@ import {
   type RegisteredStore,
 } from '@moldau/proto';
 import { describe, expect, test } from 'vitest';
-import { beginAdoption, finishAdoption } from '../src/managers/adoptions.ts';
 import { registerBroker, unfenceBroker } from '../src/managers/brokers.ts';
+import { beginAdoption, finishAdoption } from '../src/managers/bucket-recoveries.ts';
 import { alterConfigs } from '../src/managers/configs.ts';
 import { type Decision, partitionChanges } from '../src/managers/decision.ts';
 import { electLeaders } from '../src/managers/replication.ts';

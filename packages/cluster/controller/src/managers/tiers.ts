@@ -27,7 +27,7 @@ import type {
   StorageCoordinatorFence,
 } from '@moldau/proto';
 import { TIERING } from '@moldau/settings';
-import { bucketRecoveryEnd } from './adoptions.ts';
+import { bucketRecoveryEnd } from './bucket-recoveries.ts';
 import { type Decision, type DecisionContext, partitionChanges } from './decision.ts';
 
 /**
