@@ -152,7 +152,7 @@ describe('cluster manifests', () => {
     expect(await endOf(world)).toBe(10);
   });
 
-  test('a keeper without an object store serves heads, and is a problem while a topic is tiered', async () => {
+  test('a storage coordinator without an object store serves manifests, and is a problem while a topic is tiered', async () => {
     const world = await CoordinatorWorld.opened({ replicas: [1] });
     await world.upload(10);
     world.stop(1);

@@ -314,7 +314,7 @@ export class Admin {
   }
 
   /**
-   * Gives up the store that {@link describeStorage} names, with all records that are only there. Returns the new store's id.
+   * Gives up the cluster folder that {@link describeStorage} names, with all records that are only there. Returns the new id.
    *
    * @throws MoldauError INVALID_REQUEST for another id
    */
@@ -325,7 +325,7 @@ export class Admin {
 
   /**
    * Returns the restore points of this cluster. With `allStores` it also reads those of the other clusters in its bucket,
-   * and with `storeId` only those of that store. Like all calls about backups, forks and deleted topics, it needs gRPC addresses.
+   * and with `storeId` only those of that folder. Like all calls about backups, forks and deleted topics, it needs gRPC addresses.
    */
   async listBackups(
     options: AdminOptions & { readonly allStores?: boolean | undefined; readonly storeId?: string | undefined } = {},
@@ -362,8 +362,8 @@ export class Admin {
   }
 
   /**
-   * Gives up the points of a cluster that is gone. Sweeps then delete all of its objects that no other cluster uses.
-   * A store that was written recently needs `force`.
+   * Gives up the points of a cluster that is gone. Garbage collection then deletes its objects that no other cluster uses.
+   * A cluster folder that was written to recently needs `force`.
    */
   async retireStore(
     storeId: string,
