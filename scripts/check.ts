@@ -23,13 +23,17 @@ export const root: string = path.dirname(import.meta.dirname);
 
 /** Slowest first: with few cores the order determines when the last one ends. */
 const STEPS: readonly Step[] = [
-  { name: 'types', args: ['node_modules/typescript/bin/tsc', '-b'] },
-  { name: 'dead code', args: ['node_modules/knip/bin/knip.js', '--no-progress', '--no-config-hints'] },
+  // By default four checkers share each project, and each of them computes the types that they have in common.
+  { name: 'types', args: ['node_modules/typescript/bin/tsc', '-b', '--checkers', '1'] },
   { name: 'promises', args: ['node_modules/oxlint/bin/oxlint', '--type-aware', '--deny-warnings'] },
   { name: 'format and lint', args: ['node_modules/@biomejs/biome/bin/biome', 'check', '--error-on-warnings', '.'] },
   { name: 'built package', args: ['scripts/build-lib.ts', '--check'] },
+  { name: 'dead code', args: ['node_modules/knip/bin/knip.js', '--no-progress', '--no-config-hints'] },
   { name: 'imports and tidy', args: ['scripts/tidy.ts'] },
 ];
+
+/** The compiler and the type-aware linter are Go programs. Rarer garbage collection saves a quarter of their time. */
+const ENVIRONMENT = { GOGC: '300', ...process.env };
 
 /** Runs all steps, also after one has failed, so that all failures appear at once. */
 export async function runChecks(): Promise<CheckResult[]> {
@@ -54,7 +58,7 @@ async function runStep(step: Step): Promise<CheckResult> {
 
 function runNode(args: readonly string[]): Promise<{ passed: boolean; output: string }> {
   return new Promise((resolve) => {
-    const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] });
+    const child = spawn(process.execPath, args, { cwd: root, env: ENVIRONMENT, stdio: ['ignore', 'pipe', 'pipe'] });
     let output = '';
     const keep = (chunk: Buffer): void => {
       output += chunk.toString();

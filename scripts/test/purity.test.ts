@@ -42,7 +42,7 @@ function rejected(name: string): number[] {
   symlinkSync(path.join(root, 'node_modules'), path.join(tree.root, 'node_modules'));
   const { stdout } = spawnSync(
     process.execPath,
-    [path.join(root, 'node_modules/typescript/bin/tsc'), '-p', tree.root],
+    [path.join(root, 'node_modules/typescript/bin/tsc'), '-p', tree.root, '--checkers', '1'],
     {
       cwd: tree.root,
       encoding: 'utf8',
