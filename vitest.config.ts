@@ -35,8 +35,6 @@ const LONG = [
   'databases.process',
   'services.process',
   'chaos.process',
-  'catching-tests.slow',
-  'planted/seeds.slow',
   'copied-disks.slow',
 ].map((name) => `/${name}.test.ts`);
 
@@ -64,8 +62,15 @@ const REAL_PROCESSES = {
   hookTimeout: 180_000,
 };
 
-/** Loading the sources anew for each file would take a third of the time. No test here depends on real time. */
-const IN_PROCESS = { setupFiles, isolate: false, testTimeout: 300_000, hookTimeout: 300_000 };
+const IN_PROCESS = {
+  setupFiles,
+  // Loading the sources anew for each file would take a third of the time.
+  isolate: false,
+  // Node loads the modules, as in production. Vite's runner compiles them more slowly and makes each import a getter.
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  testTimeout: 300_000,
+  hookTimeout: 300_000,
+};
 
 /** scripts/tiers.ts says which command runs which projects. */
 export default defineConfig({

@@ -1,12 +1,13 @@
 import { once } from 'node:events';
 import { createServer, request } from 'node:http';
+import { registerHooks } from 'node:module';
 import type { AddressInfo } from 'node:net';
 import { present } from '@moldau/base';
 import { startRegistry } from '@moldau/registry';
 import { frame, RegistryClient, type SchemaType } from '@moldau/registry-client';
 import { parseSchema } from '@moldau/schemas';
 import { startCluster } from '@moldau/testing';
-import { afterAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import {
   BUILT_IN_PLUGINS,
   checkConfig,
@@ -201,12 +202,13 @@ describe('registry converters', () => {
   });
 
   test('code that cannot be loaded is not the fault of a record', async () => {
-    const file = '../../src/converters/registry/avro.ts';
-    vi.doMock(file, () => Promise.reject(new Error('the file is gone')));
+    const hooks = registerHooks({
+      resolve: (specifier, context, next) => next(specifier === './avro.ts' ? './gone.ts' : specifier, context),
+    });
     try {
       await expect(converter('Avro').encode({ value: 1 }, 'gone')).rejects.toThrow(DependencyError);
     } finally {
-      vi.doUnmock(file);
+      hooks.deregister();
     }
   });
 
