@@ -1,4 +1,4 @@
-import { present } from '@moldau/base';
+import { assert, present } from '@moldau/base';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Assignment, NO_PARTITIONS } from '../src/groups/modern/assignment.ts';
@@ -91,18 +91,18 @@ class Model {
 
   /** At any time a partition has at most one owner, and the epoch of the group never goes back. */
   check(): void {
-    const owners = new Set<string>();
+    const owned: string[] = [];
     for (const each of this.clients) {
       if (this.driver.nowMs - each.answeredMs >= SESSION_MS) continue;
       for (const [topicId, partitions] of each.owned) {
-        for (const partition of partitions) {
-          expect(owners.has(`${topicId}-${partition}`)).toBe(false);
-          owners.add(`${topicId}-${partition}`);
-        }
+        for (const partition of partitions) owned.push(`${topicId}-${partition}`);
       }
     }
-    expect(this.driver.group.stored.epoch).toBeGreaterThanOrEqual(this.#epoch);
-    this.#epoch = this.driver.group.stored.epoch;
+    // This runs after each heartbeat, where `expect` would take most of the test's time.
+    const { epoch } = this.driver.group.stored;
+    assert(new Set(owned).size === owned.length, 'a partition must have at most one owner', { owned: owned.join() });
+    assert(epoch >= this.#epoch, 'the epoch of the group must not go back', { epoch, before: this.#epoch });
+    this.#epoch = epoch;
   }
 
   /** Lets all clients send heartbeats until everything is assigned. */

@@ -2,20 +2,25 @@ import { type Ports, type Rpc, RpcError } from '@moldau/base';
 import { ShareApiService } from '@moldau/proto';
 import { deadLetterFacts } from '@moldau/records';
 import { bootstrapBrokers, bootstrapKafka, GroupWorld, sleep } from '@moldau/sim';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { Client, json, string, type Worker, type WorkerOptions } from '../../src/index.ts';
 import { codeOf, take, warningsInto } from '../outcomes.ts';
 
 // Jobs as a program sees them, in a cluster of three brokers.
 
-// With this seed all clocks are right.
-const world = new GroupWorld(54);
 const TEXT = { value: string() };
 const WAYS = ['gRPC', 'Kafka', 'older brokers'] as const;
 const UNCONFIRMED = expect.stringMatching(/^worker.start_unconfirmed.*from: 'earliest'/);
 const ONE_ON_EACH_BROKER = [0, 1, 2].map((partition) => ({ partition, brokerIds: [partition + 1] }));
 
-beforeAll(() => world.open(1));
+let world: GroupWorld;
+
+// Each test has its own cluster, because the topics of earlier tests would make every event slower.
+beforeEach(() => {
+  // With this seed all clocks are right.
+  world = new GroupWorld(54);
+  return world.open(1);
+});
 
 /** One program with a topic, and a group of the same name. */
 class Program {

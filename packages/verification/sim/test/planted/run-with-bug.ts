@@ -11,7 +11,7 @@ const vitest = await startVitest([], {
   root: path.join(import.meta.dirname, '../../../../..'),
   include: [`packages/${file}`],
   testNamePattern: name,
-  setupFiles: ['scripts/fixed-seed.ts'],
+  setupFiles: ['scripts/fixed-seed.ts', 'scripts/no-shrinking.ts'],
   // An empty tier keeps the seeds of property tests fixed at night too.
   env: { TEST_TIER: '' },
   execArgv: [plantOption(bug)],
