@@ -1,5 +1,5 @@
 /** Vitest runs this before each test file. Property tests get a fixed seed, and a fresh one only at night. */
-import process from 'node:process';
 import fc from 'fast-check';
+import { IS_NIGHTLY } from '../test-e2e/support/tier.ts';
 
-if (process.env['TEST_TIER'] !== 'nightly') fc.configureGlobal({ seed: 1 });
+if (!IS_NIGHTLY) fc.configureGlobal({ seed: 1 });

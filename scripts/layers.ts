@@ -373,5 +373,5 @@ export const EXPORTS: Readonly<Record<string, Readonly<Record<string, string>>>>
   },
   // The supervisor imports only the first one, so that it does not load the code of a node.
   server: { '.': './src/index.ts', './composition': './src/composition.ts' },
-  'sim-host': { '.': './src/index.ts', './suites': './src/suites/index.ts' },
+  'sim-host': { '.': './src/index.ts', './suites': './src/suites/index.ts', './test-tier': './src/test-tier.ts' },
 };

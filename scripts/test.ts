@@ -37,7 +37,7 @@ Object.assign(process.env, { TEST_TIER: name, TEST_SYSTEM_PACKAGES: String(mayIn
 if (isWhole && tier.projects.includes('process')) process.env['TEST_BUILT'] ??= 'true';
 if (name !== 'quick') process.stdout.write(installNotice(mayInstall));
 
-const { hasChecks, projects, filesPerCore = 1, simulation } = tier;
+const { hasChecks, projects, filesPerCore = 1, simulations = [] } = tier;
 const vitestArguments = isWhole
   ? [`--maxWorkers=${filesPerCore * availableParallelism()}`, ...projects.map((project) => `--project=${project}`)]
   : selection;
@@ -47,7 +47,9 @@ if (hasChecks) await runPart('the checks', async () => countChecks(await runChec
 const stopDownloads = !stopped && isWhole && projects.includes('process') ? startDownloads() : undefined;
 if (!stopped) await runPart('the tests', () => runTests(vitestArguments));
 stopDownloads?.();
-if (!stopped && isWhole && simulation) await runPart('the simulation', () => runSeeds(simulation));
+for (const option of isWhole ? simulations : []) {
+  if (!stopped) await runPart('the simulation', () => runSeeds([option]));
+}
 if (stopped) parts.push({ passed: 0, failed: 1, failures: ['the run was stopped'] });
 const { lines, hasPassed } = verdict(parts, isCi && selectsWholeFiles(selection) ? ALLOWED_SKIPS : undefined);
 const fileTimes = parts.flatMap((part) => part.fileTimes ?? []);

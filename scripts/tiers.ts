@@ -4,8 +4,8 @@ export interface Tier {
   readonly projects: readonly string[];
   /** Test files that run at the same time for each core, in a run of the whole tier. Default 1. */
   readonly filesPerCore?: number;
-  /** Arguments of the simulator, if the tier runs it after the tests. */
-  readonly simulation?: readonly string[];
+  /** Runs of the simulator after the tests, each by its option. */
+  readonly simulations?: readonly string[];
 }
 
 const QUICK = ['unit', 'sim', 'smoke'];
@@ -14,9 +14,9 @@ const E2E = ['slow', 'process', 'timed'];
 export const TIERS: Readonly<Record<string, Tier>> = {
   quick: { hasChecks: true, projects: QUICK },
   // Tests of real processes wait for about half of their time.
-  e2e: { hasChecks: false, projects: E2E, filesPerCore: 2, simulation: ['--ci'] },
+  e2e: { hasChecks: false, projects: E2E, filesPerCore: 2, simulations: ['--ci'] },
   kubernetes: { hasChecks: false, projects: ['kubernetes'] },
-  nightly: { hasChecks: true, projects: [...QUICK, ...E2E, 'kubernetes'], simulation: ['--nightly'] },
+  nightly: { hasChecks: true, projects: [...QUICK, ...E2E, 'kubernetes'], simulations: ['--ci', '--nightly'] },
 };
 
 /** Whether these arguments of Vitest select only projects and shards. Others may make it skip tests within a file. */

@@ -32,7 +32,7 @@ jobs:
     uses: ./.github/workflows/on-debian.yml
     with:
       # Five hours instead of ten. The output says how many of the 10,000 seeds have run.
-      command: npm run sim -- --nightly --minutes 300
+      command: TEST_TIER=nightly npm run sim -- --ci && npm run sim -- --nightly --minutes 300
       minutes: 350
 
   kubernetes-not-run:

@@ -12,6 +12,7 @@ import {
   transitionViolation,
 } from '@moldau/metadata';
 import { ControllerService } from '@moldau/proto';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { describe, expect, test } from 'vitest';
 import { Autopilot } from './autopilot.ts';
 import { TestBroker, World } from './world.ts';
@@ -19,6 +20,7 @@ import { TestBroker, World } from './world.ts';
 const CONTROLLERS = [11, 12, 13] as const;
 const BROKERS = [1, 2, 3, 4] as const;
 const FAULTS_MS = 20_000;
+const SEEDS = Array.from({ length: 8 }, (_, index) => 100 + index);
 
 /** Checks every batch as an observer of the metadata sees it. */
 class Observer {
@@ -228,12 +230,9 @@ function facts(image: ClusterImage): unknown {
 }
 
 describe('controllers under random faults', () => {
-  test.each(Array.from({ length: 8 }, (_, index) => 100 + index))(
-    'seed %i keeps the invariants and recovers',
-    async (seed) => {
-      const { observer } = await faultyRun(seed);
-      expect(observer.batches).toBeGreaterThan(50);
-      expect(observer.elections).toBeGreaterThan(0);
-    },
-  );
+  test.each(sampled(SEEDS, 2))('seed %i keeps the invariants and recovers', async (seed) => {
+    const { observer } = await faultyRun(seed);
+    expect(observer.batches).toBeGreaterThan(50);
+    expect(observer.elections).toBeGreaterThan(0);
+  });
 });

@@ -1,5 +1,6 @@
 /** `npm run sim`: runs simulation seeds on all cores, and prints how to reproduce a failure. */
 import process from 'node:process';
+import { IS_NIGHTLY } from '@moldau/sim-host/test-tier';
 import { type Command, parseCommand, UsageError } from './command/arguments.ts';
 import { type Job, type JobResult, optionsOf } from './command/job.ts';
 import { catchPlanted, writeTable } from './command/planted.ts';
@@ -30,8 +31,8 @@ const SEEDS_PER_REPORT = 100;
 const REQUESTS_SHARE = 0.2;
 /** One of this many nightly seeds is tiered, and one is mixed. It shares no factor with the twelve seeds that take turns at the loops. */
 const SEEDS_PER_TIERED = 5;
-const CI_TIERED_SEEDS = 12;
-const CI_MIXED_SEEDS = 16;
+const CI_TIERED_SEEDS = IS_NIGHTLY ? 12 : 4;
+const CI_MIXED_SEEDS = IS_NIGHTLY ? 16 : 6;
 
 const say = (line: string): void => void process.stdout.write(`${line}\n`);
 

@@ -1,6 +1,7 @@
 import { SHARE_STATE_TOPIC } from '@moldau/coordinators';
 import { shareAcknowledge, shareFetch } from '@moldau/kafka-protocol';
 import { SimRandom } from '@moldau/sim-host';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 import { batchOf } from '../support/broker-world.ts';
 import { ACCEPT, recordsOf, ShareMember, ShareWorld } from '../support/share-world.ts';
@@ -148,7 +149,7 @@ async function inflict(world: ShareWorld, random: SimRandom, topicId: string): P
   }
 }
 
-test.each(SEEDS)(
+test.each(sampled(SEEDS, 4))(
   'share groups: confirmed records stay done through faults, and none is lost, seed %s',
   async (seed) => {
     await run(seed);

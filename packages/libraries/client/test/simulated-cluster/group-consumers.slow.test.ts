@@ -1,10 +1,11 @@
 import { topicByName } from '@moldau/metadata';
 import { BROKER_IDS, brokerHost, GroupWorld, type Reader } from '@moldau/sim';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { describe, expect, test } from 'vitest';
 import { type GroupProtocolName, MoldauError } from '../../src/index.ts';
 
 const PARTITIONS = 6;
-const SEEDS = [1, 2, 3];
+const SEEDS = sampled([1, 2, 3], 1);
 
 async function worldWith(seed: number, protocol: GroupProtocolName = 'classic'): Promise<GroupWorld> {
   const world = new GroupWorld(seed, protocol);

@@ -1,5 +1,6 @@
 import { BROKER_IDS, brokerHost, GroupWorld, type Reader } from '@moldau/sim';
 import { SimRandom } from '@moldau/sim-host';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 
 const PARTITIONS = 5;
@@ -103,7 +104,6 @@ async function run(seed: number): Promise<void> {
   expect(Number(lag)).toBeLessThanOrEqual(members.length);
 }
 
-test.each(Array.from({ length: 8 }, (_, index) => index + 100))(
-  'group consumers: every record is processed despite faults, seed %i',
-  run,
-);
+const SEEDS = Array.from({ length: 8 }, (_, index) => index + 100);
+
+test.each(sampled(SEEDS, 2))('group consumers: every record is processed despite faults, seed %i', run);

@@ -36,7 +36,7 @@ const USAGE = `usage: npm run sim -- one of
   --nightly [--minutes M] [--seeds A..B]  run 10,000 new seeds, or the given ones, for at most 10 hours or M minutes
   --planted BUG          run up to 1,000 seeds until one catches the planted bug
   --table [--seeds A..B] search these seeds for every planted bug; writes sim/src/planted/caught.md
-  --ci                   run the fixed seeds, 1 to ${SEEDS_JUDGED}, twelve tiered and sixteen mixed ones
+  --ci                   run the fixed seeds, 1 to ${SEEDS_JUDGED}, and a few tiered and mixed ones
   --requests COUNT [--seed N] [--trace]  send generated requests with boundary values, in new seeds or from seed N on
 and  --only KIND[,KIND]  inject only these kinds of faults: ${TIERED_FAULT_KINDS.join(', ')}
      --planted BUG       with --seed or --seeds: enable this bug

@@ -2,14 +2,17 @@ import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
 import { stripVTControlCharacters } from 'node:util';
+import { IS_NIGHTLY } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 import { CATCHING_TESTS } from './catching-tests.ts';
 
 const RUNNER = path.join(import.meta.dirname, 'run-with-bug.ts');
 const RUN_MS_MAX = 280_000;
+/** The list is ordered by package, so the sample takes every sixth entry. */
+const CASES = CATCHING_TESTS.filter((_, index) => IS_NIGHTLY || index % 6 === 0);
 
 // The ordinary run of each test shows that it passes without the bug, with the same seeds.
-test.each(CATCHING_TESTS)('planted bugs: $bug makes a test fail: $name', ({ bug, file, name, failure }) => {
+test.each(CASES)('planted bugs: $bug makes a test fail: $name', ({ bug, file, name, failure }) => {
   const run = spawnSync(process.execPath, [RUNNER, bug, file, name], { encoding: 'utf8', timeout: RUN_MS_MAX });
   // Vitest colors its report in CI.
   const stderr = stripVTControlCharacters(run.stderr);

@@ -1,4 +1,5 @@
 import path from 'node:path';
+import { IS_NIGHTLY, sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 import type { Job, JobResult } from '../../src/command/job.ts';
 import { runJobs } from '../../src/command/pool.ts';
@@ -10,8 +11,8 @@ const ENTRY = path.join(import.meta.dirname, '../../src/main.ts');
 
 /** Bugs that the first few seeds catch. `npm run sim -- --table` searches for all. */
 const QUICK_BUGS = [
-  'shrink-before-commit',
   'follower-reports-unflushed-end',
+  'shrink-before-commit',
   'truncate-to-hw',
   'group-commit-ignores-generation',
   'two-coordinators-answer',
@@ -35,15 +36,16 @@ async function firstFailedCheck(bug: string, seeds: readonly number[]): Promise<
   return last.result.failure.check;
 }
 
-test.each(QUICK_BUGS)('planted bugs: the expected check catches %s', async (bug) => {
+test.each(sampled(QUICK_BUGS, 1))('planted bugs: the expected check catches %s', async (bug) => {
   const planted = PLANTED_CASES.find((each) => each.bug === bug);
   const check = await firstFailedCheck(bug, seedsUpTo(QUICK_SEEDS_MAX));
   expect(planted && catches(planted, check), check).toBe(true);
 });
 
-test('planted bugs: an ordinary seed that draws crash-after-truncation catches replayed-truncation-keeps-hw', async () => {
-  const seeds = seedsUpTo(ORDINARY_SEEDS_MAX).filter((seed) =>
-    drawOptions(seed).faultEveryMs.has('crash-after-truncation'),
-  );
-  expect(await firstFailedCheck('replayed-truncation-keeps-hw', seeds)).toBe('replication/true-high-watermark');
-});
+if (IS_NIGHTLY)
+  test('planted bugs: an ordinary seed that draws crash-after-truncation catches replayed-truncation-keeps-hw', async () => {
+    const seeds = seedsUpTo(ORDINARY_SEEDS_MAX).filter((seed) =>
+      drawOptions(seed).faultEveryMs.has('crash-after-truncation'),
+    );
+    expect(await firstFailedCheck('replayed-truncation-keeps-hw', seeds)).toBe('replication/true-high-watermark');
+  });

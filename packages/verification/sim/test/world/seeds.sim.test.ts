@@ -1,13 +1,14 @@
+import { IS_NIGHTLY, sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 import { runJob } from '../../src/command/run-job.ts';
 import { addCoverage, emptyCoverage } from '../../src/coverage.ts';
 import type { SeedResult } from '../../src/run-seed.ts';
 
 /**
- * A handful, because they all run on one core. They were chosen for their coverage. CI runs more with `npm run sim --
- * --ci`.
+ * Chosen for their coverage. The sample is small, because `npm run sim -- --ci` runs all of these seeds too, and has a
+ * minimum for every counter.
  */
-const SEEDS = [1, 2, 3, 4, 7, 11, 12, 16];
+const SEEDS = [4, 16, 1, 2, 3, 7, 11, 12];
 
 async function run(seed: number): Promise<SeedResult> {
   return (await runJob({ seed, only: undefined, planted: undefined })).result;
@@ -22,7 +23,7 @@ async function resultOf(seed: number): Promise<SeedResult> {
   return result;
 }
 
-test.each([7, 10])('simulation: seed %i replays event by event', async (seed) => {
+test.each(sampled([4, 7, 10], 1))('simulation: seed %i replays event by event', async (seed) => {
   const [first, second] = [await resultOf(seed), await run(seed)];
   expect(second.traceHash).toBe(first.traceHash);
   expect(second.eventCount).toBe(first.eventCount);
@@ -30,18 +31,19 @@ test.each([7, 10])('simulation: seed %i replays event by event', async (seed) =>
 });
 
 test('simulation: two seeds run differently', async () => {
-  expect((await resultOf(7)).traceHash).not.toBe((await resultOf(10)).traceHash);
+  expect((await resultOf(4)).traceHash).not.toBe((await resultOf(16)).traceHash);
 });
 
 const seen = emptyCoverage();
 
-test.each(SEEDS)('simulation: seed %i loses nothing, and the cluster recovers', async (seed) => {
+test.each(sampled(SEEDS, 2))('simulation: seed %i loses nothing, and the cluster recovers', async (seed) => {
   const { failure, coverage, isThin } = await resultOf(seed);
   addCoverage(seen, coverage);
   expect(failure?.message).toBeUndefined();
   expect(isThin).toBe(false);
 });
 
-test('simulation: these seeds together cover every counter', () => {
-  expect(Object.entries(seen).filter(([, count]) => count === 0)).toEqual([]);
-});
+if (IS_NIGHTLY)
+  test('simulation: these seeds together cover every counter', () => {
+    expect(Object.entries(seen).filter(([, count]) => count === 0)).toEqual([]);
+  });
