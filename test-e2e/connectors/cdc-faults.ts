@@ -3,10 +3,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Client, json } from '@moldau/client';
 import { RetriableError } from '@moldau/connect';
-import { findFreePorts } from '@moldau/local-cluster';
 import type { Database } from '../../packages/services/connectors/src/sql/database.ts';
 import { CommandProcess } from '../support/command.ts';
 import { connectTo, type DatabaseServer, PASSWORD, USER } from '../support/databases.ts';
+import { freePort } from '../support/ports.ts';
 import { TestCluster } from '../support/test-cluster.ts';
 import { until } from '../support/until.ts';
 
@@ -44,7 +44,7 @@ export async function runFaults(postgres: DatabaseServer, options: FaultOptions)
   const { seconds, rate, downMs, say } = options;
   await using cleanup = new AsyncDisposableStack();
   const cluster = cleanup.adopt(await TestCluster.start({ brokers: BROKERS }), (each) => each.close());
-  const worker = cleanup.adopt(new Worker(cluster, Number(await findFreePorts(1))), (each) => each.kill());
+  const worker = cleanup.adopt(new Worker(cluster, await freePort()), (each) => each.kill());
   const configs = { 'min.insync.replicas': '2' };
   await cluster.client
     .admin()

@@ -6,9 +6,10 @@ import { text } from 'node:stream/consumers';
 import { type ConnectRecord, checkConfig, type RawConfig, SinkDriver, SourceDriver, type Value } from '@moldau/connect';
 import { httpSink, webhookSource } from '@moldau/connectors';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { freePort } from '../support/ports.ts';
 import { startRelay } from '../support/relay.ts';
 import { until } from '../support/until.ts';
-import { type Certificates, certificates, failureOf, freePort, isListening, tlsSettings } from './services.ts';
+import { type Certificates, certificates, failureOf, isListening, tlsSettings } from './services.ts';
 import { runInWorker } from './shared-worker.ts';
 
 interface Received {

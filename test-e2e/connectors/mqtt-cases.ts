@@ -7,6 +7,7 @@ import { type ConnectRecord, checkConfig, configOf, type RawConfig, SinkDriver, 
 import { mqttSink, mqttSource } from '@moldau/connectors';
 import { killOnExit } from '@moldau/harness';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { freePort } from '../support/ports.ts';
 import { startRelay } from '../support/relay.ts';
 import { until } from '../support/until.ts';
 import {
@@ -14,7 +15,6 @@ import {
   debian,
   debianEnv,
   failureOf,
-  freePort,
   range,
   recordingLogger,
   startServer,

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { type ConnectRecord, checkConfig, type RawConfig, SinkDriver, SourceDriver } from '@moldau/connect';
 import { redisSink, redisSource } from '@moldau/connectors';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { freePort } from '../support/ports.ts';
 import { startRelay } from '../support/relay.ts';
 import { until } from '../support/until.ts';
 import {
@@ -10,7 +11,6 @@ import {
   debian,
   debianEnv,
   failureOf,
-  freePort,
   range,
   recordingLogger,
   startServer,

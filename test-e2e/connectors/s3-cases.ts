@@ -18,9 +18,10 @@ import {
 } from '@moldau/connect';
 import { confluentS3Sink, s3Sink } from '@moldau/connectors';
 import { beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { freePort } from '../support/ports.ts';
 import { startRelay } from '../support/relay.ts';
 import { until } from '../support/until.ts';
-import { failureOf, freePort, python, range, seaweed } from './services.ts';
+import { failureOf, python, range, seaweed } from './services.ts';
 import { client, runInWorker, secrets } from './shared-worker.ts';
 
 /** Without threads: one of Arrow's that still holds a Python object when Python ends aborts the process. */

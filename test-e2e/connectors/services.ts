@@ -11,7 +11,6 @@ import { inspect } from 'node:util';
 import { initAuthority } from '@moldau/cli/authority';
 import type { DriverOptions } from '@moldau/connect';
 import { killOnExit } from '@moldau/harness';
-import { findFreePorts } from '@moldau/local-cluster';
 import { afterAll } from 'vitest';
 import { until } from '../support/until.ts';
 import { installServices } from './install.ts';
@@ -57,10 +56,6 @@ export function isListening(port: number): Promise<boolean> {
       () => false,
     )
     .finally(() => socket.destroy());
-}
-
-export async function freePort(): Promise<number> {
-  return Number((await findFreePorts(1))[0]);
 }
 
 /** A temporary folder with an authority, and certificates for this machine and for a client. */
