@@ -15,6 +15,7 @@ const configs = {
   'segment.bytes': '100000',
   'undelete.retention.ms': '0',
 };
+const CHECKPOINT_MS = 30_000;
 const WAIT = { timeout: 30_000 };
 
 /** Returns the folder of a stopped cluster whose topic has its first records only in the bucket. */
@@ -32,6 +33,8 @@ async function evict(cluster: Cluster): Promise<void> {
   const [admin, producer] = [cluster.client().admin(), cluster.client().producer()];
   const first = await producer.send('ledger', { value: Buffer.alloc(50_000) });
   for (let count = 1; count < 6; count++) await producer.send('ledger', { value: Buffer.alloc(50_000) });
+  // Only segments are evicted, and the records reach those at the next checkpoint.
+  await cluster.clock.advance(CHECKPOINT_MS);
   const localStart = async () => (await admin.describeStorage()).topics[0]?.partitions[0]?.localStartOffset ?? 0n;
   await expect.poll(localStart, WAIT).toBeGreaterThan(first.offset);
 }

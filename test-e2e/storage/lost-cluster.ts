@@ -12,6 +12,8 @@ import { RegistryClient } from '@moldau/registry-client';
 import { expect, onTestFinished } from 'vitest';
 import type { kcatIn } from '../interop/install.ts';
 import { moldau } from '../support/command.ts';
+import { freePort } from '../support/ports.ts';
+import { NODE_FILE } from '../support/programs.ts';
 import { IS_NIGHTLY } from '../support/tier.ts';
 import { until } from '../support/until.ts';
 
@@ -23,6 +25,8 @@ const SETTINGS = {
   'offsets.topic.num.partitions': '3',
   'transaction.state.log.num.partitions': '3',
 };
+/** Three for each of three brokers, and two for the controller. */
+const PORTS = 11;
 const PASSWORD = 'the-password-of-ann';
 const LOGIN = [
   'security.protocol=SASL_PLAINTEXT',
@@ -40,11 +44,11 @@ export async function loseAndRestore(bucket: Record<string, string>, kcat: Retur
   const parent = stack.adopt(mkdtempSync(path.join(tmpdir(), 'moldau-drill-')), (made) =>
     rmSync(made, { recursive: true }),
   );
-  const drill = { parent, brokers: 3, settings: { ...bucket, ...SETTINGS } };
+  const drill = { parent, brokers: 3, entryFile: NODE_FILE, settings: { ...bucket, ...SETTINGS } };
   const file = path.join(parent, 'in.txt');
 
   // All of this exists before backups are switched on.
-  const lost = stack.use(await DrillCluster.start(drill));
+  const lost = stack.use(await DrillCluster.start({ ...drill, port: await freePort(PORTS) }));
   await declare(lost.client.admin());
   const before = stack.use(await startServices(lost, parent));
   const schemaId = await before.registry.register('lines-value', SCHEMA);
@@ -69,7 +73,9 @@ export async function loseAndRestore(bucket: Record<string, string>, kcat: Retur
   await lost.destroy();
   await Promise.all([bank.finish(), copying]);
 
-  const back = stack.use(await DrillCluster.start({ ...drill, brokers: IS_NIGHTLY ? 3 : 1 }));
+  const back = stack.use(
+    await DrillCluster.start({ ...drill, port: await freePort(PORTS), brokers: IS_NIGHTLY ? 3 : 1 }),
+  );
   const { point } = await back.restore(storeId);
   const audit = await bank.audit(back.client);
   expect(audit).toMatchObject({ sum: OPENING_SUM, half: 0 });

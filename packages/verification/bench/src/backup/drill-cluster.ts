@@ -3,14 +3,14 @@ import path from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { type Client, createClient, type RestoreDescription, type RestorePoint } from '@moldau/client';
 import { pinoLogger } from '@moldau/host';
-import { DevError, LocalCluster } from '@moldau/local-cluster';
+import { DevError, LocalCluster, type LocalClusterOptions } from '@moldau/local-cluster';
 import { ACCOUNTS, Bank } from './bank.ts';
 
 const WAIT_MS_MAX = 120_000;
 /** Transfers that must succeed between two faults. */
 const TRANSFERS = 30;
 
-export interface DrillOptions {
+export interface DrillOptions extends Partial<Pick<LocalClusterOptions, 'port' | 'entryFile'>> {
   /** Gets a folder with the disks. */
   readonly parent: string;
   readonly settings: Readonly<Record<string, string>>;
@@ -35,9 +35,9 @@ export class DrillCluster {
     this.#data = data;
   }
 
-  static async start({ parent, settings, brokers }: DrillOptions): Promise<DrillCluster> {
+  static async start({ parent, settings, ...nodes }: DrillOptions): Promise<DrillCluster> {
     const data = mkdtempSync(path.join(parent, 'cluster-'));
-    const options = { data, brokers, controllers: 1, port: 0, restart: false };
+    const options = { data, controllers: 1, port: 0, restart: false, ...nodes };
     await using unready = new AsyncDisposableStack();
     const local = await LocalCluster.start({ ...options, settings: new Map(Object.entries(settings)) });
     const cluster = unready.use(new DrillCluster(local, data));
