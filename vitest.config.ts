@@ -16,12 +16,9 @@ const setupFiles = ['scripts/fixed-seed.ts'];
 const SMOKE = ['command-line', 'killed-cluster', 'page-programs'].map((name) => `test-e2e/${name}.process.test.ts`);
 
 /** Tests of real processes that check a rate or a short deadline. */
-const TIMED = [
-  'packages/foundation/host/test/grpc/rpc',
-  'test-e2e/hostile-bytes',
-  'test-e2e/interop/client-quotas',
-  'test-e2e/overload/overload',
-].map((name) => `${name}.process.test.ts`);
+const TIMED = ['packages/foundation/host/test/grpc/rpc', 'test-e2e/hostile-bytes', 'test-e2e/overload/overload'].map(
+  (name) => `${name}.process.test.ts`,
+);
 
 /** One file at a time, after all others: a loaded machine would make their deadlines meaningless. */
 const ALONE = { fileParallelism: false, sequence: { groupOrder: 1 } };
@@ -35,7 +32,6 @@ const LONG = [
   'databases.process',
   'services.process',
   'chaos.process',
-  'copied-disks.slow',
 ].map((name) => `/${name}.test.ts`);
 
 class LongFilesFirst extends BaseSequencer {

@@ -5,7 +5,7 @@ import { moldau } from '../support/command.ts';
 import { type LockedCluster, startLockedCluster } from '../support/locked-cluster.ts';
 import { START_TIMEOUT_MS } from '../support/until.ts';
 import { ClientProcess } from './client-process.ts';
-import { installJava, javaIn, PROGRAMS } from './install.ts';
+import { installJava, javaIn } from './install.ts';
 
 const java = await installJava();
 let cluster: LockedCluster;
@@ -62,7 +62,7 @@ test("ACLs: kafka-acls grants and revokes what Kafka's Java client and kafka-con
   ];
   let said = '';
   const argv = [cluster.sslBootstrap.join(), path.join(cluster.directory, 'users')];
-  const run = new ClientProcess(javaIn(java.folder, path.join(PROGRAMS, 'JavaAcls.java')), argv, (line) => {
+  const run = new ClientProcess(javaIn(java.folder, 'JavaAcls'), argv, (line) => {
     said += `${line}\n`;
   });
   run.write(steps.map(([line]) => `${line}\n`).join(''));

@@ -1,13 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { createClient } from '@moldau/client';
 import { alterClientQuotas } from '@moldau/kafka-protocol';
+import { type Cluster, startCluster } from '@moldau/testing';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { KafkaWire } from '../support/kafka-wire.ts';
-import { IS_NIGHTLY } from '../support/tier.ts';
 import { START_TIMEOUT_MS, until } from '../support/until.ts';
 import { CLIENTS, openClient, whyMissing } from './clients.ts';
 import { installClients } from './install.ts';
-import { InteropCluster } from './interop-cluster.ts';
 
 /* Producers of third-party clients under a quota: they wait, and lose no record. */
 
@@ -16,11 +14,11 @@ const RATE = 50_000;
 const LARGE = 'x'.repeat(900_000);
 
 const installed = await installClients();
-let cluster: InteropCluster;
+let cluster: Cluster;
 
 /** Sets a quota of a client id. Null is the default for all. */
 async function setQuota(clientId: string | null, key: string, value: number): Promise<void> {
-  const wire = await KafkaWire.open(cluster.kafka.split(',')[0] ?? '');
+  const wire = await KafkaWire.open(cluster.kafka[0] ?? '');
   const entity = [{ entityType: 'client-id', entityName: clientId }];
   const entries = [{ entity, ops: [{ key, value, remove: false }] }];
   const response = await wire.ask(alterClientQuotas, 1, { entries, validateOnly: false });
@@ -29,32 +27,37 @@ async function setQuota(clientId: string | null, key: string, value: number): Pr
 }
 
 beforeAll(async () => {
-  cluster = await InteropCluster.start();
+  cluster = await startCluster({ brokers: 3 });
   await setQuota(null, 'producer_byte_rate', RATE);
 }, START_TIMEOUT_MS);
 afterAll(() => cluster.close());
 
+// Each client has its own client id, and so its own quota.
 // kcat reads its input in blocks, so it cannot pause between two lines.
-const PRODUCERS = CLIENTS.filter((each) => each !== 'kcat');
-for (const name of IS_NIGHTLY ? PRODUCERS : (['confluent-kafka', 'Java'] as const)) {
-  test(`client quotas: a producer of ${name} waits until it may continue`, { timeout: 120_000 }, async (context) => {
+for (const name of CLIENTS.filter((each) => each !== 'kcat')) {
+  test.concurrent(`client quotas: a producer of ${name} waits until it may continue`, async (context) => {
     const missing = whyMissing(name, installed);
     if (missing !== undefined) context.skip(missing);
     const topic = `throttled-${CLIENTS.indexOf(name)}`;
-    await cluster.createTopic(topic, 1);
-    const client = await openClient(name, installed, cluster.kafka);
+    // The broker's times of the two records show the wait, however late this process looks.
+    await cluster.createTopic(topic, { partitions: 1, configs: { 'message.timestamp.type': 'LogAppendTime' } });
+    const observer = cluster.client();
+    const client = await openClient(name, installed, cluster.kafka.join());
     const stream = client.stream(topic);
     const untilEnd = (offset: bigint): Promise<void> =>
       until(`${topic} ends at ${offset}`, async () => {
-        const [end] = await cluster.client.admin().listOffsets([{ topic, partition: 0, at: 'latest' }]);
+        const [end] = await observer.admin().listOffsets([{ topic, partition: 0, at: 'latest' }]);
         return end?.offset === offset;
       });
     stream.send(LARGE);
     await untilEnd(1n);
-    const startMs = performance.now();
     stream.send('small');
     await untilEnd(2n);
-    expect(performance.now() - startMs).toBeGreaterThan(5000);
+    const appendedMs: number[] = [];
+    await using consumer = observer.consumer({ assignments: [{ topic, from: 'earliest' }], until: 'end' });
+    for await (const { timestamp } of consumer) appendedMs.push(timestamp);
+    const [largeMs = Number.NaN, smallMs = Number.NaN] = appendedMs;
+    expect(smallMs - largeMs).toBeGreaterThan(5000);
     expect(await stream.finish()).toEqual([LARGE, 'small']);
   });
 }
@@ -62,10 +65,9 @@ for (const name of IS_NIGHTLY ? PRODUCERS : (['confluent-kafka', 'Java'] as cons
 test('client quotas: @moldau/client delivers all records, and its other requests are answered meanwhile', async () => {
   const topic = 'throttled-stream';
   const clientId = 'stream';
-  await cluster.createTopic(topic, 30);
+  await cluster.createTopic(topic, { partitions: 30, replicationFactor: 1 });
   await setQuota(clientId, 'producer_byte_rate', 1_000_000);
-  const { brokers } = await cluster.client.admin().describeCluster();
-  await using client = createClient({ bootstrap: brokers.map(({ grpcAddress }) => grpcAddress), clientId });
+  await using client = cluster.client({ clientId });
   const producer = client.producer();
   const value = new Uint8Array(100_000);
   const startMs = performance.now();

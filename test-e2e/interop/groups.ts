@@ -15,17 +15,18 @@ const PARTITIONS = [0, 1, 2, 3, 4, 5];
 const GROUP_TIMEOUT_MS = 4 * MINUTE_MS;
 
 export function groupFeatures(): void {
-  const concurrent = { concurrent: true, timeoutMs: GROUP_TIMEOUT_MS };
-  describe('groups', () => {
-    feature('group: a second member joins, one is killed with -9', membersChange, concurrent);
+  const patient = { timeoutMs: GROUP_TIMEOUT_MS };
+  // These cases mostly wait for heartbeats and sessions.
+  describe.concurrent('groups', () => {
+    feature('group: a second member joins, one is killed with -9', membersChange, patient);
     // kafkajs has no group.instance.id, and gives all partitions up in each rebalance.
     const lacks = ['kafkajs'] as const;
-    feature('group: a static member comes back without a rebalance', staticMemberReturns, { ...concurrent, lacks });
-    feature('group: a cooperative rebalance takes only what another gets', cooperates, { ...concurrent, lacks });
+    feature('group: a static member comes back without a rebalance', staticMemberReturns, { ...patient, lacks });
+    feature('group: a cooperative rebalance takes only what another gets', cooperates, { ...patient, lacks });
     // kafkajs and librdkafka of Debian are older than KIP-848. kafka-python does not implement it.
     const older = ['kcat', 'kafka-python', 'kafkajs'] as const;
-    feature('group: the coordinator assigns the partitions', coordinatorAssigns, { ...concurrent, lacks: older });
-    feature('group: it gets server-side assignment while it runs', migrates, { ...concurrent, lacks: older });
+    feature('group: the coordinator assigns the partitions', coordinatorAssigns, { ...patient, lacks: older });
+    feature('group: it gets server-side assignment while it runs', migrates, { ...patient, lacks: older });
     describe('of all clients', allShare);
   });
 }
@@ -130,7 +131,7 @@ async function staticMemberReturns(client: InteropClient, name: ClientName): Pro
   expect(read()).toEqual(values);
   expect(back.values.toSorted()).toEqual(held?.map((partition) => `value-${partition}`));
   // Heartbeats continued during this time, so a rebalance would have been noticed.
-  await delay(2 * TIMES.heartbeatMs);
+  await delay(6 * TIMES.heartbeatMs);
   expect(stays.history.length).toBe(told);
   await Promise.all([stays.leave(), back.leave()]);
 }

@@ -1,4 +1,4 @@
-import { symlinkSync, writeFileSync } from 'node:fs';
+import { existsSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
@@ -41,6 +41,9 @@ const MAVEN_STREAMS = [
 
 /** Modules that must import successfully before the install counts as complete. */
 const PYTHON_MODULES = 'confluent_kafka, kafka, snappy, lz4.frame, zstandard';
+
+const PROGRAMS_JAR = 'programs.jar';
+const CLASS_ARCHIVE = 'classes.jsa';
 
 export interface InstalledClients {
   readonly python: Installed;
@@ -103,7 +106,7 @@ async function installNpm(folder: string): Promise<void> {
 }
 
 export function installJava(): Promise<Installed> {
-  return installJars({ name: 'kafka-tools', packages: MAVEN }, PROGRAMS);
+  return installJars({ name: 'kafka-tools', packages: MAVEN }, PROGRAMS, 'JavaWarmUp');
 }
 
 export function installKafkaStreams(): Promise<Installed> {
@@ -111,10 +114,15 @@ export function installKafkaStreams(): Promise<Installed> {
   return installJars({ name: 'kafka-streams', packages: MAVEN_STREAMS }, programs);
 }
 
-/** Installs the jars, and compiles our programs once for each content. */
+/**
+ * Installs the jars, and compiles our programs once for each content.
+ *
+ * @param warmUp a program whose classes go into an archive, from which each later JVM loads them faster
+ */
 export async function installJars(
   wanted: { name: string; packages: readonly string[] },
   programs: string,
+  warmUp?: string,
 ): Promise<Installed> {
   try {
     const jars = path.dirname(await ensureJars({ ...wanted, signal: new AbortController().signal }));
@@ -123,7 +131,16 @@ export async function installJars(
       symlinkSync(jars, path.join(folder, 'jars'));
       const files = Object.keys(sources).map((name) => path.join(folder, name));
       const quick = '-J-XX:TieredStopAtLevel=1';
-      await step('javac', [quick, '-cp', path.join(jars, '*'), '-d', path.join(folder, 'classes'), ...files]);
+      const classes = path.join(folder, 'classes');
+      await step('javac', [quick, '-cp', path.join(jars, '*'), '-d', classes, ...files]);
+      if (warmUp === undefined) return;
+      // An archive takes classes only from jars.
+      await step('jar', ['--create', '--file', path.join(folder, PROGRAMS_JAR), '-C', classes, '.']);
+      await step('java', [
+        `-XX:ArchiveClassesAtExit=${path.join(folder, CLASS_ARCHIVE)}`,
+        ...javaOptions(folder, PROGRAMS_JAR),
+        warmUp,
+      ]);
     });
   } catch (error) {
     if (!(error instanceof DevError)) throw error;
@@ -133,9 +150,20 @@ export async function installJars(
 
 /** Runs a class of Kafka or of our own program, as Kafka's shell scripts do. Its log output is disabled. */
 export function javaIn(folder: string, name: string): Command {
-  const classPath = [path.join(folder, 'classes'), path.join(folder, 'jars', '*')].join(path.delimiter);
-  const quick = ['-Xmx256m', '-XX:TieredStopAtLevel=1', '-Dorg.slf4j.simpleLogger.defaultLogLevel=off'];
-  return { program: 'java', first: [...quick, '-cp', classPath, name], env: {} };
+  const archive = path.join(folder, CLASS_ARCHIVE);
+  const options = existsSync(archive)
+    ? [`-XX:SharedArchiveFile=${archive}`, ...javaOptions(folder, PROGRAMS_JAR)]
+    : javaOptions(folder, 'classes');
+  return { program: 'java', first: [...options, name], env: {} };
+}
+
+/** @param programs the jar or the folder, within `folder`, that has our classes */
+function javaOptions(folder: string, programs: string): string[] {
+  const classPath = [path.join(folder, programs), path.join(folder, 'jars', '*')].join(path.delimiter);
+  const quick = ['-Xmx256m', '-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-XX:-UsePerfData'];
+  // The JVM ignores an archive that another version has written. Its warning must not mix with the program's output.
+  const quiet = ['-Xlog:disable', '-Xlog:all=warning:stderr', '-Dorg.slf4j.simpleLogger.defaultLogLevel=off'];
+  return [...quick, ...quiet, '-cp', classPath];
 }
 
 /** Runs Python with the installed clients. */

@@ -11,6 +11,8 @@ import { until } from '../support/until.ts';
 
 /** gRPC and admin ports of six nodes, and Kafka ports of three. */
 const PORTS = 15;
+/** For waits in which each look sends several requests. */
+const SELDOM = { pollMs: 200 };
 const FETCH_BYTES_MAX = 16 * 1024 * 1024;
 
 /** The cluster of `npm start` on free ports: three controllers, three brokers, replication factor 3. */
@@ -61,20 +63,14 @@ export class InteropCluster {
   /** Waits until the group has read and committed all records. kcat commits every 5 s. */
   async untilCommitted(group: string): Promise<void> {
     const admin = this.client.admin();
-    await until(`${group} has committed all`, async () => {
-      const { partitions } = await admin.describeGroup(group);
-      return partitions.every(({ committedOffset = 0n, endOffset }) => committedOffset === endOffset);
-    });
-  }
-
-  /** Returns the sum of a metric over all brokers. */
-  async metric(name: string): Promise<number> {
-    const [, admin = ''] = / admin (\S+)/.exec(this.#up.out) ?? [];
-    const pages = admin.split(',').map(async (address) => (await globalThis.fetch(`http://${address}/metrics`)).text());
-    const lines = (await Promise.all(pages)).join('').split('\n');
-    const values = lines.filter((line) => line.startsWith(`${name}{`)).map((line) => Number(line.split(' ').at(-1)));
-    if (values.length === 0) throw new Error(`there is no metric ${name}`);
-    return values.reduce((sum, value) => sum + value, 0);
+    await until(
+      `${group} has committed all`,
+      async () => {
+        const { partitions } = await admin.describeGroup(group);
+        return partitions.every(({ committedOffset = 0n, endOffset }) => committedOffset === endOffset);
+      },
+      SELDOM,
+    );
   }
 
   /** Returns the headers of the batches in partition 0, as stored by its leader. */
@@ -104,7 +100,7 @@ export class InteropCluster {
   /** Starts a killed broker again, and waits until the cluster is healthy. */
   async heal(broker: number): Promise<void> {
     await this.#dev('start', String(broker));
-    await until('the cluster is healthy again', async () => (await this.#health()) === 0);
+    await until('the cluster is healthy again', async () => (await this.#health()) === 0, SELDOM);
   }
 
   async close(): Promise<void> {

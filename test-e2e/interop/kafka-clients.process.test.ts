@@ -3,14 +3,27 @@ import { compressionCodec } from '@moldau/records';
 import { beforeAll, describe, expect } from 'vitest';
 import { administrationFeatures } from './administration.ts';
 import type { ClientName } from './clients.ts';
+import { consoleToolCases } from './console-tools.ts';
 import { groupFeatures } from './groups.ts';
 import { type Codec, type ReadRecord, type Sample, sampleOf } from './interop-client.ts';
-import { aroundFeatures, clientOf, cluster, feature, MINUTE_MS, present, text, topicOf } from './suite.ts';
+import { pageExampleCases } from './page-examples.ts';
+import {
+  aroundFeatures,
+  clientOf,
+  cluster,
+  feature,
+  forEachClient,
+  MINUTE_MS,
+  present,
+  text,
+  topicOf,
+} from './suite.ts';
+import { transactionCases } from './transactions.ts';
 
 /*
  * Unmodified Kafka clients against the cluster of `npm start`. Each feature is tested with each client, and records
  * that one client writes are read by all others. The results are printed as a table, which `npm run interop -- --table`
- * writes to the guide.
+ * writes to the guide. Kafka's tools and the guide's examples use the same cluster, because its start takes long.
  */
 
 const KIB = 1024;
@@ -47,10 +60,10 @@ describe('records of each client, read by all', () => {
   const topics = present.map((name) => topicOf('written', name));
 
   beforeAll(async () => {
-    for (const name of present) {
+    await forEachClient(async (name) => {
       const rejections = await clientOf(name).send(topicOf('written', name), SAMPLES);
       expect([name, rejections]).toEqual([name, SAMPLES.map(() => undefined)]);
-    }
+    });
   }, 3 * MINUTE_MS);
 
   const reads = new Map<ClientName, Promise<readonly ReadRecord[]>>();
@@ -62,40 +75,56 @@ describe('records of each client, read by all', () => {
     return new Map(topics.map((topic) => [topic, records.filter((record) => record.topic === topic)]));
   }
 
-  feature('produce and consume: keys, values, offsets', async (_, name) => {
-    for (const [topic, records] of await read(name)) {
-      const expected = SAMPLES.map(({ key, value }, offset) => ({ topic, partition: 0, offset, key, value }));
-      expect(records.map(({ timestampMs, headers, ...rest }) => rest)).toEqual(expected);
-    }
-  });
-
-  feature('headers', async (_, name) => {
-    for (const [topic, records] of await read(name)) {
-      expect([topic, records.map(({ headers }) => headers)]).toEqual([topic, SAMPLES.map(({ headers }) => headers)]);
-    }
-  });
-
-  feature('tombstones', async (_, name) => {
-    for (const [topic, records] of await read(name)) {
-      expect([topic, records.map(({ value }) => value === null)]).toEqual([
-        topic,
-        SAMPLES.map(({ value }) => value === null),
-      ]);
-    }
-  });
-
-  feature('timestamps', async (_, name) => {
-    for (const [topic, records] of await read(name)) {
-      const times = records.map(({ timestampMs }) => timestampMs);
-      if (topic !== topicOf('written', 'kcat')) {
-        expect([topic, times]).toEqual([topic, SAMPLES.map(({ timestampMs }) => timestampMs)]);
-        continue;
+  feature(
+    'produce and consume: keys, values, offsets',
+    async (_, name) => {
+      for (const [topic, records] of await read(name)) {
+        const expected = SAMPLES.map(({ key, value }, offset) => ({ topic, partition: 0, offset, key, value }));
+        expect(records.map(({ timestampMs, headers, ...rest }) => rest)).toEqual(expected);
       }
-      // kcat has no option for timestamps and uses its clock.
-      for (const time of times) expect(Math.abs(time - writtenMs)).toBeLessThan(5 * MINUTE_MS);
-      expect(times).toEqual(times.toSorted((a, b) => a - b));
-    }
-  });
+    },
+    { isWhole: true },
+  );
+
+  feature(
+    'headers',
+    async (_, name) => {
+      for (const [topic, records] of await read(name)) {
+        expect([topic, records.map(({ headers }) => headers)]).toEqual([topic, SAMPLES.map(({ headers }) => headers)]);
+      }
+    },
+    { isWhole: true },
+  );
+
+  feature(
+    'tombstones',
+    async (_, name) => {
+      for (const [topic, records] of await read(name)) {
+        expect([topic, records.map(({ value }) => value === null)]).toEqual([
+          topic,
+          SAMPLES.map(({ value }) => value === null),
+        ]);
+      }
+    },
+    { isWhole: true },
+  );
+
+  feature(
+    'timestamps',
+    async (_, name) => {
+      for (const [topic, records] of await read(name)) {
+        const times = records.map(({ timestampMs }) => timestampMs);
+        if (topic !== topicOf('written', 'kcat')) {
+          expect([topic, times]).toEqual([topic, SAMPLES.map(({ timestampMs }) => timestampMs)]);
+          continue;
+        }
+        // kcat has no option for timestamps and uses its clock.
+        for (const time of times) expect(Math.abs(time - writtenMs)).toBeLessThan(5 * MINUTE_MS);
+        expect(times).toEqual(times.toSorted((a, b) => a - b));
+      }
+    },
+    { isWhole: true },
+  );
 });
 
 describe('compression', () => {
@@ -108,11 +137,11 @@ describe('compression', () => {
 
     describe(codec, () => {
       beforeAll(async () => {
-        for (const name of present) {
+        await forEachClient(async (name) => {
           const stream = clientOf(name).stream(topicOf(codec, name), { compression: codec });
           for (const value of values) stream.send(value);
           expect((await stream.finish()).length).toBe(values.length);
-        }
+        });
       }, 3 * MINUTE_MS);
 
       feature(`${codec}, of all clients`, async (client, name) => {
@@ -225,6 +254,9 @@ describe('seek by time', () => {
 
 groupFeatures();
 administrationFeatures();
+consoleToolCases();
+transactionCases();
+pageExampleCases();
 
 describe('killed leader', () => {
   const SEND_MS = 20;
@@ -259,12 +291,16 @@ describe('killed leader', () => {
     await cluster().heal(leader);
   }, 4 * MINUTE_MS);
 
-  feature('kill -9 of a leader: nothing acknowledged is lost, all go on', async (client, name) => {
-    const result = results.get(name);
-    expect(result?.error).toBeUndefined();
-    const acknowledged = result?.acknowledged ?? [];
-    expect(acknowledged.length).toBe(COUNT);
-    const read = text(await client.read([topicOf('killed', name)], COUNT));
-    expect(read).toEqual(Array.from({ length: COUNT }, (_, index) => `value-${index}`));
-  });
+  feature(
+    'kill -9 of a leader: nothing acknowledged is lost, all go on',
+    async (client, name) => {
+      const result = results.get(name);
+      expect(result?.error).toBeUndefined();
+      const acknowledged = result?.acknowledged ?? [];
+      expect(acknowledged.length).toBe(COUNT);
+      const read = text(await client.read([topicOf('killed', name)], COUNT));
+      expect(read).toEqual(Array.from({ length: COUNT }, (_, index) => `value-${index}`));
+    },
+    { isWhole: true },
+  );
 });

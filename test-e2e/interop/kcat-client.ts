@@ -18,6 +18,8 @@ const KEY_END = '\u001e';
 const RECORD_END = '\u001d';
 /** The sizes come first, so that keys and values may contain any bytes. */
 const FORMAT = '%t %p %o %T %K %S\\n%k%s%h\\n';
+/** kcat finds the end of a partition by a fetch that returns nothing, which takes 500 ms by default. */
+const SHORT_FETCH = ['-X', 'fetch.wait.max.ms=20'];
 
 /** kcat, whose options are all command-line arguments. */
 export class KcatClient implements InteropClient {
@@ -91,7 +93,7 @@ export class KcatClient implements InteropClient {
     const from = fromMs === undefined ? 'beginning' : `s@${fromMs}`;
     const records: ReadRecord[] = [];
     for (const topic of topics) {
-      const argv = ['-C', '-q', '-t', topic, '-o', from, '-e', '-f', FORMAT];
+      const argv = ['-C', '-q', '-t', topic, '-o', from, '-e', '-f', FORMAT, ...SHORT_FETCH];
       const process = new ClientProcess(this.#command, [...this.#base(), ...argv]);
       const out = process.child.stdout ? buffer(process.child.stdout) : Promise.resolve(Buffer.alloc(0));
       await process.finish();

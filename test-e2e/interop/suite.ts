@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, test } from 'vitest';
 import { IS_NIGHTLY } from '../support/tier.ts';
 import { START_TIMEOUT_MS } from '../support/until.ts';
 import { CLIENTS, type ClientName, openClient, whyMissing } from './clients.ts';
-import { installClients } from './install.ts';
+import { type InstalledClients, installClients } from './install.ts';
 import type { InteropClient, ReadRecord } from './interop-client.ts';
 import { InteropCluster } from './interop-cluster.ts';
 import { Table } from './table.ts';
@@ -13,15 +13,15 @@ import { Table } from './table.ts';
 /** Page to write the table to. */
 const { MOLDAU_INTEROP_TABLE } = env;
 /** Each feature is tested with this many clients, which take turns. At night it is tested with all. */
-const CLIENTS_PER_FEATURE = IS_NIGHTLY ? CLIENTS.length : 2;
+const CLIENTS_PER_FEATURE = IS_NIGHTLY ? CLIENTS.length : 1;
 export const MINUTE_MS = 60_000;
 /**
  * Timeouts of group members. The session is short, because tests wait for it after a kill, but long enough for a busy
  * machine.
  */
-export const TIMES = { sessionMs: 10_000, heartbeatMs: 1500 } as const;
+export const TIMES = { sessionMs: 10_000, heartbeatMs: 500 } as const;
 
-const installed = await installClients();
+export const installed: InstalledClients = await installClients();
 /** The clients that are installed. */
 export const present: readonly ClientName[] = CLIENTS.filter((name) => whyMissing(name, installed) === undefined);
 const clients = new Map<ClientName, InteropClient>();
@@ -45,16 +45,17 @@ export function aroundFeatures(): void {
     running = await InteropCluster.start([
       `group.consumer.session.timeout.ms=${TIMES.sessionMs}`,
       `group.consumer.heartbeat.interval.ms=${TIMES.heartbeatMs}`,
+      `group.share.heartbeat.interval.ms=${TIMES.heartbeatMs}`,
     ]);
     for (const name of CLIENTS) {
       const missing = whyMissing(name, installed);
       if (missing !== undefined) stdout.write(`${name} could not be installed: ${missing}\n`);
     }
-    for (const name of present) {
-      const client = await openClient(name, installed, running.kafka);
+    await forEachClient(async (name) => {
+      const client = await openClient(name, installed, cluster().kafka);
       clients.set(name, client);
       table.version(name, client.version);
-    }
+    });
   }, START_TIMEOUT_MS);
 
   afterAll(async () => {
@@ -69,8 +70,7 @@ export interface FeatureOptions {
   readonly lacks?: readonly ClientName[];
   /** Clients whose program in `clients/` does not use this feature. */
   readonly untested?: readonly ClientName[];
-  readonly concurrent?: boolean;
-  /** Tests all clients in every tier, because a test costs nothing. */
+  /** Tests all clients in every tier, because a test costs little. */
   readonly isWhole?: boolean;
   readonly timeoutMs?: number;
 }
@@ -82,7 +82,7 @@ export interface FeatureOptions {
 export function feature(
   name: string,
   run: (client: InteropClient, name: ClientName) => Promise<void>,
-  { lacks = [], untested = [], concurrent = false, isWhole = false, timeoutMs = 3 * MINUTE_MS }: FeatureOptions = {},
+  { lacks = [], untested = [], isWhole = false, timeoutMs = 3 * MINUTE_MS }: FeatureOptions = {},
 ): void {
   table.row(name);
   const sample = queue.filter((each) => ![...lacks, ...untested].includes(each)).slice(0, CLIENTS_PER_FEATURE);
@@ -94,7 +94,7 @@ export function feature(
         continue;
       }
       if (!isWhole && !sample.includes(each)) continue;
-      test(each, { concurrent, timeout: timeoutMs }, async (context) => {
+      test(each, { timeout: timeoutMs }, async (context) => {
         const missing = whyMissing(each, installed);
         if (missing !== undefined) context.skip(`${each} could not be installed: ${missing}`);
         table.note(name, each, 'failed');
@@ -103,6 +103,11 @@ export function feature(
       });
     }
   });
+}
+
+/** Does the work for all installed clients at the same time. */
+export async function forEachClient(work: (name: ClientName) => Promise<void>): Promise<void> {
+  await Promise.all(present.map(work));
 }
 
 export function clientOf(name: ClientName): InteropClient {

@@ -28,7 +28,7 @@ const ASSIGNORS = { roundrobin: (given) => ({ ...PartitionAssigners.roundRobin(g
 
 function kafka({ bootstrap }, more = {}) {
   return new Kafka({
-    clientId: 'interop',
+    clientId: 'kafkajs',
     brokers: bootstrap.split(','),
     logLevel: kafkajs.logLevel.NOTHING,
     // With the default it gives up before a new leader is elected on a busy machine.

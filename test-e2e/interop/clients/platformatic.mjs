@@ -11,7 +11,7 @@ import { administer, namesOf, obey, say, stopped, tellRecord, tryLogins, wantedT
 
 function base({ bootstrap }) {
   // With the default it gives up before a new leader is elected on a busy machine.
-  return { clientId: 'interop', bootstrapBrokers: bootstrap.split(','), autocreateTopics: true, retries: 10 };
+  return { clientId: 'platformatic', bootstrapBrokers: bootstrap.split(','), autocreateTopics: true, retries: 10 };
 }
 
 function version() {

@@ -17,17 +17,29 @@ interface Cluster {
 }
 
 const logger = pinoLogger({ level: 'silent' });
+/** Members learn of a new assignment by a heartbeat. With the defaults, each rebalance would wait for seconds. */
+const HEARTBEAT_MS = 500;
 const TEXT = { key: string(), value: string() };
 
 async function moldau(directory: string, way: 'grpc' | 'kafka'): Promise<Cluster> {
-  const cluster = await LocalCluster.start({ data: directory, brokers: 2, controllers: 1, port: 0, restart: false });
+  const settings = new Map(
+    ['consumer', 'share'].map((kind) => [`group.${kind}.heartbeat.interval.ms`, `${HEARTBEAT_MS}`]),
+  );
+  const cluster = await LocalCluster.start({
+    data: directory,
+    brokers: 2,
+    controllers: 1,
+    port: 0,
+    restart: false,
+    settings,
+  });
   await cluster.untilReady();
   const bootstrap = way === 'grpc' ? cluster.bootstrap : cluster.kafkaBootstrap.map((address) => `kafka://${address}`);
   return { bootstrap, close: () => cluster.killAll() };
 }
 
 async function apacheKafka(directory: string): Promise<Cluster> {
-  const kafka = await LoneKafka.start(directory, new AbortController().signal);
+  const kafka = await LoneKafka.start(directory, new AbortController().signal, 'test');
   return { bootstrap: [`kafka://${kafka.address}`], close: () => kafka.close() };
 }
 
@@ -167,7 +179,7 @@ describe.each<readonly [string, (directory: string) => Promise<Cluster>]>([
   withCluster('each of two members gets half of the partitions, even if the first offers only range', async () => {
     const topic = await newTopic('halves', 4);
     for (const assignors of [['cooperative-sticky'], ['range']] as const) {
-      const options = { group: `halves-${assignors.join()}`, topics: [topic] };
+      const options = { group: `halves-${assignors.join()}`, topics: [topic], heartbeatIntervalMs: HEARTBEAT_MS };
       const first = client.consumer({ ...options, assignors });
       await first.start();
       const members = [first, client.consumer(options)];

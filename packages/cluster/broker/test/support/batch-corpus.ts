@@ -3,8 +3,8 @@ import { concatBytes, type ErrorCode, errorCodeFromNumber, pureChecksum, utf8Enc
 import type { produce, ResponseOf } from '@moldau/kafka-protocol';
 import { atOnce, type Codec, compressLz4, compressSnappy, xxhash32 } from '@moldau/records';
 
-// Broken and odd batches, with the responses of Apache Kafka 4.4. test-e2e/interop/batches.process.test.ts asks Kafka
-// again. Unless a case says otherwise, a batch has three records with the values v0, v1 and v2.
+// Broken and odd batches, with the responses of Apache Kafka 4.4. test-e2e/interop/apache-kafka.process.test.ts asks
+// Kafka again. Unless a case says otherwise, a batch has three records with the values v0, v1 and v2.
 
 /** The error code, followed by the indexes of the record errors. */
 type Response = 'accepted' | ErrorCode | `${ErrorCode} ${string}`;

@@ -64,7 +64,7 @@ interface Broker {
 }
 
 async function startBroker({ broker }: ClientsOptions, directory: string, signal: AbortSignal): Promise<Broker> {
-  if (broker === 'kafka') return await LoneKafka.start(directory, signal);
+  if (broker === 'kafka') return await LoneKafka.start(directory, signal, 'benchmark');
   const cluster = await LocalCluster.start({ data: directory, brokers: 1, controllers: 1, port: 0, restart: false });
   const [address = ''] = cluster.kafkaBootstrap;
   return { address, close: () => cluster.killAll() };

@@ -15,7 +15,7 @@ const CONTROLLERS = 3;
 const FIRST_CONTROLLER_ID = 11;
 const FORMAT_DEADLINE_MS = 60_000;
 /** Java options for a tool that ends before optimized code would pay. */
-const SHORT_RUN_OPTIONS = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
+export const SHORT_RUN_OPTIONS: readonly string[] = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC'];
 /** Java options of Kafka's own start script. */
 export const JAVA_OPTIONS: readonly string[] = [
   '-Xms1G',

@@ -4,8 +4,26 @@ import path from 'node:path';
 import { uuidFromBytes } from '@moldau/base';
 import { findFreePorts } from '@moldau/local-cluster';
 import { Rivals } from '../rivals.ts';
-import { format, JAVA_OPTIONS } from './kafka.ts';
+import { format, JAVA_OPTIONS, SHORT_RUN_OPTIONS } from './kafka.ts';
 import { NodeProcess } from './node-process.ts';
+
+/** A benchmark runs Kafka as its own script does. A test needs a quick start and short waits instead of throughput. */
+type Purpose = 'benchmark' | 'test';
+
+const PURPOSES: Record<Purpose, { javaOptions: readonly string[]; properties: readonly string[] }> = {
+  benchmark: { javaOptions: JAVA_OPTIONS, properties: [] },
+  test: {
+    javaOptions: [...SHORT_RUN_OPTIONS, '-Xmx1G', '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn'],
+    properties: [
+      'offsets.topic.num.partitions=3',
+      'transaction.state.log.num.partitions=3',
+      ...['consumer', 'share'].flatMap((kind) => [
+        `group.${kind}.min.heartbeat.interval.ms=500`,
+        `group.${kind}.heartbeat.interval.ms=500`,
+      ]),
+    ],
+  },
+};
 
 /** Single node of Apache Kafka, both controller and broker, on a free loopback port. */
 export class LoneKafka {
@@ -22,7 +40,7 @@ export class LoneKafka {
    * Starts the node. Returns when its process runs; the node answers some seconds later. @throws DevError if it cannot
    * be installed or started
    */
-  static async start(directory: string, signal: AbortSignal): Promise<LoneKafka> {
+  static async start(directory: string, signal: AbortSignal, purpose: Purpose): Promise<LoneKafka> {
     const classPath = await new Rivals(signal).kafkaClassPath();
     const [port = 0, controllerPort = 0] = await findFreePorts(2);
     mkdirSync(directory, { recursive: true });
@@ -41,13 +59,14 @@ export class LoneKafka {
       'share.coordinator.state.topic.min.isr=1',
       'share.coordinator.state.topic.num.partitions=1',
       'group.initial.rebalance.delay.ms=0',
+      ...PURPOSES[purpose].properties,
     ];
     writeFileSync(file, `${properties.join('\n')}\n`);
     await format({ file }, { classPath, clusterId: uuidFromBytes(randomBytes(16)), signal });
     const kafka = new NodeProcess({
       name: 'kafka',
       program: 'java',
-      argv: [...JAVA_OPTIONS, '-cp', classPath, 'kafka.Kafka', file],
+      argv: [...PURPOSES[purpose].javaOptions, '-cp', classPath, 'kafka.Kafka', file],
       logFile: path.join(directory, 'node.log'),
     });
     kafka.start();

@@ -1,28 +1,32 @@
+/** Cases that need Apache Kafka. They are in one file because it takes long to start. */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { LoneKafka } from '@moldau/bench';
+import { KafkaPeer, LoneKafka } from '@moldau/bench';
 import { type Client, createClient, string } from '@moldau/client';
 import { SourceDriver } from '@moldau/connect';
 import { kafkaSource } from '@moldau/connectors';
 import { startConsole } from '@moldau/console';
 import { pinoLogger } from '@moldau/host';
+import { decodeResponse, produce } from '@moldau/kafka-protocol';
 import { DevError } from '@moldau/local-cluster';
 import { startRegistry } from '@moldau/registry';
 import { RegistryClient } from '@moldau/registry-client';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { CORPUS, CORPUS_TOPICS, responseOf } from '../../packages/cluster/broker/test/support/batch-corpus.ts';
 import { CLUSTER, PATIENT, Viewer } from '../../packages/services/console/test/viewer.ts';
 import { CommandProcess, moldau } from '../support/command.ts';
 import { STEP_TIMEOUT_MS } from '../support/installed.ts';
 import { TestCluster } from '../support/test-cluster.ts';
 import { START_TIMEOUT_MS, until } from '../support/until.ts';
 
-let cluster: TestCluster;
+const directory = mkdtempSync(path.join(tmpdir(), 'moldau-kafka-'));
 let kafka: { readonly node: LoneKafka; readonly client: Client } | undefined;
 let missing = '';
 
 beforeAll(async () => {
-  cluster = await TestCluster.start();
   try {
-    const node = await LoneKafka.start(path.join(cluster.data, 'kafka'), AbortSignal.timeout(STEP_TIMEOUT_MS));
+    const node = await LoneKafka.start(directory, AbortSignal.timeout(STEP_TIMEOUT_MS), 'test');
     const client = createClient({ bootstrap: [`kafka://${node.address}`], logger: pinoLogger({ level: 'silent' }) });
     kafka = { node, client };
     await client.admin().listTopics({ timeoutMs: 120_000 });
@@ -35,7 +39,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await kafka?.client.close({ drain: false });
   await kafka?.node.close();
-  await cluster.close();
+  rmSync(directory, { recursive: true, maxRetries: 20 });
 });
 
 async function read(bootstrap: string, topic: string, ...options: string[]): Promise<string> {
@@ -45,6 +49,8 @@ async function read(bootstrap: string, topic: string, ...options: string[]): Pro
 test('mirror: copies Apache Kafka, hides its aborted records, and fails over', async (context) => {
   if (kafka === undefined) return context.skip(missing);
   const { client, node } = kafka;
+  const cluster = await TestCluster.start();
+  onTestFinished(() => cluster.close());
   const [ofKafka, ofMoldau] = [`kafka://${node.address}`, cluster.local.bootstrap.join()];
   await client
     .admin()
@@ -86,7 +92,6 @@ test('mirror: copies Apache Kafka, hides its aborted records, and fails over', a
   expect(resumed.out).toBe('6 second\n9 third\n');
 });
 
-// It is in this file because Apache Kafka takes long to start.
 test('KafkaSource reads Apache Kafka, and hides its aborted records', async (context) => {
   if (kafka === undefined) return context.skip(missing);
   const { client, node } = kafka;
@@ -111,7 +116,6 @@ test('KafkaSource reads Apache Kafka, and hides its aborted records', async (con
   expect(source.status.warnings).toEqual([]);
 });
 
-// It is in this file for the same reason.
 test('registry and console serve Apache Kafka, and name what only Moldau has', async (context) => {
   if (kafka === undefined) return context.skip(missing);
   const options = { client: { bootstrap: [`kafka://${kafka.node.address}`] }, listen: '127.0.0.1:0' };
@@ -134,4 +138,25 @@ test('registry and console serve Apache Kafka, and name what only Moldau has', a
   await soon(`${CLUSTER}/overview`).toMatchObject({ quorum: { leader_id: 1 } });
   for (const target of [`${CLUSTER}/events`, '/api/mirrors'])
     await soon(target).toMatchObject({ error_code: 501, message: expect.stringContaining('Moldau cluster') });
+});
+
+test('batch corpus: Apache Kafka gives the responses that the table says', async (context) => {
+  if (kafka === undefined) return context.skip(missing);
+  const { client, node } = kafka;
+  await using producer = client.producer();
+  for (const [name, configs] of Object.entries(CORPUS_TOPICS)) {
+    await client.admin().createTopics([{ name, partitions: 1, replicationFactor: 1, configs }]);
+    // The client waits until the partition has its leader.
+    await producer.send(name, { key: new Uint8Array(1), value: null });
+  }
+  const peer = await KafkaPeer.open(node.address);
+  onTestFinished(() => peer.close());
+  const differences: string[] = [];
+  for (const { name, topic, batch, kafka: expected } of CORPUS) {
+    const topicData = [{ name: topic, partitionData: [{ index: 0, records: batch(Date.now()) }] }];
+    const frame = await peer.ask(produce, 9, { acks: -1, timeoutMs: 30_000, topicData });
+    const response = responseOf(decodeResponse(produce, 9, frame));
+    if (response !== expected) differences.push(`${name}: ${response}, not ${expected}`);
+  }
+  expect(differences).toEqual([]);
 });
