@@ -8,7 +8,7 @@
  */
 import type { Gap } from '@moldau/gateway';
 
-/** `GET /api/session`. `POST` with a {@link SignIn} and `DELETE` return it too. */
+/** The response of `GET /api/session`. `POST` with a {@link SignIn} and `DELETE` return it too. */
 export interface SessionInfo {
   /** Whether the cluster needs a login. */
   readonly needs_sign_in: boolean;
@@ -37,25 +37,25 @@ export interface SessionInfo {
     readonly is_only: boolean;
     /** Why the last sign-in has failed or ended. */
     readonly reason: string | null;
-    /** Whether another instance may have the session that this one lacks. */
+    /** Whether the browser has a session that this instance of the console does not know, but another may. */
     readonly is_session_unknown: boolean;
     /** Why sessions cannot be saved in the cluster right now. */
     readonly sharing_problem: string | null;
   } | null;
 }
 
-/** `GET /api/sessions` returns a {@link Listing} of them. */
+/** A session in the {@link Listing} that `GET /api/sessions` returns. */
 export interface ListedSession {
   readonly id: string;
   readonly user: string;
   readonly method: 'single sign-on' | 'password' | 'token';
   readonly address: string;
   readonly started_ms: number;
-  /** Whether it is the session of the request. */
+  /** Whether this is the session that made the request. */
   readonly is_current: boolean;
 }
 
-/** `DELETE /api/sessions/ID`. */
+/** The response of `DELETE /api/sessions/ID`. */
 export interface EndedSession {
   /** A warning for each step of ending the session that failed. */
   readonly warnings: readonly string[];
@@ -63,16 +63,16 @@ export interface EndedSession {
 
 export type SignIn = { readonly user: string; readonly password: string } | { readonly token: string };
 
-/** A list of which parts may be missing. */
+/** A list that may be incomplete. Each of its `gaps` says which part is missing, and why. */
 export interface Listing<Item> {
   readonly data: readonly Item[];
   readonly gaps: readonly Gap[];
 }
 
-/** `GET /api/streams` returns a {@link Listing} of them. */
+/** A streams application in the {@link Listing} that `GET /api/streams` returns. */
 export interface StreamsApplication {
   readonly application_id: string;
-  /** The state of its consumer group, such as `Stable`. */
+  /** The state of the application's consumer group, such as `Stable`. */
   readonly state: string;
   readonly instances: readonly { readonly client_id: string; readonly host: string }[];
   readonly lag: number | null;
@@ -92,29 +92,34 @@ interface MirrorLag {
   readonly skipped_records: number;
 }
 
-/** `GET /api/mirrors` returns a {@link Listing} of them. `POST /api/mirrors/NAME/pause` and `resume` answer 204. */
+/**
+ * A mirror in the {@link Listing} that `GET /api/mirrors` returns. `POST /api/mirrors/NAME/pause` and `resume` answer
+ * 204.
+ */
 export interface Mirror extends MirrorLag {
   readonly name: string;
   /** `active`, `paused`, `failing-over` or `failed-over`. */
   readonly state: string;
   readonly source: readonly string[];
   readonly is_copier_running: boolean;
-  /** Whether the lags are known. If not, they are lower bounds. */
+  /** Whether the mirror's lags are known. If not, the figures are lower bounds. */
   readonly is_lag_known: boolean;
-  /** The limit of the copy's rate; null for none. */
+  /** The most bytes per second that the mirror copies; null for no limit. */
   readonly bytes_per_second: number | null;
   readonly topics: readonly (MirrorLag & { readonly topic_name: string; readonly partitions_count: number })[];
   readonly problems: readonly { readonly topic_name: string | null; readonly message: string }[];
 }
 
-/** `GET /api/audit` returns a {@link Listing} of the latest changes through this console, newest first. */
+/**
+ * A change that was made through this console. `GET /api/audit` returns a {@link Listing} of the latest, newest first.
+ */
 export interface AuditEntry {
   readonly time_ms: number;
   readonly user: string;
   readonly address: string;
-  /** Such as `deleteTopic`: for a route of the gateway, its operation in OpenAPI. */
+  /** What was done, such as `deleteTopic`. For a route of the gateway, it is the route's operation in OpenAPI. */
   readonly action: string;
-  /** The names that the request gives, such as `topic_name=orders`. */
+  /** What the request was about, such as `topic_name=orders`. */
   readonly resource: string;
   readonly outcome: 'done' | 'partly done' | 'denied' | 'failed' | 'unknown';
   readonly status: number;
@@ -137,13 +142,13 @@ export interface Flow extends Pick<Listing<never>, 'gaps'> {
 }
 
 export interface FlowNode {
-  /** `KIND:NAME`. A step has its number in place of the name. */
+  /** The node's id, as `KIND:NAME`. A step of a topology has its number in place of the name. */
   readonly id: string;
   readonly kind: 'producer' | 'connector' | 'mirror' | 'topic' | 'application' | 'group' | 'queue' | 'step';
   readonly name: string;
   /** The node's state in a few words, or the state stores of a step; may be empty. */
   readonly note: string;
-  /** The id of the group that is drawn as this node. */
+  /** The id of the consumer group's node, if the group is drawn as this node. */
   readonly alias?: string;
 }
 
@@ -152,11 +157,14 @@ export interface FlowEdge {
   readonly from: string;
   readonly to: string;
   readonly is_dead_letters?: true;
-  /** Records per second; into a group, offsets per second. */
+  /** Records per second. On an edge from a topic to a group, it is offsets per second. */
   readonly rate?: number | null;
-  /** Offsets that are not read yet; of a queue, the jobs that wait. */
+  /** The number of offsets that are not read yet. For a queue, it is the number of jobs that wait. */
   readonly lag?: number | null;
   readonly lag_seconds?: number | null;
-  /** For a queue, the number of offsets that were not read in time, if there are some. `lag` is then an estimate. */
+  /**
+   * For a queue, the number of offsets that the broker could not read in time to count its jobs, if there are any.
+   * `lag` is then an estimate.
+   */
   readonly unread?: number;
 }

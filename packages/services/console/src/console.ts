@@ -40,11 +40,11 @@ export interface ConsoleOptions extends Omit<ListenOptions, 'corsOrigins'> {
   /** The longest time for which a login is still accepted after it has become invalid. Default 60,000. */
   readonly loginMsMax?: number | undefined;
   readonly sessions?: SessionLimits | undefined;
-  /** Default: no single sign-on. */
+  /** The options of single sign-on. Default: none. */
   readonly sso?: SsoOptions | undefined;
-  /** The schema registry. Without a login of its own, the registry gets that of the viewer. Default: none. */
+  /** The schema registry. Unless these options have a login, the registry gets the viewer's. Default: none. */
   readonly registry?: ServiceOptions | undefined;
-  /** Groups of Connect workers by their names. The map is read at each request, so its owner may change it. */
+  /** The groups of Connect workers, by name. The map is read at each request, so the caller may change it later. */
   readonly connect?: ReadonlyMap<string, ServiceOptions> | undefined;
   /** Rejects all changes. Default false. */
   readonly readOnly?: boolean | undefined;
@@ -55,7 +55,7 @@ export interface ConsoleOptions extends Omit<ListenOptions, 'corsOrigins'> {
   readonly version?: string | undefined;
   /** The folder with the built pages. Default: that of this package. */
   readonly pages?: string | undefined;
-  /** Default: warnings and errors on standard error. */
+  /** The console's own log. Default: warnings and errors on standard error. */
   readonly logger?: Logger | undefined;
   /** Gets each audit entry as an event of level info. Default: standard error. */
   readonly auditLogger?: Logger | undefined;

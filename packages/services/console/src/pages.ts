@@ -1,4 +1,4 @@
-/** Serves the built pages from memory. A request names a file only through a map, so no path reaches the disk. */
+/** Serves the built pages from memory. A request's path is only looked up in a map, and never used to open a file. */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
@@ -15,7 +15,10 @@ const TYPES: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 };
 
-/** Nothing inline runs, nothing is loaded from elsewhere, and no script can turn text into markup. */
+/**
+ * The Content-Security-Policy. No inline code runs, nothing is loaded from other sites, and no script can turn text
+ * into markup.
+ */
 const POLICY = [
   "default-src 'none'",
   "script-src 'self'",
@@ -29,13 +32,14 @@ const POLICY = [
 ].join('; ');
 
 /**
- * The headers of every response. The API needs them too, because a browser can open the bytes of a record as a page.
+ * The security headers of every response. The API needs them too, because a browser can open the bytes of a record as a
+ * page.
  */
 export const BROWSER_HEADERS: Readonly<Record<string, string>> = {
   'content-security-policy': POLICY,
   'cross-origin-opener-policy': 'same-origin',
   'cross-origin-resource-policy': 'same-origin',
-  // With `no-referrer`, browsers send `Origin: null` from forms.
+  // Not `no-referrer`, with which browsers would send `Origin: null` from forms.
   'referrer-policy': 'same-origin',
 };
 
@@ -74,15 +78,15 @@ export function pageRoutes(directory: string): Hono<HttpEnv> {
 }
 
 /**
- * Redirects a path to its page. The pages keep their address in the fragment. The link is relative, for a console below
- * the prefix of a proxy.
+ * Redirects a path to the page of that name, whose address is in the URL's fragment. The redirect is relative, so that
+ * it also works if a proxy adds a prefix to the path.
  */
 function deepLink(target: string): Response {
   const depth = target.replace(/\?.*/s, '').split('/').length - 2;
   return new Response(null, { status: 302, headers: { location: `./${'../'.repeat(depth)}#${target}` } });
 }
 
-/** @throws HttpError */
+/** Reads and compresses the files of the built pages. @throws HttpError */
 async function load(directory: string): Promise<ReadonlyMap<string, PageFile>> {
   if (!existsSync(path.join(directory, 'index.html')))
     throw new HttpError(

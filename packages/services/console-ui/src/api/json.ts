@@ -1,4 +1,4 @@
-/** JSON whose whole numbers beyond 2^53 are bigints, so that offsets stay exact in both directions. */
+/** Reads and writes JSON with bigints for whole numbers beyond 2^53, so that offsets stay exact. */
 
 /** Parses JSON. @throws SyntaxError */
 export function parseJson(text: string): unknown {

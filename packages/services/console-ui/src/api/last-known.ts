@@ -24,7 +24,7 @@ const IDENTITY = [
 const MARK = Symbol('last known');
 
 interface Mark {
-  /** The object as the server has sent it; undefined for a row that it has left out. */
+  /** The object as the server has sent it; undefined for a row that the server has left out. */
   readonly sent: Fields | undefined;
   /** For each filled field, the Unix ms of the last response that had it. */
   readonly timesMs: Readonly<Record<string, number>>;
@@ -46,31 +46,37 @@ interface Filling {
   readonly atMs: number;
 }
 
-/** Returns the response with the last known values in its gaps. */
+/** Returns a response whose missing parts are filled with their last known values. */
 export function withLastKnown<T>(response: T, before: Received<T> | undefined): T {
   const lacks = new Set(passingGaps(response).flatMap((gap) => gap.lacks ?? []));
   if (lacks.size === 0 || !isFields(response) || !isFields(before?.data)) return response;
   return fill(response, before.data, { lacks, atMs: before.atMs }) as T;
 }
 
-/** Returns the gaps of a response that are temporary. */
+/** Returns the gaps of a response, which name its missing parts, as far as they are temporary. */
 export function passingGaps(response: unknown): readonly Gap[] {
   const gaps = isFields(response) ? response['gaps'] : undefined;
   return Array.isArray(gaps) ? gaps.filter((gap: Gap) => gap.lacks !== undefined) : [];
 }
 
-/** Whether a list may be missing rows. */
+/** Whether a response says that its list may be missing rows. */
 export function lacksRows(response: unknown): boolean {
   return passingGaps(response).some(({ lacks }) => lacks?.includes('data'));
 }
 
-/** Returns the Unix ms at which a filled field was last known, or the earliest of all fields; undefined if it is current. */
+/**
+ * Returns the Unix ms at which a field was last known, if it was filled from an earlier response; otherwise undefined.
+ * Without a field, it returns the earliest such time of the object.
+ */
 export function knownAtMs<T>(owner: T, field?: keyof T & string): number | undefined {
   const timesMs = isFields(owner) ? owner[MARK]?.timesMs : undefined;
   return timesMs && (field === undefined ? Math.min(...Object.values(timesMs)) : timesMs[field]);
 }
 
-/** Returns an object without what was filled in; undefined for a row that the response has left out. */
+/**
+ * Returns an object without the values that were filled in from earlier responses; undefined for a row that the last
+ * response has left out.
+ */
 export function asSent<T>(owner: T): T | undefined {
   const mark = isFields(owner) ? owner[MARK] : undefined;
   return mark === undefined ? owner : (mark.sent as T | undefined);

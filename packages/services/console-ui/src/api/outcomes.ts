@@ -1,7 +1,10 @@
 import type { PartitionOutcomes } from '@moldau/gateway';
 import { pluralize } from '../text/format.ts';
 
-/** Returns the number of partitions as text. @throws an error with the first reason if any of them failed */
+/**
+ * Returns the number of partitions that a change has handled, such as `3 partitions`.
+ * @throws an error with the first reason if the change failed for any of them
+ */
 export function countDone({ data }: PartitionOutcomes): string {
   const failed = data.filter(({ error }) => error !== null);
   const [first] = failed;

@@ -20,7 +20,7 @@ export class ApiError extends Error {
 
 interface RequestOptions {
   readonly method?: string;
-  /** Sent as JSON. */
+  /** The body of the request, which is sent as JSON. */
   readonly body?: unknown;
   readonly headers?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal;
@@ -48,7 +48,7 @@ export async function request(
   path: string,
   { method = 'GET', body, headers, signal }: RequestOptions = {},
 ): Promise<Response> {
-  // The browser would resolve such a part, and the request would go to another resource.
+  // Reject `.` and `..` in the path, because the browser would resolve them, and request another resource.
   if (/^[^?]*\/\.\.?([/?]|$)/.test(path)) {
     throw new ApiError(0, 'A URL cannot have the name "." or "..". Use the command line for it.');
   }

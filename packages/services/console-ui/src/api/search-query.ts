@@ -1,7 +1,9 @@
 /** Converts a search between the page's address, the form, and the request to the server. */
 import { link, type Query, queryOf } from '../state/address.ts';
 
-/** The parameters of a search in the address, with their defaults. The address omits a default. */
+/**
+ * The parameters of a search for records, with their defaults. The page's address omits those that have their default.
+ */
 export const SEARCH_DEFAULTS = {
   filter: '',
   by: 'text',
@@ -24,9 +26,12 @@ export type SearchQuery = { readonly [Name in keyof typeof SEARCH_DEFAULTS]: str
 
 const NAMES = Object.keys(SEARCH_DEFAULTS) as (keyof SearchQuery)[];
 
-/** The most characters of each key and value that the server sends for the list. */
+/** The most characters of each key and value that the server sends for the list of found records. */
 const PREVIEW_LENGTH = 400;
-/** The most records per second in a live list, because nobody can read more. The server only counts the others. */
+/**
+ * The most records per second that a live search lists, because nobody can read more. The server only counts the
+ * others.
+ */
 const LIVE_RECORDS_PER_SECOND = 200;
 
 export function searchOf(address: URLSearchParams): SearchQuery {
@@ -34,13 +39,13 @@ export function searchOf(address: URLSearchParams): SearchQuery {
   return { ...SEARCH_DEFAULTS, ...Object.fromEntries(given) };
 }
 
-/** Returns the address of a search, and of a record that is open above it. */
+/** Returns the link to a search for records in a topic. With `open`, the link also opens that record in a dialog. */
 export function searchLink(topic: string, search: SearchQuery = SEARCH_DEFAULTS, open?: RecordPlace): string {
   const changed = NAMES.flatMap((name) => (search[name] === SEARCH_DEFAULTS[name] ? [] : [[name, search[name]]]));
   return link`/topics/${topic}/messages` + queryOf({ ...Object.fromEntries(changed), record: open && placeText(open) });
 }
 
-/** Returns the parameters of the route for scans. The server checks them. */
+/** Converts a search to the parameters of the server's route that scans a topic. The server validates them. */
 export function scanParameters({ filter, by, columns, ...search }: SearchQuery): Query {
   const isLive = search.order === 'live';
   return {
@@ -59,7 +64,7 @@ export function scanParameters({ filter, by, columns, ...search }: SearchQuery):
   };
 }
 
-/** Splits `value.price,value['a,b']` at the commas outside quotes. */
+/** Splits a list of fields, such as `value.price,value['a,b']`, at the commas outside quotes. */
 export function fieldsIn(columns: string): string[] {
   return [...new Set(columns.match(/(?:'[^']*'|"[^"]*"|[^,])+/g)?.map((field) => field.trim()))].filter(Boolean);
 }
@@ -73,7 +78,7 @@ export function placeText({ partition_id, offset }: RecordPlace): string {
   return `${partition_id}-${offset}`;
 }
 
-/** Returns undefined for another text than {@link placeText} writes. */
+/** Parses a record's partition and offset, such as `0-42`. Returns undefined for any other text. */
 export function placeOf(text: string | null): RecordPlace | undefined {
   const [, partition, offset] = /^(\d{1,9})-(\d+)$/.exec(text ?? '') ?? [];
   return Number.isSafeInteger(Number(offset)) ? { partition_id: Number(partition), offset: Number(offset) } : undefined;

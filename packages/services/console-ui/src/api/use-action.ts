@@ -1,11 +1,11 @@
 import { useRef, useState } from 'preact/hooks';
 
-/** Work that the user starts. */
+/** An asynchronous operation that the user starts, such as by a button, with its state. */
 export interface Action {
-  /** Starts the work, unless the last one still runs: a double click changes things once. */
+  /** Starts the operation, unless it is still running, so that a double click changes things only once. */
   run(work: () => Promise<unknown>): void;
   readonly busy: boolean;
-  /** Why the last work failed; undefined if it did not. */
+  /** Why the last run failed; undefined if it did not. */
   readonly error: unknown;
 }
 

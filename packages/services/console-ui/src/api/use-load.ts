@@ -4,20 +4,22 @@ import { Store, useStore } from '../state/store.ts';
 import { passingGaps, type Received, withLastKnown } from './last-known.ts';
 import { ApiError, get } from './request.ts';
 
-/** Pause between a response and the next request. A slow server is therefore never asked twice at a time. */
+/** The pause between a response and the next poll. So a slow server never gets two polls at the same time. */
 const POLL_MS = 5_000;
 /** The most responses that are cached, so that a page which is opened again shows something at once. */
 const RESPONSES_MAX = 32;
-/** A response is late when it is overdue by this time. Until then the one before counts as current. */
+/** How long a response may be overdue before the page marks the previous one as out of date. */
 const LATE_MS = 4_000;
-/** A response counts as late after this time if the one on the screen is cached from an earlier visit. */
+/** How long the page waits for a response before it marks the cached one of an earlier visit as out of date. */
 const LATE_MS_MIN = 1_000;
 
 /** The state of a request. After a failure it has the error, and also the previous response if there was one. */
 export interface Load<T> {
   readonly data: T | undefined;
   readonly error: unknown;
-  /** If `data` is out of date because a request has failed or is late: the Unix ms of its arrival. */
+  /**
+   * When `data` arrived, in Unix ms. It is set only if `data` is out of date, because a request has failed or is late.
+   */
   readonly oldAtMs?: number | undefined;
 }
 
@@ -44,12 +46,18 @@ export function reloadAll(): void {
   generation.set(generation.value + 1);
 }
 
-/** Gets a path of the API, and again every `everyMs` (0: only once) while the tab is visible. No path, no request. */
+/**
+ * Loads a path of the API, and again every `everyMs` (0: only once) while the tab is visible. Without a path it loads
+ * nothing.
+ */
 export function useGet<T>(path: string | undefined, everyMs = POLL_MS): Load<T> {
   return useLoad(path, (signal) => get<T>(path ?? '', signal), everyMs);
 }
 
-/** Like {@link useGet} for any function. `key` names its result: a new key starts it anew. */
+/**
+ * Like {@link useGet}, for any function that loads data. `key` identifies the data: with a new key, loading starts
+ * anew.
+ */
 export function useLoad<T>(
   key: string | undefined,
   load: (signal: AbortSignal) => Promise<T>,
@@ -71,7 +79,8 @@ export function useLoad<T>(
         isOld: true,
       }));
     const settle = (outcome: { readonly data: T } | { readonly error: unknown }): void => {
-      // This effect is cleaned up a frame after a change, and a response from before the change may come in between.
+      // Ignore a response that was requested before the user's last change. It can still arrive, because this effect is
+      // cleaned up only a frame after the change.
       if (signal.aborted || changes !== generation.value) return;
       clearTimeout(timer);
       if ('data' in outcome) {
@@ -110,8 +119,8 @@ export function useLoad<T>(
 
 function patienceMs(last: Received<unknown> | undefined, everyMs: number): number {
   if (last !== undefined && Date.now() - last.atMs > everyMs + LATE_MS) return LATE_MS_MIN;
-  // While a part is missing, each response is slow, because the server waits for that part. The page already says that
-  // it is missing, and a second notice would blink.
+  // Wait longer if the last response lacked a part, because the server waits for that part each time. The page already
+  // says that it is missing, and a second notice would blink.
   return passingGaps(last?.data).length > 0 ? 3 * LATE_MS : LATE_MS;
 }
 

@@ -10,7 +10,7 @@ import { Table } from '../parts/table.tsx';
 import { formatBytes, formatTime } from '../text/format.ts';
 import { showMadeTopic } from './made-topic.tsx';
 
-/** The deleted topics that can come back. */
+/** The table of deleted topics that can still be undeleted. */
 export function DeletedTopics() {
   const load = useGet<ResourceList<DeletedTopicData>>(`${CLUSTER}/deleted-topics`);
   return (

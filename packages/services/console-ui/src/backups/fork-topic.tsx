@@ -14,7 +14,7 @@ import { showMadeTopic } from './made-topic.tsx';
 export function ForkTopic({ topic, onClose }: { readonly topic: string; readonly onClose: () => void }) {
   const { data: backups, error } = useGet<BackupList>(`${CLUSTER}/backups`, 0);
   const [name, setName] = useState(`${topic}-fork`);
-  /** `now`, `time`, or the id of a point. */
+  /** Up to where the fork gets the records: `now`, `time`, or the id of a restore point. */
   const [end, setEnd] = useState('now');
   const [time, setTime] = useState('');
   const fork = async (): Promise<string> => {

@@ -1,4 +1,4 @@
-/** Round ticks for values and times. No DOM. */
+/** Computes the ticks of a chart's axes, at round values and times. It does not use the DOM. */
 import { formatBytes, formatCount, formatRate, formatSeconds, formatTime } from '../text/format.ts';
 
 export type Unit = 'count' | 'rate' | 'bytes' | 'byte-rate' | 'seconds';

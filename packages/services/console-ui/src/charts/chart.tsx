@@ -4,17 +4,23 @@ import { visible } from '../text/visible.ts';
 import { formatClock, formatValue, timeTicks, type Unit, valueTicks } from './axes.ts';
 import { Curve, stretches, type Values } from './curve.tsx';
 
-/** The most events that the box at the cursor names. */
+/** The most events of the cluster that a chart's tooltip lists. */
 const EVENTS_SHOWN_MAX = 3;
-/** The cursor names the events within this part of the width, because a step may be narrower than a finger. */
+/**
+ * The tooltip lists the events within this share of the chart's width around the cursor, because one time step may be
+ * narrower than a finger.
+ */
 const NEAR = 0.015;
 
-/** What the charts of one section share. */
+/** The time axis, the events and the cursor, which all charts of one section share. */
 export interface Frame {
   readonly startMs: number;
   readonly stepMs: number;
   readonly events: readonly EventData[];
-  /** The end of the step that the viewer points at, and in which chart. It stays there when new steps arrive. */
+  /**
+   * The end of the time step that the viewer points at, and the label of that chart. The cursor stays at that time when
+   * new steps arrive.
+   */
   readonly cursor: { readonly timeMs: number; readonly label: string } | undefined;
   readonly setCursor: (cursor: Frame['cursor']) => void;
 }
@@ -23,14 +29,14 @@ interface ChartProps {
   readonly label: string;
   readonly unit: Unit;
   readonly values: Values;
-  /** For each step whose value is unknown, the part of it that is known: a lower bound. */
+  /** A lower bound for each time step whose value is only partly known. */
   readonly parts: Values;
   readonly frame: Frame;
 }
 
 const percent = (share: number): string => `${(share * 100).toFixed(2)}%`;
 
-/** One measure over time. To the keyboard and to screen readers it is a slider over the steps. */
+/** A chart of one measure over time. For the keyboard and for screen readers it is a slider over the time steps. */
 export function Chart({ label, unit, values, parts, frame }: ChartProps) {
   const { startMs, stepMs, events, cursor, setCursor } = frame;
   const steps = values.length;

@@ -18,7 +18,10 @@ export function stretches(values: Values, test: (value: number | null) => boolea
   return found;
 }
 
-/** A line that fills its parent. A value lies in the middle of its step, and no line crosses an unknown one. */
+/**
+ * The line of a chart, which fills its parent element. Each value is drawn in the middle of its time step, and the line
+ * has a gap where a value is unknown.
+ */
 export function Curve({
   values,
   top,

@@ -22,7 +22,7 @@ function useTrends(of: {
   return new Map(current.map(({ name, values }) => [name, { values, trend: lagTrend(values, list.step_ms) }]));
 }
 
-/** The column of a table of groups: the trend in all topics, or in one. */
+/** Returns the column that shows, in a table of groups, how each group's lag changes: in all topics, or in one. */
 export function useTrendColumn(topic: string | undefined): Column<{ readonly consumer_group_id: string }> | false {
   const trends = useTrends({ topic });
   if (trends === undefined) return false;

@@ -31,7 +31,7 @@ const MEASURES: Readonly<Record<string, readonly [label: string, unit: Unit]>> =
 };
 /** Measures that get a chart only when they are not zero. */
 const RARE = ['late_records', 'dead_letters'];
-/** The lengths that the viewer can choose, in steps. */
+/** The time ranges that the viewer can choose, as numbers of samples. */
 const RANGES = [30, 90, 360];
 
 interface Subject {
@@ -39,13 +39,13 @@ interface Subject {
   readonly name?: string;
 }
 
-/** The charts of the cluster or of one thing in it, or why there are none. */
+/** The charts of the cluster, or of one subject such as a topic or a broker. If there are none, it says why. */
 export function SeriesCharts(subject: Subject) {
   const { scope, name } = subject;
   const { protocol } = useSession();
   const { data: list, error, oldAtMs } = useSeries(scope, { name, total: scope !== 'disk' });
   if (list === undefined) {
-    // A broker's page already shows the reason, in place of its charts of traffic.
+    // Show nothing for disks, because the broker's page already gives the reason in place of its charts of traffic.
     if (scope === 'disk') return null;
     if (error === undefined)
       return (

@@ -12,7 +12,7 @@ import { BrokersTable } from './brokers-table.tsx';
 import { QuorumTable } from './quorum-table.tsx';
 import { useOverview } from './use-overview.ts';
 
-/** The first page: whether data flows, then the figures, then the nodes. */
+/** The console's first page. It shows whether data flows, the cluster's figures, and its nodes. */
 export function OverviewPage() {
   const load = useOverview();
   const { data, oldAtMs } = load;

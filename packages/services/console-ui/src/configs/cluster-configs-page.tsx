@@ -2,7 +2,7 @@ import { CLUSTER } from '../api/request.ts';
 import { Page } from '../parts/page.tsx';
 import { ConfigsTable } from './configs-table.tsx';
 
-/** The defaults of all brokers and topics. */
+/** The page of the cluster's configs, which are the defaults of all brokers and topics. */
 export function ClusterConfigsPage() {
   return (
     <Page title="Cluster configs" parent={{ label: 'Overview', href: '#/' }}>

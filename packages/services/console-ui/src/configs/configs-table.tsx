@@ -28,9 +28,9 @@ const DELETING = /retention\.|cleanup\.policy$/;
 
 interface ConfigsTableProps {
   readonly path: string;
-  /** The owner of the settings as messages name it: `topic orders`. */
+  /** What the configs belong to, in the words of messages, such as `topic orders`. */
   readonly owner: string;
-  /** The config source of the values that were set on this owner. Only those can be reset here. */
+  /** The config source that means "set on this topic, broker or cluster itself". Only such values can be reset here. */
   readonly ownSource: ConfigData['source'];
 }
 

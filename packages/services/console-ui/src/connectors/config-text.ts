@@ -1,6 +1,9 @@
 import { parseJson } from '../api/json.ts';
 
-/** Parses the settings of a connector: a JSON object, or the same as `config` beside a `name`, as in files. */
+/**
+ * Parses the settings of a connector. The text is a JSON object of settings, or, as in files, an object with `name` and
+ * `config`.
+ */
 export function parseConfig(text: string): Record<string, string> {
   const whole = objectOf(parseSettingsJson(text));
   const { name, config } = whole;

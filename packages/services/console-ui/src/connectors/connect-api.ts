@@ -21,7 +21,7 @@ export interface ConnectorStatus {
   readonly tasks: readonly (State & { readonly id: number })[];
 }
 
-/** `GET /connectors?expand=status&expand=info` */
+/** The response of `GET /connectors?expand=status&expand=info`. */
 export type Connectors = Readonly<
   Record<string, { readonly status?: ConnectorStatus; readonly info?: { readonly config: Config } }>
 >;
@@ -33,7 +33,7 @@ export interface Plugin {
 
 /** A setting of a plugin, with the result of validating its value. */
 export interface Setting {
-  /** null for a setting that the plugin does not define. */
+  /** The plugin's definition of the setting; null if the plugin does not define it. */
   readonly definition: {
     readonly type: string;
     readonly required: boolean;
@@ -60,7 +60,10 @@ export function useWorkers(query: URLSearchParams): string | undefined {
   return query.get('workers') ?? connect[0];
 }
 
-/** Like {@link useWorkers}. Without a name in the address it looks for the workers that have the connector, and is undefined meanwhile. */
+/**
+ * Returns the group of workers that runs a connector. If the page's address names no group, it asks the groups for the
+ * connector, and returns undefined meanwhile.
+ */
 export function useWorkersOf(connector: string, query: URLSearchParams): string | undefined {
   const { connect } = useSession();
   const named = useWorkers(query);

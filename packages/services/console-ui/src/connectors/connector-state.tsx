@@ -13,7 +13,7 @@ export function stateOf(status: ConnectorStatus | undefined): string {
   return failed > 0 ? `${pluralize(failed, 'task')} failed` : (status?.connector.state ?? 'UNKNOWN');
 }
 
-/** The badge of {@link stateOf}, and one for warnings. */
+/** A badge with the state of a connector, and another if it has warnings. */
 export function ConnectorState({ status }: { readonly status: ConnectorStatus | undefined }) {
   const state = stateOf(status);
   const warnings = warningsOf(status).length;

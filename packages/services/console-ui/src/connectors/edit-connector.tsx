@@ -19,7 +19,7 @@ const CLASS = 'connector.class';
 
 interface EditConnectorProps {
   readonly workers: string;
-  /** Undefined for a new connector. */
+  /** The connector to edit; undefined for a new connector. */
   readonly existing?: { readonly name: string; readonly config: Config };
   readonly onClose: () => void;
 }
@@ -125,7 +125,8 @@ interface SettingsFormProps {
 function SettingsForm({ base, isNew, config, verdict, onChange }: SettingsFormProps) {
   const plugin = config[CLASS] ?? '';
   const plugins = useGet<readonly Plugin[]>(isNew ? `${base}/connector-plugins` : undefined, 0);
-  // Only a validation lists the settings that all connectors share.
+  // Validate an empty configuration to get the form's fields, because only a validation also lists the settings that
+  // all connectors share.
   const blank = useLoad(plugin === '' ? undefined : `${base} ${plugin}`, () => validate(base, { [CLASS]: plugin }), 0);
   const [given] = useState(() => new Set(Object.keys(config)));
   const set = (name: string, value: string): void => {

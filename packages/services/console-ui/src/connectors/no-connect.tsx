@@ -1,6 +1,6 @@
 import { Empty } from '../parts/states.tsx';
 
-/** Takes the place of the connectors when the console knows no worker. */
+/** The notice that replaces the pages of connectors if no Connect worker is configured. */
 export function NoConnect() {
   return (
     <div class="card">

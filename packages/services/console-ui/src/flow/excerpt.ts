@@ -5,9 +5,12 @@
 import { getOrCreate } from '@moldau/base';
 import type { FlowEdge } from '@moldau/console';
 
-/** The most nodes in one picture, not counting the folded ones. */
+/** The most nodes in one picture of the flow graph. Boxes that stand for hidden nodes do not count. */
 const NODES_MAX = 20;
-/** The most writers, and the most readers, that a picture shows for its start node and for each other node. */
+/**
+ * The most writers, and the most readers, that a picture shows beside a node: beside the one that the picture is about,
+ * and beside any other.
+ */
 const NEIGHBOURS_MAX = { start: 5, other: 2 };
 
 export type Side = 'from' | 'to';
@@ -19,18 +22,18 @@ export interface Fold {
   readonly nodeId: string;
   readonly side: Side;
   readonly hidden: readonly string[];
-  /** Whether the picture shows others on that side. */
+  /** Whether the picture shows other neighbours on that side of the node. */
   readonly isRest: boolean;
 }
 
 export interface Excerpt {
   readonly nodeIds: readonly string[];
-  /** The edges, including those of the folds. */
+  /** The edges, including those to the boxes that stand for hidden neighbours. */
   readonly edges: readonly FlowEdge[];
   readonly folds: readonly Fold[];
   /**
-   * For each node, the number of neighbours that are on no path through the start node, such as other topics of a
-   * reader.
+   * For each node, the number of its neighbours that are left out because they lie on no path through the picture's
+   * central node, such as the other topics of a reader.
    */
   readonly asides?: ReadonlyMap<string, number>;
 }
@@ -45,8 +48,9 @@ export function fitsOnePicture({ nodeIds, edges }: Excerpt): boolean {
 }
 
 /**
- * Returns all that is connected with a node if it fits. Otherwise it returns where its records come from and where they
- * go: the nearest nodes first, and among neighbours those with trouble, then those that lead further.
+ * Returns the part of the flow graph around the node `start`. That is everything connected with the node, if it fits
+ * into one picture. Otherwise it is where the node's records come from and where they go. Nearer nodes are chosen
+ * first. Among neighbours, those with problems come first, and then those that lead further.
  */
 export function excerptAround(
   start: string,
@@ -72,7 +76,7 @@ export function excerptAround(
     const rank = (edge: FlowEdge): number => (hasTrouble(edge, side) ? 0 : beside(edge[side], side).length > 0 ? 1 : 2);
     const ranked = beside(id, side).map((edge) => `${rank(edge)}${edge[side]}`);
     const room = NEIGHBOURS_MAX[id === start ? 'start' : 'other'];
-    // A fold takes the place of one node.
+    // If only one neighbour is too many, show it, because the box that would stand for it takes the same space.
     for (const key of ranked.sort().slice(0, ranked.length === room + 1 ? undefined : room)) {
       const next = key.slice(1);
       if (shown.has(next) || shown.size >= NODES_MAX) continue;

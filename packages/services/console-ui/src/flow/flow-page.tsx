@@ -18,12 +18,11 @@ import { FlowPicture, lagText, wordsOf } from './flow-picture.tsx';
 import { byInterest, StartPicker } from './start-picker.tsx';
 import { type Troubles, troublesOf } from './troubles.ts';
 
-/** Who writes and reads which topics: all of a small cluster, or the surroundings of one node. */
+/** The page that shows who writes and reads which topics: the whole of a small cluster, or the part around one node. */
 export function FlowPage({ query }: PageProps) {
   const load = useGet<Flow>('/flow');
   const { data, error } = useProblems();
-  // The start node and its neighbours are chosen by their problems, so the first picture waits for the list of
-  // problems.
+  // Wait for the list of problems before the first picture, because the problems decide which nodes it shows.
   const isReady = data !== undefined || error !== undefined;
   return (
     <Page title="Flow">
@@ -100,7 +99,9 @@ interface ConnectionsProps {
   readonly troubles: Troubles;
 }
 
-/** All neighbours of the start, also the folded ones. Each leads to the picture around it. */
+/**
+ * A table of all neighbours of the picture's central node, also the hidden ones. Each links to the picture around it.
+ */
 function Connections({ start, nodes, edges, troubles }: ConnectionsProps) {
   const other = ({ from, to }: FlowEdge): string => (from === start.id ? to : from);
   const nameOf = (edge: FlowEdge): string => nodes.get(other(edge))?.name ?? '';

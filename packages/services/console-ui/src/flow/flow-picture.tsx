@@ -47,13 +47,13 @@ interface FlowPictureProps {
   readonly onUnfold?: (fold: Fold) => void;
 }
 
-/** Boxes and arrows. The boxes are a list of links, and screen readers get the arrows as its text. */
+/** Draws a flow graph as boxes and arrows. For screen readers it is a list of links, with the arrows as text. */
 export function FlowPicture({ label, excerpt, nodes, troubles, start, onUnfold }: FlowPictureProps) {
   const frame = useRef<HTMLElement>(null);
   const [roomPx, setRoomPx] = useState(0);
   useLayoutEffect(() => {
-    // Measured only when the window is resized. Otherwise a scroll bar that one layout causes could trigger another
-    // layout.
+    // Measure the width only when the window is resized. Otherwise a scroll bar that one layout causes could trigger
+    // another layout.
     const measure = (): void => setRoomPx(frame.current?.clientWidth ?? 0);
     measure();
     addEventListener('resize', measure);

@@ -12,7 +12,10 @@ interface Size {
   readonly height: number;
 }
 
-/** The input of a layout, in a fixed order. Labels have a fixed size, so that a new figure moves nothing. */
+/**
+ * The boxes and lines to lay out, in a fixed order. Labels have a fixed size, so that a changed rate or lag moves
+ * nothing.
+ */
 export interface Shape {
   readonly boxes: readonly (readonly [id: string, Size])[];
   readonly lines: readonly (readonly [from: string, to: string, label: Size])[];
@@ -20,9 +23,9 @@ export interface Shape {
 
 /** The result of a layout. Each position is the centre of its box, in pixels. */
 export interface Layout extends Size {
-  /** In the order of the flow, which the keyboard follows. */
+  /** The boxes in the order in which records flow, which is also the order for the keyboard. */
   readonly boxes: readonly (Point & Size & { readonly id: string })[];
-  /** By {@link edgeKey}. */
+  /** The line of each edge, by its {@link edgeKey}. */
   readonly lines: ReadonlyMap<string, { readonly path: string; readonly label: Point }>;
 }
 
@@ -31,12 +34,12 @@ const NARROW_PX = 600;
 export function shapeOf({ nodeIds, edges, folds }: Excerpt, roomPx: number): Shape {
   const node = { width: roomPx < NARROW_PX ? 128 : 212, height: 48 };
   const labelOf = ({ rate, lag, is_dead_letters }: FlowEdge): Size => {
-    // A lag has a second row for its age, also while that is not shown, so that the picture does not jump.
+    // Reserve a second row for the age of a lag, also while that is not shown, so that the picture does not jump.
     const rows = [rate, is_dead_letters].filter((each) => each !== undefined).length + (lag === undefined ? 0 : 2);
     return { width: rows === 0 ? 0 : lag === undefined ? 68 : 104, height: rows * 15 };
   };
-  // Dagre breaks a cycle by reversing the edge at which its search meets it. Starting at the sources, it reverses only
-  // edges that lead back.
+  // Put the nodes without inputs first. The layout library, Dagre, breaks a cycle by reversing the edge at which its
+  // search meets the cycle, and in this order that is an edge that leads back.
   const written = new Set(edges.map(({ to }) => to));
   const ids = nodeIds.toSorted().sort((left, right) => Number(written.has(left)) - Number(written.has(right)));
   const foldIds = folds.map(({ id }) => id).sort();
@@ -63,7 +66,8 @@ function layOutTowards(rankdir: 'LR' | 'TB', shape: Shape): Layout {
   const graph = new Graph();
   const whole = { rankdir, nodesep: 16, edgesep: 12, ranksep: 30, marginx: 12, marginy: 16, width: 0, height: 0 };
   graph.setGraph(whole);
-  // Dagre gives some characters of a name a meaning, and writes its results into the labels.
+  // Give Dagre plain names and fresh label objects, because it treats some characters of a name specially, and writes
+  // its results into the labels.
   const names = new Map(shape.boxes.map(([id], index) => [id, `n${index}`]));
   const boxes = shape.boxes.map(([id, size]) => ({ id, ...size, x: 0, y: 0 }));
   const lines = shape.lines.map(([from, to, size]) => {

@@ -9,7 +9,7 @@ import { flowLink } from './flow-link.tsx';
 import { KINDS, wordsOf } from './flow-picture.tsx';
 import type { Troubles } from './troubles.ts';
 
-/** The most nodes that the page suggests as the start of the picture. */
+/** The most nodes that the page suggests for the centre of the picture. */
 const SUGGESTIONS_MAX = 4;
 
 /** Returns the nodes with errors, then those with warnings, then those with the most connections. */
@@ -24,14 +24,14 @@ export function byInterest({ nodes, edges }: Flow, troubles: Troubles): FlowNode
 }
 
 interface StartPickerProps {
-  /** The best suggestions first. */
+  /** The nodes to choose from, the best suggestions first. */
   readonly nodes: readonly FlowNode[];
   readonly troubles: Troubles;
   readonly start: FlowNode | undefined;
   readonly offersAll: boolean;
 }
 
-/** A search field for the start node, with the matching nodes. Enter selects the first. */
+/** A search field that chooses the node around which the picture is drawn. Enter selects the first match. */
 export function StartPicker({ nodes, troubles, start, offersAll }: StartPickerProps) {
   const [text, setText] = useState('');
   const wanted = text.trim().toLowerCase();

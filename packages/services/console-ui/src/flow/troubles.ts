@@ -2,7 +2,7 @@ import type { FlowEdge, FlowNode } from '@moldau/console';
 import type { Problem } from '@moldau/gateway';
 import { edgeKey } from './excerpt.ts';
 
-/** The worst problem by the id of a node, and by the key of an edge. */
+/** The worst problem of each node and edge of the flow graph, by the node's id or the edge's key. */
 export type Troubles = ReadonlyMap<string, Problem>;
 
 /**

@@ -81,8 +81,9 @@ function recordsOf({
 }
 
 /**
- * Returns the lag in offsets as text, if that is more than the lag in records. Lists, charts and metrics count offsets,
- * so the difference needs an explanation. The records are counted a moment later, and can be more.
+ * Returns a group's lag in offsets as text, if that is more than its lag in records. Lists, charts and metrics count
+ * offsets, so the page must explain the difference. The lag in records can also be larger, because it is counted a
+ * moment later.
  */
 function offsetsOf({ lag, lag_records }: GroupDetail): string | undefined {
   if (lag === null || lag <= (lag_records ?? -1)) return undefined;

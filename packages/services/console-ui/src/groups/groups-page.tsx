@@ -2,7 +2,7 @@ import { Page } from '../parts/page.tsx';
 import { QueuesTable } from '../queues/queues-table.tsx';
 import { GroupsTable } from './groups-table.tsx';
 
-/** All groups. */
+/** The page that lists all consumer groups. */
 export function GroupsPage() {
   return (
     <Page title="Groups">

@@ -130,7 +130,7 @@ function Effect({
 }: {
   readonly row: ResetOffsetsResult['data'][number];
 }) {
-  // A client can commit an offset beyond 2^53, which arrives as a bigint.
+  // Compute with bigints, because a client can commit an offset beyond 2^53.
   const moved = current_offset === null ? undefined : BigInt(new_offset) - BigInt(current_offset);
   return (
     <span class="names">

@@ -1,4 +1,4 @@
-/** Bytes in the forms that the API and people use. */
+/** Converts bytes between base64, which the API uses, and the text and hex that people read. */
 
 export function fromBase64(text: string): Uint8Array<ArrayBuffer> {
   const binary = atob(text);
@@ -11,7 +11,7 @@ export function toBase64(bytes: Uint8Array): string {
   return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
 }
 
-/** Returns the text with U+FFFD for bytes that are not UTF-8. A byte order mark stays. */
+/** Decodes bytes as UTF-8, with U+FFFD for invalid ones. A byte order mark is kept. */
 export function textOf(bytes: Uint8Array): string {
   return new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
 }
@@ -20,7 +20,7 @@ export function hexOf(bytes: Uint8Array, between = ''): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(between);
 }
 
-/** Returns lines with the position, the bytes, and those of them that are printable ASCII. */
+/** Returns a hex dump. Each line has the position, the bytes, and those of them that are printable ASCII. */
 export function hexDump(bytes: Uint8Array, width: number): string {
   const lines: string[] = [];
   for (let at = 0; at < bytes.length; at += width) {

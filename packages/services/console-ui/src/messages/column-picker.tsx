@@ -12,11 +12,12 @@ interface ColumnPickerProps {
   readonly onChange: (columns: string) => void;
 }
 
-/** Chooses the fields of JSON that the list shows in place of the value. */
+/** Buttons that choose the JSON fields which the list of records shows as columns, in place of the whole value. */
 export function ColumnPicker({ columns, rows, onChange }: ColumnPickerProps) {
   const [typed, setTyped] = useState('');
   const chosen = fieldsIn(columns);
-  // The buttons keep their places while a new search has no rows yet, and while a live list moves.
+  // Remember the fields that were seen, so that the buttons keep their places while a new search has no records yet,
+  // and while a live search replaces them.
   const seen = useRef<readonly string[]>([]);
   seen.current = [...new Set([...seen.current, ...fieldNames(rows)])].slice(0, SUGGESTIONS_MAX);
   const offered = [...new Set([...seen.current, ...chosen])];

@@ -17,7 +17,7 @@ export function fieldNames(records: readonly Pick<DecodedRecord, 'key' | 'value'
 }
 
 function* namesIn(part: string, json: string): Generator<string> {
-  // The path of each open bracket; undefined within an array.
+  // The field path of each bracket that is still open; undefined within an array.
   const parents: (string | undefined)[] = [];
   let path: string | undefined = part;
   for (const { 0: token, 1: text, 2: colon, index } of json.matchAll(TOKEN)) {

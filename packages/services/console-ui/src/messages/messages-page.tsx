@@ -17,7 +17,7 @@ import { SearchFaults, SearchStatus } from './search-status.tsx';
 export function MessagesPage({ name: topic, query }: PageProps) {
   const address = searchLink(topic, searchOf(query));
   const [repeats, setRepeats] = useState(0);
-  // Opening a record changes the address, and not the search.
+  // Keep the running search when a record is opened, although that changes the page's address.
   const [given, search] = useMemo(
     () => [searchOf(query), new Search(topic, searchOf(query))] as const,
     [address, repeats],

@@ -4,7 +4,7 @@ import { scanEvents } from './scan-events.ts';
 
 interface Wish {
   readonly format: 'auto' | 'base64';
-  /** Default: the whole record. */
+  /** The most characters of the key and the value to load. Default: all. */
   readonly lengthMax?: number;
   readonly signal?: AbortSignal;
 }
@@ -29,7 +29,7 @@ export async function loadRecord(topic: string, place: RecordPlace, wish: Wish):
   throw new Error(`Partition ${partitions} has no record at offset ${offset}. ${reason}`);
 }
 
-/** Returns the nearest record before or after a place in its partition. @throws Error if there is none */
+/** Returns the nearest record before or after an offset of a partition. @throws Error if there is none */
 export async function recordBeside(
   topic: string,
   place: RecordPlace,

@@ -32,11 +32,15 @@ const HEADER_FORMATS = [
 /** The most headers that get fields in the form. Further ones are sent unchanged. */
 const HEADER_LINES_MAX = 200;
 
-/** Writes one record. With `record` in the address, the form begins with the bytes of that record. */
+/**
+ * The page that produces one record. If its address has the parameter `record`, the form begins with the bytes of that
+ * record.
+ */
 export function ProducePage({ name: topic, query }: PageProps) {
   const { is_read_only: isReadOnly, has_registry: hasRegistry } = useSession();
   const place = placeOf(query.get('record'));
-  // If no sample can be loaded, the form begins with the format text. "Insert a sample" then shows the reason.
+  // If no sample of the topic's schema can be loaded, the form begins with the format Text. The button "Insert a
+  // sample" then shows the reason.
   const wantsSample = hasRegistry && !isReadOnly && place === undefined;
   const sample = useGet<SchemaSample>(wantsSample ? samplePath(`${topic}-value`) : undefined, 0).data?.sample;
   const load = useLoad(

@@ -118,7 +118,10 @@ function Headers({ record }: { readonly record: DecodedRecord }) {
   );
 }
 
-/** The record as the API gives it. JSON data is put in as text, so that its numbers keep their digits. */
+/**
+ * Returns a record as JSON, in the form of the API. A key or value that is JSON is inserted as text, so that its
+ * numbers keep all digits.
+ */
 function recordJson({ key, value, headers, ...place }: DecodedRecord): string {
   const named = headers.map((header) => `{"name":${JSON.stringify(header.name)},"value":${partJson(header.value)}}`);
   return `${JSON.stringify(place).slice(0, -1)},"key":${partJson(key)},"value":${partJson(value)},"headers":[${named.join(',')}]}\n`;

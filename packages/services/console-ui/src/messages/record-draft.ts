@@ -15,7 +15,7 @@ export interface PartDraft {
 }
 
 export interface HeaderDraft {
-  /** Tells the lines of the form apart. */
+  /** Identifies the header's line in the form. */
   readonly id: number;
   readonly name: string;
   readonly format: 'none' | 'text' | 'base64';
@@ -34,7 +34,9 @@ export function samplePath(subject: string): string {
   return encoded`/subjects/${subject}/sample`;
 }
 
-/** Returns the draft of a new record. Its value is the sample of the topic's subject, if there is one. */
+/**
+ * Returns the form's values for a new record. If the topic has a schema, the record's value is a sample of that schema.
+ */
 export function newDraft(topic: string, sample?: string): RecordDraft {
   const part = (name: string, format: PartDraft['format'], text = ''): PartDraft => ({
     format,
@@ -46,7 +48,7 @@ export function newDraft(topic: string, sample?: string): RecordDraft {
   return { key: part('key', 'none'), value, headers: [], partition: '' };
 }
 
-/** Returns the draft that gives the same bytes as a record in base64. */
+/** Returns the form's values that produce the same bytes as an existing record, which was loaded in base64. */
 export function draftOf(record: DecodedRecord): RecordDraft {
   const empty = newDraft(record.topic_name);
   return {
@@ -58,8 +60,8 @@ export function draftOf(record: DecodedRecord): RecordDraft {
 }
 
 /**
- * Returns the draft for some bytes. They stay in base64 if a text field would change their line ends, or hide their
- * control characters.
+ * Returns the form's values for a key, a value or a header. The bytes stay in base64 if a text field would change their
+ * line ends, or hide their control characters.
  */
 function exactly(part: DecodedPart | null, { isOneLine = false } = {}): Pick<HeaderDraft, 'format' | 'text'> {
   if (part === null) return { format: 'none', text: '' };

@@ -73,7 +73,7 @@ export function RecordList({ topic, query, state, onContinue }: RecordListProps)
 }
 
 function Row({ topic, query, record }: Pick<RecordListProps, 'topic' | 'query'> & { readonly record: DecodedRecord }) {
-  // Preact skips a virtual node that it has rendered before, which keeps a live list fast.
+  // Reuse the rendered row, because Preact then skips it. That keeps the list fast during a live search.
   return useMemo(() => {
     const { partition_id: partition, offset, timestamp, key, value, fields = [] } = record;
     const marked = query.by === 'text' ? query.filter : '';
@@ -121,7 +121,10 @@ function FieldValue({ json, marked }: { readonly json: string | null; readonly m
   );
 }
 
-/** If the searched text comes after this many characters, the line starts near it, so that it stays visible. */
+/**
+ * If the searched text begins after this many characters of a key or value, the preview starts near it, so that it
+ * stays visible.
+ */
 const MATCH_AT_MAX = 32;
 const TAGS: Partial<Record<DecodedPart['type'], string>> = { BINARY: 'base64', HIDDEN: 'hidden' };
 

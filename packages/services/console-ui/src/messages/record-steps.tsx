@@ -19,7 +19,10 @@ interface RecordStepsProps {
   readonly onContinue: () => void;
 }
 
-/** Goes to the previous and the next record of the list. From a record outside the list, it goes along the partition. */
+/**
+ * Buttons for the previous and the next record in the search results. If the open record is not among the results, they
+ * step through its partition.
+ */
 export function RecordSteps({ topic, query, state: { rows, phase }, place, onContinue }: RecordStepsProps) {
   const action = useAction();
   const at = rows.findIndex((row) => placeText(row) === placeText(place));
@@ -33,7 +36,7 @@ export function RecordSteps({ topic, query, state: { rows, phase }, place, onCon
       const from = location.hash;
       const isAscending = step > 0 === (query.order === 'oldest');
       const next = at >= 0 ? rows[at + step] : await recordBeside(topic, place, isAscending ? 1 : -1, query.isolation);
-      // The dialog may have been closed meanwhile.
+      // Navigate only if the address is unchanged, because the user may have closed the dialog meanwhile.
       if (next !== undefined && location.hash === from) navigate(searchLink(topic, query, next), { replace: true });
     });
   useKeys((event) => {

@@ -1,4 +1,7 @@
-/** Data of records as text nodes. Characters that hide or reorder text are written as escapes, in a colour of their own. */
+/**
+ * Shows keys and values of records as plain text, never as markup. Characters that hide or reorder text are written as
+ * escapes, in a colour of their own.
+ */
 import { indentJson } from '@moldau/base';
 import type { ComponentChildren } from 'preact';
 import { visible, visibleRuns } from '../text/visible.ts';

@@ -1,6 +1,6 @@
 import { announce } from '../parts/toasts.tsx';
 
-/** @throws Error if the browser does not allow it */
+/** Copies a text to the clipboard. @throws Error if the browser does not allow it */
 export async function copy(what: string, text: string): Promise<void> {
   if (!isSecureContext)
     throw new Error('The browser allows copying only on pages with HTTPS. Select the text, or download it.');
@@ -12,6 +12,6 @@ export async function copy(what: string, text: string): Promise<void> {
 export function download(name: string, data: string | Uint8Array<ArrayBuffer>): void {
   const href = URL.createObjectURL(new Blob([data], { type: 'application/octet-stream' }));
   Object.assign(document.createElement('a'), { href, download: name }).click();
-  // The download starts in a later task.
+  // Free the data only later, because the browser starts the download asynchronously.
   setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }

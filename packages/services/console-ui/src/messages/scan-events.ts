@@ -10,9 +10,8 @@ const SILENCE_MS_MAX = 45_000;
 const LOST = 'The connection to the console was lost before the search had ended.';
 
 /**
- * Returns the events of a scan, up to `end`. The data of records is text. EventSource is not used, because it does not tell
- * why a request was rejected.
- *
+ * Requests a scan of a topic, and yields its events up to the event `end`. Keys and values arrive as text. EventSource
+ * is not used, because it does not tell why a request was rejected.
  * @throws ApiError, and Error if the stream ends early
  */
 export async function* scanEvents(topic: string, query: Query, signal: AbortSignal): AsyncGenerator<ScanEvent> {
@@ -37,7 +36,7 @@ export async function* scanEvents(topic: string, query: Query, signal: AbortSign
 
 type Received = ScanEvent | { readonly event: 'failure'; readonly data: { readonly message: string } };
 
-/** The server writes the name of an event before its data, which is one line. */
+/** Parses server-sent events. It relies on the server writing an event's name first, and then its data in one line. */
 async function* eventsOf(body: ReadableStream<Uint8Array<ArrayBuffer>>): AsyncGenerator<Received> {
   const reader = body.pipeThrough(new TextDecoderStream()).getReader();
   let [rest, event] = ['', ''];

@@ -47,7 +47,7 @@ interface SearchFormProps {
   readonly onSearch: (query: SearchQuery) => void;
 }
 
-/** Enter searches, and so does a choice in a list or a box. */
+/** The form of a search for records. Enter starts the search, and so does a change of a list or a check box. */
 export function SearchForm({ given, onSearch }: SearchFormProps) {
   const [draft, setDraft] = useState(given);
   useLayoutEffect(() => setDraft(given), [given]);
@@ -67,7 +67,8 @@ export function SearchForm({ given, onSearch }: SearchFormProps) {
     value: draft[name] === 'true',
     onChange: (value: boolean) => onSearch({ ...draft, [name]: String(value) }),
   });
-  // The address has Unix time, so that a link means the same in each time zone. The field shows seconds.
+  // Convert between the field, which shows local time in seconds, and the address, which has Unix ms so that a link
+  // means the same in each time zone.
   const timed = (name: 'since' | 'until', withinMs: number) => ({
     value: /^\d+$/.test(draft[name]) ? formatTime(draft[name]).replace(' ', 'T') : '',
     onChange: (text: string) => {

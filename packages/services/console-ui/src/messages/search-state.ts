@@ -1,11 +1,11 @@
-/** What the page knows of a search, and how each event changes it. All lists are bounded. */
+/** The state of a search for records, and how each event of the server changes it. All its lists are bounded. */
 import type { DecodedRecord, FilterError, ScanEnd, ScanEvent, ScanProgress, ScanStart } from '@moldau/gateway';
 
 export const ROWS_MAX = 1_000;
-/** The most rows in a live list, which is drawn again several times a second. */
+/** The most records that a live search lists. Its list is drawn again several times a second. */
 export const LIVE_ROWS_MAX = 500;
 const ERRORS_MAX = 20;
-/** The rate of a search is measured over this last period. */
+/** The recent period over which the rate of a search is measured. */
 const RATE_MS = 3_000;
 
 const COUNTS = [
@@ -32,13 +32,13 @@ export interface SearchState {
   /** The counts of all requests of the search. `earlier` has those before the current request. */
   readonly counts: Counts;
   readonly earlier: Counts;
-  /** The records in the order of the search; in a live list, the newest first. */
+  /** The records found, in the order of the search. A live search has the newest first. */
   readonly rows: readonly DecodedRecord[];
-  /** Rows that have left the list to make room. */
+  /** The number of records that were removed from the list to make room for later ones. */
   readonly removed: number;
-  /** While a live list is paused: the records that came meanwhile. */
+  /** The records that have arrived since a live search was paused; undefined if it is not paused. */
   readonly held: readonly DecodedRecord[] | undefined;
-  /** Records that arrived and were never in the list. */
+  /** The number of records that arrived, but were never listed. */
   readonly unseen: number;
   readonly errors: readonly FilterError[];
   readonly notices: readonly string[];
@@ -87,8 +87,8 @@ export function afterEvent(before: SearchState, { event, data }: ScanEvent): Sea
 
 function withRecords(state: SearchState, records: readonly DecodedRecord[]): SearchState {
   if (!state.isLive) {
-    // A continued search sends records again, although the earlier request only counted its last ones. Listing them
-    // would leave a gap.
+    // Do not list these records if an earlier request of the search has counted some without sending them, because the
+    // list would then have a gap.
     if (state.earlier.dropped_records > 0) return { ...state, unseen: state.unseen + records.length };
     const rows = [...state.rows, ...records];
     return { ...state, rows: rows.slice(-ROWS_MAX), removed: state.removed + Math.max(rows.length - ROWS_MAX, 0) };
@@ -99,7 +99,7 @@ function withRecords(state: SearchState, records: readonly DecodedRecord[]): Sea
   return { ...state, held: kept, unseen: state.unseen + newest.length - kept.length };
 }
 
-/** Pauses a live list, or resumes it with the records that came meanwhile. */
+/** Pauses the list of a live search, or resumes it with the records that came meanwhile. */
 export function setSearchPaused(state: SearchState, isPaused: boolean): SearchState {
   if (isPaused) return { ...state, held: state.held ?? [] };
   return { ...state, held: undefined, rows: [...(state.held ?? []), ...state.rows].slice(0, LIVE_ROWS_MAX) };

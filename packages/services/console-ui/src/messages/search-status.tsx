@@ -26,7 +26,9 @@ interface SearchStatusProps {
   readonly isFiltered: boolean;
 }
 
-/** How far the search is, with its buttons. A screen reader is told of each phase, and not of each step. */
+/**
+ * Shows the progress of a search, and its buttons. Screen readers announce only a change of its phase, such as its end.
+ */
 export function SearchStatus({ search, state, isFiltered }: SearchStatusProps) {
   const { phase, isLive, counts, held } = state;
   const isRunning = phase === 'running';
@@ -72,7 +74,7 @@ interface SearchFaultsProps {
   readonly state: SearchState;
 }
 
-/** Why the search has failed, and which records it could not show. */
+/** Shows why a search has failed, and which records it could not show. */
 export function SearchFaults({ topic, query, state: { error, notices, errors, counts } }: SearchFaultsProps) {
   return (
     <>

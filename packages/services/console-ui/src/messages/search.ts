@@ -23,7 +23,7 @@ export class Search {
     this.shown = new Store(this.#state);
   }
 
-  /** Starts, or continues after the last event. */
+  /** Starts the search, or continues it where it has stopped. */
   run(): void {
     this.#request.abort();
     this.#request = new AbortController();

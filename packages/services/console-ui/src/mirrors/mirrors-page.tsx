@@ -18,7 +18,7 @@ import { sentence, visible } from '../text/visible.ts';
 
 const PROBLEMS_SHOWN = 5;
 
-/** The links that copy other clusters into this one. */
+/** The page of the mirrors, which copy other clusters into this one. */
 export function MirrorsPage() {
   const load = useGet<Listing<Mirror>>('/mirrors');
   return (

@@ -1,9 +1,9 @@
 import type { ComponentChildren } from 'preact';
 
-/** The meaning of a colour. The text beside it always says the same. */
+/** The colour of a badge or a notice, named by its meaning. The text always says the same as the colour. */
 export type Tone = 'plain' | 'info' | 'good' | 'warn' | 'bad';
 
-/** A state or a property in a word or two. */
+/** A small coloured label that gives a state or a property in a word or two. */
 export function Badge({
   tone = 'plain',
   children,

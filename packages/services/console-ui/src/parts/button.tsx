@@ -3,13 +3,13 @@ import { Icon, type IconName } from './icon.tsx';
 
 export interface ButtonProps {
   readonly children: ComponentChildren;
-  /** `primary` for the main action of a page, `quiet` within a table. */
+  /** The button's style: `primary` for the main action of a page, `quiet` within a table. */
   readonly look?: 'primary' | 'quiet' | undefined;
   readonly danger?: boolean | undefined;
   readonly icon?: IconName | undefined;
   /** The name for screen readers, where the text alone does not say which row is meant. */
   readonly label?: string | undefined;
-  /** The button does nothing. It keeps the focus, which one with the attribute `disabled` would lose. */
+  /** Makes the button ignore clicks. Unlike with the HTML attribute `disabled`, the button keeps the focus. */
   readonly disabled?: boolean | undefined;
   /** Handles a click. Default: the button submits its form. */
   readonly onClick?: (() => void) | undefined;

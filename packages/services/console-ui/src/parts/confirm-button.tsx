@@ -3,15 +3,17 @@ import type { ButtonProps } from './button.tsx';
 import { ChangeButton, FormDialog } from './dialog.tsx';
 
 interface ConfirmButtonProps extends Omit<ButtonProps, 'onClick' | 'children'> {
-  /** The text of both buttons: the one that asks, and the one that makes the change. */
+  /** The text of the button that opens the dialog, and of the dialog's button that makes the change. */
   readonly text: string;
   readonly question: string;
   readonly onConfirm: () => Promise<string>;
-  /** What will happen. */
+  /** The dialog's text, which says what the change will do. */
   readonly children: ComponentChildren;
 }
 
-/** A change without fields: the button asks, and says what will happen. */
+/**
+ * A button for a change that needs no input. It opens a dialog that says what will happen, and asks for confirmation.
+ */
 export function ConfirmButton({ text, question, onConfirm, children, ...button }: ConfirmButtonProps) {
   return (
     <ChangeButton

@@ -27,17 +27,17 @@ export function Dialog({ title, wide, busy, onClose, children }: DialogProps) {
   useLayoutEffect(() => {
     const dialog = element.current;
     dialog?.showModal();
-    // Only `close` gives the focus back to the button that opened the dialog.
+    // Call `close` before the dialog is removed, because only that returns the focus to the button that opened it.
     return () => dialog?.close();
   }, []);
-  // A dialog in a row of a table stops being modal when a poll moves the row.
+  // Make the dialog modal again if needed. One in a table row stops being modal when new data moves the row.
   useLayoutEffect(() => {
     const dialog = element.current;
     if (!dialog?.open || dialog.matches(':modal')) return;
     dialog.open = false;
     dialog.showModal();
   });
-  // The event of `close` comes later, when another page may be open.
+  // Ignore the event `close` after the dialog is removed, because it comes late, when another page may be open.
   const closed = (): void => {
     if (element.current !== null) onClose();
   };
@@ -61,10 +61,10 @@ interface FormDialogProps extends Omit<DialogProps, 'children' | 'busy'> {
   /** The text of the button that makes the change. */
   readonly submit: string;
   readonly danger?: boolean | undefined;
-  /** The user must type this name first. For changes that destroy records. */
+  /** A name that the user must type to confirm. It is for changes that destroy records. */
   readonly confirmName?: string;
   readonly disabled?: boolean;
-  /** More buttons, before the two of the dialog. */
+  /** Further buttons, which are shown before the dialog's own two. */
   readonly buttons?: ComponentChildren;
   /** Makes the change, and returns the sentence that reports it. If it fails, the dialog stays and shows why. */
   readonly onSubmit: () => Promise<string>;
@@ -85,7 +85,7 @@ export function FormDialog({
   const action = useAction();
   const [typed, setTyped] = useState('');
   const change = async (): Promise<void> => {
-    // A change that fails may have been made in part.
+    // Reload the page's data also after a failure, because the change may have been made in part.
     announce(await onSubmit().finally(reloadAll));
     dialog.onClose();
   };
@@ -123,8 +123,9 @@ interface ChangeButtonProps extends Omit<ButtonProps, 'onClick'> {
 }
 
 /**
- * A button that opens the dialog of a change. A read-only console does not show it. The dialog keeps the data of the
- * click, so a poll cannot turn it to another item, and it ends when the address changes.
+ * A button that opens the dialog of a change. A read-only console does not show it. The dialog keeps the data from the
+ * time of the click, so that newly polled data cannot point it at another item. It closes when the page's address
+ * changes.
  */
 export function ChangeButton({ dialog, ...button }: ChangeButtonProps) {
   const address = useAddress();

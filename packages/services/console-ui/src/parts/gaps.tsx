@@ -5,7 +5,10 @@ import { Note } from './states.tsx';
 
 const GAPS_SHOWN_MAX = 20;
 
-/** Says which parts of a response are missing, and why. `Loaded` shows those that are only missing temporarily. */
+/**
+ * A notice that says which parts of a response are missing, and why. Parts that are missing only temporarily are left
+ * to the component `Loaded`.
+ */
 export function Gaps({ gaps: all }: { readonly gaps: readonly Readonly<Gap>[] }) {
   const gaps = all.filter(({ lacks }) => lacks === undefined);
   const [first] = gaps;

@@ -8,7 +8,7 @@ import { Ago } from './time.tsx';
  */
 export const LacksRows = createContext(false);
 
-/** The age of a value that is not current. It goes on counting while no response comes. */
+/** Shows the age of a value that is out of date. The age keeps growing while no response comes. */
 export function LastKnown({ atMs }: { readonly atMs: number }) {
   const [nowMs, setNowMs] = useState(Date.now);
   useEffect(() => {

@@ -1,6 +1,9 @@
 import { visible } from '../text/visible.ts';
 
-/** A name that users chose, as a link if `href` is given. Its direction does not affect the text around it. */
+/**
+ * Shows a name that users chose, as a link if `href` is given. A right-to-left name does not reorder the text around
+ * it.
+ */
 export function Name({ children, href }: { readonly children: string; readonly href?: string | undefined }) {
   const text = children === '' ? '""' : visible(children);
   const name = (

@@ -4,7 +4,7 @@ import { visible } from '../text/visible.ts';
 
 export interface PageFrameProps {
   readonly title: string;
-  /** The list that this page belongs to. */
+  /** The link to the list that this page belongs to, such as Topics for one topic. */
   readonly parent?: { readonly label: string; readonly href: string };
   readonly badges?: ComponentChildren;
   readonly actions?: ComponentChildren;
@@ -15,7 +15,8 @@ let titleShown: string | undefined;
 
 /**
  * The heading of a page, and its content. After a navigation the heading gets the focus, so that a screen reader says
- * where the user is. Between the tabs of one thing the focus stays on the tabs. The first page leaves it at the top.
+ * where the user is. There are two exceptions: after a switch between tabs the focus stays on the tabs, and on the
+ * first page of a visit it stays at the top.
  */
 export function Page({ title, parent, badges, actions, children }: PageFrameProps) {
   const heading = useRef<HTMLHeadingElement>(null);

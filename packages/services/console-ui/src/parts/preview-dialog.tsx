@@ -10,18 +10,18 @@ interface PreviewDialogProps<Plan> {
   readonly submit: string;
   readonly danger?: boolean;
   readonly confirmName?: string;
-  /** The values of all fields. A change of one discards the preview. */
+  /** The values of all fields of the dialog. If one changes, the preview is discarded. */
   readonly inputs: readonly (string | boolean)[];
   readonly preview: () => Promise<Plan>;
   readonly show: (plan: Plan) => ComponentChildren;
   readonly canApply: (plan: Plan) => boolean;
-  /** Makes exactly the change of the plan, and returns the sentence that reports it. */
+  /** Makes exactly the change that the preview has shown, and returns the sentence that reports it. */
   readonly apply: (plan: Plan) => Promise<string>;
   readonly onClose: () => void;
   readonly children: ComponentChildren;
 }
 
-/** A dialog whose change can be made only after its effect was shown. */
+/** A dialog that shows a preview of a change, and allows the change only after that. */
 export function PreviewDialog<Plan>({
   inputs,
   preview,

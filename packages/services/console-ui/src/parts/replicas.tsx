@@ -1,7 +1,7 @@
 import { link } from '../state/address.ts';
 import { Badge, type Tone } from './badge.tsx';
 
-/** What is special about a replica: the colour, and the same in words. */
+/** Marks a replica that is in a special state, with a colour and a text that says the same. */
 export type Mark = readonly [tone: Tone, meaning: string];
 
 /** Ids of brokers, in the order of a partition's replicas. */
@@ -27,7 +27,10 @@ export function Replicas({
   );
 }
 
-/** The state of a topic or a partition. The usual one has no colour, so that the others stand out in a long list. */
+/**
+ * Shows whether a topic or a partition is in sync. The normal state has no colour, so that the others stand out in a
+ * long list.
+ */
 export function SyncState({ mark: [tone, text] }: { readonly mark: Mark }) {
   return tone === 'good' ? <span class="muted">{text}</span> : <Badge tone={tone}>{text}</Badge>;
 }

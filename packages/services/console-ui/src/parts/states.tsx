@@ -70,7 +70,10 @@ export function Loading() {
   );
 }
 
-/** Says that there is nothing, and what to do about it. In a partial list it says that this is not known. */
+/**
+ * Says that a list is empty, and what to do about it. If the list may be missing rows, it says instead that this is not
+ * known.
+ */
 export function Empty({ title, children }: { readonly title: string; readonly children?: ComponentChildren }) {
   if (useContext(LacksRows)) return <p class="empty muted">Not known until the rest of the cluster answers.</p>;
   return (
@@ -90,7 +93,7 @@ interface NoteProps {
   readonly children: ComponentChildren;
 }
 
-/** A coloured remark. */
+/** A coloured box with a notice, such as a warning. */
 export function Note({ tone = 'info', alert, children }: NoteProps) {
   return (
     <div class={`note ${tone}`} role={alert ? 'alert' : undefined}>
@@ -99,7 +102,7 @@ export function Note({ tone = 'info', alert, children }: NoteProps) {
   );
 }
 
-/** The message of an error; nothing if it is undefined. */
+/** Shows the message of an error; nothing if the error is undefined. */
 export function ErrorNote({ error }: { readonly error: unknown }) {
   if (error === undefined) return null;
   return (

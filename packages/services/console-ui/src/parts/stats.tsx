@@ -32,7 +32,7 @@ export function Stat({ label, tone, knownAtMs, detail, children }: StatProps) {
   );
 }
 
-/** Labels with their values. Those that are undefined are left out. */
+/** A list of labels with their values. A label whose value is undefined is left out. */
 export function Facts({ facts }: { readonly facts: Readonly<Record<string, ComponentChildren>> }) {
   return (
     <dl class="facts">

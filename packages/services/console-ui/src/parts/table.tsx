@@ -17,10 +17,13 @@ const FILTER_ROWS_MIN = 8;
 
 export interface Column<Row> {
   readonly title: string;
-  /** What the column is sorted and filtered by. It is also shown, unless `cell` is given. */
+  /** Returns the value by which the column is sorted and filtered. The value is also shown, unless `cell` is given. */
   readonly value?: (row: Row) => SortKey;
   readonly cell?: (row: Row) => ComponentChildren;
-  /** `number`: at the right, largest first. `prose`: wraps. `actions`: at the right, with a title for screen readers only. */
+  /**
+   * The column's style. `number` is right-aligned, and sorts the largest first. `prose` wraps. `actions` is
+   * right-aligned, and has a title for screen readers only.
+   */
   readonly kind?: 'number' | 'prose' | 'actions';
 }
 
@@ -30,7 +33,7 @@ interface TableProps<Row> {
   /** The columns. The first one names the row, and those that are `false` are left out. */
   readonly columns: readonly (Column<Row> | false)[];
   readonly rowKey: (row: Row) => string | number;
-  /** The title of the column that sorts at first. Default: the order of `rows`. */
+  /** The title of the column by which the table is sorted at first. Default: the order of `rows`. */
   readonly sortBy?: string;
   /** Shown in place of a table without rows. */
   readonly empty?: ComponentChildren;

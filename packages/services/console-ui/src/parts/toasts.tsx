@@ -6,12 +6,12 @@ const SHOWN_MS = 6_000;
 
 const newest = new Store<{ readonly text: string } | undefined>(undefined);
 
-/** Says for a few seconds that something was done. Errors do not belong here: they stay where they happened. */
+/** Shows for a few seconds that something was done. Errors do not belong here: they are shown where they happened. */
 export function announce(text: string): void {
   newest.set({ text });
 }
 
-/** The live region of {@link announce}. */
+/** The area in which {@link announce} shows its messages. Screen readers read them out. */
 export function Toasts() {
   const toast = useStore(newest);
   useEffect(() => {

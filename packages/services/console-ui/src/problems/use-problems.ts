@@ -15,7 +15,7 @@ export function usePollOfProblems(): void {
   useLayoutEffect(() => () => latest.set(NOT_LOADED), []);
 }
 
-/** Returns what is wrong in the cluster, without a request of its own. */
+/** Returns the cluster's problems from the poll that all pages share. */
 export function useProblems(): Load<ProblemList> {
   return useStore(latest);
 }

@@ -9,13 +9,13 @@ import { useProblems } from './use-problems.ts';
 
 const PROBLEMS_SHOWN = 5;
 /**
- * The errors that stop no data by themselves, because other brokers take over. A partition that does stop has a problem
- * of its own.
+ * The kinds of errors that do not count as a stop of the data flow, because other brokers take over. If a partition
+ * does stop, it is reported as a separate problem.
  */
 const BYPASSED: readonly string[] = ['broker-fenced', 'disk-offline', 'disk-filling', 'no-active-controller'];
 
 /**
- * Whether data flows, and where it stops.
+ * The summary that says whether data flows through the cluster, and where it stops.
  * @param recordsPerSecond written to the cluster; undefined if that is unknown
  */
 export function Verdict({ recordsPerSecond }: { readonly recordsPerSecond: number | undefined }) {

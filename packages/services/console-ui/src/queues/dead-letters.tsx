@@ -14,7 +14,7 @@ import { visible } from '../text/visible.ts';
 import { queuePath } from './queue-path.ts';
 import { SendBack } from './send-back.tsx';
 
-/** The pause between polls. Each one reads the end of the dead-letter topic. */
+/** The pause between polls of the dead letters. Each poll reads the end of the dead-letter topic. */
 const LETTERS_POLL_MS = 10_000;
 
 /** The dead letters of a queue: the jobs that have failed for good, and that nobody has sent back. */

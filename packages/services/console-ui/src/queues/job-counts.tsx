@@ -29,7 +29,7 @@ export function figureText(counts: JobCounts, field: keyof JobCounts): string {
   return counts.waiting === 0 ? 'None' : formatSeconds(counts.oldest_seconds);
 }
 
-/** What the workers of a queue do now. */
+/** A badge that says whether a queue's workers are working, idle or absent. */
 export function QueueState({ queue }: { readonly queue: JobCounts }) {
   const { workers = null, waiting, running } = asSent(queue) ?? {};
   if (workers === null) return <Badge>Unknown</Badge>;

@@ -1,7 +1,7 @@
 import { Page } from '../parts/page.tsx';
 import { QueuesTable } from './queues-table.tsx';
 
-/** All queues. */
+/** The page that lists all job queues, which are share groups. */
 export function QueuesPage() {
   return (
     <Page title="Queues">

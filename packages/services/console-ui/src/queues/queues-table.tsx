@@ -15,13 +15,13 @@ import { JOB_COLUMNS, QueueState } from './job-counts.tsx';
 interface QueuesTableProps {
   readonly title: string;
   /**
-   * Selects the queues to show on a page about something else. If it is certain that none matches, the table is left
-   * out.
+   * Selects the queues to show on another page, such as that of a topic. If it is certain that no queue matches, the
+   * table is left out.
    */
   readonly only?: (queue: QueueSummary) => boolean;
 }
 
-/** Queues with their jobs. */
+/** A table of queues with the counts of their jobs. */
 export function QueuesTable({ title, only }: QueuesTableProps) {
   const load = useGet<PartialList<QueueSummary>>(`${CLUSTER}/queues`);
   return (

@@ -21,12 +21,14 @@ const READERS_NAMED_MAX = 10;
 interface SendBackProps {
   readonly queue: QueueSummary;
   readonly list: DeadLetterList;
-  /** The dead letter to send back; undefined for all up to the end of the list. */
+  /** The dead letter to send back to its queue; undefined for all dead letters up to the end of the list. */
   readonly letter: DeadLetter | undefined;
   readonly onClose: () => void;
 }
 
-/** The dialog that sends dead letters back. It first says who else will get them. */
+/**
+ * The dialog that sends dead letters back to the queue's topic. It first says which other readers will get them too.
+ */
 export function SendBack({ queue, list, letter, onClose }: SendBackProps) {
   const others = useLoad(`readers beside ${queue.queue_id}`, (signal) => otherReaders(queue, signal), 0);
   const resend = async (): Promise<string> => {

@@ -19,7 +19,7 @@ import { Reassign } from './reassign.tsx';
 const PROGRESS_POLL_MS = 2_000;
 const AFTER_CANCEL = 'The replicas that were being added are deleted, and the earlier ones stay. No record is lost.';
 
-/** The partitions that move now. */
+/** The page of the partitions that are being reassigned now. */
 export function ReassignmentsPage() {
   const load = useGet<PartialList<ReassignmentProgress>>(`${CLUSTER}/reassignments`, PROGRESS_POLL_MS);
   return (

@@ -1,6 +1,6 @@
 import { Empty } from '../parts/states.tsx';
 
-/** Takes the place of the schemas when the console knows no registry. */
+/** The notice that replaces the pages of schemas if no schema registry is configured. */
 export function NoRegistry() {
   return (
     <div class="card">

@@ -18,7 +18,10 @@ interface Verdict {
   readonly messages?: readonly string[];
 }
 
-/** The dialog that checks and registers a schema: the first of a subject, or one that begins as a copy of `from`. */
+/**
+ * The dialog that checks and registers a schema. That is the first version of a subject, or a new version that begins
+ * as a copy of `from`.
+ */
 export function RegisterSchema({
   from,
   onClose,

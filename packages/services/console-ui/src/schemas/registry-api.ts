@@ -10,7 +10,7 @@ export const FORMATS: Readonly<Record<SchemaType, string>> = {
   PROTOBUF: 'Protobuf',
 };
 
-/** What each level demands of a new version. */
+/** What each compatibility level demands of a new version of a schema. */
 export const LEVELS: Readonly<Record<CompatibilityLevel, string>> = {
   BACKWARD: 'A new version can read the data of the latest version.',
   BACKWARD_TRANSITIVE: 'A new version can read the data of all versions.',

@@ -16,7 +16,7 @@ const RULES = {
 
 interface RuleProps {
   readonly rule: keyof typeof RULES;
-  /** Undefined for the whole registry. */
+  /** The subject whose rule is shown; undefined for the rule of the whole registry. */
   readonly subject?: string;
 }
 
@@ -25,7 +25,7 @@ interface Value {
   readonly inherited: boolean;
 }
 
-/** The compatibility level or the mode, with the button that changes it. */
+/** Shows the compatibility level or the mode of a subject or of the registry, with the button that changes it. */
 export function RuleStat({ rule, subject }: RuleProps) {
   const { data, error } = useLoad(
     JSON.stringify([rule, subject]),

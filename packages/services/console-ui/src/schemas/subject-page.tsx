@@ -23,7 +23,10 @@ import { SchemaText, textOf } from './schema-text.tsx';
 
 const STILL_DECODED = 'Consumers can still get the schemas by their ids, so old records stay readable.';
 
-/** One subject: a version of its schema, alone or compared with another. The address names both. */
+/**
+ * The page of one subject. It shows a version of the schema, alone or compared with another. The page's address names
+ * both versions.
+ */
 export function SubjectPage({ name, query }: PageProps) {
   const { has_registry } = useSession();
   const path = subjectPath(name);

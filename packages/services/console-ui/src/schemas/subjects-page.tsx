@@ -44,7 +44,8 @@ export function SubjectsPage() {
 }
 
 async function loadSubjects(signal: AbortSignal): Promise<Subjects> {
-  // In this order, so that a subject which is registered meanwhile does not look deleted.
+  // Load the list with the deleted subjects first, so that a subject which is registered meanwhile does not look
+  // deleted.
   const all = await get<string[]>('/registry/subjects?deleted=true', signal);
   const [names, schemas] = await Promise.all([
     get<string[]>('/registry/subjects', signal),

@@ -2,12 +2,15 @@
 export interface Named {
   readonly name: string;
   readonly href: string;
-  /** Whether it is internal. It then ranks after all others. */
+  /**
+   * Whether this is something internal, such as an internal topic. Internal entries rank after all others in the
+   * search.
+   */
   readonly isInternal?: boolean;
 }
 
 export interface Entry extends Named {
-  /** Such as `Topic`. */
+  /** What the entry is, such as `Topic`. */
   readonly kind: string;
 }
 

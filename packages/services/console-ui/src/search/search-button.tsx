@@ -12,7 +12,7 @@ export function SearchButton({ pages }: { readonly pages: readonly Named[] }) {
   const [isOpen, setOpen] = useState(false);
   useKeys((event) => {
     const isShortcut = plainKey(event) === '/' || (event.key === 'k' && (event.ctrlKey || event.metaKey));
-    // Leaving another dialog would discard what was typed there.
+    // Ignore the shortcut while another dialog is open, because leaving that dialog would discard what was typed there.
     return isShortcut && (isOpen || document.querySelector('dialog[open]') === null)
       ? () => setOpen(!isOpen)
       : undefined;

@@ -19,7 +19,8 @@ const SHOWN_MAX = 30;
 export function SearchDialog({ pages, onClose }: { readonly pages: readonly Named[]; readonly onClose: () => void }) {
   const { entries, loading, missing } = useNames();
   const [text, setText] = useState('');
-  // Names that arrive later must not move the choice to another entry.
+  // Remember the selected entry by its key, so that names which arrive later do not move the selection to another
+  // entry.
   const [chosenKey, choose] = useState<string>();
   const found = useMemo(() => {
     const own = pages.map((page): Entry => ({ ...page, kind: 'Page' }));
@@ -99,7 +100,7 @@ export function SearchDialog({ pages, onClose }: { readonly pages: readonly Name
 
 function useNames() {
   const [sources] = useState(sourcesOf(useSession()));
-  // The list of sources never changes, and so neither does the order of the hooks.
+  // Hooks in a loop are safe here, because the list of sources never changes.
   const loads = sources.map((source) => ({ ...source, ...useGet<unknown>(source.path, 0) }));
   const kindsOf = (some: typeof loads): string =>
     [...new Set(some.map(({ kind }) => `${kind.toLowerCase()}s`))].join(', ');

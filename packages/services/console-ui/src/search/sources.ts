@@ -7,7 +7,8 @@ import { link } from '../state/address.ts';
 import type { Named } from './rank.ts';
 
 /**
- * A route that lists the names of one kind. Each is requested separately, so that a slow one does not delay the others.
+ * A route of the API that lists the names of one kind, such as topics, for the search. Each route is requested
+ * separately, so that a slow one does not delay the others.
  */
 export interface Source {
   readonly kind: string;

@@ -18,12 +18,12 @@ export type ResourceType = keyof typeof OPERATIONS;
 
 export const RESOURCE_TYPES = withWords<ResourceType>(['TOPIC', 'GROUP', 'CLUSTER', 'TRANSACTIONAL_ID']);
 
-/** Returns constants with their texts, for a list to choose from. */
+/** Pairs each constant with its readable text, as the choices of a list. */
 export function withWords<T extends string>(values: readonly T[]): (readonly [T, string])[] {
   return values.map((value) => [value, formatWord(value)]);
 }
 
-/** `alice` stands for `User:alice`. */
+/** Returns the principal for what the user has typed: `alice` stands for `User:alice`. */
 export function principalOf(text: string): string {
   return text.includes(':') ? text : `User:${text}`;
 }

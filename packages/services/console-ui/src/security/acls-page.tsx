@@ -19,7 +19,7 @@ import type { Acl } from './acl-terms.ts';
 import { CheckAccess } from './check-access.tsx';
 import { CreateAcls } from './create-acls.tsx';
 
-/** All ACLs, or those of the principal in the address. */
+/** The page that lists all ACLs, or those of the principal that the page's address names. */
 export function AclsPage({ query }: PageProps) {
   const load = useGet<ResourceList<AclData>>(`${CLUSTER}/acls`);
   const { is_read_only, protocol } = useSession();

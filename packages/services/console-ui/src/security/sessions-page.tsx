@@ -47,7 +47,7 @@ export function SessionsPage() {
               title="Signed in to the console"
               rows={data}
               rowKey={(row) => row.id}
-              empty={<Empty title="No sessions">This cluster has no logins, so nobody signs in.</Empty>}
+              empty={<Empty title="No sessions">This cluster needs no sign-in, so there are none.</Empty>}
               columns={[
                 { title: 'User', value: (row) => row.user, cell: (row) => <Name>{row.user}</Name> },
                 {

@@ -84,9 +84,11 @@ function Actions({ name }: { readonly name: string }) {
 }
 
 interface SetPasswordProps {
-  /** Undefined for a new user. */
+  /** The user whose password is set; undefined for a new user. */
   readonly user?: string;
-  /** Names that a new user cannot have: the request would replace their password. */
+  /**
+   * The names of existing users. A new user cannot have one, because the request would replace that user's password.
+   */
   readonly taken?: readonly string[];
   readonly onClose: () => void;
 }

@@ -21,7 +21,7 @@ export function App() {
   useLayoutEffect(followLocation, []);
   const load = useGet<SessionInfo>('/session', SESSION_POLL_MS);
   useLayoutEffect(() => {
-    // The session may still work on the other instances.
+    // Stay signed in if only this instance of the console does not know the session. It may still work on the others.
     if (load.data?.sso?.is_session_unknown && session.value?.is_signed_in) return;
     if (load.data !== undefined) session.set(load.data);
   }, [load.data]);

@@ -9,7 +9,10 @@ import { useSession } from '../state/session.ts';
 import { SessionSummary } from './session-summary.tsx';
 import { applyTheme, storedTheme, THEMES } from './theme.ts';
 
-/** Label, icon, and the first parts of the paths that belong to the entry. The first of them is its link. */
+/**
+ * An entry of the menu: its label, its icon, and the first segments of the paths that belong to it. The entry links to
+ * `path`.
+ */
 type Entry = readonly [label: string, icon: IconName, path: string, ...others: string[]];
 
 const MENU: Readonly<Record<string, readonly Entry[]>> = {
@@ -45,7 +48,7 @@ const PAGES = Object.values(MENU)
   .flat()
   .map(([name, , path]) => ({ name, href: `#/${path}` }));
 
-/** The bar at the side; on a phone, the bar at the top with a menu that opens. */
+/** The console's navigation: a bar at the side, or on a phone a bar at the top with a menu that opens. */
 export function Menu() {
   const address = useAddress();
   const [open, setOpen] = useState(false);
@@ -94,8 +97,8 @@ export function Menu() {
 }
 
 /**
- * The name and the modes of the cluster's console. They are always in view, also on a phone, so that nobody mistakes
- * one cluster for another.
+ * Shows the cluster's name, and whether the console is read-only or masks records. It is always in view, also on a
+ * phone, so that nobody mistakes one cluster for another.
  */
 function ClusterLabel() {
   const { title, is_read_only, is_masking } = useSession();

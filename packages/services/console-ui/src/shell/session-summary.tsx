@@ -12,7 +12,7 @@ export function SessionSummary() {
   const action = useAction();
   const signOut = async (): Promise<void> => {
     await send('DELETE', '/session');
-    // Nothing that this user has seen stays in memory.
+    // Reload the page, so that nothing that this user has seen stays in memory.
     location.reload();
   };
   return (

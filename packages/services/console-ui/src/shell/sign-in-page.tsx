@@ -10,7 +10,10 @@ import { Page } from '../parts/page.tsx';
 import { ErrorNote } from '../parts/states.tsx';
 import { session, useSession } from '../state/session.ts';
 
-/** Takes the place of every page while there is no session. The address stays, so a shared link opens afterwards. */
+/**
+ * The form to sign in, which replaces every page while there is no session. The address is kept, so that a shared link
+ * opens after the sign-in.
+ */
 export function SignInPage() {
   const { title, sso } = useSession();
   const [withLogin, setWithLogin] = useState(false);
@@ -36,7 +39,7 @@ export function SignInPage() {
 
 function SingleSignOn({ provider }: { readonly provider: string }) {
   const action = useAction();
-  // After a 401, only the server knows why the session has ended.
+  // Load the session again, because after a 401 only the server knows why it has ended.
   const sso = useGet<SessionInfo>('/session', 0).data?.sso;
   return (
     <>
@@ -101,13 +104,13 @@ function LoginForm() {
 async function goToProvider(): Promise<void> {
   const current = await get<SessionInfo>('/session');
   session.set(current);
-  // Another tab may have signed in.
+  // Go to the identity provider only if no other tab has signed in meanwhile.
   if (!current.is_signed_in)
     location.assign((await send<{ url: string }>('POST', '/sso', { address: location.href })).url);
 }
 
 async function signIn(login: SignIn): Promise<void> {
-  // The CSRF token may have expired with the last session.
+  // Get a current CSRF token first, because the old one may have expired with the last session.
   session.set(await get<SessionInfo>('/session'));
   const signedIn = await send<SessionInfo>('POST', '/session', login);
   reloadAll();

@@ -1,6 +1,7 @@
 /**
- * The address of a page is in the fragment: `#/topics/orders/messages?partition=0`. Browsers do not resolve `..` there,
- * so every name has a link. Filters with personal data do not reach the logs of a proxy.
+ * Builds and parses the addresses of pages. An address is in the URL's fragment:
+ * `#/topics/orders/messages?partition=0`. Browsers do not resolve `..` there, so even a group with that name has a
+ * link. They also do not send the fragment, so filters with personal data do not reach the logs of a proxy.
  */
 
 export interface Address {
@@ -12,12 +13,12 @@ export interface Address {
 /** Parameters of a query. Those that are undefined or empty are left out. A list repeats its parameter. */
 export type Query = Readonly<Record<string, string | number | bigint | boolean | readonly string[] | undefined>>;
 
-/** Tag for paths whose values are names: encoded`/topics/${name}`. */
+/** A template tag that URL-encodes the names in a path: encoded`/topics/${name}`. */
 export function encoded(texts: TemplateStringsArray, ...names: readonly (string | number | bigint)[]): string {
   return String.raw({ raw: texts }, ...names.map((name) => encodeURIComponent(String(name))));
 }
 
-/** Tag for the `href` of a page: link`/topics/${name}`. */
+/** A template tag that builds the `href` of a page: link`/topics/${name}`. */
 export function link(texts: TemplateStringsArray, ...names: readonly (string | number | bigint)[]): string {
   return `#${encoded(texts, ...names)}`;
 }

@@ -1,6 +1,9 @@
 import { useLayoutEffect, useRef } from 'preact/hooks';
 
-/** Gives each key that is pressed anywhere on the page to `actionOf`. A key for which it returns an action does nothing else. */
+/**
+ * Handles keyboard shortcuts. It calls `actionOf` for each key that is pressed anywhere on the page. If that returns an
+ * action, the action runs, and the key does nothing else.
+ */
 export function useKeys(actionOf: (event: KeyboardEvent) => (() => void) | undefined): void {
   const newest = useRef(actionOf);
   newest.current = actionOf;
@@ -16,7 +19,7 @@ export function useKeys(actionOf: (event: KeyboardEvent) => (() => void) | undef
   }, []);
 }
 
-/** Returns the key, unless it goes into a field, or belongs to a shortcut of the browser. */
+/** Returns the pressed key, unless it is typed into a field, or belongs to a shortcut of the browser. */
 export function plainKey({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent): string | undefined {
   const isTyped = target instanceof Element && target.matches('input, textarea, select');
   return isTyped || ctrlKey || metaKey || altKey ? undefined : key;

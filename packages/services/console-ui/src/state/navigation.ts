@@ -4,7 +4,10 @@ import { Store, useStore } from './store.ts';
 
 const fragment = new Store(location.hash);
 
-/** Follows links, and the buttons for back and forward. Returns the function that ends this. */
+/**
+ * Tracks the page's address as the user follows links, or goes back and forward. Returns a function that stops the
+ * tracking.
+ */
 export function followLocation(): () => void {
   const update = (): void => fragment.set(location.hash);
   addEventListener('hashchange', update);
@@ -18,7 +21,7 @@ export function useAddress(): Address {
   return useMemo(() => parseAddress(current), [current]);
 }
 
-/** Opens a page. With `replace`, the button for back skips the current one. */
+/** Opens a page. With `replace`, it replaces the current page in the browser's history. */
 export function navigate(href: string, { replace = false } = {}): void {
   history[replace ? 'replaceState' : 'pushState'](null, '', href);
   fragment.set(location.hash);

@@ -11,7 +11,10 @@ export function useSession(): SessionInfo {
   return current;
 }
 
-/** Returns a text that changes with each sign-in, and with what the console may show. */
+/**
+ * Returns a key that changes with each sign-in, and whenever the console may show other data. Cached responses are
+ * dropped when it changes.
+ */
 export function viewerOf(current: SessionInfo | undefined): string {
   return JSON.stringify([
     current?.is_signed_in,

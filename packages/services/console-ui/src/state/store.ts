@@ -1,6 +1,6 @@
 import { useLayoutEffect, useState } from 'preact/hooks';
 
-/** A value outside of the components. Those that use it render again when it is set. */
+/** A value that lives outside the components. The components that use it render again when it is set. */
 export class Store<T> {
   #value: T;
   readonly #listeners = new Set<(value: T) => void>();
@@ -18,7 +18,7 @@ export class Store<T> {
     for (const listener of this.#listeners) listener(value);
   }
 
-  /** Returns the function that ends the subscription. */
+  /** Calls a listener whenever the value is set. Returns a function that ends the subscription. */
   subscribe(listener: (value: T) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);

@@ -1,6 +1,6 @@
 /** Parses the texts of form fields. Each function throws an error whose message names the field. */
 
-/** A whole number, possibly negative. One that a `number` cannot hold exactly is rejected, never rounded. */
+/** Parses a whole number, possibly negative. One that a `number` cannot hold exactly is rejected, never rounded. */
 export function wholeOf(label: string, text: string): number {
   if (!/^\s*[-+]?\d+\s*$/.test(text)) throw new Error(`${label}: write a whole number, such as 42.`);
   if (!Number.isSafeInteger(Number(text)))
@@ -8,13 +8,13 @@ export function wholeOf(label: string, text: string): number {
   return Number(text);
 }
 
-/** Whole numbers with commas or spaces between them. */
+/** Parses whole numbers that are separated by commas or spaces. */
 export function wholesOf(label: string, text: string): number[] {
   const parts = text.split(/[\s,]+/).filter(Boolean);
   return parts.map((part) => wholeOf(label, part));
 }
 
-/** A number of 0 or more, with a fraction or without. */
+/** Parses a number of 0 or more, with or without a fraction. */
 export function amountOf(label: string, text: string): number {
   if (!/^\s*\d+(\.\d+)?\s*$/.test(text)) throw new Error(`${label}: write a number, such as 10 or 2.5.`);
   return Number(text);
@@ -27,7 +27,7 @@ export function timeOf(label: string, text: string): number {
   return unixMs;
 }
 
-/** Lines of `name=value`. Empty lines and those that begin with `#` are skipped. */
+/** Parses lines of `name=value`. Empty lines and those that begin with `#` are skipped. */
 export function settingsOf(label: string, text: string): { name: string; value: string }[] {
   return text.split('\n').flatMap((raw, index) => {
     const line = raw.trim();

@@ -6,30 +6,33 @@ export type Whole = number | bigint | string;
 /** Stands for a value that is not known. */
 export const NONE = '–';
 
-/** `1,234,567`, with every digit. */
+/** Formats a whole number with every digit, such as `1,234,567`. */
 export function formatCount(count: Whole | null | undefined): string {
   return count === null || count === undefined ? NONE : String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-/** `1 topic`, `2,000 topics`. */
+/** Formats a count with its noun, such as `1 topic` or `2,000 topics`. */
 export function pluralize(count: Whole, one: string, many = `${one}s`): string {
   return `${formatCount(count)} ${String(count) === '1' ? one : many}`;
 }
 
 /**
- * A number of records, as `1,234` or `at most 1,234`. A difference of offsets is not exact: it includes markers of
- * transactions, aborted records, and records that compaction has removed. Zero is always exact.
+ * Formats a number of records as `1,234`, or as `at most 1,234` if it is a difference of offsets. Such a difference
+ * also counts transaction markers, aborted records, and records that compaction has removed. Zero is always exact.
  */
 export function formatRecordCount(count: Whole | null | undefined, { isExact }: { readonly isExact: boolean }): string {
   return `${isExact || Number(count ?? 0) === 0 ? '' : 'at most '}${formatCount(count)}`;
 }
 
-/** A difference of offsets in a sentence: `at most 1 record`, `at most 2,000 records`. */
+/** Formats a difference of offsets for a sentence, such as `at most 2,000 records`. */
 export function atMostRecords(offsets: Whole): string {
   return `${formatRecordCount(offsets, { isExact: false })} ${String(offsets) === '1' ? 'record' : 'records'}`;
 }
 
-/** Offsets that the broker could not read in time count as jobs, and each may be waiting, delayed, or no job at all. */
+/**
+ * Formats a number of jobs, with "about" if the broker could not read all offsets in time. Those offsets count as jobs,
+ * but each may be waiting, delayed, or no job at all.
+ */
 export function formatJobCount(
   count: number | null | undefined,
   { unread }: { readonly unread?: number | null },
@@ -37,7 +40,7 @@ export function formatJobCount(
   return `${unread && typeof count === 'number' ? 'about ' : ''}${formatCount(count)}`;
 }
 
-/** `512 B`, `1.50 MiB`. */
+/** Formats a size, such as `512 B` or `1.50 MiB`. */
 export function formatBytes(bytes: Whole | null | undefined): string {
   if (bytes === null || bytes === undefined) return NONE;
   const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB', 'PiB', 'EiB'];
@@ -46,13 +49,13 @@ export function formatBytes(bytes: Whole | null | undefined): string {
   return `${value.toFixed(unit === 0 || value >= 99.95 ? 0 : value >= 9.995 ? 1 : 2)} ${units[unit]}`;
 }
 
-/** A rate or an average: `0.4`, `1,250`. */
+/** Formats a rate or an average, such as `0.4` or `1,250`. */
 export function formatRate(rate: number | null | undefined): string {
   if (rate === null || rate === undefined) return NONE;
   return rate > 0 && rate < 9.95 ? rate.toFixed(1) : formatCount(Math.round(rate));
 }
 
-/** The two largest units: `250 ms`, `12 s`, `3 min 20 s`, `7 d`. */
+/** Formats a duration in its two largest units, such as `250 ms`, `3 min 20 s` or `7 d`. */
 export function formatDuration(durationMs: Whole | null | undefined): string {
   if (durationMs === null || durationMs === undefined) return NONE;
   const ms = Math.max(0, Math.round(Number(durationMs)));
@@ -71,7 +74,7 @@ export function formatDuration(durationMs: Whole | null | undefined): string {
     .join(' ');
 }
 
-/** `2026-03-01 14:05:09` in the browser's time zone; with `exact` also the milliseconds. */
+/** Formats a time as `2026-03-01 14:05:09` in the browser's time zone; with `exact` also the milliseconds. */
 export function formatTime(unixMs: Whole, { exact = false } = {}): string {
   const time = new Date(Number(unixMs));
   const local = new Date(time.getTime() - time.getTimezoneOffset() * 60_000);
@@ -91,7 +94,7 @@ export function formatWord(word: string): string {
   return (words.charAt(0).toUpperCase() + words.slice(1)).replace(/\bisr\b/i, 'ISR');
 }
 
-/** `1.50 MiB/s`. */
+/** Formats bytes per second, such as `1.50 MiB/s`. */
 export function formatByteRate(bytesPerSecond: number | null | undefined): string {
   return bytesPerSecond === null || bytesPerSecond === undefined ? NONE : `${formatBytes(bytesPerSecond)}/s`;
 }

@@ -1,9 +1,11 @@
-/** What a column is sorted by. */
+/** A value by which a table's column is sorted. */
 export type SortKey = string | number | bigint | null | undefined;
 
 const NATURAL = new Intl.Collator('en', { numeric: true });
 
-/** Numbers by their exact value, texts with `topic-2` before `topic-10`, and unknown values first. */
+/**
+ * Compares two values for sorting: numbers exactly, texts with `topic-2` before `topic-10`, and unknown values first.
+ */
 export function compareKeys(a: SortKey, b: SortKey): number {
   if (a === null || a === undefined) return b === null || b === undefined ? 0 : -1;
   if (b === null || b === undefined) return 1;

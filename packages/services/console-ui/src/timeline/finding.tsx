@@ -7,7 +7,9 @@ import { sentence, visible } from '../text/visible.ts';
 const TOPICS_SHOWN = 4;
 const PARTITIONS_SHOWN = 4;
 
-/** An event: what, why, and links to the group or the partitions that it is about. */
+/**
+ * Shows an event of the timeline: what has happened, why, and links to the group or the partitions that it is about.
+ */
 export function Finding({ finding }: { readonly finding: EventData }) {
   const { message, cause, count, topics, consumer_group_id: group } = finding;
   return (
@@ -32,7 +34,9 @@ export function Finding({ finding }: { readonly finding: EventData }) {
   );
 }
 
-/** Links to the first topics of an event or a problem. Brokers name those of users first. */
+/**
+ * Links to the first few topics that an event or a problem names. The brokers list users' topics before internal ones.
+ */
 export function Partitions({ finding }: { readonly finding: EventData | Problem }) {
   const topics = finding.topics.slice(0, TOPICS_SHOWN);
   const others = finding.partitions_count - topics.reduce((sum, { partition_ids }) => sum + partition_ids.length, 0);

@@ -9,7 +9,9 @@ import { Finding } from './finding.tsx';
 
 const EVENTS_SHOWN = 3;
 
-/** The latest events of the cluster, or of one thing in it. Kafka's protocol has none. */
+/**
+ * Shows the latest events of the cluster, or of one topic, group or node. Over the Kafka protocol there are no events.
+ */
 export function RecentEvents({ about = {} }: { readonly about?: About }) {
   const available = useSession().protocol === 'grpc';
   const load = useGet<EventList>(available ? eventsPath(about, { limit: EVENTS_SHOWN }) : undefined);

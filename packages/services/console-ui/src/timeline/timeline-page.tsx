@@ -17,7 +17,7 @@ import { Finding } from './finding.tsx';
 
 const PAGE_EVENTS = 100;
 
-/** The kinds of events of each choice. */
+/** The choices of the timeline's filter, each with the kinds of events that it shows. */
 const KINDS = new Map([
   ['Elections', 'leader-elected,leader-lost,controller-elected'],
   ['ISR changes', 'isr-shrunk,isr-expanded'],

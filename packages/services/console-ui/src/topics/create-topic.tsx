@@ -29,7 +29,7 @@ export function CreateTopic({ onClose }: { readonly onClose: () => void }) {
       configs,
     };
     const { warnings = [] } = await send<TopicData>('POST', `${CLUSTER}/topics`, request);
-    // The page of the topic's configs shows the warnings, and keeps showing them.
+    // If there are warnings, open the topic's configs, because that page keeps showing them.
     if (warnings.length > 0) navigate(link`/topics/${name}/configs`);
     return `Created the topic ${name}.`;
   };

@@ -8,7 +8,7 @@ import { Table } from '../parts/table.tsx';
 import { wholeOf } from '../text/form-values.ts';
 import { atMostRecords } from '../text/format.ts';
 
-/** The dialog that deletes the start of partitions. Records that arrive after the preview stay. */
+/** The dialog that deletes the oldest records of partitions. Records that arrive after the preview are kept. */
 export function DeleteRecords({ topic, onClose }: { readonly topic: string; readonly onClose: () => void }) {
   const [scope, setScope] = useState<'all' | 'one'>('all');
   const [partition, setPartition] = useState('0');

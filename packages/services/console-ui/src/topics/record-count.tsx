@@ -7,7 +7,7 @@ export function recordCountText({ records_count, is_records_count_exact }: Count
   return formatRecordCount(records_count, { isExact: is_records_count_exact !== false });
 }
 
-/** Explains the words "at most" of {@link recordCountText}, if a row has it. */
+/** A footnote that explains the words "at most" in counts of records, if a row of the table has them. */
 export function UpperBounds({ rows }: { readonly rows: readonly Counted[] }) {
   if (!rows.some((row) => row.is_records_count_exact === false)) return null;
   return (

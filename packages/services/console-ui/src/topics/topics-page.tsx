@@ -17,7 +17,7 @@ import { formatBytes, formatCount, formatDuration, formatRate, NONE } from '../t
 import { CreateTopic } from './create-topic.tsx';
 import { recordCountText, UpperBounds } from './record-count.tsx';
 
-/** All topics. */
+/** The page that lists all topics. */
 export function TopicsPage({ query }: PageProps) {
   const load = useGet<PartialList<TopicSummary>>(`${CLUSTER}/topic-summaries`);
   const internal = query.has('internal');

@@ -3,7 +3,7 @@ import type { PageProps } from '../state/page-props.ts';
 import { RecentEvents } from '../timeline/recent-events.tsx';
 import { TopicFrame } from './topic-frame.tsx';
 
-/** The last hour of a topic. */
+/** The page with the charts of a topic's last hour. */
 export function TrafficPage({ name }: PageProps) {
   return (
     <TopicFrame topic={name} tab="Traffic">

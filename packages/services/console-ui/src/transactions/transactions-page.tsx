@@ -26,7 +26,7 @@ const STATES: Partial<Record<Open['state'], readonly [text: string, tone: Tone]>
   MIRRORED: ['Open in the source', 'plain'],
 };
 
-/** The open transactions, and what waits for them. */
+/** The page of the open transactions, and of the partitions whose readers wait for them. */
 export function TransactionsPage() {
   const load = useGet<PartialList<Open>>(`${CLUSTER}/open-transactions`);
   return (

@@ -6,7 +6,10 @@ import type { Audit, Change } from './audit.ts';
 import { hasClusterRight } from './cluster-rights.ts';
 import type { Viewers } from './viewers.ts';
 
-/** Serves a call to a route of the gateway. The audit log gets only those fields of the body that the route names. */
+/**
+ * Serves a call to a route of the gateway, and records it in the audit log. Of the request's body, the log gets only
+ * the fields that the route names.
+ */
 export function auditedCall(audit: Audit, call: RouteCall, run: () => Promise<Response>): Promise<Response> {
   const { c, caller, route, params = {} } = call;
   const intent = route.intent?.(call);
@@ -15,17 +18,18 @@ export function auditedCall(audit: Audit, call: RouteCall, run: () => Promise<Re
   const resource = [...names, ...(intent?.subject === undefined ? [] : [stringifyJson(intent.subject)])].join(' ');
   const outcomeIn: Change['outcomeIn'] = async (response) => {
     if (response.status !== 200) return undefined;
-    // A stream of records sends its HTTP status first. The outcome of each record comes later, in the body.
+    // The outcome of a streamed response is unknown here: its status comes first, and each record's result later.
     if (response.headers.get('content-type') !== 'application/json') return 'unknown';
-    // An admin route has an `error` in each item that was rejected. Within a string, the quotes would be escaped.
+    // Look for a rejected item, which an admin route marks with a field `error`. A string value cannot match, because
+    // its quotes would be escaped.
     return intent !== undefined && (await response.clone().text()).includes('"error":{') ? 'partly done' : undefined;
   };
   return audit.change({ c, caller, action: route.id, resource: resource || 'cluster', outcomeIn }, run);
 }
 
 /**
- * Returns the route of `/api/audit`. The entries of other users need a right, because they name resources that the
- * viewer may not be allowed to see.
+ * Returns the route of `/api/audit`. A viewer needs the right Alter to see the entries of other users, because those
+ * may name resources that the viewer is not allowed to see.
  */
 export function auditRoutes(viewers: Viewers, audit: Audit): Hono<HttpEnv> {
   return new Hono<HttpEnv>().get('/', async (c) => {

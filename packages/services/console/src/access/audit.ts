@@ -1,12 +1,15 @@
-/** Every change through the console passes here: a read-only console rejects it, and the log gets its outcome. */
+/**
+ * The audit log of the console. Every change that a viewer asks for passes through it: a read-only console rejects the
+ * change, and the log records the outcome.
+ */
 import { counter, type Logger, type MetricSample } from '@moldau/base';
 import { type Caller, HttpError, httpErrorOf } from '@moldau/http';
 import type { AuditEntry } from '../api-types.ts';
 import type { ConsoleContext } from './viewers.ts';
 
-/** The number of entries that are kept in memory for the pages. The log has all entries. */
+/** The number of audit entries that are kept in memory for the page that lists them. The log has all entries. */
 const AUDIT_ENTRIES_MAX = 1_000;
-/** The longest text in an entry. Longer ones are truncated. The longest ACL fits. */
+/** The longest text in an audit entry. Longer texts are truncated. The longest ACL fits. */
 const TEXT_LENGTH_MAX = 2_000;
 
 /** A change that a viewer asks for. No field may contain a secret, or the content of a record. */
@@ -15,7 +18,7 @@ export interface Change {
   readonly caller: Caller;
   readonly action: string;
   readonly resource: string;
-  /** Returns the outcome of a response if its status does not tell it. */
+  /** Reads the outcome of the change from the response, if the HTTP status does not tell it. */
   readonly outcomeIn?: (response: Response) => Promise<AuditEntry['outcome'] | undefined>;
 }
 

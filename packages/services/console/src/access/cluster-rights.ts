@@ -8,7 +8,10 @@ import { type Caller, HttpError } from '@moldau/http';
 
 const CHECK_MS_MAX = 10_000;
 
-/** `DescribeConfigs` shows how the cluster is set up. With `Alter`, a user can grant any right to itself. */
+/**
+ * The rights on the cluster that the console checks. `DescribeConfigs` lets a user see how the cluster is set up.
+ * `Alter` is the highest right, because with it a user can grant itself any other.
+ */
 export type ClusterRight = 'DescribeConfigs' | 'Alter';
 
 /**
@@ -20,7 +23,7 @@ export async function hasClusterRight({ client, login }: Caller, right: ClusterR
   const admin = client.admin();
   const call = { timeoutMs: CHECK_MS_MAX };
   try {
-    // A reassignment without moves changes nothing, but the brokers still check the right for it.
+    // Test the right with an empty reassignment. It changes nothing, but the brokers still check the right.
     if (right === 'Alter') await admin.alterPartitionReassignments([], call);
     else await admin.describeConfigs([{ type: 'cluster', name: '' }], call);
     return true;
@@ -30,7 +33,11 @@ export async function hasClusterRight({ client, login }: Caller, right: ClusterR
   }
 }
 
-/** @param purpose completes "to ..." @throws HttpError, MoldauError */
+/**
+ * Throws unless the caller has a right on the cluster.
+ * @param purpose what the right is needed for, such as `change connectors`
+ * @throws HttpError, MoldauError
+ */
 export async function requireClusterRight(caller: Caller, right: ClusterRight, purpose: string): Promise<void> {
   if (await hasClusterRight(caller, right)) return;
   const message = `to ${purpose}, ${caller.name} needs the right ${right} on the cluster: ask an administrator for this ACL`;

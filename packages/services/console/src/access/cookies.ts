@@ -3,9 +3,9 @@ import { getCookie } from 'hono/cookie';
 
 export interface Cookie {
   readonly value: string;
-  /** Default Strict. */
+  /** The cookie's attribute SameSite. Default Strict. */
   readonly sameSite?: 'Strict' | 'Lax';
-  /** Default: until the browser closes. */
+  /** The cookie's lifetime. Default: until the browser closes. */
   readonly seconds?: number;
   /** An address of the console as the browser sees it. Default: the header Origin. */
   readonly address?: string | undefined;
@@ -18,12 +18,12 @@ export function readCookie(c: Context, kind: string): string | undefined {
 }
 
 /**
- * Returns a header Set-Cookie for a route directly below `/api`. Without a Path, the cookie is for that folder, also below
- * the prefix of a proxy.
+ * Returns the value of a Set-Cookie header, for a route directly below `/api`. The cookie has no Path, so the browser
+ * sends it to everything below `/api`, also if a proxy adds a prefix to the path.
  */
 export function cookieOf(c: Context, kind: string, cookie: Cookie): string {
   const { value, sameSite = 'Strict', seconds, address = c.req.header('origin') } = cookie;
-  // The browser's address counts too, because a proxy may terminate TLS.
+  // Mark the cookie as Secure also if only the browser uses HTTPS, because a proxy may terminate TLS.
   const secure = [c.req.url, address].some((url) => url?.startsWith('https:')) ? '; Secure' : '';
   const age = seconds === undefined ? '' : `; Max-Age=${seconds}`;
   return `${nameOf(c, kind)}=${value}; HttpOnly; SameSite=${sameSite}${secure}${age}`;

@@ -86,11 +86,11 @@ export function sessionRoutes({ callers, viewers, audit, sso, facts }: Parts): H
     });
 }
 
-/** @throws HttpError */
+/** Returns the password or token that a request to sign in contains. @throws HttpError */
 function loginIn(body: unknown): Login {
   const { user, password, token }: Record<string, unknown> = Object(body);
   const isText = (value: unknown): value is string => typeof value === 'string' && value.length <= LOGIN_LENGTH_MAX;
-  // A pasted token often ends in a line break.
+  // Trim the token, because a pasted one often ends in a line break.
   if (isText(token) && user === undefined) return { token: token.trim() };
   if (isText(user) && isText(password) && token === undefined) return { user, password };
   const message = `give a user and a password, or a token; each has at most ${LOGIN_LENGTH_MAX} characters`;

@@ -1,6 +1,7 @@
 /**
- * A session keeps the login of a viewer in this process, because the brokers check it again and again. The browser has
- * only a random id. A session ends at sign-out, after a time without requests, and at the latest after its lifetime.
+ * The sessions of viewers who sign in with a password or a token. The login stays in this process, because the brokers
+ * check it again and again, and the browser gets only a random id. A session ends at sign-out, after a time without
+ * requests, and at the latest after its lifetime.
  */
 
 import { createHash, randomBytes } from 'node:crypto';
@@ -9,9 +10,9 @@ import { boundedDelayMs } from '@moldau/base';
 import type { KeptLogin, Login } from '@moldau/http';
 
 export interface SessionLimits {
-  /** Default one hour. A running stream counts as a request. */
+  /** A session ends after this time without a request. A running stream counts as a request. Default one hour. */
   readonly idleMsMax?: number | undefined;
-  /** Default 12 hours. */
+  /** A session ends this long after the sign-in at the latest. Default 12 hours. */
   readonly lifetimeMsMax?: number | undefined;
 }
 
@@ -23,7 +24,7 @@ const SESSIONS_PER_USER_MAX = 20;
 
 /** A browser's session, which began with a password, a token, or single sign-on. */
 export interface Session {
-  /** The hash of the browser's secret. */
+  /** The hash of the secret in the browser's cookie. */
   readonly id: string;
   readonly user: string;
   readonly address: string;
@@ -91,7 +92,7 @@ export class Sessions {
     return this.#sessions.size;
   }
 
-  /** Returns a new session with its id. At a limit, the oldest one ends. */
+  /** Opens a session, and returns it with its id. If the user or the console has too many, the oldest session ends. */
   open(user: string, login: Login, address: string): { readonly id: string; readonly session: Session } {
     for (const old of displacedBy(user, [...this.#sessions.values()])) old.end();
     const id = randomToken();
@@ -114,13 +115,13 @@ export class Sessions {
   }
 }
 
-/** Returns the limits with their defaults. */
+/** Returns the time limits of sessions, with defaults for those that are not given. */
 export function limitsOf(limits: SessionLimits): Record<keyof SessionLimits, number> {
   const { idleMsMax = SESSION_IDLE_MS_MAX, lifetimeMsMax = SESSION_LIFETIME_MS_MAX } = limits;
   return { idleMsMax, lifetimeMsMax };
 }
 
-/** Returns the sessions that must end for a new one of this user. `all` has the oldest first. */
+/** Returns the sessions that must end to make room for a new session of this user. `all` has the oldest first. */
 export function displacedBy<T extends { readonly user: string }>(user: string, all: readonly T[]): T[] {
   const own = all.filter((each) => each.user === user).slice(0, 1 - SESSIONS_PER_USER_MAX);
   return own.length > 0 ? own : all.slice(0, 1 - SESSIONS_MAX);

@@ -1,5 +1,6 @@
 /**
- * Finds out who makes a request, from the cookie of its session. On a cluster without logins, viewers are anonymous.
+ * Finds out who makes a request, from the cookie of its session. If the cluster needs no authentication, viewers are
+ * anonymous.
  */
 import { type Caller, type Callers, type HttpEnv, HttpError, httpErrorOf, type Login } from '@moldau/http';
 import type { Context } from 'hono';
@@ -10,8 +11,8 @@ import type { Lookup, SsoSessions } from './sso/sso-sessions.ts';
 export type ConsoleContext = Context<HttpEnv>;
 
 /**
- * The CSRF token of a cluster without logins. It is no secret, but another site still cannot send the header, because
- * the console allows no CORS.
+ * The CSRF token that is used if the cluster needs no authentication. It is no secret, but another site still cannot
+ * send the header, because the console allows no CORS.
  */
 const CSRF_TOKEN_WITHOUT_SESSION = 'none';
 
@@ -26,10 +27,14 @@ export class Viewers {
     this.#sso = sso;
   }
 
-  /** Returns the viewer's connection to the cluster. Streams of the request end with the session. @throws HttpError */
+  /**
+   * Returns the viewer's connection to the cluster. A response that streams ends when the viewer's session does.
+   * @throws HttpError
+   */
   async callerOf(c: ConsoleContext): Promise<Caller> {
     const { session, unknownId, reason } = await this.lookUp(c);
-    // Not 401: the pages would then give up a session that works on another instance.
+    // Respond with 503 instead of 401, because after a 401 the pages would give up a session that still works on
+    // another instance of the console.
     if (unknownId !== undefined)
       throw new HttpError(503, 'SESSION_UNKNOWN', `${reason}. Wait, or load the page again and sign in`);
     if (session === undefined && (await this.#callers.needsLogin()))
@@ -39,7 +44,7 @@ export class Viewers {
     session.hold(c.req.raw.signal);
     c.env = { ...c.env, interrupted: AbortSignal.any([c.env.interrupted, session.ended]) };
     return await this.#callers.resume(c, session.login).catch((error: unknown) => {
-      // The password was changed, or the token has expired.
+      // End the session if the brokers reject its login: the password was changed, or the token has expired.
       if (httpErrorOf(error).status === 401) session.end('the brokers no longer accept your login');
       throw error;
     });
@@ -60,14 +65,17 @@ export class Viewers {
         'this console accepts neither passwords nor pasted tokens: use single sign-on',
       );
     const { name } = await this.#callers.logIn(c, login);
-    if (name === undefined) throw new HttpError(409, 'NO_LOGINS', 'this cluster has no logins: load the page again');
+    if (name === undefined) throw new HttpError(409, 'NO_LOGINS', 'this cluster needs no sign-in: reload the page');
     const { session: earlier } = await this.lookUp(c);
     if (earlier !== undefined) await this.end(earlier.id, 'you have signed in again');
     const { id, session } = this.#sessions.open(name, login, c.env.peer);
     return { session, cookie: cookieOf(c, 'session', { value: id }) };
   }
 
-  /** Ends a session of either kind at a user's request. Resolves with a warning for each step that failed. */
+  /**
+   * Ends a session at a user's request, whether it began with a login or with single sign-on. Resolves with a warning
+   * for each step that failed.
+   */
   async end(id: string, reason: string): Promise<readonly string[]> {
     const local = this.#sessions.list().find((session) => session.id === id);
     local?.end(reason);
@@ -75,7 +83,10 @@ export class Viewers {
   }
 }
 
-/** @throws HttpError unless the request only reads, or has the token that only the console's own pages can get */
+/**
+ * Protects against requests that another site has forged.
+ * @throws HttpError unless the request only reads, or has the token that only the console's own pages can get
+ */
 export function checkCsrfToken(c: ConsoleContext, session: Session | undefined): void {
   if (c.req.method === 'GET' || c.req.method === 'HEAD') return;
   if (hashOf(c.req.header('x-csrf-token') ?? '') === hashOf(csrfTokenOf(session))) return;

@@ -6,11 +6,11 @@ import { getOrCreate, type SeriesMeasure, type SeriesScope } from '@moldau/base'
 import type { Admin, Client, GroupDescription, QueueDescription, Report } from '@moldau/client';
 import { type Gaps, plumbingTopics, queueConfigs, resentGroupOf } from '@moldau/gateway';
 
-/** Time for which a producer stays in the flow after its last record. */
+/** How long a producer stays in the flow graph after its last record. */
 const PRODUCER_KEPT_MS = 600_000;
 const ROWS = ['nodes', 'edges'];
 
-/** The latest records per second, by name and topic; null if unknown. */
+/** The latest records per second, by the name of what is measured and then by topic; null if unknown. */
 type Rates = ReadonlyMap<string, ReadonlyMap<string, number | null>>;
 
 export interface ApplicationFacts {
@@ -40,7 +40,10 @@ export async function clusterFacts(client: Client, topics: readonly string[], ga
   return { ...facts, topics, plumbing, queues, done };
 }
 
-/** @param groupId undefined for all groups */
+/**
+ * Reads the reports, groups and rates that the graph of an application needs.
+ * @param groupId undefined for all groups
+ */
 export async function applicationFacts(
   admin: Admin,
   groupId: string | undefined,

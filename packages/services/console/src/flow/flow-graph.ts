@@ -36,7 +36,8 @@ export function clusterGraph(facts: ClusterFacts): Graph {
   for (const group of groups) {
     const { groupId, members } = group;
     const node = getOrCreate(byGroup, groupId, () =>
-      // An application that does not run, or that runs on Kafka, reports nothing.
+      // Recognize a streams application by its internal topic, because one that does not run, or that runs on Kafka,
+      // sends no report.
       hidden.has(`${groupId}-topology`)
         ? { ...nodeOf('application', groupId, counted(members.length, 'instance')), alias: `group:${groupId}` }
         : nodeOf('group', groupId, counted(members.length, 'member')),
@@ -153,7 +154,7 @@ class Writers {
   }
 }
 
-/** Returns the figures of a group by topic. A partition without a committed offset has no lag yet. */
+/** Returns the rate and the lag of a group for each topic. A partition without a committed offset has no lag yet. */
 function readingOf({ groupId, members, partitions }: GroupDescription, facts: ApplicationFacts): Map<string, Figures> {
   const reading = new Map(members.flatMap(({ topics }) => topics.map((topic) => [topic, UNKNOWN])));
   for (const [topic, own] of byTopic(partitions)) {

@@ -7,10 +7,15 @@ import type { Viewers } from '../access/viewers.ts';
 import { type Config, checkDestination, HIDDEN, isHidden, withoutSecrets, withSecrets } from './connect-secrets.ts';
 import { askService, restOf, type ServiceOptions, type ServiceRequest, throwRejection } from './service.ts';
 
-/** What a request does. One that `configures` can make a connector read any topic that its worker may read. */
+/**
+ * What a request to the Connect workers does. One that `configures` can make a connector read any topic that its worker
+ * may read.
+ */
 type Effect = 'reads' | 'validates' | 'changes' | 'configures';
 
-/** All requests that are passed on, with their actions in the audit log. `*` is a name. */
+/**
+ * All requests that the console forwards to the workers, with their actions in the audit log. `*` stands for a name.
+ */
 const REQUESTS: readonly (readonly [request: string, Effect, action?: string])[] = [
   ['GET ', 'reads'],
   ['GET connectors', 'reads'],
@@ -61,7 +66,7 @@ export function connectRoutes({ viewers, audit, connect, isMasking }: Parts): Ho
     const [, effect, action] = requestOf(method, path);
     const body = method === 'GET' ? undefined : await readJson(c);
     const run = async (): Promise<Response> => {
-      // A validation may connect to any address.
+      // A validation needs the same right as a change, because it can make a worker connect to any address.
       if (effect === 'reads') await requireClusterRight(caller, 'DescribeConfigs', 'see connectors');
       else await requireClusterRight(caller, 'Alter', 'change connectors');
       if (isMasking && (effect === 'configures' || effect === 'validates')) {
@@ -77,7 +82,7 @@ export function connectRoutes({ viewers, audit, connect, isMasking }: Parts): Ho
   });
 }
 
-/** @throws HttpError */
+/** Finds a request among those that the console forwards. @throws HttpError */
 function requestOf(method: string, path: readonly string[]): (typeof REQUESTS)[number] {
   const found = REQUESTS.find(([request]) => {
     const [wanted, ...pattern] = request.split(/[ /]/).filter(Boolean);
@@ -126,7 +131,9 @@ class Exchange {
   }
 
   /**
-   * Returns undefined if the change keeps no secret. A PATCH keeps those that it omits, and a new connector has none.
+   * Puts a connector's current secrets back where a changed configuration has them hidden; returns undefined if it has
+   * none hidden. Also rejects a change that would send a kept secret elsewhere. A PATCH keeps the secrets that it
+   * omits, and a new connector has none.
    * @throws HttpError
    */
   async #restored({ method, path }: Request, given: Config): Promise<ReturnType<typeof withSecrets> | undefined> {
@@ -154,7 +161,8 @@ class Exchange {
     if (Array.isArray(json)) return await Promise.all(json.map((each) => this.#shown(each, false)));
     if (typeof json !== 'object' || json === null) return json;
     const fields = fieldsOf(json);
-    // A connector may be named `config`, but the values of a configuration are not objects.
+    // Treat the object as a configuration only if no value in it is an object, because a connector may be named
+    // `config` too.
     if (isConfig && Object.values(fields).every((value) => typeof value !== 'object' || value === null))
       return withoutSecrets(fields, await this.#passwordsOf(fields));
     const entries = Object.entries(fields).map(async ([name, value]) => {

@@ -3,7 +3,10 @@ import { HttpError } from '@moldau/http';
 
 export const HIDDEN = '[hidden]';
 
-/** Names of secret settings that no plugin declares, such as those of converters and of overrides. */
+/**
+ * Matches the names of secret settings that no plugin declares as passwords, such as those of converters and of client
+ * overrides.
+ */
 const SECRET_NAME =
   /passw|passphrase|secret|token|credential|jaas|authorization|user\.info|headers$|(api|access|private|account|keystore|sas)[._-]?key|keyfile/i;
 /** A value that only refers to a secret, such as `${env:PASSWORD}`. */
@@ -16,14 +19,17 @@ const PASSWORD_AS_PARAMETER = /((?:password|pwd|secret|token|key|sig)=)([^&;]+)/
  */
 const SEARCHED_LENGTH_MAX = 4_096;
 
-/** Settings that decide who gets a secret, and whether it is encrypted on its way. */
+/** Matches the settings that decide where a secret is sent, and whether it is encrypted on its way. */
 const DESTINATION_NAME =
   /host|port|url|uri|endpoint|server|address|prox|broker|region|bucket|ssl|tls|protocol|mechanism|auth|driver|connector\.class|^(database|connection)\./i;
 const DESTINATION_VALUE = /:\/\/|:\d+$/;
 
 export type Config = Readonly<Record<string, unknown>>;
 
-/** @param declared the settings that the plugin declares as passwords */
+/**
+ * Returns a configuration with its secrets hidden.
+ * @param declared the settings that the plugin declares as passwords
+ */
 export function withoutSecrets(config: Config, declared: ReadonlySet<string>): Config {
   return Object.fromEntries(Object.entries(config).map(([name, value]) => [name, redactValue(name, value, declared)]));
 }
@@ -53,13 +59,14 @@ export function withSecrets(
     secrets.push(kept, ...inner);
     return [name, kept];
   });
-  // A secret may be a part of a longer one.
+  // Sort the longest first, because one secret may be a part of another.
   return { config: Object.fromEntries(entries), secrets: secrets.sort((left, right) => right.length - left.length) };
 }
 
 /**
- * Rejects a change that would send a secret which the viewer does not know to another place. `next` is the whole new
- * configuration, with the hidden forms of the secrets that it keeps. @throws HttpError
+ * Rejects a change that would send a secret to another server, if the viewer has not entered that secret.
+ * @param next the whole new configuration, in which the secrets that it keeps are hidden
+ * @throws HttpError
  */
 export function checkDestination(next: Config, current: Config, declared: ReadonlySet<string>): void {
   const kept = Object.keys(next).filter((name) => isHidden(next[name]));
@@ -85,7 +92,7 @@ function redactValue(name: string, value: unknown, declared: ReadonlySet<string>
   if (value.length > SEARCHED_LENGTH_MAX) return /[@=]/.test(value) && value.includes('://') ? HIDDEN : value;
   const hide = (all: string, before: string, secret: string): string =>
     REFERENCE.test(secret) ? all : before + HIDDEN;
-  // In a query of SQL, `key=` is no secret.
+  // Look for passwords only in addresses, because in an SQL query `key=` is no secret.
   const isAddress = /:\/\/|^jdbc:/.test(value) || /url|uri|connection/i.test(name);
   return isAddress ? value.replace(PASSWORD_IN_URL, hide).replace(PASSWORD_AS_PARAMETER, hide) : value;
 }

@@ -67,7 +67,8 @@ function checkKeepsNames(query: string, body: unknown): void {
 }
 
 /**
- * Checks the viewer's right to use the registry. A registry that gets the viewer's login and checks it decides alone.
+ * Checks the viewer's right to use the schema registry. If the registry gets the viewer's login and checks it, the
+ * console leaves the decision to the registry.
  * @throws HttpError
  */
 async function checkRights(registry: ServiceOptions, caller: Caller, changes: boolean): Promise<void> {

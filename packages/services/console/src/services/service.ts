@@ -3,12 +3,14 @@ import { MoldauError } from '@moldau/client';
 import { type HttpResponse, httpRequest } from '@moldau/host/http';
 import { authorizationOf, HttpError, type Login, parseJson } from '@moldau/http';
 
-/** Where a service is, and how the console logs in there. */
+/** The address of a schema registry or of Connect workers, and the console's login there. */
 export interface ServiceOptions {
-  /** The URLs of its instances, with commas. The next one is tried when one refuses the connection. */
+  /**
+   * The URLs of the service's instances, separated by commas. The next one is tried when one refuses the connection.
+   */
   readonly url: string;
   readonly login?: Login | undefined;
-  /** The authorities of its certificate, as PEM. Default: the public ones. */
+  /** The authorities of the service's certificate, as PEM. Default: the public ones. */
   readonly ca?: Uint8Array | undefined;
 }
 
@@ -28,17 +30,21 @@ export interface ServiceRequest {
 
 export interface ServiceResponse {
   readonly status: number;
-  /** Undefined if the response has no JSON. */
+  /** The parsed body; undefined if the response has no JSON. */
   readonly json: unknown;
 }
 
-/** @param name such as `the schema registry` @throws MoldauError INVALID_ARGUMENT */
+/**
+ * Parses the URLs of a service.
+ * @param name such as `the schema registry`
+ * @throws MoldauError INVALID_ARGUMENT
+ */
 export function urlsOf(name: string, { url }: ServiceOptions): URL[] {
   return url.split(',').map((text) => {
     const parsed = URL.canParse(text) ? new URL(text) : undefined;
     const isWeb = parsed?.protocol === 'http:' || parsed?.protocol === 'https:';
     if (isWeb && parsed.username + parsed.password + parsed.search === '') return parsed;
-    // The message omits the text, because it may contain a password.
+    // The message does not quote the address, because it may contain a password.
     const message = `the address of ${name} must be http://HOST:PORT or https://HOST:PORT, without a login in it`;
     throw new MoldauError('INVALID_ARGUMENT', message);
   });
@@ -73,7 +79,8 @@ export async function askService(
     } catch (error) {
       if (error instanceof HttpError) throw error;
       failure = error;
-      // After any other failure, the instance may have made the change.
+      // Repeat a change at the next instance only if the connection was refused. After any other failure, this instance
+      // may have made the change.
       if (signal.aborted || (method !== 'GET' && codeOf(error) !== 'ECONNREFUSED')) break;
     }
   }
@@ -135,7 +142,7 @@ function segmentOf(name: string): string {
   );
 }
 
-/** @throws HttpError */
+/** Parses the body of a service's response. @throws HttpError */
 function responseOf(name: string, { status, body: bytes, isTruncated }: HttpResponse): ServiceResponse {
   const strange = (problem: string): HttpError =>
     new HttpError(502, 'BAD_ANSWER', `the response of ${name} ${problem}`);

@@ -3,11 +3,17 @@ import { HttpError } from '@moldau/http';
 import { AuthorizationResponseError, ResponseBodyError, WWWAuthenticateChallengeError } from 'openid-client';
 
 const REASON_LENGTH_MAX = 400;
-/** The errors that mean that the provider rejects the console itself. Keycloak sends the second for a wrong secret. */
+/**
+ * The OAuth errors with which the identity provider rejects the console itself, and not the viewer. Keycloak sends
+ * `unauthorized_client` for a wrong client secret.
+ */
 const CLIENT_ERRORS = ['invalid_client', 'unauthorized_client'];
 const PASSING_ERRORS = ['server_error', 'temporarily_unavailable'];
 
-/** Explains an error of `openid-client`. The status is 401 only if the provider has refused the viewer. */
+/**
+ * Turns an error of `openid-client` into an HttpError. Its status is 401 only if the identity provider has refused the
+ * viewer.
+ */
 export function providerFailure(error: unknown): HttpError {
   const answer = error instanceof ResponseBodyError || error instanceof AuthorizationResponseError ? error : undefined;
   const parts = answer ? [answer.error, answer.error_description ?? []].flat() : [innermostReason(error)];
@@ -16,7 +22,8 @@ export function providerFailure(error: unknown): HttpError {
     const message = `the identity provider has rejected the console (${reason}): check --oidc-client-id and the client secret`;
     return new HttpError(502, 'SSO_CLIENT_REFUSED', message);
   }
-  // The status decides, because Dex answers a dead refresh token with invalid_request in place of invalid_grant.
+  // Tell a refusal from an outage by the HTTP status, because Dex answers an expired refresh token with invalid_request
+  // instead of invalid_grant.
   const isBusy = answer instanceof ResponseBodyError && ![400, 401, 403].includes(answer.status);
   if (answer !== undefined && !isBusy && !PASSING_ERRORS.includes(answer.error))
     return refusal(`the identity provider has refused the sign-in (${reason})`);
@@ -35,7 +42,7 @@ export function refusal(message: string): HttpError {
  */
 function innermostReason(error: unknown): string {
   const { message, code, cause } = Object(error);
-  // The message of a SyntaxError quotes the response.
+  // Skip a SyntaxError, because its message quotes the response, which may contain tokens.
   if (cause instanceof Error && !(cause instanceof SyntaxError)) return innermostReason(cause);
   if (cause instanceof Response) return `${message}; status ${cause.status}`;
   return cause?.attribute === 'issuer' ? `it reports its issuer as ${cause.body?.issuer}` : String(message || code);

@@ -11,7 +11,7 @@ export const PROVIDER_MS_MAX = 10_000;
 const PROVIDER_RESPONSE_BYTES_MAX = 1024 * 1024;
 /** The longest token. It is passed on to the schema registry, which accepts 16 KiB of headers. */
 const SSO_TOKEN_LENGTH_MAX = 15_000;
-/** The lifetime of a token for which the provider names none. */
+/** The lifetime that is assumed for a token if the identity provider does not state one. */
 const ASSUMED_LIFETIME_SECONDS = 300;
 const USUAL_SCOPES = ['profile', 'email', 'offline_access'];
 
@@ -27,7 +27,7 @@ export interface Attempt {
 export class Provider {
   readonly #options: SsoOptions;
   readonly #closed = new AbortController();
-  /** RFC 8707 repeats the resource in each request for tokens. */
+  /** The parameter `resource`, if one is configured. RFC 8707 wants it repeated in each request for tokens. */
   readonly #resource: Record<string, string>;
   #discovery: Promise<oidc.Configuration> | undefined;
 
@@ -38,7 +38,7 @@ export class Provider {
     this.#resource = resource === undefined ? {} : { resource };
   }
 
-  /** Reads the metadata. */
+  /** Checks that the identity provider can be reached, by reading its metadata. */
   check(): Promise<unknown> {
     return this.#ask(() => Promise.resolve());
   }
@@ -46,7 +46,7 @@ export class Provider {
   /** Returns the address of the provider's sign-in page. */
   authorizationUrl({ redirectUri, state, nonce, verifier }: Attempt): Promise<URL> {
     return this.#ask(async (config) => {
-      // Google rejects offline_access, and does not list it.
+      // Ask only for scopes that the provider lists, because Google rejects offline_access.
       const listed = USUAL_SCOPES.filter((scope) => config.serverMetadata().scopes_supported?.includes(scope));
       return oidc.buildAuthorizationUrl(config, {
         ...this.#options.parameters,
@@ -60,7 +60,7 @@ export class Provider {
     });
   }
 
-  /** Exchanges the code in the query with which the browser has come back. */
+  /** Gets the tokens for the authorization code in the query with which the browser has returned from the provider. */
   async redeem(attempt: Attempt, query: string): Promise<{ readonly user: string; readonly tokens: Tokens }> {
     const checks = { expectedState: attempt.state, expectedNonce: attempt.nonce, pkceCodeVerifier: attempt.verifier };
     const url = new URL(attempt.redirectUri + query);
@@ -77,7 +77,10 @@ export class Provider {
     return this.#tokensOf(response, old);
   }
 
-  /** Revokes the refresh token, if the provider offers that. Brokers would not notice a revoked access token. */
+  /**
+   * Revokes the refresh token, if the provider supports that. The access token is not revoked, because the brokers
+   * would not notice it.
+   */
   async revoke({ refresh }: Tokens): Promise<void> {
     if (refresh === undefined) return;
     await this.#ask(async (config) => {

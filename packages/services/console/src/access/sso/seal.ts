@@ -1,4 +1,7 @@
-/** A sealed value is JSON under AES-256-GCM, in base64url: nonce (12 bytes), ciphertext, tag (16 bytes). */
+/**
+ * Seals values, which means that it encrypts and authenticates them. A sealed value is JSON under AES-256-GCM, in
+ * base64url: nonce (12 bytes), ciphertext, tag (16 bytes).
+ */
 import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import type { SsoOptions } from './sso-options.ts';
 
@@ -21,7 +24,7 @@ export class Seal<Value> {
     return Buffer.concat(parts).toString('base64url');
   }
 
-  /** Returns undefined for a text that was not sealed with this key. */
+  /** Decrypts a sealed text. Returns undefined if the text was not sealed with this key. */
   open(text: string | null | undefined): Value | undefined {
     const bytes = Buffer.from(text ?? '', 'base64url');
     if (bytes.length <= NONCE_BYTES + TAG_BYTES) return undefined;
@@ -30,7 +33,7 @@ export class Seal<Value> {
     try {
       decipher.final();
     } catch {
-      // The tag is wrong.
+      // The authentication tag is wrong: the text was changed, or sealed with another key.
       return undefined;
     }
     return JSON.parse(plain.toString());

@@ -11,19 +11,20 @@ import type { Seal } from './seal.ts';
 import { type SignInEvent, SignInTable } from './sign-in-table.ts';
 
 export const SIGN_IN_TOPIC = '_moldau-console-sessions';
-/** Time for one call to the topic of sign-ins. Then the console continues without it. */
+/** The timeout of one call to the topic of sign-ins. After it, the console continues without the topic. */
 export const TOPIC_MS_MAX = 5_000;
 const PROBE_MS = 2_000;
 /**
- * The most events that wait to be written: a state and a claim for each session, and as many ends. Beyond that, the
- * oldest is dropped.
+ * The most events that wait to be written to the topic; beyond that, the oldest is dropped. It is enough for three
+ * events of each session: its state, a claim to refresh its tokens, and its end.
  */
 const UNWRITTEN_EVENTS_MAX = 30_000;
-/** Records are kept this much longer than they are valid, because clocks differ. */
+/** The topic keeps records this much longer than they are valid, because the clocks of machines differ. */
 const SLACK_MS = 3_600_000;
 
 /**
- * An event as it is stored. Older versions store no `restoreId`, which reads like a cluster that was never restored.
+ * An event as it is stored in the topic. `restoreId` names the cluster's last restore from a backup. Older versions
+ * store none, which counts as never restored.
  */
 export type StoredEvent = SignInEvent & { readonly restoreId?: string | undefined };
 
@@ -32,16 +33,19 @@ interface Options {
   readonly client: NodeClientOptions;
   readonly seal: Seal<StoredEvent>;
   readonly logger: Logger;
-  /** How long a record is valid. */
+  /** The idle timeout of sessions, which is also how long a record in the topic is valid. */
   readonly idleMsMax: number;
   readonly onEnd: (id: string) => void;
 }
 
 export class SignInLog {
   readonly table: SignInTable = new SignInTable();
-  /** Why the topic is unavailable. */
+  /** Why the topic of sign-ins is unavailable; undefined while it works. */
   problem: string | undefined;
-  /** Whether the topic was ever read to its end. Before that, the table may hold a sign-in that has already ended. */
+  /**
+   * Whether the topic was ever read to its end. Until then, this instance may know a sign-in but not yet that it has
+   * ended.
+   */
   wasRead = false;
   readonly #options: Options;
   readonly #client: Client;
@@ -60,7 +64,10 @@ export class SignInLog {
     this.#probe();
   }
 
-  /** Applies an event, and resolves with whether the other instances can see it. */
+  /**
+   * Applies an event to this instance's table of sign-ins, and writes it to the topic. Resolves with whether the other
+   * instances can see it.
+   */
   append(event: SignInEvent): Promise<boolean> {
     if (event.kind !== 'claim') this.#apply(event);
     if (event.kind === 'end') this.#unwritten.delete(`state ${event.id}`);
@@ -71,11 +78,11 @@ export class SignInLog {
   }
 
   /**
-   * Writes the waiting events, and reads the topic to its end. Resolves with whether the topic and the table now both
-   * have all events from before the call.
+   * Writes the waiting events to the topic, and reads the topic to its end. Resolves with whether both the topic and
+   * this instance's table of sign-ins now have all events from before the call.
    */
   async sync(): Promise<boolean> {
-    // If the running round fails, the caller does not wait for another timeout.
+    // Give up as soon as the running attempt fails, so that the caller does not wait for a second timeout.
     if (this.problem === undefined) await this.#running;
     if (this.problem === undefined) await this.#nextRound();
     return this.problem === undefined;
@@ -100,7 +107,10 @@ export class SignInLog {
     this.#nextRound().catch((err: unknown) => this.#options.logger.error('console.sso_failed', { err }));
   }
 
-  /** Starts another round of writing and reading after the running one. All callers that arrive meanwhile share it. */
+  /**
+   * Schedules a round, which writes the waiting events and reads the topic, after the running round. All callers that
+   * arrive meanwhile share the new round.
+   */
   #nextRound(): Promise<void> {
     this.#next ??= this.#running.then(() => {
       this.#next = undefined;

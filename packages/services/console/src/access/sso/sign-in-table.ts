@@ -7,9 +7,9 @@
 import { RecentlyUsed } from '@moldau/base';
 
 export interface Tokens {
-  /** Rises with each refresh. */
+  /** A counter that rises each time the tokens are refreshed. */
   readonly generation: number;
-  /** The token for the brokers. */
+  /** The token with which the console logs in to the brokers for the viewer. */
   readonly bearer: string;
   readonly refresh: string | undefined;
   readonly receivedAtMs: number;
@@ -29,7 +29,10 @@ export interface SignInState {
   readonly tokens: Tokens;
 }
 
-/** An instance asks to be the only one that refreshes a generation of tokens. It may replace its own claim. */
+/**
+ * An event with which an instance of the console asks to be the only one that refreshes a sign-in's current tokens. An
+ * instance may replace its own claim.
+ */
 interface Claim {
   readonly kind: 'claim';
   readonly id: string;
@@ -42,8 +45,8 @@ interface Claim {
 export type SignInEvent = SignInState | Claim | { readonly kind: 'end'; readonly id: string; readonly reason: string };
 
 /**
- * The most ended sign-ins that are remembered. An end must be remembered until the last state of its sign-in has
- * expired, which takes an hour.
+ * The most ended sign-ins that are remembered. That a sign-in has ended must be remembered until the last record of its
+ * state has expired, which takes an hour.
  */
 const ENDS_MAX = 50_000;
 
@@ -84,7 +87,7 @@ export class SignInTable {
     return this.#ends.get(id);
   }
 
-  /** Returns the instance that may refresh the current tokens. */
+  /** Returns the instance of the console that has claimed the refresh of a sign-in's current tokens. */
   refresher(id: string, nowMs: number): string | undefined {
     const claim = this.#claims.get(id);
     if (claim === undefined || claim.generation !== this.#states.get(id)?.tokens.generation) return undefined;

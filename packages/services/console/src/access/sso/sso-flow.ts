@@ -27,11 +27,11 @@ const FLOWS_MAX = 3;
 const PAGE_LENGTH_MAX = 2_000;
 const FAILURE_LENGTH_MAX = 900;
 const FAILURE_SECONDS = 120;
-/** The audit log gets at most one failed sign-in without a user in this time, because anybody can cause them. */
+/** The shortest time between two audit entries for failed sign-ins without a known user, which anybody can cause. */
 const QUIET_MS = 1_000;
 
 interface Flow extends Attempt {
-  /** The fragment of the page's address. */
+  /** The page to return to after the sign-in, as the fragment of its address. */
   readonly page: string;
   readonly untilMs: number;
 }
@@ -58,9 +58,10 @@ export class SsoFlow {
     this.#failures = new Seal(parts.sso.options, 'failure');
   }
 
-  /** Answers with the address of the provider's page. @throws HttpError */
+  /** Begins a sign-in, and responds with the address of the identity provider's page. @throws HttpError */
   async begin(c: ConsoleContext): Promise<Response> {
-    // Only the browser knows the scheme and the path of a proxy. The provider accepts only registered addresses.
+    // Take the console's address from the browser, because only the browser knows the scheme and the path of a proxy.
+    // That is safe, since the provider redirects only to registered addresses.
     const { address: given }: Record<string, unknown> = Object(await readJson(c));
     const address = typeof given === 'string' ? URL.parse(given) : null;
     if (address === null || !/^https?:$/.test(address.protocol) || address.host !== c.req.header('host'))
@@ -76,13 +77,16 @@ export class SsoFlow {
     };
     const response = jsonResponse({ url: (await this.#parts.sso.provider.authorizationUrl(flow)).href });
     const [oldest] = this.#slots(c).sort((left, right) => (left.flow?.untilMs ?? 0) - (right.flow?.untilMs ?? 0));
-    // The browser comes back from another site, and would not send a cookie with SameSite=Strict.
+    // Use SameSite=Lax, because the browser returns from another site, and would not send a Strict cookie.
     const cookie = { value: this.#flows.close(flow), sameSite: 'Lax', seconds: FLOW_SECONDS_MAX } as const;
     response.headers.append('set-cookie', cookieOf(c, present(oldest, 'a slot').name, cookie));
     return response;
   }
 
-  /** Sends the browser back to its page, with a session or with the reason for none. */
+  /**
+   * Finishes a sign-in. It redirects the browser to the page where it began, with a session or the reason of the
+   * failure.
+   */
   async finish(c: ConsoleContext): Promise<Response> {
     const state = c.req.query('state');
     const { name, flow } = this.#slots(c).find((slot) => slot.flow !== undefined && slot.flow.state === state) ?? {};
@@ -110,7 +114,7 @@ export class SsoFlow {
     return this.#failures.open(readCookie(c, 'failure'));
   }
 
-  /** Returns the cookie of the session. @throws HttpError, MoldauError */
+  /** Opens a session for the provider's response, and returns the session's cookie. @throws HttpError, MoldauError */
   async #signIn(c: ConsoleContext, flow: Flow): Promise<string> {
     const { sso, callers, audit } = this.#parts;
     const entry = { address: c.env.peer, action: 'signIn', resource: 'single sign-on' };

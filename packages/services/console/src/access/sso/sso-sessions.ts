@@ -13,8 +13,8 @@ import type { SsoOptions } from './sso-options.ts';
 import { TokenRefresher } from './token-refresher.ts';
 
 /**
- * How many times in one idle timeout the use of a session is written to the topic. By default that is every five
- * minutes.
+ * How many times within one idle timeout the topic of sign-ins is told that a session is still in use. By default that
+ * is every five minutes.
  */
 const USES_PER_IDLE_TIME = 12;
 const EXPIRY_CHECK_MS = 5_000;
@@ -29,9 +29,9 @@ interface Parts {
 /** The result of looking up a cookie. */
 export interface Lookup {
   readonly session?: Session | undefined;
-  /** Why there is no session. */
+  /** Why the cookie has no session. */
   readonly reason?: string | undefined;
-  /** The id of the session, if another instance may have it. */
+  /** The id of the session, if this instance of the console does not know it, but another may. */
   readonly unknownId?: string;
 }
 
@@ -64,7 +64,7 @@ export class SsoSessions {
       .catch(({ message }: Error) => logger.warn('console.sso_provider_failed', { reason: message }));
   }
 
-  /** Why this instance cannot share sessions now. */
+  /** Why this instance of the console cannot share sessions with the others now. */
   get problem(): string | undefined {
     return this.#log.problem;
   }
@@ -156,8 +156,8 @@ export class SsoSessions {
   }
 
   /**
-   * Ends a session although no user asked for it. It does not revoke the token, because that can end the user's other
-   * sessions.
+   * Ends a session although no user asked for it. The refresh token is not revoked, because that can end the user's
+   * other sessions too.
    */
   readonly #expel = async ({ id, user, address }: SignInState, reason: string): Promise<void> => {
     if (this.#log.table.get(id, Date.now()) === undefined) return;

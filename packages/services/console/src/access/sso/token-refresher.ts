@@ -13,12 +13,15 @@ import { refusal } from './provider-failure.ts';
 import { type SignInLog, TOPIC_MS_MAX } from './sign-in-log.ts';
 import type { SignInState, Tokens } from './sign-in-table.ts';
 
-/** How long a claim lasts: enough to write the claim and the result, and to request metadata and tokens. */
+/**
+ * How long an instance's claim to refresh a token lasts. That is enough to write the claim and the result to the topic,
+ * and to ask the provider for its metadata and the tokens.
+ */
 const CLAIM_MS = 2 * TOPIC_MS_MAX + 2 * PROVIDER_MS_MAX;
 const CLAIM_POLL_MS = 25;
 /**
- * A token that has less than this time left, or less than a quarter of its lifetime, could expire before it reaches the
- * brokers.
+ * A refresh is urgent once a token has less than this time left, because the token could then expire before it reaches
+ * the brokers. For a short-lived token, the margin is at most a quarter of its lifetime.
  */
 const MARGIN_MS = 10_000;
 /** The pause after a refresh that has failed. */
@@ -45,7 +48,8 @@ export class TokenRefresher {
   }
 
   /**
-   * Returns a valid token. A refresh begins after half of its life, and the caller waits only near its end.
+   * Returns a valid token of a sign-in. A refresh begins after half of the token's lifetime, and the caller waits for
+   * it only if the token is about to expire.
    * @throws HttpError 401 if the sign-in has ended; 502 or 503 if it has no valid token for now
    */
   async tokenOf(id: string): Promise<string> {
@@ -73,7 +77,7 @@ export class TokenRefresher {
       yield counter('moldau_console_sso_refreshes_total', 'Refreshes of tokens by outcome.', count, { outcome });
   }
 
-  /** Waits for the running refreshes, because their old refresh tokens no longer work. */
+  /** Waits for the running refreshes, so that their new tokens are not lost. The old refresh tokens no longer work. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await Promise.all(this.#running.values());
@@ -88,7 +92,7 @@ export class TokenRefresher {
       this.#counts.done++;
       this.#failures.delete(id);
       const state = log.table.get(id, Date.now());
-      // A sign-out during the refresh has revoked only the old token.
+      // If the user has signed out during the refresh, revoke the new token too. The sign-out revoked only the old one.
       await (state === undefined ? provider.revoke(tokens) : log.append({ ...state, tokens }));
     } catch (error) {
       if (!(error instanceof HttpError)) throw error;
@@ -101,14 +105,17 @@ export class TokenRefresher {
     }
   }
 
-  /** Resolves with whether this instance must refresh the tokens. It waits while another one does. */
+  /**
+   * Resolves with whether this instance must refresh the tokens. It waits while another instance has claimed the
+   * refresh.
+   */
   async #takeTurn(id: string, old: Tokens): Promise<boolean> {
     const refresher = (): string | undefined => this.#parts.log.table.refresher(id, Date.now());
     const isNeeded = (): boolean => !this.#isClosed && this.#stateWith(id, old) !== undefined;
     for (const endMs = Date.now() + CLAIM_MS; isNeeded() && Date.now() < endMs; await delay(CLAIM_POLL_MS)) {
       if ((refresher() ?? this.#owner) !== this.#owner) continue;
-      // Without the topic, another instance may use the same refresh token. Risk that only if the sign-in would stop
-      // working anyway.
+      // If the claim cannot be written to the topic, another instance may use the same refresh token. Take that risk
+      // only if the sign-in would stop working anyway.
       if (!(await this.#claim(id, old, CLAIM_MS))) return isNeeded() && isUrgent(old);
       if (refresher() === this.#owner) return true;
     }
