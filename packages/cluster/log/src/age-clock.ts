@@ -35,8 +35,9 @@ export class AgeClock {
   }
 
   /**
-   * Continues from the last time known before this start. A new directory has no such time; its broker passes the time
-   * that the cluster knows. Later timestamps are treated as after a step back.
+   * Sets the age clock back to the last time that was known before the broker started, if the clock is ahead of it. A
+   * new data directory has stored no such time, so its broker passes the time that the cluster knows. Timestamps after
+   * that time are treated as if the wall clock had been set back.
    */
   continueFrom(lastKnownMs: number): void {
     this.#ageMs = Math.min(this.nowMs(), lastKnownMs);

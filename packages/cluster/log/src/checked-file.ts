@@ -23,7 +23,7 @@ const MAGIC = 0x4d4f4c44;
 const HEADER_BYTES = 16;
 const CRC_AT = 12;
 
-/** Type code of each kind, and the version of its payload. */
+/** For each kind of checked file: the type code in its header, and the version of its payload. */
 const CHECKED_FILE_KINDS = {
   meta: { code: 1, version: 1 },
   /** Version 2: segments have two times instead of the timestamp of their first batch. Version 3: epochs. */
@@ -36,7 +36,7 @@ const CHECKED_FILE_KINDS = {
   sharingCheckpoint: { code: 2, version: 6 },
   clean: { code: 3, version: 1 },
   damaged: { code: 4, version: 1 },
-  /** Version 2: no epochs; the highest producer id that expired. */
+  /** The producer state of a log. Version 2 has no leader epochs, and adds the highest producer id that has expired. */
   state: { code: 5, version: 2 },
   unreported: { code: 6, version: 1 },
 } as const;

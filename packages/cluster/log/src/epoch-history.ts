@@ -1,6 +1,6 @@
 import { assert, type LeaderEpoch, NO_LEADER_EPOCH, type Offset } from '@moldau/base';
 
-/** The leader of this epoch wrote the log from this offset on. */
+/** A leader epoch, and the offset from which its leader wrote the log. */
 export interface EpochEntry {
   readonly epoch: LeaderEpoch;
   readonly startOffset: Offset;
@@ -13,8 +13,8 @@ export interface EpochEntry {
  */
 export class EpochHistory {
   /**
-   * The entries. The array is replaced and never changed, so a checkpoint needs no copy. It grows with `concat`, which
-   * reserves no memory for further entries.
+   * The leader epochs with their start offsets. The array is replaced and never changed, so a checkpoint needs no copy.
+   * It grows with `concat`, which reserves no memory for further entries.
    */
   #entries: readonly EpochEntry[] = [];
 
@@ -30,8 +30,8 @@ export class EpochHistory {
   /** Begins an epoch at this offset. Removes epochs that start at or after it, since they have no records left. */
   begin(epoch: LeaderEpoch, startOffset: Offset): void {
     if (epoch === this.latest) return;
-    // Truncate before the comparison: an epoch that began here without appending may be newer than the one that
-    // appended.
+    // Remove epochs without records before the order is checked: such an epoch may be newer than the one that begins
+    // now.
     this.truncateTo(startOffset);
     if (epoch === this.latest) return;
     assert(epoch > this.latest, 'epochs in a log increase', { epoch, latest: this.latest });
@@ -48,15 +48,16 @@ export class EpochHistory {
 
   /**
    * Returns the largest known epoch at or below `epoch` and its end offset: the start of the next epoch, or the log
-   * end. undefined when the log has no epoch at or below it, or when `epoch` is newer than the latest one.
+   * end. If all known epochs are newer, returns `epoch` with the start of the oldest one. Returns undefined when the
+   * log has no epochs, or when `epoch` is newer than the latest one.
    */
   endOffsetFor(epoch: LeaderEpoch, logEnd: Offset): { epoch: LeaderEpoch; endOffset: Offset } | undefined {
     if (epoch > this.latest) return undefined;
     let found: EpochEntry | undefined;
     for (const entry of this.#entries) {
       if (entry.epoch > epoch) {
-        // No records of the requested epoch or an older one are left here: the caller's records of it end where this
-        // log begins.
+        // If this log has no records of the requested epoch or an older one, the caller's records of that epoch end
+        // where this log begins.
         return { epoch: found?.epoch ?? epoch, endOffset: entry.startOffset };
       }
       found = entry;
@@ -75,7 +76,7 @@ export class EpochHistory {
     if (count < this.#entries.length) this.#entries = this.#entries.slice(0, count);
   }
 
-  /** Moves the log start. The epoch that covers it stays and now begins there. */
+  /** Drops the epochs below a new log start offset. The epoch that contains that offset stays, and now begins there. */
   advanceStart(startOffset: Offset): void {
     const covering = this.#entries.findLastIndex((entry) => entry.startOffset <= startOffset);
     if (covering < 0) return;

@@ -1,12 +1,14 @@
 /** Log configuration of a topic. It applies to each of the topic's logs. */
 export interface LogConfig {
   /**
-   * `flushed`: a flush starts at the end of the turn of the event loop that appended. `replicated`: a flush is due
-   * after 1 MiB or 100 ms, as with Kafka's flush settings. The broker decides which end offset counts for an
-   * acknowledgement.
+   * When appends are flushed. `flushed`: at the end of the turn of the event loop in which they were made.
+   * `replicated`: after 1 MiB or 100 ms, as with Kafka's flush settings. The broker, not the log, decides whether an
+   * acknowledgement waits for the flush.
    */
   readonly durability: 'flushed' | 'replicated';
-  /** Maximum size of a segment in bytes; a new segment is rolled before it. Default 1 GiB; at most 2^32 - 1. */
+  /**
+   * Maximum size of a segment in bytes. A new segment begins before it is exceeded. Default 1 GiB; at most 2^32 - 1.
+   */
   readonly segmentBytesMax: number;
   /** Age at which a new segment is rolled, counted from the segment's first write. Default 7 days. */
   readonly segmentMsMax: number;
@@ -23,8 +25,8 @@ export interface LogConfig {
    */
   readonly compaction: CompactionConfig | undefined;
   /**
-   * Whether the log is tiered. Retention and compaction then stay within the log's bounds, so that they remove nothing
-   * that the bucket still needs. Default false.
+   * Whether the log is also copied to the bucket. Retention and compaction then obey `PartitionLog.bounds`, so that
+   * they remove nothing that the bucket still needs. Default false.
    */
   readonly isTiered: boolean;
 }
@@ -37,7 +39,7 @@ export interface CompactionConfig {
   readonly dirtyRatioMin: number;
   /** Age that all records of a segment must have before it is compacted. */
   readonly lagMsMin: number;
-  /** Age of a segment from which it is compacted whatever the share of new bytes is. */
+  /** Age at which a segment is compacted even if the log has few new bytes. */
   readonly lagMsMax: number;
   /** Time for which a tombstone is kept after the first compaction that found it. */
   readonly tombstoneMs: number;
@@ -59,8 +61,8 @@ export const LOG_CONFIG_DEFAULT: LogConfig = {
 /** Configuration of a data directory. */
 export interface LogDirectoryConfig {
   /**
-   * Memory for batches that are already in their segments, kept for followers and live consumers. Each append counts
-   * 512 bytes more. Default 32 MiB.
+   * Memory for batches that are already in their segments, kept for followers and live consumers. Each append counts as
+   * its size plus 512 bytes. Default 32 MiB.
    */
   readonly tailBytesMax: number;
   /**
@@ -69,8 +71,8 @@ export interface LogDirectoryConfig {
    */
   readonly directBytesMin: number;
   /**
-   * A background write copies a log's batches to its segment when this many of their bytes are only in the journal.
-   * Default 192 KiB.
+   * When this many bytes of a log are only in the journal, they are copied to its segment in the background. Default
+   * 192 KiB.
    */
   readonly backlogBytesMin: number;
   /** The next checkpoint starts when this many bytes were written to the journal since the last one. Default 32 MiB. */
@@ -78,15 +80,15 @@ export interface LogDirectoryConfig {
   /** Maximum time between two checkpoints when there were appends. Default 30 s. */
   readonly checkpointMs: number;
   /**
-   * Memory for the batches that small logs keep in the shared file instead of segments. Each append counts 512 bytes
-   * more. Default 96 MiB; at most 512 MiB, since positions in the file have 32 bits.
+   * Memory for the batches that small logs keep in one shared file instead of their own segments. Each append counts as
+   * its size plus 512 bytes. Default 96 MiB; at most 512 MiB, since positions in that file have 32 bits.
    */
   readonly sharedBytesMax: number;
   /** The largest part of `sharedBytesMax` that one log may use. Default 64 KiB. */
   readonly sharedLogBytesMax: number;
   /**
-   * A clean stop writes segments and producer state for all logs if at most this many need it. With more, it leaves the
-   * small ones as they are, since each costs a few syncs. Default 200.
+   * A clean stop writes the segments and the producer state of all logs if at most this many logs have unsaved state.
+   * If more have, the stop skips the small logs, since each log costs a few syncs. Default 200.
    */
   readonly stopLogsMax: number;
   /** Number of logs after which a checkpoint or retention returns to the event loop. Default 128: about 1 ms. */

@@ -7,14 +7,15 @@ import {
 } from './checked-file.ts';
 
 /**
- * A checked file without which a data directory cannot be opened. It is written twice, as `NAME` and `NAME.copy`:
- * otherwise one flipped bit in a small file would cost all replicas in the directory. Older versions do not update the
- * copy, so the copy counts only when the file itself is not valid.
+ * A small file with a checksum, without which a data directory cannot be opened. It is written twice, as `NAME` and
+ * `NAME.copy`: otherwise one flipped bit in a small file would cost all replicas in the directory. Older versions do
+ * not update the copy, so the copy counts only when the file itself is not valid.
  */
 export interface RedundantFile {
   readonly file: CheckedFile;
   /**
-   * Which of the two files is invalid or out of date. The other one was read, and the caller must write this one again.
+   * Whether the file or its copy is invalid or out of date. The other one was read, and the caller must write the
+   * damaged one again.
    */
   readonly damaged: 'none' | 'file' | 'copy';
 }

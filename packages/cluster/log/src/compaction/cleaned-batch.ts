@@ -27,30 +27,33 @@ import type { OffsetMap } from './offset-map.ts';
 import { RECORDS_PER_STEP, walkInOrder } from './record-walk.ts';
 import type { TombstoneGuard } from './tombstone-guard.ts';
 
-/** Maximum size of a compacted batch. The journal of a follower must hold it as one frame. */
+/** Maximum size of a compacted batch. A follower must be able to write the batch to its journal as one frame. */
 const BATCH_BYTES_MAX = FRAME_PAYLOAD_BYTES_MAX - APPEND_PREFIX_BYTES;
 /**
- * Records of up to this total size always fit into such a batch, even with longer timestamp deltas and no gain from
- * compression.
+ * The uncompressed size of records up to which their compacted batch is certain to fit into {@link BATCH_BYTES_MAX}.
+ * The margin is needed because compaction may make the timestamp deltas longer, and compression may save nothing.
  */
 const FITTING_BYTES_MAX = BATCH_BYTES_MAX / 3;
 
-/** The rules by which a pass keeps records. */
+/** The rules by which a compaction decides which records it keeps. */
 export interface KeepRules {
-  /** Last offset of each key below `mapEnd`, as far as the keys occur in the dirty part of the log. */
+  /** The last offset of each key that occurs below `mapEnd` in the part of the log that has not been compacted yet. */
   readonly map: OffsetMap;
-  /** Records from this offset on are kept. */
+  /** The offset up to which `map` has the keys. All records from this offset on are kept. */
   readonly mapEnd: Offset;
-  /** Time of the age clock. */
+  /** The current time of the age clock, which retention and compaction use. */
   readonly nowMs: number;
-  /** Time for which tombstones are kept after the pass that removed the earlier records of their keys. */
+  /** Time for which a tombstone is kept after the compaction that removed the earlier records of its key. */
   readonly tombstoneMs: number;
   /**
-   * Whether the batches come from a leader. Its clock has set their delete horizons and may be behind this broker's
-   * clock, so the horizons are set again from now.
+   * Whether the batches may have been copied from a leader. The leader's clock has then set their delete horizons (the
+   * times at which tombstones expire). That clock may be behind this broker's, so the horizons are set again from now.
    */
   readonly isFromLeader?: boolean;
-  /** Tombstones and markers from this offset on neither expire nor get their first horizon. Default: no limit. */
+  /**
+   * Tombstones and transaction markers from this offset on do not expire, and get no first delete horizon (their time
+   * of expiry). Default: no limit.
+   */
   readonly cleanableEnd?: Offset;
   readonly guard: TombstoneGuard;
   /** Whether the batch must be kept as an empty header when it has no records left. */
@@ -61,7 +64,9 @@ export interface KeepRules {
   readonly isEmptied: (marker: BatchHeader) => boolean;
 }
 
-/** Returns the delete horizon of the batch; undefined when it has none. */
+/**
+ * Returns the delete horizon of the batch, which is the time at which its tombstones expire; undefined if it has none.
+ */
 export function deleteHorizonMs({ attributes, baseTimestamp }: BatchHeader): number | undefined {
   return (attributes & DELETE_HORIZON_BIT) === 0 ? undefined : baseTimestamp;
 }
@@ -70,9 +75,9 @@ export function deleteHorizonMs({ attributes, baseTimestamp }: BatchHeader): num
  * Returns the batch without the records that compaction removes: the same bytes when it keeps all of them, undefined
  * when the whole batch is removed. The batch keeps its offsets, epoch, codec and producer.
  *
- * Batches that cannot be read are kept, since it is unknown what they contain, and so are the tombstones after them. Records of aborted transactions are removed. The marker
- * of a transaction stays as long as one of its batches, and for the time of a tombstone after that: a consumer that has read
- * the aborted records waits for it.
+ * A batch that cannot be read is kept, since its content is unknown. The tombstones after it are kept too. Records of
+ * aborted transactions are removed. The marker of a transaction stays as long as any batch of the transaction, and then
+ * as long as a tombstone would: a consumer that has read the aborted records waits for the marker.
  */
 export async function cleanedBatch(
   ports: CompressionPorts & { readonly checksum: Checksum },
@@ -95,7 +100,8 @@ export async function cleanedBatch(
   const isFirstDue =
     deleteHorizonMs(header) === undefined &&
     !isHeld(header, rules) &&
-    // Otherwise earlier records of a key may remain, and a reader of them must still find the tombstone later.
+    // Start the expiry of tombstones only if no earlier record of their keys can remain. A consumer that reads such a
+    // record must still find its tombstone later.
     batchEndOffset(header) <= rules.mapEnd &&
     !rules.guard.keeps(batchEndOffset(header) - 1);
   const horizonMs = newHorizonMs(rules);
@@ -119,7 +125,7 @@ function collectTombstones({ plain }: Survey, header: BatchHeader, { guard }: Ke
   });
 }
 
-/** Whether the timestamps of the kept records can be written as deltas to the horizon, which have 53 bits. */
+/** Whether the timestamps of the kept records can be written as deltas to the delete horizon. A delta has 53 bits. */
 function isInReach({ earliestMs, latestMs }: Survey, horizonMs: number): boolean {
   return horizonMs - earliestMs < TIMESTAMP_END_MS && latestMs - horizonMs < TIMESTAMP_END_MS;
 }
@@ -129,7 +135,10 @@ function ownHorizonMs(header: BatchHeader, { isFromLeader = false }: KeepRules):
   return isFromLeader ? undefined : deleteHorizonMs(header);
 }
 
-/** Whether the bucket may still have records that the batch's tombstones delete, or that its marker ends. */
+/**
+ * Whether the batch must not expire yet, because the bucket may still have records that the batch's tombstones delete,
+ * or records of the transaction that the batch ends.
+ */
 function isHeld(header: BatchHeader, { cleanableEnd = Infinity }: KeepRules): boolean {
   return batchEndOffset(header) > cleanableEnd;
 }
@@ -156,21 +165,24 @@ async function cleanedMarker(
 interface KeptRecords {
   /** All decompressed records of the batch. */
   readonly plain: Uint8Array;
-  /** Start and end of each range of kept records. An object per record could take much more memory than the batch. */
+  /**
+   * The start and end position in `plain` of each run of kept records. An object per record could take much more memory
+   * than the batch.
+   */
   readonly ranges: readonly number[];
   readonly count: number;
-  /** Highest timestamp of the kept records, as the header has it. */
+  /** Highest timestamp of the kept records, for the header of the compacted batch. */
   readonly maxTimestamp: number;
 }
 
 interface Survey extends KeptRecords {
   readonly hasTombstone: boolean;
-  /** Range of the producer's timestamps in the kept records. */
+  /** The lowest and the highest timestamp that the producer gave to the kept records. */
   readonly earliestMs: number;
   readonly latestMs: number;
   /**
-   * Whether an earlier compaction may have left superseded records in it: because it is large, or because it has a
-   * timestamp that versions before 0.2 did not compact.
+   * Whether an earlier compaction may have skipped this batch and left superseded records in it. That is possible if
+   * the batch is large, or has a timestamp with which versions before 0.2 did not compact it.
    */
   readonly isDoubtful: boolean;
 }

@@ -5,12 +5,15 @@ import { newestMsOf, type Segment, type SegmentFacts, segmentAt } from '../segme
 import { SegmentIndex } from '../segment/segment-index.ts';
 
 const MIB = 1024 * 1024;
-/** Size from which the kept batches are written. Small batches would otherwise need a disk operation each. */
+/** Batches are gathered in memory until they have this size, so that small ones do not need a disk write each. */
 const WRITE_BYTES = MIB;
-/** Bytes after which the file is synced. One sync of the whole file would delay other users of the disk for seconds. */
+/**
+ * A new segment is synced each time it has grown by this many bytes. One sync of the whole file would delay other users
+ * of the disk for seconds.
+ */
 const SYNC_BYTES = 16 * MIB;
 
-/** Writes the batches that a compaction keeps, or a refill brings back, to the file of a new segment. */
+/** Writes a new segment from the batches that a compaction keeps, or that a refill downloads again from the bucket. */
 export class CompactedSegment {
   readonly #ports: { readonly disk: Disk; readonly checksum: Checksum };
   readonly #directory: string;
@@ -23,7 +26,7 @@ export class CompactedSegment {
   #waiting = new ByteWriter();
   #writtenBytes = 0;
   #syncedBytes = 0;
-  /** Highest timestamp of all batches, including those without records, as the index has it. */
+  /** Highest timestamp of all batches so far, for the index. Unlike that of the segment, it includes empty batches. */
   #indexedTimestamp = -1;
 
   constructor(ports: { readonly disk: Disk; readonly checksum: Checksum }, directory: string, generation: number) {
@@ -36,7 +39,11 @@ export class CompactedSegment {
     return this.#segment?.sizeBytes ?? 0;
   }
 
-  /** @param source the segment that the batch comes from */
+  /**
+   * Adds a batch to the new segment.
+   *
+   * @param source the segment that the batch comes from
+   */
   async add(batch: Uint8Array, source: Pick<Segment, 'createdMs' | 'newestMs'>): Promise<void> {
     const header = parseBatchHeader(batch);
     this.#segment ??= this.#begin(header, source);
@@ -55,7 +62,7 @@ export class CompactedSegment {
     if (this.#waiting.position >= WRITE_BYTES) await this.#write();
   }
 
-  /** Makes the files durable. Returns undefined when there was no batch. */
+  /** Makes the files of the new segment durable, and describes the segment. Returns undefined if no batch was added. */
   async finish(): Promise<SegmentFacts | undefined> {
     const segment = this.#segment;
     if (segment === undefined) return undefined;
@@ -72,7 +79,7 @@ export class CompactedSegment {
     return facts;
   }
 
-  /** Removes the files. */
+  /** Removes the files of the new segment. */
   async abandon(): Promise<void> {
     await this.#close();
     if (this.#segment === undefined) return;
@@ -123,7 +130,9 @@ export class CompactedSegment {
     }
   }
 
-  /** Creates the file and truncates it, since an interrupted removal may have left one of this name. */
+  /**
+   * Creates an empty segment file. It truncates the file, since an interrupted removal may have left one of this name.
+   */
   async #create(path: string): Promise<DiskFile> {
     const file = await this.#ports.disk.open(path, { lane: 'bulk', mode: 'createOrOpen' });
     await file.truncate(0);

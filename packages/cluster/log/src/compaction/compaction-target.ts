@@ -9,16 +9,24 @@ export interface CompactionTarget {
   readonly directory: string;
   readonly segments: SegmentStore;
   readonly segmentBytesMax: number;
-  /** End offsets of the batches that contain the newest state of the known producers, among those that cannot be truncated. */
+  /**
+   * The end offsets of the batches that hold the newest state of each known producer. Batches that may still be
+   * truncated are not considered.
+   */
   readonly producerEnds: ReadonlySet<Offset>;
-  /** In a tiered log, the offset from which tombstones and markers must stay untouched. Infinity in any other log. */
+  /**
+   * In a tiered log, the offset from which compaction must leave tombstones and transaction markers unchanged. Infinity
+   * in any other log.
+   */
   readonly cleanableEnd: Offset;
   /**
-   * Whether the compaction may continue. It may not once the log is truncated, reset, deleted, found damaged or moving,
-   * or `cleanableEnd` has fallen. The compaction then changes nothing more.
+   * Whether the compaction may continue. False once the log is truncated, reset, deleted, found damaged or being moved
+   * to another data directory, or once its `cleanableEnd` is lowered. The compaction then changes nothing more.
    */
   readonly isCurrent: () => boolean;
-  /** Compares the epoch of a batch, which its checksum does not cover, with the epochs of the log. */
+  /**
+   * Whether the leader epoch of a batch matches the log's epoch history. The batch's checksum does not cover the epoch.
+   */
   readonly isEpochRight: (header: BatchHeader) => boolean;
   /**
    * Whether the batch is the first one of a leader epoch after epoch 0. A follower learns from this batch where the
@@ -27,8 +35,9 @@ export interface CompactionTarget {
    */
   readonly beginsEpoch: (header: BatchHeader) => boolean;
   /**
-   * Whether the batch ends a transaction that began below the start of a tiered log. It must stay: a refill may bring the
-   * records back, and the transaction would look open.
+   * Whether the batch is the marker of a transaction that began below the start of a tiered log. Such a marker must
+   * stay: the records may be downloaded from the bucket again, and without the marker their transaction would look
+   * open.
    */
   readonly endsEvicted: (batch: Uint8Array, header: BatchHeader) => boolean;
   /** Returns the aborted transactions that may have records in the segment. */

@@ -20,55 +20,60 @@ export interface CompactionPorts extends CompressionPorts {
 
 /** The services that the cleaner of the data directory gives to a compaction. */
 export interface CompactionHost {
-  /** Time of the age clock. */
+  /** Returns the current time of the age clock, which retention and compaction use. */
   readonly nowMs: () => number;
   readonly mapBytesMax: number;
-  /** Called after each read and write of this many bytes, and after each batch. Limits the rate and lets the event loop do other work. */
+  /**
+   * Called with the size of each batch that the compaction has read or written. Limits the rate, and lets the event
+   * loop do other work.
+   */
   readonly throttle: (bytes: number) => Promise<void>;
-  /** Whether the disk has room for a copy of this size. */
+  /** Whether the disk has room for compacted copies of segments of this size. */
   readonly hasSpace: (bytes: number) => Promise<boolean>;
   /**
-   * Replaces the segments durably, and removes the files of the old ones. Returns false when the compaction was cancelled.
+   * Durably replaces old segments with their compacted copies, and removes the files of the old ones. Returns false
+   * when the compaction was cancelled.
    *
    * @param compactedEnd the new end of the compacted part of the log; set only in the last swap of a compaction
    */
   readonly swap: (replacements: readonly FinishedReplacement[], compactedEnd: Offset | undefined) => Promise<boolean>;
 }
 
-/** Neighbouring segments and the one that replaces them. */
+/** A group of neighbouring segments, and the compacted segment that replaces them. */
 interface Replacement {
   readonly sources: readonly Segment[];
   readonly compacted: CompactedSegment;
 }
 
-/** A replacement whose new segment is durable. `compacted` is undefined when the sources have no record left. */
+/** A group of segments with its compacted copy, which is durable. `compacted` is undefined if no batch was kept. */
 export interface FinishedReplacement {
   readonly sources: readonly Segment[];
   readonly compacted: SegmentFacts | undefined;
 }
 
 /**
- * Total size of the segments that are replaced at once. Each swap needs a checkpoint, and space for the copies until
- * then.
+ * A compaction swaps in its new segments each time it has copied old ones of this total size. Each swap needs a
+ * checkpoint, and until then the copies take additional disk space.
  */
 const SWAP_BYTES = 64 * 1024 * 1024;
 
 export interface CompactionSummary {
   /** All records below this offset are compacted now. */
   readonly endOffset: Offset;
-  /** Size of the compacted segments before and after. */
+  /** Total size of the segments before the compaction (`sourceBytes`) and after it (`keptBytes`). */
   readonly sourceBytes: number;
   readonly keptBytes: number;
-  /** Used share of the map. */
+  /** The used share of the map that holds the last offset of each key, from 0 to 1. */
   readonly mapUtilization: number;
   /** Base offset of the first batch that could not be compacted. The tombstones after it stay. */
   readonly uncompactable: Offset | undefined;
 }
 
 /**
- * One compaction of a log. It reads the part of the log that is new since the last compaction, to find the last offset of each key.
- * Then it copies the segments from the start of the log on without the records that have a later one of the same key. If the map
- * cannot hold all keys, the compaction covers the first part of the new records, and the next one continues there.
+ * One compaction of a log. It reads the part of the log that is new since the last compaction, and stores the last
+ * offset of each key in a map. Then it copies the segments from the start of the log on, without the records that have
+ * a later one of the same key. If the map cannot hold all keys, the compaction covers only the first part of the new
+ * records, and the next compaction continues there.
  *
  * The segments are replaced from the oldest on. So the earlier values of a key are gone before its tombstone is.
  */
@@ -86,8 +91,9 @@ export class Compaction {
   }
 
   /**
-   * Runs the compaction. Returns undefined when it was cancelled, or when the disk has too little space. @throws
-   * DiskError
+   * Runs the compaction. Returns undefined when it was cancelled, or when the disk has too little space.
+   *
+   * @throws DiskError
    */
   async run(): Promise<CompactionSummary | undefined> {
     const { dirtyStart, end } = this.#plan;
@@ -102,7 +108,9 @@ export class Compaction {
     return second && { ...second, sourceBytes: first.sourceBytes };
   }
 
-  /** Copies the segments up to the end of the map. */
+  /**
+   * Replaces the segments that begin below `mapEnd` with compacted copies. Returns undefined if it had to stop early.
+   */
   async #pass({
     map,
     mapEnd,
@@ -112,8 +120,9 @@ export class Compaction {
     const { segments, segmentBytesMax, producerEnds, cleanableEnd } = this.#log;
     const isNeeded = (header: BatchHeader): boolean => {
       const batchEnd = batchEndOffset(header);
-      // The last batch of the range keeps the end of the log known when everything after it is truncated.
-      // A new replica that missed a producer reset would remember the producers before it.
+      // Keep the last batch of the compacted range, so that the end of the log stays known if everything after it is
+      // truncated. Keep a batch that resets the producers, because a new replica would otherwise remember the earlier
+      // ones.
       return batchEnd === end || producerEnds.has(batchEnd) || isProducerReset(header) || this.#log.beginsEpoch(header);
     };
     const groups = segmentGroups(segments.segments, mapEnd, segmentBytesMax);
@@ -142,7 +151,10 @@ export class Compaction {
     return undefined;
   }
 
-  /** Puts the keys of the new records into the map. Returns the offset up to which the map has all of them. */
+  /**
+   * Puts the keys of the records that have not been compacted yet into the map. Returns the offset up to which the map
+   * has all keys.
+   */
   async #fill(map: OffsetMap): Promise<Offset> {
     const { dirtyStart, end } = this.#plan;
     let mapEnd = end;
@@ -152,7 +164,7 @@ export class Compaction {
       if ((this.#log.segments.next(segment)?.baseOffset ?? end) <= dirtyStart) continue;
       const aborted = new AbortedBatches(await this.#log.abortedIn(segment));
       await this.#scan(segment, dirtyStart, async (batch, header) => {
-        // Aborted records must not replace earlier ones.
+        // Skip markers and aborted records: they must not supersede earlier records.
         if (isControl(header) || aborted.has(header)) return true;
         const fullAt = await enterKeys(this.#ports, map, { batch, header, from: dirtyStart });
         mapEnd = fullAt ?? mapEnd;
@@ -162,7 +174,7 @@ export class Compaction {
     return mapEnd;
   }
 
-  /** Copies what survives of the sources to one new segment. */
+  /** Copies the records that compaction keeps from the source segments to one new segment. */
   async #copy(
     sources: readonly Segment[],
     rules: Omit<KeepRules, 'isAborted'>,
@@ -173,7 +185,7 @@ export class Compaction {
     let isChanged = sources.length > 1;
     for (const source of sources) {
       const aborted = new AbortedBatches(await this.#log.abortedIn(source));
-      // Only the compactions of this replica have written to later generations.
+      // A segment of generation 0 may hold a leader's batches. Higher generations were written by this replica.
       const isFromLeader = source.generation === 0;
       const sourceRules = { ...rules, isFromLeader, isAborted: (header: BatchHeader) => aborted.has(header) };
       await this.#scan(source, 0, async (batch, header) => {
@@ -243,7 +255,7 @@ export class Compaction {
         if (isDamaged && this.#log.isCurrent() && !segments.wasTruncated(segment, range)) this.#log.damaged(offset);
       });
     } catch (error) {
-      // Retention has removed the segment.
+      // Ignore a missing file if retention has removed the segment meanwhile.
       if (!isMissing(error) || segments.segments.includes(segment)) throw error;
     }
   }

@@ -2,13 +2,13 @@ import type { ProducerId } from '@moldau/base';
 import { type BatchHeader, isControl, isTransactional } from '@moldau/records';
 import type { AbortedTransaction } from '../segment/aborted-transactions.ts';
 
-/** The aborted transactions of one segment. Batches must be looked up in the order of the log. */
+/** Tells which batches of one segment belong to aborted transactions. Batches must be looked up in the log's order. */
 export class AbortedBatches {
-  /** The transactions of each producer, the one with the last marker first. */
+  /** The aborted transactions of each producer, from the newest to the oldest. */
   readonly #transactions = new Map<ProducerId, AbortedTransaction[]>();
 
   constructor(transactions: readonly AbortedTransaction[]) {
-    // Reversed, so that the next transaction is at the end.
+    // Store the transactions in reverse order, so that `has` can pop the oldest one.
     for (const each of [...transactions].reverse()) {
       const same = this.#transactions.get(each.producerId);
       if (same === undefined) this.#transactions.set(each.producerId, [each]);
@@ -26,11 +26,12 @@ export class AbortedBatches {
 }
 
 /**
- * Finds the markers whose transactions have no batch left. A batch without its marker would look like an open transaction, so
- * a compaction removes a marker only after all of them. It visits all batches in the order of the log.
+ * Finds the markers whose transactions have no batch left. A batch without its marker would look like an open
+ * transaction, so a compaction removes a marker only after all batches of its transaction. The caller must pass the
+ * batches in the order of the log.
  */
 export class EmptiedTransactions {
-  /** Producers with a batch that is kept, and whose marker has not come yet. */
+  /** The producers that have a kept transactional batch whose marker the compaction has not reached yet. */
   readonly #remaining = new Set<ProducerId>();
 
   /** Records a batch that the compaction keeps. */

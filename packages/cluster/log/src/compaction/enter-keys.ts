@@ -17,14 +17,15 @@ export async function enterKeys(
     const records = await decompressedRecords(ports, batch, header);
     const walk = walkInOrder(records, header, ({ key, offsetDelta }) => {
       const offset = header.baseOffset + offsetDelta;
-      // Earlier records of the batch were in the map of the last compaction. They could fill this one again.
+      // Skip records below `from`: the last compaction has covered them, and their keys could fill the map again.
       const isNew = key !== undefined && offset >= from;
       if (isNew && !map.put(records.subarray(...key), offset)) fullAt = offset;
       return fullAt === undefined;
     });
     await inSteps(walk, ports.timers);
   } catch (error) {
-    // The compaction keeps a batch that it cannot read. Keys from its readable beginning do no harm: their records stay.
+    // Ignore a malformed batch, which the compaction keeps whole. Keys from its readable beginning may stay in the map,
+    // since their records stay in the log.
     if (!(error instanceof MalformedBytesError)) throw error;
   }
   return fullAt;

@@ -27,7 +27,7 @@ export class KeyDigest {
       0x736f_6d65, 0x7073_6575, 0x646f_7261, 0x6e64_6f6d, 0x6c79_6765, 0x6e65_7261, 0x7465_6462, 0x7974_6573,
     ];
     this.#start = Int32Array.from(constants, (constant, index) => constant ^ (halves[index] ?? 0));
-    // Marks the variant with 128 bits.
+    // SipHash with a digest of 128 bits starts with this change of v1.
     this.#start[3] = (this.#start[3] ?? 0) ^ 0xee;
   }
 
@@ -62,7 +62,7 @@ export class KeyDigest {
     state[1] = (state[1] ?? 0) ^ low;
   }
 
-  /** Computes one half of the digest. */
+  /** Computes 64 of the 128 bits of the digest. */
   #finish(half: number, constant: number, word: number): void {
     const state = this.#state;
     state[half] = (state[half] ?? 0) ^ constant;

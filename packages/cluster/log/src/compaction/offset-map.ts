@@ -1,9 +1,11 @@
 import { assert, type Offset } from '@moldau/base';
 import type { KeyDigest } from './key-digest.ts';
 
-/** Size of a slot: 16 bytes of digest and 8 bytes of offset. */
+/** Size of one slot of the hash table: 16 bytes for the digest of a key, and 8 bytes for its offset. */
 const SLOT_BYTES = 24;
-/** Share of the slots that may be used. A search visits 2.5 slots on average at this share, and 50 at 0.9. */
+/**
+ * Share of the hash table's slots that may be used. A search visits 2.5 slots on average at this share, and 50 at 0.9.
+ */
 const LOAD_MAX = 0.75;
 
 /**
@@ -18,7 +20,9 @@ export class OffsetMap {
   readonly #offsets: Float64Array;
   #size = 0;
 
-  /** @param limits `keysMax`: no more keys than this are put, so that a small range needs little memory */
+  /**
+   * @param limits `keysMax` is the most keys that the caller will put. With few keys, the map allocates less memory.
+   */
   constructor(digest: KeyDigest, limits: { readonly bytesMax: number; readonly keysMax: number }) {
     const slotsMax = Math.floor(limits.bytesMax / SLOT_BYTES);
     this.#slotCount = Math.min(slotsMax, Math.ceil((limits.keysMax + 1) / LOAD_MAX));
@@ -33,7 +37,7 @@ export class OffsetMap {
     return this.#size;
   }
 
-  /** Used share of the permitted number of keys. */
+  /** The number of keys as a share of the most that the map can hold. */
   get utilization(): number {
     return this.#size / Math.floor(this.#slotCount * LOAD_MAX);
   }
@@ -55,7 +59,7 @@ export class OffsetMap {
     return (this.#offsets[this.#slotOf(key)] ?? 0) - 1;
   }
 
-  /** Returns the slot of the key, or the free one in which it belongs. */
+  /** Returns the slot that holds the key, or the free slot in which the key belongs. */
   #slotOf(key: Uint8Array): number {
     this.#digest.update(key);
     const { words } = this.#digest;

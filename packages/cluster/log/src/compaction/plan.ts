@@ -18,21 +18,22 @@ export interface CompactionPlan {
   readonly dirtyStart: Offset;
   /** End of the segments that may be compacted now. */
   readonly end: Offset;
-  /** Share of the bytes before `end` that has not been compacted. */
+  /** Of the bytes before `end`, the share that has not been compacted yet. */
   readonly dirtyRatio: number;
-  /** A segment has waited for longer than `lagMsMax`. */
+  /** Whether a segment has waited for its compaction for longer than `max.compaction.lag.ms`. */
   readonly isOverdue: boolean;
-  /** The compaction is due. */
+  /** Whether the log should be compacted now: it is overdue, or enough of it has not been compacted yet. */
   readonly isDue: boolean;
   /** See {@link CompactionConfig.tombstoneMs}. */
   readonly tombstoneMs: number;
 }
 
 /**
- * Plans the compaction of a log as Kafka does. Only whole segments are compacted. The last one is not: appends go there. Neither is a
- * segment that reaches beyond `stableEnd`, or one with a record younger than `lagMsMin`, or any after it.
+ * Plans the compaction of a log as Kafka does. Only whole segments are compacted, and never the last one, which takes
+ * the appends. The plan also ends before the first segment that reaches beyond `stableEnd`, or that has a record
+ * younger than `lagMsMin`.
  *
- * @param nowMs time of the age clock
+ * @param nowMs the current time of the age clock, which retention and compaction use
  */
 export function compactionPlan(log: CompactibleLog, config: CompactionConfig, nowMs: number): CompactionPlan {
   const dirtyStart = Math.max(log.startOffset, log.compactedEnd);
@@ -55,7 +56,7 @@ export function compactionPlan(log: CompactibleLog, config: CompactionConfig, no
   return { dirtyStart, end, dirtyRatio, isOverdue, isDue, tombstoneMs: config.tombstoneMs };
 }
 
-/** Orders plans by urgency: overdue ones first, then those with the highest share of new bytes. */
+/** Orders compaction plans by urgency: overdue ones first, then those with the highest share of uncompacted bytes. */
 export function compareUrgency(left: CompactionPlan, right: CompactionPlan): number {
   return Number(right.isOverdue) - Number(left.isOverdue) || right.dirtyRatio - left.dirtyRatio;
 }

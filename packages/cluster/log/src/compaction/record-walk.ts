@@ -1,7 +1,7 @@
 import { MalformedBytesError } from '@moldau/base';
 import { type BatchHeader, type WalkedRecord, walkRecords } from '@moldau/records';
 
-/** Records visited in one step: about 2 ms with a digest of each key. */
+/** Number of records after which compaction returns to the event loop. They take about 2 ms if each key is hashed. */
 export const RECORDS_PER_STEP = 1000;
 
 /** Visits records as {@link walkRecords} does. @throws MalformedBytesError also when their offsets do not increase */

@@ -4,13 +4,13 @@ import type { OffsetMap } from './offset-map.ts';
 export const UNCOMPACTABLE_EVENT = 'a batch cannot be compacted, so the tombstones after it are kept';
 
 /**
- * Keeps a tombstone for as long as an earlier value of its key may be in the log. Usually the compaction that maps a
- * tombstone removes these values. Two kinds of batches break that rule:
+ * Keeps a tombstone for as long as an earlier value of its key may be in the log. Usually the first compaction that
+ * covers a tombstone removes these values. Two kinds of batches break that rule:
  *
  * - A batch that cannot be compacted. All tombstones after it are kept.
- * - A doubtful batch, which an earlier compaction may have skipped. The tombstones after it are then not among the new
- *   records, so the map lacks them. The first pass leaves the batch as it is, and collects them. A second pass removes
- *   their values, and only then lets them expire.
+ * - A doubtful batch, which an earlier compaction may have skipped. That compaction has already covered the tombstones
+ *   after the batch, so the current one does not know their keys. Its first pass leaves the batch as it is, and
+ *   collects these tombstones. A second pass removes their values, and only then lets them expire.
  *
  * The guard sees the batches in the order of the log, from its start. States: first pass -> collecting -> second pass.
  */
@@ -19,11 +19,11 @@ export class TombstoneGuard {
   readonly #newMap: (keysMax: number) => OffsetMap;
   #collected: OffsetMap | undefined;
   #isSecondPass = false;
-  /** Offset of the first tombstone for which there was no room. */
+  /** Offset of the first tombstone that did not fit into the map of collected tombstones. */
   #collectedEnd: Offset = Infinity;
   #uncompactable: Offset | undefined;
 
-  /** @param dirtyStart the offset from which on the map of the compaction has the keys */
+  /** @param dirtyStart the offset from which the log has not been compacted yet */
   constructor(dirtyStart: Offset, newMap: (keysMax: number) => OffsetMap) {
     this.#dirtyStart = dirtyStart;
     this.#newMap = newMap;
@@ -34,7 +34,7 @@ export class TombstoneGuard {
     return this.#uncompactable;
   }
 
-  /** Whether a second pass must follow this one. */
+  /** Whether the compaction is collecting tombstones, and must copy the log a second time to remove their values. */
   get isCollecting(): boolean {
     return this.#collected !== undefined && !this.#isSecondPass;
   }
@@ -47,7 +47,10 @@ export class TombstoneGuard {
     this.#uncompactable = Math.min(this.#uncompactable ?? Infinity, baseOffset);
   }
 
-  /** Records a doubtful batch. Returns whether it waits for the second pass. */
+  /**
+   * Records a batch that an earlier compaction may have skipped. Returns whether the batch must stay unchanged until
+   * the second pass over the log.
+   */
   defers(baseOffset: Offset): boolean {
     if (this.#isSecondPass || baseOffset >= this.#dirtyStart) return false;
     this.#collected ??= this.#newMap(this.#dirtyStart - baseOffset);
@@ -59,7 +62,9 @@ export class TombstoneGuard {
       this.#collectedEnd = Math.min(this.#collectedEnd, offset);
   }
 
-  /** Whether a collected tombstone follows this record. */
+  /**
+   * Whether the first pass has collected a later tombstone for this record's key. Always false before the second pass.
+   */
   isDeleted(key: Uint8Array, offset: Offset): boolean {
     return this.#isSecondPass && offset < (this.#collected?.lastOffset(key) ?? -1);
   }

@@ -9,7 +9,8 @@ import type { SharedFile } from './shared-file.ts';
 
 /**
  * The entry of a log in the checkpoint file, without the fields that are known only after its files are written. The
- * high watermark must be captured too: after a later truncation, it may reach the same offset again with other records.
+ * high watermark is captured now and not read later, because by then the log may have been truncated and have other
+ * records below its high watermark.
  */
 export interface CapturedLog extends Omit<CheckpointedLog, 'number' | 'name' | 'segments' | 'shared'> {
   readonly log: HostedLog;
@@ -23,9 +24,10 @@ export interface Captured {
 }
 
 /**
- * Captures the changed logs for one checkpoint, as they are at one point of the journal. Thousands of logs in one step
- * would stall the broker. So those whose own files need no change are captured ahead, in slices. Such a capture stays
- * valid until the log changes, and the census then reports the log again. The last step captures the rest.
+ * Captures the changed logs for one checkpoint, as they are at one point of the journal. Capturing thousands of logs in
+ * one step would stall the broker. So logs whose own files need no change are captured ahead, a few at a time. Such a
+ * capture stays valid until the log changes, and a log that changes is captured again. {@link finish} captures the
+ * remaining logs in one step.
  */
 export class CheckpointCapture {
   readonly #core: DirectoryCore;
@@ -33,11 +35,12 @@ export class CheckpointCapture {
   readonly #sharedFile: SharedFile;
   readonly #captured = new Map<HostedLog, CapturedLog>();
   readonly #deleted: LogNumber[] = [];
-  /** The logs for the last step. */
+  /** The logs that {@link finish} still has to capture. */
   readonly #left = new Set<HostedLog>();
 
   /**
-   * @param isHurried the broker's start or stop waits for the checkpoint, so logs stay in the shared file if they can
+   * @param isHurried whether the broker is starting or stopping, and waits for this checkpoint. To save time, small
+   *   logs then keep their batches in the directory's shared file where possible, instead of writing segments.
    */
   constructor(core: DirectoryCore, budget: SharedBudget, sharedFile: SharedFile, isHurried: boolean) {
     this.#core = core;
@@ -47,8 +50,8 @@ export class CheckpointCapture {
   }
 
   /**
-   * Captures logs ahead of the last step, in rounds. Each round takes the logs that changed during the previous one.
-   * The rounds end when one no longer halves the number of changed logs.
+   * Captures as many logs as possible before {@link finish}, without stalling the event loop. It repeats this for the
+   * logs that changed meanwhile, until few are left or a repetition no longer halves their number.
    */
   async ahead(): Promise<void> {
     const { census, config, ageClock } = this.#core;
@@ -66,8 +69,8 @@ export class CheckpointCapture {
   }
 
   /**
-   * Captures the remaining logs in one step. The journal then has the frames of everything that is captured, and no
-   * others.
+   * Captures the remaining logs in one step. At that moment, the captures reflect exactly the frames that the journal
+   * has.
    */
   finish(): Captured {
     const nowMs = this.#core.ageClock.nowMs();

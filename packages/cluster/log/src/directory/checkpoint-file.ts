@@ -53,19 +53,19 @@ export interface Checkpoint extends CheckpointHeader {
 export interface CheckpointHeader {
   readonly sequence: FrameSequence;
   readonly nextLogNumber: LogNumber;
-  /** Time of the age clock, as for the times of the segments. */
+  /** The time of the checkpoint by the age clock (the clock of retention), which the times of the segments use too. */
   readonly writtenMs: number;
-  /** The current shared file; undefined until the feature level allows the shared file. */
+  /** The current file for the batches of small logs; undefined until `metadata.version` allows that file. */
   readonly sharedFile: SharedFileId | undefined;
 }
 
 export interface SharedFileId {
   readonly generation: number;
-  /** The valid size of the file: later bytes are ignored. 0 means that there is no file. */
+  /** The valid size of the shared file of small logs. Later bytes are ignored. 0 means that there is no such file. */
   readonly sizeBytes: number;
 }
 
-/** A range of the shared file that holds whole batches of one log. */
+/** A range of bytes in the shared file of small logs. It holds whole batches of one log. */
 export interface Extent {
   readonly positionBytes: number;
   readonly sizeBytes: number;
@@ -73,7 +73,7 @@ export interface Extent {
 }
 
 export interface SharedRecords extends SharedPart {
-  /** The extents that hold the log's batches, in the order of their offsets. */
+  /** The ranges of the shared file that hold this log's batches, in the order of their offsets. */
   readonly extents: readonly Extent[];
 }
 
@@ -82,7 +82,7 @@ export interface CheckpointedLog {
   readonly number: LogNumber;
   readonly name: ReplicaName;
   readonly startOffset: Offset;
-  /** End of the segments. The batches in the shared file follow it. */
+  /** The end offset of the log's segments. If the log has batches in the shared file of small logs, they start here. */
   readonly endOffset: Offset;
   readonly highWatermark: Offset;
   readonly damagedAt: Offset | undefined;
@@ -122,7 +122,11 @@ export function encodeCheckpoint(checkpoint: Checkpoint, wallMs: number): Encode
   return joinCheckpoint(checkpoint, [encodeLogs(checkpoint.logs, lagMs)], lagMs);
 }
 
-/** @param lagMs time by which the age clock is behind the wall clock */
+/**
+ * Encodes a group of logs for the checkpoint file.
+ *
+ * @param lagMs time by which the age clock (the clock of retention) is behind the wall clock
+ */
 export function encodeLogs(logs: readonly CheckpointedLog[], lagMs: number): EncodedLogs {
   return {
     all: encodeList(logs, (writer, log) => writeLog(writer, log, lagMs)),
@@ -141,7 +145,8 @@ export function encodeLogs(logs: readonly CheckpointedLog[], lagMs: number): Enc
 }
 
 /**
- * Joins groups of logs, all encoded with this `lagMs`, into a checkpoint of the lowest version that can describe them.
+ * Joins encoded groups of logs into a checkpoint file of the lowest version that can describe them. All groups must
+ * have been encoded with this `lagMs`.
  */
 export function joinCheckpoint(
   header: CheckpointHeader,
@@ -215,7 +220,7 @@ function writeShared(writer: ByteWriter, { shared }: SharingLog): void {
     writer.uint32(positionBytes).uint32(sizeBytes).uint32(crc);
 }
 
-/** Returns the kind with the lowest version that can describe the checkpoint. */
+/** Returns the oldest format of the checkpoint file that can describe this checkpoint. */
 export function checkpointKind(checkpoint: Checkpoint): CheckpointKind {
   const { logs } = checkpoint;
   const hasTransactions = logs.some((log) => log.hasTransactions);
@@ -246,7 +251,7 @@ export function decodeCheckpoint(payload: Uint8Array): Checkpoint {
   const writtenMs = reader.int64();
   const lagMs = reader.int64() - writtenMs;
   const byNumber = new Map(logs.map((log) => [log.number, shiftTimesBack(log, lagMs)]));
-  /** Reads a list that adds fields to some logs. Lower versions end before it. */
+  /** Reads a list that adds fields to some logs. A checkpoint of an older version ends before the list. */
   const readList = (read: (reader: ByteReader, log: CheckpointedLog) => Partial<CheckpointedLog>): void => {
     for (let left = reader.remaining === 0 ? 0 : reader.uint32(); left > 0; left--) {
       const number = reader.uint32();

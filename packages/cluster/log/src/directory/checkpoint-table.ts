@@ -10,24 +10,26 @@ import {
   type SharedRecords,
 } from './checkpoint-file.ts';
 
-/** Number of consecutive log numbers on a page. A page is encoded in well under a millisecond. */
+/**
+ * Number of logs, by consecutive log number, that are encoded together as a page. This takes well under a millisecond.
+ */
 const PAGE_LOGS = 256;
 
 /**
- * All pages are encoded again when the lag of the age clock behind the wall clock has changed by more than this,
- * because the stored times contain that lag. The checkpoint records the lag that was used.
+ * The encoded times of segments include the lag of the age clock (the clock of retention) behind the wall clock. When
+ * that lag has changed by more than this, all logs are encoded again. The checkpoint records the lag that was used.
  */
 const LAG_DRIFT_MS_MAX = 1000;
 
 interface Page {
   readonly logs: Map<LogNumber, CheckpointedLog>;
-  /** The encoded logs; undefined after a change. */
+  /** The encoded entries of the page's logs; undefined when one of them has changed since. */
   encoded: EncodedLogs | undefined;
 }
 
 /**
- * The entries of all logs for the next checkpoint file, in pages. The table keeps the encoded bytes of each page, and
- * encodes only the pages that have changed.
+ * The entries of all logs for the next checkpoint file, in groups called pages. The table keeps the encoded bytes of
+ * each page, and encodes only the pages that have changed.
  */
 export class CheckpointTable {
   readonly #timers: Timers;
@@ -57,8 +59,8 @@ export class CheckpointTable {
   }
 
   /**
-   * Encodes the checkpoint, and returns to the event loop between two pages. The table must not change until this
-   * resolves.
+   * Encodes the checkpoint file, and returns to the event loop after each page of logs that it encodes. The table must
+   * not change until this resolves.
    */
   async encode(header: CheckpointHeader, wallMs: number): Promise<EncodedCheckpoint> {
     const hasDrifted = Math.abs(wallMs - header.writtenMs - this.#lagMs) > LAG_DRIFT_MS_MAX;

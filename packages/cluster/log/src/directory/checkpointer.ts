@@ -11,8 +11,8 @@ import { SharedBudget } from './shared-budget.ts';
 import type { SharedFile } from './shared-file.ts';
 
 /**
- * Number of logs that a checkpoint writes at the same time. The disk runs at most two of its operations at once, so a
- * few more keep it busy.
+ * Number of logs that a checkpoint writes at the same time. The disk runs at most two operations of a checkpoint at
+ * once, so a few more are enough to keep it busy.
  */
 const CONCURRENCY = 8;
 
@@ -50,14 +50,14 @@ export class Checkpointer {
     core.tails.setSharedBytes(this.#budget.bytes);
   }
 
-  /** Number of logs in the shared file, and its size. */
+  /** The number of small logs that keep batches in the shared file, and the size of that file. */
   get shared(): { readonly logCount: number; readonly sizeBytes: number } {
     return { logCount: this.#budget.logCount, sizeBytes: this.#sharedFile.id.sizeBytes };
   }
 
   /**
-   * Makes the next checkpoint rewrite the shared file: always, or only if it holds garbage. It does nothing while the
-   * disk is full.
+   * Makes the next checkpoint rewrite the shared file of small logs: always, or only if it holds batches that are no
+   * longer needed. Does nothing while the disk is full.
    */
   renewSharedFile(when: 'always' | 'garbage'): void {
     if (this.#core.isFull) return;
@@ -80,7 +80,8 @@ export class Checkpointer {
   /**
    * Runs a checkpoint of everything that was appended before the call.
    *
-   * @param options `isHurried`: the broker's start or stop waits for it, so logs stay in the shared file if they can
+   * @param options `isHurried`: the broker is starting or stopping, and waits for this checkpoint. To save time, small
+   *   logs then keep their batches in the shared file where possible, instead of writing segments.
    */
   run(options: { readonly isHurried: boolean } = { isHurried: false }): Promise<void> {
     return this.withoutCheckpoint(() => this.runLocked(options));
@@ -92,16 +93,16 @@ export class Checkpointer {
     await this.#core.checkpointPrepares();
     const capture = this.#newCapture(options.isHurried);
     await capture.ahead();
-    // This checkpoint serves the requests that came while it was being prepared.
+    // Clear the request only now, because this checkpoint also serves requests that came while it was being prepared.
     this.#isAsked = false;
     const captured = capture.finish();
     const sequence = this.#core.frames.nextSequence;
     await this.#core.settled();
     await this.#write(captured, sequence);
     this.#core.resumeRetention();
-    // A full disk needs the space of the trimmed files.
+    // Do not keep trimmed journal files for reuse on a full disk, which needs their space.
     await this.#core.frames.trim(sequence, { reuse: this.#core.isPoolingAllowed && !this.#core.isFull });
-    // Other programs write to the disk too.
+    // Measure the free space again, because other programs write to the disk too.
     await this.#core.space.measure();
   }
 
@@ -110,25 +111,28 @@ export class Checkpointer {
     return this.#table.get(log.number);
   }
 
-  /** Adds a log that moves to this directory to the next checkpoint. No checkpoint may be running. */
+  /** Adds the entry of a log that moves to this data directory to the next checkpoint. No checkpoint may be running. */
   addMovedLog(entry: CheckpointedLog): void {
     this.#table.set(entry);
   }
 
-  /** Deletes this directory's copy of a moving log, which is not in the shared file. No checkpoint may be running. */
+  /**
+   * Records the deletion of this data directory's copy of a log, at the end of a move between two directories. The log
+   * must have no batches in the shared file, and no checkpoint may be running.
+   */
   removeMovedLog(number: LogNumber): void {
     this.#table.delete(number);
     if (!this.#core.isOffline) this.#core.put({ kind: 'delete', log: number });
   }
 
-  /** Runs a checkpoint without a journal, because the journal was corrupt. The logs hold its intact part. */
+  /** Runs a checkpoint when the journal is corrupt and not open. Recovery has applied its intact part to the logs. */
   runWithoutJournal(sequence: FrameSequence): Promise<void> {
     return this.withoutCheckpoint(() => this.#write(this.#newCapture(true).finish(), sequence));
   }
 
   /**
-   * Resolves when the queued work has ended. No checkpoint runs after that, not even one that was requested before: it
-   * would find closed logs, and treat them as deleted.
+   * Stops checkpoints, and resolves when the queued work has ended. No checkpoint runs after that, not even one that
+   * was requested before: it would find closed logs, and treat them as deleted.
    */
   stop(): Promise<void> {
     return this.withoutCheckpoint(async () => {

@@ -15,24 +15,24 @@ import type { DirectoryCore } from './directory-core.ts';
 import { WorkRate } from './work-rate.ts';
 
 export interface CleanerLimits {
-  /** Maximum number of bytes that are read and written in a second. */
+  /** Maximum number of bytes that compaction reads and writes in a second. */
   readonly bytesPerSecondMax: number;
-  /** Memory for the keys of one log. */
+  /** Maximum memory for the map of keys that the compaction of one log builds. */
   readonly mapBytesMax: number;
-  /** Time between two searches for a log to compact, when the first one found none. */
+  /** Time that the cleaner waits after it has found no log to compact. */
   readonly backoffMs: number;
 }
 
 /** Figures of a compaction for the metrics. */
 export interface CompletedCompaction {
   readonly durationMs: number;
-  /** Share of the bytes that were kept. */
+  /** Share of the segments' bytes that the compaction kept. */
   readonly keptShare: number;
-  /** Used share of the memory for keys. */
+  /** How full the compaction's map of keys was, from 0 to 1. */
   readonly mapUtilization: number;
 }
 
-/** A log with its next compaction. */
+/** A log with the plan for its next compaction. */
 interface Job {
   readonly log: HostedLog;
   readonly plan: CompactionPlan;
@@ -56,7 +56,7 @@ export class Cleaner {
   #running: Promise<void> = Promise.resolve();
   /** The log that is being compacted, and a promise that settles when this compaction ends. */
   #current: { readonly log: HostedLog; readonly done: Promise<unknown> } | undefined;
-  /** Logs whose next compaction must wait. */
+  /** The logs for which no compaction may begin, because other work uses their files; see {@link without}. */
   readonly #held = new Set<HostedLog>();
   #timer: Timer | undefined;
   #wake: () => void = () => undefined;
@@ -87,11 +87,14 @@ export class Cleaner {
     return this.#running;
   }
 
-  /** Resolves when no compaction uses the files of this log, which must be closed or moving. */
+  /**
+   * Resolves when no compaction uses the files of this log. The log must be closed, or moving to another data
+   * directory.
+   */
   async leave(log: HostedLog): Promise<void> {
     if (this.#current?.log !== log) return;
     this.#rate.endPause();
-    // The loop in `#run` handles a failure of the compaction.
+    // Ignore a failure of the compaction here, because `#run` handles it.
     await this.#current.done.catch(() => undefined);
   }
 
@@ -105,7 +108,7 @@ export class Cleaner {
     return work().finally(() => this.#held.delete(log));
   }
 
-  /** Highest share of new bytes in a log. */
+  /** The highest share of uncompacted bytes among the logs that can be compacted. */
   get dirtyRatioMax(): number {
     return this.#plans().reduce((max, { plan }) => Math.max(max, plan.dirtyRatio), 0);
   }
@@ -128,7 +131,8 @@ export class Cleaner {
   }
 
   async #run(limits: () => CleanerLimits): Promise<void> {
-    // A cancelled compaction may be cancelled again for the same reason, so the other logs come first.
+    // Skip logs whose compaction was cancelled until the others are done, because it may be cancelled again for the
+    // same reason.
     const cancelled = new Set<HostedLog>();
     while (!this.#isOver) {
       const [job] = this.#plans()
@@ -172,8 +176,9 @@ export class Cleaner {
   }
 
   /**
-   * Returns a target that is also cancelled when the cleaner stops, and when appends have filled the disk. It then stays
-   * cancelled: an interrupted copy of a segment must never replace the segment.
+   * Wraps a compaction's access to its log, so that the compaction is also cancelled when the cleaner stops or appends
+   * have filled the disk. A cancellation is final, because an interrupted copy of a segment must never replace the
+   * segment.
    */
   #withStickyCancel(target: CompactionTarget): CompactionTarget {
     let isCancelled = false;
@@ -217,7 +222,8 @@ export class Cleaner {
     });
     if (isCancelled) return false;
     await this.#checkpoints.run();
-    // The files stay until the checkpoint is durable. If that failed, recovery decides which ones are needed.
+    // Remove the replaced segments only after the checkpoint is durable. If the checkpoint failed, the next recovery
+    // decides which files are needed.
     if (!this.#core.isOffline) await target.segments.discard(replaced);
     return true;
   }

@@ -34,17 +34,20 @@ export type LogDirectoryPorts = Pick<
 
 /** Observes all changes of the logs in a directory. The simulation compares them with the expected content. */
 export interface LogObserver {
-  /** Called when the directory is open and all recovered records are in the segments or the shared file. */
+  /**
+   * Called when the data directory is open, and all recovered records are in segments or in the shared file of small
+   * logs.
+   */
   opened(directory: ObservedDirectory): void;
-  /** Called for each change in order, before it is durable. */
+  /** Called for each change of a log, in order, before the change is durable. */
   changed(log: ObservedLog, frame: PartitionFrame): void;
-  /** Called when compacted segments have replaced others, before their files are removed. */
+  /** Called when compacted segments have replaced old ones, before the old files are removed. */
   compacted(log: ObservedLog): void;
-  /** Called when a refill has lowered the start. The segments below `end` may be new. */
+  /** Called when earlier records from the bucket have lowered the log's start. The segments below `end` may be new. */
   refilled(log: ObservedLog, end: Offset): void;
   /**
-   * Called at three steps of a move to `directory`: when the copy has all changes so far, right before the log switches
-   * to it, and when the move has failed.
+   * Called during the move of a log to another data directory: when the copy in `directory` has all changes so far
+   * (`copied`), right before the log switches to the copy (`switched`), and when the move has failed (`failed`).
    */
   moves(log: ObservedLog, step: 'copied' | 'switched' | 'failed', directory: string): void;
 }
@@ -55,7 +58,7 @@ interface ObservedDirectory extends Pick<LogDirectory, 'path' | 'directoryId' | 
 }
 
 export interface LogDirectoryEvents {
-  /** Called once per flush with the logs whose flushed end or flushed start has moved. */
+  /** Called once per flush with the logs whose durable end offset or durable start offset has advanced. */
   onFlushed(logs: readonly PartitionLog[]): void;
   /**
    * Called once, when the disk has failed. No more appends or flushes succeed; close the directory. `marked` resolves
@@ -72,17 +75,19 @@ const LAZY_FLUSH_BYTES = 1024 * 1024;
 const LAZY_FLUSH_MS = 100;
 
 /**
- * A checkpoint is due after this many times `checkpointBytes` of direct writes, since recovery after a crash reads them
- * again.
+ * A checkpoint is due when this many times `checkpointBytes` have been written to segments since the last one. This
+ * limits how much recovery has to read again after a crash.
  */
 const DIRECT_CHECKPOINT_FACTOR = 8;
 
-/** Time limit for writing the failure marker, since a failed disk may not answer at all. */
+/**
+ * Time limit for writing the file that tells the next start about a disk failure. A failed disk may not answer at all.
+ */
 const FAILURE_MARKER_MS_MAX = 1000;
 
 /**
- * The parts that all logs of a data directory share: the journal and its flush loop, the memory limit of the tails, the
- * free space, and the failure state of the disk.
+ * The parts that all logs of a data directory share: the journal and its flush loop, the memory limit for recent
+ * batches, the free space, and the failure state of the disk.
  */
 export class DirectoryCore implements LogHost {
   readonly ports: LogDirectoryPorts;
@@ -109,9 +114,12 @@ export class DirectoryCore implements LogHost {
   #lazyBytes = 0;
   #lazyTimer: Timer | undefined;
   #checkpointTimer: Timer | undefined;
-  /** Bytes appended since the last checkpoint began, except those that direct writes kept out of the journal. */
+  /**
+   * Bytes appended since the last checkpoint began, except those that went directly to a segment and not to the
+   * journal.
+   */
   #bytesSinceCheckpoint = 0;
-  /** Bytes of direct and background writes since the last checkpoint began. */
+  /** Bytes that direct and background writes have added to segments since the last checkpoint began. */
   #directBytesSinceCheckpoint = 0;
   /**
    * Memory of the appends that are not in segments yet: those since the last checkpoint began, and those that the
@@ -119,10 +127,10 @@ export class DirectoryCore implements LogHost {
    */
   #memorySinceCheckpoint = 0;
   #checkpointingMemory = 0;
-  /** Whether the cluster's feature level allows direct writes. */
+  /** Whether `metadata.version` allows large appends to be written directly to segments. */
   #isDirectAllowed = false;
   #isPoolingAllowed = false;
-  /** During a checkpoint, only the checkpoint writes to the segments. */
+  /** Whether a checkpoint is running. Nothing else may write to the segments meanwhile. */
   #isCheckpointing = false;
   #failure: { readonly reason: unknown } | undefined;
   #isClosed = false;
@@ -250,8 +258,8 @@ export class DirectoryCore implements LogHost {
   }
 
   /**
-   * Whether the feature level allows reused journal files and the shared file. Recovery learns this from the
-   * checkpoint.
+   * Whether `metadata.version` allows the reuse of journal files, and the shared file for small logs. After a restart,
+   * recovery learns this from the checkpoint file.
    */
   get isPoolingAllowed(): boolean {
     return this.#isPoolingAllowed;
@@ -285,8 +293,8 @@ export class DirectoryCore implements LogHost {
   }
 
   /**
-   * Applies retention to the logs that were in the shared file for too long and have left it, so that they need not
-   * wait for the next periodic check.
+   * Applies retention to the logs whose batches were in the shared file of small logs for too long, and are in segments
+   * now. So these logs need not wait for the next periodic check.
    */
   resumeRetention(): void {
     if (this.#isClosed || this.isOffline) return;
@@ -310,7 +318,7 @@ export class DirectoryCore implements LogHost {
     this.checkpointLater();
   }
 
-  /** Makes sure that a checkpoint comes within its interval. */
+  /** Makes sure that a checkpoint starts within `checkpointMs`. */
   checkpointLater(): void {
     this.#checkpointTimer ??= this.ports.timers.after(this.#checkpointDelayMs(), () => this.#onCheckpointDue());
   }
@@ -347,7 +355,7 @@ export class DirectoryCore implements LogHost {
     if (this.#isCheckpointDue()) this.#onCheckpointDue();
   }
 
-  /** Forgets a log that moves to another directory. */
+  /** Forgets a log that moves to another data directory. */
   release(log: HostedLog): void {
     this.#overdue.delete(log);
     this.#unflushed.delete(log);
@@ -379,7 +387,10 @@ export class DirectoryCore implements LogHost {
     return this.orFail(this.frames.flush());
   }
 
-  /** Resolves when all frames so far are durable and the bytes of direct and background writes may be changed. */
+  /**
+   * Resolves when all journal frames so far are durable, and the caller may truncate, move or remove the bytes that
+   * were written to segments since the last checkpoint.
+   */
   async settled(): Promise<void> {
     await Promise.all([this.orFail(this.frames.settle()), this.#backgroundWriteEnded()]);
   }
@@ -406,7 +417,7 @@ export class DirectoryCore implements LogHost {
       });
   }
 
-  /** Resolves when all appends are flushed and reported. */
+  /** Resolves when all appends are flushed, and `onFlushed` has reported them. */
   async drain(): Promise<void> {
     this.#isFlushAsked = true;
     while (this.#isFlushAsked && !this.isOffline) await (this.#flushing ?? this.#startFlushing());
@@ -414,16 +425,17 @@ export class DirectoryCore implements LogHost {
 
   foundDamage(log: HostedLog): void {
     this.logger.error('log is damaged', { directory: log.directory, damagedAt: log.damagedAt });
-    // The checkpoint records the damage for the next start.
+    // Request a checkpoint, which records the damage for the next start.
     this.#onCheckpointDue();
     this.#events.onDamaged(log.forBroker);
   }
 
   /**
-   * Takes the directory offline after a disk error. The content of the disk is then unknown, so nothing is retried, and
-   * a failure marker tells the next start, if the disk still accepts that file. A full disk gets no marker: everything
-   * durable is still there, and recovery recognises the rest. Otherwise all brokers that share the disk would count as
-   * damaged at once.
+   * Takes the data directory offline after a disk error. The content of the disk is then unknown, so nothing is
+   * retried. A marker file tells the next start about the failure, if the disk still accepts that file.
+   *
+   * A full disk gets no marker: everything durable is still there, and recovery recognises incomplete writes. With a
+   * marker, all brokers that share the full disk would count as damaged at once.
    */
   fail(reason: unknown): void {
     if (this.#failure !== undefined || this.#areFilesClosed) return;
@@ -441,7 +453,7 @@ export class DirectoryCore implements LogHost {
     await Promise.all([this.durable(), this.#backgroundWriteEnded()]);
   }
 
-  /** Called when a checkpoint has captured the logs. It writes everything that was appended so far. */
+  /** Called when a checkpoint has captured the logs. Resets the counters, since it will write all appends so far. */
   checkpointStarts(): void {
     this.#directBytesSinceCheckpoint = 0;
     this.#checkpointingMemory = this.#memorySinceCheckpoint;
@@ -459,8 +471,8 @@ export class DirectoryCore implements LogHost {
   }
 
   /**
-   * Waits for the running background write. Throws if the disk has failed by then, so that the caller changes no more
-   * files.
+   * Waits for the write that is copying batches to a segment in the background, if there is one. Throws if the disk has
+   * failed by then, so that the caller changes no more files.
    */
   async #backgroundWriteEnded(): Promise<void> {
     await this.#segmentWrites.runningEnded();
@@ -474,7 +486,10 @@ export class DirectoryCore implements LogHost {
     this.#memorySinceCheckpoint += memory;
   }
 
-  /** Whether a checkpoint is due. Memory counts too: small appends fill it before they reach the byte limit. */
+  /**
+   * Whether a checkpoint is due, by the bytes written since the last one or by the memory of the appends. Small appends
+   * use much memory before they reach `checkpointBytes`.
+   */
   #isCheckpointDue(): boolean {
     const { checkpointBytes, unwrittenBytesMax } = this.config;
     if (this.#directBytesSinceCheckpoint >= checkpointBytes * DIRECT_CHECKPOINT_FACTOR) return true;
@@ -482,8 +497,8 @@ export class DirectoryCore implements LogHost {
   }
 
   /**
-   * Requests a flush at the end of the turn. It covers all appends of the turn, or everything that has gathered when
-   * the running flush ends.
+   * Requests a flush at the end of this turn of the event loop, so that it covers all appends of the turn. If a flush
+   * is running then, the next one starts when it ends.
    */
   #askFlush(): void {
     if (this.#isFlushAsked) return;
@@ -517,7 +532,7 @@ export class DirectoryCore implements LogHost {
       }
       await this.frames.flush();
       this.#flushCount++;
-      // This flush says nothing about a log that has moved away meanwhile.
+      // Skip logs that have moved to another data directory meanwhile: this flush does not make their appends durable.
       if (releasedCount !== this.#releasedCount) logs = logs.filter((log) => log.isIn(this));
       this.#flushed(logs);
       this.#segmentWrites.flushEnded(logs);

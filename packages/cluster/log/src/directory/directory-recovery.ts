@@ -19,31 +19,31 @@ import { Strays } from './strays.ts';
 export const CLEAN_FILE_NAME = 'clean';
 export const DAMAGED_FILE_NAME = 'damaged';
 
-/** Number of logs that are opened at the same time: enough to keep a disk busy without filling its lanes. */
+/** Number of logs that are recovered at the same time: enough to keep a disk busy without filling its queues. */
 const CONCURRENCY = 8;
 
 export interface RecoveredDirectory {
   /** The open journal; undefined when it is corrupt. It is then replaced after the next checkpoint. */
   readonly journal: FrameLog | undefined;
   readonly corruption: FrameLogCorruption | undefined;
-  /** The corrupt journal held changes that the segments do not have, and it is unknown which logs are affected. */
+  /** Whether the journal is corrupt and may have held changes that the segments lack. Any log may be affected. */
   readonly isJournalLost: boolean;
-  /** The checkpoint came from its copy, so the file must be written again. */
+  /** Whether the checkpoint file was invalid and its copy was read instead. The file must then be written again. */
   readonly isCheckpointDamaged: boolean;
-  /** The first sequence of a new journal. */
+  /** The sequence number of the next journal frame. If the journal was corrupt, the new one starts with it. */
   readonly nextSequence: FrameSequence;
   readonly nextLogNumber: number;
   readonly logs: readonly HostedLog[];
   readonly sharedFile: SharedFile;
-  /** The feature level has allowed the shared file in an earlier run. */
+  /** Whether `metadata.version` allowed the shared file for small logs in an earlier run. */
   readonly isPoolingAllowed: boolean;
-  /** A log is damaged that was not damaged at the last checkpoint. */
+  /** Whether a log is damaged that was not damaged at the last checkpoint. */
   readonly damagedNow: boolean;
 }
 
 /**
- * Removes the marker of a clean stop, durably, before the directory serves: after a crash it would otherwise make the
- * crash look like a clean stop. It is removed only after the recovery, so that a failed start changes nothing.
+ * Durably removes the marker file of a clean stop. Call this before the data directory serves, or the marker would make
+ * a later crash look like a clean stop. Call it after the recovery, so that a failed start changes nothing.
  */
 export async function removeCleanMarker(ports: FilePorts, path: string): Promise<void> {
   await ports.disk.removeFile(`${path}/${CLEAN_FILE_NAME}`);
@@ -68,7 +68,8 @@ export async function recoverDirectory(
   const redo = new Redo(checkpoint, extents, ports.host.ageClock.nowMs());
   const options = {
     directory: `${ports.directory}/${JOURNAL_NAME}`,
-    // Above 0, so that every checkpoint except the first, empty one requires a journal.
+    // Start a journal above sequence 0. Every checkpoint except the first, empty one then has a sequence above 0, so a
+    // missing journal is noticed.
     firstSequence: Math.max(checkpoint.sequence, 1),
     neededSequence: checkpoint.sequence,
     fileBytesMax: journalFileBytesMax,
@@ -83,12 +84,13 @@ export async function recoverDirectory(
   // After a clean stop the segments hold everything, so a corrupt journal loses nothing.
   const isJournalLost = opening.kind === 'corrupt' && !(ports.isClean && opening.durableEnd <= checkpoint.sequence);
   const damagedBefore = new Set(checkpoint.logs.filter((log) => log.damagedAt !== undefined).map((log) => log.number));
-  // An older version that does not know the copy may have run since. The copy then misses what that version wrote.
+  // Check whether the copy of the checkpoint file is outdated. An older version of Moldau, which does not write the
+  // copy, may have run since the copy was written.
   const isGapped = [...redo.logs.values()].some((log) => log.damagedAt !== undefined && !damagedBefore.has(log.number));
   const isOutdated = damaged === 'file' && (isGapped || (opening.kind === 'corrupt' && opening.isTrimmed));
   if (isOutdated) throw checkpointRejected(ports.directory, 'it is damaged, and its copy is older than the journal');
-  // Record all frames as durable before any segment is changed. If this start fails halfway, the next one would find
-  // other bytes in the segments than the frames describe.
+  // Record all journal frames as durable before any segment is changed. Otherwise, if this start failed halfway, the
+  // next one would compare the frames with segments that no longer have the bytes that they describe.
   if (opening.kind === 'open') await opening.log.settle();
   const directories = await settleDirectories(ports, redo);
   await removeUnlistedSharedFiles(ports, checkpoint);
@@ -124,7 +126,8 @@ async function readCheckpoint(
   const { file, damaged } = await readRedundantFile(ports, target, 'checkpoint');
   if (file.kind === 'valid') {
     const checkpoint = decodeCheckpoint(file.payload);
-    // An older copy may list segments or a shared file that were replaced. The recovery removes these files.
+    // Update the copy of the checkpoint now. An outdated copy may list segments or a shared file that have been
+    // replaced, and recovery is about to remove those files.
     const kind = checkpointKind(checkpoint);
     if (damaged === 'copy' && kind !== 'checkpoint') await replaceRedundantFile(ports, target, kind, file.payload);
     return { checkpoint, damaged };
@@ -133,8 +136,8 @@ async function readCheckpoint(
 }
 
 /**
- * Removes the shared files that the checkpoint does not list. A crash during a checkpoint leaves the next or the
- * previous generation behind. The directory entry of the checkpoint file must be durable before this runs.
+ * Removes the shared files of small logs that the checkpoint does not list. A crash during a checkpoint leaves the next
+ * or the previous generation of that file behind. The name of the checkpoint file must be durable before this runs.
  */
 async function removeUnlistedSharedFiles(
   { disk, directory }: RecoveryPorts,
@@ -152,8 +155,9 @@ function checkpointRejected(directory: string, fault: string): DirectoryRejected
 }
 
 /**
- * Completes deletions and moves from the journal. Moves directories that neither the journal nor the checkpoint knows
- * to `stray/`. Returns the names of the directories that stay.
+ * Removes the directories of replicas that the journal records as deleted, and the unfinished copy of a move between
+ * data directories. Moves replicas that neither the journal nor the checkpoint knows to `stray/`. Returns the names of
+ * the replica directories that stay.
  */
 async function settleDirectories(ports: RecoveryPorts & StartPorts, redo: Redo): Promise<Set<string>> {
   const known = new Set([...redo.logs.values()].map((log) => replicaDirectoryName(log.name)));
@@ -164,7 +168,7 @@ async function settleDirectories(ports: RecoveryPorts & StartPorts, redo: Redo):
     if (kind === 'directory' && name === MOVING_NAME) await ports.disk.removeDirectory(`${ports.directory}/${name}`);
     if (kind !== 'directory' || parseReplicaDirectoryName(name) === undefined || known.has(name)) continue;
     const path = `${ports.directory}/${name}`;
-    // An empty directory belongs to a creation that never became durable.
+    // Remove an empty directory too: it belongs to a replica whose creation never became durable.
     const isEmpty = (await ports.disk.list(path)).length === 0;
     if (deleted.has(name) || isEmpty) await ports.disk.removeDirectory(path);
     else await strays.moveAside(name, ports.clock.wallMs());

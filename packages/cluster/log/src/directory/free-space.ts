@@ -1,13 +1,16 @@
 import type { Clock, Disk, DiskSpace } from '@moldau/base';
 
-/** Minimum time between two queries of the disk, also while appends are rejected. */
+/** Minimum time between two queries of the disk's free space, also while appends are rejected. */
 const ASK_INTERVAL_MS = 100;
-/** Age at which a result is refreshed, since other programs may fill the disk too. The old result counts until then. */
+/**
+ * Age at which the measured free space is queried again, since other programs may fill the disk too. The old value is
+ * used until the new one arrives.
+ */
 const STALE_MS = 1000;
 
 /**
- * Each appended byte is written twice: to the journal and to its segment. A direct write writes it only once, and
- * {@link FreeSpace.save} then corrects the estimate.
+ * How often an appended byte is written: to the journal and to its segment. When a large append bypasses the journal,
+ * {@link FreeSpace.save} corrects the estimate of the free space.
  */
 const WRITES_PER_BYTE = 2;
 
@@ -44,7 +47,7 @@ export class FreeSpace {
     return this.#leftBytes;
   }
 
-  /** The result of the last query of the disk. */
+  /** The size and free space of the disk, as of the last query. */
   get measured(): DiskSpace | undefined {
     return this.#measured;
   }
@@ -63,7 +66,7 @@ export class FreeSpace {
     if (this.#leftBytes < this.#answeredBytes / 2) this.#ask();
   }
 
-  /** Corrects the estimate for appends that were written only once. */
+  /** Corrects the estimate of the free space for appends that bypassed the journal, and so were written only once. */
   save(bytes: number): void {
     this.#leftBytes += bytes * (WRITES_PER_BYTE - 1);
   }
@@ -78,7 +81,7 @@ export class FreeSpace {
     return isExhausted;
   }
 
-  /** Queries the disk if the last result is old, and does not wait for the response. */
+  /** Queries the disk's free space if the last result is old. Does not wait for the response. */
   refresh(): void {
     if (this.#clock.nowMs() - this.#askedMs >= STALE_MS) this.#ask();
   }

@@ -1,7 +1,7 @@
 import { type Timers, yieldToIo } from '@moldau/base';
 import type { LogDirectoryConfig } from '../log-config.ts';
 
-/** Visits the items, and returns to the event loop after each slice of them. The first slice is visited in the call. */
+/** Visits the items, and returns to the event loop after every `sliceLogs` of them. It starts synchronously. */
 export async function inSlices<T>(
   { ports, config }: { readonly ports: { readonly timers: Timers }; readonly config: LogDirectoryConfig },
   items: Iterable<T>,

@@ -2,8 +2,9 @@ import type { Timer, Timers } from '@moldau/base';
 import type { HostedLog } from '../partition/hosted-log.ts';
 
 /**
- * When `UPDATE_LOGS` logs have changed, the census updates its lists after `UPDATE_DELAY_MS`. Otherwise the next pass
- * would stall for all logs that changed since the last one. The delay limits the updates of a busy log.
+ * When `UPDATE_LOGS` logs have changed, {@link LogCensus} updates its lists of logs after `UPDATE_DELAY_MS`. Otherwise
+ * the next checkpoint or retention check would stall on all logs that changed since the last one. The delay limits how
+ * often a busy log is processed.
  */
 const UPDATE_LOGS = 256;
 const UPDATE_DELAY_MS = 250;
@@ -15,9 +16,9 @@ export interface LogTotals {
 }
 
 /**
- * Tracks which logs of a data directory have work for each periodic pass (checkpoints, retention, compaction and
- * metrics), so that no pass visits an idle log. A log reports each change of its own, which costs one insertion into a
- * set. The lists are updated when a pass asks for one, and soon after many changes.
+ * Tracks which logs of a data directory have work for checkpoints, retention, compaction and metrics, so that none of
+ * these tasks visits an idle log. Each log reports its changes, which costs one insertion into a set. The lists of logs
+ * are updated when a task asks for one, and soon after many logs have changed.
  */
 export class LogCensus {
   readonly #timers: Timers;
@@ -25,11 +26,11 @@ export class LogCensus {
   readonly #changed = new Set<HostedLog>();
   #unsaved = new Set<HostedLog>();
   readonly #compactable = new Set<HostedLog>();
-  /** Time of the age clock from which retention has work, for each log that holds anything that can expire. */
+  /** For each log with anything that can expire: the time, by the age clock, at which retention must next visit it. */
   readonly #retentionDueMs = new Map<HostedLog, number>();
   #retentionDueMsMin = Number.POSITIVE_INFINITY;
   #lastRetentionMs = Number.NEGATIVE_INFINITY;
-  /** The amounts that each non-empty log has added to the totals. */
+  /** The size and the producer count that each non-empty log has added to `#totals`. */
   readonly #counted = new Map<HostedLog, LogTotals>();
   readonly #totals: LogTotals = { sizeBytes: 0, producerCount: 0 };
 
@@ -43,7 +44,7 @@ export class LogCensus {
       this.#updateTimer ??= this.#timers.after(UPDATE_DELAY_MS, () => this.#update());
   }
 
-  /** Stops counting a log that moves to another directory. */
+  /** Stops tracking a log that moves to another data directory. */
   forget(log: HostedLog): void {
     const { sizeBytes, producerCount } = this.#counted.get(log) ?? NOTHING;
     this.#totals.sizeBytes -= sizeBytes;
@@ -52,7 +53,7 @@ export class LogCensus {
       logs.delete(log);
   }
 
-  /** Cancels the timer. Call this after the last change. */
+  /** Cancels the pending update of the lists. Call this after the last change of a log. */
   close(): void {
     this.#updateTimer?.cancel();
   }
@@ -71,7 +72,7 @@ export class LogCensus {
     return unsaved;
   }
 
-  /** The compacted logs that have closed segments with new records. */
+  /** The logs that use compaction and have closed segments with records that are not compacted yet. */
   get compactable(): ReadonlySet<HostedLog> {
     this.#update();
     return this.#compactable;
@@ -84,11 +85,11 @@ export class LogCensus {
 
   /**
    * Returns the logs that need retention: those that have changed since retention last visited them, and those whose
-   * time has come. The caller must {@link schedule} each of them again.
+   * scheduled time has come. The caller must {@link schedule} each of them again.
    */
   takeDueForRetention(nowMs: number): HostedLog[] {
     this.#update();
-    // After a step back of the clock, any log may have times in the future.
+    // If the clock has gone back, visit all logs: any of them may have times in the future.
     const reachedMs = nowMs < this.#lastRetentionMs ? Number.POSITIVE_INFINITY : nowMs;
     this.#lastRetentionMs = nowMs;
     const due: HostedLog[] = [];
@@ -101,7 +102,7 @@ export class LogCensus {
     return due;
   }
 
-  /** Sets the time of the age clock from which retention has work for an open log. */
+  /** Sets the time, by the age clock, at which retention must next visit this open log. */
   schedule(log: HostedLog, dueMs: number): void {
     this.#retentionDueMs.set(log, dueMs);
     this.#retentionDueMsMin = Math.min(this.#retentionDueMsMin, dueMs);

@@ -42,12 +42,12 @@ import { Scrubber } from './scrubber.ts';
 import { Strays } from './strays.ts';
 import { type DirectoryVerdict, UnreportedVerdict, worseVerdict } from './verdict.ts';
 
-/** The checkpoint stores the next log number in 32 bits. */
+/** The limit for the numbers that a data directory gives to its logs. The checkpoint stores the next one in 32 bits. */
 const LOG_NUMBER_END = 2 ** 32 - 1;
 
 /**
- * Interval for the deletion of old stray replicas and of garbage in the shared file, and maximum time between two
- * checkpoints.
+ * How often old replicas under `stray/` and unneeded batches in the shared file of small logs are deleted. A checkpoint
+ * runs at least this often too.
  */
 const HOUR_MS = 60 * 60 * 1000;
 
@@ -56,9 +56,9 @@ export interface LogDirectoryOptions {
   readonly clusterId: ClusterId;
   readonly nodeId: NodeId;
   readonly config: LogDirectoryConfig;
-  /** The directory held replicas before, so an empty one is rejected instead of being set up. Default: false. */
+  /** Whether the directory held replicas before. If it is empty, it is then rejected and not set up. Default: false. */
   readonly mustExist?: boolean;
-  /** Simulation only. */
+  /** Observes all changes of the logs. Only the simulation sets it. */
   readonly observer?: LogObserver;
 }
 
@@ -74,7 +74,10 @@ export interface LogDirectoryOptions {
 export class LogDirectory {
   readonly path: string;
   readonly directoryId: DirectoryId;
-  /** What recovery found out about the last run. The controller must get it; see {@link reported}. */
+  /**
+   * What recovery found out about the last run, such as a crash or damage. The controller must get it; see
+   * {@link reported}.
+   */
   readonly verdict: DirectoryVerdict;
   /** Replicas that have lost durable records. They are read-only until the records are fetched again. */
   readonly damaged: readonly ReplicaName[];
@@ -85,10 +88,13 @@ export class LogDirectory {
   readonly #cleaner: Cleaner;
   readonly #unreported: UnreportedVerdict;
   readonly #logs: Map<string, HostedLog>;
-  /** Directories of deleted replicas that are being removed. Their names cannot be reused before that. */
+  /**
+   * The running removals of the directories of deleted replicas, by path. A path cannot be reused until its removal
+   * ends.
+   */
   readonly #leaving = new Map<string, Promise<void>>();
   readonly #strays: Strays;
-  /** The last move from or to this directory. */
+  /** The last move of a log from or to this data directory. */
   #move: RunningMove | undefined;
   #refill: LogRefill | undefined;
   #hourEndsMs = Number.NEGATIVE_INFINITY;
@@ -118,7 +124,7 @@ export class LogDirectory {
 
   /**
    * Opens the directory, or sets up an empty one. When this resolves, everything recovered is durable and in the
-   * segments or the shared file, and the directory serves.
+   * segments or in the shared file of small logs, and the directory serves.
    *
    * @throws DirectoryRejectedError when the directory belongs to another cluster or node, is empty although it must
    *   exist, or is damaged; DiskError with code ELOCKED while another process uses the directory
@@ -147,7 +153,7 @@ export class LogDirectory {
     }
   }
 
-  /** Whether the controller has the verdict of this start. */
+  /** Whether the controller knows the {@link verdict}: what this start found out about the last run. */
   get isReported(): boolean {
     return this.#isReported;
   }
@@ -169,7 +175,10 @@ export class LogDirectory {
     for (const log of this.#logs.values()) yield log.forBroker;
   }
 
-  /** Creates an empty log, which has no directory until it has files. Durable when resolved. The partition must not have a log here. */
+  /**
+   * Creates an empty log. Durable when resolved. The log gets a directory only with its first file. The partition must
+   * not have a log in this data directory yet.
+   */
   async create(replica: ReplicaName & { readonly config: LogConfig }): Promise<PartitionLog> {
     const { topicId, partition, incarnation, config } = replica;
     const key = topicPartitionKey(topicId, partition);
@@ -189,14 +198,18 @@ export class LogDirectory {
     const stateFiles = new StateFiles(this.#core.ports, directory, []);
     const parts = { number, name, directory, segments, stateFiles };
     const log = new ReplicaLog(this.#core, parts, config, NEW_LOG);
-    // Both happen in one turn of the event loop, so that a checkpoint captures both the frame and the log, or neither.
+    // Register the log and journal its creation in the same turn of the event loop, so that a checkpoint captures both
+    // or neither.
     this.#logs.set(key, log);
     this.#core.journal(log, { kind: 'create', log: number, name });
     await this.#core.durable();
     return log;
   }
 
-  /** Starts to move a log to a directory that has none of its partition. The last moves of both must have ended. */
+  /**
+   * Starts to move a log to another data directory, which must have no log of the same partition. Neither directory may
+   * take part in another move that is still running.
+   */
   move(moved: PartitionLog, target: LogDirectory, owner: MoveOwner): LogMove {
     const log = hosted(moved);
     const { topicId, partition } = log.name;
@@ -208,8 +221,8 @@ export class LogDirectory {
   }
 
   /**
-   * Fetches one part of a log's earlier records from the source, and puts it before the log's start. The next
-   * checkpoint makes that durable. One refill runs at a time.
+   * Fetches one part of a log's earlier records from the source, such as the bucket, and puts it before the log's
+   * start. The next checkpoint makes that durable. One refill runs at a time.
    */
   async refill(refilled: PartitionLog, source: RefillSource): Promise<RefillOutcome> {
     const log = hosted(refilled);
@@ -225,7 +238,10 @@ export class LogDirectory {
     return (await outcome) ?? { kind: 'busy' };
   }
 
-  /** Resolves when no compaction or refill uses the files of this log, which must be closed or moving. */
+  /**
+   * Resolves when no compaction or refill (a download of earlier records) uses the files of this log. The log must be
+   * closed, or moving to another data directory.
+   */
   #leave(log: HostedLog): Promise<void> {
     return this.#refill?.log === log ? this.#refill.cancel() : this.#cleaner.leave(log);
   }
@@ -242,8 +258,10 @@ export class LogDirectory {
   }
 
   /**
-   * Returns the number for a new log. Numbers never wrap: a wrapped one could be that of another log, and a recovery
-   * would mix their frames. @throws DiskError
+   * Returns the number for a new log. Numbers never wrap around: two logs could then have the same number, and recovery
+   * would mix their journal frames.
+   *
+   * @throws DiskError when no number is left
    */
   #takeLogNumber(): number {
     if (this.#nextLogNumber < LOG_NUMBER_END) return this.#nextLogNumber++;
@@ -286,12 +304,12 @@ export class LogDirectory {
   }
 
   /**
-   * Sets the age clock back to this time if it is ahead. Before this call it trusts only the wall clock of this
-   * machine.
+   * Sets the age clock, which retention uses, back to this time if it is ahead. Before this call, that clock relies
+   * only on the wall clock of this machine.
    */
   continueFrom(unixMs: number): void {
     this.#core.ageClock.continueFrom(unixMs);
-    // Recovery continues from the time in the checkpoint.
+    // Store the new time in a checkpoint, because the next start continues from the time there.
     this.#checkpoints.ask();
   }
 
@@ -306,13 +324,13 @@ export class LogDirectory {
     this.#hourEndsMs = nowMs + HOUR_MS;
     this.#checkpoints.renewSharedFile('garbage');
     this.#strayWork = this.#removeStrays().catch((error: unknown) => this.#core.report(error));
-    // Needed even without appends: the next start continues from the time in the checkpoint.
+    // Request a checkpoint even without appends, because the next start continues the age clock from the time in it.
     this.#checkpoints.ask();
   }
 
   /**
-   * Records that the controller has the verdict, so that the next verdict covers only this run. Until then every start
-   * finds the same verdict again, and a stop leaves no clean marker. Durable when resolved.
+   * Records that the controller knows the {@link verdict} on the last run, so that the next start judges only this run.
+   * Until then, every start finds the same verdict again, and a stop is not marked as clean. Durable when resolved.
    */
   async reported(): Promise<void> {
     if (this.#isReported || this.#core.isOffline) return;
@@ -321,26 +339,28 @@ export class LogDirectory {
   }
 
   /**
-   * Allows large appends to be written once, directly to their segments. The cluster's feature level must allow the
-   * journal frames for that.
+   * Allows large appends to bypass the journal and go directly to their segments. Call this only when
+   * `metadata.version` allows the journal frames that record such writes.
    */
   allowDirectWrites(): void {
     this.#core.allowDirectWrites();
   }
 
-  /** Allows reused journal files and the shared file, which versions below level 11 cannot open. */
+  /**
+   * Allows the reuse of journal files, and the shared file for small logs. Both need level 11 of `metadata.version`.
+   */
   allowPooledFiles(): void {
     if (this.#core.isPoolingAllowed || this.#isClosed) return;
     this.#core.allowPooledFiles();
-    // The checkpoint records this for recovery, which would otherwise write a segment for each log in the journal.
+    // Record the permission in a checkpoint. Otherwise recovery would write a segment for each log in the journal.
     this.#checkpoints.ask();
   }
 
   /**
-   * Starts to compact logs whose config asks for it. The cluster's feature level must allow the checkpoints that list
-   * compacted segments. Later calls have no effect.
+   * Starts to compact logs whose config asks for it. `metadata.version` must allow the checkpoints that list compacted
+   * segments. Later calls have no effect.
    *
-   * @param limits returns the limits in force
+   * @param limits returns the current limits for compaction
    */
   allowCompaction(limits: () => CleanerLimits): void {
     if (!this.#isClosed) this.#cleaner.start(limits);
@@ -364,9 +384,9 @@ export class LogDirectory {
   }
 
   /**
-   * With `clean`, flushes, runs a checkpoint and leaves the marker of a clean stop if the verdict of this
-   * start is reported. Otherwise, or when the directory is offline, only closes the files and releases the lock, as
-   * after a crash.
+   * Closes the data directory. With `clean`, it first flushes and runs a checkpoint, and marks the stop as clean if the
+   * controller knows the {@link verdict} on the last run. Without `clean`, or when the directory is offline, it only
+   * closes the files and releases the lock. The next start then recovers as after a crash.
    */
   async close(options: { readonly clean: boolean }): Promise<void> {
     if (this.#isClosed) return;
@@ -383,7 +403,7 @@ export class LogDirectory {
       this.#core.stop();
       if (options.clean && !this.#core.isOffline) await this.#writeCleanMarker();
     } catch (error) {
-      // onOffline has reported the failed disk. The files must be closed anyway.
+      // Go on after a disk failure, which `onOffline` has reported, because the files must still be closed.
       if (!this.#core.isOffline) throw error;
     }
     await this.#closeFiles();
@@ -391,7 +411,8 @@ export class LogDirectory {
 
   async #writeCleanMarker(): Promise<void> {
     const behind = [...this.#logs.values()].filter((log) => log.writer.isStateBehind);
-    // A small log may have this much in its segments since its last state, and as much again in the shared file.
+    // If many logs have unsaved producer state, skip the small ones. Since its last state file, a small log may have
+    // written `sharedLogBytesMax` to its segments, and as much again to the shared file.
     const smallBytes = behind.length > this.#core.config.stopLogsMax ? 2 * this.#core.sharedLogBytesMax : 0;
     for (const log of behind) log.writer.askForState(smallBytes);
     await this.#checkpoints.run({ isHurried: true });
@@ -415,8 +436,8 @@ export class LogDirectory {
     if (opened.isPoolingAllowed) this.#core.allowPooledFiles();
     let journal = opened.journal;
     if (journal === undefined) {
-      // Write the checkpoint first, since it marks the logs as damaged. After a crash in between, the next start finds
-      // the corrupt journal again.
+      // Write the checkpoint before the corrupt journal is replaced, because the checkpoint marks the logs as damaged.
+      // After a crash in between, the next start finds the corrupt journal again.
       for (const log of this.#logs.values()) log.writer.askForState();
       await this.#checkpoints.runWithoutJournal(opened.nextSequence);
       journal = await replaceJournal(this.#core, opened.nextSequence);
@@ -527,7 +548,7 @@ async function openLocked(core: DirectoryCore, options: LogDirectoryOptions): Pr
   const isDamaged = isAllSuspect || recovered.damagedNow;
   const found = isDamaged ? 'damaged' : isNew ? 'new' : isClean ? 'clean' : 'crashed-intact';
   const verdict = worseVerdict(before, found);
-  // The next checkpoint removes the traces of the damage.
+  // Store the verdict now, because the next checkpoint removes the traces of the damage.
   if (verdict === 'damaged' && before !== verdict) await unreported.leave(verdict);
   if (marker.kind !== 'missing') await removeCleanMarker(ports, path);
   const { corruption } = recovered;
@@ -552,7 +573,9 @@ async function replaceJournal(core: DirectoryCore, firstSequence: number): Promi
   return opening.log;
 }
 
-/** Removes the failure marker of the last run, after the checkpoint has recorded which logs are damaged. */
+/**
+ * Removes the file that marks a disk failure in the last run. A checkpoint must have recorded the damaged logs first.
+ */
 async function removeFailureMarker(core: DirectoryCore): Promise<void> {
   const { disk } = core.ports;
   const entries = await disk.list(core.path);

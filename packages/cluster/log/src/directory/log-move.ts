@@ -9,45 +9,55 @@ import type { DirectoryCore } from './directory-core.ts';
 import { replicaDirectoryName } from './replica-directory.ts';
 import { WorkRate } from './work-rate.ts';
 
-/** A move freezes the log's files only when at most this many bytes of segments are left to copy. */
+/**
+ * A move to another data directory begins its last step, in which the log's files must not change, only when at most
+ * this many bytes of segments are left to copy.
+ */
 const REST_BYTES_MAX = 8 * 1024 * 1024;
-/** Maximum time for which a move's last step may block the checkpoints of the source directory. */
+/**
+ * Maximum time for which the last step of moving a log may block the checkpoints of the data directory that it leaves.
+ */
 const FREEZE_MS_MAX = 10_000;
 
-/** The parts of a data directory that a move uses. */
+/**
+ * The source or the target of a log's move between two data directories: the members of that directory which it needs.
+ */
 export interface MoveEnd {
   readonly core: DirectoryCore;
   readonly checkpoints: Checkpointer;
   readonly logs: Map<string, HostedLog>;
-  /** Removals of directories that are in progress, by path. */
+  /** The running removals of the directories of deleted replicas, by path. */
   readonly leaving: ReadonlyMap<string, Promise<void>>;
-  /** Resolves when no compaction or refill uses the files of the log. */
+  /** Resolves when no compaction or refill (a download of earlier records) uses the files of the log. */
   leave(log: HostedLog): Promise<void>;
   takeLogNumber(): LogNumber;
 }
 
 /** The move of a log to another data directory, as the broker follows it. */
 export interface LogMove {
-  /** Resolves after the clean-up, with the reason if the log has not moved. */
+  /**
+   * Resolves when the move has ended and cleaned up: with undefined if the log has moved, and otherwise with the
+   * reason.
+   */
   readonly ended: Promise<string | undefined>;
   /** The time for which the move held back the log's flushes, and so its acknowledgements. */
   readonly heldMs: number;
-  /** The size of the copy, and the number of offsets that it still lacks. */
+  /** The bytes that are copied to the target directory so far, and the number of offsets that the copy still lacks. */
   readonly progress: { readonly copiedBytes: number; readonly offsetLag: number };
-  /** Ends the move, unless its commit has begun. */
+  /** Cancels the move. This has no effect once the move has begun to commit its switch to the target directory. */
   cancel(reason: string): void;
 }
 
-/** What a move needs from the owner of both directories. */
+/** What the move of a log between two data directories needs from the broker that owns both. */
 export interface MoveOwner {
   bytesPerSecondMax(): number;
   /**
-   * Records which copy of the log is invalid, so that recovery puts it aside. The record is stored outside both
-   * directories, and is durable when resolved. If storing it fails, it is unknown which copy is valid, so the promise
-   * must then never settle.
+   * Records which of the two copies of a moving log is invalid, so that recovery puts that copy aside. The record is
+   * stored outside both data directories, and is durable when resolved. If storing it fails, it is unknown which copy
+   * is valid, so the promise must then never settle.
    */
   markVoid(copy: 'source' | 'target' | 'none'): Promise<void>;
-  /** Called in the turn in which the log changes its directory. */
+  /** Called in the same turn of the event loop in which the log switches to the target directory. */
   switched(): void;
 }
 
@@ -57,7 +67,7 @@ export interface MoveOwner {
  *     copying ──> frozen ──> held ──> committing ──> switched
  *        └──────────┴─────────┴───────────┴──> failed: the log stays in the source
  *
- * A move takes the checkpoint locks of both directories, so the owner runs one at a time.
+ * A move takes the checkpoint locks of both directories, so the broker runs one move at a time.
  */
 export class RunningMove implements LogMove {
   readonly log: HostedLog;
@@ -135,17 +145,21 @@ export class RunningMove implements LogMove {
       await this.#copied(0);
       const fault = await this.#copy.pass((bytes) => this.#copied(bytes));
       if (fault !== undefined && fault === lastFault) {
-        // The log reports the damage that its own reads find, and is then repaired from another replica.
+        // Make the log read its own segments. It then reports the damage, and is repaired from another replica.
         await this.log.openForCheck().verify((bytes) => this.#copied(bytes).then(() => true));
         throw new MoveError(`the replica is damaged: ${fault}`);
       }
-      // A truncation looks like damage until its checkpoint has ended.
+      // Run a checkpoint and try again, because a truncation looks like damage until a checkpoint has applied it.
       if (fault !== undefined) await this.#source.checkpoints.run();
       lastFault = fault;
     } while (lastFault !== undefined || this.#copy.leftBytes > REST_BYTES_MAX);
   }
 
-  /** Limits the rate. Ends the move before it fills the target, whose own logs would then reject appends. */
+  /**
+   * Called after the move has copied these bytes. Waits as long as the rate limit requires. Throws if the move cannot
+   * go on, or if the rest of the log does not fit into the target directory: a full directory would reject appends to
+   * its own logs.
+   */
   async #copied(bytes: number): Promise<void> {
     const { space, path } = this.#target.core;
     await this.#target.core.orFail(space.measure());
@@ -157,8 +171,8 @@ export class RunningMove implements LogMove {
   }
 
   /**
-   * Freezes the log's files, copies the rest, and switches the log to the target. Returns without a switch if a
-   * truncation came in between.
+   * Runs the last step of the move: blocks changes of the log's files, copies what is left, and switches the log to the
+   * target directory. Returns without a switch if the log is being truncated, or if too much is left to copy.
    */
   async #freeze(): Promise<void> {
     const { core, checkpoints } = this.#source;
@@ -221,8 +235,8 @@ export class RunningMove implements LogMove {
   async #commit(freeze: Freeze, number: LogNumber): Promise<void> {
     const { core } = this.#target;
     const { clock } = core.ports;
-    // The first round forwards the frames that gathered during two checkpoints, so that they are written before flushes
-    // are held back.
+    // First write the frames that gathered during the two checkpoints to the target's journal. Flushes of the log are
+    // held back only after that, so that acknowledgements wait for as little as possible.
     this.#check();
     this.#forward(freeze, number);
     await core.durable();
@@ -236,7 +250,7 @@ export class RunningMove implements LogMove {
     this.#stage = 'committing';
     await this.#owner.markVoid('source');
     if (core.isOffline || this.log.isClosed) {
-      // The source still has every frame.
+      // Take the commit back. This is safe, because the source's journal still has every frame.
       await this.#owner.markVoid('target');
       this.#check();
     }
@@ -264,13 +278,13 @@ export class RunningMove implements LogMove {
     this.#owner.switched();
   }
 
-  /** Removes the copy that the log does not use. On a failed disk the copy stays, and stays marked as invalid. */
+  /** Removes the copy of the log that is not used after the move. On a failed disk it stays, marked as invalid. */
   async #cleanUp(): Promise<void> {
     const { from, moving, to } = this.#paths;
     const { core, checkpoints } = this.#isSwitched ? this.#source : this.#target;
     if (!this.#isSwitched) core.observer?.moves(this.log, 'failed', to);
-    // The unfinished copy is removed even from an offline directory, which may have gone offline because the copy
-    // filled it.
+    // Remove the unfinished copy even if the target directory is offline. The copy may have filled its disk and caused
+    // that.
     await this.#orFail(() => this.#remove(moving));
     if (this.#stage === 'copying') return;
     await this.#orFail(async () => {
@@ -280,8 +294,8 @@ export class RunningMove implements LogMove {
         for (const segment of this.#segments.segments) await core.orFail(this.#segments.closeFile(segment));
       }
       await core.orFail(this.#remove(this.#isSwitched ? from : to));
-      // Until the next checkpoint only a journal frame records the deletion of the copy, and a corrupt journal would
-      // bring it back.
+      // Run a checkpoint before the unused copy loses its mark as invalid. Until then only a journal frame records the
+      // deletion of the copy, and a corrupt journal would bring the copy back.
       await checkpoints.run();
       if (!core.isOffline) await this.#owner.markVoid('none');
     });
@@ -295,7 +309,9 @@ export class RunningMove implements LogMove {
     }
   }
 
-  /** Runs the work. If the disk or the move fails, keeps the first reason instead of throwing. */
+  /**
+   * Runs a step of the move. A disk error or a {@link MoveError} is not thrown: the first one is kept as `#failure`.
+   */
   async #orFail(work: () => Promise<void>): Promise<void> {
     try {
       await work();

@@ -23,7 +23,7 @@ export interface RecoveryPorts {
   readonly openSegments: OpenSegments;
   readonly host: LogHost;
   readonly directory: string;
-  /** The last stop was clean, so batches that a state file covers are not read. */
+  /** Whether the last stop was clean. Recovery then does not read batches whose producer state is saved in a file. */
   readonly isClean: boolean;
 }
 
@@ -38,22 +38,22 @@ const UNTIL_CONFIGURED: LogConfig = { ...LOG_CONFIG_DEFAULT, retentionMs: -1, re
 interface ScanResult {
   readonly producers: ProducerState;
   readonly damage: { readonly offset: Offset; readonly positionBytes: number } | undefined;
-  /** Size of the batches after the state file. */
+  /** Size of the batches that had to be read because they follow the newest saved producer state. */
   readonly bytesRead: number;
-  /** Aborted transactions that the files of the segments do not contain. */
+  /** The aborted transactions that the scan found and that no `.aborted` file lists yet. */
   readonly aborted: readonly AbortedTransaction[];
 }
 
-/** What the recovery of the directory has found out for a log. */
+/** What the recovery of the data directory has found out before it recovers a single log. */
 interface Findings {
-  /** The journal is intact. Bytes that it does not mention were then never reported as durable. */
+  /** Whether the journal is intact. Bytes of a segment that it does not mention were then never reported as durable. */
   readonly isJournalIntact: boolean;
   readonly hasDirectory: boolean;
 }
 
 /**
- * Recovers one log: truncates its segments to the base (see {@link LogRedo}), rebuilds the producer state, and puts the
- * appends from the shared file and the journal into the tail.
+ * Recovers one log: truncates its segments to the offset up to which they are valid ({@link LogRedo}'s `base`),
+ * rebuilds the producer state, and loads the later appends from the shared file and the journal into memory.
  */
 export async function recoverLog(ports: RecoveryPorts, redo: LogRedo, found: Findings): Promise<HostedLog> {
   const { isJournalIntact, hasDirectory } = found;
@@ -117,9 +117,9 @@ function isBelow(operation: RedoOperation, offset: Offset): boolean {
 }
 
 /**
- * Saves the appends from the shared file and the journal to a file of their own when the log ends before them. A log
- * cannot have holes, so they cannot be appended. Most are intact, though, and may be the only copy of these records, so
- * they are kept before the journal is trimmed.
+ * Saves the appends that follow the damage of a log to a `.log.damaged` file. They come from the shared file and the
+ * journal, and cannot be appended because a log cannot have holes. Most are intact, though, and may be the only copy of
+ * these records, so they are saved before the journal is trimmed.
  */
 async function saveUnappendable(disk: Disk, directory: string, redo: LogRedo, damagedAt: Offset): Promise<void> {
   const appends = redo.operations
@@ -146,7 +146,7 @@ async function saveUnappendable(disk: Disk, directory: string, redo: LogRedo, da
   await disk.syncDirectory(directory);
 }
 
-/** Returns the first segment that the checkpoint lists and that is missing although it was still needed. */
+/** Returns where the log is damaged if a segment is missing that the checkpoint lists and that is still needed. */
 function firstMissing(
   facts: readonly SegmentFacts[],
   kept: readonly SegmentFacts[],
@@ -173,8 +173,9 @@ interface Sources {
 }
 
 /**
- * Reads the producer state, and sets the segments aside from the first damage on. A state file may describe batches
- * after the damage, such as the marker of a transaction that is open again. The state is then read again without it.
+ * Reads the producer state, and sets the segments aside from the first damage on. A saved producer state may include
+ * batches after the damage, such as the marker of a transaction that is now open again. The state is then read again
+ * without that file.
  *
  * @param known damage that is known before the segments are read
  */
@@ -211,13 +212,14 @@ async function scanSegments(
   }
   const state = await stateFiles.load(redo.base);
   const known = restoreProducers(producers, state, segments.segments[0]?.baseOffset ?? redo.base);
-  // A state file beyond the base may be the only one that knows the deleted batches.
+  // If batches after the loaded producer state have been deleted, use a state file from above the log's new end and
+  // roll it back. That file may be the only one that still knows the deleted batches.
   const later = (state?.offset ?? 0) < known ? await stateFiles.loadObsolete() : undefined;
   if (later !== undefined) {
     producers.replaceWith(later.producers);
     producers.rewind({ startOffset: known, endOffset: redo.base });
   }
-  // The checkpoint that removes that state file must write another one.
+  // In that case, make the next checkpoint save the producer state, because it removes the state file that was used.
   let bytesRead = later === undefined ? 0 : Number.POSITIVE_INFINITY;
   if (ports.isClean && known === redo.base && redo.abortedEnd === redo.base)
     return { producers, damage: undefined, bytesRead, aborted: [] };
@@ -234,7 +236,8 @@ async function scanSegments(
   const from = Math.min(known, redo.abortedEnd, Math.max(redo.base - 1, 0));
   const damage = await scanFrom({ segments, epochs, checksum: ports.checksum }, from, redo.base, take);
   const last = segments.segments.at(-1);
-  // A truncation to the base ends at the last valid batch before it. The records in between are lost.
+  // Check whether the truncation of the segments met damage. It then ended at the last valid batch, and the records
+  // from there up to `redo.base` are lost.
   const lostFrom = segments.takeDamage();
   const short = lostFrom === undefined ? undefined : { offset: lostFrom, positionBytes: last?.sizeBytes ?? 0 };
   return { producers, damage: damage ?? short, bytesRead, aborted };

@@ -11,14 +11,19 @@ import type { Checkpointer } from './checkpointer.ts';
 import type { DirectoryCore } from './directory-core.ts';
 import { WorkRate } from './work-rate.ts';
 
-/** Share of the disk that a refill leaves free, beyond the reserve at which appends are rejected. */
+/**
+ * Share of the disk that must stay free when a log downloads earlier records, in addition to the reserve for appends.
+ */
 const FREE_SHARE_MIN = 0.1;
-/** Appends count towards the rate of a refill, but leave it this share. Otherwise it would never end on a busy broker. */
+/**
+ * The share of its rate limit that a refill (a download of earlier records) always gets. Appends count towards the same
+ * limit, so without this share a refill would never end on a busy broker.
+ */
 const RATE_SHARE_MIN = 1 / 8;
 
 const BUSY: RefillOutcome = { kind: 'busy' };
 
-/** The error with which a step of a refill ends the whole refill. */
+/** Thrown by a step of a refill (a download of earlier records) to end the whole refill with this outcome. */
 class Ended extends Error {
   readonly outcome: RefillOutcome;
 
@@ -29,8 +34,8 @@ class Ended extends Error {
 }
 
 /**
- * One refill of a log. It fetches one part of the log's earlier records from a source, puts it before the log, and
- * lowers the log start offset. No compaction of the log may run meanwhile.
+ * One refill of a log. It fetches one part of the log's earlier records from a source such as the bucket, puts it
+ * before the log, and lowers the log start offset. No compaction of the log may run meanwhile.
  *
  * The new segments are complete and synced before a checkpoint lists them with the new start. After a crash before
  * that, the log is as it was, and recovery removes their files. Like compacted segments, they have a generation above
@@ -54,7 +59,7 @@ export class LogRefill {
   readonly #rate: WorkRate;
   readonly #cancelled = deferred<undefined>();
   #epochs = new EarlierEpochs();
-  /** The segments that the log does not have yet. */
+  /** The new segments that this refill has written and not added to the log yet. */
   #written: CompactedSegment[] = [];
   #appendedBytes: number;
   #isCancelled = false;
@@ -74,12 +79,12 @@ export class LogRefill {
     this.ended = this.#run();
   }
 
-  /** Cancels the refill. Resolves when it no longer uses the files. It does not wait for the source. */
+  /** Cancels the refill. Resolves when it no longer uses the log's files, without waiting for a running download. */
   async cancel(): Promise<void> {
     this.#isCancelled = true;
     this.#cancelled.resolve(undefined);
     this.#rate.endPause();
-    // The caller of the refill handles a failure.
+    // Ignore a failure here, because the caller that started the refill handles it.
     await this.ended.catch(() => undefined);
   }
 
@@ -110,7 +115,7 @@ export class LogRefill {
     const facts = await this.#write(part, end);
     const uncovered = replaced === undefined ? straddling : undefined;
     if (uncovered !== undefined && !(await this.#isIntact(uncovered, { from: part.start, to: start }))) {
-      // The last segment may grow, so it cannot be replaced.
+      // Give up if the damaged segment is the log's last one: it may grow, so it cannot be replaced.
       if (second === undefined)
         return { kind: 'stopped', reason: 'segment', message: `${uncovered.path} is damaged below offset ${start}` };
       await this.#discard();
@@ -173,8 +178,8 @@ export class LogRefill {
   }
 
   /**
-   * Checks the segment's batches in the range, and collects their epochs. Returns false if one is damaged. They lie
-   * below the log start, so no scrub has checked them.
+   * Checks the segment's batches in the range, and collects their leader epochs. Returns false if one is damaged. The
+   * batches lie below the log start, so the periodic check for damage (the scrub) has skipped them.
    */
   async #isIntact(segment: Segment, { from, to }: OffsetRange): Promise<boolean> {
     const { segments } = this.#target;
@@ -215,8 +220,8 @@ export class LogRefill {
   async #throttle(bytes: number): Promise<void> {
     const { appendedBytes } = this.#core;
     const yielded = Math.min(appendedBytes - this.#appendedBytes, bytes / RATE_SHARE_MIN - bytes);
-    // Appends come in bursts. Appended bytes for which this batch has not slowed down are carried over to the next
-    // batches, up to one second of the rate.
+    // Appends come in bursts, and one batch of the refill is slowed down only so far. Charge the remaining appended
+    // bytes to the next batches, up to what the rate allows in one second.
     this.#appendedBytes = Math.max(this.#appendedBytes + yielded, appendedBytes - this.#source.bytesPerSecondMax());
     this.#check();
     await this.#rate.throttle(bytes + yielded);

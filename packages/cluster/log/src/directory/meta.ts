@@ -100,7 +100,8 @@ export async function openMeta(
       throw new DirectoryRejectedError('foreign', `${path} holds logs and no ${META_FILE_NAME} file. ${advice}`);
     }
     const meta = { ...owner, directoryId: randomUuid(ports.random) };
-    // Write the verdict before the meta file: a later start that finds the meta file regards the directory as existing.
+    // Store the verdict `new` before the meta file, because a later start that finds the meta file no longer regards
+    // the directory as new.
     await unreported.leave('new');
     await replaceRedundantFile(ports, target, 'meta', encodeMeta(meta));
     return { ...meta, isNew: true };
@@ -114,7 +115,8 @@ export async function openMeta(
     const advice = `this is node ${owner.nodeId}: give each node its own directory`;
     throw new DirectoryRejectedError('foreign', `${path} belongs to node ${meta.nodeId}, ${advice}`);
   }
-  // A missing copy waits for the first scrub. Recovery writes as little as possible, since the disk may be full.
+  // Repair only the meta file itself, and leave its copy to the first scrub. Recovery writes as little as possible,
+  // since the disk may be full.
   if (damaged === 'file') await replaceRedundantFile(ports, target, 'meta', file.payload);
   return { ...meta, isNew: false };
 }

@@ -21,35 +21,40 @@ import type { FoundExtents } from './shared-file.ts';
  * Each log has one offset called the base. Below it the segments hold the log; above it their content is ignored. A
  * truncation below the base lowers it, and a direct write to the segments raises it. So it does not matter how far the
  * segments had followed the journal before the crash: they are truncated to the base, and the collected appends follow.
- * The batches in the shared file are the first of these appends.
+ * The log's batches in the shared file of small logs are the first of these appends.
  */
 export interface LogRedo {
   readonly number: LogNumber;
   readonly name: ReplicaName;
-  /** Segments from the checkpoint, including later growth by `written` frames. */
+  /** The segments that the checkpoint lists, extended by the direct writes to them that the journal records. */
   segments: readonly SegmentFacts[];
-  /** Epochs of the records in the segments. */
+  /** The leader epochs of the records in the segments. */
   epochs: readonly EpochEntry[];
   /** End offset of the segments, before any truncation. */
   segmentsEnd: Offset;
   startOffset: Offset;
-  /** High watermark of the current content. A truncation lowers it, since later appends replace replicated records. */
+  /** The log's high watermark. A truncation lowers it, since the records appended afterwards may not be replicated. */
   highWatermark: Offset;
   base: Offset;
   end: Offset;
-  /** The files of the segments contain all aborted transactions whose markers lie below this offset. */
+  /** The segments' `.aborted` files list all aborted transactions whose markers lie below this offset. */
   abortedEnd: Offset;
-  /** The appends and new epochs to apply again, in order. All of them lie at or above the base. */
+  /** The appends and new leader epochs to apply again, in order. All of them lie at or above `base`. */
   operations: RedoOperation[];
   /** Set when the log was reset: the files in its directory are then ignored. */
   reset: { readonly epochs: readonly EpochEntry[]; readonly producers: Uint8Array } | undefined;
   damagedAt: Offset | undefined;
-  /** End of the compacted part. A truncation below it lowers it. */
+  /** The offset below which the log is compacted. A truncation below this offset lowers it. */
   compactedEnd: Offset;
-  /** The journal has changed more than the tail, so the next checkpoint must visit the files. */
+  /**
+   * Whether the journal has other changes than appends and new epochs. The next checkpoint must then update the log's
+   * files.
+   */
   areFilesBehind: boolean;
   readonly shared: SharedRecords | undefined;
-  /** Set when the shared file is damaged: the offset from which its batches are lost, and their bytes as found. */
+  /**
+   * Set when the log's batches in the shared file are damaged: the offset from which they are lost, and their bytes.
+   */
   lost: { readonly offset: Offset; readonly parts: readonly Uint8Array[] } | undefined;
 }
 
@@ -60,7 +65,7 @@ export class Redo {
   nextLogNumber: LogNumber;
   readonly #nowMs: number;
 
-  /** @param nowMs time of the age clock */
+  /** @param nowMs the current time of the age clock, which retention uses */
   constructor(checkpoint: Checkpoint, extents: ReadonlyMap<LogNumber, FoundExtents>, nowMs: number) {
     this.#nowMs = nowMs;
     this.nextLogNumber = checkpoint.nextLogNumber;
@@ -85,8 +90,8 @@ export class Redo {
     }
     const log = this.logs.get(frame.log);
     if (log === undefined) {
-      // The log was deleted before this frame or before the checkpoint. Ignoring the frame is safe: a directory that
-      // neither the journal nor the checkpoint knows is moved to `stray/` with all its data.
+      // Ignore the frame of a log that was deleted before this frame or before the checkpoint. This is safe: a replica
+      // directory that neither the journal nor the checkpoint knows is moved to `stray/` with all its data.
       assert(frame.log < this.nextLogNumber, 'journal frames name logs that were created', {
         log: frame.log,
         kind: frame.kind,
@@ -156,8 +161,8 @@ export class Redo {
 }
 
 /**
- * Returns the operations for a log's batches in the shared file. The epochs come first. Batches alone would not show
- * where an epoch begins that has a gap before its first one.
+ * Returns the operations that restore a log's batches from the shared file of small logs. The leader epochs come first,
+ * because the batches alone do not show where an epoch begins if a gap precedes its first batch.
  */
 function sharedOperations(log: CheckpointedLog, found: FoundExtents | undefined): Pick<LogRedo, 'operations' | 'lost'> {
   const { shared } = log;
@@ -188,7 +193,7 @@ function append(log: LogRedo, frame: Extract<PartitionFrame, { kind: 'append' }>
 
 function written(log: LogRedo, frame: WrittenFrame, nowMs: number): void {
   const last = log.segments.at(-1);
-  // As with appends, a write that follows missing records is ignored.
+  // If earlier bytes of the segment are missing, mark the log as damaged and ignore this write.
   if (last?.baseOffset !== frame.segment || last.sizeBytes !== frame.positionBytes) {
     log.damagedAt ??= log.end;
     return;

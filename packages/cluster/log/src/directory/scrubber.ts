@@ -3,9 +3,12 @@ import type { HostedLog } from '../partition/hosted-log.ts';
 import type { Checkpointer } from './checkpointer.ts';
 import type { DirectoryCore } from './directory-core.ts';
 
-/** Maximum read rate of a scrub. It is low compared with the speed of a disk; one terabyte takes a day and a half. */
+/**
+ * Maximum rate at which the scrub reads segments to find damage. It is low compared with the speed of a disk; one
+ * terabyte takes a day and a half.
+ */
 const BYTES_PER_SECOND = 8 * 1024 * 1024;
-/** Minimum delay after the start of a broker, which needs the disk for other work first. */
+/** Minimum delay of the first scrub after the start of a broker, which needs the disk for other work first. */
 const START_MS = 60_000;
 
 /**
@@ -20,7 +23,7 @@ export class Scrubber {
   readonly #core: DirectoryCore;
   readonly #logs: ReadonlyMap<string, HostedLog>;
   readonly #checkpoints: Checkpointer;
-  /** Repairs files that belong to no log. */
+  /** Repairs the files of the data directory that belong to no log. */
   readonly #repairDirectory: () => Promise<void>;
   #timer: Timer | undefined;
   #wake: () => void = () => undefined;
@@ -68,7 +71,7 @@ export class Scrubber {
   async #run(): Promise<void> {
     const { clock } = this.#core.ports;
     const { scrubMs } = this.#core.config;
-    // Brokers that start together should not scrub together.
+    // Wait for a random time, so that brokers that start together do not scrub together.
     await this.#sleep(Math.min(START_MS * (1 + randomFraction(this.#core.ports.random)), scrubMs));
     while (!this.#isOver) {
       const startedMs = clock.nowMs();
@@ -83,7 +86,8 @@ export class Scrubber {
     // logs.
     const first = Math.floor(randomFraction(this.#core.ports.random) * logs.length);
     for (const log of [...logs.slice(first), ...logs.slice(0, first)]) {
-      // A log may move to another directory at any time. That one then handles its files and their errors.
+      // Skip a log that has moved to another data directory, which may happen at any time. Its new directory then
+      // handles its files and their errors.
       const isHere = (): boolean => log.isIn(this.#core);
       const check = log.openForCheck();
       try {
@@ -95,7 +99,8 @@ export class Scrubber {
     }
     await this.#withoutCheckpoint(this.#repairDirectory);
     if (this.#isOver) return;
-    // The checkpoint writes its own files again, and the files that were found out of date.
+    // Request a checkpoint. It rewrites the checkpoint file, the shared file and the files that the scrub found
+    // outdated.
     this.#checkpoints.renewSharedFile('always');
     this.#checkpoints.ask();
     this.#passCount++;
@@ -106,7 +111,7 @@ export class Scrubber {
     return this.#isOver ? Promise.resolve() : this.#checkpoints.withoutCheckpoint(work);
   }
 
-  /** Limits the read rate. Returns false when the scrub must end. */
+  /** Waits after a read of this size, to limit the rate of the scrub. Returns false when the scrub must end. */
   async #paced(bytes: number): Promise<boolean> {
     this.#readBytes += bytes;
     await this.#sleep((bytes / BYTES_PER_SECOND) * 1000);

@@ -3,38 +3,43 @@ import type { LogDirectoryConfig } from '../log-config.ts';
 import type { HostedLog } from '../partition/hosted-log.ts';
 
 /**
- * Maximum number of segments that one flush writes directly, in addition to the journal. The logs with the most waiting
- * bytes are chosen. Each of them uses the disk's lane for flushes, which the journal needs too. Measured with 64 KiB
- * batches in 16 logs: 138 MB/s through the journal, 120-196 MB/s with 4 segments, 93 MB/s with 16.
+ * Maximum number of logs whose appends one flush writes directly to their segments. The logs with the most waiting
+ * bytes are chosen. These writes share a disk queue with the journal. Measured with 64 KiB batches in 16 logs: 138 MB/s
+ * through the journal, 120-196 MB/s with 4 segments, 93 MB/s with 16.
  */
 const SEGMENTS_PER_FLUSH_MAX = 4;
 
 /**
- * Number of flushes in a row with large appends from which the load counts as sustained. Before that, a log with a
- * backlog uses the journal. Its small appends have only piled up during a pause, and a direct write would make that
- * pause longer.
+ * Number of flushes in a row with large appends from which the load counts as sustained. Until then, a log that has
+ * earlier batches only in the journal keeps using the journal. Its appends may be large only because small ones piled
+ * up during a pause, and a direct write to the segment would make that pause longer.
  */
 const LASTING_FLUSHES_MIN = 4;
 
-/** Size after which a background write takes no more appends. The journal's writes may queue behind it in the device. */
+/**
+ * Size at which a background write to a segment takes no more appends. Writes of the journal may have to wait behind it
+ * in the device.
+ */
 const BACKGROUND_BYTES_MAX = 1024 * 1024;
 
 /**
- * Direct and background writes need a segment, and only a checkpoint gives a new or small log one. That checkpoint
- * starts early, when the log has gathered this many times `backlogBytesMin`, so that it has little to write.
+ * A new or small log can write to a segment only after a checkpoint has given it one. That checkpoint starts early,
+ * when the log has gathered this many times `backlogBytesMin`, so that it has little to write.
  */
 const EARLY_CHECKPOINT_FACTOR = 2;
 
-/** Maximum number of early checkpoints in `checkpointMs`, however many logs begin to grow. */
+/** Maximum number of checkpoints per `checkpointMs` that start early to give a growing log its segment. */
 const EARLY_CHECKPOINTS_MAX = 10;
 
 export interface SegmentWritesHost {
   readonly config: LogDirectoryConfig;
   readonly clock: Clock;
-  /** Whether segments may be extended now: the feature level allows it, no checkpoint runs, and the directory serves. */
+  /**
+   * Whether segments may be extended now: `metadata.version` allows it, no checkpoint runs, and the directory serves.
+   */
   mayWrite(): boolean;
   askForCheckpoint(): void;
-  /** Gets the error of a background write. */
+  /** Called with the error when a background write to a segment fails. */
   report(error: unknown): void;
 }
 
@@ -58,7 +63,7 @@ export class SegmentWrites {
     this.#host = host;
   }
 
-  /** Adds direct writes to the flush of these logs that is about to start. */
+  /** Called before a flush of these logs starts. Chooses those that write their appends directly to their segments. */
   flushStarts(logs: readonly HostedLog[]): void {
     const { directBytesMin } = this.#host.config;
     const due = logs.filter((log) => log.pendingBytes >= directBytesMin);
@@ -73,7 +78,9 @@ export class SegmentWrites {
     }
   }
 
-  /** Starts background writes for the logs of a flush that has ended. */
+  /**
+   * Called after a flush of these logs. Starts background writes for those with many bytes that only the journal has.
+   */
   flushEnded(logs: readonly HostedLog[]): void {
     if (!this.#host.mayWrite()) return;
     const { backlogBytesMin } = this.#host.config;

@@ -1,20 +1,23 @@
 import type { HostedLog } from '../partition/hosted-log.ts';
 
 /**
- * Maximum number of logs that one checkpoint takes out of the shared file because of their age. Each costs a few syncs.
+ * Maximum number of small logs whose batches one checkpoint moves from the shared file to segments because of their
+ * age. Each log costs a few syncs.
  */
 const OVERDUE_LOGS_MAX = 1000;
 
 /**
- * The checkpoint of the broker's start or stop may exceed the budget by this factor, so that it does not wait for the
- * segments of many logs.
+ * While the broker starts or stops, the small logs in the shared file may use this many times their memory limit. The
+ * broker then need not wait until many logs have written segments.
  */
 const HURRY_FACTOR = 2;
 
-/** Decides which logs keep their batches in memory and in the shared file, and which ones write them to segments. */
+/**
+ * Decides which small logs keep their batches in memory and in the directory's shared file, and which write segments.
+ */
 export class SharedBudget {
   readonly #bytesMax: number;
-  /** Memory of the batches that each log has in the shared file. */
+  /** For each small log in the shared file, the memory that its batches there take. */
   readonly #memory = new Map<HostedLog, number>();
   #bytes = 0;
   #isHurried = false;
@@ -25,7 +28,7 @@ export class SharedBudget {
     this.#bytesMax = bytesMax;
   }
 
-  /** Memory of the batches in the shared file. */
+  /** The total memory that the batches in the shared file of small logs take. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -38,20 +41,23 @@ export class SharedBudget {
     return this.#memory.has(log);
   }
 
-  /** @param bytes 0 for a log that is not in the shared file */
+  /** Sets the memory that a log's batches in the shared file take; 0 for a log that is not in that file. */
   set(log: HostedLog, bytes: number): void {
     this.#bytes += bytes - (this.#memory.get(log) ?? 0);
     if (bytes > 0) this.#memory.set(log, bytes);
     else this.#memory.delete(log);
   }
 
-  /** Begins the decisions of a checkpoint. */
+  /** Called when a checkpoint begins. `isHurried` means that the broker is starting or stopping, and waits for it. */
   begin(isHurried: boolean): void {
     this.#isHurried = isHurried;
     this.#overdue.clear();
   }
 
-  /** Decides whether a changed log is in the shared file after this checkpoint, unless it changes again or is evicted. */
+  /**
+   * Decides whether this checkpoint puts the batches of a changed log into the shared file of small logs, or into
+   * segments. A further change of the log, or {@link evict}, may revise the decision.
+   */
   decide(log: HostedLog, nowMs: number): void {
     const bytes = log.writer.memoryToShare(nowMs);
     const isOverdue = bytes > 0 && log.writer.sharedUntilMs(nowMs) <= nowMs;
@@ -60,8 +66,8 @@ export class SharedBudget {
   }
 
   /**
-   * Takes logs out of the shared file until the budget is met, and returns them. The largest ones leave first, since
-   * they free the most memory per sync.
+   * Takes small logs out of the shared file until the others fit into the memory limit, and returns those taken out.
+   * The largest ones leave first, since they free the most memory per sync.
    */
   evict(): HostedLog[] {
     const bytesMax = this.#bytesMax * (this.#isHurried ? HURRY_FACTOR : 1);

@@ -6,8 +6,8 @@ import { replicaDirectoryName } from './replica-directory.ts';
 import { findExtents, sharedFilePath } from './shared-file.ts';
 
 /**
- * Returns the batches that the shared file holds for a replica, without a running broker. Returns undefined when they
- * are damaged, or when neither the checkpoint nor its copy is valid.
+ * Returns the batches that the shared file of small logs holds for a replica, without a running broker. Returns
+ * undefined when they are damaged, or when neither the checkpoint nor its copy is valid.
  *
  * @param replicaPath the directory of the replica, which need not exist
  * @param contents returns the bytes of a file; undefined when it is missing

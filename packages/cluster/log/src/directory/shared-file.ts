@@ -6,30 +6,33 @@ import type { Checkpoint, Extent, SharedFileId, SharedRecords } from './checkpoi
 
 const NAME_PATTERN = /^shared-\d+$/;
 
-/** Size at which gathered extents are written and synced. A flush of the journal may have to wait for one such write. */
+/**
+ * Batches for the shared file are gathered up to this size, and then written and synced. A flush of the journal may
+ * have to wait for one such write.
+ */
 const WRITE_BYTES = 512 * 1024;
 
-/** The extents of one log as recovery finds them. */
+/** The extents of one log, which are its byte ranges in the shared file of small logs, as recovery finds them. */
 export interface FoundExtents {
-  /** The extents before the first damaged one. */
+  /** The log's byte ranges in the shared file, up to the first damaged one. */
   readonly intact: readonly Uint8Array[];
-  /** The first damaged extent and all after it, as far as the file has them. */
+  /** The log's first damaged byte range in the shared file and all later ones, as far as the file has them. */
   readonly rest: readonly Uint8Array[];
 }
 
 interface SharingLog {
   records: SharedRecords;
-  /** All batches of the log in the shared file. These are the bytes of the log's tail, not copies. */
+  /** All batches of the log in the shared file. They are the same buffers that the log keeps in memory, not copies. */
   parts: readonly Uint8Array[];
-  /** Number of parts that the extents hold. */
+  /** The number of `parts` that are already written to the shared file. */
   writtenCount: number;
 }
 
 /**
- * The file that holds the batches of small logs in place of their segments. A checkpoint appends one extent for each
- * log that has new ones. The file has batches and nothing else: the checkpoint lists each extent with its checksum, so
- * damage concerns only the log whose extent it is in. Only recovery reads the file, since the tails hold all its
- * batches in memory.
+ * The file that holds the batches of small logs in place of their segments. For each log with new batches, a checkpoint
+ * appends them as one byte range, called an extent. The file has batches and nothing else: the checkpoint lists each
+ * extent with its checksum, so damage concerns only the log whose extent it is in. Only recovery reads the file, since
+ * the logs keep all these batches in memory.
  *
  * The extents of a log become garbage when it gets segments or is deleted. When more than half of the file is garbage,
  * a checkpoint writes the next generation from memory. So a byte is written here at most twice on average. Bytes that a
@@ -41,7 +44,7 @@ export class SharedFile {
   readonly #logs = new Map<LogNumber, SharingLog>();
   readonly #grown = new Set<LogNumber>();
   #id: SharedFileId;
-  /** Size of the batches of all logs, and of those that the file does not hold yet. */
+  /** Size of the batches of all logs in the shared file, and of those among them that are not written yet. */
   #liveBytes = 0;
   #unwrittenBytes = 0;
   #isRenewalAsked = false;
@@ -65,7 +68,7 @@ export class SharedFile {
     return this.#logs.get(number)?.records;
   }
 
-  /** Registers the extents of a log that recovery has found. */
+  /** Registers the batches that recovery has found for a log in the shared file. */
   restore(number: LogNumber, records: SharedRecords, parts: readonly Uint8Array[]): void {
     this.#logs.set(number, { records, parts: [...parts], writtenCount: parts.length });
     this.#liveBytes += byteLength(parts);
@@ -84,7 +87,7 @@ export class SharedFile {
     this.#grown.add(number);
   }
 
-  /** Turns the extents of a log, if it has any, into garbage. */
+  /** Takes a log out of the shared file, if it is there. Its bytes stay as garbage until the file is rewritten. */
   remove(number: LogNumber): void {
     const log = this.#logs.get(number);
     if (log === undefined) return;
@@ -94,12 +97,15 @@ export class SharedFile {
     this.#grown.delete(number);
   }
 
-  /** Makes the next {@link write} create a new generation, which has neither garbage nor damage. */
+  /** Makes the next {@link write} rewrite the shared file from memory, which removes unneeded and damaged bytes. */
   askForRenewal(): void {
     this.#isRenewalAsked = true;
   }
 
-  /** Writes the added batches. Durable when resolved. Returns the logs whose extents have changed. */
+  /**
+   * Writes the added batches to the shared file. Durable when resolved. Returns the logs whose byte ranges have
+   * changed.
+   */
   async write(): Promise<readonly LogNumber[]> {
     const isRenewed = this.#id.sizeBytes > 0 && (this.#isRenewalAsked || this.garbageBytes > this.#liveBytes);
     const numbers = [...(isRenewed ? this.#logs.keys() : this.#grown)];
@@ -126,7 +132,7 @@ export class SharedFile {
     return numbers;
   }
 
-  /** Removes the previous generation of the file. Call this when the checkpoint and its copy list the new one. */
+  /** Removes the old shared file after a rewrite. Call this when the checkpoint file and its copy name the new one. */
   async removeReplaced(): Promise<void> {
     const path = this.#replacedPath;
     this.#replacedPath = undefined;
@@ -162,7 +168,10 @@ export function isSharedFileName(name: string): boolean {
   return NAME_PATTERN.test(name);
 }
 
-/** Reads and checks the extents that the checkpoint lists. If the file is missing, all of them are damaged. */
+/**
+ * Reads the shared file of small logs, and checks the byte ranges that the checkpoint lists for each log. If the file
+ * is missing, all of them count as damaged.
+ */
 export async function readSharedFile(
   ports: FilePorts,
   directory: string,
@@ -176,7 +185,7 @@ export async function readSharedFile(
   return found;
 }
 
-/** Checks a log's extents in the bytes of the file. Returns copies, since views would keep the whole file in memory. */
+/** Checks a log's byte ranges in the shared file. Returns copies, since views would keep the whole file in memory. */
 export function findExtents(file: Uint8Array, extents: readonly Extent[], checksum: Checksum): FoundExtents {
   const intact: Uint8Array[] = [];
   const rest: Uint8Array[] = [];

@@ -23,10 +23,10 @@ export class Strays {
     return `${this.#directory}/${STRAY_NAME}`;
   }
 
-  /** Moves the directory of a replica, unless it has already been moved. Durable when resolved. */
+  /** Moves the directory of a replica to `stray/`, unless it has already been moved. Durable when resolved. */
   async moveAside(name: string, nowWallMs: number): Promise<void> {
     await this.#disk.makeDirectory(this.#path);
-    // The same replica may be moved twice, and a directory cannot be renamed to an existing one.
+    // Find an unused name: the same replica may be moved twice, and a directory cannot be renamed to an existing one.
     const taken = new Set((await this.#disk.list(this.#path)).map((entry) => entry.name));
     let atMs = nowWallMs;
     while (taken.has(`${name}.${atMs}`)) atMs++;
@@ -39,7 +39,7 @@ export class Strays {
     await this.#disk.syncDirectory(this.#directory);
   }
 
-  /** Deletes the stray replicas that were moved before this time. Returns their names. */
+  /** Deletes the replicas that were moved to `stray/` before this time. Returns their names. */
   async removeOlder(thanWallMs: number): Promise<string[]> {
     const removed: string[] = [];
     for (const { name, kind } of await this.#list()) {

@@ -1,23 +1,25 @@
 import type { HostedLog } from '../partition/hosted-log.ts';
 
 /**
- * Minimum length at which the queue is compacted. Above it, the limit is twice the length after the last compaction.
+ * The queue of cached appends is cleared of obsolete entries when it has doubled since the last time, but not below
+ * this length.
  */
 const COMPACT_MIN = 4096;
 
 /**
- * Maximum number of appends that one shrink skips because no segment has them yet. It looks past them, since later
- * appends of other logs may be in segments already.
+ * Maximum number of appends that one call of `shrink` skips because no segment has them yet. It continues after them,
+ * since later appends of other logs may be in segments already.
  */
 const SKIPPED_MAX = 16;
 
 /**
- * Limits the memory of the tails of all logs in a directory. The oldest append of any log is dropped first, as soon as
- * its segment has it. Logs in the shared file have a budget of their own, and drop their appends when they leave it.
+ * Limits the memory that all logs of a data directory use for their latest batches (their tails). The oldest append of
+ * any log is dropped first, as soon as a segment has it. Small logs in the shared file have a separate limit, and drop
+ * their appends when they leave that file.
  */
 export class TailCache {
   readonly #bytesMax: number;
-  /** One entry for each append. The entry of a truncated append counts for a later append of the same log. */
+  /** The log of each cached append, oldest first. The entry of a truncated append stands for a later one of its log. */
   #queue: HostedLog[] = [];
   #head = 0;
   #compactAt = COMPACT_MIN;
@@ -32,12 +34,16 @@ export class TailCache {
     return this.#bytes;
   }
 
-  /** Number of entries, including those of dropped appends. */
+  /** The length of the queue of cached appends, including entries whose appends were dropped. */
   get count(): number {
     return this.#queue.length;
   }
 
-  /** @param bytes additional memory of the tail, including overhead */
+  /**
+   * Counts an append that a log keeps in memory.
+   *
+   * @param bytes the memory of the append, including its overhead
+   */
   added(log: HostedLog, bytes: number): void {
     if (!log.isSharing) this.#queue.push(log);
     this.#bytes += bytes;
@@ -45,7 +51,9 @@ export class TailCache {
     if (this.#queue.length >= this.#compactAt) this.#compact();
   }
 
-  /** Sets the memory of the batches in the shared file, which does not count towards the limit. */
+  /**
+   * Sets the memory that small logs use for their batches in the shared file. It does not count towards `#bytesMax`.
+   */
   setSharedBytes(bytes: number): void {
     this.#sharedBytes = bytes;
   }
@@ -54,7 +62,7 @@ export class TailCache {
     this.#bytes -= bytes;
   }
 
-  /** Stops counting a log that moves to another directory. */
+  /** Stops counting a log that moves to another data directory. */
   forget(log: HostedLog): void {
     this.#bytes -= log.memoryBytes;
     this.#queue = this.#queue.slice(this.#head).filter((each) => each !== log);

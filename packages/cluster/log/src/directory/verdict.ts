@@ -11,16 +11,18 @@ import { type FilePorts, readCheckedFile, replaceCheckedFile } from '../checked-
  */
 export type DirectoryVerdict = 'clean' | 'crashed-intact' | 'damaged' | 'new';
 
-/** The verdicts, ordered by how much is lost. The index is the byte in the file. */
+/**
+ * The verdicts on a last run, ordered by how much is lost. The file `unreported` stores a verdict as its index here.
+ */
 const VERDICTS_BY_LOSS: readonly DirectoryVerdict[] = ['clean', 'crashed-intact', 'damaged', 'new'];
 
 const FILE_NAME = 'unreported';
 
 /**
- * A verdict that the controller does not have yet. Metadata regards a replica as complete until the controller knows of
- * a loss. The first start after a loss also removes its traces, so a second start would find an undamaged directory.
- * Therefore a verdict worse than a crash is written to a file before the traces are removed, and stays until it is
- * reported. The file is a checked file of one byte. A crash needs no file: the missing clean marker shows it.
+ * Stores a verdict (what recovery found out about the last run) until the controller has it. The metadata regards a
+ * replica as complete until the controller knows of a loss. The first start after a loss also removes its traces, so a
+ * second start would find an undamaged directory. Therefore a verdict worse than a crash is written to a checked file
+ * of one byte before the traces are removed. A crash needs no file: the missing marker of a clean stop shows it.
  */
 export class UnreportedVerdict {
   readonly #ports: FilePorts;
@@ -32,12 +34,12 @@ export class UnreportedVerdict {
     this.#directory = directory;
   }
 
-  /** Returns the verdict of an earlier start; `clean` when there is none. */
+  /** Returns the verdict that an earlier start stored and did not report; `clean` when there is none. */
   async read(): Promise<DirectoryVerdict> {
     const file = await readCheckedFile(this.#ports, `${this.#directory}/${FILE_NAME}`, 'unreported');
     this.#isThere = file.kind !== 'missing';
     if (file.kind === 'missing') return 'clean';
-    // Only verdicts worse than a crash are written here.
+    // Treat an invalid file as `damaged`, because the file is written only for verdicts that are worse than a crash.
     return file.kind === 'valid' ? decode(file.payload) : 'damaged';
   }
 

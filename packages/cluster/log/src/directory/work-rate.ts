@@ -1,10 +1,10 @@
 import { type Clock, type Timer, type Timers, yieldToIo } from '@moldau/base';
 
-/** Bytes of work after which the event loop gets a turn. They take up to 2 ms with small records. */
+/** Background work returns to the event loop after this many bytes. They take up to 2 ms with small records. */
 const SLICE_BYTES = 64 * 1024;
-/** Shortest pause. Shorter ones are added up, since timers are not exact. */
+/** Shortest pause of rate-limited work. Shorter ones are added up, since timers are not exact. */
 const PAUSE_MS_MIN = 10;
-/** Longest pause, and so the longest time until a changed rate applies. */
+/** Longest pause of rate-limited work, and so the longest time until a changed rate applies. */
 const PAUSE_MS_MAX = 1000;
 
 /** Limits background work to a number of bytes per second, and lets the event loop do other work in between. */
@@ -13,7 +13,7 @@ export class WorkRate {
   readonly #timers: Timers;
   readonly #bytesPerSecondMax: () => number;
   #sliceBytes = 0;
-  /** Bytes that exceed what the rate permitted up to `#countedMs`. */
+  /** The bytes by which the work was ahead of its rate limit at the time `#countedMs`. */
   #aheadBytes = 0;
   #countedMs: number;
   #timer: Timer | undefined;

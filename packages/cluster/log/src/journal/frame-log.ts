@@ -25,7 +25,10 @@ export type FrameLogOpening =
   | {
       readonly kind: 'open';
       readonly log: FrameLog;
-      /** Size of the truncated tail: frames that were never synced or acknowledged, and the rest of a reused file. */
+      /**
+       * The bytes that were cut off the end of the last file: frames that were never synced or acknowledged, and the
+       * old content of a reused file.
+       */
       readonly truncatedBytes: number;
     }
   | FrameLogCorruption;
@@ -36,7 +39,7 @@ const WRITE_PARTS_MAX = 1024;
 
 /** A write to another file that belongs to a frame, and becomes durable in the same flush. */
 export interface LinkedWrite {
-  /** Called when the flush of the frame starts; durable when resolved. If it fails, the log fails. */
+  /** Performs the write when the flush of its frame starts. Durable when resolved. If it fails, the frame log fails. */
   write(): Promise<unknown>;
   /** Called when the frame and this write are durable, before the flush resolves. */
   durable(): void;
@@ -64,9 +67,9 @@ interface FlushGroup {
  * were durable when the file was created.
  *
  * A frame may describe a write to another file ({@link LinkedWrite}). Both become durable together: a flush ends when
- * its frames and all writes that belong to them are durable. Recovery asks the owner whether such a write is complete
- * ({@link FrameLogOptions.confirm}), unless a later frame or file records the frame as durable. So the owner may change
- * the written bytes only after {@link FrameLog.settle}.
+ * its frames and all writes that belong to them are durable. Recovery asks the user of the log whether such a write is
+ * complete ({@link FrameLogOptions.confirm}), unless a later frame or file records the frame as durable. So the user
+ * may change the written bytes only after {@link FrameLog.settle}.
  *
  * After a failed write or sync the log stays failed: the content of the disk is then unknown, and a second sync may
  * succeed although the data is lost (fsyncgate).
@@ -88,9 +91,9 @@ export class FrameLog {
   #writtenEnd: FrameSequence;
   #durableEnd: FrameSequence;
   #nextSequence: FrameSequence;
-  /** A frame or a file on the disk records all frames below this as durable. */
+  /** For all frames below this sequence, a later frame or file header on the disk records that they are durable. */
   #namedEnd: FrameSequence;
-  /** The end of the last frame that has a {@link LinkedWrite}. */
+  /** The sequence after the last frame that has a {@link LinkedWrite}. */
   #linkedEnd: FrameSequence;
   #waiting: WaitingFrame[] = [];
   #waitingBytes = 0;
@@ -140,7 +143,7 @@ export class FrameLog {
     const { directory, fileBytesMax = FILE_BYTES_MAX_DEFAULT } = options;
     const spares = await SpareFiles.open(ports.disk, directory, fileBytesMax);
     const log = new FrameLog(ports, { directory, fileBytesMax }, found, spares);
-    // An open log always has a file. So a log without files has lost them.
+    // Create the first file at once. A log that was ever opened then has a file, so recovery notices when all are lost.
     if (found.file === undefined || found.endBytes >= fileBytesMax) await log.#startFile();
     return { kind: 'open', log, truncatedBytes: found.truncatedBytes };
   }
@@ -150,7 +153,7 @@ export class FrameLog {
     return this.#nextSequence;
   }
 
-  /** All frames below this are synced. */
+  /** All frames below this sequence are synced. */
   get durableEnd(): FrameSequence {
     return this.#durableEnd;
   }
@@ -168,7 +171,7 @@ export class FrameLog {
   /**
    * Adds a frame to the next flush. The parts must not change until that flush has ended.
    *
-   * @param type 0..255, defined by the owner
+   * @param type 0..255, defined by the caller
    */
   append(type: number, parts: readonly Uint8Array[], linked?: LinkedWrite): FrameSequence {
     const bytes = byteLength(parts);
@@ -193,8 +196,9 @@ export class FrameLog {
   }
 
   /**
-   * Flushes as {@link FrameLog.flush} does, and records on the disk that these frames are durable. Recovery then
-   * accepts them without a check of the writes that belong to them, so the owner may change those bytes.
+   * Flushes as {@link FrameLog.flush} does, and records on the disk that these frames are durable. Recovery then no
+   * longer checks their writes to other files ({@link LinkedWrite}), so the caller may change the bytes of those
+   * writes.
    *
    * @throws DiskError
    */
@@ -208,8 +212,8 @@ export class FrameLog {
    * Removes the files that hold only frames below `sequence`. The oldest file is removed first, so that the remaining
    * files are a suffix of the log after a crash. The file being written stays.
    *
-   * @param options `reuse`: a busy log keeps some of the files and overwrites them, in a format that needs level 11 of
-   *   `metadata.version`. Default false: their space is freed, and that of files which earlier trims have kept.
+   * @param options `reuse`: a busy log keeps some of the files to overwrite them later, which needs level 11 of
+   *   `metadata.version`. Default false: the files are deleted, together with those that earlier trims have kept.
    */
   async trim(sequence: FrameSequence, { reuse = false }: { readonly reuse?: boolean } = {}): Promise<void> {
     assert(sequence <= this.#durableEnd, 'only durable frames are trimmed', { sequence, durableEnd: this.#durableEnd });
@@ -229,7 +233,7 @@ export class FrameLog {
   async abandon(): Promise<void> {
     if (this.#closed) return;
     this.#closed = true;
-    // A running write needs the file. The caller of flush() gets its error.
+    // Wait for a running write, which needs the file. Ignore its error, which goes to the caller of flush().
     await this.#running?.promise.catch(() => undefined);
     await this.#underWay;
     await this.#file?.close();
@@ -243,7 +247,9 @@ export class FrameLog {
     return group.promise;
   }
 
-  /** A failure rejects the promise of the group, which the caller of flush() or settle() holds. */
+  /**
+   * Runs flushes until none is requested any more. A failure rejects the promises that flush() and settle() returned.
+   */
   async #flushWaiting(): Promise<void> {
     for (let group = this.#following; group !== undefined; group = this.#following) {
       this.#following = undefined;
@@ -257,7 +263,7 @@ export class FrameLog {
       this.#spares.count(this.#waitingBytes);
       this.#waitingBytes = 0;
       try {
-        // settle() may ask for a flush without frames: the header of a new file then records the frames before it as
+        // If settle() asks for a flush without frames, start a new file. Its header records that all earlier frames are
         // durable.
         const isNamingDue = frames.length === 0 && this.#namedEnd < this.#writtenEnd;
         const hasRoom = this.#endBytes < this.#fileBytesMax && !isNamingDue;
@@ -354,8 +360,8 @@ export class FrameLog {
   }
 
   /**
-   * Turns a spare file into the next file of the log. The new header is durable before the file gets its new name. With
-   * its old header the file would count as corrupt.
+   * Turns a trimmed file that was kept for reuse into the next file of the log. The new header is durable before the
+   * file gets its new name, because with its old header the file would count as corrupt.
    */
   async #reuse(spare: string, path: string, header: FileHeader): Promise<void> {
     const file = await this.#ports.disk.open(spare, { lane: 'journal', mode: 'existing' });

@@ -13,14 +13,16 @@ export interface FrameLogOptions {
   /** Sequence of the first frame of a log without files. Default 0. */
   readonly firstSequence?: FrameSequence;
   /**
-   * Frames below this were durable and may have been trimmed; this frame and later ones are needed. The owner knows it
-   * from another file. Default: unknown.
+   * The sequence of the first frame that the caller needs, which it knows from another file such as a checkpoint.
+   * Earlier frames were durable, and may have been trimmed. Default: unknown.
    */
   readonly neededSequence?: FrameSequence;
   /**
-   * Returns whether the write that belongs to a frame is complete, and makes it durable; undefined if the frame has
-   * none. Called in order, before `onFrame`, for the frames that nothing on the disk records as durable. The log ends
-   * before the first incomplete one, whose flush was never reported. Default: no frame has such a write.
+   * Checks the write to another file that a frame describes. Returns whether that write is complete, and makes it
+   * durable; returns undefined if the frame describes no write.
+   *
+   * Called in order, before `onFrame`, for the frames that nothing on the disk records as durable. The log ends before
+   * the first frame with an incomplete write, since its flush was never reported. Default: no frame describes a write.
    */
   readonly confirm?: (frame: Frame) => Promise<boolean> | undefined;
 }
@@ -33,17 +35,20 @@ export interface FrameLogPorts {
 
 /**
  * The result of opening a log whose durable data is missing or changed. Nothing was truncated, and the intact frames
- * before it were passed to `onFrame`.
+ * before the corruption were passed to `onFrame`.
  */
 export interface FrameLogCorruption {
   readonly kind: 'corrupt';
   readonly path: string;
   readonly positionBytes: number;
-  /** The first lost frame. */
+  /** The sequence of the first lost frame. */
   readonly sequence: FrameSequence;
-  /** A later frame or file, or the owner, records the frames below this as durable. */
+  /** The frames below this sequence had been durable, according to a later frame or file, or to `neededSequence`. */
   readonly durableEnd: FrameSequence;
-  /** The files are intact, but start after the needed frame: they were trimmed after a newer checkpoint or snapshot. */
+  /**
+   * Whether the files are intact but start after `neededSequence`: they were trimmed for a newer checkpoint or
+   * snapshot.
+   */
   readonly isTrimmed: boolean;
 }
 
@@ -57,7 +62,7 @@ export function fileName(firstSequence: FrameSequence): string {
   return `${String(firstSequence).padStart(NAME_DIGITS, '0')}.frames`;
 }
 
-/** The position of the next frame. `file` is undefined in a new log: opening the log creates it. */
+/** Where a frame log writes its next frame. `file` is undefined in a new log: opening the log creates it. */
 export interface FrameLogTail {
   /** All files, oldest first. The last one has a `sizeBytes` of 0, because the log itself counts its size. */
   readonly files: readonly FrameLogFile[];
@@ -66,9 +71,9 @@ export interface FrameLogTail {
   readonly endBytes: number;
   readonly endCrc: number;
   readonly endSequence: FrameSequence;
-  /** A frame or a file records all frames below this as durable. */
+  /** For all frames below this sequence, a later frame or file header records that they are durable. */
   readonly namedEnd: FrameSequence;
-  /** The end of the last frame whose linked write was confirmed. */
+  /** The sequence after the last frame whose write to another file was checked and found complete. */
   readonly linkedEnd: FrameSequence;
 }
 
@@ -78,8 +83,9 @@ export interface RecoveredFiles extends FrameLogTail {
 }
 
 /**
- * Reads all files in order and calls `onFrame` for their frames. Only the last file may end in a torn tail, since a
- * file is created after all frames before it were synced. Any other difference is corruption and is left as found.
+ * Reads all files of a frame log in order, and calls `onFrame` for their frames. Only the last file may end in an
+ * interrupted write, since a file is created after all frames before it were synced. Any other invalid bytes are
+ * corruption, and are left as found.
  */
 export async function recoverFiles(
   ports: FrameLogPorts,
@@ -108,8 +114,8 @@ export async function recoverFiles(
     const scan = scanFile(bytes, expected, ports.checksum);
     if (scan === undefined) {
       await file.close();
-      // A file without a valid header is one whose creation was interrupted: frames are written only after the header
-      // was synced. This does not hold when the owner knows of a frame in this file.
+      // Drop a last file without a valid header: frames are written only after the header was synced, so its creation
+      // was interrupted. But if `neededSequence` shows that the file had frames, it is corrupt.
       const isKnown = needed > expected.firstSequence;
       if (isLast && bytes.length <= FILE_HEADER_BYTES && !isKnown)
         return dropUncreatedFile(ports, options, path, intact, expected);
@@ -136,8 +142,9 @@ interface LastFile {
 }
 
 /**
- * Truncates the torn tail, also in a reused file: torn frames have the present salt, and new frames could chain to
- * them. Writes again and syncs the frames that nothing records as durable.
+ * Recovers the last file of a frame log. Truncates it after its last valid frame, even if it is a reused file: frames
+ * of an interrupted write have the current salt, and could look like the continuation of new frames. Then writes again
+ * and syncs the frames that nothing records as durable.
  */
 async function finishLast(
   ports: FrameLogPorts,
@@ -172,7 +179,10 @@ async function finishLast(
   };
 }
 
-/** Passes on the frames up to the first one that was never reported as durable and whose own write is incomplete. */
+/**
+ * Calls `onFrame` for the frames of the last file. Stops before a frame that is not known to be durable and whose write
+ * to another file is incomplete.
+ */
 async function replayFrames(
   scan: FileScan,
   durableEnd: FrameSequence,

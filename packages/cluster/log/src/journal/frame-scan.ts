@@ -21,14 +21,17 @@ import { RangeChecksums } from './range-checksums.ts';
 export interface FileScan {
   readonly salt: number;
   readonly isReused: boolean;
-  /** Chained frames from the start of the file to the first missing or invalid frame. */
+  /** The valid, consecutive frames from the start of the file up to the first missing or invalid one. */
   readonly frames: readonly Frame[];
-  /** End of those frames, in bytes from the start of the file. */
+  /** The end of `frames`, in bytes from the start of the file. */
   readonly endBytes: number;
-  /** The CRC that the next frame or file chains to. */
+  /** The CRC of the last valid frame, which the next frame or file must name as its predecessor. */
   readonly endCrc: number;
   readonly endSequence: FrameSequence;
-  /** The highest durable end that a valid frame of this file records, including frames after invalid bytes. */
+  /**
+   * The highest sequence below which this file records all frames as durable. Valid frames after invalid bytes count
+   * too.
+   */
   readonly durableEnd: FrameSequence;
 }
 
@@ -53,7 +56,7 @@ export function scanFile(bytes: Uint8Array, expected: ScanExpectation, checksum:
   let position = FILE_HEADER_BYTES;
   let crc = header.previousCrc;
   let sequence = header.firstSequence;
-  // The file was created after all frames before it were synced, so its header records a durable end too.
+  // Start with the file's first sequence, because a file is created only after all earlier frames were synced.
   let durableEnd = header.firstSequence;
   const checksumOf = (start: number, end: number): number => checksum.crc32c(bytes.subarray(start, end), header.salt);
   for (;;) {
@@ -77,9 +80,12 @@ export function scanFile(bytes: Uint8Array, expected: ScanExpectation, checksum:
 }
 
 /**
- * Returns the highest durable end that a valid frame after `position` records, or the known one. In the payload of a
- * torn frame, every few bytes may look like the start of a long frame. Checking one of them costs no more than reading
- * a header. The old frames in a reused file record lower ends than its header, so they are not even checked.
+ * Searches the bytes after `position` for valid frames, and returns the highest durable end that one of them records,
+ * or `known.durableEnd` if that is higher.
+ *
+ * In the payload of a partly written frame, every few bytes may look like the start of a long frame. So the checksums
+ * come from {@link RangeChecksums}, with which a check costs no more than reading a header. The old frames in a reused
+ * file record lower ends than the file's header, so they are not even checked.
  */
 function durableEndBehind(
   bytes: Uint8Array,
@@ -88,8 +94,8 @@ function durableEndBehind(
 ): FrameSequence {
   let ranges: RangeChecksums | undefined;
   const checksumOf = (start: number, end: number): number => {
-    // Most tails have no such bytes. The pure checksum is used because the pieces are short: each native call costs
-    // more than it saves.
+    // Prepare the checksums only now, because most files have no candidate frame here. Use the JavaScript checksum,
+    // because the pieces are so short that a native call costs more than it saves.
     ranges ??= new RangeChecksums(bytes.subarray(position), pureChecksum);
     return ranges.crc32c(start - position, end - position, known.salt);
   };

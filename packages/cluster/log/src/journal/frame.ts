@@ -23,7 +23,7 @@ export const FRAME_HEADER_BYTES = 32;
 
 /**
  * Largest payload of one frame. An append is at most one replication message or one produced batch, and both are well
- * below this.
+ * below this limit.
  */
 export const FRAME_PAYLOAD_BYTES_MAX: number = 32 * 1024 * 1024;
 
@@ -80,7 +80,8 @@ export function decodeFileHeader(bytes: Uint8Array, checksum: Checksum): FileHea
 }
 
 /**
- * Writes the header of a frame to the start of `into`. Returns the CRC of the frame, which the next frame chains to.
+ * Writes the header of a frame to the start of `into`. Returns the CRC of the frame, which the header of the next frame
+ * must contain.
  */
 export function encodeFrameHeader(
   into: Uint8Array,
@@ -104,24 +105,24 @@ export function encodeFrameHeader(
 }
 
 /**
- * Whether a frame may start at this position. It checks two bytes only, which keeps a search through megabytes of torn
- * tail cheap.
+ * Whether a frame may start at this position. It checks only the two magic bytes, so that a search through megabytes of
+ * invalid bytes stays cheap.
  */
 export function mayBeFrame(bytes: Uint8Array, position: number): boolean {
   return bytes[position + 12] === FRAME_MAGIC >> 8 && bytes[position + 13] === (FRAME_MAGIC & 255);
 }
 
-/** Returns the durable end in the header at `position`, without a check of the frame. */
+/** Returns the field `durableEnd` of the frame header at `position`, without checking that the frame is valid. */
 export function claimedDurableEnd(view: DataView, position: number): FrameSequence {
   return getInt64(view, position + 24);
 }
 
-/** Returns the CRC-32C of a range of the searched bytes, started from the salt of their file. */
+/** Returns the CRC-32C of a range of a frame log's file. The computation starts from the salt in that file's header. */
 export type FrameChecksum = (start: number, end: number) => number;
 
 /**
- * Returns the frame that starts at `position`, or undefined when there is no complete and valid one. Does not check the
- * chain.
+ * Returns the frame that starts at `position`, or undefined when there is no complete and valid one. Does not check
+ * that the frame follows the previous one.
  */
 export function decodeFrame(bytes: Uint8Array, position: number, checksum: FrameChecksum): Frame | undefined {
   if (position + FRAME_HEADER_BYTES > bytes.length) return undefined;

@@ -62,23 +62,23 @@ export type PartitionFrame =
   | { readonly kind: 'epoch'; readonly log: LogNumber; readonly epoch: LeaderEpoch; readonly startOffset: Offset };
 
 /**
- * The frame of a direct write, which added these bytes to the last segment instead of the journal. The segments then
- * hold the log up to `endOffset`. The frame replaces all earlier frames of the log. It is written only at a feature
- * level that allows it, since older versions reject it.
+ * The journal frame that records a direct write: a large append that went to the log's last segment instead of the
+ * journal. The segments then hold the log up to `endOffset`, so the frame supersedes all earlier frames of the log. It
+ * is written only when `metadata.version` allows it, since older versions reject it.
  */
 export interface WrittenFrame {
   readonly kind: 'written';
   readonly log: LogNumber;
   readonly durableEnd: Offset;
   readonly endOffset: Offset;
-  /** Base offset of the segment. */
+  /** Base offset of the segment that was extended. */
   readonly segment: Offset;
   readonly positionBytes: number;
   readonly sizeBytes: number;
   readonly crc: number;
   /** Highest timestamp of the new batches; -1 if they have none. */
   readonly maxTimestamp: number;
-  /** Epochs of the whole log: the epochs of deleted records are not included. */
+  /** All leader epochs of the log, except those whose records are deleted. */
   readonly epochs: readonly EpochEntry[];
 }
 

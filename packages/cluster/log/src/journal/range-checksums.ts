@@ -1,6 +1,6 @@
 import { assert, type Checksum, joinCrc32c } from '@moldau/base';
 
-/** Distance between two stored checksums: they take one sixteenth of the size of the bytes. */
+/** A checksum is stored for every this many bytes. The checksums then take one sixteenth of the memory of the bytes. */
 const STEP_BYTES = 64;
 
 /**

@@ -2,15 +2,17 @@ import type { Disk } from '@moldau/base';
 
 const SUFFIX = '.spare';
 
-/** Maximum number of spare files. A checkpoint of a busy directory trims two or three files. */
+/**
+ * Maximum number of trimmed files that are kept for reuse. A checkpoint of a busy directory trims two or three files.
+ */
 const SPARES_MAX = 4;
 
-/** A log is quiet between two trims if it writes less than this share of a file. */
+/** A frame log counts as quiet if it writes less than this share of a full file between two trims. */
 const QUIET_SHARE = 1 / 16;
 
 /**
- * The number of quiet trims in a row after which files are no longer reused. One is not enough: under load, a trim may
- * follow another at once.
+ * Files are no longer reused after this many trims in a row with few writes before each. One such trim is not enough,
+ * because under load a trim may follow another at once.
  */
 const QUIET_TRIMS_MAX = 3;
 
@@ -25,8 +27,8 @@ export class SpareFiles {
   readonly #directory: string;
   readonly #quietBytesMax: number;
   /**
-   * The paths of the spare files. A file is listed only when its rename is durable. Otherwise a loss of power could
-   * give a file with a new header its old name back.
+   * The paths of the files that are kept for reuse. A file is listed only when its rename to `.spare` is durable.
+   * Otherwise a loss of power could bring back its old name after it has got a new header.
    */
   readonly #paths: string[];
   #bytesSinceTrim = 0;
@@ -40,7 +42,7 @@ export class SpareFiles {
     this.#quietTrims = paths.length > 0 ? 0 : QUIET_TRIMS_MAX;
   }
 
-  /** Finds the spare files of an earlier run. The recovery of the log has synced their names. */
+  /** Finds the files that an earlier run kept for reuse. The recovery of the frame log has synced their names. */
   static async open(disk: Disk, directory: string, fileBytesMax: number): Promise<SpareFiles> {
     const entries = await disk.list(directory);
     const paths = entries.filter(({ name }) => name.endsWith(SUFFIX)).map(({ name }) => `${directory}/${name}`);
@@ -58,8 +60,8 @@ export class SpareFiles {
   }
 
   /**
-   * Takes the files of one trim out of the log, in their order, and keeps or removes each. Without `reuse` it also
-   * removes the files that it has kept before. Durable when resolved.
+   * Takes the trimmed files out of the frame log, in their order: each is kept for reuse or removed. Without `reuse`,
+   * it also removes the files that were kept before. Durable when resolved.
    */
   async retire(trimmed: readonly string[], reuse: boolean): Promise<void> {
     this.#quietTrims = this.#bytesSinceTrim < this.#quietBytesMax ? this.#quietTrims + 1 : 0;

@@ -5,7 +5,7 @@ import { type Segment, segmentAt } from '../segment/segment.ts';
 import { scanSegment } from '../segment/segment-scan.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
 
-/** The directory, within a data directory, of the copy that a move is making. Recovery removes it. */
+/** The subdirectory of a data directory into which a log is copied while it moves there. Recovery removes it. */
 export const MOVING_NAME = 'moving';
 
 interface Progress {
@@ -15,20 +15,20 @@ interface Progress {
    * that.
    */
   abortedCount: number | undefined;
-  /** The source segment was truncated, so the copy may hold other batches. */
+  /** Whether the source segment was truncated after the copying began. Its copy may then hold batches that are gone. */
   isStale: boolean;
 }
 
 /**
- * Copies the files of a log for a move. Meanwhile the log may grow, lose segments and be truncated, so the copy is made
- * in passes. Each pass copies what has changed since the last one.
+ * Copies the files of a log that moves to another data directory. Meanwhile the log may grow, lose segments and be
+ * truncated, so the copy is made in passes. Each pass copies what has changed since the last one.
  */
 export class FileCopy {
   readonly #ports: FilePorts;
   readonly #store: SegmentStore;
   readonly #directory: string;
   readonly #progress = new Map<Segment, Progress>();
-  /** End of the last copied batch. */
+  /** The end offset of the last copied batch. */
   endOffset: Offset = 0;
 
   constructor(ports: FilePorts, store: SegmentStore, directory: string) {
@@ -58,7 +58,7 @@ export class FileCopy {
    * Copies and syncs the batches that the segments have gained. If a segment could not be read to its end, returns the
    * reason: it is damaged, or it was truncated meanwhile.
    *
-   * @param copied is awaited after each piece
+   * @param copied called with the size of each copied piece; the copying waits for it
    */
   async pass(copied: (bytes: number) => Promise<void>): Promise<string | undefined> {
     const segments = new Set(this.#store.segments);
@@ -82,7 +82,10 @@ export class FileCopy {
     return undefined;
   }
 
-  /** Copies the files that change with each checkpoint, after the last pass. Durable when resolved. */
+  /**
+   * Copies the files that change with each checkpoint: the last segment's index files, and the producer state. Call
+   * this after the last {@link pass}. Durable when resolved.
+   */
   async finish(source: string): Promise<void> {
     const { disk } = this.#ports;
     const last = this.#store.segments.at(-1);
@@ -105,7 +108,7 @@ export class FileCopy {
         while (progress.bytes < endBytes) {
           const { piece, fault } = await this.#read(from, { startBytes: progress.bytes, endBytes });
           if (fault !== undefined) return fault;
-          // One sync at the end would stall the flushes of the target.
+          // Sync each piece, because one large sync at the end would stall the flushes of the target directory.
           await to.writeDurably(progress.bytes, [piece]);
           progress.bytes += piece.length;
           await copied(piece.length);
@@ -115,7 +118,7 @@ export class FileCopy {
     );
   }
 
-  /** Returns the valid batches of one read. */
+  /** Reads from the segment file once, and returns the valid batches that this read contains. */
   async #read(
     file: DiskFile,
     range: { readonly startBytes: number; readonly endBytes: number },

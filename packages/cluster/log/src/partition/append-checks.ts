@@ -54,8 +54,9 @@ export function followerFault(
 }
 
 /**
- * Returns the bytes, copied if they would keep a buffer alive that is more than twice as large. Batches of one message
- * share its memory, but the tail counts only the batch. A copy of 100 KiB takes about 20 µs.
+ * Returns the bytes, or a copy if they are a view of a buffer that is more than twice as large. The batches of one
+ * message share a buffer. A log that kept a view would keep the whole buffer in memory, but count only the batch. A
+ * copy of 100 KiB takes about 20 µs.
  */
 export function copyIfOversized(bytes: Uint8Array): Uint8Array {
   return bytes.buffer.byteLength > bytes.length * 2 ? bytes.slice() : bytes;

@@ -5,12 +5,14 @@ import type { Chunk } from '../segment/chunk.ts';
 import type { Segment } from '../segment/segment.ts';
 
 /**
- * The bytes that were added to the last segment since a frame or a checkpoint recorded its size, in the form of a
- * `written` frame.
+ * Describes the bytes that were added to a log's last segment since the journal or a checkpoint last recorded its size.
+ * The fields are those of a `written` frame of the journal.
  */
 export type Extension = Pick<WrittenFrame, 'positionBytes' | 'sizeBytes' | 'crc' | 'maxTimestamp'>;
 
-/** Returns the extension of a segment after these chunks. Call it before they are written. */
+/**
+ * Returns the segment's unrecorded bytes (`before`) with these appends added. Call it before the appends are written.
+ */
 export function extended(
   segment: Segment,
   before: Extension | undefined,

@@ -17,7 +17,7 @@ import type { LogStatus, PartitionLog } from './partition-log.ts';
  * no member that appends or truncates. Only the broker does that, through {@link PartitionLog}.
  */
 export interface HostedLog extends ObservedLog {
-  /** The same object, for the results and events that the data directory passes to the broker. */
+  /** This log with the interface for the broker. The data directory passes it to the broker in results and events. */
   readonly forBroker: PartitionLog;
 
   /** The number by which the journal and the checkpoint refer to the log. A move to another data directory changes it. */
@@ -29,14 +29,16 @@ export interface HostedLog extends ObservedLog {
   /** Whether the log has its own directory. It gets one with its first file. */
   readonly hasFiles: boolean;
 
-  /** Whether the last checkpoint left batches of this log in the shared file. */
+  /**
+   * Whether the last checkpoint left batches of this log in the shared file, which small logs use instead of segments.
+   */
   readonly isSharing: boolean;
 
   readonly segmentCount: number;
 
   readonly producerCount: number;
 
-  /** The memory of the tail: its batches and the overhead of each append. */
+  /** The memory that the log uses for its latest batches, including the overhead of each append. */
   readonly memoryBytes: number;
 
   /** The size of the batches that no segment holds yet. */
@@ -45,10 +47,10 @@ export interface HostedLog extends ObservedLog {
   /** The size of the appends since the last flush began. */
   readonly pendingBytes: number;
 
-  /** The time of the age clock before which {@link applyRetention} has no work, unless the log changes. */
+  /** The time, by the age clock, before which {@link applyRetention} has nothing to do unless the log changes. */
   readonly retentionDueMs: number;
 
-  /** Whether the log is compacted by its config, and has closed segments with records that no compaction has covered. */
+  /** Whether the log's config turns compaction on, and closed segments have records that no compaction has covered. */
   readonly hasUncompactedSegments: boolean;
 
   /** Whether the log belongs to this data directory now. */
@@ -63,54 +65,67 @@ export interface HostedLog extends ObservedLog {
    */
   writeDirectly(): boolean;
 
-  /** Called when a flush starts that covers all frames so far. */
+  /** Called when a flush starts. That flush covers all changes of the log so far. */
   flushStarts(): void;
 
   /**
-   * Called when that flush has ended. Marks what it covered as durable, except what was truncated meanwhile. Returns
-   * whether this changed anything.
+   * Called when a flush has ended. Marks what it covered as durable, except what was truncated meanwhile. Returns
+   * whether the log's flushed end or flushed start has advanced.
    */
   flushEnds(): boolean;
 
-  /** Drops the oldest chunk of the tail if the segments hold it. Returns the freed bytes. */
+  /** Drops the oldest append from memory if the segments hold it. Returns the freed bytes. */
   dropOldest(): number;
 
-  /** Moves the log start offset past expired segments, within the bounds of a tiered log, and expires idle producers. */
+  /**
+   * Moves the log start offset past expired segments, and forgets idle producers. A tiered log keeps the segments that
+   * the bucket still needs.
+   */
   applyRetention(): void;
 
   /**
-   * Returns what the next compaction would do. Returns undefined when the log is not compacted, is damaged, closed or
-   * moving, or when its files have yet to follow a truncation or a reset.
+   * Returns what the next compaction would do. Returns undefined when the log does not use compaction, is damaged,
+   * closed or moving to another data directory, or when a truncation or a reset has not been applied to its files yet.
    */
   planCompaction(): CompactionPlan | undefined;
 
-  /** Returns the access to the log for one compaction. */
+  /** Returns the interface through which one compaction reads and changes the log. */
   openForCompaction(): CompactionTarget;
 
   /**
-   * Returns the access to the log for one refill. Returns undefined until a checkpoint has applied all truncations to the
-   * segments, and has removed the segments below the log start.
+   * Returns the interface through which one refill puts earlier records from the bucket before the log. Returns
+   * undefined until a checkpoint has applied all truncations to the segments, and has removed the segments below the
+   * log start.
    */
   openForRefill(): RefillTarget | undefined;
 
   /** Returns a new check of the log's files for damage. */
   openForCheck(): LogCheck;
 
-  /** Begins or ends a move to another data directory. Returns the segments, which no compaction changes meanwhile. */
+  /**
+   * Begins the log's move to another data directory, or ends it if `departure` is undefined. Returns the segments,
+   * which no compaction changes during the move.
+   */
   depart(departure: Departure | undefined): SegmentStore;
 
   /**
-   * Makes the next checkpoint write all batches to the segments, and blocks all other writes to them until {@link thaw}.
-   * Returns false during a truncation.
+   * Begins the last phase of a move to another data directory. The next checkpoint writes all batches to the segments,
+   * and nothing else writes to them until {@link thaw}. Returns false, and does nothing, during a truncation.
    */
   freeze(freeze: Freeze): boolean;
 
   thaw(): void;
 
-  /** Switches to another data directory, which has the same files and frames. Running reads finish in the old files. */
+  /**
+   * Switches the log to another data directory, which must have copies of its files and journal frames. Running reads
+   * finish in the old files.
+   */
   relocate(host: LogHost, to: LogPlace): void;
 
-  /** Marks the log as damaged during recovery: the data directory has lost durable data, and it is unknown of which logs. */
+  /**
+   * Marks the log as damaged during recovery, when the data directory has lost durable data and any log may be
+   * affected.
+   */
   markPossiblyDamaged(): void;
 
   /** Closes the files of the segments. */

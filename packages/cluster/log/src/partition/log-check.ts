@@ -7,20 +7,21 @@ import type { LogWriter } from './log-writer.ts';
 import type { LogStatus } from './partition-log.ts';
 import type { ReadLimits } from './tail.ts';
 
-/** Size of one read of {@link LogCheck.verify}. */
+/** Number of bytes that {@link LogCheck.verify} reads at a time. */
 const VERIFY_BYTES = 1024 * 1024;
 
-/** What a check needs from its log. */
+/** What a {@link LogCheck} needs from the log that it checks. */
 export interface CheckedLog extends Pick<LogStatus, 'isClosed' | 'damagedAt'> {
   /** The current segments. A move to another data directory replaces them. */
   readonly segments: SegmentStore;
-  /** Reads batches from the segments, also those that are in memory, and reports damage to the data directory. */
+  /** Reads batches from the segment files, even if they are in memory too. Reports damage to the data directory. */
   readSegments(from: Offset, limits: ReadLimits): Promise<ReadResult>;
 }
 
 /**
- * One check of the files of a log, for a scrub or a move. It reads the batches to find damage, and repairs the files that
- * can be rebuilt from them. Damaged batches are only reported: the broker fetches them again from another replica.
+ * One check of a log's files, for the periodic scrub or during a move to another data directory. It reads the batches
+ * to find damage, and repairs the files that can be rebuilt from them. Damaged batches are only reported: the broker
+ * fetches them again from another replica.
  */
 export class LogCheck {
   readonly #log: CheckedLog;
@@ -73,7 +74,8 @@ export class LogCheck {
       release();
       return { bytes, nextOffset };
     } catch (error) {
-      // The log is damaged, which the read has reported. Or the log was closed, or its start has moved.
+      // Treat a rejected read as empty. Either the log is damaged, which the read has reported, or it was closed, or
+      // its start offset has risen.
       if (!(error instanceof RequestError)) throw error;
       return { bytes: 0, nextOffset: from };
     }

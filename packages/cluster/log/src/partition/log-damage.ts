@@ -5,7 +5,7 @@ export class LogDamage {
   #offset: Offset;
   #isIntactBefore: boolean;
 
-  /** @param isIntactBefore the records before the offset are valid, as far as they have been read */
+  /** @param isIntactBefore whether the records before `offset` are valid, as far as they have been read */
   constructor(offset: Offset, isIntactBefore: boolean) {
     this.#offset = offset;
     this.#isIntactBefore = isIntactBefore;

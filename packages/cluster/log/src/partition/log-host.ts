@@ -20,11 +20,17 @@ export interface LogHost {
   readonly checksum: Checksum;
   readonly logger: Logger;
   readonly producerExpiryMs: number;
-  /** Memory up to which a log may keep its batches in the shared file; 0 while the feature level forbids it. */
+  /**
+   * The most memory that a small log may use for batches that it keeps in the directory's shared file instead of
+   * segments. 0 while `metadata.version` does not allow that file.
+   */
   readonly sharedLogBytesMax: number;
-  /** The disk has too little free space. Appends are rejected until it has more. */
+  /** Whether the disk has too little free space. Appends are rejected until it has more. */
   readonly isFull: boolean;
-  /** The running reads of files. The old files of a log that has moved stay until these have ended. */
+  /**
+   * The running reads of log files. After a log has moved to another data directory, its old files stay until these
+   * end.
+   */
   readonly reads: Set<Promise<unknown>>;
   /** Returns why appends are rejected now: {@link ended}, or the disk is full or too slow. */
   rejection(): Rejection | undefined;
@@ -32,28 +38,44 @@ export interface LogHost {
   ended(): Rejection | undefined;
   /** Adds a frame for a change of the log to the journal's next flush, after all earlier appends. */
   journal(log: HostedLog, frame: Exclude<PartitionFrame, AppendFrame>): void;
-  /** Adds a frame for an already reported change to the journal's next flush, with the write that belongs to it. */
+  /**
+   * Adds a frame to the journal's next flush, with the segment write that it describes, if any. Unlike {@link journal},
+   * it does not report a change of the log.
+   */
   put(frame: JournalFrame, linked?: LinkedWrite): void;
-  /** Registers appended batches for the next flush and counts them towards the memory of the tails. */
+  /** Registers appended batches for the next flush, and counts them towards the memory limit for recent batches. */
   appended(log: HostedLog, frame: AppendFrame): void;
-  /** Reports that a direct or background write has put these chunks of the tail into their segment. */
+  /**
+   * Reports that these appends were written to their segment between two checkpoints.
+   *
+   * @param savedBytes how many of their bytes bypassed the journal
+   */
   written(chunks: readonly Chunk[], savedBytes: number): void;
-  /** Requests a flush without an append, since a caller may wait for a new start offset or for the end of a move. */
+  /**
+   * Requests a flush although nothing was appended. Callers may be waiting for a new start offset to become durable, or
+   * for flushes that a move to another data directory has held back.
+   */
   flushSoon(log: HostedLog): void;
   /**
-   * Counts the batches that recovery or a move has put into a tail towards the memory of the tails. `isWritten` means
-   * that a file has them already, so that no checkpoint has to write them.
+   * Counts batches that a log has in memory after recovery, or after a move to this data directory, towards the memory
+   * limit. `isWritten` means that a file has them already, so that no checkpoint has to write them.
    */
   replayed(log: HostedLog, bytes: number, isWritten: boolean): void;
-  /** Requests a checkpoint, because the batches of the log have been in the shared file for too long. */
+  /**
+   * Requests a checkpoint that writes a small log's batches to a segment. They have been in the shared file for too
+   * long.
+   */
   sharedTooLong(log: HostedLog): void;
   /** Reports that retention may have work for the log earlier than it is scheduled. */
   expiryChanged(log: HostedLog): void;
-  /** Reports any change of the log, its config or its files. Checkpoints, retention and metrics look at no other logs. */
+  /**
+   * Reports any change of the log, its config or its files. Checkpoints, retention and metrics rely on this to skip
+   * idle logs.
+   */
   changed(log: HostedLog): void;
-  /** Reports that the tail has dropped batches of this size. */
+  /** Reports that a log has dropped batches from memory, and so freed this many bytes. */
   released(bytes: number): void;
-  /** Resolves when all frames added so far are durable. */
+  /** Resolves when all frames added to the journal so far are durable. */
   durable(): Promise<void>;
   /** Reports that a read found damaged bytes. */
   foundDamage(log: HostedLog): void;

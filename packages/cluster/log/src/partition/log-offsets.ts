@@ -17,16 +17,19 @@ export class LogOffsets {
   end: Offset;
   /** Everything below this offset survives a loss of power. */
   flushed: Offset;
-  /** The end that the running flush will make durable. */
+  /** The end offset that the running flush will make durable. */
   flushing: Offset;
   /** The log start offset that survives a loss of power, and the one that the running flush will make durable. */
   flushedStart: Offset;
   flushingStart: Offset;
-  /** The segments hold the log below this offset, or a running checkpoint or flush writes it to them. */
+  /** The segments hold the log below this offset, or will hold it when the running write to them has ended. */
   captured: Offset;
   /** The segments hold the log below this offset, and are synced. */
   written: Offset;
-  /** The shared file holds the log from `written` up to this offset; undefined when the log is not in that file. */
+  /**
+   * The offset up to which the shared file of small logs holds this log, starting at `written`; undefined when the log
+   * has no batches in that file.
+   */
   sharedEnd: Offset | undefined;
   highWatermark: Offset;
 
@@ -56,8 +59,8 @@ export class LogOffsets {
   }
 
   /**
-   * Lowers the start for a refill. The flushed start marks which records are permanently deleted, so it is lowered at
-   * once too.
+   * Lowers the log start offset when earlier records have come back from the bucket. `flushedStart` is lowered at once
+   * too, because the records below it count as permanently deleted.
    */
   lowerStart(offset: Offset): void {
     assert(offset < this.start, 'a refill lowers the start', { offset, start: this.start });
@@ -66,7 +69,7 @@ export class LogOffsets {
     this.flushingStart = Math.min(this.flushingStart, offset);
   }
 
-  /** Lowers all ends to the boundary in one step, so that callers never see inconsistent offsets. */
+  /** Lowers all end offsets to this batch boundary in one step, so that callers never see inconsistent offsets. */
   truncateTo(boundary: Offset): void {
     assert(boundary >= this.start, 'a log is truncated at or above its start', { boundary, start: this.start });
     this.end = boundary;

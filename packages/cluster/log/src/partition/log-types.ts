@@ -10,8 +10,8 @@ import type { ReplicaState, StateFiles } from './state-files.ts';
 export type AppendResult =
   | { readonly kind: 'appended'; readonly baseOffset: Offset; readonly endOffset: Offset }
   /**
-   * The batch was appended before, with these offsets; -1 as base offset if it is forgotten. It may be acknowledged when
-   * the high watermark has passed them.
+   * The batch was appended before, at these offsets. `baseOffset` is -1 if the log no longer knows it. The batch may be
+   * acknowledged when the high watermark has reached `endOffset`.
    */
   | { readonly kind: 'duplicate'; readonly baseOffset: Offset; readonly endOffset: Offset }
   | Rejection;
@@ -20,25 +20,25 @@ export interface ReadResult {
   /** Whole batches in order. These are views of the log's memory, so the reader must not change them. */
   readonly parts: readonly Uint8Array[];
   readonly bytes: number;
-  /** Offset of the next read; `from` when nothing was read. */
+  /** The offset at which the next read should start. It is the requested offset when nothing was read. */
   readonly nextOffset: Offset;
-  /** Aborted transactions that may have records in the parts. It is set only for a read that requests them. */
+  /** The aborted transactions that may have records in `parts`. Set only for a read with `withAborted`. */
   readonly aborted?: readonly AbortedTransaction[];
   /**
-   * Returns the memory of the parts for reuse. A reader calls it at most once, when it no longer uses the parts. A
+   * Gives the memory of `parts` back for reuse. A reader calls this at most once, when it no longer uses the batches. A
    * reader that keeps them does not call it; the garbage collector then frees the memory.
    */
   readonly release: () => void;
 }
 
 /**
- * The limits for retention and compaction of a tiered log. They protect what the bucket still needs from the local
- * copy. They are not stored, so both are 0 after a restart.
+ * The offsets that limit retention and compaction in a tiered log, so that neither removes records that the bucket
+ * still needs. The offsets are not stored, so both are 0 after a restart.
  */
 export interface LogBounds {
   /** Retention deletes nothing from this offset on. */
   readonly evictableEnd: Offset;
-  /** Compaction leaves tombstones and markers untouched from this offset on. */
+  /** Compaction leaves tombstones and transaction markers unchanged from this offset on. */
   readonly cleanableEnd: Offset;
 }
 
@@ -49,19 +49,19 @@ export interface LogBeginnings {
   readonly highWatermark: Offset;
   readonly damagedAt: Offset | undefined;
   /**
-   * The records before the damage are valid, because the damage was found at `damagedAt`. False when it was only
-   * concluded from a loss elsewhere.
+   * Whether the records before `damagedAt` are valid. True if the damage was found at that offset; false if it was only
+   * inferred from a loss elsewhere.
    */
   readonly isIntactBefore: boolean;
   readonly epochs: readonly EpochEntry[];
   readonly producers: Uint8Array | undefined;
-  /** Size of the batches that were read because no state file covers them. */
+  /** Size of the batches that recovery had to read because they follow the newest saved producer state. */
   readonly bytesSinceState: number;
-  /** The next checkpoint must visit the files of the log, even if it has no batches for them. */
+  /** Whether the next checkpoint must update the log's files even if it has no batches to write. */
   readonly areFilesBehind: boolean;
   /** Compaction has removed the superseded records below this offset. */
   readonly compactedEnd: Offset;
-  /** Aborted transactions that the files of the segments do not contain, in the order of their markers. */
+  /** The aborted transactions that no `.aborted` file lists yet, in the order of their markers. */
   readonly aborted: readonly AbortedTransaction[];
   /** The offset below which the `.aborted` files have the markers of all aborted transactions. */
   readonly abortedEnd: Offset;
@@ -80,9 +80,9 @@ export interface LogCapture {
   readonly isReset: boolean;
   readonly job: SegmentJob;
   readonly states: readonly ReplicaState[];
-  /** The producer state of the last reset before the capture. */
+  /** The producer state that the log got when it was last reset (emptied), if that happened before this snapshot. */
   readonly resetState: ReplicaState | undefined;
-  /** The log leaves the shared file with this checkpoint. */
+  /** Whether the log had batches in the shared file of small logs. This checkpoint moves them to its segments. */
   readonly wasSharing: boolean;
 }
 
@@ -90,18 +90,20 @@ export interface LogEpochs {
   readonly latest: LeaderEpoch;
   readonly entries: readonly EpochEntry[];
   /**
-   * Returns the largest epoch at or below the given one, and its end offset here; undefined when the logs have no epoch
-   * to compare.
+   * Returns the highest leader epoch of this log at or below the given one, and the offset at which it ends. Returns
+   * undefined when the log has no epochs, or when the given one is newer than all of them.
    */
   endOffsetFor(epoch: LeaderEpoch): { epoch: LeaderEpoch; endOffset: Offset } | undefined;
 }
 
-/** The changes in the shared file and the journal that the segments of a log do not hold. */
+/**
+ * The changes of a log that recovery found in the journal or in the shared file of small logs, but not in its segments.
+ */
 export interface LogReplay {
   readonly operations: readonly RedoOperation[];
   readonly startOffset: Offset;
   readonly end: Offset;
-  /** The part of these appends that stays in the shared file, if any. */
+  /** The part of the log that stays in the shared file of small logs after recovery, if any. */
   readonly shared: SharedPart | undefined;
 }
 

@@ -17,8 +17,8 @@ import type { ReplicaState, StateFiles } from './state-files.ts';
 import { memoryOf, type Tail } from './tail.ts';
 
 /**
- * Bytes of batches after which a new state file is written. Recovery reads up to this much of the segments to rebuild
- * the producer state.
+ * The producer state is saved to a new file after this many bytes of batches. Recovery reads up to this much of the
+ * segments to rebuild the state.
  */
 const STATE_INTERVAL_BYTES = 4 * 1024 * 1024;
 
@@ -38,18 +38,18 @@ export type LogWrites = Pick<
   | 'writeInBackground'
 >;
 
-/** What a writer needs from its log, in addition to what the data directory sees. */
+/** What a {@link LogWriter} needs from its log, in addition to the members that the data directory sees. */
 export interface WrittenLog extends HostedLog, Pick<PartitionLog, 'memoryStart' | 'read'> {
   /** The data directory and the segments. A move to another data directory replaces both. */
   readonly host: LogHost;
   readonly segments: SegmentStore;
-  /** Set during such a move. */
+  /** Set while the log moves to another data directory. */
   readonly departure: Departure | undefined;
-  /** The size of all batches that the log has taken since it was opened. It never falls. */
+  /** The total size of all batches that were appended or replayed since the log was opened. It never decreases. */
   readonly takenBytes: number;
-  /** Whether a truncation is rebuilding the producer state, which has too many batches or too few meanwhile. */
+  /** Whether the producer state is being rebuilt after a truncation. It does not match the log's batches meanwhile. */
   readonly isRebuildingProducers: boolean;
-  /** The entries of `epochs`, without the objects that it allocates. */
+  /** The same as `epochs.entries`, but without allocating the `epochs` object. */
   readonly epochEntries: readonly EpochEntry[];
   reportDamage(offset: Offset | undefined): void;
 }
@@ -68,7 +68,8 @@ interface LogMemory {
  *
  * - A checkpoint calls {@link capture}, and then {@link write}. Only this way applies truncations and resets, removes
  *   segments, and saves the producer state.
- * - For a small log, a checkpoint calls {@link share} instead, which leaves the batches in the shared file.
+ * - For a small log, a checkpoint calls {@link share} instead, which puts the batches into the file that the small logs
+ *   of a data directory share.
  * - Between checkpoints, {@link writeDirectly} extends the last segment during a flush, in place of the journal.
  * - Between checkpoints, {@link writeInBackground} extends it with batches that the journal has already.
  *
@@ -82,25 +83,38 @@ export class LogWriter {
   readonly #producers: ProducerState;
   readonly #aborts: RecentAborts;
   readonly #stateFiles: StateFiles;
-  /** The next checkpoint must visit the files, even if it has no batches for them. */
+  /** Whether the next checkpoint must update the log's files even if it has no batches to write. */
   #areFilesBehind: boolean;
   /** The offset to which the next checkpoint must truncate the segments. */
   #truncationPoint: Offset | undefined;
-  /** The log was reset, so the next checkpoint must remove all segments. */
+  /** Whether the log was reset (emptied), so that the next checkpoint must remove all segments. */
   #isReset = false;
-  /** The running checkpoint applies a truncation or a reset to the segments. */
+  /** Whether the running checkpoint is applying a truncation or a reset to the segments. */
   #isTruncatingFiles = false;
-  /** The producer state of the last reset. The batches in this log do not contain it. */
+  /**
+   * The producer state that the log got when it was last reset (emptied). It cannot be rebuilt from the log's batches.
+   */
   #resetState: ReplicaState | undefined;
-  /** The producer state at the log start. It must be saved when a truncation leaves no state file that covers the deleted batches. */
+  /**
+   * The producer state at the log start offset, until a checkpoint saves it. It is set when a truncation leaves no
+   * state file that covers the deleted batches.
+   */
   #startState: ReplicaState | undefined;
-  /** The log's `takenBytes` when the producer state was last captured; -Infinity when the next checkpoint must save it. */
+  /**
+   * The log's `takenBytes` when its producer state was last saved; -Infinity if the next checkpoint must save the
+   * state.
+   */
   #takenAtState: number;
-  /** The log's `takenBytes` at the start of the {@link backlogBytes}. */
+  /** The log's `takenBytes` minus {@link backlogBytes}: the appended bytes that a write to a file has already taken. */
   #takenAtBacklog = 0;
-  /** See {@link SharedPart.sinceMs}; undefined when the log is not in the shared file. */
+  /**
+   * When this log's batches entered the shared file of small logs, by the age clock; undefined if it has none there.
+   */
   #sharedSinceMs: number | undefined;
-  /** What background writes have added to the last segment. The next direct write or checkpoint records it. */
+  /**
+   * The bytes that background writes have added to the last segment, and that neither the journal nor a checkpoint has
+   * recorded yet. The next direct write or checkpoint records them.
+   */
   #unrecorded: Extension | undefined;
 
   constructor(
@@ -119,7 +133,7 @@ export class LogWriter {
     this.#takenAtState = log.takenBytes - bytesSinceState;
   }
 
-  // Checkpoints.
+  // The methods with which a checkpoint writes the log's own files.
 
   /** Whether {@link capture} would return changes. */
   get hasChangesForFiles(): boolean {
@@ -127,8 +141,8 @@ export class LogWriter {
   }
 
   /**
-   * Captures all changes since the last checkpoint; undefined when the files need none. The next capture must wait for
-   * the {@link write} of this one.
+   * Takes a snapshot of all changes of the log since the last checkpoint; returns undefined when its files need no
+   * change. Do not call it again before {@link write} has written this snapshot.
    */
   capture(): LogCapture | undefined {
     if (!this.hasChangesForFiles) return undefined;
@@ -160,8 +174,9 @@ export class LogWriter {
   }
 
   /**
-   * Writes the captured changes to the files. Synced when resolved. Later changes wait for the next checkpoint. This
-   * includes truncations, since the files may follow a truncation only after its frame is durable.
+   * Writes the changes from {@link capture} to the log's files. Synced when resolved. Later changes wait for the next
+   * checkpoint. This includes truncations, since a file may be truncated only after the journal has recorded that
+   * durably.
    */
   async write(capture: LogCapture): Promise<void> {
     const log = this.#log;
@@ -185,29 +200,28 @@ export class LogWriter {
       this.#startState = undefined;
       await this.#stateFiles.save(state);
     }
-    // After a truncation or a reset in the meantime, some of the saved states no longer belong to the history of this
-    // log.
+    // Discard saved producer states that no longer match the log, because it was truncated or reset during this write.
     this.#stateFiles.truncateTo(capture.resetState === this.#resetState ? this.#at.captured : -1);
     await this.#stateFiles.tidy();
-    // Segments are removed last, because only now does a state file hold the producers of their batches.
+    // Remove segments last, because only now is the producer state of their batches saved in a file.
     await log.segments.trim(capture.job);
   }
 
-  /** Makes the next checkpoint visit the files. */
+  /** Makes the next checkpoint update the log's files even if it has no batches to write. */
   markFilesBehind(): void {
     this.#areFilesBehind = true;
     this.#log.host.changed(this.#log);
   }
 
-  /** Drops the chunks below this offset from the tail. The segments must hold them. */
+  /** Drops the appends below this offset from memory. The segments must hold them. */
   dropFromMemory(end: Offset): void {
     for (let freed = this.#tail.dropOldest(end); freed > 0; freed = this.#tail.dropOldest(end))
       this.#log.host.released(freed);
   }
 
-  // Changes of the log that the files must follow.
+  // The methods that record truncations, resets and other events of the log, so that its files are changed to match.
 
-  /** Whether the segments have yet to follow a truncation or a reset, in the running checkpoint or in the next one. */
+  /** Whether the log was truncated or reset, and no checkpoint has finished applying that to the segments. */
   get hasUnappliedTruncation(): boolean {
     return this.#isTruncatingFiles || this.#isTruncationPending;
   }
@@ -222,7 +236,7 @@ export class LogWriter {
     this.#stateFiles.truncateTo(boundary);
   }
 
-  /** Makes the next checkpoint that visits the files truncate the segments to this offset, or to a lower one. */
+  /** Makes the next checkpoint that updates the log's files truncate the segments to this offset, or to a lower one. */
   truncateSegmentsTo(offset: Offset): void {
     this.#truncationPoint = Math.min(this.#truncationPoint ?? offset, offset);
   }
@@ -238,16 +252,17 @@ export class LogWriter {
   }
 
   /**
-   * Called before recovery replays batches. They are no backlog, since the next checkpoint writes them.
+   * Called before recovery loads batches into the log's memory. They do not count as {@link backlogBytes}, since the
+   * next checkpoint writes them.
    *
-   * @param shared the first of these batches, if they stay in the shared file
+   * @param shared the leading part of these batches that stays in the shared file of small logs, if any
    */
   replayStarts(shared: SharedPart | undefined, bytes: number): void {
     this.#setShared(shared);
     this.#takenAtBacklog += bytes;
   }
 
-  /** Continues with the copies of the state files in this directory. */
+  /** Switches to the copies of the producer state files in this directory, after the log has moved there. */
   relocate(directory: string): void {
     this.#stateFiles.relocate(directory);
   }
@@ -258,7 +273,7 @@ export class LogWriter {
     this.#startState = undefined;
   }
 
-  // The state files, which save the producer state.
+  // The methods that save the producer state to `.state` files.
 
   /** Whether no file has the producer state as of the log end. */
   get isStateBehind(): boolean {
@@ -266,7 +281,8 @@ export class LogWriter {
   }
 
   /**
-   * Makes the next checkpoint write all batches to the segments and save the producer state, unless a file has it already.
+   * Makes the next checkpoint write all batches to the segments and save the producer state, unless a file already has
+   * the current state.
    *
    * @param unlessBelowBytes nothing is done if recovery can rebuild the state from fewer bytes of batches than this
    */
@@ -283,9 +299,9 @@ export class LogWriter {
   }
 
   /**
-   * Keeps the producer state as of the log start for the next checkpoint, if a truncation has left no saved state that
-   * covers the deleted batches. A checkpoint during the rebuild captures no other state, and removes the state files
-   * above the truncation point.
+   * Keeps the producer state as of the log start offset for the next checkpoint, if a truncation has left no saved
+   * state that covers the deleted batches. Without it the state could be lost: a checkpoint that runs while the state
+   * is being rebuilt saves no other one, and removes the state files above the truncation point.
    */
   keepStartState(): void {
     const { start: startOffset, end: endOffset } = this.#at;
@@ -308,20 +324,23 @@ export class LogWriter {
     if ((state?.offset ?? 0) < this.#at.start) this.markStateBehind();
   }
 
-  /** Checks the state files. If one is damaged, the next checkpoint saves a new one. Must not run during a checkpoint. */
+  /**
+   * Checks the producer state files, and makes the next checkpoint save a new one if any is damaged. Must not run
+   * during a checkpoint.
+   */
   async repairStateFiles(): Promise<void> {
     if (!this.#log.isClosed && (await this.#stateFiles.dropDamaged())) this.markStateBehind();
   }
 
-  /** The size of the batches since the last state file. */
+  /** The size of the batches that were appended since the producer state was last saved. */
   get #bytesSinceState(): number {
     return this.#log.takenBytes - this.#takenAtState;
   }
 
   /**
-   * Whether the next capture includes the producer state. A clean stop with many small logs saves no state for them. So
-   * small logs save theirs earlier, when their files are written anyway: when they leave the shared file, and when the
-   * log start passes their newest state file.
+   * Whether the next checkpoint must save the producer state. Usually it must after {@link STATE_INTERVAL_BYTES}. But a
+   * clean stop with many small logs does not save their state. So small logs save it earlier, when their files are
+   * written anyway: when they leave the shared file, and when the log start passes their newest state file.
    */
   get #isStateDue(): boolean {
     if (this.#log.isRebuildingProducers) return false;
@@ -330,14 +349,19 @@ export class LogWriter {
     return this.#bytesSinceState >= (this.#log.isSharing ? sharedLogBytesMax : STATE_INTERVAL_BYTES);
   }
 
-  // The shared file, which holds the batches of small logs in place of segments.
+  // The methods for the shared file, in which the small logs of a data directory keep batches instead of in segments.
 
-  /** See {@link SharedPart.sinceMs}; undefined when the log is not in the shared file. */
+  /**
+   * When this log's batches entered the shared file of small logs, by the age clock; undefined if it has none there.
+   */
   get sharedSinceMs(): number | undefined {
     return this.#sharedSinceMs;
   }
 
-  /** The memory of the batches that are in the shared file. The tail holds them too, since reads do not use that file. */
+  /**
+   * The memory that this log's batches in the shared file of small logs take. They stay in memory, since reads do not
+   * use that file.
+   */
   get sharedMemoryBytes(): number {
     const endOffset = this.#at.sharedEnd ?? -1;
     const chunks = this.#log.unwrittenChunks;
@@ -345,9 +369,9 @@ export class LogWriter {
   }
 
   /**
-   * Returns the memory that the log would keep if a checkpoint left its batches in the shared file. Returns 0 when it has
-   * no such batches, or must write its own files. The shared file takes only appends, and only those that would neither
-   * roll a segment nor make one expire.
+   * Returns the memory that the log would keep if a checkpoint put its batches into the shared file of small logs.
+   * Returns 0 when all its batches are in segments, or when it must write its own files. A log may use the shared file
+   * only if its sole changes are appends, and these would neither start a new segment nor make one expire.
    */
   memoryToShare(nowMs: number): number {
     const log = this.#log;
@@ -362,20 +386,26 @@ export class LogWriter {
     return segment === undefined ? 0 : memory;
   }
 
-  /** Returns the time of the age clock at which the unwritten batches must go to a segment. */
+  /**
+   * Returns until when this log may keep batches in the shared file of small logs instead of writing them to a segment.
+   * The time is that of the age clock, which retention uses. Returns Infinity when all batches are in segments.
+   */
   sharedUntilMs(nowMs: number): number {
     const [first] = this.#log.unwrittenChunks;
     if (first === undefined) return Number.POSITIVE_INFINITY;
     return sharedUntilMs(this.#log.config, first, { sinceMs: this.#sharedSinceMs, nowMs });
   }
 
-  /** Captures the appends since the last checkpoint for the shared file, in place of {@link capture}. */
+  /**
+   * Returns the appends since the last checkpoint, for the shared file of small logs. A checkpoint calls this instead
+   * of {@link capture}.
+   */
   share(nowMs: number): SharedCapture {
     const { written, captured, end, sharedEnd } = this.#at;
     assert(!this.#areFilesBehind && captured === written, 'the files of a log in the shared file are current');
     const chunks = this.#tail.from(sharedEnd ?? written);
     const sinceMs = Math.min(this.#sharedSinceMs ?? nowMs, nowMs);
-    // Retention decides when the log must leave the shared file, so it must learn the new time.
+    // Tell retention about a changed time, because retention decides when the log must leave the shared file.
     if (sinceMs !== this.#sharedSinceMs) this.#log.host.expiryChanged(this.#log);
     this.#setShared({ endOffset: end, sinceMs });
     this.#takenAtBacklog = this.#log.takenBytes;
@@ -388,9 +418,12 @@ export class LogWriter {
     this.#sharedSinceMs = shared?.sinceMs;
   }
 
-  // Writes between checkpoints.
+  // The methods that extend the last segment between two checkpoints.
 
-  /** The size of the appends that no checkpoint, direct write or background write has taken yet, including truncated ones. */
+  /**
+   * The size of the appends that no checkpoint, direct write or background write has taken yet. Appends that were
+   * truncated still count.
+   */
   get backlogBytes(): number {
     return this.#log.takenBytes - this.#takenAtBacklog;
   }
@@ -399,7 +432,7 @@ export class LogWriter {
    * Writes all appends that no segment has to the last segment, during the journal's next flush. Returns false when the
    * segment cannot take them now.
    *
-   * @param savedBytes the size of those appends that the journal then does not get
+   * @param savedBytes the size of the appends that are not in the journal yet, and now bypass it
    */
   writeDirectly(savedBytes: number): boolean {
     if (!this.#mayExtend) return false;
@@ -440,9 +473,10 @@ export class LogWriter {
   }
 
   /**
-   * Copies the oldest flushed appends that no segment has to the last segment, and syncs it. No frame records this write,
-   * so recovery would truncate these bytes and take the appends from the journal. Must not be called during a checkpoint,
-   * and the next checkpoint must wait for it. Returns undefined when the segment cannot take the appends now.
+   * Copies the oldest flushed appends that no segment has to the last segment, and syncs it. No journal frame records
+   * this write, so after a crash recovery would truncate these bytes and take the appends from the journal. Must not be
+   * called during a checkpoint, and the next checkpoint must wait for it. Returns undefined when the segment cannot
+   * take the appends now.
    *
    * @param bytesMax size after which no more appends are taken
    */
@@ -462,8 +496,8 @@ export class LogWriter {
   }
 
   /**
-   * Whether the last segment may grow before the next checkpoint. It may not while a write runs, or when that checkpoint
-   * must first truncate it or take the log out of the shared file.
+   * Whether the last segment may grow before the next checkpoint. It may not while another write to it runs, or when
+   * that checkpoint must first truncate it or move the log's batches out of the shared file of small logs.
    */
   get #mayExtend(): boolean {
     const log = this.#log;
@@ -477,7 +511,8 @@ export class LogWriter {
   }
 
   #extended(chunks: readonly Chunk[], savedBytes: number): void {
-    // This is below the end of the chunks if the log was truncated meanwhile. The next checkpoint then truncates the segment.
+    // Use `captured` and not the end of the written appends: it is lower if the log was truncated meanwhile. The next
+    // checkpoint then truncates the segment.
     this.#at.written = this.#at.captured;
     this.markFilesBehind();
     this.#log.host.written(chunks, savedBytes);

@@ -36,10 +36,12 @@ export function mirroredRejection(
 }
 
 /**
- * Yields the batches with the leader's epoch, in runs. Each run must be appended before the next one is taken.
+ * Gives the batches of another cluster this leader's epoch, and yields them in groups. The caller must append each
+ * group before it takes the next one.
  *
- * A log finds its aborted transactions by the offsets in their markers, which Kafka does not write. Such a marker is
- * replaced by one that has them. All other batches keep every byte of their checksummed part.
+ * A log finds its aborted transactions by offsets in their abort markers, which Kafka does not write. So an abort
+ * marker without these offsets is replaced by one that has them. All other batches keep every byte of their checksummed
+ * part.
  */
 export function* mirroredRuns(
   { bytes, batches }: RecordBatches,

@@ -25,7 +25,7 @@ export class OpenTransactions {
     return this.#open?.size ?? 0;
   }
 
-  /** The open transactions, by first offset. */
+  /** The open transactions, ordered by their first offsets. */
   get open(): { readonly producerId: ProducerId; readonly firstOffset: Offset }[] {
     return Array.from(this.#open ?? [], ([producerId, firstOffset]) => ({ producerId, firstOffset }));
   }
@@ -64,7 +64,10 @@ export class OpenTransactions {
     );
   }
 
-  /** Returns the lowest first offset of all these transactions; Infinity when there are none. */
+  /**
+   * Returns the lowest first offset of the transactions that are open or whose marker is not replicated yet; Infinity
+   * when there are none.
+   */
   get firstOffset(): Offset {
     return Math.min(this.#endedFrom, this.firstOpenExcept(undefined));
   }

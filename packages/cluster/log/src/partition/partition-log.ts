@@ -40,7 +40,7 @@ export interface PartitionLog extends LogStatus {
   /** The number of records, as far as it is known without a read. {@link countMore} makes it more exact. */
   readonly recordCount: RecordCount;
 
-  /** The open transactions, by first offset. */
+  /** The open transactions, ordered by their first offsets. */
   readonly openTransactions: readonly { readonly producerId: ProducerId; readonly firstOffset: Offset }[];
 
   /**
@@ -52,13 +52,16 @@ export interface PartitionLog extends LogStatus {
   /** The producers that this log remembers. */
   readonly producers: readonly ProducerDescription[];
 
-  /** The limits for retention and compaction of a tiered log; undefined when the log is not tiered. */
+  /** The offsets that limit retention and compaction in a tiered log; undefined when the log is not tiered. */
   readonly bounds: LogBounds | undefined;
 
   /** Applies a change of the topic's configs. */
   setConfig(config: LogConfig): void;
 
-  /** Sets the {@link bounds}. A log with bounds counts as tiered even before its config says so. Undefined removes them. */
+  /**
+   * Sets the offsets that limit retention and compaction in a tiered log; undefined removes them. A log with these
+   * {@link bounds} counts as tiered even before its config says so.
+   */
   setBounds(bounds: LogBounds | undefined): void;
 
   /** Makes compactions that begin from now on end at or below this offset. Undefined removes the limit. */
@@ -89,7 +92,10 @@ export interface PartitionLog extends LogStatus {
    */
   appendAsFollower(records: RecordBatches): { endOffset: Offset };
 
-  /** Whether the batch is the next one that its producer may append. False for a duplicate and after a gap in the sequence. */
+  /**
+   * Whether the batch is the next one that its producer may append. False for a duplicate, and after a gap in the
+   * producer's sequence numbers.
+   */
   isNextOfProducer(header: BatchHeader): boolean;
 
   /** Whether the transactional batch would be the first one of a transaction in this partition. */
@@ -137,15 +143,15 @@ export interface PartitionLog extends LogStatus {
   bytesFrom(offset: Offset): number;
 
   /**
-   * Returns the log start offset that this retention would leave. It would delete nothing from the high watermark or
-   * from `end` on, which is the log end by default.
+   * Returns the log start offset that retention with these settings would leave. Retention deletes nothing at or above
+   * the high watermark or `end`. The default of `end` is the log end.
    */
   retainedFrom(retention: Pick<LogConfig, 'retentionMs' | 'retentionBytes'>, end?: Offset): Offset;
 
   /**
-   * Returns the producer state for a follower that starts at this offset. It must not include later batches: if such a
-   * batch never reached the follower, the follower would answer a retry of it as a duplicate, and the record would be
-   * lost.
+   * Returns the producer state for a follower whose log starts at this offset. The state must not include later
+   * batches: if such a batch never reached the follower, the follower as a later leader would answer a retry of it as a
+   * duplicate, and the record would be lost.
    */
   producerSnapshot(below: Offset): Uint8Array;
 
@@ -153,8 +159,8 @@ export interface PartitionLog extends LogStatus {
    * Truncates the log to this offset, or to the start of the batch that contains it, together with its epochs and
    * producer state. Durable when resolved.
    *
-   * @throws RequestError when the log was deleted or closed while its segments were read: the journal must not get a
-   *   frame after that of the deletion
+   * @throws RequestError when the log was deleted or closed while its segments were read. The journal must not record a
+   *   truncation of a log after its deletion.
    */
   truncateTo(offset: Offset): Promise<void>;
 
@@ -200,7 +206,10 @@ export interface LogStatus {
   /** The size of all batches, including those that are not in segments yet. */
   readonly sizeBytes: number;
 
-  /** Whether transactions have left any state in the log. Versions without transactions cannot read its files then. */
+  /**
+   * Whether transactions have left any state in the log. Versions of Moldau without transactions cannot read such a
+   * log.
+   */
   readonly hasTransactions: boolean;
 
   /** The current time of the age clock, by which retention and compaction measure ages. */

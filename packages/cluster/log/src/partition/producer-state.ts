@@ -40,11 +40,11 @@ interface LastMarker {
 interface ProducerEntry {
   epoch: ProducerEpoch;
   /**
-   * Time of the last append on the age clock, for expiry. A batch timestamp would let a replay of old data expire at
-   * once.
+   * The time of the producer's last append by the age clock, from which its expiry is counted. With the timestamp of
+   * the batch instead, a producer that replays old data would expire at once.
    */
   lastAppendMs: number;
-  /** The last {@link BATCHES_REMEMBERED} batches of this epoch, oldest first. */
+  /** The producer's last {@link BATCHES_REMEMBERED} batches in its current epoch, oldest first. */
   batches: RememberedBatch[];
   /**
    * The base sequences of up to {@link EARLIER_BATCHES_MAX} batches right before `batches`, oldest first. They are kept
@@ -52,19 +52,19 @@ interface ProducerEntry {
    */
   earlier: number[];
   /**
-   * The batch right before `batches`. If all of `batches` are in flight, it is the last replicated one. It is kept in
-   * memory only.
+   * The producer's batch right before `batches`. If none of `batches` is replicated yet, this is the last one that is.
+   * It is kept in memory only.
    */
   previous: RememberedBatch | undefined;
   marker: LastMarker | undefined;
 }
 
-/** A marker that a coordinator wants to append. */
+/** A marker that a transaction coordinator wants to append, to commit or abort a producer's transaction. */
 export interface TransactionEnd extends Pick<EndTransactionMarker, 'outcome' | 'coordinatorEpoch'> {
   readonly producer: Omit<BatchProducer, 'baseSequence'>;
   /**
-   * The producer epoch of the marker is higher than that of the transaction's records (KIP-1228). False only for
-   * coordinators that use the old protocol, in which both are equal.
+   * Whether the marker has a higher producer epoch than the transaction's records (KIP-1228). False only for
+   * coordinators that use the old protocol, in which both epochs are equal.
    */
   readonly raisesEpoch: boolean;
 }
@@ -73,31 +73,39 @@ export interface TransactionEnd extends Pick<EndTransactionMarker, 'outcome' | '
 export interface ProducerDescription {
   readonly producerId: ProducerId;
   readonly producerEpoch: ProducerEpoch;
-  /** -1 when the producer has sent nothing in this epoch. */
+  /** The sequence number of the producer's last record; -1 when it has sent nothing in this epoch. */
   readonly lastSequence: number;
-  /** Time of the last append on the age clock. */
+  /** The time of the producer's last append, by the age clock that retention uses. */
   readonly lastAppendMs: number;
-  /** -1 when no transaction has ended. */
+  /** The coordinator epoch in the producer's last transaction marker; -1 when none of its transactions has ended. */
   readonly coordinatorEpoch: number;
   /** First offset of the open transaction; -1 when there is none. */
   readonly transactionStart: Offset;
 }
 
 /**
- * Maximum number of batches that a producer has in flight (KAFKA-5494). A retry is rarely older: only if its responses were lost
- * again and again while later batches were acknowledged.
+ * Number of batches per producer whose offsets the log remembers. A producer has at most this many in flight
+ * (KAFKA-5494). It retries an older batch only if the responses to it were lost repeatedly while later batches were
+ * acknowledged.
  */
 const BATCHES_REMEMBERED = 5;
 
-/** Number of older batches whose retry is still recognised. Each lost response lets four later batches pass. */
+/**
+ * Number of batches per producer, before the last {@link BATCHES_REMEMBERED}, whose retry is still recognised as a
+ * duplicate. Each time the response to a batch is lost, four later batches may overtake its retry.
+ */
 const EARLIER_BATCHES_MAX = 100;
 
 /**
- * Maximum number of producers per partition, 300 bytes to 1.5 KB each. The least recently active one is forgotten first.
+ * Maximum number of producers that a partition remembers. Each takes 300 bytes to 1.5 KB. The least recently active one
+ * is forgotten first.
  */
 const PRODUCERS_MAX = 20_000;
 
-/** Maximum number of open transactions per partition. Their producers are never forgotten, so there must be fewer of them. */
+/**
+ * Maximum number of open transactions per partition. It must be below {@link PRODUCERS_MAX}, because a producer with an
+ * open transaction is never forgotten.
+ */
 export const TRANSACTIONS_MAX = 10_000;
 
 /**
@@ -106,7 +114,9 @@ export const TRANSACTIONS_MAX = 10_000;
  */
 const SEQUENCE_UNKNOWN = -1;
 
-/** Base offset of a duplicate whose batch is no longer remembered. */
+/**
+ * The base offset that is returned for a duplicate batch when the log no longer remembers its first append's offset.
+ */
 const OFFSET_FORGOTTEN = -1;
 
 export type SequenceVerdict =
@@ -121,8 +131,8 @@ const ACCEPTED: SequenceVerdict = { kind: 'accepted' };
  * within a producer epoch, and wrap to 0 after 2^31 - 1. A batch that is sent again gets the offsets of its first append.
  *
  * A producer that this log may have forgotten continues with whatever sequence it has reached. A producer that never
- * wrote to this log must start at sequence 0: another number would let the second of two batches in flight be appended
- * after a failover while the first is still on its way.
+ * wrote to this log must start at sequence 0: otherwise, after a failover, the second of two batches in flight could be
+ * appended before the first.
  *
  * A client treats a duplicate as a success. So a batch is a duplicate only if a known batch has its first and its last
  * sequence. Any other batch with old sequences may or may not be in the log, and is rejected.
@@ -133,14 +143,14 @@ export class ProducerState {
   /** Highest id of a producer that was, or may have been, forgotten. Ids are never reused, so one number is enough. */
   #forgottenMax: ProducerId = NO_PRODUCER_ID;
   readonly #transactions = new OpenTransactions();
-  /** Whether a producer has had a marker. */
+  /** Whether any producer has had a transaction marker in this log. */
   #hasMarkers = false;
 
   get count(): number {
     return this.#producers.size;
   }
 
-  /** Time of the last append of the producer that expires first; Infinity without one. */
+  /** The time of the last append of the producer that expires first; Infinity when there are no producers. */
   get oldestAppendMs(): number {
     return this.#producers.values().next().value?.lastAppendMs ?? Number.POSITIVE_INFINITY;
   }
@@ -154,7 +164,9 @@ export class ProducerState {
     return this.#transactions.size > 0 || this.#hasMarkers;
   }
 
-  /** Lowest first offset of a transaction that is open, or whose marker may still be truncated; Infinity without one. */
+  /**
+   * The lowest first offset of the transactions that are open or whose marker may still be truncated; Infinity if none.
+   */
   get firstUnstable(): Offset {
     return this.#transactions.firstOffset;
   }
@@ -192,7 +204,10 @@ export class ProducerState {
     }));
   }
 
-  /** Checks a batch before it is appended. Changes nothing. */
+  /**
+   * Checks the sequence, epoch and transaction state of a batch's producer before the batch is appended. Changes
+   * nothing.
+   */
   check(header: BatchHeader): SequenceVerdict {
     if (header.producerId === NO_PRODUCER_ID || isControl(header)) return ACCEPTED;
     const verdict = this.#checkProducer(header);
@@ -205,7 +220,7 @@ export class ProducerState {
     return reject('NOT_ENOUGH_REPLICAS', header, fault);
   }
 
-  /** Checks a marker before it is appended. Returns why it is rejected. Changes nothing. */
+  /** Checks a transaction marker before it is appended. Returns why it is rejected, or undefined. Changes nothing. */
   checkEnd({ producer, coordinatorEpoch, raisesEpoch }: TransactionEnd): Rejection | undefined {
     const { producerId, producerEpoch } = producer;
     const known = this.#producers.get(producerId);
@@ -217,7 +232,8 @@ export class ProducerState {
         message: `a marker of producer ${producerId}, epoch ${producerEpoch}, ${fault}`,
       };
     };
-    // A marker that is sent again has the epoch that the first one set. It must not end the next transaction.
+    // Reject a repeated marker if the producer has begun its next transaction, which the marker must not end. A
+    // repeated marker has the producer epoch that its first copy has set.
     const isLate = raisesEpoch && producerEpoch === known.epoch && this.isInTransaction(producer);
     if (producerEpoch < known.epoch || isLate)
       return rejected('INVALID_PRODUCER_EPOCH', `came after epoch ${known.epoch} had begun`);
@@ -231,7 +247,7 @@ export class ProducerState {
 
   #checkProducer(header: BatchHeader): SequenceVerdict {
     const entry = this.#producers.get(header.producerId);
-    // Coordinators write records of a transaction without a sequence. Only the epoch protects them.
+    // Check only the epoch of a batch without a sequence. Coordinators write such batches as part of a transaction.
     const hasSequence = header.baseSequence >= 0;
     if (!hasSequence && header.producerEpoch >= (entry?.epoch ?? 0)) return ACCEPTED;
     if (entry === undefined) {
@@ -265,8 +281,8 @@ export class ProducerState {
       return;
     }
     const known = this.#producers.get(header.producerId);
-    // The leader may have forgotten what this replica still knows. After a gap in the sequences, the earlier batches
-    // cannot be used to detect duplicates, so they are dropped.
+    // Drop the producer's earlier batches if this one does not follow them. The leader may have forgotten the producer
+    // while this replica still knows it, and after such a gap the earlier batches cannot be used to detect duplicates.
     const continues = known?.epoch === header.producerEpoch && nextSequence(known) === header.baseSequence;
     const batch = {
       baseSequence: header.baseSequence,
@@ -281,8 +297,8 @@ export class ProducerState {
       this.#put(producerId, { epoch, lastAppendMs: nowMs, batches: [batch], earlier: [], previous: undefined, marker });
       return;
     }
-    // The entry is changed in place. With many partitions, a new entry would live long enough to reach the garbage
-    // collector's old generation.
+    // Change the producer's entry in place. With many partitions, a new entry for each batch would live long enough to
+    // reach the garbage collector's old generation.
     remember(known, batch);
     known.lastAppendMs = nowMs;
     if (this.#producers.size > 1) this.#put(producerId, known);
@@ -294,8 +310,9 @@ export class ProducerState {
   }
 
   /**
-   * Applies a marker, which ends the producer's transaction. If it raises the epoch, the next sequence is 0. Markers of
-   * older producers do not, and those producers continue with their sequence, which may have been forgotten here.
+   * Applies a marker, which ends the producer's transaction. If the marker raises the producer's epoch, the next
+   * sequence is 0. Producers with the older protocol keep their epoch and continue their sequence, which this log may
+   * have forgotten.
    */
   #end(header: BatchHeader, { coordinatorEpoch }: EndTransactionMarker, nowMs: number): void {
     const { producerId, producerEpoch, baseOffset } = header;
@@ -311,7 +328,10 @@ export class ProducerState {
     this.#put(producerId, { epoch: producerEpoch, lastAppendMs: nowMs, batches, earlier, previous, marker });
   }
 
-  /** Forgets all producers. The reset itself is remembered like a marker, so that a truncation of it is noticed. */
+  /**
+   * Applies a control batch that resets the producers: forgets all of them. That batch is then remembered like a
+   * marker, so that its truncation is noticed.
+   */
   #reset({ baseOffset }: BatchHeader): void {
     for (const { producerId } of this.#transactions.open) this.#transactions.end(producerId, baseOffset);
     this.#producers.clear();
@@ -324,7 +344,7 @@ export class ProducerState {
   }
 
   /**
-   * Whether the state contains batches that end above `offset`, which a truncation to `offset` would have to remove.
+   * Whether the producer state includes batches that end above `offset`. A truncation to `offset` must then rebuild it.
    */
   reachesBeyond(offset: Offset): boolean {
     for (const { batches, marker } of this.#producers.values()) {
@@ -333,7 +353,10 @@ export class ProducerState {
     return (this.#transactions.ended.at(-1)?.markerOffset ?? -1) >= offset;
   }
 
-  /** Returns the end offsets of the batches and markers at or below `below` that contain the newest state of a producer. */
+  /**
+   * Returns the end offsets of each producer's last batch, and of its last marker if that is later. Only those that end
+   * at or below `below` are considered.
+   */
   lastEnds(below: Offset): Set<Offset> {
     const ends = new Set<Offset>();
     for (const { batches, marker } of this.#producers.values()) {
@@ -355,7 +378,8 @@ export class ProducerState {
 
   expire(nowMs: number, expiryMs: number): void {
     for (const [producerId, entry] of this.#producers) {
-      // The clock went back. Later entries may be in the future as well, and would delay the expiry of others.
+      // If the clock has gone back, reset the times of all producers. Later entries may lie in the future too, and
+      // would delay the expiry of others.
       if (entry.lastAppendMs > nowMs) {
         this.setLastAppendTimes(nowMs);
         return;
@@ -373,8 +397,9 @@ export class ProducerState {
   }
 
   /**
-   * Goes back to the state at the start of a truncated log, whose batches must then be applied again. A producer counts
-   * as forgotten if the truncation has removed all its known batches, and it has sent earlier ones.
+   * Rolls the producer state back to the start offset of a truncated log. The caller must then apply the log's batches
+   * again. A producer counts as forgotten if the truncation has removed all its known batches, and it has sent earlier
+   * ones.
    */
   rewind(log: { readonly startOffset: Offset; readonly endOffset: Offset }): void {
     for (const [producerId, { previous, batches }] of this.#producers) {
@@ -385,7 +410,9 @@ export class ProducerState {
     this.replaceWith(this.encode(log.startOffset));
   }
 
-  /** Called when the state of older batches is lost: any producer may have sent them. */
+  /**
+   * Called when the producer state of older batches is lost. From then on, any unknown producer counts as forgotten.
+   */
   markHistoryLost(): void {
     this.#forgottenMax = Number.MAX_SAFE_INTEGER;
   }
@@ -412,7 +439,7 @@ export class ProducerState {
       const marker = (entry.marker?.endOffset ?? 0) <= below ? entry.marker : undefined;
       const firstOffset = this.#transactions.firstOffsetOf(producerId) ?? -1;
       const transactionStart = firstOffset < below ? firstOffset : -1;
-      // Skip a producer without any state in that range.
+      // Skip a producer that has no state below `below`.
       if (batches.length === 0 && marker === undefined && transactionStart < 0) continue;
       entries.push({ ...entry, producerId, batches, marker, transactionStart });
     }
@@ -498,7 +525,7 @@ function remember(entry: ProducerEntry, batch: RememberedBatch): void {
   const { batches, earlier } = entry;
   const forgotten = batches.length < BATCHES_REMEMBERED ? undefined : batches.shift();
   if (forgotten === undefined) {
-    // `push` would reserve room for 16 more.
+    // Use `concat`, because `push` would reserve memory for 16 more entries.
     entry.batches = batches.concat(batch);
     return;
   }
@@ -509,7 +536,7 @@ function remember(entry: ProducerEntry, batch: RememberedBatch): void {
 }
 
 function checkSequence(entry: ProducerEntry, header: BatchHeader): SequenceVerdict {
-  // The next sequence is tested first: after a wrap, an old batch may have had it too.
+  // Test for the expected sequence before looking for a duplicate: sequences wrap, so an old batch may have had it too.
   const expected = nextSequence(entry);
   if (header.baseSequence === expected) return ACCEPTED;
   const lastSequence = sequenceAfter(header.baseSequence, header.lastOffsetDelta);
@@ -543,7 +570,11 @@ function countOf(reader: ByteReader, max: number): number {
   return count;
 }
 
-/** Reads the second part of the state, and adds the markers to the producers. @throws MalformedBytesError */
+/**
+ * Reads the transactions of an encoded producer state, and adds each producer's last marker to its entry.
+ *
+ * @throws MalformedBytesError
+ */
 function readTransactions(
   reader: ByteReader,
   producers: Map<ProducerId, ProducerEntry>,

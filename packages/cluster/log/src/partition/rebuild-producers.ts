@@ -9,7 +9,8 @@ const READ_BYTES = 1024 * 1024;
 
 /**
  * Loads a saved producer state if all batches after it can still be read. Returns the offset from which to read them.
- * If some are gone, any producer may have sent them, and the saved state could make its next batch look out of order.
+ * If some of these batches are deleted, the saved state is not used: any producer may have sent them, and its next
+ * batch would then look out of order.
  *
  * @param readableFrom the first offset whose batch can still be read
  */
@@ -29,8 +30,8 @@ export function restoreProducers(
 }
 
 /**
- * Rebuilds the producer state after a truncation, from the newest saved state and the batches after it. If the log start
- * has passed that state, only the state in memory still knows the deleted batches.
+ * Rebuilds the producer state after a truncation, from the newest saved state and the batches after it. If some of
+ * these batches are deleted, it rolls back the state in memory instead, since only that state still knows them.
  */
 export async function rebuildProducers(
   producers: ProducerState,
@@ -47,7 +48,7 @@ export async function rebuildProducers(
   else from = restoreProducers(producers, state, from);
   while (from < log.endOffset) {
     const { parts, nextOffset } = await log.read(from, { maxBytes: READ_BYTES, end: log.endOffset, minOneBatch: true });
-    // After a truncation, a log may end after its last batch.
+    // Stop at an empty read: after a truncation, the log's end offset may lie beyond its last batch.
     if (nextOffset === from) return;
     for (const part of parts) {
       for (const { header, position } of splitBatches(part))

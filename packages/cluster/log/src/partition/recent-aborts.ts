@@ -2,18 +2,18 @@ import type { Offset } from '@moldau/base';
 import { type AbortedTransaction, addTouching, countBelow, type OffsetRange } from '../segment/aborted-transactions.ts';
 
 /**
- * The transactions that were aborted most recently: those that no file contains yet, and those whose markers are in the
- * tail. So a read from memory finds all that it needs here.
+ * The transactions that were aborted most recently: those that no `.aborted` file lists yet, and those whose markers
+ * are among the log's batches in memory. So a read from memory needs no file to find its aborted transactions.
  */
 export class RecentAborts {
   /** The aborted transactions, in the order of their markers. */
   #transactions: AbortedTransaction[];
-  /** All transactions with a marker at or above this offset are here. */
+  /** This object has all aborted transactions whose markers are at or above this offset. */
   #startOffset: Offset;
-  /** The files contain all transactions with a marker below this offset. */
+  /** The `.aborted` files list all aborted transactions whose markers are below this offset. */
   #savedEnd: Offset;
 
-  /** @param savedEnd the files contain all transactions with a marker below this offset */
+  /** @param savedEnd the `.aborted` files list all aborted transactions whose markers are below this offset */
   constructor(transactions: readonly AbortedTransaction[], savedEnd: Offset) {
     this.#transactions = [...transactions];
     this.#startOffset = savedEnd;
@@ -28,17 +28,20 @@ export class RecentAborts {
     this.#transactions.push(transaction);
   }
 
-  /** See {@link addTouching}. */
+  /** Adds the recently aborted transactions that may have records in the range to `found`. */
   addTouching(range: OffsetRange, found: AbortedTransaction[]): void {
     if (this.#transactions.length > 0) addTouching(this.#transactions, range, found);
   }
 
-  /** Returns the transactions that no file contains. */
+  /** Returns the aborted transactions that no `.aborted` file lists yet. */
   unsaved(): readonly AbortedTransaction[] {
     return this.#transactions.slice(countBelow(this.#transactions, this.#savedEnd));
   }
 
-  /** Called when the files contain all markers below `endOffset`. Forgets those that are not in the tail. */
+  /**
+   * Called when the `.aborted` files list all aborted transactions with markers below `endOffset`. Forgets those of
+   * them whose markers are no longer in the log's memory, which begins at `memoryStart`.
+   */
   saved(endOffset: Offset, memoryStart: Offset): void {
     this.#savedEnd = endOffset;
     const start = Math.min(endOffset, memoryStart);

@@ -1,42 +1,43 @@
 import type { Offset } from '@moldau/base';
 import { type BatchHeader, batchEndOffset, isControl } from '@moldau/records';
 
-/** The size of the batches in one stretch, and so of the read that counts the stretch again. */
+/**
+ * The size of the batches that are counted together as one {@link Stretch}. Counting them again takes one read of this
+ * size.
+ */
 export const STRETCH_BYTES: number = 4 * 1024 * 1024;
 
 /** The number of records in a log. */
 export interface RecordCount {
-  /** An upper bound, unless `isExact` is true. */
+  /** The number of records if `isExact` is true, and otherwise an upper bound. */
   readonly records: number;
   readonly isExact: boolean;
   /** The share of the log's offsets whose batches have yet to be read for the count, from 0 to 1. */
   readonly unreadShare: number;
 }
 
-/** A range of offsets, `[start, end)`, that may have holes. */
+/** A range of offsets, `[start, end)`, in which some offsets may have no record. */
 export interface Stretch {
   readonly start: Offset;
   readonly end: Offset;
-  /** The number of offsets without a record; undefined until the stretch is read. */
+  /** The number of offsets in the range that have no record; undefined until its batches are read. */
   readonly holes: number | undefined;
 }
 
 /**
- * Counts the records of a log. The count is kept in memory only. Every offset is a record, except for holes: markers of
- * transactions, and what compaction has removed. Only the ranges with holes (stretches) are kept, so most logs need
- * none. Appends are counted as they come. A stretch must be read if the log had it at its opening, if compaction has
- * rewritten it, or if a part of it is truncated or deleted.
+ * Counts the records of a log, in memory only. Every offset is a record, except for holes: transaction markers, and
+ * records that compaction has removed. Only the ranges that may have holes (stretches) are stored, so most logs need
+ * none. Appends are counted as they come. A range must be read to count it if it existed when the log was opened, if
+ * compaction has rewritten it, or if a part of it is truncated or deleted.
  */
 export class RecordTally {
-  /** The stretches, in the order of their offsets. They do not overlap. */
+  /** The ranges of the log in which offsets may have no record, in order. They do not overlap. */
   #stretches: Stretch[] = [];
-  /**
-   * Size of the batches since the start of the last stretch. Infinity if no more batches may be added to that stretch.
-   */
+  /** The size of the batches since the start of the last range in `#stretches`; Infinity if that range may not grow. */
   #lastBytes = Infinity;
   /**
-   * The end of the batch that contains the log start, if it has holes. Its header does not say whether they lie before
-   * or after the start.
+   * The end of the batch that contains the log start offset, if records are missing from that batch. Its header does
+   * not say whether they lay before or after the start, so the count is not exact while the start is below this offset.
    */
   #unsureEnd = 0;
 
@@ -54,7 +55,7 @@ export class RecordTally {
     });
   }
 
-  /** Called when the log has only the offsets `[start, end)` left. */
+  /** Called after a truncation or deletion that leaves the log only the offsets `[start, end)`. */
   keep(start: Offset, end: Offset): void {
     const last = this.#stretches.at(-1);
     this.#stretches = this.#stretches.flatMap((each) =>
@@ -89,7 +90,8 @@ export class RecordTally {
   }
 
   /**
-   * Counts the batches that were read from the start of an unread stretch, unless the stretch has changed meanwhile.
+   * Counts the batches that were read from the start of an uncounted range. Does nothing if the range has changed
+   * meanwhile.
    */
   read(stretch: Stretch, headers: readonly BatchHeader[]): void {
     const index = this.#stretches.indexOf(stretch);
@@ -104,7 +106,7 @@ export class RecordTally {
   }
 }
 
-/** Returns the number of holes from an offset to the end of the batch that contains or follows it. */
+/** Returns the number of offsets without a record from `from` to the end of the batch that contains or follows it. */
 function holesOf(header: BatchHeader, from: Offset): number {
   return Math.max(0, batchEndOffset(header) - from - (isControl(header) ? 0 : header.recordCount));
 }

@@ -74,14 +74,14 @@ const KEEP_ALL: LogBounds = { evictableEnd: 0, cleanableEnd: 0 };
  * The log of one replica. This class is private to the package, and each user gets an interface that documents its members:
  * the broker a {@link PartitionLog}, and the data directory a {@link HostedLog}.
  *
- * An append goes to the tail in memory. The next flush writes small appends to the journal, and large ones directly to the
- * last segment. The {@link LogWriter} later copies the journal's appends to the segments, or to the shared file while they
- * are few. A {@link LogCheck} verifies and repairs the files.
+ * An append first goes to memory (the tail). The next flush writes small appends to the journal, and large ones
+ * directly to the last segment. The {@link LogWriter} later copies the journal's appends to the segments, or to the
+ * shared file of small logs while they are few. A {@link LogCheck} verifies and repairs the files.
  */
 export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedLog {
   readonly name: ReplicaName;
   readonly writer: LogWriter;
-  /** These four change when the log moves to another data directory. */
+  /** `number`, `directory`, `#host` and `#segments` change when the log moves to another data directory. */
   number: LogNumber;
   directory: string;
   #host: LogHost;
@@ -94,7 +94,9 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   readonly #producers = new ProducerState();
   readonly #aborts: RecentAborts;
   readonly #tally = new RecordTally();
-  /** The limit of the last stable offset while the producer state is rebuilt. */
+  /**
+   * The last stable offset may not exceed this while the producer state is rebuilt after a truncation; else Infinity.
+   */
   #stableMax: Offset = Number.POSITIVE_INFINITY;
   #config: LogConfig;
   #bounds: LogBounds | undefined;
@@ -107,7 +109,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   #takenBytes = 0;
   /** The number of truncations and resets. A read during which it changes must be repeated. */
   #generation = 0;
-  /** How often a compaction or a refill has replaced segments. */
+  /** How often segments were replaced by a compaction, or by a download of earlier records from the bucket. */
   #replacedCount = 0;
   #isClosed = false;
 
@@ -366,10 +368,11 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       const bound = this.#tail.boundary(offset) ?? (await this.#orFail(this.#segments.boundary(offset)));
       this.#checkChangeable();
       this.reportDamage(this.#segments.takeDamage());
-      // The log start offset may lie within a batch. When that batch is truncated, the log is empty and keeps its
-      // start.
+      // Never truncate below the log start offset, which may lie within a batch. When that batch is truncated, the log
+      // is empty and keeps its start.
       const boundary = Math.max(bound, this.#at.start);
-      // Transactions whose markers are truncated are open again. They are unknown until the producer state is rebuilt.
+      // Keep the last stable offset from rising until the producer state is rebuilt. Transactions whose markers are
+      // truncated are open again, and are unknown until then.
       const stableMax = boundary < this.#at.highWatermark ? this.#at.start : this.lastStableOffset;
       this.#truncateMemory(boundary);
       this.#journal({ kind: 'truncate', log: this.number, durableEnd: this.#at.flushed, endOffset: boundary });
@@ -393,7 +396,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const end = Math.max(truncationPoint, this.#at.start);
     if (end < this.#at.end) await this.truncateTo(end);
     else {
-      // The files may still contain the damaged batches after this offset.
+      // Truncate the segments anyway, because they may still contain the damaged batches after this offset.
       this.writer.truncateSegmentsTo(end);
       this.writer.markFilesBehind();
     }
@@ -485,7 +488,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     if (isClamped || this.producerCount < producerCount) this.#host.changed(this);
     const sinceMs = this.writer.sharedSinceMs;
     if (sinceMs === undefined) return;
-    // A time in the future, after a step back of the clock, would keep the batches in the shared file for too long.
+    // Write the batches from the shared file to a segment when their time there is over. Do so too if they seem to have
+    // entered it in the future, because the clock has gone back: they would otherwise stay for too long.
     if (sinceMs > nowMs || this.writer.sharedUntilMs(nowMs) <= nowMs) this.#host.sharedTooLong(this);
   }
 
@@ -508,7 +512,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   thaw(): void {
     if (this.#departure?.freeze === undefined) return;
     this.#departure.freeze = undefined;
-    // The other directory's journal may still write these batches. The tail frees none that a reader has not released.
+    // Read the unwritten batches and never release them, so that their memory is not freed explicitly. The journal of
+    // the move's target directory may still be writing them.
     this.#tail.read(this.#at.written, { maxBytes: Number.POSITIVE_INFINITY, end: this.#at.end, minOneBatch: true });
     this.#host.flushSoon(this);
   }
@@ -554,7 +559,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     const { compaction } = this.#config;
     if (compaction === undefined || this.#damage !== undefined || this.#isClosed) return undefined;
     if (this.#departure !== undefined) return undefined;
-    // A closed segment could become the last one and grow.
+    // Wait until the segments are truncated: a closed segment could become the last one, and grow during its
+    // compaction.
     if (this.writer.hasUnappliedTruncation) return undefined;
     const { segments } = this.#segments;
     const stableEnd = Math.min(this.#stableEnd, this.#compactableEnd ?? Infinity);
@@ -666,7 +672,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     this.#pendingBytes = 0;
     this.#generation++;
     this.#host.released(this.#tail.clear());
-    // Other objects may keep a reference to the log for some time, and this state can take megabytes.
+    // Free the producer state now. It can take megabytes, and other objects may refer to the closed log for some time.
     this.#producers.clear();
     this.writer.close();
     this.#host.changed(this);
@@ -675,8 +681,9 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   // The members for recovery, for the log's writer (WrittenLog) and for its checks (CheckedLog).
 
   /**
-   * Applies the durable changes that the shared file and the journal add to the segments. After a truncation the log may
-   * end after its last batch. The log start offset may lie in records that only the journal holds.
+   * Applies the durable changes that recovery found in the journal and in the shared file of small logs. After a
+   * truncation, the log's end offset may lie beyond its last batch. The log start offset may lie in records that only
+   * the journal holds.
    */
   replay({ operations, startOffset, end, shared }: LogReplay): void {
     const bytes = operations.reduce((sum, each) => sum + (each.kind === 'append' ? each.batches.length : 0), 0);
@@ -684,7 +691,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     for (const operation of operations) {
       if (operation.kind === 'epoch') this.#epochs.begin(operation.epoch, operation.startOffset);
       else {
-        // A view would keep the whole file of the journal in memory.
+        // Copy the batches, because a view would keep the whole journal file in memory.
         this.#take(copyIfOversized(operation.batches), splitBatches(operation.batches));
         this.#host.replayed(this, operation.batches.length, operation.endOffset <= (shared?.endOffset ?? -1));
       }
@@ -776,7 +783,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     if (aborted !== undefined) this.#aborts.add(aborted);
   }
 
-  /** The offset below which no truncation is expected, no transaction is open, and the segments are current. */
+  /** The offset below which records are replicated, belong to no open transaction, and are written to the segments. */
   get #stableEnd(): Offset {
     return Math.min(this.#at.highWatermark, this.lastStableOffset, this.#at.written);
   }
@@ -794,7 +801,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     this.#at.lowerStart(prefix.start);
     this.#epochs.replaceWith(prefix.epochs);
     this.#epochs.advanceStart(prefix.start);
-    // The next compaction must know all keys. It would otherwise remove tombstones, and keep their earlier values.
+    // Make the next compaction read the keys of the whole log. Otherwise it would remove tombstones, but keep the
+    // earlier values that have just come back.
     this.#compactedEnd = 0;
     this.#replacedBelow(prefix.end);
   }
@@ -802,9 +810,9 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
   #replacedBelow(end: Offset): void {
     this.#replacedCount++;
     this.#tally.forget(this.#at.start, this.#at.end);
-    // Readers of the memory would still get the removed records.
+    // Drop the replaced range from memory, because reads from there would still return the removed records.
     this.writer.dropFromMemory(end);
-    // The next checkpoint saves the state of producers, which some of the removed batches contained.
+    // Make the next checkpoint save the producer state, because it can no longer be rebuilt from the removed batches.
     this.writer.markStateBehind();
   }
 
@@ -870,7 +878,8 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       const found: AbortedTransaction[] = [];
       const range = { from, to: result.nextOffset };
       const isWhole = await this.#orFail(this.#segments.addAborted(range, startOffset, found));
-      // A compaction in between may have removed the markers of the records that were read before it.
+      // Read again if the segments were changed meanwhile. A compaction may have removed the abort markers of the
+      // records that were already read.
       if (isWhole && generation === this.#generation && segments === this.#replacedCount)
         return { ...result, aborted: [...found, ...recent] };
       result.release();
@@ -878,7 +887,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     }
   }
 
-  /** Reads the segments, or the tail if they end with a gap at this offset. */
+  /** Reads from the segments. If they have no batch from this offset on, reads the next batches from memory. */
   async #readOn(from: Offset, limits: ReadLimits): Promise<ReadResult> {
     for (;;) {
       const writtenEnd = this.#at.written;

@@ -3,9 +3,9 @@ import type { LogConfig } from '../log-config.ts';
 import type { Segment } from '../segment/segment.ts';
 
 export interface RetentionLimits {
-  /** Time of the age clock. */
+  /** The current time of the age clock, which never runs ahead of the wall clock. */
   readonly nowMs: number;
-  /** The high watermark. Nothing at or above it is deleted. */
+  /** Nothing at or above this offset is deleted. It is at most the high watermark. */
   readonly endOffset: Offset;
   /** End offset of the last segment. */
   readonly writtenEnd: Offset;

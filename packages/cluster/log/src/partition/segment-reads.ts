@@ -14,7 +14,7 @@ interface SegmentsChanged {
   readonly kind: 'changed';
 }
 
-/** The segment is damaged at this offset. What lies between it and the next valid batch is unknown. */
+/** A segment is damaged at `offset`. It is unknown what lies between there and the next valid batch. */
 export interface SegmentDamage {
   readonly kind: 'damaged';
   readonly path: string;
@@ -26,15 +26,18 @@ export interface SegmentDamage {
 export interface SegmentBatches extends ReadResult {
   readonly kind: 'read';
   /**
-   * Whether the segments have no further batch between `from` and the end of the read. The next batch is then in the
-   * tail.
+   * Whether the segments have no batch from the requested offset up to the read's end offset. The next batch, if any,
+   * is then in memory.
    */
   readonly isAtEnd: boolean;
 }
 
 export type SegmentRead = SegmentBatches | SegmentsChanged | SegmentDamage;
 
-/** The extra bytes that each read fetches, since the index entry may be this far before the requested offset. */
+/**
+ * The extra bytes that each read of a segment fetches. A read starts at an index entry, which may lie this far before
+ * the requested offset.
+ */
 const INDEX_SLACK_BYTES = 64 * 1024;
 /** Maximum size of one read. Larger reads are no cheaper, and each running read holds this much memory. */
 const READ_BYTES_MAX = 1024 * 1024;
@@ -45,7 +48,7 @@ export interface ReadableLog {
   readonly segments: SegmentStore;
   readonly checksum: Checksum;
   readonly epochs: EpochHistory;
-  /** The end of the valid records in the files. Truncated records may still follow it. */
+  /** The end offset of the valid records in the segments. The files may still have truncated records after it. */
   readonly writtenEnd: Offset;
 }
 
@@ -56,9 +59,11 @@ export async function readSegments(log: ReadableLog, from: Offset, limits: ReadL
     const current = segment;
     try {
       const result = await store.use(current, (open) => readSegment(open, current, log, from, limits));
-      // This segment has no batch after `from`: its last offsets are a gap. Continue with the next segment.
+      // Return the result, unless this segment has no batch after `from` because it ends with a gap in the offsets. In
+      // that case, continue with the next segment.
       if (result.kind !== 'read' || result.bytes > 0 || result.isAtLimit) return result;
-      // The segment that replaced it may hold the batches of the next one too.
+      // Start again if compaction has replaced this segment, because the new one may hold the batches of the next one
+      // too.
       if (!store.segments.includes(current)) return { kind: 'changed' };
     } catch (error) {
       if (!isMissing(error) || store.segments.includes(current)) throw error;
@@ -69,7 +74,7 @@ export async function readSegments(log: ReadableLog, from: Offset, limits: ReadL
 }
 
 function nothingToRelease(): void {
-  // No buffer was taken.
+  // An empty read has no buffer to give back.
 }
 
 /** Returns the batches of one disk read. Reads again only when it does not contain a whole batch. */
@@ -86,7 +91,7 @@ async function readSegment(
     if (memory !== undefined) buffers.give(memory);
     memory = undefined;
   };
-  /** A view of the read memory. The batches in it are adjacent, since they come from one read. */
+  /** The batches found so far, as one view of the read buffer. They are adjacent, since they come from one read. */
   let part: Uint8Array = new Uint8Array(0);
   let nextOffset = from;
   let isAtLimit = false;
@@ -136,9 +141,9 @@ async function readSegment(
 }
 
 /**
- * Finds the record for the query within `[fromOffset, writtenEnd)`. A damaged range may contain it, so the search ends
- * there with the damage. It skips the range only when the checkpoint or the index shows that all its timestamps are
- * older.
+ * Searches the segments for the first record in `[fromOffset, writtenEnd)` that matches the timestamp query. If the
+ * search meets damage, it returns the damage, because the record may be in there. It skips a damaged range only when
+ * the checkpoint or the index shows that all timestamps there are older.
  */
 export async function findTimestamp(
   log: ReadableLog,

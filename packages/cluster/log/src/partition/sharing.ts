@@ -2,35 +2,39 @@ import type { Offset } from '@moldau/base';
 import type { LogConfig } from '../log-config.ts';
 import type { Chunk } from '../segment/chunk.ts';
 
-/** The part of a log that the shared file holds: everything from the end of its segments up to this offset. */
+/**
+ * The part of a small log that is in the data directory's shared file: from the end of its segments up to `endOffset`.
+ */
 export interface SharedPart {
   readonly endOffset: Offset;
-  /** The time of the checkpoint that wrote the first of these batches to the shared file, by the age clock. */
+  /** When the first of these batches entered the shared file of small logs, by the age clock that retention uses. */
   readonly sinceMs: number;
 }
 
-/** What a checkpoint adds to the shared file for one log. */
+/** What a checkpoint adds to the shared file of small logs for one log. */
 export interface SharedCapture extends SharedPart {
   readonly segmentsEnd: Offset;
-  /** The chunks that the file does not hold yet. */
+  /** The log's appends that the shared file does not hold yet. */
   readonly chunks: readonly Chunk[];
 }
 
 /**
- * Batches stay in the shared file for this share of the shortest of `segment.ms`, `retention.ms` and
- * `max.compaction.lag.ms`. Rolling, retention and compaction work only on segments, and count some ages from the write
- * of a segment, so each of them is late by at most this share.
+ * A small log keeps batches in the shared file for at most this share of the shortest of `segment.ms`, `retention.ms`
+ * and `max.compaction.lag.ms`. Rolling, retention and compaction work only on segments, and count some ages from the
+ * write of a segment. So each of them is late by at most this share.
  */
 const DELAY_SHARE = 0.1;
 
-/** A log does not enter the shared file for a shorter time than this. */
+/** A small log writes a segment at once if its batches could stay in the shared file only for less than this time. */
 const STAY_MS_MIN = 60_000;
 
 /**
- * Returns the age-clock time at which the batches must go to a segment; -Infinity when they should not enter the file.
+ * Returns until when a small log may keep batches in the data directory's shared file instead of writing them to a
+ * segment. The time is that of the age clock, which retention uses. Returns -Infinity if the log is not in the shared
+ * file yet, and could stay there only briefly.
  *
- * @param first the oldest chunk that no segment holds
- * @param times `sinceMs` is undefined for a log that is not in the shared file yet
+ * @param first the log's oldest append that no segment holds
+ * @param times `sinceMs` is when the log entered the shared file; undefined if it is not there yet
  */
 export function sharedUntilMs(
   config: LogConfig,

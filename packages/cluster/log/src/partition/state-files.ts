@@ -4,7 +4,7 @@ import { type FilePorts, readCheckedFile, writeCheckedFile } from '../checked-fi
 const NAME_DIGITS = 20;
 const NAME_PATTERN = /^(\d{20})\.state$/;
 
-/** The second newest file is kept for a truncation below the newest one. */
+/** Number of producer state files that a log keeps. The older one is needed after a truncation below the newer one. */
 const FILES_KEPT = 2;
 
 /** A snapshot of the producer state at an offset. With it, recovery need not read the batches below that offset. */
@@ -16,18 +16,19 @@ export interface ReplicaState {
 /**
  * The `.state` files of one log: checked files that each hold the producer state as of the offset in their name, like
  * Kafka's producer snapshots. A missing or invalid file only costs time, because the state is rebuilt from the batches.
- * The exception is the file of a reset: the batches below its offset are not in this log.
+ * The exception is the file that is written when the log is reset (emptied): the batches below its offset are not in
+ * this log.
  */
 export class StateFiles {
   readonly #ports: FilePorts;
   #directory: string;
   /** The offsets of the valid state files, ascending. */
   #offsets: Offset[];
-  /** Offsets of state files that cover truncated batches. */
+  /** The offsets of the state files that include truncated batches, and must be removed. */
   #obsolete: Offset[] = [];
   /**
-   * Whether {@link tidy} has nothing to do. It is false at first: a killed process may have removed a file without a
-   * sync, and a loss of power would bring it back.
+   * Whether {@link tidy} has nothing to do. It starts as false, so that the directory is synced once: a killed process
+   * may have removed a file without a sync, and a loss of power would bring that file back.
    */
   #isTidy = false;
 
@@ -40,17 +41,20 @@ export class StateFiles {
     });
   }
 
-  /** Continues with copies of the files in this directory. */
+  /** Switches to the copies of the state files in this directory, after the log has moved there. */
   relocate(directory: string): void {
     this.#directory = directory;
   }
 
-  /** Offset of the newest state. The state at offset 0 is empty, and needs no file. */
+  /**
+   * The offset of the newest saved producer state; 0 if there is none. The state at offset 0 is empty and needs no
+   * file.
+   */
   get newestOffset(): Offset {
     return this.#offsets.at(-1) ?? 0;
   }
 
-  /** Whether the next {@link tidy} has states of truncated batches to remove. */
+  /** Whether there are state files that include truncated batches. The next {@link tidy} removes them. */
   get hasObsolete(): boolean {
     return this.#obsolete.length > 0;
   }
@@ -60,7 +64,7 @@ export class StateFiles {
     return this.#firstValid(this.#offsets.filter((each) => each <= offset).reverse());
   }
 
-  /** Loads the oldest valid state that covers truncated batches. */
+  /** Loads the oldest valid producer state among those that include truncated batches. */
   loadObsolete(): Promise<ReplicaState | undefined> {
     return this.#firstValid(this.#obsolete.toSorted((left, right) => left - right));
   }
@@ -80,7 +84,7 @@ export class StateFiles {
     if (this.#obsolete.length > 0) this.#isTidy = false;
   }
 
-  /** Writes and syncs a state. {@link tidy} syncs the directory. */
+  /** Writes and syncs a producer state file. Its name is durable only after the next {@link tidy}. */
   async save(state: ReplicaState): Promise<void> {
     await writeCheckedFile(this.#ports, this.#path(state.offset), 'state', state.producers);
     this.#isTidy = false;
@@ -89,8 +93,8 @@ export class StateFiles {
   }
 
   /**
-   * Drops states whose files are damaged or missing. Returns whether there were any. Must not run together with {@link
-   * tidy}.
+   * Forgets the producer states whose files are damaged or missing. Returns whether there were any. Must not run
+   * together with {@link tidy}.
    */
   async dropDamaged(): Promise<boolean> {
     const before = this.#offsets.length;
@@ -105,8 +109,9 @@ export class StateFiles {
   }
 
   /**
-   * Removes obsolete and old files, and makes all names durable. This must happen before a checkpoint records the new
-   * log end, since recovery would otherwise accept an obsolete state below it.
+   * Removes old state files and those that include truncated batches, and syncs the directory. This must happen before
+   * a checkpoint records the new log end. Otherwise recovery would accept a state of truncated batches that lies below
+   * that end.
    */
   async tidy(): Promise<void> {
     if (this.#isTidy) return;

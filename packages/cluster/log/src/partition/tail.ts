@@ -6,32 +6,34 @@ import type { ReadResult } from './log-types.ts';
 import { type FoundByTimestamp, foundInBatch, type TimestampQuery } from './timestamps.ts';
 
 /**
- * Memory of an append in addition to its bytes: the chunk, the buffer object, the frame and the queue entries.
- * Measured: 627 bytes of memory for a batch of 75 bytes. Without this, small appends could use ten times the configured
- * memory.
+ * The memory that each append is assumed to take in addition to its bytes: for its {@link Chunk}, buffer object,
+ * journal frame and queue entries. Measured: 627 bytes of memory for a batch of 75 bytes. Without this, small appends
+ * could use ten times the configured memory.
  */
 export const CHUNK_OVERHEAD_BYTES = 512;
 
 /**
- * The size from which the memory of a chunk is freed explicitly when it is dropped. Chunks outlive the collections of
- * new objects. If they were left to V8's garbage collector, 10 MB/s of them would cause a full collection each second.
+ * The buffer of an append of at least this size is freed explicitly when the log drops it from memory. These buffers
+ * live long enough to reach V8's old generation. If they were left to the garbage collector, 10 MB/s of them would
+ * cause a full collection each second.
  */
 const RELEASE_BYTES_MIN = 1024;
 
-/** A placeholder that lies below every offset. */
+/** The placeholder for an append that was dropped from memory. It lies below every offset. */
 const DROPPED: Chunk = { baseOffset: -1, endOffset: -1, maxTimestamp: -Infinity, bytes: new Uint8Array(0) };
 
-/** Number of dropped chunks after which the chunk array is compacted. */
+/** When more than this many appends were dropped from memory, their placeholders are removed from the array. */
 const DROPPED_MAX = 1024;
 
 /**
- * The end of a log in memory: all batches that are not in segments yet, and the most recent ones that are. The chunks
- * are in order and without missing data, so a read that starts before the first chunk uses the segments.
+ * The end of a log in memory: all batches that are not in segments yet, and the most recent ones that are. Each append
+ * is one {@link Chunk}. The chunks are in order and none is missing, so only a read that starts before the first one
+ * needs the segments.
  */
 export class Tail {
   /**
-   * The chunks, oldest first. {@link DROPPED} replaces dropped chunks before `#head`, since moving the others for each
-   * drop would cost too much.
+   * The appends in memory, oldest first. Those before `#head` are dropped and replaced by {@link DROPPED}, since
+   * shifting the array for each drop would cost too much.
    */
   #chunks: Chunk[] = [];
   #head = 0;
@@ -42,7 +44,7 @@ export class Tail {
     return this.#bytes;
   }
 
-  /** The tail holds everything from this offset on; undefined when it is empty. */
+  /** The offset from which all batches of the log are in memory; undefined when none is. */
   get startOffset(): Offset | undefined {
     return this.#chunks[this.#head]?.baseOffset;
   }
@@ -59,12 +61,15 @@ export class Tail {
     this.#bytes += memoryOf(chunk);
   }
 
-  /** Returns the chunks at or above `offset`, which must not lie within a chunk. */
+  /** Returns the appends at or above `offset`, which must not lie within an append. */
   from(offset: Offset): Chunk[] {
     return this.#chunks.slice(this.#indexOf(offset));
   }
 
-  /** Returns the first chunks of a range that does not begin within a chunk, until they have `bytesMax` or more. */
+  /**
+   * Returns the first appends in the offset range, and stops once they have `bytesMax` or more. The range must not
+   * begin within an append.
+   */
   within({ from, to }: OffsetRange, bytesMax: number): Chunk[] {
     const chunks: Chunk[] = [];
     for (let index = this.#indexOf(from), bytes = 0; bytes < bytesMax; index++) {
@@ -77,8 +82,8 @@ export class Tail {
   }
 
   /**
-   * Returns the size and the memory of the chunks that {@link from} returns. It sums either these chunks or the others,
-   * whichever are fewer.
+   * Returns the size and the memory of the appends at or above `offset`. To save time, it sums the earlier appends
+   * instead if they are fewer, and subtracts them from the total.
    */
   sizeFrom(offset: Offset): { readonly bytes: number; readonly memory: number } {
     const first = Math.max(this.#head, this.#indexOf(offset));
@@ -90,7 +95,7 @@ export class Tail {
     return { bytes: memory - count * CHUNK_OVERHEAD_BYTES, memory };
   }
 
-  /** Drops the oldest chunk if it ends at or below `writtenEnd`. Returns the freed bytes. */
+  /** Drops the oldest append from memory if it ends at or below `writtenEnd`. Returns the freed bytes. */
   dropOldest(writtenEnd: Offset): number {
     const oldest = this.#chunks[this.#head];
     if (oldest === undefined || oldest.endOffset > writtenEnd) return 0;
@@ -108,7 +113,7 @@ export class Tail {
 
   /**
    * Returns the batch boundary at or below `offset`: the offset itself, or the base offset of the batch that contains
-   * it. undefined when the offset lies before the tail.
+   * it. Returns undefined when the offset lies before the batches in memory.
    */
   boundary(offset: Offset): Offset | undefined {
     const chunk = this.#chunks.findLast((each) => each.baseOffset <= offset);
@@ -187,7 +192,7 @@ export class Tail {
     return memory;
   }
 
-  /** Returns the index of the first chunk that ends after `offset`. */
+  /** Returns the index of the first append in `#chunks` that ends after `offset`. */
   #indexOf(offset: Offset): number {
     let low = 0;
     let high = this.#chunks.length;
@@ -204,7 +209,9 @@ export interface ReadLimits {
   readonly maxBytes: number;
   /** Batches that end after this offset are not returned: for a consumer, the high watermark. */
   readonly end: Offset;
-  /** Returns one batch even if it is larger than `maxBytes`, so that its reader can make progress. */
+  /**
+   * Whether the read returns its first batch even if that is larger than `maxBytes`, so that the reader makes progress.
+   */
   readonly minOneBatch: boolean;
   /** Whether the read also returns the aborted transactions, for a consumer with `read_committed`. */
   readonly withAborted?: boolean;

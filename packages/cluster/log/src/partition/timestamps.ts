@@ -22,20 +22,20 @@ export interface TimestampQuery {
 }
 
 /**
- * The result of a search by timestamp: the record, or the compressed batch that must contain it, since the log does not
- * decompress. The reader owns the bytes of the batch.
+ * The result of a search by timestamp: the record, or the compressed batch that must contain it. The log does not
+ * decompress batches, so the caller must search that batch, and owns its bytes.
  */
 export type FoundByTimestamp =
   | { readonly kind: 'record'; readonly record: TimestampedOffset }
   | { readonly kind: 'compressed'; readonly batch: Uint8Array; readonly header: BatchHeader };
 
-/** Searches one batch. */
+/** Searches one batch for the first record that matches the timestamp query. */
 export function foundInBatch(
   batch: Uint8Array,
   header: BatchHeader,
   { timestampMs, fromOffset }: TimestampQuery,
 ): FoundByTimestamp | undefined {
-  // Compaction keeps some batches without their records.
+  // Skip empty batches too: compaction keeps some headers without their records.
   if (header.maxTimestamp < timestampMs || header.recordCount === 0) return undefined;
   if (compressionCodec(header) !== 0 && !isAppendTime(header))
     return { kind: 'compressed', batch: batch.slice(0, header.sizeBytes), header };
@@ -52,9 +52,9 @@ export function foundInBatch(
 }
 
 /**
- * Returns the first offset of the batch with the batch's highest timestamp. This is exact when all records have the
- * append time. It is also the result when no record has the timestamp that the header names, so that the reader misses
- * no record.
+ * Answers a search by timestamp from the header alone: with the batch's first offset (at least `fromOffset`) and its
+ * highest timestamp. This is exact when all records have the log append time. It is also used when no record has the
+ * timestamp that the header claims, so that a consumer that starts there misses no record.
  */
 export function firstOf({ baseOffset, maxTimestamp, leaderEpoch }: BatchHeader, fromOffset: Offset): TimestampedOffset {
   return { offset: Math.max(baseOffset, fromOffset), timestampMs: maxTimestamp, leaderEpoch };

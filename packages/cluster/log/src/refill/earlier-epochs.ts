@@ -9,8 +9,8 @@ interface Run extends EpochEntry {
 }
 
 /**
- * Collects the leader epochs of the batches that a refill puts before a log. The log needs them, because every read
- * compares the epoch of a batch with its epoch history.
+ * Collects the leader epochs of the earlier batches that a log downloads from the bucket (a refill). The log needs
+ * them, because every read compares the epoch of a batch with the log's epoch history.
  */
 export class EarlierEpochs {
   readonly #runs: Run[] = [];
@@ -23,11 +23,11 @@ export class EarlierEpochs {
   }
 
   /**
-   * Returns the epoch history of the log with these batches before it; undefined if the batches and the log belong to
-   * different histories.
+   * Returns the log's epoch history extended by the downloaded batches; undefined if their epochs contradict the log's.
    *
-   * @param of the epochs of `source` take precedence over those of the batches, since compaction may have removed the
-   *   first batch of an epoch
+   * @param of `source` has the epochs that the bucket lists, and `own` those of the local log, which starts at
+   *   `ownStart`. `source` takes precedence over the batches, since compaction may have removed the first batch of an
+   *   epoch.
    */
   joined(of: {
     readonly source: readonly EpochEntry[];

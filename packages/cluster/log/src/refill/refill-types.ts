@@ -9,51 +9,56 @@ import type { SegmentStore } from '../segment/segment-store.ts';
  */
 export interface RefillSource {
   /**
-   * Returns the next part to fetch, which begins below the log's `start` and has the batches up to `end`. Returns
-   * undefined if no part is needed. It must come from one state of the copy, taken after this call, because the log
-   * keeps its tombstones only from this call on.
+   * Returns the next range of records to fetch, which begins below the log's `start` and has the batches up to `end`.
+   * Returns undefined if nothing is needed. The whole range must come from one state of the source, read after this
+   * call. The reason is that the local log stops removing tombstones only with this call.
    */
   open(log: { readonly start: Offset; readonly end: Offset }): Promise<RefillPart | undefined>;
   /**
-   * Returns the offset below which the partition's records have been deleted by now; undefined if the part is no longer
-   * wanted.
+   * Returns the offset below which the partition's records have been deleted by now; undefined if the records that are
+   * being fetched are no longer wanted.
    */
   deletedBelow(): Offset | undefined;
   bytesPerSecondMax(): number;
 }
 
-/** The range of earlier records that one refill fetches. */
+/** The range of a log's earlier records that one refill fetches, usually from the bucket. */
 export interface RefillPart {
   readonly start: Offset;
   readonly bytes: number;
-  /** The latest leader epochs of the source. Earlier epochs are taken from the batches. */
+  /**
+   * The latest leader epochs of the copy that the records are fetched from. Earlier epochs are taken from the batches.
+   */
   readonly epochs: readonly EpochEntry[];
-  /** The pieces in which the part is read, in order. The first and the last one may have batches outside the part. */
+  /** The pieces in which the range is read, in order. The first and the last one may have batches outside the range. */
   readonly pieces: readonly RefillPiece[];
 }
 
 interface RefillPiece {
-  /** The time at which the piece was written. It replaces the timestamps of records that have none, or a later one. */
+  /**
+   * When these batches were written to the source. Retention uses it for records with no timestamp, or with a later
+   * one.
+   */
   readonly writtenMs: number;
   read(): Promise<Uint8Array>;
 }
 
 /**
- * The result of a refill. `busy` means that the log is being compacted, moved or truncated, or has changed meanwhile. A
- * later attempt may succeed.
+ * The result of a refill, which fetches a log's earlier records. `busy` means that the log is being compacted, moved or
+ * truncated, or has changed meanwhile. A later attempt may then succeed.
  */
 export type RefillOutcome =
   | { readonly kind: 'refilled'; readonly bytes: number }
   | { readonly kind: 'busy' }
   | { readonly kind: 'stopped'; readonly reason: 'space' | 'mismatch' | 'segment'; readonly message: string };
 
-/** The interface through which one refill reads and changes its log. */
+/** The interface through which one refill, which fetches a log's earlier records, reads and changes that log. */
 export interface RefillTarget {
   readonly segments: SegmentStore;
   readonly writtenEnd: Offset;
   /**
-   * Whether the refill may continue. It may not once the log is truncated, reset, deleted, found damaged or moving, or
-   * has another start offset.
+   * Whether the refill may continue. False once the log is truncated, reset, deleted, found damaged or being moved to
+   * another data directory, or once its start offset has changed.
    */
   readonly isCurrent: () => boolean;
   /**
@@ -63,7 +68,9 @@ export interface RefillTarget {
   readonly prepend: (prefix: LogPrefix) => void;
 }
 
-/** The segments and offsets that a refill puts before a log. The files are already durable. */
+/**
+ * The segments with earlier records that a refill puts before a log, and their offsets. The files are already durable.
+ */
 export interface LogPrefix {
   readonly start: Offset;
   readonly end: Offset;

@@ -28,7 +28,10 @@ const CRC_AT = 32;
 
 export const NONE_ABORTED: readonly AbortedTransaction[] = [];
 
-/** Returns the transaction that this batch aborts; undefined if it is no such marker. */
+/**
+ * Returns the transaction that this batch aborts; undefined unless it is the abort marker of a transaction with
+ * records.
+ */
 export function abortedBy(bytes: Uint8Array, header: BatchHeader, position = 0): AbortedTransaction | undefined {
   const marker = markerIn(bytes, header, position);
   if (marker?.outcome !== 'abort' || marker.transaction === undefined) return undefined;
@@ -45,7 +48,7 @@ export function encodeAborted(transactions: readonly AbortedTransaction[], check
   return writer.finish();
 }
 
-/** Returns the first `count` entries of a file; undefined if one of them is missing or damaged. */
+/** Returns the first `count` entries of an `.aborted` file; undefined if one of them is missing or damaged. */
 export function decodeAborted(
   bytes: Uint8Array,
   count: number,
@@ -85,8 +88,8 @@ export interface OffsetRange {
 }
 
 /**
- * Adds the transactions that may have records in the range to `found`. Returns false if no later marker can end such a
- * transaction.
+ * Adds the aborted transactions that may have records in the range to `found`. Returns false if the search is complete,
+ * because no later marker can belong to a transaction with records in the range.
  */
 export function addTouching(
   transactions: readonly AbortedTransaction[],

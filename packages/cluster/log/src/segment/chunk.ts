@@ -6,8 +6,8 @@ export interface Chunk {
   readonly endOffset: Offset;
   readonly maxTimestamp: number;
   readonly bytes: Uint8Array;
-  /** Number of reads that have not released the chunk. */
+  /** The number of reads that still use these batches. */
   readers?: number;
-  /** The tail has dropped the chunk. The last reader frees its memory. */
+  /** Whether the log has dropped these batches from memory. The last read that uses them then frees their buffer. */
   isDropped?: boolean;
 }

@@ -7,7 +7,7 @@ import { scanSegment } from './segment-scan.ts';
 export interface DumpedBatch {
   readonly header: BatchHeader;
   readonly positionBytes: number;
-  /** The whole batch, valid during the call. `readBatchRecords` reads its records. */
+  /** The whole batch. The bytes are valid only during the call of `visit`. `readBatchRecords` reads its records. */
   readonly bytes: Uint8Array;
 }
 
@@ -18,7 +18,7 @@ export interface SegmentFault {
   readonly reason: string;
 }
 
-/** Maximum number of reported faults. A file of random bytes has any number of them. */
+/** Maximum number of invalid ranges that a dump reports. A file of random bytes could have any number of them. */
 const FAULTS_MAX = 100;
 const SEARCH_WINDOW_BYTES = 1024 * 1024;
 
@@ -27,7 +27,7 @@ const SEARCH_WINDOW_BYTES = 1024 * 1024;
  * changes nothing. After a fault it continues with the next valid batch. A segment that is being written may end in an
  * incomplete batch.
  *
- * @param options `isMixed`: the file is the shared file, with the batches of several logs
+ * @param options `isMixed`: the file is the shared file of small logs, which has the batches of several logs
  * @returns the size of the file and its faults; a valid file has none
  * @throws DiskError
  */

@@ -19,15 +19,15 @@ export interface OpenSegment {
 }
 
 interface Slot {
-  /** One file per lane that has used the segment. */
+  /** The segment's open file for each disk queue (lane) that has used it. */
   readonly files: Map<DiskLane, Promise<DiskFile>>;
-  /** The segment as each lane uses it, once its file and the index are there. */
+  /** The open segment for each disk queue (lane), once its file is open and the index is loaded. */
   readonly opened: Map<DiskLane, OpenSegment>;
-  /** Shared by all lanes, so that readers find what a checkpoint or a flush has written. */
+  /** The segment's index. All users share it, so that readers find what a checkpoint or a flush has written. */
   index: Promise<SegmentIndex> | undefined;
   aborted: Promise<readonly AbortedTransaction[]> | undefined;
   users: number;
-  /** The value of the directory's use counter when the segment was last used. */
+  /** The value of `#useCount` when the segment was last used. The segment with the lowest value is closed first. */
   lastUse: number;
   /** Whether the last user must close the files: the segment was evicted or removed, or a use of it failed. */
   isLeaving: boolean;
@@ -55,8 +55,8 @@ export class OpenSegments {
   /**
    * Keeps the segment open while `run` runs, and opens it first if necessary.
    *
-   * @param lane the disk queue to use. Readers of old records share one lane. A checkpoint has its own, because appends
-   *   would be rejected if it had to wait for readers. The writes of a flush wait for neither.
+   * @param lane the disk queue to use. Readers of old records share one lane. Checkpoints have another, because appends
+   *   would be rejected if a checkpoint had to wait for readers. Flushes use a third, and wait for neither.
    */
   async use<T>(segment: Segment, lane: DiskLane, run: (open: OpenSegment) => Promise<T>): Promise<T> {
     const slot = this.#slots.get(segment.path) ?? this.#addSlot(segment.path);
@@ -146,7 +146,7 @@ export class OpenSegments {
       let maxTimestamp = last?.maxTimestampBefore ?? -1;
       let isIndexValid = last === undefined;
       const startBytes = last?.position ?? 0;
-      // A fault in the segment only ends the scan. Readers of the damaged range report it.
+      // Index the segment only up to any damage, and do not report it. Readers of the damaged range report it.
       const first = startBytes === 0 ? { firstOffset: segment.baseOffset } : {};
       const range = { startBytes, endBytes: segment.sizeBytes, ...first };
       await scanSegment(file, range, this.#checksum, (_, header, position) => {

@@ -1,10 +1,11 @@
-/**
- * Memory that is kept for later reads of one data directory: 16 reads of the largest size. Buffers in use do not count.
- */
+/** Maximum memory of the free buffers that a data directory keeps for later reads: 16 reads of the largest size. */
 const KEPT_BYTES_MAX = 17 * 1024 * 1024;
-/** Sizes are rounded up to a multiple of this, so that reads of similar size share buffers. */
+/** The sizes of read buffers are rounded up to a multiple of this, so that reads of similar size can reuse them. */
 const SIZE_STEP_BYTES = 64 * 1024;
-/** Smallest part of a buffer that a rounded read must use. Smaller reads would hold far more memory than they need. */
+/**
+ * A read reuses a buffer only if its rounded size is at least this share of it. Smaller reads would waste too much
+ * memory.
+ */
 const USED_SHARE_MIN = 1 / 2;
 
 /**

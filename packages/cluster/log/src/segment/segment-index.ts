@@ -16,8 +16,8 @@ import { assert, type Checksum, type Offset } from '@moldau/base';
 const INDEX_ENTRY_BYTES = 24;
 
 /**
- * Distance between two entries. A lookup reads half of it on average: 32 KiB, which is little compared with the latency
- * of a read.
+ * The distance between two index entries, in bytes of the segment. A lookup reads half of it on average: 32 KiB, which
+ * takes little time compared with the latency of a read.
  */
 const INDEX_INTERVAL_BYTES = 64 * 1024;
 
@@ -30,14 +30,14 @@ export interface IndexEntry {
 /** The index of one segment in memory. It also knows which of its entries the index file has. */
 export class SegmentIndex {
   readonly #entries: IndexEntry[] = [];
-  /** Entries that are in the index file. */
+  /** The number of entries that are in the index file. */
   #savedCount = 0;
 
   get entries(): readonly IndexEntry[] {
     return this.#entries;
   }
 
-  /** Records the position of the next batch if the last entry is far enough before it. */
+  /** Adds an index entry for the next batch of the segment, if the last entry is far enough before it. */
   observe(offset: Offset, position: number, maxTimestampBefore: number): void {
     const last = this.#entries.at(-1);
     if (last !== undefined)
@@ -81,15 +81,15 @@ export class SegmentIndex {
     return { position, bytes: encodeEntries(unsaved, checksum) };
   }
 
-  /** Whether the file lacks entries. */
+  /** Whether the index in memory has entries that the index file lacks. */
   get isBehind(): boolean {
     return this.#savedCount < this.#entries.length;
   }
 
   /**
-   * Returns the content that the file must have now.
+   * Returns the content that the index file must have now.
    *
-   * @param isClosed the segment is complete, so the file gets all entries
+   * @param isClosed whether the segment is complete. Its index file then gets all entries.
    */
   fileBytes(checksum: Checksum, isClosed: boolean): Uint8Array {
     if (isClosed) this.#savedCount = this.#entries.length;

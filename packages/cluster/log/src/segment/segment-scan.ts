@@ -16,15 +16,15 @@ import { FRAME_PAYLOAD_BYTES_MAX } from '../journal/frame.ts';
 const WINDOW_BYTES = 1024 * 1024;
 
 export interface SegmentScan {
-  /** End of the last valid batch, or of the batch at which the visitor stopped. */
+  /** The position in the file after the last valid batch, or after the batch at which the visitor stopped. */
   readonly endBytes: number;
   /** Why the scan ended before the end of its range; undefined if it reached the end or the visitor stopped it. */
   readonly fault: string | undefined;
 }
 
 /**
- * Gets each batch of a scan, and returns false to stop after it. The bytes are valid during the call; the scan waits
- * for a returned promise.
+ * Called for each batch of a segment scan. Returns false to stop the scan after this batch. The bytes are valid only
+ * during the call, or until a returned promise settles.
  */
 export type BatchVisitor = (batch: Uint8Array, header: BatchHeader, position: number) => boolean | Promise<boolean>;
 
@@ -43,7 +43,7 @@ export interface ScanRange {
    * No batch may end after this offset: the base offset of the next segment, or the end of the log. Default: unknown.
    */
   readonly endOffset?: Offset;
-  /** The batches belong to several logs, so their offsets and epochs have no order. Default: false. */
+  /** Whether the batches belong to several logs, so that their offsets and epochs have no order. Default: false. */
   readonly isMixed?: boolean;
 }
 
@@ -70,8 +70,8 @@ export async function scanSegment(
   while (position < range.endBytes) {
     const window = memory(Math.min(wanted, range.endBytes - position));
     const bytes = window.subarray(0, await file.read(position, window));
-    // The file may be shorter than its range after a crash between a truncation of the file and the checkpoint that
-    // records it.
+    // Treat a short read as the last one too. The file is shorter than expected after a crash between its truncation
+    // and the checkpoint that records it.
     const isLast = position + bytes.length >= range.endBytes || bytes.length < window.length;
     let at = 0;
     while (at < bytes.length) {
@@ -119,7 +119,11 @@ class Place {
     this.#range = range;
   }
 
-  /** @param next offset and epoch of the next batch; undefined at the end */
+  /**
+   * Returns why the batch's offset or epoch does not fit its neighbours; undefined if both fit.
+   *
+   * @param next offset and epoch of the next batch; undefined at the end
+   */
   faultOf(header: BatchHeader, next: BatchPlace | undefined): string | undefined {
     if (this.#range.isMixed === true) return undefined;
     const { baseOffset, leaderEpoch } = header;

@@ -16,10 +16,10 @@ import { newestMsOf, type Segment, type SegmentFacts, segmentAt, segmentName, se
 import type { SegmentIndex } from './segment-index.ts';
 import { type ScanRange, scanSegment } from './segment-scan.ts';
 
-/** Limits that decide which chunks a segment takes. */
+/** The limits of size and age that decide whether a segment takes more appends. */
 export interface WriteJob {
   readonly limits: { readonly segmentBytesMax: number; readonly segmentMsMax: number };
-  /** Time of the age clock. */
+  /** The current time of the age clock, which retention uses. */
   readonly nowMs: number;
 }
 
@@ -27,24 +27,27 @@ export interface WriteJob {
 export interface SegmentJob extends WriteJob {
   /** Segments that end at or below this offset are removed. */
   readonly startOffset: Offset;
-  /** The batch boundary to which the segments are truncated first, after a truncation below their end. */
+  /**
+   * The batch boundary to which the segments are truncated first; undefined if the log was not truncated below their
+   * end.
+   */
   readonly truncationPoint: Offset | undefined;
-  /** The chunks to append after that truncation. */
+  /** The appends to write to the segments, after any truncation. */
   readonly chunks: readonly Chunk[];
-  /** Aborted transactions that the files do not contain yet, in the order of their markers. */
+  /** The aborted transactions that no `.aborted` file lists yet, in the order of their markers. */
   readonly aborted: readonly AbortedTransaction[];
   readonly endOffset: Offset;
 }
 
-/** Maximum size of one write. Larger writes are no faster and keep the lane busy for longer. */
+/** Maximum size of one write to a segment. Larger writes are no faster, and block the disk queue for longer. */
 const WRITE_BYTES_MAX = 4 * 1024 * 1024;
 /** Maximum number of buffers in one write. Linux accepts no more in one writev. */
 const WRITE_PARTS_MAX = 1024;
 
 /**
  * The segment files of one log. Checkpoints change them, one at a time, and other writes extend the last one between
- * checkpoints. Reads may run at any time. A checkpoint decides where a segment ends, and nothing records the decision
- * before the checkpoint is complete. After a crash recovery truncates the segments back to the last checkpoint and
+ * checkpoints. Reads may run at any time. A checkpoint decides where a segment ends, and that decision is recorded only
+ * when the checkpoint is complete. After a crash recovery truncates the segments back to the last checkpoint and
  * decides again.
  */
 export class SegmentStore {
@@ -55,12 +58,12 @@ export class SegmentStore {
   /** The segments, ordered by offset. Appends go to the last one. */
   readonly #segments: Segment[];
   /**
-   * No batch in the files ends after this offset. After a truncation it stays until the next checkpoint truncates the
-   * files.
+   * No batch in the segment files ends after this offset. A truncation of the log lowers it only when the next
+   * checkpoint truncates the files.
    */
   #endOffset: Offset;
   #damagedAt: Offset | undefined;
-  /** The last segment has grown since its index was saved. */
+  /** Whether the last segment has grown since its index was saved. */
   #isIndexBehind = false;
   #hasDirectory: boolean;
 
@@ -79,7 +82,7 @@ export class SegmentStore {
     this.#hasDirectory = held.hasDirectory;
   }
 
-  /** Returns a new store for the copies of these files in another directory. */
+  /** Returns a new store for the copies of these segments in another directory. */
   copyAt(open: OpenSegments, directory: string): SegmentStore {
     const held = { facts: this.facts(), endOffset: this.#endOffset, hasDirectory: this.#hasDirectory };
     return new SegmentStore({ disk: this.#disk, checksum: this.#checksum }, open, directory, held);
@@ -108,7 +111,10 @@ export class SegmentStore {
     return this.#segments.map(({ path: _, indexPath: __, abortedPath: ___, ...facts }) => facts);
   }
 
-  /** Lowers times that lie in the future after a step back of the clock to the current time. Returns whether there were any. */
+  /**
+   * Lowers the times of segments to the current time if they lie in the future, which happens when the clock goes back.
+   * Returns whether any was lowered.
+   */
   clampFutureTimes(nowMs: number): boolean {
     const future = this.#segments.filter(({ createdMs, newestMs }) => Math.max(createdMs, newestMs) > nowMs);
     for (const segment of future) {
@@ -127,7 +133,9 @@ export class SegmentStore {
     return this.#segments[this.#segments.indexOf(segment) + 1];
   }
 
-  /** Performs the job, except for {@link trim}. All changes are synced when this resolves. */
+  /**
+   * Truncates and extends the segments for a checkpoint. Synced when resolved. {@link trim} removes expired segments.
+   */
   async apply(job: SegmentJob): Promise<void> {
     let namesChanged = false;
     if (job.truncationPoint !== undefined) namesChanged = await this.#truncateTo(job.truncationPoint, job.startOffset);
@@ -144,12 +152,12 @@ export class SegmentStore {
     if (namesChanged) await this.#disk.syncDirectory(this.#directory);
   }
 
-  /** Removes the segments that end at or below the start of the job. Synced when this resolves. */
+  /** Removes the segments that end at or below `startOffset`. Synced when this resolves. */
   async trim({ startOffset, endOffset }: Pick<SegmentJob, 'startOffset' | 'endOffset'>): Promise<void> {
     if (await this.#removeBelow(startOffset, endOffset)) await this.#disk.syncDirectory(this.#directory);
   }
 
-  /** Returns the last segment if it has room for all of these chunks. */
+  /** Returns the last segment if it has room for all of these appends. */
   segmentWithRoom(chunks: readonly Chunk[], job: WriteJob): Segment | undefined {
     const last = this.#segments.at(-1);
     if (last === undefined || last.sizeBytes === 0) return undefined;
@@ -157,15 +165,15 @@ export class SegmentStore {
     return hasRoom(last, bytes, last.sizeBytes, job) ? last : undefined;
   }
 
-  /** Appends chunks to the segment from {@link segmentWithRoom}. Synced when this resolves. */
+  /** Writes the appends to the segment that {@link segmentWithRoom} has returned. Synced when this resolves. */
   extend(segment: Segment, lane: DiskLane, chunks: readonly Chunk[], job: WriteJob): Promise<unknown> {
     this.#isIndexBehind = true;
     return this.#open.use(segment, lane, (open) => this.#append(open, segment, chunks, job, true));
   }
 
   /**
-   * Writes the index file of the segment again if it differs from the index in memory. Checkpoints extend the index
-   * file of the last segment; the result tells whether the next one has to do so. Must not run during a checkpoint.
+   * Writes the index file of the segment again if it differs from the index in memory. Returns whether the next
+   * checkpoint must add entries to it, which happens only for the last segment. Must not run during a checkpoint.
    */
   async repairIndex(segment: Segment): Promise<boolean> {
     if (!this.#segments.includes(segment)) return false;
@@ -187,18 +195,18 @@ export class SegmentStore {
     return isLast && this.#isIndexBehind;
   }
 
-  /** Generation for the next compacted segments. No other file of this log has it. */
+  /** The generation number for the file names of the next compacted segments. No segment of this log has it yet. */
   get nextGeneration(): number {
     return this.#segments.reduce((max, { generation }) => Math.max(max, generation), 0) + 1;
   }
 
   /**
-   * Puts a compacted segment, whose files are durable, in the place of its sources; without one, the sources had no
-   * record left. Must not run during a checkpoint, which lists the segments. Sources that retention has removed in the
-   * meantime are ignored.
+   * Puts a compacted segment, whose files are durable, in the place of its source segments. `compacted` is undefined if
+   * the sources had no record left. Sources that retention has removed in the meantime are ignored. Must not run during
+   * a checkpoint, which lists the segments.
    *
-   * @returns the segments whose files the caller removes with {@link discard} after the next checkpoint: the sources, or the new
-   *   segment if no source was left
+   * @returns the segments whose files the caller removes with {@link discard} after the next checkpoint: the sources,
+   *   or the new segment if no source was left
    */
   replace(sources: readonly Segment[], compacted: SegmentFacts | undefined): readonly Segment[] {
     const replacement = compacted === undefined ? [] : [segmentAt(this.#directory, compacted)];
@@ -280,7 +288,8 @@ export class SegmentStore {
       await this.#open.forget(last.path);
       await renameIfThere(this.#disk, last.path, `${last.path}.damaged`);
     }
-    // If the damage starts at the first batch of a file, the file before it is valid as a whole.
+    // Shorten the segment that contains the damage. If the damage starts at the first batch of a segment, the segment
+    // before it stays whole.
     this.#endOffset = offset;
     const holder = beginsFile ? undefined : this.#segments.at(-1);
     if (holder !== undefined) {
@@ -315,7 +324,9 @@ export class SegmentStore {
     return true;
   }
 
-  /** Writes the file of aborted transactions again if it differs from the markers. Must not run during a checkpoint. */
+  /**
+   * Rebuilds the segment's `.aborted` file from its markers if the file is damaged. Must not run during a checkpoint.
+   */
   async repairAborted(segment: Segment): Promise<void> {
     if (segment.abortedCount === 0 || !this.#segments.includes(segment)) return;
     const bytes = await readIfThere(this.#disk, segment.abortedPath, 'bulk');
@@ -331,7 +342,7 @@ export class SegmentStore {
     return this.#open.use(segment, 'bulk', run);
   }
 
-  /** Returns the range for a scan of the current segment from a position in its index. */
+  /** Returns the range for a scan of the segment from the position of an index entry to its current end. */
   rangeFrom(
     startBytes: number,
     index: SegmentIndex,
@@ -347,14 +358,14 @@ export class SegmentStore {
   }
 
   /**
-   * Whether a checkpoint has truncated or removed part of the range since the scan began. A fault that the scan found
-   * may then be due to that, and not to damage.
+   * Whether a checkpoint has truncated or removed part of this range of the segment since a scan of it began. Invalid
+   * bytes that the scan found may then be due to that, and not to damage.
    */
   wasTruncated(segment: Segment, range: ScanRange): boolean {
     return segment.sizeBytes < range.endBytes || !this.#segments.includes(segment);
   }
 
-  /** Returns the offset from which a search for a batch boundary found damage, and clears it. */
+  /** Returns the offset of the damage that a search for a batch boundary has found, if any, and forgets it. */
   takeDamage(): Offset | undefined {
     const damagedAt = this.#damagedAt;
     this.#damagedAt = undefined;
@@ -373,7 +384,7 @@ export class SegmentStore {
       this.#damagedAt ??= found.lostFrom;
       return found.baseBelow ?? offset;
     } catch (error) {
-      // Retention has removed the segment in the meantime, or compaction has replaced it.
+      // Search again if retention has removed the segment in the meantime, or compaction has replaced it.
       if (isMissing(error) && !this.#segments.includes(segment)) return this.boundary(offset);
       throw error;
     }
@@ -418,8 +429,8 @@ export class SegmentStore {
     if (last === undefined) return removed;
     const isEmpty = await this.#open.use(last, 'checkpoint', async (open) => {
       const { position, maxTimestamp, lostFrom } = await this.#locate(open, last, offset);
-      // A truncation to the log start offset leaves an empty log. A truncation before a crash may already have removed
-      // the batch that contained the start.
+      // Do not report missing records when the log is truncated to its start offset, which leaves it empty anyway. A
+      // truncation before a crash may already have removed the batch that contained the start.
       if (offset > startOffset) this.#damagedAt ??= lostFrom;
       this.#endOffset = offset;
       if (position === 0) return true;
@@ -431,8 +442,8 @@ export class SegmentStore {
       return false;
     });
     if (!isEmpty) return removed;
-    // The log start offset lies within the removed batch. The next append begins after the offset in the name of this
-    // file.
+    // Remove the emptied segment. The log start offset lies within the truncated batch, so the next append begins after
+    // the base offset in this file's name.
     this.#segments.pop();
     await this.#remove(last);
     return true;
@@ -459,14 +470,17 @@ export class SegmentStore {
     return { segment, isNew: true };
   }
 
-  /** Creates the file and truncates it, since a segment of the same name may have been removed before a crash. */
+  /**
+   * Creates an empty segment file. It truncates the file, since a crash may have brought back a removed one of this
+   * name.
+   */
   async #create(segment: Segment): Promise<void> {
     const file = await this.#disk.open(segment.path, { lane: 'checkpoint', mode: 'createOrOpen' });
     await file.truncate(0);
     await file.close();
   }
 
-  /** Writes the chunks that fit into this segment and syncs it. Returns the remaining chunks. */
+  /** Writes the appends that fit into this segment, and syncs it. Returns the remaining appends. */
   async #write(
     open: OpenSegment,
     segment: Segment,
@@ -533,7 +547,10 @@ export class SegmentStore {
     }
   }
 
-  /** Appends the transactions to the files of their segments, and syncs these. Returns whether a file is new. */
+  /**
+   * Appends aborted transactions to the `.aborted` files of their segments, and syncs them. Returns whether a file is
+   * new.
+   */
   async #saveAborted(transactions: readonly AbortedTransaction[]): Promise<boolean> {
     let isNew = false;
     for (let rest = transactions; rest[0] !== undefined; ) {
@@ -551,7 +568,11 @@ export class SegmentStore {
     return isNew;
   }
 
-  /** @param at number of the first entry to write. The file is truncated there, since a crash may have left others. */
+  /**
+   * Writes entries to the segment's `.aborted` file, and syncs it.
+   *
+   * @param at number of the first entry to write. The file is truncated there, since a crash may have left later ones.
+   */
   async #writeAborted(segment: Segment, at: number, transactions: readonly AbortedTransaction[]): Promise<void> {
     const file = await this.#disk.open(segment.abortedPath, { lane: 'checkpoint', mode: 'createOrOpen' });
     try {
@@ -564,8 +585,8 @@ export class SegmentStore {
   }
 
   /**
-   * Drops the aborted transactions of the segment at this offset whose markers are truncated. Returns whether a file is
-   * removed.
+   * Before a truncation to this offset, drops the aborted transactions whose markers it cuts off the last remaining
+   * segment. Returns whether that segment's `.aborted` file was removed.
    */
   async #truncateAborted(offset: Offset): Promise<boolean> {
     const segment = this.#segments.findLast(({ baseOffset }) => baseOffset < offset);
@@ -604,21 +625,22 @@ interface Location {
   /** Base offset of the batch that contains the offset; undefined when the offset is a batch boundary. */
   readonly baseBelow: Offset | undefined;
   /**
-   * Start of the durable records between the last valid batch and the offset. The truncation loses them, so the replica
-   * must fetch them again.
+   * Set if the search met damage before the requested offset: the end of the last valid batch. The durable records from
+   * there on are lost, so the replica must fetch them again.
    */
   readonly lostFrom: Offset | undefined;
-  /** Highest timestamp of the batches before the position. */
+  /** Highest timestamp of the segment's batches before `position`. */
   readonly maxTimestamp: number;
 }
 
 /**
- * Whether the segment can take this many more bytes. An empty segment takes a chunk of any size, since a single batch
- * may exceed the limit.
+ * Whether the segment can take this many more bytes. An empty segment takes an append of any size, since a single batch
+ * may exceed `segmentBytesMax`.
  */
 function hasRoom(segment: Segment, bytes: number, sizeBytes: number, { limits, nowMs }: WriteJob): boolean {
   if (sizeBytes === 0) return true;
-  // After a truncation, a compacted segment may be the last one. It holds only what this replica has compacted.
+  // Never append to a compacted segment, which may be the last one after a truncation. It must hold only batches that
+  // this replica has compacted.
   if (segment.generation > 0) return false;
   if (sizeBytes + bytes > limits.segmentBytesMax) return false;
   return nowMs - segment.createdMs < limits.segmentMsMax;

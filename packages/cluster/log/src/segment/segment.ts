@@ -7,15 +7,15 @@ const NAME_PATTERN = /^(\d{20})(?:\.(\d{1,15}))?\.(?:log|index|aborted)$/;
 /** One file of batches, named after its base offset and its generation. */
 export interface Segment {
   readonly baseOffset: Offset;
-  /** 0 for a segment of appended batches. Each compaction writes new files with a higher generation. */
+  /** 0 for a segment of appended batches. Each compaction or refill writes new files with a higher generation. */
   readonly generation: number;
   readonly path: string;
   readonly indexPath: string;
   readonly abortedPath: string;
   sizeBytes: number;
   /**
-   * Age-clock time of the first write. It decides when the segment is rolled, since producers may set any timestamp in
-   * records.
+   * The time of the segment's first write, by the age clock that retention uses. This time decides when the segment is
+   * rolled, and not the timestamps of its records, which producers may set to anything.
    */
   createdMs: number;
   /**
@@ -24,7 +24,10 @@ export interface Segment {
   newestMs: number;
   /** Highest timestamp of the batches; -1 if they have none. */
   maxTimestamp: number;
-  /** Number of entries in the file of aborted transactions. 0 when there is no such file. */
+  /**
+   * The number of entries in the segment's `.aborted` file, which lists aborted transactions. 0 if there is no such
+   * file.
+   */
   abortedCount: number;
 }
 
