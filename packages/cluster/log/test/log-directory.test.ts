@@ -51,7 +51,7 @@ describe('data directory', () => {
     const ports = world.ports();
     for (const name of ['meta', 'meta.copy']) await world.settle(ports.disk.removeFile(`${PATH}/${name}`));
     world.kill();
-    await expect(world.open()).rejects.toThrow(/holds logs and no meta file/);
+    await expect(world.open()).rejects.toThrow(/has logs but no meta file/);
   });
 });
 

@@ -165,7 +165,8 @@ test('move: it does not fill the target', async () => {
   const { world, a, b, log } = await filled('room', SMALL_LOG);
   await world.pass(31_000);
   world.disk.capacityBytes = world.disk.usedBytes() + log.sizeBytes;
-  expect(await world.settle(move(world, log, [a, b]).ended)).toMatch(/^\/b lacks \d+ bytes of free space$/);
+  const reason = await world.settle(move(world, log, [a, b]).ended);
+  expect(reason).toMatch(/^\/b needs \d+ more bytes of free space for the replica$/);
 });
 
 test('move: a target that hangs does not keep the source from its checkpoints', async () => {

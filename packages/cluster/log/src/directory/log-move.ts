@@ -165,7 +165,7 @@ export class RunningMove implements LogMove {
     await this.#target.core.orFail(space.measure());
     this.#check();
     const lackingBytes = this.log.sizeBytes - this.#copy.bytes - space.leftBytes;
-    if (lackingBytes > 0) throw new MoveError(`${path} lacks ${lackingBytes} bytes of free space`);
+    if (lackingBytes > 0) throw new MoveError(`${path} needs ${lackingBytes} more bytes of free space for the replica`);
     await this.#rate.throttle(bytes);
     this.#check();
   }

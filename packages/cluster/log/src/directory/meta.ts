@@ -97,7 +97,7 @@ export async function openMeta(
   if (file.kind === 'missing') {
     if (!isEmpty) {
       const advice = 'Restore the file, or point the node at an empty directory';
-      throw new DirectoryRejectedError('foreign', `${path} holds logs and no ${META_FILE_NAME} file. ${advice}`);
+      throw new DirectoryRejectedError('foreign', `${path} has logs but no ${META_FILE_NAME} file. ${advice}`);
     }
     const meta = { ...owner, directoryId: randomUuid(ports.random) };
     // Store the verdict `new` before the meta file, because a later start that finds the meta file no longer regards
