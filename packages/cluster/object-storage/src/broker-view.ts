@@ -1,4 +1,7 @@
-/** The types through which object storage sees its broker. The broker's own classes fit them. */
+/**
+ * The interfaces through which this package uses the broker, without importing it. The broker's own classes implement
+ * them.
+ */
 import type { LeaderEpoch, MetadataOffset, NodeId, Offset, PartitionId, TopicId, UnaryMethod } from '@moldau/base';
 import type { EpochEntry, FoundByTimestamp, PartitionLog, ReadLimits, ReadResult } from '@moldau/log';
 import type { PartitionState, TopicConfig } from '@moldau/metadata';
@@ -24,7 +27,10 @@ export interface Partition {
   readonly leader: PartitionLeader | undefined;
   /** Whether this replica was elected leader, but serves nobody until its log agrees with the copy in the bucket. */
   readonly isRecoveringFromBucket: boolean;
-  /** Whether a truncation or reset is being written. The log must not be changed until it has ended. */
+  /**
+   * Whether a truncation or reset of the log is being written to disk. The log must not be changed until that write has
+   * ended.
+   */
   readonly isChanging: boolean;
   /** Set while the topic is being deleted. The partition then rejects batches. */
   closure: { readonly id: number } | undefined;
@@ -54,13 +60,15 @@ interface History {
   /** Whether this replica is known to lack older records that its disk should keep. */
   readonly isShort: boolean;
   setManifest(manifest: OpenManifest | undefined): void;
-  /** Deletes the local records below this offset. Their copy in the bucket must just have been read back. */
+  /**
+   * Deletes the local records below this offset. Their copy in the bucket must just have been downloaded and checked.
+   */
   evictBelow(offset: Offset): void;
 }
 
 /**
- * One committed state of a partition's copy in the bucket, through which the leader reads evicted records. It never
- * changes.
+ * One committed state of a partition's copy in the bucket, through which the leader reads evicted records. The state
+ * never changes; each commit gives the partition a new object.
  *
  * Every call has a deadline, and fails with a RequestError: CORRUPT_MESSAGE for damage, and another code if a later
  * call may succeed.
@@ -79,7 +87,10 @@ export interface OpenManifest {
   readonly safeEnd: Offset;
   /** Number of offsets whose copy is known to be missing or damaged. */
   readonly damagedOffsets: () => number;
-  /** The highest timestamp of the evicted records, which are those below `end`. */
+  /**
+   * The highest timestamp of the records that are only in the bucket, and the offset `end` below which those records
+   * lie.
+   */
   readonly evictedTimes?: { readonly end: Offset; readonly maxTimestamp: number } | undefined;
   /** A replica that starts above this offset lacks records that its disk should keep. Undefined while that is unknown. */
   readonly keepFrom: Offset | undefined;
@@ -91,8 +102,8 @@ export interface OpenManifest {
    */
   readonly cleanableEnd: Offset;
   /**
-   * Reads batches from the bucket. It returns at least one, unless no batch from `from` on ends at or below
-   * `limits.end`. `minOneBatch` is always set.
+   * Reads batches from the bucket. It returns at least one batch if there is one between `from` and `limits.end`. The
+   * caller always sets `limits.minOneBatch`.
    */
   read(from: Offset, limits: ReadLimits): Promise<ReadResult & { readonly extentEnd?: Offset }>;
   offsetForTimestamp(timestampMs: number, from: Offset): Promise<FoundByTimestamp | undefined>;

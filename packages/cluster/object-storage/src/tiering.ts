@@ -46,7 +46,10 @@ interface TieringOptions<P extends Partition> extends RefillOptions<P> {
   readonly controllers: ControllerAccess;
 }
 
-/** The background tasks. They run independently, so that none waits for something that only another one needs. */
+/**
+ * The background tasks. They run independently of each other, so that a task that waits for the bucket or the storage
+ * coordinator does not delay the others.
+ */
 type Task = 'sync' | 'round' | 'read-back' | 'suspects' | 'kept' | 'recovery' | 'coordinator log';
 
 /** The parts that exist only on a broker with object storage. */
@@ -228,7 +231,8 @@ export class Tiering<P extends Partition = Partition> {
     const work = this.#work;
     const { context, evictions, repairs } = work;
     context.cache.evictIdle(nowMs);
-    // A failure of reads is cleared by time. A successful read would prove nothing, since it may come from the cache.
+    // Forget a failed read from the bucket once no read has failed for twice `roundMs`. A successful read would not
+    // prove that the bucket works again, since it may come from the cache.
     if (nowMs - (current.get('reads')?.lastMs ?? nowMs) > 2 * this.#limits.roundMs) current.delete('reads');
     const leds = this.#tiered();
     if (leds.every((led) => led.isOpen && led.wanted === undefined)) current.delete('manifests');
@@ -271,7 +275,8 @@ export class Tiering<P extends Partition = Partition> {
         this.#roundDueMs = clock.nowMs() + roundMs;
         await context.commits.refresh();
         await context.commits.sync();
-        // All leaders upload partitions in the same order, so that a later leader reads each pack from front to back.
+        // Sort the partitions, so that all leaders write them into shared objects in the same order. A later leader
+        // then reads each such object from front to back.
         leds.sort(byKey);
         await retentionRound(context, leds);
         await uploadRound(context, leds, false);
@@ -303,15 +308,15 @@ export class Tiering<P extends Partition = Partition> {
   }
 
   /**
-   * Recovers these partitions, and reports those that are done to the controller. The next tick retries those that the
-   * metadata still marks as recovering.
+   * Recovers these partitions from the bucket, and reports those that are done to the controller. The next tick retries
+   * those that the metadata still marks as recovering.
    */
   async #recoverAll(leds: readonly LedManifest[], recoverOne: (led: LedManifest) => Promise<boolean>): Promise<void> {
     const fail = (led: LedManifest, error: unknown): [] => {
       led.failure = expected(error);
       if (led.isCurrent)
         this.#failures.log(
-          'a partition serves nobody yet, because its recovery from the bucket has not finished',
+          'a partition is not available yet, because its recovery from the bucket has not finished',
           led.partition,
           led.failure.message,
         );

@@ -7,15 +7,17 @@ import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
 import { Duty } from '../coordinator/duty.ts';
 import type { EntryKind } from '../formats/manifest-entries.ts';
 
-/** How often the storage coordinator tries a request to the controller. */
+/** How many times the storage coordinator tries a request to the controller. */
 const ASKS_MAX = 5;
 const ASK_PAUSE_MS = 200;
 const PASSING: readonly ErrorCode[] = ['COORDINATOR_LOAD_IN_PROGRESS', 'NOT_CONTROLLER', 'REQUEST_TIMED_OUT'];
 
 /**
- * Manages entries that must be in a saved cluster manifest before the controller makes a change, and must stay as long
- * as it still might. The controller accepts such a request only until the next cluster manifest is saved. So after a
- * failure or a crash, one more save settles the outcome.
+ * Manages entries of the cluster manifest that a change by the controller depends on, such as the entry that keeps a
+ * fork's records until its topic is created. The entry is saved before the change is requested, and must stay as long
+ * as the controller might still make the change. The controller accepts the request only until the next cluster
+ * manifest is saved. So after a failure or a crash, this class saves once more, and then drops the entry unless the
+ * metadata refers to it.
  */
 export class Proposals<Value> {
   readonly #coordinator: ActiveCoordinator;
@@ -37,8 +39,8 @@ export class Proposals<Value> {
   }
 
   /**
-   * Saves an entry and its partition manifests, and then calls `ask` to request the change. All enter the state before
-   * the first `await`, so no cluster manifest has only some of them.
+   * Saves an entry and its partition manifests, and then calls `ask` to request the change. The entry and the manifests
+   * all enter the storage coordinator's state before the first `await`, so no cluster manifest has only some of them.
    *
    * @throws RequestError, errors of object storage
    */
@@ -77,7 +79,7 @@ export class Proposals<Value> {
 
 /**
  * Asks the controller for a change that only the current storage coordinator may make. Resolves when this broker's
- * metadata has it.
+ * metadata has the change.
  *
  * @throws RequestError
  */

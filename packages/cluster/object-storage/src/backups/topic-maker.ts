@@ -6,8 +6,9 @@ import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { askAsCoordinator, Proposals } from './proposals.ts';
 
 /**
- * The configs that a new topic does not take over from its source. Truncation appends batches, so the topic is no
- * longer an exact copy of a mirror's source. The throttles name the replicas of the old topic.
+ * The configs that a forked, undeleted or restored topic does not take over from its source. The mirror configs are
+ * dropped, because the new topic gets extra control batches at its end, and is then no exact copy of the mirrored
+ * topic. The throttles are dropped, because they name the replicas of the old topic.
  */
 const UNPORTABLE: ReadonlySet<string> = new Set([
   ...MIRROR_CONFIGS.map(({ name }) => name),
@@ -22,7 +23,7 @@ export interface TopicOfManifests {
   readonly configs: ReadonlyMap<string, string>;
   /** The replication factor, or -1 for the cluster's default. */
   readonly replicationFactor: number;
-  /** The manifest of each partition, with its truncation point. */
+  /** The manifest of each partition, with the offset or time at which the records that the partition takes over end. */
   readonly manifests: readonly PartitionManifest[];
   /** The number of partitions of a topic without manifests, which starts empty. */
   readonly partitions?: number;

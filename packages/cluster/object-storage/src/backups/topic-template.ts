@@ -13,7 +13,7 @@ import type { TopicTemplate } from '@moldau/proto';
 import { configProblem, integerValue, listValue, TIERING, VALIDATION_CONFIGS } from '@moldau/settings';
 import { portableConfigs } from './topic-maker.ts';
 
-/** The least time for which retention keeps records that were brought back. */
+/** The least time for which retention keeps the records of a topic after a fork, an undelete or a restore. */
 export const RETURN_GRACE_MS = 3_600_000;
 const CLEANUP = ['cleanup.policy', 'retention.ms', 'retention.bytes'];
 
@@ -43,8 +43,8 @@ export function checkGivenConfigs(given: ReadonlyMap<string, string>): void {
 }
 
 /**
- * Whether these configs change schema validation, so that the new topic would claim checks that its records have not
- * passed.
+ * Whether the configs given for a fork or an undelete change schema validation. The new topic's existing records have
+ * then not been validated by its configs.
  */
 export function changesValidation(given: ReadonlyMap<string, string>): boolean {
   return VALIDATION_CONFIGS.some(({ name }) => given.has(name));
@@ -71,8 +71,8 @@ export function configsFrom(
 }
 
 /**
- * Returns a `retention.ms` for records that are brought back from a state `ageMs` old. It gives them at least the time
- * that they had left then.
+ * Returns a longer `retention.ms` for a topic that is forked, undeleted or restored from a state that is `ageMs` old.
+ * Each record then has at least as much time left as it had in that state.
  */
 export function retentionAfterReturn({
   retentionMs,

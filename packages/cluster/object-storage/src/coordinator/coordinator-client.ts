@@ -40,9 +40,12 @@ interface Position {
 /**
  * The storage coordinator's response to a request that opens or commits partition manifests.
  *
- * The manifests were written to its log at the position `at`. They are saved in the bucket once `savedAt` of a response
- * reaches that position, with the same epoch and `recoveryId`. If the epoch changes first, a manifest may have gone
- * back to an earlier state, and must be opened again.
+ * The coordinator has written the manifests to `__tier_state`, up to the position `at`. That does not put them into the
+ * bucket yet. `savedAt` is the position up to which the coordinator has saved `__tier_state` in the bucket.
+ *
+ * So the manifests are in the bucket once a later response has a `savedAt` at or after this response's `at`. If a
+ * response with another epoch or `recoveryId` comes first, the coordinator has changed or has reloaded its state. It
+ * may have lost the manifests, so the caller must open them again.
  */
 export interface ManifestAnswers
   extends Pick<ManifestsResponse, 'folder' | 'generation' | 'secretId' | 'clusterManifest' | 'recoveryId'> {
@@ -68,8 +71,9 @@ export class StorageCoordinatorClient {
   }
 
   /**
-   * Opens partition manifests: returns them with new versions, so that any commit still in flight fails. The manifest
-   * of a partition without commits has the end offset -1.
+   * Fetches partition manifests from the storage coordinator for their leader. The coordinator gives each a new
+   * version, so that any commit still in flight fails. If nothing was ever committed for a partition, its manifest has
+   * the end offset -1.
    */
   open(items: readonly { readonly key: ManifestKey; readonly leaderEpoch: LeaderEpoch }[]): Promise<ManifestAnswers> {
     const sent = items.map(({ key, leaderEpoch }) => ({
@@ -81,8 +85,9 @@ export class StorageCoordinatorClient {
   }
 
   /**
-   * Commits new partition manifests. Each carries the version of the manifest that it replaces, and `generation` is the
-   * lowest generation of its new objects. A call without items only fetches the coordinator's current state.
+   * Commits new partition manifests. Each new manifest must carry the version of the manifest that it replaces.
+   * `generation` is the lowest generation among the objects that the new manifest adds. A call without items only
+   * fetches the coordinator's current state.
    */
   commit(
     items: readonly {

@@ -35,8 +35,8 @@ export function folderAccess({ bucket }: CoordinatorContext, folder: string): Fo
 }
 
 /**
- * Returns the id of the newest encryption secret that all brokers have. If they share none, it returns 0. No broker has
- * that id, so nothing is written.
+ * Returns the id of the newest encryption secret that all brokers have. If they share none, it returns 0. No secret has
+ * the id 0, so nothing can be written to the bucket then.
  */
 export function chosenSecretId({ metadata, storage }: CoordinatorContext): number {
   return sharedSecretId(metadata.image(), storage?.secrets.map(({ id }) => id) ?? []) ?? 0;

@@ -37,15 +37,15 @@ import { Duty } from './duty.ts';
 
 const TIMES_DEFAULT = { saveMs: 60_000, garbageCollectionMs: 6 * 3_600_000 };
 /**
- * How many attempts to save the cluster manifest the storage coordinator remembers. If the controller accepts an older
- * attempt late, the coordinator reloads its state from that one.
+ * How many attempts to save the cluster manifest the storage coordinator remembers. If the controller later accepts an
+ * attempt that the coordinator has forgotten, the coordinator reloads its state from that attempt's cluster manifest.
  */
 const TRIED_MANIFESTS_MAX = 8;
 /**
- * Two waits, as fractions of the interval of garbage collection. A new storage coordinator may be running on a copy of
- * the disks, so it deletes nothing for 30 minutes after its first save (`wait`). An idle coordinator checks every 10
- * minutes that its cluster manifest is still the newest (`watch`). So an original cluster that still runs has time to
- * stop the deletions.
+ * Two times that protect a cluster from a copy of itself, as fractions of the interval between garbage collections. A
+ * new storage coordinator may be running on copied disks, so it deletes nothing for 30 minutes after it first saves a
+ * cluster manifest (`wait`). An idle coordinator checks every 10 minutes that its cluster manifest is still the newest
+ * (`watch`). So an original cluster that still runs notices the copy in time to stop the copy's deletions.
  */
 const INTERVAL_SHARES = { wait: 1 / 12, watch: 1 / 36 };
 
@@ -65,7 +65,7 @@ interface Saved {
   readonly changes: number;
   readonly secretId: number;
   readonly configs: ClusterImage['configs'];
-  /** When it was saved, by the monotonic clock. */
+  /** When the cluster manifest was saved, by the monotonic clock. */
   readonly atMs: number;
 }
 
@@ -105,8 +105,8 @@ export class CoordinatorDuties implements ActiveCoordinator {
   }
 
   /**
-   * Whether the coordinator may serve partition manifests. Its metadata is then at least as new as that of every
-   * earlier coordinator.
+   * Whether the coordinator may serve partition manifests. If so, this broker's metadata is at least as new as that of
+   * every earlier storage coordinator.
    */
   get isReady(): boolean {
     return this.#isConfirmed && this.#log.state.continues(this.#image);
@@ -170,16 +170,21 @@ export class CoordinatorDuties implements ActiveCoordinator {
     if (!isSaved || this.saving.failure !== undefined) this.saving.run(() => this.save(), this.#times.saveMs);
     else if (nowMs - saved.atMs >= this.#watchMs) this.#watching.run(() => this.#watch(saved), this.#watchMs);
     if (nowMs < (this.#collectsFromMs ?? Infinity)) return;
-    // If the clock has jumped, in either direction, garbage collection merely runs early.
+    // Use the absolute difference, so that a jump of the wall clock in either direction merely starts garbage
+    // collection early.
     const isOld = Math.abs(this.context.clock.wallMs() - summary.generationMs) >= this.#times.garbageCollectionMs;
     if (saved !== undefined && (isOld || summary.isCollectingGarbage))
       this.collectingGarbage.run(() => this.#collectGarbage());
   }
 
-  /** Saves a cluster manifest with the current state, or a later one. Calls that are waiting share one save. */
+  /**
+   * Saves a cluster manifest with the current state, or a later one. All callers that arrive before the next save
+   * begins share that save.
+   */
   async save(): Promise<void> {
     this.#waitingSave ??= this.#turns.run(async () => {
-      // Yield once, because an idle queue starts this job before the assignment above.
+      // Yield once. An idle queue starts this job at once, and the job would then clear `#waitingSave` before it is
+      // assigned.
       await Promise.resolve();
       this.#waitingSave = undefined;
       return this.#save();
@@ -208,7 +213,10 @@ export class CoordinatorDuties implements ActiveCoordinator {
     return this.#collectionTurns.run(work);
   }
 
-  /** Schedules a save if this coordinator's cluster manifest has been replaced or lost. The save finds out which. */
+  /**
+   * Schedules a save of the cluster manifest if the one that this coordinator last saved is no longer the newest in the
+   * bucket. That save finds out whether the manifest was lost, or replaced by another cluster's.
+   */
   async #watch(saved: Saved): Promise<void> {
     const { storeId, clusterManifest } = this.#image;
     if (!(await newestClusterManifests(folderAccess(this.context, storeId))).includes(clusterManifest))
@@ -220,8 +228,9 @@ export class CoordinatorDuties implements ActiveCoordinator {
    * needs.
    */
   async #contest(access: FolderAccess, previous: string): Promise<void> {
-    // Act only after repeated failures, since a single listing may be wrong. The later cluster manifest may also be
-    // from this coordinator's successor. In that case the controller refuses the confirmation below.
+    // Pin the folder only after several saves have failed, since a single listing of the bucket may be wrong. The newer
+    // cluster manifest may also come from a broker that has replaced this one as storage coordinator. In that case
+    // `confirmedImage` below throws.
     if (!(this.saving.failure?.error instanceof OvertakenManifest)) return;
     const { storeId, clusterManifest } = await this.confirmedImage();
     if (storeId !== access.folder || clusterManifest !== previous) return;
@@ -243,8 +252,8 @@ export class CoordinatorDuties implements ActiveCoordinator {
   }
 
   /**
-   * Replaces the coordinator's state with that of the saved cluster manifest. All versions are drawn anew, so any
-   * commit still in flight fails.
+   * Replaces the coordinator's state with that of the saved cluster manifest. Each partition manifest gets a new random
+   * version, so any commit still in flight fails.
    */
   async #recover({ storeId: folder, clusterManifest: name }: ClusterImage): Promise<void> {
     const { clock, counts, logger, random } = this.context;
@@ -314,7 +323,8 @@ export class CoordinatorDuties implements ActiveCoordinator {
     this.#tried = [];
     const atMs = this.context.clock.nowMs();
     this.saved = { manifests, entries, offset, changes, secretId, configs, atMs };
-    // A folder that this coordinator has created is not used by any other cluster, so garbage collection need not wait.
+    // Delay garbage collection after the first save, in case another cluster uses the same cluster folder. No delay is
+    // needed if this coordinator has created the folder.
     this.#collectsFromMs ??= previous === '' ? atMs : atMs + this.#times.garbageCollectionMs * INTERVAL_SHARES.wait;
     counts.saves++;
     const points = pointsOf(entries)
@@ -334,8 +344,8 @@ export class CoordinatorDuties implements ActiveCoordinator {
       await access.bucket.delete(outdated);
     } catch (err) {
       if (!(err instanceof ObjectStoreError)) throw err;
-      // The save still counts, because eviction must go on. If the failure lasts, garbage collection stops and reports
-      // it.
+      // Only log the failure, because brokers need the saved cluster manifest to go on deleting local records. If old
+      // cluster manifests still cannot be deleted later, garbage collection stops and reports that.
       logger.warn('old cluster manifests could not be deleted from the bucket; the next save tries again', { err });
     }
     return { access, name, clusterManifest };
@@ -344,7 +354,8 @@ export class CoordinatorDuties implements ActiveCoordinator {
   async #collectGarbage(): Promise<void> {
     const { clock, counts } = this.context;
     const { generation, isCollectingGarbage } = this.#log.state.summary;
-    // A retry of garbage collection keeps its generation. If each retry raised it, uploads might never commit in time.
+    // Raise the generation only for a new garbage collection, not for a retry. A commit is rejected if its objects are
+    // two generations old, so with frequent retries no upload might ever commit.
     if (!isCollectingGarbage)
       await this.#log.write([], {
         generation: generation + 1,
@@ -355,7 +366,8 @@ export class CoordinatorDuties implements ActiveCoordinator {
       this.#turns.run(async () => {
         const saved = await this.#save();
         await checkSoleClusterManifest(saved.access, saved.name);
-        // Check the fallback copies again: an upload of one may have arrived late, or a deletion may have failed.
+        // Update the restore points' fallback copies again: the upload of an outdated copy may have arrived late, or a
+        // deletion may have failed.
         await renewFallbackCopies(saved.access, saved.clusterManifest, {
           name: saved.name,
           secretId: chosenSecretId(this.context),

@@ -67,7 +67,7 @@ export function coordinatorProblems(
 
 /**
  * Adapts a problem to damage in a deleted topic. The usual advice, to delete the damaged records, cannot be followed
- * there.
+ * for a deleted topic.
  */
 function ofDeletedTopic(
   error: Error,
@@ -77,7 +77,8 @@ function ofDeletedTopic(
   const entry = [...entries.values()].find((each) => each.tierId === tierId);
   if (entry?.template === undefined) return undefined;
   return {
-    // Naming the topic hides the cause from users who are not allowed to see that topic.
+    // List the topic in `topics`, so that the problem's cause is hidden from users who are not allowed to see that
+    // topic.
     topics: [{ topic: entry.template.name, partitions: [] }],
     cause: `in partition ${partition} of the deleted topic ${entry.template.name}, ${error.message}`,
     nextStep:
@@ -86,8 +87,8 @@ function ofDeletedTopic(
 }
 
 /**
- * Returns the problem for a damaged log of `__tier_state`. A damaged replica becomes the leader only if there is no
- * other.
+ * Returns the problem for a damaged log of `__tier_state`. A damaged replica becomes the leader only if no other
+ * replica can lead.
  */
 function damagedLogProblem(nodeId: NodeId): ClusterProblem {
   return problemOf('coordinator-out-of-service', {

@@ -54,7 +54,7 @@ export function versioned(change: StateChange, random: Random): StateChange {
 
 /**
  * Returns the manifest with a new version of 52 random bits. A counter would not do: it could repeat an earlier value
- * after the log has lost its last records.
+ * after `__tier_state` has lost its last records.
  */
 export function withNewVersion(manifest: PartitionManifest, random: Random): PartitionManifest {
   return { ...manifest, version: (random.uint32() >>> 12) * 2 ** 32 + random.uint32() };

@@ -15,8 +15,8 @@ import { CoordinatorState } from './coordinator-state.ts';
 import type { CoordinatorTask, CoordinatorTaskMaker } from './coordinator-task.ts';
 
 /**
- * The storage coordinator during one leader epoch of this broker. The state in memory includes every appended change. A
- * response is sent only when all changes before it are replicated.
+ * The storage coordinator during one leader epoch in which this broker leads `__tier_state`. The state in memory
+ * includes every appended change. A response is sent only when all changes before it are replicated.
  */
 export class CoordinatorShard extends Shard<StorageRecord> {
   state: CoordinatorState = new CoordinatorState();

@@ -53,7 +53,10 @@ export class CoordinatorState {
     else this.manifests.set(manifestName(record), record);
   }
 
-  /** Returns the sum of all versions as it will be after these changes, which must have different keys. */
+  /**
+   * Returns the sum of the versions of all partition manifests and entries, as it will be after these changes. The sum
+   * reveals records that `__tier_state` has lost. No two changes may have the same key.
+   */
   digestAfter(records: readonly StateChange[]): number {
     return records.reduce((sum, each) => {
       const [next, old] =

@@ -8,7 +8,7 @@ import type { CoordinatorState } from './coordinator-state.ts';
 /** The storage coordinator during one leader epoch, as its tasks see it. */
 export interface ActiveCoordinator {
   readonly context: CoordinatorContext;
-  /** The current time by the age clock of `__tier_state`. Unlike the wall clock, it cannot jump ahead. */
+  /** The current time by the retention clock of `__tier_state`, which follows the wall clock but never jumps ahead. */
   readonly ageMs: number;
   readonly leaderEpoch: LeaderEpoch;
   /** The time between two garbage collections. */
@@ -20,9 +20,9 @@ export interface ActiveCoordinator {
   /** The entries of the last cluster manifest that this coordinator has saved; undefined before its first save. */
   readonly savedEntries: readonly ManifestEntry[] | undefined;
   /**
-   * Stores the changes in order, under new versions, and resolves when they are replicated. Their keys must differ. The
-   * first 500 changes, up to 512 KiB, are applied to the state immediately and together. An entry must come before the
-   * partition manifests that it keeps alive.
+   * Writes the changes to `__tier_state` in order, each with a new version, and resolves when they are replicated. No
+   * two changes may have the same key. The first 500 changes, up to 512 KiB, are applied to `state` together before
+   * this method returns. If an entry keeps partition manifests from being dropped, it must come before those manifests.
    *
    * @throws RequestError, in which case all changes or the first few may still have been stored
    */
@@ -41,8 +41,9 @@ export interface ActiveCoordinator {
    */
   confirmedImage(): Promise<ClusterImage>;
   /**
-   * Runs the work while no garbage collection can choose the cluster manifest that it marks from. The work may
-   * therefore store new objects, and any partition manifest that was current while it ran.
+   * Runs `work`, and meanwhile keeps garbage collection from taking the snapshot of the state that decides which
+   * objects are in use. So `work` may store references to new objects, and to any partition manifest that was current
+   * while it ran, and garbage collection will not delete their objects.
    */
   betweenGarbageCollections<T>(work: () => Promise<T>): Promise<T>;
   /** @throws RequestError if this broker is no longer the storage coordinator, or is reloading its state */

@@ -18,14 +18,17 @@ import { Duty } from './duty.ts';
 
 /** How long the storage coordinator waits for a broker to report where its data directories are. */
 const ASK_TIMEOUT_MS = 1000;
-/** The most data directories whose places are recorded. Their entry takes up to 512 KiB. */
+/**
+ * The most data directories whose host and creation time the storage coordinator records to detect copied disks. They
+ * take up to 512 KiB in the cluster manifest.
+ */
 const PLACES_MAX = 1500;
 const REFRESH = { msMin: 1000, msMax: 60_000 };
 const ENTRY_ID = 'disks';
 
 /** The error for disks that may be a copy, while the original cluster may still be using the cluster folder. */
 export class CopiedDisks extends ForeignFolder {
-  /** The value of `remote.log.storage.claim` that confirms a move. */
+  /** The value of `remote.log.storage.claim` with which the operator confirms that the disks were moved, not copied. */
   readonly claim: string;
 
   constructor(claim: string) {
@@ -34,12 +37,15 @@ export class CopiedDisks extends ForeignFolder {
   }
 }
 
-/** Checks and records the places of the data directories during one leader epoch of the storage coordinator. */
+/**
+ * Detects copied disks during one leader epoch of the storage coordinator. It records the place of each data directory,
+ * which is its host and its creation time or inode, and compares it with the place recorded earlier.
+ */
 export class DiskPlaces {
   readonly #coordinator: ActiveCoordinator;
   readonly #refreshing: Duty;
   #isOriginal = false;
-  /** The broker registrations as they were when all brokers last reported their places. */
+  /** The broker registrations as they were when all brokers last reported where their data directories are. */
   #surveyed: ClusterImage['brokers'] | undefined;
 
   constructor(coordinator: ActiveCoordinator) {
@@ -60,7 +66,7 @@ export class DiskPlaces {
     this.#isOriginal = true;
   }
 
-  /** Keeps the recorded places up to date when brokers register. */
+  /** Records again where the data directories are, whenever the brokers' registrations change. */
   runDue(): void {
     const { features, brokers } = this.#image;
     const isChecked = this.#coordinator.savedEntries !== undefined && noticesCopiedDisks(features);
@@ -122,8 +128,9 @@ export class DiskPlaces {
 }
 
 /**
- * Whether the asking broker has this very registration in our metadata. A copied cluster knows the addresses of the
- * original's brokers until its own have registered, and the original's brokers must not answer it.
+ * Whether this broker's metadata has the asking broker with the same broker epoch and address. A copied cluster knows
+ * the addresses of the original's brokers until its own have registered, and the original's brokers must not tell the
+ * copy where their data directories are.
  */
 export function isOfCluster({ brokers }: ClusterImage, { brokerId, brokerEpoch, grpcAddress }: Registration): boolean {
   const known = brokers.get(brokerId);
@@ -131,8 +138,8 @@ export function isOfCluster({ brokers }: ClusterImage, { brokerId, brokerEpoch, 
 }
 
 /**
- * Returns the places of this broker's data directories. A directory that cannot be read is left out; the broker takes
- * it offline.
+ * Returns the host, creation time and inode of each data directory of this broker. A directory that cannot be read is
+ * left out; the broker takes it offline.
  */
 export async function placesOf(
   { disk }: Pick<Ports, 'disk'>,
@@ -152,8 +159,9 @@ export async function placesOf(
 }
 
 /**
- * Whether all recorded directories that were found are now in other places. New directories prove nothing. If the
- * bucket is a local directory that was copied too, the original's folder is out of reach, so the result is false.
+ * Whether the disks look like a copy: every known data directory that the brokers have reported now has another host,
+ * creation time or inode. New directories are ignored. The result is false if the bucket is a local directory that was
+ * copied too, because the copy then cannot harm the original's cluster folder.
  */
 function looksCopied(found: PlacesEntry, known: PlacesEntry): boolean {
   const [now, before] = [found.bucketCreated, known.bucketCreated];
@@ -166,8 +174,8 @@ function looksCopied(found: PlacesEntry, known: PlacesEntry): boolean {
 function isKnown({ directoryId, host, created, inode }: DiskPlace, { places }: PlacesEntry): boolean {
   const known = places.find((each) => each.directoryId === directoryId);
   if (known?.host !== host) return false;
-  // Prefer the creation time. Some file systems change their inode numbers at each mount, and a new file system reuses
-  // the same numbers.
+  // Compare the creation times if both are known, and the inodes only otherwise. Some file systems change their inode
+  // numbers at each mount, and a new file system reuses the same numbers.
   return created !== '' && known.created !== '' ? created === known.created : inode === known.inode;
 }
 

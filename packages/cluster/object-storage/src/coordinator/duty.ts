@@ -29,8 +29,8 @@ export class Duty {
   }
 
   /**
-   * The failure to report, if object storage has made the work fail repeatedly. Missing controllers and replicas are
-   * reported as problems elsewhere.
+   * The failure to report, if object storage has made the work fail repeatedly. A failure for lack of a controller or
+   * of replicas is not returned, because other problems already report that.
    */
   get failure(): Failure | undefined {
     const { count = 0, error } = this.#failure ?? {};

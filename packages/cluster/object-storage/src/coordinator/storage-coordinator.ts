@@ -38,7 +38,7 @@ const TOPIC: InternalTopicDefinition = {
 
 /**
  * The storage coordinator, which is active while this broker leads `__tier_state`. It stores the manifest of each
- * tiered partition, which says what the bucket holds of that partition.
+ * tiered partition, which says which of the partition's records are in the bucket.
  */
 export class StorageCoordinator {
   readonly shards: Shards<CoordinatorShard>;
@@ -63,8 +63,9 @@ export class StorageCoordinator {
 
   /**
    * Adds a task, which is created anew each time this broker becomes the storage coordinator. Returns a function that
-   * finds the current instance for a request. That function briefly waits for the sender's metadata and for a
-   * coordinator that is starting. It throws a RequestError if this broker is not the coordinator.
+   * gives a request handler the current instance of the task. That function waits briefly until this broker's metadata
+   * has reached the given offset, and until the coordinator has started. It throws a RequestError if this broker is not
+   * the coordinator.
    */
   addTask<Task extends CoordinatorTask>(
     make: CoordinatorTaskMaker<Task>,
@@ -77,8 +78,10 @@ export class StorageCoordinator {
   }
 
   /**
-   * Returns the active coordinator, for a request that needs no task. It waits and throws as the result of
-   * {@link addTask} does.
+   * Returns the storage coordinator that runs on this broker. It waits briefly until this broker's metadata has reached
+   * the offset, and until the coordinator has started.
+   *
+   * @throws RequestError if this broker is not the storage coordinator, or the coordinator is not ready
    */
   async active(metadataOffset: MetadataOffset): Promise<ActiveCoordinator> {
     await this.#awaitStart(metadataOffset);
@@ -140,7 +143,7 @@ export class StorageCoordinator {
     if (items.length > MANIFESTS_PER_WRITE_MAX || new Set(items.map(manifestName)).size < items.length)
       throw new RequestError(
         'INVALID_REQUEST',
-        `a request names at most ${MANIFESTS_PER_WRITE_MAX} partition manifests, each once`,
+        `a request may name at most ${MANIFESTS_PER_WRITE_MAX} partition manifests, and each only once`,
       );
     await this.#awaitStart(metadataOffset);
     return this.#shard().answer(verb, items);
@@ -150,7 +153,8 @@ export class StorageCoordinator {
     const { clock, metadata, timers } = this.#context;
     const deadlineMs = clock.nowMs() + METADATA_WAIT_MS;
     await metadata.awaitOffset(metadataOffset, METADATA_WAIT_MS);
-    // New partition leaders often call just as a new coordinator starts. They would report a rejection as an outage.
+    // Wait briefly for a storage coordinator that is starting, instead of rejecting the request. New partition leaders
+    // often call at just that moment, and would report a rejection as an outage.
     while (this.#isStarting && clock.nowMs() < deadlineMs) await sleep(timers, START_POLL_MS);
   }
 

@@ -3,7 +3,9 @@ import { BLOB_OVERHEAD_BYTES, type BlobKind, type Bucket } from './bucket.ts';
 import type { TierLimits } from './limits.ts';
 import { objectKey, type Pointer } from './object-key.ts';
 
-/** The most uploads that one writer runs at once. The limit on bytes alone would allow thousands of small pages. */
+/**
+ * The most uploads that one writer runs at once. `inFlightBytes` alone would allow thousands of uploads of small blobs.
+ */
 const PUTS_MAX = 16;
 
 /** The cluster folder, generation and secret that the storage coordinator prescribes for new objects. */
@@ -11,7 +13,10 @@ interface WriteTerms {
   readonly folder: string;
   readonly generation: number;
   readonly secretId: number;
-  /** Whether `metadata.version` is high enough to write second copies of roots, pages and restore points. */
+  /**
+   * Whether `metadata.version` is high enough to write second copies of restore points, and of the roots and pages of
+   * partitions' trees.
+   */
   readonly hasCopies: boolean;
 }
 
@@ -24,8 +29,8 @@ interface Blob {
 
 interface BlobOptions {
   /**
-   * Set if the blob replaces the only copy of some records. It is then downloaded and checked before it counts as
-   * stored.
+   * Set if the blob replaces the only copy of some records. The writer then downloads and checks the blob before it
+   * counts as stored.
    */
   readonly isSole?: boolean;
 }
@@ -127,8 +132,8 @@ export class BlobWriter {
     const soles = blobs.flatMap(({ at, kind, isSole }) => (isSole ? { at, kind } : []));
     const write = async (): Promise<void> => {
       const parts: Uint8Array[] = [];
-      // Drop each blob once it is encrypted. If it lived until the upload ends, only a full collection of the heap
-      // would free it.
+      // Drop each blob once it is encrypted. If its plain bytes stayed referenced until the upload ends, only a full
+      // garbage collection of Node's heap would free them.
       for (let blob = blobs.shift(); blob !== undefined; blob = blobs.shift())
         parts.push(...(await this.#bucket.seal(blob.kind, blob.plain, { key, position: blob.at.position, secretId })));
       const { errors } = this.#bucket.counts.put;

@@ -39,11 +39,14 @@ const HEADER_BYTES = 22;
 export const BLOB_OVERHEAD_BYTES: number = HEADER_BYTES + ENCRYPTION_TAG_BYTES;
 
 /**
- * How often a request to the bucket is tried. A round of uploads makes many requests, and one failure must not undo it.
+ * How many times a request to the bucket is tried. A broker makes many requests before it commits its uploads, and one
+ * failed request must not waste the others.
  */
 const ATTEMPTS_MAX = 3;
 const RETRY = { msMin: 100, msMax: 400 };
-/** The back-off after throttling. S3 needs seconds to adapt to a higher rate of requests. */
+/**
+ * The back-off after the object store has throttled a request. S3 needs seconds to adapt to a higher rate of requests.
+ */
 const THROTTLED_RETRY = { msMin: 1000, msMax: 4000 };
 
 interface AttemptLimit {
@@ -143,7 +146,10 @@ export class Bucket {
       const { keys, hasMore } = await this.#request('list', () => this.#storage.store.list(prefix, after));
       const last = keys.at(-1);
       if (hasMore && (last === undefined || last === (after ?? '')))
-        throw new ObjectStoreError('unavailable', `The list of the objects in "${prefix}" does not advance.`);
+        throw new ObjectStoreError(
+          'unavailable',
+          `The listing of the objects in "${prefix}" does not advance: the object store says that more keys follow, but returns no new ones. Check the object store, and any proxy in front of it.`,
+        );
       yield keys;
       if (!hasMore) return;
       after = last;
@@ -183,8 +189,8 @@ export class Bucket {
   }
 
   /**
-   * Whether the secret's id in the header is damaged: it names an unknown secret, but the blob is valid under a known
-   * one.
+   * Whether the id of the encryption secret in a blob's header is damaged. That is so if the id names an unknown
+   * secret, but a secret of this broker decrypts the blob.
    */
   async #hasDamagedSecretId(sealed: Uint8Array, place: BlobPlace): Promise<boolean> {
     const { secrets } = this.#storage;

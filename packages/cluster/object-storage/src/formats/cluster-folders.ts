@@ -1,4 +1,7 @@
-/** Reads what the bucket alone says about the cluster folders under the prefix, including those of other clusters. */
+/**
+ * Lists the cluster folders under the configured prefix, including those of other clusters, and reads their restore
+ * points. It needs only the bucket, and asks no cluster.
+ */
 import type { ClusterManifestPart, PointEntry } from '@moldau/proto';
 import { type Bucket, DamagedBlob } from './bucket.ts';
 import {
@@ -12,22 +15,31 @@ import { listFallbackCopies, readFallbackCopies } from './fallback-copies.ts';
 import { entriesOf, LENDER_ENTRIES } from './manifest-entries.ts';
 import { pointsOf } from './point-objects.ts';
 
-/** The most folders under the prefix that a listing visits. Each costs at most one request. */
+/** The most folders under the bucket's prefix that `listFolders` visits. Each folder costs at most one request. */
 export const FOLDERS_MAX = 1000;
-/** How often a folder's cluster manifest is listed and read. A running cluster may replace it between the two steps. */
+/**
+ * The most attempts to list and then read a folder's cluster manifest. An attempt fails if the running cluster replaces
+ * the manifest between the two steps.
+ */
 const MANIFEST_READS_MAX = 4;
 
 export interface FolderView {
   readonly isRetired: boolean;
-  /** If the restore points had to be read from their fallback copies, a clause that says why. Otherwise empty. */
+  /**
+   * Why the cluster manifest could not be used, so that the restore points were read from their fallback copies. It is
+   * a clause for users, and empty if the cluster manifest was read.
+   */
   readonly problem: string;
   /** Unix time at which the last cluster manifest was saved; undefined if none can be read. */
   readonly savedMs: number | undefined;
-  /** The restore points, oldest first. Pins that were written before this view was read protect their objects. */
+  /**
+   * The restore points, oldest first. Their objects are safe from garbage collection if the caller had pinned them
+   * before it read this view.
+   */
   readonly points: readonly PointEntry[];
   /**
-   * The cluster folders in which the restore points may have objects. Each maps to a generation above that of those
-   * objects.
+   * The cluster folders in which the restore points may have objects. The value for a folder is a generation of garbage
+   * collection: all those objects were written in lower generations.
    */
   readonly reach: ReadonlyMap<string, number>;
 }
@@ -44,16 +56,17 @@ export function isFolderId(text: string): boolean {
 export async function listFolders(bucket: Bucket): Promise<string[] | undefined> {
   const folders = new Set<string>();
   let after: string | undefined;
-  // Each request finds a new folder or object. The limit on requests is for an object store that ignores `after`.
+  // Each request finds a new folder or object. Limit the requests too, so that the loop ends even if the object store
+  // ignores `after`.
   for (let requests = 0; folders.size <= FOLDERS_MAX && requests <= 2 * FOLDERS_MAX; requests++) {
     const { value: page = [] } = await bucket.keyPages('', after).next();
-    // Web consoles create a folder as an object that is named like the prefix. Relative to the prefix, its key is
-    // empty.
+    // Skip the empty key. A web console creates a folder as an object that is named like the prefix, and relative to
+    // the prefix that key is empty.
     const keys = page.filter((key) => key !== '');
     const last = keys.at(-1);
     if (last === undefined) return [...folders].filter(isFolderId);
     for (const key of keys) folders.add(key.replace(/\/.*/s, ''));
-    // "0" follows "/", so this skips the rest of the folder.
+    // The character "0" sorts right after "/", so the next request skips the remaining keys of the last folder.
     after = last.replace(/\/.*/s, '0');
   }
   return undefined;
@@ -62,9 +75,9 @@ export async function listFolders(bucket: Bucket): Promise<string[] | undefined>
 /**
  * Reads the restore points of a cluster folder from the bucket.
  *
- * Only that cluster's controller knows which cluster manifest counts as saved. But the saved one, or a descendant of
- * it, is among those with the highest sequence number. So a restore point that all of these list is safe: no garbage
- * collection has yet started without it.
+ * Only the controller of the folder's cluster knows which cluster manifest counts as saved. But the saved one, or a
+ * descendant of it, is among those with the highest sequence number. So a restore point that all manifests with that
+ * number list is safe: no garbage collection has yet started without it.
  *
  * @throws DamagedBlob, MissingSecret, ObjectStoreError
  */
@@ -111,8 +124,8 @@ function viewOf(folder: string, clusterManifests: readonly ClusterManifestPart[]
   const reach = new Map<string, number>();
   const raise = (of: string, end: number): unknown => reach.set(of, Math.max(reach.get(of) ?? 0, end));
   for (const { generation, entries } of clusterManifests) {
-    // The next generation counts too: an upload may commit objects of it after a reload of the coordinator's state has
-    // undone the increment.
+    // Include the generation after the manifest's own. The storage coordinator may have raised the generation, and
+    // undone that when it reloaded its state. An upload may still commit objects of the raised generation.
     raise(folder, generation + 2);
     for (const [lender, { generationEnd }] of entriesOf(LENDER_ENTRIES, entries)) raise(lender, generationEnd);
   }

@@ -5,8 +5,8 @@
  *
  * A cluster that runs on a copy of another's disks has the same cluster folder, and its garbage collection would delete
  * what the other needs. The first of the two to save removes the cluster manifest that both know, so the other can no
- * longer save. If both save at once, at least one sees the other's manifest in its listing. It gives up if that
- * manifest appeared after its own save began, and deletes it otherwise.
+ * longer save. If both save at once, at least one sees the other's manifest in its listing. That cluster gives up its
+ * save if the other's manifest appeared after the save began. Otherwise it deletes the other's manifest.
  */
 import { getOrCreate, OBJECT_KEYS_MAX, type Random, randomUuid, utf8Encode } from '@moldau/base';
 import { ClusterManifestPart } from '@moldau/proto';
@@ -16,8 +16,8 @@ import { generationOf, objectsPrefix } from './object-key.ts';
 import { StorageError } from './storage-error.ts';
 
 /**
- * The most partition manifests in one part of a cluster manifest; they take up to 2 MiB. Topics and entries have the
- * same limit.
+ * The most partition manifests in one part of a cluster manifest; they take up to 2 MiB. A part also has at most this
+ * many topics, and this many other entries, such as restore points.
  */
 const PART_MANIFESTS_MAX = 2000;
 const SEQUENCE_DIGITS = 12;
@@ -44,7 +44,7 @@ interface ManifestSave {
   /** The name of the saved cluster manifest; empty before the first save. */
   readonly previous: string;
   readonly name: string;
-  /** The names under which this process has tried to save since `previous`. */
+  /** The names of the cluster manifests that this process has tried to save since `previous` was saved. */
   readonly tried: readonly string[];
   readonly secretId: number;
 }
@@ -100,13 +100,13 @@ export async function putClusterManifest(
       entries: slice(entries),
     });
     const sealed = await access.bucket.seal('cluster manifest', plain, { key, position: 0, secretId });
-    // No retry, because a failed attempt may arrive late. It would bring back a saved manifest that another cluster has
-    // deleted since.
+    // Do not retry the upload, because the failed attempt may still arrive later. By then the manifest may have been
+    // saved, and deleted by another cluster, and the late upload would bring it back.
     await access.bucket.put(key, sealed, { attemptsMax: 1 });
   }
   const after = await list(access);
-  // Only the second listing is known to be current, because it has the new manifest. The first may have missed one of
-  // another cluster.
+  // Look for another cluster's manifest in the second listing too, because the first listing may have missed it. Only
+  // the second listing is known to be current, since it must show the manifest that was just uploaded.
   const isRival = (other: string): boolean =>
     !before.has(other) && (sequenceOf(other) >= sequenceOf(name) || isForeign(other, after, save));
   const isWhole = after.get(name)?.length === partCount;
@@ -120,8 +120,8 @@ export async function putClusterManifest(
 }
 
 /**
- * Checks that the folder has no cluster manifest but this one. After that no other cluster can finish a save, so
- * garbage collection may begin.
+ * Checks that the folder has no cluster manifest but the one called `name`. After that no other cluster can finish a
+ * save, so garbage collection may begin.
  *
  * @throws ForeignFolder, ObjectStoreError
  */
@@ -177,8 +177,8 @@ export async function isRetired(access: FolderAccess): Promise<boolean> {
 }
 
 /**
- * Deletes the cluster manifests of a retired folder. The one that marks it as retired stays, in case its cluster is
- * started again.
+ * Deletes the cluster manifests of a retired folder. The manifest that marks the folder as retired stays, in case the
+ * folder's cluster is started again.
  *
  * @throws ObjectStoreError
  */
@@ -194,7 +194,8 @@ async function listOwned(access: FolderAccess, save: ManifestSave): Promise<Map<
     throw new ForeignFolder(`another cluster has retired the cluster folder ${access.folder}`);
   const foreign = [...found.keys()].find((other) => isForeign(other, found, save));
   if (foreign !== undefined) throw new OvertakenManifest(access.folder, foreign);
-  // If the folder has objects, this is the right bucket, and only the cluster manifest was lost.
+  // Fail only if the cluster folder has no objects either. If it has some, this is the right bucket, and only the
+  // cluster manifest was lost.
   if (isGone(found, save) && !(await hasObjects(access)))
     throw new ForeignFolder(
       `the bucket has nothing in the cluster folder ${access.folder}: it is the wrong bucket, or was emptied`,
@@ -207,8 +208,8 @@ function isGone(found: ReadonlyMap<string, unknown>, { previous }: ManifestSave)
 }
 
 function isForeign(other: string, found: ReadonlyMap<string, unknown>, save: ManifestSave): boolean {
-  // If the saved manifest is still there, one with the next sequence number is a failed attempt, possibly by an earlier
-  // coordinator.
+  // While the saved cluster manifest still exists, a manifest with the next sequence number is not another cluster's.
+  // It is left from a failed save, possibly by an earlier storage coordinator.
   const sequenceMax = isGone(found, save) ? sequenceOf(save.previous) - 1 : sequenceOf(save.name);
   return sequenceOf(other) > sequenceMax && !save.tried.includes(other);
 }

@@ -2,7 +2,7 @@ import type { Offset } from '@moldau/base';
 import { type AbortedTransaction, abortedBy } from '@moldau/log';
 import { splitBatches } from '@moldau/records';
 
-/** The distance between two batches in the index of an extent. */
+/** The least number of bytes between two batches that the index of an extent lists. */
 const STEP_BYTES = 16 * 1024;
 
 interface ExtentIndex {
@@ -12,8 +12,8 @@ interface ExtentIndex {
 }
 
 /**
- * The indexes of cached extents. Each lives as long as the cache keeps its extent, so that small reads need not parse
- * all batches again.
+ * The indexes of cached extents. An index is kept as long as the cache keeps its extent, so that a small read need not
+ * parse all batches of the extent again.
  */
 const INDEXES = new WeakMap<Uint8Array, ExtentIndex>();
 

@@ -1,7 +1,7 @@
 /**
  * Fallback copies keep restore points usable if a disaster destroys the cluster manifest, of which a folder has only
- * one. Each restore point has one, at FOLDER/spares/MANIFEST-POINT. It is a cluster manifest reduced to the entry of
- * that point and the entries of the other folders that the cluster reads from.
+ * one. Each restore point has a fallback copy, at FOLDER/spares/MANIFEST-POINT. It is a cluster manifest reduced to the
+ * entry of that point and the entries of the other folders that the cluster reads from.
  *
  * Garbage collection begins only after the fallback copies of all points that it will not keep have been deleted.
  */
@@ -54,7 +54,8 @@ export async function listFallbackCopies({ folder, bucket }: FolderAccess): Prom
 }
 
 /**
- * Reads fallback copies. For one that is damaged or needs a missing secret, the result is the error.
+ * Reads fallback copies. If a copy is damaged or needs a secret that this broker lacks, the result has the error in its
+ * place.
  *
  * @throws ObjectStoreError
  */

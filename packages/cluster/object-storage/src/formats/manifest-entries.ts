@@ -9,7 +9,10 @@ export interface EntryKind<Value> {
   /** The name of the kind. It is stored with each entry, and must not contain a slash. */
   readonly name: string;
   readonly codec: MessageCodec<Value>;
-  /** Returns the tier ids whose partition manifests must be kept as long as the entry exists. */
+  /**
+   * Returns the tier ids of the topics whose partition manifests the storage coordinator must keep while this entry
+   * exists.
+   */
   readonly keeps?: (value: Value) => readonly string[];
 }
 
@@ -24,7 +27,7 @@ export const DELETED_TOPIC_ENTRIES: EntryKind<DeletedTopicEntry> = {
   keeps: ({ tierId }) => [tierId],
 };
 
-/** Decodes the entries of one kind, and returns them by their id. */
+/** Decodes a cluster manifest's entries of one kind, such as its restore points, and returns them by their id. */
 export function entriesOf<Value>(
   { name, codec }: EntryKind<Value>,
   entries: Iterable<ManifestEntry>,

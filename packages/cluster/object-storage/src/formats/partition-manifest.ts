@@ -23,8 +23,8 @@ export function emptyAt(manifest: PartitionManifest, start: Offset): PartitionMa
 }
 
 /**
- * Whether the local log continues the copy in the bucket. It must reach the manifest's end offset, and have the same
- * leader epoch there, as far as both know that epoch.
+ * Whether the local log continues the partition's copy in the bucket. The log must reach the manifest's end offset. If
+ * both log and manifest know the leader epoch of the last uploaded record, they must agree on it.
  */
 export function continues(
   log: Pick<PartitionLog, 'startOffset' | 'endOffset' | 'epochs'>,

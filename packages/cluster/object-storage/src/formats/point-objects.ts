@@ -7,8 +7,8 @@ import { objectKey, type Pointer } from './object-key.ts';
 import { readEitherWay } from './second-copy.ts';
 
 /**
- * The most partition manifests in one blob of a restore point. The topics that the point leaves out have the same
- * limit.
+ * The most partition manifests in one blob of a restore point. A blob also names at most this many topics that the
+ * restore point leaves out.
  */
 const POINT_MANIFESTS_MAX = 5000;
 /** The most bytes of cluster metadata in one blob of a restore point. */

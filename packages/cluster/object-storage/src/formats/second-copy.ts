@@ -1,9 +1,10 @@
 /**
- * Roots, pages and the parts of restore points point to other objects, so losing one would hide much more. Their
- * pointers therefore include a second way to get the same content.
+ * The roots and pages of a partition's index in the bucket, and the parts of restore points, point to other objects.
+ * Losing one of them would make all those objects unreachable. Their pointers therefore include a second way to get the
+ * same content.
  *
- * Usually that is a copy in another object. But a quiet broker uploads only one pack in each round, and a second pack
- * would double its requests. So if a root differs little from the previous one, its pointer instead holds the
+ * Usually the second way is a copy in another object. But a quiet broker uploads only one object a minute, and a second
+ * object would double its requests. So if a root differs little from the previous one, its pointer instead holds the
  * difference and points to the previous root.
  */
 import { TierRoot, TierRootDelta } from '@moldau/proto';
@@ -11,8 +12,8 @@ import { DamagedBlob, MissingSecret } from './bucket.ts';
 import type { Pointer } from './object-key.ts';
 
 /**
- * The most bytes that the difference between two roots may add to a partition manifest. That is room for two tree
- * entries: one from a merge and one from an upload.
+ * The most bytes that a partition manifest may spend on the difference between the root of its tree and the previous
+ * root. That is room for two tree entries: one from merging small extents, and one from an upload.
  */
 const DELTA_BYTES_MAX = 320;
 
@@ -20,8 +21,8 @@ const DELTA_BYTES_MAX = 320;
 type ReadBlob = (at: Pointer) => Promise<Uint8Array>;
 
 /**
- * Whether the error means that a blob cannot be read. A missing secret counts, because a damaged header can look like
- * one.
+ * Whether the error means that a blob cannot be read. A missing encryption secret counts too, because a damaged blob
+ * header may name a secret that does not exist.
  */
 export function isUnreadable(error: unknown): error is DamagedBlob | MissingSecret {
   return error instanceof DamagedBlob || error instanceof MissingSecret;
@@ -57,13 +58,13 @@ async function readSecondWay({ copy, delta }: Pointer, read: ReadBlob): Promise<
   if (delta === undefined) return plain;
   const shared = TierRoot.decode(plain).entries.slice(delta.sharedStart, delta.sharedEnd);
   const { entries = [], open = [] } = delta.rest ?? {};
-  // Copy the result, because the cache needs a buffer that nothing else shares.
+  // Copy the encoded root, because the blob cache needs a buffer that nothing else shares.
   return new Uint8Array(TierRoot.encode({ entries: [...shared, ...entries], open }));
 }
 
 /**
- * Describes a root by its difference from an earlier root, so that it needs no second copy. Returns undefined if the
- * difference would make the partition manifest too large.
+ * Describes the root of a partition's tree by its difference from an earlier root, so that the bucket needs no second
+ * copy of the new root. Returns undefined if the difference would make the partition manifest too large.
  */
 export function asDelta(
   { entries, open }: TierRoot,
@@ -76,7 +77,8 @@ export function asDelta(
   const rest = { entries: entries.slice(count), open };
   const encoded = TierRootDelta.encode({ sharedStart, sharedEnd: sharedStart + count, rest });
   if (encoded.length > DELTA_BYTES_MAX) return undefined;
-  // Decode the difference again, because a tree entry in memory may still hold its record batches.
+  // Return the decoded bytes instead of `rest`, because a tree entry in memory may still refer to its record batches,
+  // which must not be kept alive.
   return {
     copy: earlier && count > 0 ? withoutSecondWay(earlier.at) : undefined,
     delta: TierRootDelta.decode(encoded),

@@ -1,6 +1,6 @@
 import { ObjectStoreError } from '@moldau/base';
 
-/** The base of the errors for a bucket that answers, but whose content cannot be used. */
+/** The base class of the errors in which the bucket answers, but its content cannot be used. */
 export abstract class StorageError extends Error {}
 
 /** Whether the bucket, its content or a missing secret has caused the error. */

@@ -8,25 +8,26 @@ export type TreeEntry = TierEntry;
 export type RemoteConfig = Pick<LogConfig, 'retentionMs' | 'retentionBytes' | 'compaction'>;
 
 /**
- * Extents are joined only within this fraction (1/8) of the retention time or compaction lag. That bounds how much a
- * join delays the deletion or compaction of the older extent.
+ * Two extents are joined only if they were written in the same eighth of the retention time or of the minimum
+ * compaction lag. That bounds how much a join delays the deletion or compaction of the older records.
  */
 const PARTS_OF_A_WAIT = 8;
 /**
- * A timestamp further in the future than this is taken to be wrong. Up to this limit, the broker's clock may be behind
- * instead.
+ * A record timestamp that is more than this far in the future is taken to be wrong. A smaller lead is accepted, because
+ * the broker's clock may be behind.
  */
 const AHEAD_MS_MAX = 365 * 24 * 3_600_000;
 
 /**
- * Returns the time from which the age of a tree entry counts. A plausible record timestamp is used even if it is later
- * than the upload. Otherwise, if the uploading leader's clock was behind, its successor would delete new records.
+ * Returns the time from which the records of a tree entry age. Their highest timestamp is used if it is plausible, even
+ * if it is later than the upload. The uploading leader's clock may have been behind, and the next leader would then
+ * delete new records as old.
  */
 export function agesFromMs({ newestMs, maxTimestamp }: TreeEntry, nowMs: number): number {
   return maxTimestamp > nowMs + AHEAD_MS_MAX ? newestMs : Math.max(newestMs, maxTimestamp);
 }
 
-/** Returns one tree entry that covers these adjacent entries. It has no pointer yet. */
+/** Returns one tree entry that covers these adjacent entries. The result does not point to a blob yet. */
 export function joined(entries: readonly TreeEntry[]): TreeEntry {
   const whole = { ...present(entries[0], 'the first of joined entries'), at: undefined };
   for (const entry of entries.slice(1)) {
@@ -45,8 +46,8 @@ export function bytesOf(entries: readonly TreeEntry[]): number {
 }
 
 /**
- * Returns the index of the first loose extent. Loose extents are the small ones at the end of a tree, which still lie
- * in packs.
+ * Returns the index of the first loose extent. Loose extents are the small ones at the end of a tree, which still share
+ * their objects (packs) with other partitions.
  */
 export function looseIndex(entries: readonly TreeEntry[]): number {
   return entries.findLastIndex(({ at }) => at?.isPack !== true) + 1;

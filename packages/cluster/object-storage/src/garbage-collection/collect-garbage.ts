@@ -1,7 +1,7 @@
 /**
  * Garbage collection deletes the objects to which no partition manifest, restore point or pin refers. A later manifest
- * can refer only to objects that those refer to, and to new objects of a recent generation. So an object that is
- * garbage according to a saved cluster manifest stays garbage, however late it is deleted.
+ * can refer only to objects that one of these refers to, and to new objects of a recent generation. So an object that
+ * is garbage according to a saved cluster manifest stays garbage, however late it is deleted.
  */
 import { OBJECT_KEYS_MAX, type Ports } from '@moldau/base';
 import {
@@ -31,8 +31,8 @@ interface Objects extends FolderAccess {
 }
 
 /**
- * Another cluster's folder in which this cluster has old pins. They are replaced by one new pin that holds only the
- * objects still in use.
+ * Another cluster's folder in which this cluster has old pins. Garbage collection replaces them by one new pin, which
+ * protects only the objects that this cluster still uses.
  */
 interface Loan {
   readonly oldPins: readonly string[];
@@ -41,8 +41,8 @@ interface Loan {
 }
 
 /**
- * Returns the lowest generation of new objects that a commit may refer to. It is one below the current generation, so
- * that an upload that began before the last garbage collection can still finish.
+ * Returns the lowest generation of new objects that a partition manifest may refer to when it is committed. It is one
+ * below the current generation, so that an upload that began before the last garbage collection can still finish.
  */
 export function generationMin({ generation }: { readonly generation: number }): number {
   return generation - 1;
@@ -50,7 +50,7 @@ export function generationMin({ generation }: { readonly generation: number }): 
 
 /**
  * Deletes the unused objects of the cluster's own folder, renews its pins in other folders, and deletes the unused
- * objects of those that are retired. It deletes nothing unless all trees could be read.
+ * objects of the other folders that are retired. It deletes nothing unless all trees could be read.
  *
  * @param clusterManifest must have been saved
  * @throws DamagedTree, DamagedPoint, UnreadablePin, MissingSecret, ObjectStoreError
@@ -92,8 +92,8 @@ export async function collectGarbage(
   }
   for (const folder of lenders.keys()) {
     if (!(await isRetired({ folder, bucket }))) continue;
-    // Delete these before the objects. If the manifest that marks the folder as retired gets lost, nothing must list
-    // its restore points again.
+    // Delete the fallback copies and cluster manifests before the objects. Otherwise, if the manifest that marks the
+    // folder as retired got lost, they would list restore points whose objects are gone.
     await deleteFallbackCopies({ folder, bucket }, await listFallbackCopies({ folder, bucket }));
     await deleteRetiredManifests({ folder, bucket });
     await deleteUnused(ports, { folder, bucket, generationEnd: Infinity }, undefined, events);

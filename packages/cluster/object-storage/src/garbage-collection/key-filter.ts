@@ -1,8 +1,8 @@
 import { ByteReader, type Random } from '@moldau/base';
 
 /**
- * The most memory for the filter of objects in use. With up to 16 million objects, 1 in 100,000 unused ones is mistaken
- * for used, and stays until the next garbage collection.
+ * The most memory for the Bloom filter in which garbage collection marks the objects in use. With up to 16 million
+ * objects, 1 in 100,000 unused ones is mistaken for used, and stays until the next garbage collection.
  */
 const FILTER_BYTES_MAX = 64 * 1024 * 1024;
 const BYTES_PER_KEY = 4;
@@ -10,8 +10,8 @@ const PROBES = 8;
 const SALTS_BYTES = 8;
 
 /**
- * A Bloom filter of object keys. Each filter has its own salt, so the next one has different false positives. Pins
- * store such a filter in the bucket, so the hash function must never change.
+ * A Bloom filter of object keys. Each filter has its own salt, so the next one has different false positives. The hash
+ * function must never change, because a cluster stores such a filter in the bucket to pin objects of another cluster.
  */
 export class KeyFilter {
   /** The stored form: two salts as u32, then the bits. */

@@ -13,14 +13,14 @@ import { RemoteLog } from '../reads/remote-log.ts';
 /** The most partition trees that garbage collection reads at once. */
 const WALKS_MAX = 8;
 /**
- * The size of the cache for marking. Each blob is read only once, so it only holds the blocks of packs that adjacent
- * roots share.
+ * The size of the cache with which garbage collection finds the objects in use. Each blob is read only once, so the
+ * cache only lets tree roots that lie in the same object share its download.
  */
 const CACHE_BYTES = 32 * 1024 * 1024;
 
 /**
- * The error for a partition whose root or one of whose pages is damaged. Nothing can be deleted then, since any object
- * may belong to that partition.
+ * The error for a partition whose tree in the bucket has a damaged root or page. Garbage collection can delete nothing
+ * then, since any object may belong to that partition.
  */
 export class DamagedTree extends DamagedBlob {
   readonly of: ManifestItem;
@@ -32,8 +32,8 @@ export class DamagedTree extends DamagedBlob {
 }
 
 /**
- * The error for a restore point that is damaged, or has a damaged tree. Nothing can be deleted then, since any object
- * may belong to that point.
+ * The error for a restore point that is damaged, or has a damaged tree. Garbage collection can delete nothing then,
+ * since any object may belong to that restore point.
  */
 export class DamagedPoint extends DamagedBlob {
   constructor({ id }: PointEntry, cause: DamagedBlob) {
@@ -84,8 +84,8 @@ class Walker {
   }
 
   /**
-   * Walks the trees of one set. Roots are read in the order in which they lie in packs, so that one request serves many
-   * partitions.
+   * Walks the trees of these partition manifests. The roots are read in the order of their objects and positions, so
+   * that one download serves many partitions.
    */
   async walk(manifests: readonly ManifestItem[]): Promise<void> {
     const trees = new Map(

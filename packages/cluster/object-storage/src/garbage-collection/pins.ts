@@ -1,7 +1,7 @@
 /**
  * A pin is an object in one cluster's folder with which another cluster, its owner, keeps objects there from being
- * deleted. It names objects, not trees, and is not encrypted. So garbage collection needs neither the owner's secrets
- * nor its objects.
+ * deleted. A pin names the objects directly, instead of pointing to a partition's tree, and is not encrypted. So
+ * garbage collection needs neither the owner's secrets nor its objects.
  *
  *     0  u32  CRC-32C of the rest
  *     4       TierPin
@@ -22,11 +22,14 @@ import { generationOf } from '../formats/object-key.ts';
 import { StorageError } from '../formats/storage-error.ts';
 import { KeyFilter } from './key-filter.ts';
 
-/** How often garbage collection lists the pins of a folder. It gives up if each listing shows a new pin. */
+/**
+ * The most times that one garbage collection lists the pins of a folder. It gives up if every listing still shows a pin
+ * that it has not read.
+ */
 const PIN_LISTS_MAX = 8;
 /**
- * The start of the key of an object that marks the end of a listing of pins. It sorts after every folder id, which has
- * 22 characters.
+ * The key prefix of the marker object that proves that a listing of pins is complete. The key of a pin begins with a
+ * folder id of 22 characters, so the marker sorts after all pins.
  */
 const LIST_END = `${'z'.repeat(23)}-end-`;
 const PIN_KEY = /\/pins\/([\w-]+)-(\d{10})-[\w-]{22}$/;
@@ -34,15 +37,15 @@ const PIN_KEY = /\/pins\/([\w-]+)-(\d{10})-[\w-]{22}$/;
 interface PinName {
   readonly owner: string;
   /**
-   * A generation of the pin's owner. The owner deletes the pin when its garbage collection would delete an unused
-   * object of this generation.
+   * The generation in which the owner, the cluster that needs the pinned objects, wrote the pin. The owner's garbage
+   * collection deletes the pin once it deletes unused objects of that generation.
    */
   readonly generation: number;
 }
 
 type ListedPin = PinName & { readonly key: string };
 
-/** The error for a pin that cannot be read. Nothing can be deleted then, since the pin may hold any object. */
+/** The error for a pin that cannot be read. Nothing can be deleted then, since the pin may protect any object. */
 export class UnreadablePin extends StorageError {
   override readonly name = 'UnreadablePin';
 }
@@ -82,9 +85,9 @@ function pinsAmong(keys: readonly string[]): ListedPin[] {
 }
 
 /**
- * Runs the work with a function that lists pins and proves each listing complete. With an empty or incomplete listing,
- * garbage collection would delete what other clusters use. So a marker object is first written behind all pins, and
- * each listing must include it.
+ * Calls `work` with a function that lists the folder's pins, and that throws if the listing is incomplete. With an
+ * incomplete listing, garbage collection would delete objects that other clusters use. So a marker object whose key
+ * sorts after all pins is written first, and each listing must include it.
  *
  * @throws ObjectStoreError
  */
@@ -95,15 +98,18 @@ async function withWholeLists<T>(
 ): Promise<T> {
   const ends = `${access.folder}/pins/${LIST_END}`;
   const own = ends + randomUuid(random);
-  // Markers left by failed garbage collections are deleted too. If one belongs to another cluster that is still
-  // collecting, that cluster starts again.
+  // Also delete the marker objects that failed garbage collections have left. If a marker belongs to another cluster
+  // whose garbage collection is still running, that garbage collection fails and is retried.
   const leftovers = new Set([own]);
   await access.bucket.put(own, [utf8Encode('end of the pins\n')]);
   try {
     return await work(async () => {
       const keys = await listKeys(access);
       if (!keys.includes(own))
-        throw new ObjectStoreError('unavailable', `The list of the bucket lacks the new object ${own}.`);
+        throw new ObjectStoreError(
+          'unavailable',
+          `The object ${own} was just written, but a listing of the bucket does not show it. Garbage collection deletes nothing until listings are complete. Check the object store, and any proxy in front of it.`,
+        );
       for (const key of keys) if (key.startsWith(ends)) leftovers.add(key);
       return pinsAmong(keys);
     });

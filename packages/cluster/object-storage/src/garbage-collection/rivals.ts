@@ -10,7 +10,10 @@ import type { FolderAccess } from '../formats/cluster-manifests.ts';
 import { StorageError } from '../formats/storage-error.ts';
 import { listPins, putPin } from './pins.ts';
 
-/** The generation in the name of a rival's pin. No cluster has generation 0, so no other pin has such a name. */
+/**
+ * The generation in the key of the pin with which a second cluster on copied disks stops garbage collection. No cluster
+ * has generation 0, so no other pin has such a key.
+ */
 const RIVAL_GENERATION = 0;
 const ALL_GENERATIONS = 2 ** 31 - 1;
 
@@ -26,7 +29,8 @@ export class ContestedFolder extends StorageError {
 }
 
 /**
- * Pins all objects of the folder. This stops the garbage collection of the other cluster, which now writes to it.
+ * Pins all objects of this cluster's folder, after another cluster on a copy of the same disks has taken the folder
+ * over. The pin stops the other cluster's garbage collection.
  *
  * @throws ObjectStoreError
  */
@@ -40,7 +44,7 @@ export async function checkUncontested(access: FolderAccess): Promise<void> {
   if (await hasRival(access)) throw new ContestedFolder(access.folder);
 }
 
-/** Returns the prefix of the keys of a rival's pin. */
+/** Returns the prefix of the keys of the pin that {@link contestFolder} writes. */
 export function rivalPrefix(folder: string): string {
   return `${folder}/pins/${folder}-${String(RIVAL_GENERATION).padStart(10, '0')}-`;
 }

@@ -11,18 +11,19 @@ const DOWNLOADS_MAX = 24;
 /** The memory that a cached blob takes in addition to its bytes. */
 const SLOT_BYTES = 400;
 /**
- * Limits on the roots and pages that are cached in decoded form. `sizeMax` counts their encoded size; decoded they take
- * several times as much.
+ * Limits on the decoded roots and pages of partitions' trees in the cache. `sizeMax` counts their encoded bytes. In
+ * decoded form they take several times as much memory.
  */
 const DECODED = { entriesMax: 256, sizeMax: 1024 * 1024 };
 /**
- * A blob that nobody reads leaves the cache after one to two times this long. Most such blobs are roots that have been
- * replaced.
+ * A blob that nobody reads leaves the cache after at least this time, and at most twice this time. Most such blobs are
+ * tree roots that an upload has replaced.
  */
 const IDLE_MS = 30 * 60_000;
 /**
- * How the cache is divided. Read-ahead may use only part of the share for held extents, so that other readers need not
- * wait for it.
+ * The fractions of the cache for the roots and pages of trees (`nodes`), for recently used extents (`recent`), and for
+ * extents that consumers are still reading (`held`). Read-ahead may fill `held` only up to `ahead`, so that other
+ * readers need not wait for room.
  */
 const SHARES = { nodes: 1 / 8, recent: 1 / 2, held: 3 / 8, ahead: 1 / 4 };
 
@@ -40,16 +41,19 @@ export class BlobCache {
   readonly limits: TierLimits;
   readonly #ports: Pick<Ports, 'timers'>;
   readonly #bucket: Bucket;
-  /** Roots and pages. They are cached separately, so that a scan of many extents does not push them out. */
+  /**
+   * The roots and pages of partitions' trees. They are cached separately, so that a scan of many extents does not push
+   * them out.
+   */
   readonly #nodes: RecentlyUsed<string, Uint8Array>;
-  /** Recently used extents, and blocks of packs. */
+  /** Recently used extents, and blocks of the objects that many partitions share (packs). */
   readonly #recent: RecentlyUsed<string, Uint8Array>;
   readonly #decoded = new RecentlyUsed<Uint8Array, object>(DECODED);
   readonly #loading = new Map<string, Promise<Uint8Array>>();
   readonly #downloads = new JobQueue(DOWNLOADS_MAX);
   readonly #held = new Map<string, Loan & { readonly timer: Timer }>();
   readonly #loans = new Loans();
-  /** The requests to hold an extent that are waiting for room or for their download. */
+  /** The calls of {@link hold} that are waiting for room in the cache, or for the download of their extent. */
   readonly #holding = new Map<string, Promise<Uint8Array>>();
   readonly #waiting: { readonly bytes: number; readonly admit: () => void }[] = [];
   #heldBytes = 0;
@@ -76,16 +80,17 @@ export class BlobCache {
   }
 
   /**
-   * Checks that exactly this blob can be downloaded and decrypted. Only the blocks of its pack are cached. Throws as
-   * {@link get} does.
+   * Checks that this blob can be downloaded and decrypted, without falling back to its second copy. The blob is not
+   * cached. If it shares its object with other blobs, the downloaded blocks of that object are. Throws as {@link get}
+   * does.
    */
   async check(at: Pointer, kind: BlobKind): Promise<void> {
     release(new Uint8Array((await this.#download(at, kind)).buffer));
   }
 
   /**
-   * Decodes a root or page that {@link get} has returned. The result is cached, because each fetch passes through
-   * several.
+   * Decodes a root or page that {@link get} has returned. The result is cached, because each fetch reads several of
+   * them to find its extent.
    */
   decoded<Node extends object>(codec: MessageCodec<Node>, plain: Uint8Array): Node {
     const known = this.#decoded.get(plain) as Node | undefined;

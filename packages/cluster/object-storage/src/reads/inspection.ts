@@ -11,7 +11,7 @@ import type { Probe } from './probe.ts';
 import { firstOf, type OffsetRange, overlaps } from './ranges.ts';
 import { DamagedRange, leaveToReader, RemoteLog } from './remote-log.ts';
 
-/** The result of checking one root, page or extent. */
+/** The result of checking one blob of a partition's tree in the bucket: the root, a page or an extent. */
 export interface Inspected {
   readonly at: Pointer | undefined;
   /** All offsets below this one have been checked. */
@@ -20,7 +20,7 @@ export interface Inspected {
   readonly loss?: DamagedRange | undefined;
   /**
    * The range that a repair should check. It is set if records cannot be read, or if one of the two copies of a root or
-   * page is missing.
+   * page is missing or damaged.
    */
   readonly suspect?: OffsetRange | undefined;
 }
@@ -28,18 +28,19 @@ export interface Inspected {
 interface InspectionJob {
   readonly range: OffsetRange;
   /**
-   * Whether to report pages without a second copy, as written below level 17 of `metadata.version`. Roots get theirs
-   * when they are rewritten once a day.
+   * Whether to report a page of the tree that has no second copy, because it was written below level 17 of
+   * `metadata.version`. Such roots are not reported, because the daily rewrite gives them a second copy.
    */
   readonly wantsCopies?: boolean;
   /** How many further extents are downloaded while one is being checked. Default 0. */
   readonly ahead?: number;
-  /** Blobs that this manifest also refers to are skipped. */
+  /** A manifest that was checked already. The blobs that it shares with the inspected manifest are skipped. */
   readonly except?: PartitionManifest | undefined;
 }
 
 /**
- * Checks the root, and then the pages and extents in the range, in order. Yields a result for each.
+ * Checks that a partition's blobs can be read from the bucket: first the root of its tree, and then the pages and
+ * extents in `job.range`, in order. Yields a result for each.
  *
  * @throws ObjectStoreError
  */
@@ -108,7 +109,10 @@ export async function lossOf(probe: Probe, extent: TreeEntry): Promise<DamagedRa
   return fault === undefined ? undefined : new DamagedRange(extent, fault);
 }
 
-/** Whether a check of this tree would read the entry's blob and everything below it. */
+/**
+ * Whether the tree of `remote` has this entry too, so that a check of that tree reads the entry's blob and all blobs
+ * below it.
+ */
 async function reaches(remote: RemoteLog, { at, height, base, end }: TreeEntry): Promise<boolean> {
   const { start, truncation } = remote.manifest;
   if (at === undefined || end > (truncation?.end ?? Infinity) || (height > 0 ? base < start : end <= start))

@@ -9,7 +9,7 @@ export interface Loan {
 /**
  * Counts the readers of cached blobs, and frees a blob's memory once the cache has dropped it and the last reader is
  * done. Otherwise a consumer of old records would make Node collect the whole heap every few seconds, which delays all
- * producers. If a reader never ends its loan, the blob is left to Node's collector.
+ * producers. If a reader never calls `end`, the blob is left to Node's collector.
  */
 export class Loans {
   readonly #counts = new WeakMap<Uint8Array, number>();
@@ -28,8 +28,8 @@ export class Loans {
   }
 
   /**
-   * Records that the cache has dropped the blob, which must not share its buffer. A blob that was never lent is kept
-   * until its first reader is done.
+   * Records that the cache has dropped the blob, which must not share its buffer. If the blob has had no reader yet,
+   * its memory is freed only after its first reader is done.
    */
   drop(plain: Uint8Array): void {
     this.#dropped.add(plain);

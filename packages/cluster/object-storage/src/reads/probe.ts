@@ -5,12 +5,14 @@ import { nameOf, type Pointer } from '../formats/object-key.ts';
 import { isUnreadable, withCopy } from '../formats/second-copy.ts';
 import { BlobCache } from './blob-cache.ts';
 
-/** The cache size of one search for damage. It holds the blocks of packs that adjacent partitions share. */
+/**
+ * The cache size of one search for damage. The cache lets partitions with blobs in the same object share its download.
+ */
 const PROBE_CACHE_BYTES = 32 * 1024 * 1024;
 
 /**
- * Checks whether blobs can be read from the bucket right now. It starts with an empty cache of its own, so each short
- * piece of work needs a new probe.
+ * Checks whether blobs can be read from the bucket right now. A probe has its own cache, which starts empty, and
+ * remembers its results. So use a probe only briefly, and make a new one for the next check.
  */
 export class Probe {
   /** The cache for the roots and pages that lead to the checked blobs. */

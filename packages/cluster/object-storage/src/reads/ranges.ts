@@ -23,7 +23,10 @@ export function overlaps(left: OffsetRange, right: OffsetRange): boolean {
   return left.base < right.end && right.base < left.end;
 }
 
-/** Returns the range of just the first offset. Checking that reads the root and pages above it, and a single extent. */
+/**
+ * Returns a range with only the first offset of the given range. To check it for damage, a reader needs only one
+ * extent, and the root and pages that lead to it.
+ */
 export function firstOf({ base }: OffsetRange): OffsetRange {
   return { base, end: base + 1 };
 }

@@ -18,7 +18,10 @@ import { isStorageError } from '../formats/storage-error.ts';
 import { bytesOf, type TreeEntry } from '../formats/tree-entry.ts';
 import type { Blobs } from './blob-cache.ts';
 
-/** How many downloads one read starts in advance. So the read-ahead grows the longer a consumer goes on reading. */
+/**
+ * The most downloads of later extents that one read starts. Each read adds its own, so the read-ahead grows the longer
+ * a consumer goes on reading.
+ */
 const PREFETCHES_PER_READ = 2;
 
 /** The error for damage in the bucket, with the offsets that cannot be read because of it. */
@@ -120,8 +123,8 @@ export class RemoteLog {
   }
 
   /**
-   * Visits the pointers to the root, and to the pages and extents from the log start offset on. It downloads no extent,
-   * and only the pages for which `enters` returns true.
+   * Visits the pointers to the root of the partition's tree, and to the pages and extents from the log start offset on.
+   * It downloads no extent, and only the pages for which `enters` returns true.
    */
   async walk(visit: (at: Pointer) => void, enters?: (page: Pointer, from: Offset) => boolean): Promise<void> {
     const { root, start } = this.manifest;
@@ -155,8 +158,8 @@ export class RemoteLog {
   }
 
   /**
-   * Returns the fewest tree entries that cover all offsets from this one on. The first may begin earlier only if it is
-   * an extent.
+   * Returns the fewest tree entries that cover all offsets from `offset` on. The first entry may begin before `offset`
+   * only if it is an extent.
    */
   async entriesFrom(offset: Offset): Promise<TreeEntry[]> {
     return (await this.entriesSplitAt([offset])).filter(({ end }) => end > offset);
@@ -234,7 +237,7 @@ function within({ bytes, end }: TreeEntry, blob: Uint8Array): Uint8Array {
   return blob.subarray(0, splitBatches(blob).find(({ header }) => batchEndOffset(header) > end)?.position);
 }
 
-/** Ignores a failed read-ahead. If the failure lasts, the reader gets it from its own download. */
+/** Ignores a failed read-ahead. If the failure lasts, the reader's own download of that extent fails and reports it. */
 export function leaveToReader(error: unknown): void {
   if (!isStorageError(error)) throw error;
 }

@@ -27,7 +27,7 @@ interface Verified {
 interface Found {
   readonly index: number;
   readonly remote: RemoteLog;
-  /** An extent to check, or the range that a damaged root or page hides. */
+  /** An extent to check, or the offsets that cannot be reached because the root or a page of the tree is damaged. */
   readonly range: TreeEntry | DamagedRange;
 }
 

@@ -1,4 +1,7 @@
-/** The leader's side of refills. It finds out which records the disks should keep, and tells the replicas that ask. */
+/**
+ * The leader's side of refills, in which replicas download older records that they lack from the bucket. The leader
+ * finds out which records the disks should keep, and tells the replicas that ask.
+ */
 import { RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { type PlanRefillRequest, type RefillPlan, TierRefillsService } from '@moldau/proto';
 import { RemoteLog } from '../reads/remote-log.ts';
@@ -27,8 +30,8 @@ export class RefillPlans {
   }
 
   /**
-   * Finds out which records the disks should keep, for the partitions in which a replica may lack some. Each is checked
-   * at most once in a round.
+   * Finds out which records the disks should keep, for the partitions in which a replica may lack some. Each partition
+   * is checked at most once in `roundMs`.
    */
   async measureDoubted(leds: readonly LedManifest[]): Promise<void> {
     const { ports, limits, failures } = this.#context;
@@ -52,8 +55,8 @@ export class RefillPlans {
     const { manifest, kept, partition } = this.#ledOf(request);
     const range = kept.of(manifest);
     if (range === undefined) throw new RequestError('OFFSET_NOT_AVAILABLE', 'the local retention has just changed');
-    // Wait until the first upload is compacted. It may have values whose tombstones another replica has already
-    // removed.
+    // Reject the request until the first upload of the log has been compacted in the bucket. Until then the bucket may
+    // have values whose tombstones another replica has already removed.
     if (partition.config.isCompacted && Math.max(manifest.compactedEnd, manifest.start) < manifest.firstCopyEnd)
       throw new RequestError('OFFSET_NOT_AVAILABLE', 'the copy in object storage waits for its first compaction');
     return { manifest, ...range };

@@ -26,8 +26,8 @@ const PLAN_TIMEOUT_MS = 30_000;
 /** How long a replica may lack older records before that is reported as a problem. */
 const PATIENCE_MS = 15_000;
 /**
- * The size of one part of a refill, as a multiple of `roundBytes`: 256 MiB. A crash undoes at most the parts since the
- * last checkpoint.
+ * How much a replica that lacks older records downloads from the bucket in one part, as a multiple of `roundBytes`: 256
+ * MiB. A crash undoes at most the parts since the data directory's last checkpoint.
  */
 const PART_ROUNDS = 4;
 
@@ -55,7 +55,8 @@ interface Shortage {
   failureCount: number;
   obstacle: { readonly reason: keyof typeof REMEDIES; readonly message: string } | undefined;
   /**
-   * The end offset of the damage that the last attempt ran into. The next attempt downloads only the records after it.
+   * The end offset of the damage in the bucket that the last download ran into. The next attempt downloads only the
+   * records after it.
    */
   damagedEnd: Offset;
 }
@@ -102,7 +103,7 @@ export class Refills<P extends Partition> {
     return [...found.values()].map(({ partition: { topic, partition, log, history }, shortage, numbers }) => {
       const {
         reason = 'running',
-        message = 'they are being downloaded from the bucket, or are waiting for their turn',
+        message = 'the missing records are being downloaded from the bucket, or are waiting for their turn',
       } = shortage.obstacle ?? {};
       return problemOf('storage-short', {
         summary: `broker ${nodeId} lacks older records of ${topic} that its disks should keep`,
@@ -157,9 +158,10 @@ export class Refills<P extends Partition> {
   }
 
   /**
-   * Refills the replicas that lack the fewest records first. It finishes one before the next, since a compacted log
-   * would otherwise be compacted again after each part. Leaders come before followers, which cannot evict while their
-   * leader lacks records.
+   * Downloads the missing older records of one replica after the other. Leaders come first, because followers delete no
+   * local records while their leader lacks some. Among leaders, and among followers, the replica that lacks the fewest
+   * records comes first. A replica is finished before the next begins, since a compacted log would otherwise be
+   * compacted again after each part.
    */
   async #run(): Promise<void> {
     const { clock } = this.#context.ports;
@@ -179,7 +181,10 @@ export class Refills<P extends Partition> {
     for (const directory of changed) if (!this.#isClosed) await directory.checkpoint().catch(expected);
   }
 
-  /** Tries to download one part. Returns whether the replica got it. */
+  /**
+   * Tries to download the next part of the older records that a replica lacks. Returns whether the replica got that
+   * part.
+   */
   async #attempt(directory: LogDirectory, partition: P, shortage: Shortage): Promise<boolean> {
     try {
       const outcome = await this.#refill(directory, partition, shortage.damagedEnd);

@@ -22,16 +22,16 @@ const DAMAGED_TOPICS_MAX = 10;
 
 export interface Review {
   /**
-   * The suspects at which a current partition manifest needs a repair, each with the records that cannot be read, if
-   * any.
+   * The checked ranges in which a current partition manifest needs a repair. Each maps to the records that cannot be
+   * read, or to undefined if only a second copy is missing or damaged.
    */
   readonly ofManifests: ReadonlyMap<TierSuspect, DamagedRange | undefined>;
   /**
-   * The damaged topics of each restore point, by its id; an intact point has an empty list. An empty topic name stands
-   * for the point's own objects.
+   * The damaged topics of each restore point, by its id; an intact point has an empty list. An empty topic name means
+   * that the restore point itself cannot be read.
    */
   readonly ofPoints: ReadonlyMap<string, readonly PointOmission[]>;
-  /** The suspects at which damage was confirmed, in a manifest or in a restore point. */
+  /** The checked ranges in which damage was confirmed, in a current partition manifest or in a restore point. */
   readonly confirmed: ReadonlySet<TierSuspect>;
 }
 
@@ -73,8 +73,8 @@ export async function review(
 }
 
 /**
- * Checks the suspects in these partition manifests. Returns one unreadable range for each of the first few damaged
- * topics.
+ * Reads the ranges with possible damage (`suspects`) in these partition manifests. Returns one unreadable range for
+ * each of the first few damaged topics.
  *
  * @throws ObjectStoreError
  */
@@ -108,8 +108,8 @@ export function lossText({ partition }: Pick<TierSuspect, 'partition'>, { messag
 }
 
 /**
- * Reads the root, pages and extent that lead to the suspect's first offset. Returns undefined if all of them are
- * intact.
+ * Reads the extent with the first offset of a range with possible damage, and the root and pages that lead to it.
+ * Returns undefined if all of them are intact.
  */
 async function lookAt(
   probe: Probe,

@@ -5,8 +5,9 @@ import type { StorageCoordinator } from '../coordinator/storage-coordinator.ts';
 import { Scrub } from './scrub.ts';
 
 /**
- * Adds the scrub, the regular check of the bucket for damage, to the storage coordinator. Tasks that are added later
- * can find it with `of`.
+ * Adds the scrub, the regular check of the bucket for damage, to the storage coordinator. Returns the handler through
+ * which leaders exchange damaged ranges with the scrub, and the function `of`, with which tasks that are added later
+ * get the scrub.
  */
 export function addScrub(coordinator: StorageCoordinator): {
   readonly handler: RpcHandler;

@@ -15,7 +15,7 @@ import type { ScrubReads } from './scrub-reads.ts';
 type Manifests = ReadonlyMap<string, Pick<ManifestItem, 'tierId' | 'partition' | 'manifest'>>;
 
 interface StepJob {
-  /** Whether a page without a second copy counts as needing repair. */
+  /** Whether a page of a partition's tree without a second copy counts as needing repair. */
   readonly wantsCopies: boolean;
   readonly goesOn: () => boolean;
   readonly onSuspect: (suspect: TierSuspect) => void;
@@ -23,7 +23,8 @@ interface StepJob {
 }
 
 /**
- * Continues the pass from the cursor, and always makes some progress. Returns the new cursor, or undefined at the end.
+ * Continues the scrub's pass over the bucket from the cursor, and always makes some progress. Returns the new cursor,
+ * or undefined at the end.
  *
  * @throws ObjectStoreError, RequestError
  */
@@ -58,7 +59,8 @@ export async function scrubStep(
     const manifests = await manifestsOf(point);
     for (const key of [...manifests.values()].filter((each) => byKey(each, first) >= 0).sort(byKey)) {
       const { tierId, partition } = key;
-      // Look the manifest up again: garbage collection may have deleted the objects of an earlier one.
+      // Look up the partition's current manifest. It may have changed since this loop began, and garbage collection may
+      // have deleted the objects of the earlier manifest.
       const manifest: PartitionManifest | undefined = manifests.get(manifestName(key))?.manifest;
       const range = { base: byKey(key, first) === 0 ? first.offset : 0, end: Infinity };
       const rules =

@@ -5,7 +5,8 @@ import { TIER_LIMITS_DEFAULT } from '../formats/limits.ts';
 import { Probe } from '../reads/probe.ts';
 
 /**
- * Each request of the scrub counts as at least this many bytes, so that its limit on bytes also limits the requests.
+ * Each request of the scrub counts as at least this many bytes, so that `scrubBytesPerSecond` also limits the rate of
+ * requests.
  */
 const SCRUB_REQUEST_BYTES_MIN = 256 * 1024;
 
@@ -20,7 +21,8 @@ export class ScrubReads {
     this.bucket = bucket;
     this.#coordinator = coordinator;
     this.#rate = new WorkRate(coordinator.context, () => {
-      // This throws when the broker is no longer the storage coordinator, which ends a long pause.
+      // `checkReady` throws when the broker is no longer the storage coordinator, so the scrub does not sit out a long
+      // pause.
       coordinator.checkReady();
       return bytesPerSecond;
     });

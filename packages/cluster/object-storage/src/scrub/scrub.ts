@@ -33,11 +33,14 @@ const FIRST_SCRUB_MS = 600_000;
  */
 const SUSPECTS_MAX = 5000;
 /**
- * The most ranges with possible damage that are checked for a new restore point. If there are more, a later review
- * checks them.
+ * The most ranges with possible damage that are checked before a new restore point is stored. If there are more, the
+ * scrub checks them later.
  */
 const NEW_POINT_SUSPECTS_MAX = 32;
-/** Known damage is read again after one round of uploads, and then at growing intervals of up to this many rounds. */
+/**
+ * The longest interval at which known damage is read again, as a multiple of `roundMs`. The interval starts at
+ * `roundMs`, and grows with each check.
+ */
 const REVIEW_ROUNDS_MAX = 60;
 
 /**
@@ -57,7 +60,7 @@ export class Scrub implements CoordinatorTask {
   readonly #suspects = new Map<string, TierSuspect>();
   readonly #unreviewed = new Set<string>();
   #review: (Review & { readonly id: number }) | undefined;
-  /** The monotonic time at which the next review is due. */
+  /** The monotonic time at which the ranges with possible damage are read again. */
   #reviewMs = Infinity;
   #reviewCount = 0;
   #droppedCount = 0;
@@ -81,7 +84,7 @@ export class Scrub implements CoordinatorTask {
     const { scrubMs } = this.#tuning;
     const { beganMs, cursor } = this.#progress;
     this.#noteGarbageCollectionError();
-    // If the clock has jumped, in either direction, the scrub merely runs early.
+    // Use the absolute difference, so that a jump of the wall clock in either direction merely starts the scrub early.
     const isDue =
       Math.abs(clock.wallMs() - (beganMs || this.#sinceMs)) >= (beganMs ? scrubMs : Math.min(scrubMs, FIRST_SCRUB_MS));
     if (clock.nowMs() >= this.#reviewMs) this.#duty.run(() => this.#reviewAll(reads));
@@ -89,8 +92,8 @@ export class Scrub implements CoordinatorTask {
   }
 
   /**
-   * Records the damage that a leader has found. Returns the damage that the last review found in the current partition
-   * manifests.
+   * Records the damage that a leader has found. Returns the ranges that needed a repair in the current partition
+   * manifests when the scrub last checked them.
    */
   exchange(found: readonly TierSuspect[]): SuspectsResponse {
     for (const suspect of found) this.#suspect(suspect);
@@ -110,7 +113,9 @@ export class Scrub implements CoordinatorTask {
     return damagedTopics(image, await lossesIn(this.#reads.newProbe(), manifests, suspects));
   }
 
-  /** Whether the last review found unreadable records in the topic with this tier id. */
+  /**
+   * Whether the last check of the ranges with possible damage found unreadable records in the topic with this tier id.
+   */
   hasLossIn(tierId: string): boolean {
     return [...(this.#review?.ofManifests ?? [])].some(
       ([suspect, loss]) => suspect.tierId === tierId && loss !== undefined,
@@ -241,8 +246,8 @@ export class Scrub implements CoordinatorTask {
   }
 
   /**
-   * Stores the changes and the scrub's progress. Below level 17 of `metadata.version` nothing is stored, and the next
-   * coordinator starts again.
+   * Stores these changes of the storage coordinator's state, and the scrub's progress. Below level 17 of
+   * `metadata.version` nothing is stored, and the next storage coordinator starts the scrub from the beginning.
    */
   async #store(changes: readonly StateChange[]): Promise<void> {
     if (!this.#hasLevel) return;
@@ -250,7 +255,7 @@ export class Scrub implements CoordinatorTask {
     await this.#coordinator.store([...changes, entryChange(SCRUB_ENTRIES, '', entry)]);
   }
 
-  /** Records a range with possible damage. Returns whether that gives the next review something new to check. */
+  /** Records a range with possible damage. Returns whether the range still has to be checked. */
   #suspect(suspect: TierSuspect): boolean {
     const name = `${manifestName(suspect)}/${suspect.base}`;
     const known = this.#suspects.get(name);
@@ -269,7 +274,8 @@ export class Scrub implements CoordinatorTask {
   }
 
   /**
-   * Records the damage that garbage collection has run into. It reads roots and pages more often than the scrub does.
+   * Records the damage that garbage collection has run into. Garbage collection reads the roots and pages of
+   * partitions' trees more often than the scrub does.
    */
   #noteGarbageCollectionError(): void {
     const error = this.#coordinator.garbageCollectionError;

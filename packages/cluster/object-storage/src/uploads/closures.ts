@@ -28,14 +28,17 @@ export class Closures {
     this.#parts = parts;
   }
 
-  /** Closes the partitions for a deletion. A repeated request changes nothing. */
+  /**
+   * Makes the partitions reject new batches, because their topic is about to be deleted. A repeated request changes
+   * nothing.
+   */
   begin(all: readonly Partition[], { id, ms }: { readonly id: number; readonly ms: number }): void {
     const [closure, partitions] = [{ id }, all.filter((partition) => partition.closure?.id !== id)];
     for (const partition of partitions) partition.closure = closure;
     this.#renewAfter(ms, partitions, closure);
   }
 
-  /** Reopens the partitions after a deletion that has certainly failed. */
+  /** Lets the partitions accept batches again, after the deletion of their topic has certainly failed. */
   cancel(partitions: readonly Partition[], id: number): void {
     for (const partition of partitions) if (partition.closure?.id === id) partition.closure = undefined;
   }
@@ -67,7 +70,8 @@ export class Closures {
       await this.#parts.controllers.changeMetadata(ControllerService.renewLeaders, { partitions });
     } catch (err) {
       if (!(err instanceof RequestError)) throw err;
-      // An older controller cannot refuse a late deletion, so a new epoch would not help.
+      // Reopen the partitions at once. A controller of an older version cannot refuse a late deletion of the topic, so
+      // a new leader epoch would not help.
       if (err.code === 'UNSUPPORTED_VERSION') this.cancel(closed, closure.id);
       else
         this.#ports.logger.warn(

@@ -8,13 +8,14 @@ import { noteDamage, type TieringContext } from './tiering-context.ts';
 import { type CompactionStep, compactionEnd, RemoteCompaction } from './tree/remote-compaction.ts';
 
 /**
- * Compacts the bucket's copies of partitions one after the other, in steps between the rounds of uploads. Small
- * partitions share a step, and the pack that it writes.
+ * Compacts the bucket's copies of partitions one after the other, in steps between the rounds of uploads. Several small
+ * partitions are compacted in one step, and their new extents share one object.
  */
 export class Compactions {
   readonly #context: TieringContext;
   /**
-   * The partitions that wait for compaction. Only the first can have one running, so there is at most one map of keys.
+   * The partitions that wait for compaction. Only the first partition can have a running compaction, so at most one map
+   * of keys is in memory.
    */
   readonly #queue = new Set<LedManifest>();
 
@@ -23,8 +24,8 @@ export class Compactions {
   }
 
   /**
-   * Queues each compacted partition once an hour, or within `max.compaction.lag.ms`, and whenever it has grown by the
-   * size of an extent.
+   * Queues the compacted partitions that are due to be checked for compaction. A partition is due once an hour, or once
+   * in `max.compaction.lag.ms` if that is shorter, and whenever it has grown by the size of an extent.
    */
   consider(leds: readonly LedManifest[]): void {
     const { limits, ports } = this.#context;
@@ -91,8 +92,8 @@ export class Compactions {
   }
 
   /**
-   * Runs one step of a partition's compaction. Returns the next manifest, or undefined if the next round should try
-   * again.
+   * Runs one step of a partition's compaction. Returns the next manifest, or undefined if the next round of uploads
+   * should try again.
    */
   async #stepOne(
     led: LedManifest,

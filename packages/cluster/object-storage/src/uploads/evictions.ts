@@ -12,14 +12,22 @@ import { hasSameRecords, type LedManifest } from './led-manifest.ts';
 import { COMMIT_ROUNDS } from './rounds.ts';
 import type { TieringContext } from './tiering-context.ts';
 
-/** How many partitions are read back from the bucket at once before an eviction. */
+/**
+ * How many partitions at once have their copy in the bucket downloaded and checked, before their local records are
+ * deleted.
+ */
 const READ_BACK_LANES = 4;
-/** How many further extents of a partition are downloaded while one is being read back. */
+/**
+ * How many extents of a partition are downloaded in advance while the check before an eviction reads the current one.
+ */
 const READ_BACK_AHEAD = 3;
-/** After a failed request, the next read-back waits for this fraction of the interval between rounds. */
+/** After a request to the bucket has failed, the checks before evictions pause for this fraction of `roundMs`. */
 const RETRY_SHARE = 1 / 4;
 
-/** A range of local records whose copy was read back, and the intact blobs that hold it. */
+/**
+ * A range of local records whose copy in the bucket was downloaded and found intact, and the names of that copy's
+ * blobs.
+ */
 interface ReadBack {
   readonly manifest: PartitionManifest;
   readonly base: Offset;
@@ -32,16 +40,16 @@ interface ReadBack {
  *
  *     local retention would delete segments ──review──> queued ──readBack──> read ──evict──> deleted
  *
- * A read-back is valid for one eviction, just before the next round of uploads. It is not remembered beyond that, nor
- * after the leadership ends.
+ * A read-back downloads and checks the segments' copy in the bucket. Its result serves one eviction, just before the
+ * next round of uploads. It is forgotten after that, or when the leadership ends.
  */
 export class Evictions {
   readonly #context: TieringContext;
   readonly #queue = new Set<LedManifest>();
   readonly #read = new Map<LedManifest, ReadBack>();
   /**
-   * The partitions whose read-back has found damage. They are read again when their manifest changes, and once in each
-   * round.
+   * The partitions whose copy in the bucket was found damaged before an eviction. The copy is checked again when the
+   * partition's manifest changes, or after `roundMs`.
    */
   readonly #stopped = new WeakMap<LedManifest, { readonly manifest: PartitionManifest; readonly untilMs: number }>();
   #retryMs = 0;
@@ -63,7 +71,10 @@ export class Evictions {
     }
   }
 
-  /** Reads back some of the queued partitions. They share the downloaded blocks of their packs. */
+  /**
+   * Downloads and checks the bucket's copy of the records that the queued partitions want to evict, up to a limit of
+   * bytes. Partitions with extents in the same object share its download.
+   */
   async readBack(): Promise<void> {
     const { ports, bucket, limits, failures } = this.#context;
     if (this.#queue.size === 0 || ports.clock.nowMs() < this.#retryMs) return;
@@ -86,8 +97,8 @@ export class Evictions {
   }
 
   /**
-   * Evicts the records that were read back. It must not run during a round of uploads, which may be about to replace
-   * the blobs that were read.
+   * Deletes the local records whose copy in the bucket {@link readBack} has checked. It must not run during a round of
+   * uploads, which may be about to replace the checked blobs.
    */
   async evict(): Promise<void> {
     for (const [led, read] of this.#read) {
@@ -119,7 +130,7 @@ export class Evictions {
       if (isSound && at !== undefined) blobs.add(nameOf(at));
       if (isSound) end = Math.max(end, next);
       budget.bytes -= at?.bytes ?? 0;
-      // Read at least one whole segment, even beyond the budget, because less could not be evicted.
+      // Read at least one whole segment, even beyond the budget, because only whole segments can be evicted.
       if (!led.isReady || (budget.bytes <= 0 && (!isSound || expiredEnd(led, end) > base))) break;
     }
     if (!isSound) this.#stopped.set(led, { manifest, untilMs: ports.clock.nowMs() + limits.roundMs });

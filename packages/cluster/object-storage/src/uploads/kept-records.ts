@@ -20,7 +20,7 @@ type Kept = Awaited<ReturnType<typeof retainedExtents>>;
  * so a leader that computed the range again would download what it has just evicted.
  */
 export class KeptRecords {
-  /** The monotonic time before which the range is not computed again. */
+  /** The monotonic time before which the leader does not compute again which records the disks should keep. */
   dueMs = 0;
   readonly #partition: Partition;
   #config: TopicConfig;
@@ -53,8 +53,8 @@ export class KeptRecords {
   }
 
   /**
-   * Checks again whether the log is whole. Called after each change of the manifest, the configs or the computed range,
-   * and after a refill.
+   * Checks again whether the log has all records that its disk should keep. Called after each change of the manifest,
+   * the configs or the range of records to keep, and after older records were downloaded from the bucket.
    */
   update(manifest: PartitionManifest): void {
     const { config, log } = this.#partition;
@@ -66,7 +66,10 @@ export class KeptRecords {
       log.startOffset <= (this.of(manifest)?.keepFrom ?? manifest.start) || (this.hasLocalRetention && hasEnough);
   }
 
-  /** Whether some replica may lack records: its log starts above the offset that is known to be low enough. */
+  /**
+   * Whether some replica may lack records that local retention should keep. That is so unless the leader is known to
+   * have them all, and no follower's log starts above both the leader's log and `keepFrom`.
+   */
   isInDoubt(manifest: PartitionManifest): boolean {
     const { log, leader } = this.#partition;
     if (!this.hasLocalRetention) return false;

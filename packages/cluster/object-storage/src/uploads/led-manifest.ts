@@ -33,31 +33,34 @@ export class LedManifest {
   isMismatched = false;
   saved: SavedEnds = NOTHING_SAVED;
   /**
-   * The offset in `__tier_state` that a saved cluster manifest must reach for this manifest to count as saved.
-   * Undefined once it is saved.
+   * The offset at which the storage coordinator wrote this partition manifest to `__tier_state`. The manifest counts as
+   * saved in the bucket once a cluster manifest includes that offset. Undefined from then on.
    */
   unsavedAt: Offset | undefined;
   /**
-   * The log start offset that the next commit sets. This also restores a start offset that the storage coordinator has
-   * lost.
+   * The log start offset that the next commit of the manifest sets. It never decreases, so the commit also restores a
+   * start offset that the storage coordinator has lost.
    */
   wantedStart: Offset = 0;
   /**
-   * The log start offset for which retention last computed the size, and the time from which the oldest evicted segment
-   * ages.
+   * The result of the last retention check: the log start offset for which it computed the manifest's size, and the
+   * time from which the oldest records that are only in the bucket age.
    */
   measured: { readonly start: Offset; readonly firstMs: number | undefined } | undefined;
-  /** The time and the partition's size when a compaction was last considered. */
+  /** When the leader last checked whether the copy in the bucket needs compaction, and the size of the copy then. */
   considered: { readonly wallMs: number; readonly bytes: number } | undefined;
   compaction: RemoteCompaction | undefined;
-  /** Whether a fork or a deletion is waiting for this partition's upload. */
+  /** Whether a fork or a deletion of the topic is waiting for this partition's upload. */
   isHurried = false;
   /**
-   * Whether this partition is small enough for a recovery to download all its batches. It applies only to compacted
-   * topics that are never evicted, and is undefined until decided.
+   * Whether this partition is small enough for a recovery from the bucket to download all its batches. It applies only
+   * to compacted topics that are never evicted, and is undefined until decided.
    */
   isSmall: boolean | undefined;
-  /** Set when a recovery has emptied the log to download the batches of this manifest. Some may be appended already. */
+  /**
+   * Set when a recovery from the bucket has emptied the log, to download the batches of `manifest` from the offset
+   * `from` on. The log may have some of them already.
+   */
   download: { readonly manifest: PartitionManifest; readonly from: Offset } | undefined;
   /** The records below `end` have been waiting for their upload since `sinceMs`, by the monotonic clock. */
   waiting: { readonly end: Offset; readonly sinceMs: number };
@@ -70,8 +73,8 @@ export class LedManifest {
   /** The damage that the last repair could not fix. */
   unrepaired: readonly DamagedRange[] = [];
   /**
-   * Whether a repair is not in a saved cluster manifest yet. Nothing is evicted meanwhile, because a storage
-   * coordinator that reloads its state would bring the damage back.
+   * Whether the leader has repaired damage in the bucket, and no saved cluster manifest has that repair yet. No local
+   * record is deleted meanwhile, because a storage coordinator that reloads its state would bring the damage back.
    */
   hasUnsavedRepair = false;
   readonly #leader: PartitionLeader | undefined;
@@ -134,10 +137,12 @@ export class LedManifest {
   get bounds(): { readonly safeEnd: Offset; readonly cleanableEnd: Offset } {
     const { manifest, saved } = this;
     const { isResident, isCopyDisabled, isCompacted } = this.partition.config;
-    // Until the first upload of the whole log is saved, it may have to start again from the disks.
+    // Let the disks remove nothing until the first upload of the whole log is in a saved cluster manifest. That upload
+    // may have to start again from the disks.
     if (this.isMismatched || saved.stableEnd < manifest.firstCopyEnd) return { safeEnd: 0, cleanableEnd: 0 };
     const isUncompacted = isCompacted && Math.max(saved.compactedEnd, manifest.start) < manifest.firstCopyEnd;
-    // A stable end at the log start offset is no safe end: it may lie within a batch, where no replica can begin.
+    // Also evict nothing while the saved stable offset is the log start offset. That offset may lie within a batch,
+    // where no replica's log can begin.
     const isHeld = isResident || isCopyDisabled || isUncompacted || saved.stableEnd <= manifest.start;
     return { safeEnd: isHeld || !this.kept.isWhole ? 0 : saved.stableEnd, cleanableEnd: saved.compactedEnd };
   }
@@ -162,15 +167,16 @@ export class LedManifest {
     const { manifest, wantedStart } = this;
     const { startOffset, endOffset } = this.partition.log;
     if (this.#beginsAgain) return { ...emptyAt(manifest, Math.max(startOffset, wantedStart)), firstCopyEnd: endOffset };
-    // The first leader had records beyond the end of this log, but they were never replicated.
+    // Lower the offset at which the first upload of the log ends. The leader that began that upload had records beyond
+    // the end of this log, but they were never replicated.
     if (manifest.firstCopyEnd > endOffset) return { ...startingAt(manifest, wantedStart), firstCopyEnd: endOffset };
     return wantedStart > manifest.start ? startingAt(manifest, wantedStart) : undefined;
   }
 
   opened(manifest: PartitionManifest, saved: SavedEnds | undefined): void {
     const { log, config } = this.partition;
-    // Replicas may have compacted differently before tiering began. So the first upload of the log must come from a
-    // single replica.
+    // Start an unfinished first upload of a compacted log again if another replica may have begun it. Replicas may have
+    // compacted differently before tiering began, so the whole upload must come from one replica.
     const mayBeForeign = this.manifest.end < 0 || this.#beginsAgain || manifest.end < this.manifest.end;
     const mayDiffer = mayBeForeign && manifest.root !== undefined && (config.isCompacted || log.compactedEnd > 0);
     if (!hasSameRecords(manifest, this.manifest)) this.compaction = undefined;
@@ -198,7 +204,8 @@ export class LedManifest {
 }
 
 /**
- * Whether two manifests differ at most in their log start offset. Work that began on one is then valid for the other.
+ * Whether two partition manifests have the same tree and end offset. Their log start offsets may differ. An upload or
+ * compaction that began on one manifest is then valid for the other.
  */
 export function hasSameRecords(left: PartitionManifest, right: PartitionManifest): boolean {
   return left.end === right.end && left.root?.id === right.root?.id && left.root?.position === right.root?.position;

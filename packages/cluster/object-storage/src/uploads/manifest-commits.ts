@@ -34,12 +34,13 @@ export class ManifestCommits {
   }
 
   /**
-   * Opens the manifests that are not open, and commits pending changes that need no upload. Calls that are waiting
-   * share one run.
+   * Opens the manifests that are not open, and commits pending changes that need no upload. All callers that arrive
+   * before the next run begins share that run.
    */
   sync(): Promise<void> {
     this.#nextSync ??= this.#queue.run(async () => {
-      // An idle queue would otherwise run the next line before the assignment above.
+      // Yield once. An idle queue starts this job at once, and the job would then clear `#nextSync` before it is
+      // assigned.
       await Promise.resolve();
       this.#nextSync = undefined;
       const closed = this.#all().filter((led) => !led.isOpen || this.#doubted.has(led));
@@ -52,14 +53,20 @@ export class ManifestCommits {
     return this.#nextSync;
   }
 
-  /** Opens the manifest again. Returns whether the storage coordinator has confirmed it since this call began. */
+  /**
+   * Fetches the partition's manifest from the storage coordinator again. Returns whether the coordinator has confirmed
+   * the manifest since this call began.
+   */
   async reopen(led: LedManifest): Promise<boolean> {
     this.#doubted.add(led);
     await this.sync();
     return led.isCurrent && led.isOpen;
   }
 
-  /** Asks the storage coordinator for the current generation, and for which manifests are saved. */
+  /**
+   * Asks the storage coordinator which generation new objects must have, and which partition manifests are saved in the
+   * bucket.
+   */
   refresh(): Promise<ManifestAnswers> {
     return this.#queue.run(async () => {
       const answers = await this.#coordinator.commit([]);
@@ -69,7 +76,8 @@ export class ManifestCommits {
   }
 
   /**
-   * Commits each change whose base is still the partition's manifest, with the newest log start offset. Returns the
+   * Commits new partition manifests to the storage coordinator, each with the highest log start offset that was asked
+   * for. It skips a change if the partition's manifest has other records by now than the change's `base`. Returns the
    * partitions whose change took effect.
    *
    * @param generation the generation of the new objects, if there are any
@@ -102,7 +110,8 @@ export class ManifestCommits {
     try {
       if (leds.length > 0) this.#take(leds, event, await send());
     } catch (error) {
-      // The commit may still arrive. Opening the manifest again gives it a new version, so the late commit then fails.
+      // Mark the manifests to be opened again, because a failed commit may still reach the storage coordinator. Opening
+      // gives a manifest a new version, so the late commit then fails.
       for (const led of leds) led.isOpen = false;
       throw error;
     }

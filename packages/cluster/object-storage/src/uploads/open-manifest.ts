@@ -7,7 +7,7 @@ import { noteDamage, type TieringContext } from './tiering-context.ts';
 
 /**
  * Returns the view through which the broker reads the partition's current copy in the bucket; undefined before the
- * first commit.
+ * partition's first manifest is committed.
  */
 export function openManifest(context: TieringContext, led: LedManifest): OpenManifest | undefined {
   const { manifest, partition } = led;
@@ -27,11 +27,13 @@ export function openManifest(context: TieringContext, led: LedManifest): OpenMan
     damagedOffsets: () => led.damagedOffsets,
     keepFrom: led.isMismatched ? undefined : led.kept.of(manifest)?.keepFrom,
     isWhole: led.kept.isWhole,
-    // If the bucket's copy disagrees with the log, its start offset and leader epochs must not be applied to the log.
+    // If the copy in the bucket disagrees with the log, hide the copy's start offset and leader epochs, so that the
+    // broker does not apply them to the log.
     ...(led.isMismatched && { start: Math.min(manifest.start, partition.log.startOffset), epochs: [] }),
     read: async (from, limits) => {
       const read = await ask((remote) => remote.read(from, limits));
-      // A read within the damaged range has succeeded, so the operator may have put the object back.
+      // Have the next repair check the damaged range again. A read within it has succeeded, so the operator may have
+      // put the object back.
       if (led.damage !== undefined && led.damage.base <= from && from < led.damage.end) {
         led.suspect([{ base: from, end: from + 1 }]);
         led.damage = undefined;
@@ -47,7 +49,7 @@ export function openManifest(context: TieringContext, led: LedManifest): OpenMan
 
 /**
  * Runs a read, and confirms any damage before reporting it. Garbage collection may have deleted the objects of an old
- * manifest, so damage counts only if the storage coordinator's current manifest leads to it too.
+ * manifest, so damage counts only if the read also fails with the storage coordinator's current manifest.
  */
 async function confirmingDamage<T>(
   context: TieringContext,

@@ -18,8 +18,9 @@ const FLUSH_POLL_MS = 10;
 const DOWNLOAD_TURN_MS = 1000;
 
 /**
- * Two fractions of `roundBytes`. A partition is small up to `max` (4 MiB), and counts as at least `min` (256 KiB)
- * because of its requests.
+ * Sizes, as fractions of `roundBytes`, that decide whether a recovery from the bucket downloads all records of a
+ * partition. The partition may have at most `max` (4 MiB). It counts as at least `min` (256 KiB), because even a tiny
+ * partition costs requests.
  */
 const SMALL_SHARES = { max: 1 / 16, min: 1 / 256 };
 
@@ -42,13 +43,17 @@ export function chooseWholeDownloads({ limits: { roundBytes } }: TieringContext,
   }
 }
 
-/** Has the storage coordinator save the manifests, if a recovery is about to discard local records because of them. */
+/**
+ * Has the storage coordinator save the manifests, in the bucket, if a recovery is about to replace local records with
+ * those that the manifests name.
+ */
 export async function prepareRecoveries(
   { commits, coordinator }: TieringContext,
   leds: readonly LedManifest[],
 ): Promise<void> {
   const replaced = leds.filter((led) => led.manifest.truncation === undefined && needsRecords(led));
-  // An unfinished first upload counts as finished now, because no disk has the records from which it could start again.
+  // If the first upload of a log is unfinished, mark it as finished, because no disk has the records from which it
+  // could start again.
   const changes = replaced
     .filter(({ manifest }) => manifest.end < manifest.firstCopyEnd)
     .map((led) => ({ led, base: led.manifest, next: { ...led.manifest, firstCopyEnd: led.manifest.end } }));
@@ -59,8 +64,8 @@ export async function prepareRecoveries(
 }
 
 /**
- * Recovers one partition. Returns true when the log is flushed and continues the manifest, and false if the download
- * has paused. It is safe to repeat after a failure or a crash.
+ * Recovers one partition. Returns true when the log is flushed and continues the copy in the bucket, and false if the
+ * download has paused. It is safe to repeat after a failure or a crash.
  */
 export async function recoverFromBucket(context: TieringContext, led: LedManifest): Promise<boolean> {
   const { partition, manifest } = led;
@@ -77,7 +82,8 @@ export async function recoverFromBucket(context: TieringContext, led: LedManifes
   if (needsRecords(led)) {
     if (!led.isOpen || led.unsavedAt !== undefined || manifest.end < manifest.firstCopyEnd)
       throw new RequestError('COORDINATOR_NOT_AVAILABLE', "the partition's manifest is not in the bucket yet");
-    // Drop only the damaged part, because the records before it may reach further than the manifest.
+    // Drop only the damaged part of the log, because the records before the damage may reach further than the copy in
+    // the bucket.
     while (log.damagedAt !== undefined) {
       led.download = undefined;
       await partition.dropDamage();
@@ -106,9 +112,9 @@ export async function recoverCoordinatorLog(ports: Ports, led: LedManifest): Pro
 }
 
 /**
- * Whether the recovery depends on the manifest, which must then be saved first. That includes an empty log: a
- * truncation may have emptied its manifest, and a coordinator that reloads its state must not make that truncation
- * pending again.
+ * Whether the log may have to be rebuilt from the partition manifest, which must then be saved in the bucket first.
+ * That includes an empty log with an empty manifest. The truncation of a restored or forked partition may have emptied
+ * the manifest, and a storage coordinator that reloads its state must not undo that truncation.
  */
 function needsRecords({ manifest, partition: { log } }: LedManifest): boolean {
   return manifest.end >= 0 && (log.endOffset === 0 || log.damagedAt !== undefined || !continues(log, manifest));
@@ -140,7 +146,8 @@ async function download(context: TieringContext, led: LedManifest, remote: Remot
       log.appendAsFollower(recordBatches(batches));
       log.setHighWatermark(log.endOffset);
       led.failure = undefined;
-      // Pause only at the end of an extent. The cache holds it until then, and other downloads wait for that room.
+      // Pause only at the end of an extent. The extent stays in the cache until it is read to its end, and other
+      // downloads may be waiting for room in the cache.
       if (endsExtent && ports.clock.nowMs() >= pauseMs) break;
     }
   } catch (error) {
@@ -166,7 +173,10 @@ async function startOver(led: LedManifest, remote: RemoteLog, from: Offset): Pro
   led.download = { manifest, from };
 }
 
-/** Reads the next batches into a new buffer. The log takes ownership of it, and the cache keeps its own bytes. */
+/**
+ * Reads the next batches into a new buffer. They must be copied, because the log takes ownership of the buffer, and the
+ * cache still needs its own bytes.
+ */
 async function copied(remote: RemoteLog, from: Offset): Promise<{ batches: Uint8Array; endsExtent: boolean }> {
   const read = await remote.read(from, { maxBytes: APPEND_BYTES, end: remote.manifest.end, minOneBatch: true });
   const batches = concatBytes(read.parts);

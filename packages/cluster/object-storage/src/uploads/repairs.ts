@@ -22,7 +22,7 @@ interface Attempts {
   confirmed?: DamagedRange | undefined;
   /** The monotonic time before which no new repair begins. */
   restsUntilMs: number;
-  /** The id of the storage coordinator's last review of damage that this leader has acted on. */
+  /** The id of the storage coordinator's last report of damaged ranges that this leader has acted on. */
   reviewId?: number;
 }
 
@@ -81,7 +81,7 @@ export class Repairs {
     await out.finish();
     for (const { led } of changes) led.compaction = undefined;
     const committing = commits.commit(changes, out.generation).finally(() => {
-      // Mark the repair as unsaved even if the outcome of the commit is unknown.
+      // Set `hasUnsavedRepair` even if the commit has failed, because the commit may still have taken effect.
       for (const { led } of changes) led.hasUnsavedRepair ||= results.get(led)?.replaced.length !== 0;
       this.#commitCount += changes.length;
     });
@@ -96,8 +96,8 @@ export class Repairs {
   }
 
   /**
-   * Reports damage to the storage coordinator, since restore points may have it too, and learns what the scrub has
-   * found.
+   * Reports damage to the storage coordinator, since restore points may have it too, and learns what the coordinator's
+   * own regular check of the bucket (the scrub) has found.
    */
   async exchange(leds: readonly LedManifest[]): Promise<void> {
     const { ports, limits, coordinator, failures } = this.#context;
@@ -111,7 +111,8 @@ export class Repairs {
       this.#unreported = this.#unreported.slice(found.length);
       if (response !== undefined) this.#take(leds, response);
       if (unsaved.length > 0) await coordinator.save();
-      // If another repair was committed meanwhile, the saved cluster manifest may lack it.
+      // Count the repairs as saved only if no further repair was committed meanwhile. The saved cluster manifest may
+      // lack such a repair.
       if (this.#commitCount === commitCount) for (const led of unsaved) led.hasUnsavedRepair = false;
     } catch (error) {
       const waiting = leds.find((led) => led.hasUnsavedRepair || led.damage !== undefined);
@@ -136,7 +137,8 @@ export class Repairs {
       const ranges = byName.get(`${led.key.tierId}/${led.key.partition}`) ?? [];
       if ((ranges.length === 0 && led.unrepaired.length === 0) || this.#attemptsOf(led).reviewId === reviewId) continue;
       this.#attemptsOf(led).reviewId = reviewId;
-      // Report the damage again. Below level 17 of `metadata.version`, a new storage coordinator does not know it.
+      // Report the damage again. Below level 17 of `metadata.version`, a new storage coordinator does not know what was
+      // reported to the previous one.
       if (ranges.length === 0) this.#report(led, led.unrepaired);
       // Check known damage again too, since an object may have been put back.
       led.suspect([...ranges, ...led.unrepaired.map((each) => firstIn(led.manifest, each))]);
@@ -162,7 +164,8 @@ export class Repairs {
     if (!led.unrepaired.some(({ end }) => end === led.damage?.end)) led.damage = led.unrepaired[0];
     if (led.failure instanceof DamagedRange && led.unrepaired.length === 0) led.failure = undefined;
     attempts.confirmed = led.damage;
-    // Clear the checked suspects, unless new ones were added during the repair.
+    // Forget the ranges with possible damage that this repair has checked, unless new ranges were added during the
+    // repair.
     if (led.suspects === noted)
       led.suspects = noted.flatMap(({ base, end }) =>
         end > uncheckedFrom ? { base: Math.max(base, uncheckedFrom), end } : [],

@@ -1,6 +1,6 @@
 /**
- * Retention of a tiered partition. As in any partition, the leader's segments decide what expires. For evicted records,
- * the tree in the bucket stands in for the segments.
+ * Retention of a tiered partition. As in any partition, the leader's segments decide what expires. Records that are
+ * only in the bucket are grouped into the segments that they would fill on a disk, and expire in the same way.
  */
 
 import { type PartitionManifest, startingAt } from '../formats/partition-manifest.ts';
@@ -18,15 +18,16 @@ export function retainedOnDisk(
   { partition: { log }, config, kept }: LedManifest,
   manifest: PartitionManifest,
 ): PartitionManifest {
-  // Without `local.retention.*`, a log deletes only records that have expired in the bucket too.
+  // The disk's segments also decide if the log lacks no records and the topic sets no `local.retention.*`. Such a log
+  // has deleted only records that have expired in the bucket too.
   const isFirst =
     manifest.root === undefined || manifest.start >= log.startOffset || (kept.isWhole && !kept.hasLocalRetention);
   return isFirst ? startingAt(manifest, log.retainedFrom(config)) : manifest;
 }
 
 /**
- * Returns the manifest without any expired records, with its exact size, and with the highest timestamp of the evicted
- * records.
+ * Applies retention to a partition manifest, and returns the result. It also updates the manifest's size in bytes, and
+ * the highest timestamp of the records that are only in the bucket.
  */
 export async function retained({ cache, ports }: TieringContext, led: LedManifest): Promise<PartitionManifest> {
   const { manifest: base, measured } = led;

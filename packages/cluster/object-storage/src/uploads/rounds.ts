@@ -15,7 +15,10 @@ import { isRepackDue, upload } from './tree/upload.ts';
 
 /** How many partitions a round of uploads works on at once. Each may hold a few extents in memory. */
 const LANES = 4;
-/** A round commits after uploading this multiple of `roundBytes`, so that a failure loses little work. */
+/**
+ * A round of uploads commits its new partition manifests after uploading this multiple of `roundBytes`, so that a
+ * failure loses little work.
+ */
 export const COMMIT_ROUNDS = 4;
 /** How long the truncation of a restored or forked partition waits for damaged records, before it gives them up. */
 const TRUNCATION_DAMAGE_WAIT_MS = 60_000;
@@ -26,7 +29,7 @@ const TRUNCATION_DAMAGE_WAIT_MS = 60_000;
 export async function retentionRound(context: TieringContext, leds: readonly LedManifest[]): Promise<void> {
   const { commits, freeze } = context;
   for (const led of leds) led.failure = undefined;
-  // First the partitions whose oldest records are on the disk, since they need no request to the bucket.
+  // Handle the partitions whose oldest records are on the disk first, since they need no request to the bucket.
   const onDisk = leds
     .filter((led) => led.isReady)
     .map((led) => ({ led, base: led.manifest, next: retainedOnDisk(led, led.manifest) }))
@@ -45,7 +48,7 @@ export async function retentionRound(context: TieringContext, leds: readonly Led
 /**
  * Uploads the waiting batches, and rewrites the extents that lie in old packs.
  *
- * @param sealsOnly set for an early round, which writes only full extents
+ * @param sealsOnly set for an extra round between the regular ones, which uploads only full extents
  */
 export async function uploadRound(
   context: TieringContext,
@@ -55,7 +58,8 @@ export async function uploadRound(
   const { limits, ports, cache, commits } = context;
   const wallMs = Math.floor(ports.clock.wallMs());
   const commitBytes = COMMIT_ROUNDS * limits.roundBytes;
-  // Limit each partition's share, so that neither a backlog nor the daily rewrite of packs keeps the others waiting.
+  // Limit the bytes that each partition uploads, and the bytes of old extents that are rewritten. Otherwise one
+  // partition's backlog, or the daily rewrite, would keep the other partitions waiting.
   const busy = leds.filter(({ waitingBytes }) => waitingBytes >= limits.extentBytes);
   const bytesMax = Math.max(2 * limits.extentBytes, commitBytes / Math.max(busy.length, 1));
   let repackBytes = sealsOnly ? 0 : commitBytes;
@@ -82,7 +86,10 @@ export async function uploadRound(
   }
 }
 
-/** Truncates the restored and forked partitions that are not truncated yet. Their new blobs share a pack. */
+/**
+ * Truncates the restored and forked partitions that are not truncated yet. Their new blobs share one object in the
+ * bucket.
+ */
 export async function truncationRound(context: TieringContext, leds: readonly LedManifest[]): Promise<void> {
   const { limits, ports, cache, commits } = context;
   const left = leds.filter((led) => led.needsTruncation).reverse();
@@ -104,8 +111,9 @@ export async function truncationRound(context: TieringContext, leds: readonly Le
 }
 
 /**
- * Whether a truncation should stop waiting, and give up the damaged records. Consumers then get an error for them. A
- * coordinator would silently go on without them, so for internal topics the operator decides.
+ * Whether a restored or forked partition should stop waiting for its damaged records, and give them up. Consumers then
+ * get an error for those records. The result is false for internal topics, where the operator decides, because a
+ * coordinator would silently go on without the records.
  */
 function givesUpDamage({ failure, waiting, partition }: LedManifest, nowMs: number): boolean {
   return (
@@ -116,8 +124,8 @@ function givesUpDamage({ failure, waiting, partition }: LedManifest, nowMs: numb
 }
 
 /**
- * Returns a writer for new objects of the current generation. It first proves that this broker has the same bucket and
- * secret as the storage coordinator.
+ * Returns a writer for new objects in the bucket, with the generation that the storage coordinator currently
+ * prescribes. It first checks that this broker has the same bucket and secret as the storage coordinator.
  */
 export async function newWriter(context: TieringContext): Promise<BlobWriter> {
   const { ports, bucket, commits, coordinator, limits } = context;

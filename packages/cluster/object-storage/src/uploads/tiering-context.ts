@@ -18,11 +18,17 @@ export interface TieringContext {
   readonly coordinator: StorageCoordinatorClient;
   readonly commits: ManifestCommits;
   readonly failures: Failures;
-  /** While it is on, no log start offset moves, because a restore point that is being made may need the records. */
+  /**
+   * While this hold is on, the broker raises the log start offset of no tiered partition, because a restore point that
+   * is being made may need the records.
+   */
   readonly freeze: Hold;
-  /** Whether `metadata.version` is high enough to write second copies of roots and pages. */
+  /** Whether `metadata.version` is high enough to write second copies of the roots and pages of partitions' trees. */
   readonly hasCopies: () => boolean;
-  /** Passes the leader's current state on to the partition, after a change to something other than the manifest. */
+  /**
+   * Gives the partition a new `OpenManifest` that shows the current state of `led`. Call it after a change of that
+   * state; a new manifest is passed on without this call.
+   */
   readonly publish: (led: LedManifest) => void;
 }
 

@@ -23,7 +23,10 @@ interface TieringFacts {
 
 type Finding = Pick<ClusterProblem, 'summary' | 'cause' | 'nextStep'> & { readonly kind: ProblemKind };
 
-/** Returns one problem for an outage, and one for each kind of trouble in each topic. */
+/**
+ * Returns the problems of the tiered partitions that this broker leads: one if the broker cannot use object storage,
+ * and one for each topic and kind of trouble.
+ */
 export function tieringProblems(clock: Clock, leds: readonly LedManifest[], facts: TieringFacts): ClusterProblem[] {
   if (leds.length === 0) return [];
   const outage = outageOf(clock, facts);
@@ -58,8 +61,8 @@ function outageOf(clock: Clock, { nodeId, hasStorage, failures }: TieringFacts):
     problemOf('storage-unavailable', { ...aboutBroker(nodeId), summary, ...fields });
   if (!hasStorage)
     return problem({
-      cause: 'its settings name no object storage',
-      nextStep: 'give it the same remote.log.storage.* settings as the other brokers, and restart it',
+      cause: 'object storage is not configured on this broker',
+      nextStep: 'give the broker the same remote.log.storage.* settings as the other brokers, and restart it',
     });
   for (const { error, sinceMs } of failures.current.values()) {
     const lastedMs = clock.nowMs() - sinceMs;
@@ -86,14 +89,14 @@ function findingOf(
     if (led.download !== undefined && led.failure === undefined) {
       return {
         kind: 'storage-adopting',
-        summary: `partitions of ${topic} serve nobody until they have downloaded their records from object storage`,
+        summary: `partitions of ${topic} are unavailable until they have downloaded their records from object storage`,
         cause: `partition ${partition} has reached offset ${log.endOffset} of ${led.manifest.end}`,
         nextStep: 'wait',
       };
     }
     return {
       kind: 'storage-adopting',
-      summary: `partitions of ${topic} serve nobody until they have compared their logs with object storage`,
+      summary: `partitions of ${topic} are unavailable until they have compared their logs with object storage`,
       cause: led.failure?.message ?? 'the storage coordinator or the bucket has not answered',
       nextStep: recoveryRemedy(led),
     };
@@ -119,7 +122,7 @@ function findingOf(
   const usual = log.damagedAt === undefined ? 'records arrive faster than they can be uploaded' : 'the log is damaged';
   return {
     kind: 'storage-behind',
-    summary: `the uploads of ${topic} are behind, so the disks keep more of it`,
+    summary: `the uploads of ${topic} are behind, so its records stay on the disks longer`,
     cause: led.failure?.message ?? usual,
     nextStep:
       'wait if tiering was just switched on; otherwise check the log of the broker and its network to the bucket',
@@ -133,7 +136,8 @@ function damageRemedy(
 ): string {
   const lostEnd = Math.min(end, log.startOffset);
   const isEvicted = Math.max(base, manifest.start) < lostEnd;
-  // A follower may have the records, since followers evict nothing while their leader lacks older records.
+  // Look for a follower that still has the damaged records. Followers delete no local records while their leader lacks
+  // older ones.
   const longer = [...(leader?.reportedStarts() ?? [])].find(({ startOffset }) => startOffset < lostEnd);
   if (isEvicted && longer !== undefined)
     return `broker ${longer.brokerId} has records that the leader lacks, and uploads them again if it leads: make it the first replica with \`moldau reassign\`, and run \`moldau leader elect\``;
@@ -146,8 +150,8 @@ function damageRemedy(
 
 function recoveryRemedy({ failure, manifest, partition: { topic } }: LedManifest): string {
   if (failure instanceof DamagedRange && isInternalTopic(topic))
-    return `put the object back; or, once its other partitions serve, set remote.log.delete.on.disable=true and switch remote.storage.enable of ${topic} off and on. Only the groups of the damaged partitions lose offsets`;
+    return `put the object back; or, once the topic's other partitions are available, set remote.log.delete.on.disable=true and switch remote.storage.enable of ${topic} off and on. Only the groups of the damaged partitions lose offsets`;
   if (failure instanceof DamagedRange && manifest.truncation !== undefined)
-    return 'put the object back into the bucket; otherwise the partition serves without the damaged records after a minute';
+    return 'put the object back into the bucket; otherwise the partition becomes available after a minute, without the damaged records';
   return 'fix object storage; or switch tiering off, which gives up the records in the bucket';
 }

@@ -1,6 +1,6 @@
 /**
- * Before a fork or a deletion, the storage coordinator asks the leaders to upload all their records. These are the
- * leaders' handlers.
+ * Before it forks or deletes a topic, the storage coordinator asks the leaders to upload all their records. These are
+ * the leaders' handlers.
  */
 import { type Ports, type RpcHandler, sleep, unaryHandler } from '@moldau/base';
 import { type LeaderEnd, TierUploadsService } from '@moldau/proto';
@@ -10,7 +10,7 @@ import type { Failures } from './failures.ts';
 import type { LedManifest } from './led-manifest.ts';
 import { mismatchOf } from './tiering-problems.ts';
 
-/** How long a fork or a deletion waits for the markers of open transactions. */
+/** How long the fork or deletion of a topic waits for the markers of open transactions. */
 const MARKERS_WAIT_MS = 1000;
 const MARKERS_POLL_MS = 20;
 
@@ -18,7 +18,9 @@ interface Uploader {
   readonly failures: Failures;
   readonly closures: Closures;
   all(): readonly LedManifest[];
-  /** Makes the next round upload these partitions. That round begins now, unless one is running. */
+  /**
+   * Makes the next round of uploads include these partitions. That round begins now, unless a round is already running.
+   */
   hurry(leds: readonly LedManifest[]): void;
 }
 

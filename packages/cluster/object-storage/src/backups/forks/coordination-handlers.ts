@@ -47,7 +47,10 @@ import {
 } from '@moldau/proto';
 import { METADATA_WAIT_MS } from '../../coordinator/coordinator-context.ts';
 
-/** How long a deletion waits for transactions that commit offsets of its topic to end by themselves. */
+/**
+ * How long the deletion of a topic waits for open transactions that commit offsets of that topic, before it aborts
+ * them.
+ */
 const PENDING_WAIT_MS = 500;
 const PENDING_POLL_MS = 20;
 
@@ -129,8 +132,8 @@ async function restorePositions(parts: Parts, request: RestorePositionsRequest):
   if (!isStorable) throw new RequestError('INVALID_REQUEST', 'the group offsets to restore are not valid');
   // Wait until this broker has applied the deletion of the old topic, which removes offsets by the topic's name.
   await awaitMetadata(parts, request.metadataOffset);
-  // Groups can commit only for topics that this broker knows. So after this check, no commit for another topic of that
-  // name is overwritten.
+  // Reject the request if another topic has this name by now, so that the restored offsets do not overwrite that
+  // topic's. The check is enough, because groups can commit only for topics that this broker knows.
   if ((topicByName(parts.metadata.image(), name)?.topicId ?? topicId) !== topicId)
     throw new RequestError('TOPIC_ALREADY_EXISTS', `Topic '${name}' has just been created. Choose another name.`);
   const coordinator = { shards: parts.groups.shards, settings: parts.groupSettings };

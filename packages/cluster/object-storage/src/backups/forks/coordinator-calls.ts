@@ -23,8 +23,8 @@ export function partitionsByLeader(image: ClusterImage, topic: string): Map<Node
 }
 
 /**
- * Calls the coordinators on a broker. A failure is returned, not thrown, since many brokers are called and most
- * failures are temporary.
+ * Sends a request to the group, share group or transaction coordinators on one broker. A failure is returned, not
+ * thrown, since many brokers are called and most failures are temporary.
  */
 export async function callCoordinator<Request, Response>(
   channels: BrokerChannels,

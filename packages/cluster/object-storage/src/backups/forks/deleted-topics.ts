@@ -26,8 +26,8 @@ const DELETED_PARTITIONS_MAX = 100_000;
  */
 const DELETED_BYTES_MAX = 32 * 1024 * 1024;
 /**
- * The most bytes in one part of a topic's group offsets, and in the ACLs of one topic. One entry may take twice as
- * much.
+ * The most bytes of a deleted topic's group offsets that go into one entry of the cluster manifest. It also limits the
+ * ACLs that are kept for the topic. It is half of the size that an entry may have.
  */
 const PART_BYTES_MAX = 256 * 1024;
 const LAST_DATE_MS = 8.64e15;
@@ -36,7 +36,10 @@ const POSITIONS_ENTRIES: EntryKind<PositionsEntry> = { name: 'deleted-positions'
 
 export type Deleted = DeletedTopicEntry & { readonly topicId: TopicId; readonly template: TopicTemplate };
 
-/** The entries of the deleted topics. Its methods throw RequestError. */
+/**
+ * Manages the entries of the cluster manifest that keep deleted topics available for undelete. Its methods throw
+ * RequestError.
+ */
 export class DeletedTopics {
   /** The tier ids of the topics that are being deleted right now. Their entries do not expire meanwhile. */
   readonly busy: Set<string> = new Set();
@@ -61,8 +64,8 @@ export class DeletedTopics {
     const [image, wallMs] = [this.#image, this.#coordinator.context.clock.wallMs()];
     const ended: TopicId[] = [];
     for (const [topicId, { tierId, expiresMs, expiresAgeMs }] of this.#entries) {
-      // The topic may have survived a deletion whose outcome was unknown. Drop its entry if its owner has since turned
-      // off tiering or undelete.
+      // The topic may have survived a deletion whose outcome was unknown. Drop its entry if tiering or undelete has
+      // since been turned off for the topic.
       const living = topicById(image, topicId);
       const isVoid = living !== undefined && (living.tierId !== tierId || !isKeptAfterDeletion(image, living));
       const isOld = expiresMs <= wallMs && expiresAgeMs <= this.#coordinator.ageMs;
@@ -71,7 +74,10 @@ export class DeletedTopics {
     if (ended.length > 0) this.#expiring.run(() => this.forget(ended));
   }
 
-  /** Whether the topic has an entry. Entries are written before the deletion, so the topic may still exist. */
+  /**
+   * Whether the cluster manifest has an entry that keeps the topic for undelete. Entries are written before the
+   * deletion, so the topic may still exist.
+   */
   hasEntry(topicId: TopicId): boolean {
     return this.#entries.has(topicId);
   }
@@ -133,7 +139,7 @@ export class DeletedTopics {
   }
 
   /**
-   * Stores the entries of topics that are about to be deleted.
+   * Stores, for each topic that is about to be deleted, the entry of the cluster manifest that keeps it for undelete.
    *
    * @param positions the offsets of their groups, in the order of the topics
    */
@@ -149,7 +155,8 @@ export class DeletedTopics {
       const positionsParts = bytes && Math.ceil(bytes.length / PART_BYTES_MAX);
       const entry = { ...times, tierId, template: templateOf(image, topic), acls, positionsParts };
       const earlier = partIds(topicId, this.#entries.get(topicId)?.positionsParts).slice(positionsParts);
-      // In this order, every stored part of the offsets is counted by the topic's entry at all times.
+      // Delete surplus parts of the offsets first, then store the topic's entry, and then the new parts. So after a
+      // failure, no stored part lies beyond the entry's `positionsParts`, where nothing would delete it.
       return [
         ...earlier.map((id) => entryChange(POSITIONS_ENTRIES, id, undefined)),
         entryChange(DELETED_TOPIC_ENTRIES, topicId, entry),
@@ -172,7 +179,10 @@ export class DeletedTopics {
     this.runDue();
   }
 
-  /** Deletes the entries of these topics. The next save of the cluster manifest drops their partition manifests. */
+  /**
+   * Deletes the entries that keep these topics for undelete. The next save of the cluster manifest drops their
+   * partition manifests.
+   */
   async forget(topicIds: readonly TopicId[]): Promise<void> {
     const changes = topicIds
       .filter((topicId) => this.hasEntry(topicId))

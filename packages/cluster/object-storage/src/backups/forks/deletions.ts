@@ -20,13 +20,14 @@ import { LAST_UPLOAD_MS_MAX, type LastUploads } from './last-uploads.ts';
 import type { OpenTransactions } from './open-transactions.ts';
 
 /**
- * How long the leaders keep their partitions closed before they cancel a deletion of which they hear nothing more. It
- * is longer than all steps together.
+ * How long the leaders of a topic that is being deleted reject batches without hearing more of the deletion. After that
+ * they ask for a new leader epoch, which cancels the deletion. It is longer than all steps of a deletion together.
  */
 const CLOSURE_MS = 30_000;
 /**
- * Time limits of the steps after the first upload. Each step has its own, so one slow topic leaves time for the others.
- * They are short enough that the reason for a failure usually reaches the client before it retries.
+ * The time limits of three steps of a topic's deletion: closing its partitions, collecting the offsets of its groups,
+ * and saving the cluster manifest. Each step has its own limit, so one slow topic leaves time for the others. The
+ * limits are short enough that the reason for a failure usually reaches the client before it retries.
  */
 const CLOSING_MS_MAX = 6000;
 const POSITIONS_MS_MAX = 4000;
@@ -82,8 +83,8 @@ export class Deletions {
     const { logger, metadata, random } = this.#coordinator.context;
     const { deleted, uploads, positions } = this.#parts;
     const closureId = random.uint32();
-    // If a topic already has an entry, an earlier deletion may still reach the controller. Its entry must stay, and its
-    // partitions must stay closed.
+    // After a failure, undo the deletion only for the topics that had no entry for undelete yet. If a topic has one, an
+    // earlier deletion may still reach the controller. So its entry must stay, and its partitions must stay closed.
     let toUndo = topics.filter(({ topicId }) => !deleted.hasEntry(topicId));
     try {
       const { kept, reasonOf } = await this.#prepare(topics, { closureId, startMs });
@@ -105,8 +106,8 @@ export class Deletions {
     } finally {
       const topicIds = toUndo.map(({ topicId }) => topicId);
       await Promise.all([uploads.reopen(tierIdsOf(toUndo), closureId), positions.reopen(topicIds, closureId)]);
-      // A failure here is only logged. The entry of an existing topic does no harm, and the response may have to report
-      // other topics as deleted.
+      // Remove the entries for undelete of the topics that were not deleted, and only log a failure. Such an entry does
+      // no harm, and the response may have to report other topics as deleted.
       await deleted.forget(topicIds).catch((err: unknown) => {
         if (!(err instanceof RequestError)) throw err;
         logger.warn(
@@ -118,8 +119,9 @@ export class Deletions {
   }
 
   /**
-   * Uploads and closes the topics, and saves their entries. Returns those that the controller may delete, and the
-   * reason for each of the others.
+   * Uploads the topics' records, makes their partitions reject new batches, and saves their entries for undelete.
+   * Returns the topics that the controller may now delete, and a function that says why another topic may not be
+   * deleted.
    */
   async #prepare(
     topics: readonly TopicImage[],
@@ -153,7 +155,10 @@ export class Deletions {
     };
   }
 
-  /** Saves the topics' entries in a cluster manifest. Returns the reason if that fails. */
+  /**
+   * Collects the offsets of the topics' groups, and saves the topics' entries for undelete in a cluster manifest.
+   * Returns the reason if that fails.
+   */
   async #keep(topics: readonly TopicImage[], closure: Closure): Promise<string | undefined> {
     if (topics.length === 0) return undefined;
     const { clock, timers } = this.#coordinator.context;

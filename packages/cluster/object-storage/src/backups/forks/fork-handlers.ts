@@ -15,8 +15,9 @@ import { Forks } from './forks.ts';
 const READING_REQUESTS_MAX = 4;
 
 /**
- * Adds forks to the storage coordinator's tasks, and returns the handlers for deletions, undeletes, forks and
- * verifications.
+ * Returns the storage coordinator's gRPC handlers that fork, delete, undelete and purge tiered topics, list the deleted
+ * topics, and verify restore points. It also registers the task `Forks`, which serves these requests while this broker
+ * is the storage coordinator.
  */
 export function forkHandlers(
   coordinator: StorageCoordinator,

@@ -14,16 +14,21 @@ import { RETURN_GRACE_MS, type Retention } from '../topic-template.ts';
 
 /** The most partition trees that a fork reads at once. */
 const SURVEYS_MAX = 16;
-/** Up to this many partitions, a fork by time or from a restore point checks the extent at each truncation point. */
+/**
+ * If a topic has at most this many partitions, a fork by time or from a restore point downloads and checks the extent
+ * at which each new partition will end.
+ */
 const THOROUGH_PARTITIONS_MAX = 64;
-/** The cache size of one fork or verification. It holds the blocks of packs that adjacent roots share. */
+/**
+ * The cache size of one fork or verification. The cache lets tree roots that lie in the same object share its download.
+ */
 const REQUEST_CACHE_BYTES = 32 * 1024 * 1024;
 
 export interface Finding {
   readonly partition: PartitionId;
   /**
-   * Whether keys may be missing: compaction may have removed values in favour of later ones, which the truncation
-   * removes too.
+   * Whether the new partition may lack keys. Compaction may have removed a key's value in favour of a later value, and
+   * that later value lies beyond the end of the new partition.
    */
   readonly lacksKeys: boolean;
   readonly isEmpty: boolean;
@@ -36,8 +41,9 @@ export interface Finding {
 }
 
 /**
- * Examines each partition. It reads roots and pages, and the extents that the first leaders will need: those at a
- * truncation point, and all extents of small compacted topics.
+ * Finds out what each partition of a forked or undeleted topic would lack. It reads the roots and pages of their trees,
+ * and the extents that the first leaders will need: those at a truncation point, and all extents of small compacted
+ * topics.
  *
  * @throws errors of object storage
  */

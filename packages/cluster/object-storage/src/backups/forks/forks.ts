@@ -47,8 +47,8 @@ interface Source {
   /** The time of the state that the new topic gets; undefined for the present. */
   readonly asOfMs: number | undefined;
   /**
-   * Whether compaction cannot have removed keys at the end of the manifests: that end was chosen to be safe, or no
-   * later records exist.
+   * Whether the source is known to have the last value of every key at the end of its manifests, despite compaction.
+   * That is so for a restore point, which chooses such an end, and for a deleted topic, which has no later records.
    */
   readonly isWhole: boolean;
   /**
@@ -112,13 +112,13 @@ export class Forks implements CoordinatorTask {
     const { template, deletedMs: asOfMs } = found;
     const manifests = (): PartitionManifest[] =>
       this.#manifestsOf(this.deleted.find({ name, topicId: found.topicId }).tierId, template);
-    // Under another name, the result is only a copy. Its creator must not commit offsets for other people's groups, and
-    // the deleted topic must stay available.
+    // Treat an undelete under another name as a copy: it restores no group offsets, and the deleted topic stays
+    // available. The creator of a copy must not be able to commit offsets for other people's groups.
     const isReturn = request.name === name;
     const positions = isReturn ? this.deleted.positionsOf(found) : undefined;
     const omissions = this.#knownDamage(found.tierId);
     if (template.configs.get('remote.log.copy.disable') === 'true')
-      omissions.push('It lacks the records since remote.log.copy.disable was set.');
+      omissions.push('The topic lacks the records that were produced after remote.log.copy.disable was set.');
     if (isReturn && positions === undefined && found.positionsParts !== undefined)
       omissions.push('The offsets of its groups are lost.');
     const source = { template, asOfMs, isWhole: true, manifests, warnings: [], omissions, positions };
@@ -128,8 +128,8 @@ export class Forks implements CoordinatorTask {
   }
 
   /**
-   * Drops a deleted topic for good. Resolves once the cluster manifest is saved, so that no reload can bring the topic
-   * back.
+   * Drops a deleted topic for good. Resolves once the cluster manifest is saved, so that the topic stays gone even if
+   * the storage coordinator reloads its state from the bucket.
    */
   async purge(request: PurgeDeletedTopicRequest): Promise<void> {
     await this.deleted.forget([this.deleted.find(request).topicId]);
@@ -211,7 +211,7 @@ export class Forks implements CoordinatorTask {
     const config = topic.tierId === '' ? 'remote.storage.enable=true' : 'remote.log.copy.disable=false';
     throw new RequestError(
       'INVALID_REQUEST',
-      `A fork needs the records of ${name} in the bucket. First set its ${config}.`,
+      `A fork needs the records of ${name} in the bucket. First set ${config} on that topic.`,
     );
   }
 
@@ -282,8 +282,8 @@ export class Forks implements CoordinatorTask {
     const topic = { name, topicId: randomUuid(context.random) };
     const ends = surveyed.map(({ end }) => end);
     const positions = source.positions && positionsWithin(source.positions, ends);
-    // Store the offsets before the topic exists. A running consumer would otherwise find none, and reset to the
-    // earliest or latest offset.
+    // Store the offsets before the topic exists. A running consumer would otherwise find no committed offset, and reset
+    // to the earliest or latest offset.
     if (positions !== undefined && !(await this.#restorePositions(topic, positions)))
       omissions.push('Some groups have no offsets in it: they have reached a limit, or have become share groups.');
     const manifests = truncatedManifests();
@@ -313,7 +313,7 @@ export class Forks implements CoordinatorTask {
     const brokers = [...this.#image.brokers.keys()].filter((id) => !isCordoned(this.#image, id)).length;
     const { replicationFactor = Math.min(source.template.replicationFactor, brokers) } = request;
     if (replicationFactor < (request.replicationFactor ?? source.template.replicationFactor))
-      warnings.push(`Its replication factor is ${replicationFactor}, because this cluster has no more brokers.`);
+      warnings.push(`Its replication factor is ${replicationFactor}, because this cluster has too few brokers.`);
     if (source.template.isReadOnly && name === request.source) {
       configs.set('mirror.state', 'stopped');
       warnings.push(

@@ -28,9 +28,15 @@ import { callCoordinator, partitionsByLeader } from './coordinator-calls.ts';
 import type { Look, OpenTransactions } from './open-transactions.ts';
 
 const RETRY = { msMin: 20, msMax: 500 };
-/** The most bytes of positions in one request. A group's offsets in one request are written as one batch. */
+/**
+ * The most bytes of group offsets and share states that an undelete sends to a coordinator in one request. A group's
+ * offsets in one request are written as one batch.
+ */
 const PAGE_BYTES_MAX = 256 * 1024;
-/** The bytes that a stored record takes besides the position itself: the topic's name and id, and times. */
+/**
+ * The bytes that a coordinator's record takes besides the group's offset or share state itself: the topic's name and
+ * id, and times.
+ */
 const RECORD_BYTES = 350;
 /** How long an undelete retries one request. */
 const RESTORE_MS_MAX = 5000;
@@ -61,8 +67,8 @@ export class Positions {
   }
 
   /**
-   * Makes the group coordinators reject commits for the topics, and returns each topic's last positions, in the same
-   * order.
+   * Makes the group coordinators reject offset commits for the topics. Returns the last group offsets and share states
+   * of each topic, in the order of `topicIds`.
    *
    * @throws RequestError
    */
@@ -85,7 +91,10 @@ export class Positions {
     }));
   }
 
-  /** Lets groups commit for the topics again. A coordinator that this call does not reach does so after a timeout. */
+  /**
+   * Lets groups commit offsets for the topics again. A coordinator that this call does not reach accepts commits again
+   * after a timeout.
+   */
   async reopen(topicIds: readonly TopicId[], closureId: number): Promise<void> {
     const { reopenPositions } = TierCoordinationService;
     const brokerIds = topicIds.length === 0 ? [] : [...this.#coordinators().keys()];
@@ -95,7 +104,8 @@ export class Positions {
   }
 
   /**
-   * Stores the positions for a new topic. Returns whether the coordinators have accepted all of them.
+   * Has the coordinators store these group offsets and share states for an undeleted topic. Returns whether the
+   * coordinators have accepted all of them.
    *
    * @throws RequestError
    */
@@ -163,8 +173,8 @@ export class Positions {
 }
 
 /**
- * Limits the positions to these log end offsets. A group beyond the end would skip the new records that get those
- * offsets.
+ * Lowers group offsets and share states to the log end offsets `ends` of their partitions. A group whose offset is
+ * beyond the log end would skip the next records that are produced.
  */
 export function positionsWithin({ offsets, shareStates }: GroupPositions, ends: readonly Offset[]): GroupPositions {
   const endOf = (partition: number): Offset => Math.max(ends[partition] ?? 0, 0);

@@ -7,16 +7,19 @@ import { tieredTopics } from '../../coordinator/coordinator-state.ts';
 import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import type { Look } from './open-transactions.ts';
 
-/** How long a fork or a deletion waits for the last records to reach the bucket. */
+/** How long the fork or deletion of a topic waits for the topic's last records to reach the bucket. */
 export const LAST_UPLOAD_MS_MAX = 7000;
 /** Timeout of a call to a leader. It exceeds the leader's own wait for transaction markers. */
 const LEADER_TIMEOUT_MS = 2000;
 const POLL = { msMin: 20, msMax: 500 };
 
 export interface Uploaded extends Look {
-  /** The topics whose records are all in the bucket, with the leaders that have confirmed it. */
+  /**
+   * The topics whose records are all in the bucket, as the metadata shows them with the leader epochs in which their
+   * leaders confirmed that.
+   */
   readonly whole: readonly TopicImage[];
-  /** For each other topic, by tier id, why the bucket lacks some of its records. */
+  /** For each topic that is not fully uploaded, by tier id, why the bucket lacks some of its records. */
   readonly lacks: ReadonlyMap<string, string>;
   /** The tier ids of the fully uploaded topics that have an open transaction. */
   readonly undecided: ReadonlySet<string>;
@@ -61,8 +64,8 @@ export class LastUploads {
   }
 
   /**
-   * Reopens the partitions after a failed deletion. A leader that this call does not reach asks for a new leader epoch
-   * after a timeout.
+   * Lets the topics' partitions accept batches again after their deletion has failed. A leader that this call does not
+   * reach asks for a new leader epoch after a timeout.
    */
   async reopen(tierIds: readonly string[], closureId: number): Promise<void> {
     await this.#callLeaders(TierUploadsService.reopen, { tierIds, closureId });

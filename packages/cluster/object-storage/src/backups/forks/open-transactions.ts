@@ -1,6 +1,6 @@
 /**
- * Ends the open transactions of a topic before it is deleted. An undelete aborts any that are left, while they could
- * still commit in their other topics. A transaction has ended when its marker is in the closed log, whichever
+ * Ends the open transactions of a topic before it is deleted. Otherwise a transaction could still commit in its other
+ * topics, although an undelete aborts it in this one. A transaction has ended when its marker is in the log, whichever
  * coordinator sent it.
  */
 import { type ProducerId, RequestError } from '@moldau/base';
@@ -10,11 +10,11 @@ import { TierCoordinationService } from '@moldau/proto';
 import type { ActiveCoordinator } from '../../coordinator/coordinator-task.ts';
 import { callCoordinator, partitionsByLeader } from './coordinator-calls.ts';
 
-/** The open transactions that were found in logs which accept no new ones. */
+/** The open transactions that were found in logs which accept no new transactions, because a topic is being deleted. */
 export interface Look {
   /**
-   * The producer of each open transaction. A key identifies the transaction, and the closing of the log in which it was
-   * seen.
+   * The producer of each open transaction. The key stays the same as long as the same transaction is seen in the same
+   * closed log, so that the results of two checks can be compared.
    */
   readonly open: ReadonlyMap<string, ProducerId>;
 }
@@ -32,7 +32,8 @@ export class OpenTransactions {
    * Aborts the open transactions that `look` finds, until it finds none that could still commit. Returns the last
    * result; `isSettled` is false if the deadline passed first.
    *
-   * @param look must wait a moment if it finds a transaction
+   * @param look returns the open transactions. If it finds any, it must wait a moment, because this method calls it in
+   * a loop.
    */
   async settle<T extends Look>(
     look: () => Promise<T>,

@@ -84,8 +84,9 @@ export async function openPoint(context: CoordinatorContext, entry: PointEntry):
 }
 
 /**
- * Keeps a restore point's objects from being deleted, by pins if it is in another cluster's folder. Returns a check
- * that the caller must run, without an `await` in between, when it stores the point's manifests.
+ * Keeps a restore point's objects from being deleted, by pins if it is in another cluster's folder. Returns a function
+ * that throws if the objects are no longer protected. The caller must call it right before it stores the point's
+ * partition manifests, with no `await` in between.
  *
  * @throws RequestError, errors of object storage
  */
@@ -107,7 +108,8 @@ export async function holdPoint(
   const { generation } = coordinator.state.summary;
   for (const [lender, generationEnd] of reach)
     if (generationEnd > 0) await putPin(context, folderAccess(context, lender), { owner, generation, generationEnd });
-  // Check that the point is still there. If so, every garbage collection sees either the point or the pins.
+  // Check that the restore point still exists now that the pins are written. If so, every garbage collection of its
+  // folder sees either the restore point or the pins.
   await findPoint(context, { folder, point: entry.id });
   return () => {
     const { summary } = coordinator.state;
@@ -121,7 +123,7 @@ export async function holdPoint(
 
 /**
  * Records that this cluster uses these other folders, so that all later garbage collections renew its pins there, or
- * clean them if they are retired.
+ * delete the unused objects of a folder that is retired.
  *
  * @throws RequestError, errors of object storage
  */
@@ -133,7 +135,7 @@ export async function recordLenders(
   if (new Set([...known.keys(), ...generationEnds.keys()]).size > LENDERS_MAX)
     throw new RequestError(
       'POLICY_VIOLATION',
-      `A cluster uses or retires at most ${LENDERS_MAX} folders of other clusters.`,
+      `A cluster can restore from, fork from or retire at most ${LENDERS_MAX} folders of other clusters in total.`,
     );
   const raised = [...generationEnds].filter(([folder, end]) => end > (known.get(folder)?.generationEnd ?? -1));
   await coordinator.store(

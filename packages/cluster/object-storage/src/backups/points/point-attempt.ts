@@ -15,14 +15,15 @@ import {
 /** Timeout of a call to a broker. It exceeds the broker's own waits. */
 const CALL_TIMEOUT_MS = 4000;
 /**
- * The fraction of `holdMs` that a lenient attempt uses, so that no broker stops holding commits before it is told to.
+ * The fraction of `holdMs` within which a lenient attempt, which goes on without slow brokers, resumes transaction
+ * commits. It is below 1, so that no broker's own timeout resumes them first.
  */
 const HOLD_SHARE = 0.9;
 
 export interface AttemptTerms {
   /**
-   * A lenient attempt leaves out unhealthy topics, and goes on without brokers that fail. A strict attempt is abandoned
-   * in those cases.
+   * Whether the attempt at a restore point leaves out unhealthy topics, and goes on without brokers that fail.
+   * Otherwise the attempt is strict, and is abandoned in those cases.
    */
   readonly isLenient: boolean;
   /** The longest time for which a transaction's commit may be delayed. */
@@ -37,7 +38,10 @@ type Answers = ReadonlyMap<NodeId, PointStepResponse>;
 
 /** One attempt at a restore point, in which the storage coordinator takes all brokers through the steps. */
 export class PointAttempt {
-  /** How long commits of transactions were held, until their release or a failure; undefined if they were not held. */
+  /**
+   * How long this attempt paused the commits of transactions, until it resumed them or failed. Undefined if it has not
+   * paused them.
+   */
   heldMs: number | undefined;
   /** What the current step is waiting for, as a clause for users. */
   obstacle: string | undefined;
@@ -70,9 +74,10 @@ export class PointAttempt {
       check(before);
       const timeMs = Math.floor(this.#coordinator.context.clock.wallMs());
       const { holds, releases } = await this.#mark();
-      // If this confirmed metadata still names a leader, that leader had not been replaced when it answered.
+      // Get metadata that the controller has confirmed as current. A leader that it still names cannot have been
+      // replaced before that leader answered.
       const image = await this.#coordinator.confirmedImage();
-      // A broker's commits count as held only if it took part until the release.
+      // Count a broker's transaction commits as paused only if the broker also answered the step that resumes them.
       const held = [...releases].map(([brokerId, { heldProducerIds }]) => ({
         coordinators: holds.get(brokerId)?.partitions ?? [],
         heldProducerIds,
@@ -89,7 +94,8 @@ export class PointAttempt {
       };
       return { ...pointContent({ before, image, after }, answers), timeMs };
     } finally {
-      // A broker that this call does not reach ends the attempt after a timeout.
+      // Tell all brokers that the attempt is over, and ignore failures. A broker that this call does not reach ends the
+      // attempt after a timeout.
       await Promise.allSettled(this.#brokers.map((brokerId) => this.#call(brokerId, { step: 'end' }, CALL_TIMEOUT_MS)));
     }
   }
@@ -112,8 +118,8 @@ export class PointAttempt {
   }
 
   /**
-   * Repeats a step on all brokers until none is waiting. Brokers that are ready are asked again too, or they would give
-   * up the attempt.
+   * Repeats a step on all brokers until none is waiting. Brokers that have finished the step are asked again too,
+   * because a broker gives up the restore point if it hears nothing for a while.
    */
   async #all(request: Partial<PointStepRequest>, callMs = CALL_TIMEOUT_MS): Promise<Answers> {
     const { clock } = this.#coordinator.context;

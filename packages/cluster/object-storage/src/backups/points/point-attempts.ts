@@ -1,7 +1,7 @@
 /**
  * Decides how long a restore point waits for unhealthy topics and brokers. Each point begins with a strict attempt,
- * which fails on any disturbance, so a short one only delays the point. After a minute of failures a lenient attempt
- * follows, which leaves the affected topics out.
+ * which fails on any disturbance and is then repeated. So a short disturbance only delays the point. After a minute of
+ * failures a lenient attempt follows, which leaves the affected topics out.
  */
 import { RequestError } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
@@ -18,7 +18,10 @@ export const HOLD_MS_MAX = 2000;
 const TOPIC_WAIT_MS_MAX = 60_000;
 /** How long a restore point waits for a topic that the previous point has already left out. */
 const KNOWN_WAIT_MS_MAX = 3000;
-/** The terms of a lenient attempt. Its steps wait longer than a broker waits for an upload. */
+/**
+ * The settings for an attempt at a restore point that leaves out unhealthy topics. The storage coordinator waits longer
+ * for each step than a broker waits for an upload, so the broker can leave out a slow topic first.
+ */
 const LENIENT: AttemptTerms = { isLenient: true, holdMs: HOLD_MS_MAX, stepMs: TOPIC_WAIT_MS_MAX + 10_000 };
 
 export class PointAttempts {
@@ -62,7 +65,8 @@ export class PointAttempts {
   }
 
   async #afterWait(failure: RequestError): Promise<TimedContent> {
-    // First check that the bucket works. An outage is not the fault of any topic, so the wait starts again after it.
+    // Check that the bucket works before leaving out topics. An outage of the bucket is not the fault of any topic, so
+    // the minute of waiting for unhealthy topics starts again after it.
     this.#sinceMs = undefined;
     await this.#coordinator.save().catch((error: unknown) => {
       throw isStorageError(error) ? abandoned(`${failure.message}, and the bucket fails too: ${error.message}`) : error;
@@ -73,8 +77,8 @@ export class PointAttempts {
   }
 
   /**
-   * Tries a lenient attempt at once, and accepts it only if it leaves out no other topics than the previous point. Any
-   * other topic still gets its minute.
+   * Tries at once to make a restore point that leaves out unhealthy topics. The result is accepted only if the previous
+   * restore point left out those topics too. Any other topic is left out only after a minute of failed attempts.
    */
   async #withoutKnown(failure: RequestError): Promise<TimedContent> {
     const known = this.#unhealthy;

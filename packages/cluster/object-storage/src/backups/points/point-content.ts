@@ -32,14 +32,17 @@ import { manifestName } from '../../coordinator/coordinator-records.ts';
 export interface PointContent {
   readonly image: ClusterImage;
   readonly manifests: readonly ManifestItem[];
-  /** The topics that the point lacks. Those that were excluded by their own configs come last. */
+  /** The topics that the restore point lacks. Those that were excluded by their own configs come last. */
   readonly leftOut: readonly PointOmission[];
 }
 
-/** The metadata before commits were held (`before`), after their release (`image`), and after the uploads (`after`). */
+/**
+ * The cluster's metadata at three moments of an attempt at a restore point: before transaction commits were paused
+ * (`before`), after they were resumed (`image`), and after the uploads (`after`).
+ */
 type Images = Readonly<Record<'before' | 'image' | 'after', ClusterImage>>;
 
-/** What the brokers have answered. */
+/** What the brokers have answered during one attempt at a restore point. */
 interface PointAnswers {
   readonly isLenient: boolean;
   readonly partitions: readonly PointPartition[];
@@ -65,9 +68,9 @@ export function abandoned(reason: string): RequestError {
 }
 
 /**
- * Checks that every partition which the point needs has a leader.
+ * Checks that every partition which a restore point needs has a leader.
  *
- * @throws RequestError if not, because a strict attempt would then delay commits in vain
+ * @throws RequestError if not, because an attempt that needs all topics would then pause transaction commits in vain
  */
 export function checkLeaders(image: ClusterImage): void {
   checkRestored(image);
@@ -84,8 +87,8 @@ export function checkRestored({ isRestoring }: ClusterImage): void {
 }
 
 /**
- * Returns the producers whose commits were held. Returns undefined if every transaction coordinator took part, so that
- * all commits were held.
+ * Returns the producers whose transaction coordinators paused commits while the restore point was taken. Returns
+ * undefined if all transaction coordinators did, so that no producer could commit.
  */
 export function heldProducersOf(
   { before, image }: Omit<Images, 'after'>,
@@ -97,7 +100,8 @@ export function heldProducersOf(
   const states = topicByName(image, TRANSACTIONS_TOPIC)?.partitions ?? [];
   const isCurrent = (answer: PointPartition): boolean => isOfLeader(before, states[answer.partition], answer);
   if (brokers.flatMap(({ coordinators }) => coordinators.filter(isCurrent)).length === states.length) return undefined;
-  // Ignore a broker with a replaced coordinator, whose successor may have committed for its producers.
+  // Ignore a broker if one of its transaction coordinators has moved to another broker. The new coordinator may have
+  // committed transactions of the same producers.
   const sound = brokers.filter(({ coordinators }) => coordinators.every(isCurrent));
   return { ids: sound.flatMap(({ heldProducerIds }) => heldProducerIds) };
 }
@@ -147,8 +151,8 @@ export function isSameContent(left: PointContent, right: PointContent): boolean 
 }
 
 /**
- * Whether the answer is from a broker that led the partition during the whole attempt. An earlier leader may not have
- * been asked to hold anything.
+ * Whether the answer is from a broker that led the partition during the whole attempt at a restore point. If the leader
+ * changed, one of the leaders may not have been asked to pause commits and deletions.
  */
 function isOfLeader(before: ClusterImage, state: PartitionState | undefined, answer: PointPartition): boolean {
   if (state === undefined) return false;

@@ -17,10 +17,12 @@ const THINNING = [
 ];
 
 /**
- * Returns the restore points to delete. In each period, the earliest of the most complete points is kept.
+ * Returns the restore points to delete. In each period, the point with the fewest missing or damaged topics is kept,
+ * and among equals the earliest.
  *
  * @param points oldest first
- * @param sequence the sequence that a point would get now, which measures age in ms
+ * @param sequence the `sequence` that a new point would get. The difference from a point's own `sequence` is the age of
+ * that point in ms.
  */
 export function expiredPoints(
   points: readonly PointEntry[],

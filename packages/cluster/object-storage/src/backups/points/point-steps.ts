@@ -21,13 +21,14 @@ const FIRST_COPY_WAIT_MS_MAX = 10_000;
 /** How long a lenient attempt at a restore point waits for an upload, before it leaves the topic out. */
 const UPLOAD_WAIT_MS_MAX = 60_000;
 /**
- * How long a lenient attempt at a restore point waits for the markers of earlier commits, before it starts to hold new
- * commits.
+ * How long a broker waits for the markers of committed transactions, before a restore point pauses new commits. It
+ * applies only to a lenient attempt, which may leave out unhealthy topics.
  */
 const MARKER_WAIT_MS_MAX = 2000;
 /**
- * The fraction of `holdMs` for which a lenient attempt waits for transaction markers. The storage coordinator waits for
- * half of `holdMs`.
+ * While a restore point pauses transaction commits, a broker waits this fraction of `holdMs` for the markers of earlier
+ * commits. It applies only to a lenient attempt, which may leave out unhealthy topics. It is less than the time for
+ * which the storage coordinator waits for the broker's answer, which is almost half of `holdMs`.
  */
 const MARKER_WAIT_SHARE = 0.25;
 /** A broker gives up a restore point when the storage coordinator has been silent for this long. */
@@ -35,8 +36,8 @@ const COORDINATOR_SILENCE_MS_MAX = 10_000;
 /** The most partition manifests of a restore point in one response. They take up to 1 MiB. */
 const POINT_PAGE_MANIFESTS_MAX = 1000;
 /**
- * After this time a request is answered even if its step is not finished. The response then says what the step is
- * waiting for.
+ * After this time a broker answers a request for a step of a restore point, even if the step is not finished. The
+ * response then says what the step is waiting for.
  */
 const ANSWER_MS = 1000;
 const UPLOAD_POLL_MS = 20;
@@ -50,7 +51,7 @@ interface PointParts {
   readonly controllers: ControllerAccess;
   readonly image: () => ClusterImage;
   readonly all: () => readonly LedManifest[];
-  /** Starts a round of uploads for the pending partitions. */
+  /** Starts a round of uploads for the partitions that the restore point is waiting for. */
   readonly wake: () => void;
 }
 
@@ -63,7 +64,8 @@ type Answer = Partial<PointStepResponse>;
 export class PointSteps {
   readonly attempt: string;
   /**
-   * The uploads that are awaited: first those of the preparation, and once commits are held, those of the point itself.
+   * The uploads that this attempt waits for. At first these are the uploads of the step `prepare`. Once transaction
+   * commits are paused, they are the uploads of the records that the restore point includes.
    */
   uploads: PointUploads = new PointUploads();
   readonly #context: TieringContext;
@@ -158,8 +160,8 @@ export class PointSteps {
 
   async #prepare(request: PointStepRequest): Promise<void> {
     await this.#awaitMetadata(request);
-    // After this refresh, no open partition manifest is older than the cluster manifest that a running garbage
-    // collection uses.
+    // Ask the storage coordinator for its state, so that outdated partition manifests are opened again. A running
+    // garbage collection could delete the objects of a manifest that is older than the state from which it started.
     await this.#context.commits.refresh();
     this.#check();
     for (const led of this.#parts.all()) {
@@ -200,7 +202,7 @@ export class PointSteps {
       this.#check();
       for (const led of (heldProducers && this.#open?.withOthersThan(heldProducers.ids)) ?? [])
         this.uploads.leaveOut(led, 'it has a transaction whose coordinator is not available');
-      // Partitions that were created after their high watermarks would have been recorded count as empty.
+      // Report a partition as empty if it was created after the step that recorded the high watermarks.
       const young = this.#parts.all().filter((led) => led.beganEmpty && !this.uploads.has(led));
       const empty = young.map((led) => [led, { ...EMPTY_MANIFEST, leaderEpoch: led.leaderEpoch }] as const);
       this.#collected = [...empty, ...this.uploads.results].map(([{ key, leaderEpoch }, result]) =>
@@ -284,14 +286,18 @@ export class PointSteps {
   }
 }
 
-/** Returns the error with which this broker fails an attempt. @param reason a clause about this broker */
+/**
+ * Returns the error with which this broker fails an attempt at a restore point.
+ *
+ * @param reason a clause about this broker
+ */
 export function pointFailure(reason: string): RequestError {
   return new RequestError('COORDINATOR_NOT_AVAILABLE', reason);
 }
 
 /**
- * Returns why the partition's high watermark cannot be used, as a clause for users; undefined if it can. Consumers may
- * have read beyond the high watermark of a new leader.
+ * Returns why the partition's high watermark cannot be used for a restore point, as a clause for users; undefined if it
+ * can. Consumers may have read beyond the high watermark of a new leader.
  */
 function doubtAboutEnd({ partition: { leader, partition } }: LedManifest): string | undefined {
   if (leader?.reachedEpochStart !== false) return undefined;

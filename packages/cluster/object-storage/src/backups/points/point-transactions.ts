@@ -13,7 +13,7 @@ export class DecidedCommits {
   readonly #watched: readonly { readonly shard: Shard; readonly unmarked: (() => string[]) | undefined }[];
 
   constructor(shards: Iterable<Shard>) {
-    // A coordinator that is still loading does not know its commits.
+    // A coordinator that is still loading does not know yet which transactions it has decided to commit.
     this.#watched = [...shards].map((shard) => ({
       shard,
       unmarked: shard.fault === undefined ? shard.watchCommits() : undefined,
@@ -35,12 +35,18 @@ export class DecidedCommits {
       .map(({ shard: { partition, leaderEpoch } }) => PointPartition.create({ partition, leaderEpoch }));
   }
 
-  /** The topics in which one of the tracked commits may still lack its marker. */
+  /**
+   * The topics that may still lack the marker of a transaction whose commit was already decided when this object was
+   * created.
+   */
   get unmarkedTopics(): string[] {
     return [...new Set(this.#watched.filter(isReady).flatMap(({ unmarked }) => unmarked?.() ?? []))];
   }
 
-  /** Returns the producers of these coordinators that have a transaction, or have had one within this time. */
+  /**
+   * Returns the producers that have a transaction at this broker's coordinators, or have had one in the last
+   * `withinMs`.
+   */
   activeProducers(withinMs: number): ProducerId[] {
     return this.#watched.filter(isReady).flatMap(({ shard }) => shard.activeProducers(withinMs));
   }
@@ -54,15 +60,16 @@ function isReady({ shard, unmarked }: { readonly shard: Shard; readonly unmarked
  * Records which producers had an open transaction in each partition between two moments of a restore point: the *hold*,
  * when commits were paused, and the *mark*, when the partition's high watermark was taken.
  *
- * A coordinator that did not pause can split a transaction only among such partitions. If one marker precedes the hold,
- * all records of its transaction precede all marks, so every other partition either has its marker too or is recorded
- * here. If the records follow the mark, the same holds in reverse.
+ * A transaction is split if the restore point has its commit marker in one partition, but not in another. Only a
+ * coordinator that did not pause can cause that, and its producer is then recorded here. If the included marker
+ * precedes the hold, all records of the transaction precede all marks, so the partition without the marker records the
+ * producer. Otherwise the partition with the marker records it.
  */
 export class OpenProducers {
   readonly #heldAt: ReadonlyMap<LedManifest, Offset>;
   readonly #producers = new Map<LedManifest, readonly ProducerId[]>();
 
-  /** It must be created at the moment when commits are paused. */
+  /** Create this object at the moment when the broker pauses transaction commits for the restore point. */
   constructor(leds: readonly LedManifest[]) {
     this.#heldAt = new Map(leds.map((led) => [led, led.partition.highWatermark]));
   }

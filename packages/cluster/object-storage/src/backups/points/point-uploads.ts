@@ -5,22 +5,29 @@ import type { LedManifest } from '../../uploads/led-manifest.ts';
 import { withTruncation } from '../../uploads/tree/truncation.ts';
 
 /**
- * Finds, for each partition, the first manifest that includes all records below its high watermark of one moment. In
- * that manifest, compaction of the bucket has not passed the last stable offset of that moment. Local compaction is
- * kept below that offset until the manifest is found.
+ * Waits for the uploads that a restore point needs. {@link mark} records a partition's high watermark, and the
+ * partition's result is the first manifest that includes all records below it. Until then, local compaction stays below
+ * the last stable offset at the time of `mark`. Compaction of the bucket has not passed that offset in the resulting
+ * manifest either.
  */
 export class PointUploads {
-  /** For each partition, its manifest with the truncation point, or the reason why there is none. */
+  /**
+   * For each finished partition, its manifest with the offset at which the restore point ends it, or the reason why the
+   * restore point leaves the partition out.
+   */
   readonly results: Map<LedManifest, PartitionManifest | string> = new Map();
   readonly #truncations = new Map<LedManifest, Offset>();
   readonly #keepsStarts: () => boolean;
 
-  /** @param keepsStarts returns whether the log start offsets are still frozen since the high watermarks were taken */
+  /**
+   * @param keepsStarts returns whether the broker has kept all log start offsets unchanged since the high watermarks
+   * were recorded
+   */
   constructor(keepsStarts: () => boolean = () => true) {
     this.#keepsStarts = keepsStarts;
   }
 
-  /** The partitions that have no result yet, and that this broker still leads. */
+  /** The partitions whose upload the restore point still waits for, and that this broker still leads. */
   get pending(): LedManifest[] {
     return [...this.#truncations.keys()].filter((led) => led.isCurrent);
   }
@@ -36,7 +43,10 @@ export class PointUploads {
     this.changed(led);
   }
 
-  /** Checks whether the partition now has its result. It must be called for every new manifest. */
+  /**
+   * Checks whether the partition's manifest now has the records that the restore point needs, or the partition must be
+   * left out. It must be called for every new manifest.
+   */
   changed(led: LedManifest): void {
     const end = this.#truncations.get(led);
     if (end === undefined) return;
@@ -64,7 +74,10 @@ export class PointUploads {
     this.#settle(led, reason);
   }
 
-  /** Ends these uploads, and returns a new set for a later moment. It leaves out the same partitions. */
+  /**
+   * Closes this object, and returns a new one for high watermarks that are recorded later. The partitions that this
+   * object has left out stay left out.
+   */
   again(keepsStarts: () => boolean): PointUploads {
     const next = new PointUploads(keepsStarts);
     for (const [led, result] of this.results) if (typeof result === 'string') next.results.set(led, result);

@@ -29,7 +29,7 @@ import { expiredPoints } from './point-retention.ts';
 const NAMED_OMISSIONS_MAX = 10;
 /** The pause between two restore points. It leaves time for retention, however long each point takes. */
 const REST_MS = 500;
-/** A restore point is overdue after twice its interval plus this time. */
+/** A restore point is overdue when the newest one is older than twice the configured interval plus this time. */
 const GRACE_MS = 60_000;
 const ID_BYTES = 6;
 const REQUEST_POLL_MS = 50;
@@ -42,7 +42,10 @@ export class RestorePoints implements CoordinatorTask {
   readonly #making: Duty;
   readonly #expiring: Duty;
   readonly #roundMs: number;
-  /** The sequence of a point at monotonic time 0. A sequence counts the ms for which storage coordinators have run. */
+  /**
+   * The value that is added to the monotonic clock to get the `sequence` of a new restore point. A `sequence` counts
+   * the milliseconds for which storage coordinators have run.
+   */
   #sequenceBase: number | undefined;
   /** The monotonic time since which this coordinator is expected to make restore points. */
   #expectedMs: number | undefined;
@@ -71,8 +74,8 @@ export class RestorePoints implements CoordinatorTask {
     const { isEnabled, intervalMs } = this.#config;
     const newest = this.#points.at(-1);
     const { isRestoring, topics } = context.metadata.image();
-    // A cluster without topics makes no first point. It may be waiting for a restore, and must not offer an empty point
-    // beside the real ones.
+    // A cluster without topics makes no first point. The cluster may be waiting for a restore, and must not offer an
+    // empty point beside the real ones.
     const isExpected =
       isEnabled &&
       !isRestoring &&
@@ -80,7 +83,8 @@ export class RestorePoints implements CoordinatorTask {
     this.#expectedMs = isExpected ? (this.#expectedMs ?? context.clock.nowMs()) : undefined;
     // While backups are on, old points are deleted only after a new one is made, so a long failure leaves them all.
     if (!isEnabled && newest !== undefined) this.#expiring.run(() => this.#expire(), this.#roundMs);
-    // If the clock has jumped, in either direction, a point is merely made early.
+    // Use the absolute difference, so that a jump of the wall clock in either direction merely makes a restore point
+    // early.
     const isDue = isExpected && Math.abs(context.clock.wallMs() - (newest?.timeMs ?? -Infinity)) >= intervalMs;
     if (isEnabled && (isDue || this.#unsaved !== undefined || this.#wanted > this.#begun))
       this.#making.run(() => this.#make(), REST_MS);
@@ -158,8 +162,8 @@ export class RestorePoints implements CoordinatorTask {
   }
 
   /**
-   * The newest saved restore point, its age, and the number of points. A point counts once a cluster manifest has it.
-   * Before its first save, a coordinator goes by its log instead.
+   * The newest saved restore point, its age, and the number of points. Only the points in the last saved cluster
+   * manifest count. If this coordinator has not saved one yet, the points in `__tier_state` count instead.
    */
   get #saved(): { readonly newest: PointEntry | undefined; readonly ageMs: number; readonly count: number } {
     const { context, savedEntries } = this.#coordinator;
@@ -171,8 +175,9 @@ export class RestorePoints implements CoordinatorTask {
   }
 
   /**
-   * Returns the sequence that a point would get now. While backups are off it goes by the wall clock, because only new
-   * points store how long coordinators have run.
+   * Returns the `sequence` that a restore point would get now, which counts the milliseconds for which storage
+   * coordinators have run. While backups are off, no new point stores that count. So the wall-clock time since the
+   * newest point is added instead.
    */
   #sequence(newest: PointEntry | undefined): number {
     const { clock } = this.#coordinator.context;
@@ -190,12 +195,14 @@ export class RestorePoints implements CoordinatorTask {
 
   async #make(): Promise<void> {
     const coordinator = this.#coordinator;
-    // Save first. While no cluster manifest can be saved, further points would delay commits in vain.
+    // Check first that this coordinator can save a cluster manifest. If it cannot, a new restore point would pause
+    // transaction commits in vain.
     if (coordinator.savedEntries === undefined) await coordinator.save();
     this.#unsaved ??= await coordinator.betweenGarbageCollections(() => this.#store());
     await coordinator.save();
-    // Save a second time. Other clusters trust only points that all cluster manifests of the highest sequence list, and
-    // a failed save may share the sequence of the first.
+    // Save a second cluster manifest. Other clusters trust a restore point only if all cluster manifests with the
+    // highest sequence number list it. A failed earlier save, which lacks the point, may have the same number as the
+    // first manifest.
     await this.#expire();
     await coordinator.save();
     const point = this.#unsaved;
@@ -243,7 +250,8 @@ export class RestorePoints implements CoordinatorTask {
     const last = this.#last;
     const isSame = last?.secretId === secretId && isSameContent(last.content, content);
     const same = isSame ? state.entriesOf(POINT_ENTRIES).get(last.id) : undefined;
-    // No garbage collection can start marking meanwhile, so the shared parts stay even if their point expires.
+    // Reuse the stored parts of the previous restore point if they are intact. No garbage collection can start while
+    // this method runs, so the parts stay even if the previous point expires.
     if (same !== undefined && (await this.#scrub.areSound(same.parts))) return same.parts;
     const { bucket } = folderAccess(context, state.summary.folder);
     const hasCopies = allowsSecondCopies(content.image.features);

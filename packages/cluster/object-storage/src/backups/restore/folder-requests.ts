@@ -26,8 +26,9 @@ export async function listBackups(
 ): Promise<ListBackupsResponse> {
   const { context, savedEntries, state } = coordinator;
   const storeId = state.summary.folder;
-  // A new coordinator must answer during an outage too, so it uses its log until its first save. The newest point there
-  // may not be saved yet.
+  // List the restore points of the last saved cluster manifest. A new storage coordinator has saved none yet, but must
+  // answer even during an outage of the bucket. It lists the points in `__tier_state` instead, of which the newest may
+  // not be saved yet.
   const own = BackupStore.create({
     storeId,
     isOwn: true,
@@ -63,7 +64,8 @@ export async function retireStore(
   const doubt = force || view.isRetired ? undefined : doubtAbout(coordinator, storeId, view);
   if (doubt !== undefined)
     throw new RequestError('INVALID_REQUEST', `The cluster folder ${storeId} ${doubt}. If you are sure, add --force.`);
-  // Also record the folders that it read from. They may be retired too, and nobody else would delete their objects.
+  // Also record the folders whose objects the retired cluster used. They may be retired too, and nobody else would
+  // delete their objects.
   const stores = [storeId, ...view.reach.keys()].filter((folder) => folder !== coordinator.state.summary.folder);
   await recordLenders(coordinator, new Map(stores.map((folder) => [folder, 0])));
   await putRetiredManifest(folderAccess(context, storeId));
@@ -77,13 +79,16 @@ function doubtAbout(
 ): string | undefined {
   if (savedMs === undefined) return 'has no cluster manifest that tells when it was last used: check its id';
   const ageMs = Math.max(context.clock.wallMs() - savedMs, 0);
-  // An idle cluster saves its manifest only for garbage collection, so allow for two such intervals.
+  // Treat the folder as in use for two intervals of garbage collection after its last save, because an idle cluster
+  // saves its cluster manifest only once in each interval.
   if (ageMs < 2 * garbageCollectionMs)
     return `was in use ${durationText(ageMs)} ago. If its cluster still runs, retiring it would lose all records that are only in the bucket`;
   const image = context.metadata.image();
   const isOrigin = state.entriesOf(RESTORE_ENTRIES).get(image.restoreId)?.folder === folder;
   const hasPoint = pointsOf(savedEntries).some(({ topicCount }) => topicCount > 0);
-  return isOrigin && !hasPoint ? 'has the only restore points of this cluster' : undefined;
+  return isOrigin && !hasPoint
+    ? 'has the only restore points of this cluster, which was restored from it and has made none of its own yet'
+    : undefined;
 }
 
 async function describeFolder(context: CoordinatorContext, storeId: string): Promise<BackupStore> {

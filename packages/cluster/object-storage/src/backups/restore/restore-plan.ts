@@ -1,6 +1,6 @@
 /**
- * Decides what a cluster gets from a restore point. A plan that is made in the middle of a restore still has all
- * remaining work, so any storage coordinator can continue.
+ * Decides what a cluster gets from a restore point. The plan can be made again in the middle of a restore, and then
+ * includes all remaining work. So a new storage coordinator can continue the restore.
  */
 import { bytesEqual, counted, getOrCreate, RequestError, requiredLevel, unreachable } from '@moldau/base';
 import {
@@ -51,8 +51,8 @@ export interface RestorePlan {
   /** The ACLs, users, quotas and group configs. ACLs come before users. */
   readonly settings: readonly MetadataRecord[];
   /**
-   * The topics to create. Internal topics come last, so groups find no coordinator until then, and none sees offsets of
-   * an unknown topic.
+   * The topics to create. Internal topics come last, so that groups find no coordinator until all other topics exist,
+   * and no coordinator loads offsets of a topic that does not exist yet.
    */
   readonly topics: readonly (TopicOfManifests & { readonly partitions: number })[];
   readonly warnings: readonly string[];
@@ -95,7 +95,7 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
       ownUsers.add(own.user);
   for (const own of image.acls.values())
     if (own.permission === 'allow' && !old.acls.has(own))
-      warn('This cluster has ACLs of its own, which also give access to what is restored. They are of', own.principal);
+      warn('This cluster has ACLs of its own, which also give access to restored data. They are for', own.principal);
   const drop = (sentence: string, name: string): false => {
     warn(sentence, name);
     return false;
@@ -114,7 +114,7 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
         const { entity, key, value } = record.value;
         const own = image.quotas.get(quotaEntityKey(quotaEntityOf(entity)))?.values.get(key) ?? value;
         const of = entity.map(({ type, name = '(default)' }) => `${type} ${name}`).join(' with ');
-        return own === value || drop('These keep the quota that they have here', of);
+        return own === value || drop('These clients keep the quota that they have here', of);
       }
       case 'config': {
         const { resourceType: type, resourceName, name, value } = record.value;
@@ -132,7 +132,7 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
         if (level <= (image.features.get(name) ?? 0)) return false;
         throw new RequestError('UNSUPPORTED_VERSION', `The point needs ${requiredLevel(level)}`);
       }
-      // Other parts of the plan cover these, as well as the configs of topics and of the cluster.
+      // Other parts of the plan restore these kinds of records, as well as the configs of topics and of the cluster.
       case 'topic':
       case 'partition':
       case 'tier':
@@ -145,7 +145,7 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
       case 'stopReservation':
       case 'store':
         return false;
-      // A snapshot never contains these records of changes.
+      // These records describe changes, so a snapshot of the metadata never contains them.
       case 'partitionChange':
       case 'unregisterBroker':
       case 'removeTopic':
@@ -163,8 +163,9 @@ function settingsOf(old: ClusterImage, { image, hasAuthorizer }: Target, warn: W
 }
 
 /**
- * Returns the cluster configs to restore. A value that was set at run time wins over one from a node's file. If both
- * clusters set it in the same way, the new cluster's value wins.
+ * Returns the cluster configs to restore. If both the old and the new cluster have a value, one that was set at run
+ * time wins over one from a node's config file. If both values have the same kind of origin, the new cluster's value
+ * wins.
  */
 function clusterConfigsOf({ image: old, manifests }: OpenPoint, image: ClusterImage, warn: Warn): Map<string, string> {
   const of = (cluster: ClusterImage, type: 'cluster' | 'founding'): ReadonlyMap<string, string> =>
@@ -180,10 +181,11 @@ function clusterConfigsOf({ image: old, manifests }: OpenPoint, image: ClusterIm
   for (const [name, max] of Object.entries({ 'default.replication.factor': brokers, [ZONES]: zones })) {
     if (integerValue(configs.get(name) ?? '0') <= max) continue;
     configs.set(name, String(max));
-    warn('This cluster has fewer brokers or zones, so it gets', `${name}=${max}`);
+    warn('This cluster has fewer brokers or zones, so these cluster configs are lowered', `${name}=${max}`);
   }
   if (!configs.has(SKIPPED_RECORDS)) return configs;
-  // Keep only the skipped offsets below the restored end. The higher ones will belong to new records.
+  // The config lists offsets of internal topics that coordinators skip. Keep only those below the end of the restored
+  // partition, because the higher offsets will belong to new records.
   const internal = [...old.topics.values()].filter(({ name }) => isInternalTopic(name));
   const skipped = internal.flatMap(({ name: topic, tierId }) =>
     (manifests.get(tierId) ?? []).flatMap(({ truncation, end }, partition) => {
@@ -209,17 +211,18 @@ function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target,
   const configsOf = (topic: string, zonesMax: number): Map<string, string> => {
     const before = (name: string): string => topicConfigValue(old, topic, name);
     const configs = portableConfigs(valuesOf(old, { type: 'topic', name: topic }));
-    // Keep the old defaults, since a different default for retention or compaction could delete records.
+    // Where the new cluster has another default, set the old value on the topic, since a different default for
+    // retention or compaction could delete records.
     for (const { name } of otherDefaults.filter(({ name }) => !configs.has(name))) {
       configs.set(name, before(name));
-      warn('This cluster has other defaults, so the topics now set their old values of', name);
+      warn('This cluster has other defaults, so these configs are set on the topics with their old values', name);
     }
     if (integerValue(before(ZONES)) > zonesMax) {
       configs.set(ZONES, String(zonesMax));
       warn(`This cluster has fewer zones, so these topics have a lower ${ZONES}`, topic);
     }
     if (topicMirrorState(old, topic) !== 'none')
-      warn('These topics have left their mirror, and accept producers', topic);
+      warn('These topics are no longer mirrored, and accept records from producers', topic);
     return configs;
   };
   const planned = ({ name, topicId, tierId, partitions }: TopicImage): RestorePlan['topics'][number] => {

@@ -1,7 +1,7 @@
 /**
- * Fills an empty cluster from a restore point. The restore begins with one metadata change, which names its entry in
- * the cluster manifest. A failure before that changes nothing. After it, each storage coordinator does whatever is
- * still missing.
+ * Fills an empty cluster from a restore point. The restore begins with one metadata change, which records the id of the
+ * restore's entry in the cluster manifest. A failure before that change leaves the cluster as it was. After it, each
+ * storage coordinator does whatever is still missing.
  */
 import { counted, JobQueue, present, RequestError, splitBySize } from '@moldau/base';
 import {
@@ -39,8 +39,9 @@ const STEP_BYTES_MAX = 1024 * 1024;
 const PARTITION_BYTES = 256;
 const WATCH_MS = 1000;
 /**
- * After this time without progress, the restore points the operator to `moldau why`. Only the leaders know why a
- * recovery from the bucket fails.
+ * If no further restored partition has begun to accept records for this long, the status of the restore tells the
+ * operator to run `moldau why`. The storage coordinator cannot name the cause itself, because only a partition's leader
+ * knows why its recovery from the bucket fails.
  */
 const SLOW_MS = 30_000;
 
@@ -55,7 +56,7 @@ export class Restore implements CoordinatorTask {
   readonly #proposals: Proposals<RestoreEntry>;
   readonly #maker: TopicMaker;
   readonly #duty: Duty;
-  /** Runs requests one at a time, so that a retry waits for the first attempt. */
+  /** Runs requests for a restore one at a time, so that a retry waits for the first attempt. */
   readonly #requests = new JobQueue(1);
   #step = 'reading the point';
   #recovering = { count: 0, sinceMs: 0 };
@@ -106,7 +107,7 @@ export class Restore implements CoordinatorTask {
   problems(): ClusterProblem[] {
     const cause = this.#duty.lastError?.message;
     if (!this.#image.isRestoring || cause === undefined) return [];
-    const summary = `the restore has failed at ${this.#step}, and is repeated; no topic can be created until it ends`;
+    const summary = `the restore has failed while ${this.#step}, and is being retried; no topic can be created until the restore ends`;
     const nextStep = 'remove the cause, or restore into a new cluster';
     return [
       problemOf('restore-stopped', { summary, cause, nextStep, ...aboutBroker(this.#coordinator.context.nodeId) }),
@@ -212,7 +213,7 @@ export class Restore implements CoordinatorTask {
     const nowMs = this.#coordinator.context.clock.nowMs();
     if (count !== this.#recovering.count) this.#recovering = { count, sinceMs: nowMs };
     const isSlow = nowMs - this.#recovering.sinceMs > SLOW_MS;
-    const problem = isSlow ? 'no partition has opened for a while; moldau why names the cause' : '';
+    const problem = isSlow ? 'no further partition has become available for a while; run moldau why for the cause' : '';
     return { isDone: false, step: `opening ${counted(count, 'partition')}`, problem };
   }
 

@@ -36,13 +36,14 @@ export async function localBatches(
 }
 
 /**
- * Returns the batches of an extent. They are read from the local log if no compaction can have made it differ, and
- * otherwise from the bucket.
+ * Returns the batches of an extent. They are read from the local log if no compaction can have made the log differ from
+ * the bucket, and otherwise from the bucket.
  */
 export async function batchesOf(extent: TreeEntry, remote: RemoteLog, log: LocalLog): Promise<Uint8Array> {
   if (extent.base >= Math.max(log.startOffset, log.compactedEnd, remote.manifest.compactedEnd)) {
     try {
-      // Compare the sizes, because a running compaction of either copy has not raised its compacted end offset yet.
+      // Use the local batches only if they have the extent's size. A running compaction of the log or of the bucket's
+      // copy may have changed batches without having raised its compacted end offset yet.
       const batches = await localBatches(log, { ...extent, bytes: extent.bytes + 1 });
       if (batches.length === extent.bytes) return batches;
     } catch (error) {

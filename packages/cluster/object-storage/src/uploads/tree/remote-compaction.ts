@@ -42,11 +42,11 @@ export interface CompactionStep {
   readonly out: BlobWriter;
   readonly log: Pick<LocalLog, 'startOffset' | 'compactedEnd'>;
   readonly config: RemoteConfig & { readonly compaction: CompactionConfig };
-  /** The current time by the log's age clock. */
+  /** The current time by the log's retention clock, which follows the wall clock but never jumps ahead. */
   readonly nowMs: number;
   /**
-   * The bytes that the step may still read. It subtracts what it reads, and starts no further extent when none are
-   * left.
+   * The bytes that this step of the compaction may still read. The step subtracts what it reads, and starts no further
+   * extent when no bytes are left.
    */
   readonly budget: { bytes: number };
 }
@@ -68,7 +68,8 @@ export async function compactionEnd(
   if (from >= end) return undefined;
   const all = (await remote.entriesSplitAt([start, from, end])).filter(({ base }) => base < end);
   const dirty = all.filter((entry) => entry.end > from);
-  // The first upload of the log is compacted without delay, because eviction waits for that.
+  // Compact without delay once the records that the log had when tiering began are uploaded, because no local record is
+  // deleted before that compaction.
   const isOverdue =
     (from < firstCopyEnd && firstCopyEnd <= end) || dirty.some((each) => each.oldestMs < nowMs - lagMsMax);
   return isOverdue || bytesOf(dirty) > dirtyRatioMin * bytesOf(all) ? end : undefined;
@@ -156,14 +157,16 @@ export class RemoteCompaction {
       mapEnd: this.#end,
       guard: this.#guard,
       nowMs,
-      // Keep tombstones longer if their timestamps are ahead of this clock. It may be behind, and another leader will
-      // judge when they expire.
+      // Keep tombstones longer if their timestamps are ahead of this broker's clock. The clock may be behind, and a
+      // later leader with a correct clock would then remove them too early.
       tombstoneMs: config.compaction.tombstoneMs + Math.max(agesFromMs(piece, nowMs) - nowMs, 0),
       // Keep the tombstones of values that the disk may still have. A consumer may read such a value, and look for its
       // tombstone in the bucket after an eviction.
       cleanableEnd: Math.max(log.startOffset, log.compactedEnd),
-      // Some batches stay even if empty. The copy must not end in a gap, and a recovering log continues at the last
-      // stable offset. The followers of a refilled log learn where a leader epoch begins from its first batch.
+      // Keep three kinds of batches even if they become empty. The last batch of the compacted range stays, because the
+      // copy must not end in a gap, and a recovering log continues at the last stable offset. A reset of the producers
+      // stays. The first batch of a leader epoch stays, because followers of a log that was downloaded from the bucket
+      // learn from it where the epoch begins.
       isNeeded: (header: BatchHeader) =>
         batchEndOffset(header) >= this.#end ||
         isProducerReset(header) ||
@@ -174,7 +177,7 @@ export class RemoteCompaction {
     const parts: Uint8Array[] = [];
     let [isChanged, maxTimestamp] = [false, -1];
     for await (const { batch, header } of this.#batches(piece, remote.manifest.start)) {
-      // Skip batches that an earlier step has cleaned. A merge may have joined them to this extent.
+      // Skip batches that an earlier step has cleaned. An upload may since have joined their extent with this one.
       const isDue = batchEndOffset(header) > this.#cleanedEnd && header.baseOffset < this.#end;
       const isFromLeader = header.baseOffset >= this.#dirtyStart;
       const kept = isDue ? await cleanedBatch(this.#ports, batch, header, { ...rules, isFromLeader }) : batch;
@@ -211,8 +214,8 @@ export class RemoteCompaction {
 }
 
 /**
- * Writes these adjacent compacted pieces, and returns the manifest with them in place of their old extents. Small
- * pieces are joined.
+ * Uploads these adjacent extents after their compaction, and returns a manifest that has them in place of the old
+ * extents. Small extents are joined.
  */
 async function replaced(remote: RemoteLog, pieces: readonly Piece[], step: CompactionStep): Promise<PartitionManifest> {
   const { manifest, blobs } = remote;

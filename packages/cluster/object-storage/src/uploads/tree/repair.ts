@@ -25,19 +25,23 @@ interface RepairJob {
   /** Whether compaction may run on the log or on the copy in the bucket. */
   readonly isCompacted: boolean;
   /**
-   * The bytes that the repair may still check. It subtracts each extent that it checks, and stops when none are left.
+   * The bytes that the repair may still check. The repair subtracts the size of each extent that it checks, and stops
+   * when no bytes are left.
    */
   readonly budget: { bytes: number };
 }
 
 export interface Repaired {
-  /** The repaired manifest, or the same one if there is nothing to commit. */
+  /** The repaired manifest, or the unchanged manifest if there is nothing to commit. */
   readonly manifest: PartitionManifest;
   /** The damaged ranges that were uploaded again. */
   readonly replaced: readonly DamagedRange[];
   /** The damaged ranges that the disk cannot replace. */
   readonly remaining: readonly DamagedRange[];
-  /** The suspects from this offset on were not checked, because the budget ran out. */
+  /**
+   * The ranges with possible damage were not checked from this offset on, because the repair had used up its budget of
+   * bytes.
+   */
   readonly uncheckedFrom: Offset;
 }
 
@@ -86,7 +90,8 @@ class Repair {
     if (entries === old && !(await this.#isWeak(manifest.root, 'root'))) return manifest;
     const root = await writeRoot(out, blobs, { entries, open: (await this.#remote.root()).open });
     if (!isRenewed) return { ...manifest, root };
-    // As after the first upload of a log, nothing is evicted until the new records in the bucket have been compacted.
+    // Treat the new extents like the first upload of a log, so that no local record is deleted until they have been
+    // compacted in the bucket.
     const compactedEnd = Math.min(manifest.compactedEnd, this.#diskStart);
     const ends = { compactedEnd, firstCopyEnd: Math.max(manifest.firstCopyEnd, manifest.stableEnd) };
     return {
@@ -99,8 +104,8 @@ class Repair {
   }
 
   /**
-   * Checks the tree entry if it overlaps a suspect, and replaces what is damaged. If compaction may have made disk and
-   * bucket differ, it leaves the uploads to {@link #renewed}.
+   * Checks the tree entry if it overlaps a range with possible damage, and replaces what is damaged. If compaction may
+   * have made disk and bucket differ, it leaves the uploads to {@link #renewed}.
    */
   async #mended(entry: TreeEntry, mayDiffer: boolean): Promise<readonly TreeEntry[]> {
     const { suspects, budget, probe } = this.#job;
@@ -125,8 +130,9 @@ class Repair {
   }
 
   /**
-   * Uploads again everything of this tree entry that the disk has. Compaction has removed different records from the
-   * two copies, so replacing a single extent could bring back a value whose tombstone the bucket no longer has.
+   * Uploads again all records of this tree entry that the disk has. Compaction may have removed different records from
+   * the disk and from the bucket, so replacing a single extent could bring back a value whose tombstone the bucket no
+   * longer has.
    */
   async #renewed(entry: TreeEntry): Promise<readonly TreeEntry[]> {
     if (entry.end <= this.#diskStart) return [entry];
@@ -143,7 +149,8 @@ class Repair {
   #replaceableFrom({ base, end, height }: TreeEntry): Offset {
     const first = Math.max(base, this.#remote.manifest.start);
     if (first >= this.#diskStart) return first;
-    // Split an extent only from level 17 on, because older brokers do not ignore the batches after the end of an entry.
+    // Replace only the end of an extent if `metadata.version` is at least 17. The old blob then has batches beyond its
+    // shortened tree entry, and older brokers do not ignore those.
     return height === 0 && this.#job.out.hasCopies ? Math.min(this.#diskStart, end) : end;
   }
 
@@ -160,8 +167,8 @@ class Repair {
       const bytes = entry.height === 0 ? Math.max(entry.bytes, blobs.limits.extentBytes) : blobs.limits.extentBytes;
       const batches = await localBatches(log, { base: scan.end, end, bytes });
       const piece = scan.add(batches);
-      // Keep the old entry's value if it is lower, because the scan does not know the transactions that were open
-      // before it began.
+      // Keep the old tree entry's `openFrom` if it lies before the replaced records, because the scan does not know the
+      // transactions that were already open there.
       const openFrom = entry.openFrom < from ? entry.openFrom : piece.openFrom;
       const range = { base, end: batches.length < bytes ? end : piece.end };
       const times = { uploadedMs, newestMs: piece.newestMs || entry.newestMs };
@@ -175,7 +182,8 @@ class Repair {
       base = range.end;
     }
     if (!isDivided) return written;
-    // Change the entry's size, because readers trim a blob only if its size differs from that of its entry.
+    // Lower the size of the shortened tree entry by at least one byte, because readers trim a blob only if its size
+    // differs from that of its entry.
     const bytes = Math.max(entry.bytes - Math.max(bytesOf(written), 1), 0);
     return [{ ...entry, end: from, bytes }, ...written];
   }

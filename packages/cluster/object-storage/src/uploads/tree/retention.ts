@@ -8,8 +8,8 @@ import type { TreeEntry } from '../../formats/tree-entry.ts';
 import type { RemoteLog } from '../../reads/remote-log.ts';
 
 /**
- * A timestamp further ahead of the wall clock than this is taken to be wrong. Up to this limit, the clock may be behind
- * instead.
+ * A record timestamp that is more than this far ahead of the wall clock is taken to be wrong. A smaller lead is
+ * accepted, because the clock may be behind.
  */
 const AHEAD_MS_MAX = 3_600_000;
 
@@ -17,7 +17,7 @@ type SegmentLimits = Pick<LogConfig, 'segmentBytesMax' | 'segmentMsMax'>;
 
 interface RetentionJob {
   readonly config: Pick<LogConfig, 'retentionMs' | 'retentionBytes'>;
-  /** The current time by the log's age clock. */
+  /** The current time by the log's retention clock, which follows the wall clock but never jumps ahead. */
   readonly nowMs: number;
   readonly wallMs: number;
   /** The size of the local records after the manifest's end offset, which are not uploaded yet. */
@@ -54,8 +54,8 @@ export async function evictedRetainedFrom(
 }
 
 /**
- * Returns which extents the given retention keeps: those from `start` on. The first of them may have expired in part,
- * and a disk may have deleted that part. So only a log that starts above `keepFrom` is known to lack records.
+ * Returns the offset `start` of the first extent that the given retention keeps. That extent may have expired in part,
+ * and a disk may have deleted that part. So a log is known to lack records only if it starts above `keepFrom`.
  */
 export async function retainedExtents(
   remote: RemoteLog,
@@ -86,9 +86,10 @@ export function writtenMsOf({ newestMs, maxTimestamp, height }: TreeEntry, wallM
   return Math.max(newestMs, maxTimestamp);
 }
 
-/** Whether `segment.ms` would let an extent be in the segment that begins with the extent `first`. */
+/** Whether `segment.ms` would let the extent `later` be in a segment that begins with the extent `first`. */
 export function isInPeriod(first: TreeEntry, later: TreeEntry, segmentMsMax: number): boolean {
-  // Compare the records' times too, because the first upload of a log covers a long time at once.
+  // Compare the times of the records as well as those of the uploads, because the first upload of a log copies old and
+  // new records at once.
   return Math.max(later.uploadedMs - first.uploadedMs, later.oldestMs - first.oldestMs) < segmentMsMax;
 }
 

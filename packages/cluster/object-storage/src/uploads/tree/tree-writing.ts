@@ -12,8 +12,8 @@ export interface Piece extends TreeEntry {
 }
 
 /**
- * Splits adjacent tree entries into groups. `joins` decides whether the next entry joins the current group, which it
- * gets as one entry.
+ * Splits adjacent tree entries into groups. `joins` gets one entry that covers the current group, and the next entry.
+ * It returns whether the next entry joins the group.
  */
 export function grouped<T extends TreeEntry>(
   entries: readonly T[],
@@ -33,7 +33,8 @@ export function grouped<T extends TreeEntry>(
 /**
  * Writes the pieces as one extent, and returns its tree entry; none if there are no pieces.
  *
- * @param localStart the disks no longer have the records below this offset, so a new copy of them is read back
+ * @param localStart the disks no longer have the records below this offset, so a new extent with such records is
+ * downloaded and checked after its upload
  */
 export async function writeExtent(
   out: BlobWriter,
@@ -56,10 +57,12 @@ export async function writePage(out: BlobWriter, blobs: Blobs, entries: readonly
 }
 
 /**
- * Writes the root of a partition's tree. Each full run of entries of equal height is first replaced by a page, except
- * for the small extents at the end that still lie in packs.
+ * Writes the root of a partition's tree. First, each run of `pageEntries` entries of equal height is replaced by one
+ * entry that points to a new page. The small extents at the end, which still share objects with other partitions, stay
+ * in the root.
  *
- * @param earlier the root from which the entries were taken, if its pack may be kept as long as the new one
+ * @param earlier the root from which the entries were taken. Pass it only if its object may be kept as long as the new
+ * root.
  */
 export async function writeRoot(
   out: BlobWriter,

@@ -14,8 +14,8 @@ import { type Piece, writeExtent, writeRoot } from './tree-writing.ts';
 import { UploadScan } from './upload-scan.ts';
 
 /**
- * The producer epoch of the abort markers. The tree does not record producer epochs, so the markers use the highest
- * possible one.
+ * The producer epoch of the markers that abort the transactions which are open at the end of a restored or forked
+ * partition. The tree does not record producer epochs, so the markers use the highest possible one.
  */
 const FENCING_EPOCH: ProducerEpoch = 0x7fff;
 /** How far producers' clocks and retries commonly put timestamps out of order. */
@@ -38,14 +38,14 @@ interface Edge {
   readonly end: Offset;
   readonly open: readonly TierTransaction[];
   readonly entries: TreeEntry[];
-  /** The part before the truncation point of the extent that spans it. */
+  /** If the truncation point lies within an extent, the batches of that extent before the truncation point. */
   readonly trimmed: readonly Piece[];
   readonly lostAtTruncation?: PartitionManifest['lostAtTruncation'];
 }
 
 /**
- * Returns the manifest for a new partition that ends at this truncation point. If the source has a pending one itself,
- * the earlier of the two applies, since the source never had later records.
+ * Returns the manifest for a new partition that ends at this truncation point. If the source manifest has a truncation
+ * point that is not applied yet, the earlier of the two points applies, since the source never had later records.
  */
 export function withTruncation(manifest: PartitionManifest, truncation: Partial<TierTruncation>): PartitionManifest {
   const lower = (field: keyof TierTruncation): number | undefined => {
@@ -56,9 +56,9 @@ export function withTruncation(manifest: PartitionManifest, truncation: Partial<
 }
 
 /**
- * Performs the pending truncation, and returns the manifest to commit. That has the records before the truncation
- * point, an abort marker for each transaction that is open there, and a batch that resets all producers, whose ids may
- * be from another cluster.
+ * Ends a restored or forked partition at its truncation point, and returns the manifest to commit. The new manifest has
+ * the records before the truncation point, an abort marker for each transaction that is open there, and a batch that
+ * resets all producers, whose ids may be from another cluster.
  */
 export async function performTruncation(
   remote: RemoteLog,
@@ -88,8 +88,8 @@ export async function performTruncation(
     producerIdMax: -1,
   };
   if (end === start) return emptyAt(manifest, start);
-  // The markers get the time of the last records. With the current time they would delay retention, and lookups by time
-  // would find them.
+  // Give the abort markers the time of the last records. With the current time they would delay retention, and lookups
+  // by time would find them.
   const { newestMs, maxTimestamp } = joined([...entries, ...trimmed]);
   const markers = open.map(({ producerId, firstOffset }, index) => {
     const transaction = { firstOffset, stableOffset: open[index + 1]?.firstOffset ?? end + open.length };
@@ -105,8 +105,8 @@ export async function performTruncation(
 }
 
 /**
- * Whether the pending truncation keeps all records below the offset, with their transactions decided. It rarely needs
- * to download an extent.
+ * Whether a restored or forked partition will still have all records below the offset after its truncation, and none of
+ * them is in a transaction that is open at the truncation point. It rarely needs to download an extent.
  */
 export async function truncationKeeps(remote: RemoteLog, offset: Offset): Promise<boolean> {
   const { start, stableEnd } = remote.manifest;
@@ -118,8 +118,8 @@ export async function truncationKeeps(remote: RemoteLog, offset: Offset): Promis
 }
 
 /**
- * Whether a truncation by time drops batches from well before that time, because they follow a batch with a later
- * timestamp.
+ * Whether truncating a partition at a time drops batches that are over a minute older than that time, because they
+ * follow a batch with a later timestamp.
  *
  * @param isThorough download the extent at the truncation point even if no timestamp in it is later than its upload
  */
@@ -138,7 +138,8 @@ export async function truncationDropsEarlier(
 }
 
 /**
- * Whether the new partition's first leader will run into damage. It reads the same blobs as the truncation will.
+ * Whether the first leader of a restored or forked partition will run into damage in the bucket. This reads the same
+ * blobs that the leader will read to truncate the partition.
  *
  * @param isWhole also read all records before the truncation point
  */
@@ -192,8 +193,8 @@ async function lostEdge(remote: RemoteLog, damage: DamagedRange, wallMs: number)
   const [base, end] = [Math.max(start, damage.base), Math.max(start, found)];
   const all = base === start ? [] : await remote.entriesSplitAt([base]);
   const { openFrom = base } = all.find((entry) => entry.end > base) ?? {};
-  // The markers of the open transactions are lost too. Mark them as aborted, so that their records are not read as
-  // committed.
+  // Mark the transactions that were open before the lost records as aborted. Their markers are lost too, and their
+  // records must not be read as committed.
   const abortedFrom = openFrom < base ? openFrom : undefined;
   const times = { maxTimestamp: -1, oldestMs: wallMs, newestMs: wallMs, uploadedMs: wallMs };
   // A tree entry must cover at least one offset, even if the damage begins at the truncation point.

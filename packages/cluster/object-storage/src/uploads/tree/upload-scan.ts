@@ -28,7 +28,8 @@ export class UploadScan {
 
   constructor(manifest: PartitionManifest, { entries, open }: TierRoot, wallMs: number) {
     this.#start = manifest.start;
-    // Never go back in time: a leader whose clock is behind must not make records look old to its successor.
+    // Use no earlier time than that of the last tree entry. Otherwise a leader whose clock is behind would make new
+    // records look old to the next leader.
     this.#nowMs = Math.max(wallMs, entries.at(-1)?.newestMs ?? 0);
     this.#open = new Map(open.map(({ producerId, firstOffset }) => [producerId, firstOffset]));
     this.#epochs.replaceWith(manifest.epochs);
@@ -83,26 +84,28 @@ export class UploadScan {
    * disk has any more.
    */
   lose({ startOffset, epochs }: LocalLog): TreeEntry {
-    // The markers of the open transactions may be lost too. Mark them as aborted, so that their records are not read as
-    // committed.
+    // Mark the open transactions as aborted. Their markers may be among the lost records, and their records must not be
+    // read as committed.
     const abortedFrom = this.#open.size > 0 ? this.#openFrom : undefined;
     const entry = { ...this.#nextEntry(), end: startOffset, abortedFrom };
     this.#open.clear();
     this.#end = startOffset;
     this.#newestMs = Math.max(this.#newestMs, this.#nowMs);
-    // Start a leader epoch at the end of the gap. That marks the epoch within the gap as unknown.
+    // Begin the log's latest leader epoch after the lost records, so that the epoch of the lost records counts as
+    // unknown.
     if (epochs.latest > this.#epochs.latest) this.#epochs.begin(epochs.latest, startOffset);
     return entry;
   }
 
   /**
-   * Ends the open transactions that the log does not know. One whose records were deleted and whose marker was lost
-   * would otherwise hold back the last stable offset forever.
+   * Forgets the transactions that are open in the bucket's copy, but not in the local log. A transaction whose records
+   * were deleted and whose marker was lost would otherwise hold back the manifest's stable offset forever.
    */
   agreeWith({ startOffset, highWatermark, lastStableOffset }: LocalLog): void {
     if (highWatermark !== this.#end || lastStableOffset <= startOffset) return;
     if (lastStableOffset === this.#end) this.#open.clear();
-    // Only raise the first offset, because the same producer may have begun another transaction.
+    // Raise each transaction's first offset instead of forgetting the transaction, because its producer may have begun
+    // another one.
     for (const [producerId, first] of this.#open) this.#open.set(producerId, Math.max(first, lastStableOffset));
   }
 

@@ -17,25 +17,28 @@ interface UploadJob {
   /** The upload starts no further extent after this many new bytes. */
   readonly bytesMax: number;
   readonly wallMs: number;
-  /** If set, the last batches are left out unless they fill an extent. */
+  /** If set, only full extents are uploaded. The remaining batches wait for a later upload. */
   readonly sealsOnly: boolean;
-  /** If set, all extents that lie in packs are written again, so that the old packs can be deleted. */
+  /**
+   * If set, the partition's extents in packs, the objects that it shares with other partitions, are written again. The
+   * old packs can then be deleted.
+   */
   readonly repacks: boolean;
   /** Called for damage that does not stop the upload. */
   readonly onDamage: (damage: DamagedRange) => void;
 }
 
 /**
- * Whether the partition's blobs in old packs are due to be written again. The periods are fixed, so that all partitions
- * of a pack leave it together and share its download.
+ * Whether the partition's blobs in packs, the objects that it shares with other partitions, are due to be written
+ * again. All partitions are due at the same fixed times, so they share one download of each old pack.
  */
 export function isRepackDue({ root, packedMs }: PartitionManifest, { repackMs }: TierLimits, wallMs: number): boolean {
   return root !== undefined && Math.floor(packedMs / repackMs) !== Math.floor(wallMs / repackMs);
 }
 
 /**
- * Uploads the log's batches after the manifest's end offset. Returns the manifest to commit, or the same one if there
- * is nothing to do.
+ * Uploads the log's batches after the manifest's end offset. Returns the manifest to commit, or the unchanged manifest
+ * if there is nothing to do.
  */
 export async function upload(remote: RemoteLog, job: UploadJob): Promise<PartitionManifest> {
   const { manifest, blobs } = remote;
@@ -62,21 +65,26 @@ export async function upload(remote: RemoteLog, job: UploadJob): Promise<Partiti
   if (scan.end === manifest.end && !job.repacks) return manifest;
   scan.agreeWith(log);
   entries.push(...(await merged(remote, loose, job, 'packed')));
-  // A daily rewrite must free the old packs, so its root must not refer to the earlier one.
+  // When the extents in packs are rewritten, do not describe the new root by its difference from the earlier root. That
+  // would keep the earlier root's pack from being deleted.
   const earlier = manifest.root === undefined || job.repacks ? undefined : { at: manifest.root, root };
   return {
     ...manifest,
     ...scan.facts,
     root: await writeRoot(job.out, blobs, { entries, open: scan.open }, earlier),
     bytes: manifest.bytes + newBytes,
-    // With gaps, assume that compaction reached the log end: the reach of an unfinished compaction, or of another
-    // replica's, is unknown. Manifests of level 15 have recorded no gaps.
+    // If the uploaded batches have gaps, assume that compaction has reached the log end. It is unknown how far an
+    // unfinished compaction got, or that of another replica. Otherwise use the log's compacted end, because manifests
+    // written at level 15 of `metadata.version` have recorded no gaps.
     wholeFrom: Math.max(manifest.wholeFrom, scan.hasGaps ? log.endOffset : log.compactedEnd),
     packedMs: job.repacks || manifest.root === undefined ? wallMs : manifest.packedMs,
   };
 }
 
-/** Writes the new pieces, together with the small extents in packs that are due to be joined or rewritten. */
+/**
+ * Writes a partition's new batches as extents, together with its earlier small extents that are due to be joined or
+ * rewritten. Returns the tree entries of all of `loose`.
+ */
 async function merged(
   remote: RemoteLog,
   loose: readonly (TreeEntry | Piece)[],
