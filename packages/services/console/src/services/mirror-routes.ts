@@ -26,7 +26,7 @@ export function mirrorRoutes({ viewers, audit, protocol }: Parts): Hono<HttpEnv>
   const checkProtocol = (): void => {
     if (protocol === 'grpc') return;
     const message =
-      'mirrors cannot be read over the Kafka protocol: start the console with its gRPC addresses, without kafka://';
+      'mirrors need a Moldau cluster and gRPC: start the console with the gRPC addresses, without kafka://';
     throw new HttpError(501, 'UNSUPPORTED_VERSION', message);
   };
   const app = new Hono<HttpEnv>().get('/', async (c) => {
