@@ -34,7 +34,7 @@ const FILLING_STEPS_MAX = 40;
 
 export const STUCK_CONSUMER: Trouble = {
   name: 'stuck-consumer',
-  entry: /Group invoicing stands still.*holds invoices\/0, and does not get past offset 41/,
+  entry: /Group invoicing stands still.*partition invoices\/0, and does not get past offset 41/,
   link: 'Show the record',
   cause: 'Download record',
   async stage({ client }, cure) {

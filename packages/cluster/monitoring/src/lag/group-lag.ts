@@ -25,17 +25,17 @@ const QUERIES_MS_MAX = 2_000;
 const TIMESTAMP_KEPT_MS = 300_000;
 
 /**
- * Time for which it is cached that the leader found no timestamp. The record may have none, or the leader may have
- * changed.
+ * Time for which a leader is not asked again after it found no timestamp at an offset. The record may have no
+ * timestamp, or the leader may have changed.
  */
 const NO_TIMESTAMP_KEPT_MS = 60_000;
 
-/** The result of one scrape. */
+/** The lag of the groups that this broker coordinates, from one measurement. */
 export interface MeasuredLag {
   readonly groups: readonly GroupPositions[];
   /** Number of committed offsets whose lag in records or seconds is unknown. */
   readonly unknown: number;
-  /** How many of the unknown offsets belong to groups that were left out, because there are too many. */
+  /** Number of committed offsets that were not measured at all, because there are too many. `unknown` includes them. */
   readonly skipped: number;
   readonly wallMs: number;
 }
@@ -48,13 +48,13 @@ interface TimedPosition extends Position {
   foundMs: number | undefined;
 }
 
-/** The positions of one partition. */
+/** The offsets that groups have committed in one partition, with their lag. */
 interface PartitionPositions {
   readonly state: PartitionState;
   readonly byOffset: Map<Offset, TimedPosition>;
 }
 
-/** The positions of all partitions, by topic id and partition. */
+/** The committed offsets of all partitions, by topic id and partition. */
 type Positions = Map<TopicId, Map<number, PartitionPositions>>;
 
 type LagPorts = Pick<Ports, 'clock' | 'timers' | 'rpc' | 'logger' | 'stopProcess'>;
@@ -64,7 +64,7 @@ export class GroupLag {
   readonly #ports: LagPorts;
   readonly #image: () => ClusterImage;
   readonly #channels: BrokerChannels;
-  /** The positions of the last scrape, whose timestamps are used again. */
+  /** The committed offsets of the previous measurement. They serve as a cache of the records' timestamps. */
   #last: Positions = new Map();
   #isClosed = false;
 
@@ -93,8 +93,8 @@ export class GroupLag {
   }
 
   /**
-   * Asks a leader to count the records after these positions. It may answer only for the first few. A leader that has
-   * an older version or does not answer gives no results.
+   * Asks a partition leader to count the records after each of these offsets. The result may cover only the first few
+   * offsets. It is empty if the leader has an older version or does not answer.
    */
   async backlogs(leader: NodeId, positions: readonly LagPosition[]): Promise<readonly Backlog[]> {
     const { clock } = this.#ports;
@@ -161,7 +161,7 @@ export class GroupLag {
 function isStillTrue({ timestampMs, foundMs, lag: lagBefore = 0 }: TimedPosition, lag: number, nowMs: number): boolean {
   if (foundMs === undefined) return false;
   if (timestampMs === NO_RECORD) return lag === lagBefore;
-  // One further offset may be the marker that aborts the record.
+  // Ask again if the log has grown by exactly one offset, which may be a marker that aborts the record's transaction.
   if (lag === lagBefore + 1) return false;
   return nowMs - foundMs < (timestampMs === TIME_UNKNOWN ? NO_TIMESTAMP_KEPT_MS : TIMESTAMP_KEPT_MS);
 }

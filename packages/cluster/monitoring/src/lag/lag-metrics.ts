@@ -1,7 +1,9 @@
 import { gauge, type MetricSample, type Offset } from '@moldau/base';
 import { NO_RECORD, TIME_UNKNOWN } from './lag-protocol.ts';
 
-/** An offset of a partition that one or more groups have committed, and what its leader has said about it. */
+/**
+ * An offset that one or more groups have committed in a partition, with its lag and the timestamp of the next record.
+ */
 export interface Position {
   readonly partition: number;
   readonly offset: Offset;
@@ -73,6 +75,6 @@ function* topicSamples(
 /** Age of the next record; undefined if it is unknown. */
 export function ageSeconds({ timestampMs }: Position, wallMs: number): number | undefined {
   if (timestampMs === TIME_UNKNOWN) return undefined;
-  // The clock of a producer may be ahead.
+  // A timestamp in the future counts as age 0, because a producer's clock may be ahead.
   return timestampMs === NO_RECORD ? 0 : Math.max(0, Math.round(wallMs - timestampMs)) / 1000;
 }

@@ -6,5 +6,5 @@ export const LAG_ITEMS_MAX = 1_000;
  * Stands for an unknown time: the partition is not led here, its log cannot be read, or the record has no timestamp.
  */
 export const TIME_UNKNOWN = -1;
-/** No record for consumers follows the position. */
+/** Stands for the timestamp of the next record if a consumer at this offset has no record left to read. */
 export const NO_RECORD = -2;

@@ -8,8 +8,9 @@ const CALL_TIMEOUT_MS = 1_000;
 const LATEST = -1;
 
 /**
- * Sends the requests of one scrape to one partition leader. It sends none after the deadline, or after a call has
- * failed. Results are in the order of the questions, and end where the answers end.
+ * Sends one partition leader the requests for one measurement of lag. It sends no more after the deadline, or after a
+ * call has failed. Each method returns its results in the order of its input, and fewer results if not all were
+ * answered.
  */
 export class LeaderQueries {
   readonly #clock: Clock;
@@ -31,7 +32,8 @@ export class LeaderQueries {
       } catch (error) {
         if (!(error instanceof RpcError && error.code === 'unimplemented')) throw error;
       }
-      // An older broker answers only as it does to clients: without TLS between nodes, its ACLs apply.
+      // Fall back to ListOffsets for a broker of an older version. Without TLS between nodes, that broker applies its
+      // ACLs as it does for clients.
       const items = partitions.map(({ topicId, partition }) => ({
         topicId,
         partition,

@@ -4,7 +4,8 @@ import type { Backlog, LagPosition } from '@moldau/proto';
 import type { GroupLag } from '../lag/group-lag.ts';
 
 /**
- * Time after which a count starts again from the group's offset, because retention and compaction may have lowered it.
+ * Time after which the records that wait for a group are counted anew, because retention and compaction may have
+ * deleted some.
  */
 const KEPT_MS = 300_000;
 
@@ -13,13 +14,13 @@ export interface CommittedOffset {
   readonly topic: string;
   readonly partition: number;
   readonly offset: Offset;
-  /** The high watermark of the partition in this step. */
+  /** The partition's high watermark when the group's lag was last measured. */
   readonly end: Offset;
 }
 
 /** The records that wait after a committed offset. */
 export interface CountedBacklog extends Backlog {
-  /** Whether the count has found no record so far, and continues in the next step. */
+  /** Whether the leader has found no waiting record so far, but has more of the log to read in the next check. */
   readonly isPending: boolean;
 }
 
@@ -28,15 +29,15 @@ interface Entry {
   readonly begunMs: number;
   readonly askedMs: number;
   /**
-   * The topic id and leader epoch of the count. Another leader may have truncated the log, and a new topic may have the
-   * same name.
+   * The topic id and leader epoch in which the records were counted. The count is discarded when either changes: a new
+   * leader may have truncated the log, and a new topic may have the same name.
    */
   readonly log: string;
 }
 
 /**
- * Asks partition leaders to count the records that wait for late groups. Each step continues the count of the one
- * before.
+ * Asks partition leaders to count the records that wait for consumer groups that lag. Each periodic check continues
+ * counting where the previous one stopped.
  */
 export class BacklogCounts {
   readonly #clock: Ports['clock'];
@@ -49,13 +50,14 @@ export class BacklogCounts {
   }
 
   /**
-   * Returns the count at this offset; undefined if the last step did not ask for it, or the leader has not answered.
+   * Returns the records that wait after this offset. Undefined if the last `step` did not include the offset, or the
+   * leader has not answered.
    */
   at(place: Omit<CommittedOffset, 'end'>): CountedBacklog | undefined {
     return this.#entries.get(keyOf(place))?.backlog;
   }
 
-  /** Updates the counts at these offsets, and forgets all others. */
+  /** Counts the records that wait after each of these offsets, and forgets the counts for all other offsets. */
   async step(places: readonly CommittedOffset[], image: ClusterImage): Promise<void> {
     const nowMs = this.#clock.nowMs();
     const before = this.#entries;
@@ -80,7 +82,8 @@ export class BacklogCounts {
     }
     const askedMs = (key: string): number => entries.get(key)?.askedMs ?? -Number.MAX_VALUE;
     const asked = [...questions].map(async ([leader, all]) => {
-      // A leader answers only as many as it has time for, so the counts that have waited longest go first.
+      // Ask first for the counts that were updated longest ago, because a leader answers only as many as it has time
+      // for.
       all.sort((left, right) => askedMs(left.key) - askedMs(right.key));
       const answers = await this.#lag.backlogs(leader, all);
       for (const [index, { key, log, offset }] of all.entries()) {
@@ -96,7 +99,8 @@ export class BacklogCounts {
 }
 
 /**
- * Whether a count must continue. One that stopped before the last stable offset continues only until it finds a record.
+ * Whether the leader must count further records. If it stopped counting before the last stable offset, it continues
+ * only until it has found one record.
  */
 function needsMore({ records, countedEnd, stableEnd }: Backlog, end: Offset): boolean {
   return countedEnd < end && (records === 0 || countedEnd >= stableEnd);

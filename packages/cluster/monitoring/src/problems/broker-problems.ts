@@ -1,7 +1,7 @@
 /**
- * Tells clients and metrics what is wrong in the whole cluster. Rules that need a history run on each broker after each
- * step of the series. A request or a scrape collects their findings from all nodes, and adds the problems that the
- * metadata and the reports show.
+ * Finds what is wrong in the whole cluster, for `moldau why`, the console and the metrics. Each broker checks its own
+ * groups, partitions and disks periodically (`series.step.ms`). A request or a scrape collects those results from all
+ * nodes. It adds the problems that show in the metadata, and in the reports of connectors, applications and mirrors.
  */
 import { counted, gauge, type MetricSample, quoted, RequestError, type RpcHandler, unaryHandler } from '@moldau/base';
 import { OFFSETS_TOPIC, SHARE_STATE_TOPIC, TRANSACTIONS_TOPIC } from '@moldau/coordinators';
@@ -44,7 +44,10 @@ interface Collected {
 export class BrokerProblems {
   readonly #parts: WatchedParts;
   readonly #own: OwnFindings;
-  /** The problems that the series show. They are computed at the first request after each step. */
+  /**
+   * The cached problems of queues, connectors, applications and mirrors. The first request after each new sample
+   * computes them.
+   */
   #ofSeries: { readonly queues: QueueFindings; readonly work: readonly ClusterProblem[] } | undefined;
 
   constructor(parts: WatchedParts) {
@@ -75,8 +78,8 @@ export class BrokerProblems {
   }
 
   /**
-   * Returns a metric for each problem. Every broker reports those of the whole cluster, so an alert goes on if the
-   * broker that found the cause stops.
+   * Returns one metric for each problem. Every broker returns the problems of the whole cluster, so that alerts do not
+   * depend on scraping the broker that found a problem.
    */
   async samples(): Promise<MetricSample[]> {
     const { broker, timeline } = this.#parts;
@@ -120,7 +123,8 @@ export class BrokerProblems {
     ];
     const selected = selectProblems({ problems: all, reports }, subject, about);
     if (silence !== undefined && !silence.isOld) {
-      // Every caller sees this problem, whatever its ACLs, because all other findings may be out of date.
+      // Show this problem to every caller, whatever the ACLs say, because without a controller all other results may be
+      // out of date.
       const summary = `broker ${broker.nodeId} reaches no active controller, so its metadata may be old`;
       const cause = silence.nodeId < 0 ? '' : `controller ${silence.nodeId} was active, and ${silence.reason}`;
       selected.unshift(problemOf('no-active-controller', { summary, cause }));
@@ -179,7 +183,7 @@ export class BrokerProblems {
     if (workReports.gap !== '')
       unchecked.push({ part: 'connectors, applications and mirrors', reason: workReports.gap });
     if (!this.#isLed(OFFSETS_TOPIC) || !this.#isLed(SHARE_STATE_TOPIC))
-      unchecked.push({ part: 'some groups and queues', reason: 'no broker serves the partitions that store them' });
+      unchecked.push({ part: 'some groups and queues', reason: 'some of the internal partitions that store them have no leader' });
     const notes = findings.flatMap((each) => each.notes);
     const groupCount = findings.reduce((sum, each) => sum + each.groupCount, 0);
     return { problems, notes, unchecked, reports, groupCount };

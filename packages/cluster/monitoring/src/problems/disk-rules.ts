@@ -7,9 +7,12 @@ import { bytesText, durationText, lagTrend, type NodeId } from '@moldau/base';
 import { aboutBroker, problemOf, type TopicConfig } from '@moldau/metadata';
 import type { ClusterProblem } from '@moldau/proto';
 
-/** Lengths of the windows in which the rules look for a trend, in steps: 90 s, 10 min and an hour by default. */
+/**
+ * Numbers of recent samples in which a falling trend of free space is looked for. By default they span 90 s, 10 min and
+ * an hour.
+ */
 const WINDOW_STEPS = [9, 60, 360];
-/** A prediction looks ahead at most this many times the length of its window. */
+/** A full disk is predicted at most this many times as far ahead as the samples behind the prediction reach back. */
 const LOOKAHEAD_FACTOR = 24;
 /** A disk is nearly full when less than this share of it is free. */
 const FREE_SHARE_MIN = 0.15;
@@ -18,12 +21,12 @@ const FREE_SHARE_MIN = 0.15;
  * it.
  */
 const LOGS_SHARE_MIN = 0.1;
-/** Steps over which the growth of a topic is averaged. */
+/** Number of samples over which the growth rate of a topic is averaged. */
 const RATE_STEPS = 30;
 const NEXT_STEP =
   'shorten the retention of large topics with `moldau topic config set`, enlarge the disk, or move replicas to other brokers with `moldau reassign apply`';
 
-/** The state of one data directory in one step. */
+/** One sample of a data directory: the space of its disk, and the size of its topics. */
 export interface DiskFacts {
   readonly nodeId: NodeId;
   readonly path: string;
@@ -45,11 +48,11 @@ export interface TopicOnDisk {
 interface Growing extends TopicOnDisk {
   readonly topic: string;
   readonly bytesPerMs: number;
-  /** Steps since the topic began to grow, up to {@link RATE_STEPS}. */
+  /** Number of samples since the topic began to grow, up to {@link RATE_STEPS}. */
   readonly steps: number;
 }
 
-/** The rules for one data directory. */
+/** Decides whether the disk of one data directory is full, nearly full, or will be full soon. */
 export class DiskRules {
   problem: ClusterProblem | undefined;
   #samples: { readonly freeBytes: number; readonly logBytes: number }[] = [];
@@ -88,13 +91,16 @@ export class DiskRules {
   #grown(topic: string, now: TopicOnDisk, stepMs: number): Growing {
     const before = this.#topics.get(topic) ?? { ...now, topic, bytesPerMs: 0, steps: 0 };
     const rate = (now.bytes - before.bytes) / stepMs;
-    // A step in which segments were deleted does not show how much was written.
+    // Keep the previous growth rate if the topic has shrunk: deleted segments hide how much was written.
     if (rate < 0 || (rate === 0 && before.steps === 0)) return { ...before, ...now };
     const steps = Math.min(before.steps + 1, RATE_STEPS);
     return { ...now, topic, steps, bytesPerMs: before.bytesPerMs + (rate - before.bytesPerMs) / steps };
   }
 
-  /** Returns the time until the disk is full, if this many steps show such a trend, and whether other files fill it. */
+  /**
+   * Predicts from the last `steps` samples how soon the disk is full, and whether files other than the logs fill it.
+   * Undefined if the samples show no such trend.
+   */
   #filling(
     { stepMs, roomBytes, freeBytes }: DiskFacts,
     steps: number,
@@ -109,14 +115,16 @@ export class DiskRules {
     if (first === undefined || last === undefined || trend?.direction !== 'falling') return undefined;
     const leftMs = (roomBytes / -trend.perSecond) * 1000;
     if (leftMs > samples.length * stepMs * LOOKAHEAD_FACTOR) return undefined;
-    // The logs may explain only a small part of the fall: the journal holds a second copy of new records for a while,
+    // Blame other files only if the logs grew by less than an eighth of the lost space. The journal holds a second copy
+    // of new records for a while, and the brokers of a local cluster share a disk.
     // and the brokers of a local cluster share a disk.
     const isByOthers = last.logBytes - first.logBytes < (first.freeBytes - last.freeBytes) / 8;
     const isTrend = isByOthers
       ? this.#samples.every((each) => each.freeBytes >= freeBytes)
       : [...this.#topics.values()].reduce((sum, each) => sum + furtherBytes(each, leftMs * LOOKAHEAD_FACTOR), 0) >=
         roomBytes;
-    // `lagTrend` takes the slower of two rates, which predicts too much time when the growth has just begun.
+    // Also use the rate of the newest third of the samples. `lagTrend` alone predicts too much time when the growth has
+    // just begun, because it takes the slower of two rates.
     const third = Math.floor(samples.length / 3);
     const latestBytesPerMs = Math.max(1, (samples.at(-1 - third) ?? first).freeBytes - freeBytes) / (third * stepMs);
     return isTrend ? { leftMs: Math.min(leftMs, roomBytes / latestBytesPerMs), isByOthers } : undefined;
@@ -129,7 +137,8 @@ function furtherBytes({ bytes, bytesPerMs, partitions, config }: Growing, timeMs
     config.localRetentionBytes < 0 ? Number.POSITIVE_INFINITY : config.localRetentionBytes * partitions.length;
   const byAge = config.localRetentionMs < 0 ? Number.POSITIVE_INFINITY : config.localRetentionMs * bytesPerMs;
   const bytesMax = Math.min(bySize, byAge) + config.segmentBytes * partitions.length;
-  // Local segments are deleted only after their upload. A tiered topic above its limit shows that uploads are behind.
+  // Ignore the retention limit of a tiered topic that already exceeds it: its uploads are behind, and local segments
+  // are deleted only after their upload.
   if (config.isTiered && bytes > bytesMax) return bytesPerMs * timeMs;
   return Math.max(0, Math.min(bytesMax - bytes, bytesPerMs * timeMs));
 }

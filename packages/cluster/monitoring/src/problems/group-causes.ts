@@ -8,12 +8,15 @@ import type { ActiveMember } from '@moldau/coordinators';
 import type { ClusterProblem, ProblemRecord } from '@moldau/proto';
 import type { GroupFacts, Late } from './group-facts.ts';
 
-/** Rebalances count as the cause if a group has had this many within the window below, and made no progress. */
+/**
+ * Rebalances are named as the cause of a group's lag if it has had this many within `REBALANCE_WINDOW_MS` without
+ * progress.
+ */
 const REBALANCES_MIN = 3;
 const REBALANCE_WINDOW_MS = 1_200_000;
 /**
- * Time in a handler after which a record counts as the cause. Half of the group's `normal.wait.ms` applies if that is
- * shorter.
+ * Time that a consumer must spend on one record before that record is named as the cause of the group's lag. Half of
+ * the group's `normal.wait.ms` is used if that is shorter.
  */
 const STUCK_MS = 60_000;
 export const IF_NORMAL =
@@ -32,36 +35,36 @@ export function whyStalled(facts: GroupFacts, stalled: readonly [Late, ...Late[]
   const { topic, position } = worst;
   const place = `${topic}/${position.partition}`;
   if (!facts.hasLeader(topic, position.partition))
-    return { cause: `no broker serves ${place}`, nextStep: 'start the brokers that have its copies' };
+    return { cause: `partition ${place} has no leader`, nextStep: 'start the brokers that have its replicas' };
   const explained = reportedRecord(facts, stalled) ?? repeatedRebalances(facts, worst);
   if (explained !== undefined) return explained;
   if (members.length === 0) {
     const nextStep = `start its consumers, or delete the group with \`moldau group delete GROUP\` if it is no longer used; ${IF_NORMAL}`;
     if (emptyMs !== undefined)
       return { cause: `no consumer runs: the last one left ${durationText(emptyMs)} ago`, nextStep };
-    // This is only a warning, because somebody may just have set the offsets by hand.
+    // A group that no consumer has joined gets only a warning, because somebody may just have set its offsets by hand.
     return { cause: 'no consumer has joined it, and none commits new offsets', nextStep, isWarning: true };
   }
   const holder = members.find((member) => holds(member, worst));
   if (holder === undefined) {
     const cause = isRebalancing
-      ? 'its consumers are still dividing the partitions'
-      : `no consumer is known to hold ${place}`;
+      ? 'the group is still rebalancing'
+      : `partition ${place} is not known to be assigned to any consumer`;
     return { cause, nextStep: 'look in the logs of its consumers, and restart the one that hangs' };
   }
   if (position.isAssumed === true) {
-    const cause = `${memberText(holder)} holds ${place}, and has never committed an offset there`;
+    const cause = `${memberText(holder)} is assigned partition ${place}, and has never committed an offset for it`;
     const nextStep =
       "look in that consumer's log; if it commits nothing on purpose, run `moldau group config set GROUP normal.wait.ms=-1`";
     return { cause, nextStep, isWarning: true };
   }
   const record = onlyRecord(facts, holder, worst);
-  const stands = `${memberText(holder)} holds ${place}, and commits nothing there`;
+  const stands = `${memberText(holder)} is assigned partition ${place}, and commits no new offsets for it`;
   if (record === undefined) {
-    const cause = `${stands}; the brokers do not know whether a record stops it, or which`;
-    return { cause, nextStep: `look in that consumer's log for what it waits for or fails at; ${IF_NORMAL}` };
+    const cause = `${stands}; the brokers cannot tell whether it is stuck at a particular record`;
+    return { cause, nextStep: `check that consumer's log for errors, or for a call that does not return; ${IF_NORMAL}` };
   }
-  const cause = `${stands}; only the record at offset ${record.offset} waits for it`;
+  const cause = `${stands}; the record at offset ${record.offset} is the only one that this consumer has left to process`;
   return { cause, nextStep: `look at that record and in the consumer's log; ${IF_NORMAL}`, record };
 }
 
@@ -73,7 +76,7 @@ export function repeatedRebalances(
   const during = rebalances.filter(({ timeMs }) => timeMs >= wallMs - Math.min(verdict.forMs, REBALANCE_WINDOW_MS));
   const [first, last] = [during[0], during.at(-1)];
   if (first === undefined || last === undefined || during.length < REBALANCES_MIN) return undefined;
-  // Consumers that start or stop together cause one burst of rebalances. A burst that is over explains nothing.
+  // Ignore a burst of rebalances that is over. Consumers that start or stop together cause such a burst.
   if (Math.max(wallMs - last.timeMs, activity.emptyMs ?? 0) > last.timeMs - first.timeMs) return undefined;
   return {
     cause: `its consumers keep joining and leaving, ${during.length} times lately; the last time, ${last.cause}`,
@@ -89,7 +92,7 @@ function reportedRecord({ activity, normalMs }: GroupFacts, stalled: readonly La
     const late = stalled.find((each) => each.topic === topic && each.position.partition === partition);
     if (late === undefined || !holds(member, late)) continue;
     return {
-      cause: `${memberText(member)} holds ${topic}/${partition}, and does not get past offset ${offset}`,
+      cause: `${memberText(member)} is assigned partition ${topic}/${partition}, and does not get past offset ${offset}`,
       nextStep: `look at that record and in the consumer's log, then fix the consumer, or move the group past the record with \`moldau group seek\`; ${IF_NORMAL}`,
       record: { topic, partition, offset },
     };
@@ -109,7 +112,8 @@ function onlyRecord(
     const known = new Map(topics.get(held.topic)?.map((each) => [each.partition, each]));
     return held.partitions.every((number) => {
       const other = known.get(number);
-      // Without a commit, it is unknown where the consumer has begun.
+      // Records may also wait in a partition without a committed offset, because it is unknown where the consumer
+      // began.
       return other === position || (other?.lag === 0 && (other.isAssumed !== true || other.offset === 0));
     });
   });

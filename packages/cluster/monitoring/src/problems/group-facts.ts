@@ -3,7 +3,7 @@ import type { Position } from '../lag/lag-metrics.ts';
 import type { CountedBacklog } from './backlog-counts.ts';
 import type { Observation, Verdict } from './partition-progress.ts';
 
-/** What the rules know about a consumer group in one step of the series. */
+/** The state of a consumer group at one periodic check, from which its problems are found. */
 export interface GroupFacts {
   readonly groupId: string;
   readonly nowMs: number;
@@ -21,12 +21,13 @@ export interface GroupFacts {
 /** The offset of a group in one partition, with its lag. */
 export interface WatchedPosition extends Position {
   /**
-   * Whether the group has committed nothing here. The offset is then the end of the log when the broker first saw the
-   * partition assigned.
+   * Whether the group has no committed offset in this partition. `offset` is then where the log ended when the broker
+   * first saw the partition assigned to a member.
    */
   readonly isAssumed?: boolean;
   /**
-   * The counted records after the offset. Set only if the rules have asked for a count, and the leader has answered.
+   * The records that wait after the group's offset, as the partition's leader has counted them. Set only for a group
+   * that may be late, and only if the leader has answered.
    */
   readonly backlog?: CountedBacklog | undefined;
 }

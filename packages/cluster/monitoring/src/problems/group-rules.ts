@@ -8,15 +8,23 @@ import { type Observation, PartitionProgress } from './partition-progress.ts';
 
 /** A lag of up to this many offsets may consist only of transaction markers. */
 const MARKERS_MAX = 16;
-/** A group that existed for less than this time was only a trial. It does not count as a reader that has stopped. */
+/**
+ * A group that had members for less than this time counts as a trial: somebody tried it out. Its lag is not a problem.
+ */
 const TRIAL_MS_MAX = NORMAL_WAIT_MS;
 
-/** Finds the problems of one consumer group. The group itself causes at most one for each topic. */
+/**
+ * Finds the problems of one consumer group. For each topic it finds at most one problem of the group itself, and one of
+ * an open transaction.
+ */
 export class GroupRules {
   problems: readonly ClusterProblem[] = [];
-  /** Notes that take the place of problems if the group was only a trial. */
+  /** Notes that are shown instead of problems if the group was used only briefly. */
   notes: readonly ClusterProblem[] = [];
-  /** Whether a lag is unknown, or looks old and has not been watched for long enough. */
+  /**
+   * Whether it is still unknown if the group has a problem. Either a lag could not be measured, or the waiting records
+   * look old but the broker has not watched the group for long enough.
+   */
   isUndecided = false;
   #progress = new Map<string, Map<number, PartitionProgress>>();
   /**
@@ -26,16 +34,17 @@ export class GroupRules {
   #read: ReadonlySet<string> | undefined;
 
   /**
-   * The generation in which the group was found to be a trial. It is remembered because the timeline may drop the
-   * events later.
+   * The generation in which the group was found to have been used only briefly. It is stored because the rebalance
+   * events that prove this may later be dropped from the timeline.
    */
   #trialGeneration: number | undefined;
 
-  /** Whether the next step needs the count of the records that wait at this position. */
+  /** Whether the next check should ask the partition's leader to count the records that wait after this offset. */
   needsCount(topic: string, { partition, offset, lag = 0, timestampMs }: WatchedPosition, normalMs: number): boolean {
     const progress = this.#progress.get(topic)?.get(partition);
     if (progress === undefined || lag === 0 || timestampMs === NO_RECORD) return false;
-    // A count has shown that the group has read all it can. Without a new count, its offsets would make it look late
+    // Keep counting at an offset where the leader has found no waiting record. The lag in offsets alone would make the
+    // group look late again.
     // again.
     const wasCounted = progress.last.isCounted === true && progress.last.offset === offset;
     return wasCounted || progress.needsCount(normalMs);
@@ -55,9 +64,11 @@ export class GroupRules {
     this.#progress = new Map();
     this.isUndecided = false;
     const found = (isInUse(facts) ? [...facts.topics] : []).flatMap(([topic, positions]) => {
-      // A mirror copies the offsets of groups that run on its source.
+      // Skip topics that the group no longer reads. Also skip mirrored topics if the group has no members: a mirror
+      // copies the offsets of groups that run on its source cluster.
       if (this.#read?.has(topic) === false || (members.length === 0 && facts.isMirrored(topic))) return [];
-      // A group without commits may have skipped the earlier records, or may hang at the first of them.
+      // A group that has committed nothing cannot be judged: it may have skipped the earlier records, or may hang at
+      // the first of them.
       if (positions.every(({ isAssumed }) => isAssumed) && positions.some(({ offset }) => offset > 0))
         this.isUndecided = true;
       const late = positions.flatMap((each) =>
@@ -94,8 +105,8 @@ export class GroupRules {
 }
 
 /**
- * Whether the rules apply to a group. They skip those of one-off tools, abandoned ones, and those with
- * `normal.wait.ms=-1`.
+ * Whether a group is checked for problems. Groups of one-off tools, abandoned groups, and groups with
+ * `normal.wait.ms=-1` are not.
  */
 function isInUse({ groupId, activity, topics, normalMs }: GroupFacts): boolean {
   if (isThrowawayGroup(groupId) || !Number.isFinite(normalMs)) return false;
@@ -107,8 +118,8 @@ function isInUse({ groupId, activity, topics, normalMs }: GroupFacts): boolean {
 }
 
 /**
- * Whether an empty group was only a trial: the timeline has all its rebalances, and the first was shortly before the
- * last member left.
+ * Whether a group without members was used only briefly. That is so if the timeline still has all its rebalances, and
+ * the first rebalance was shortly before the last member left.
  */
 function isTrial({ activity: { emptyMs, generation }, rebalances, wallMs }: GroupFacts): boolean {
   const first = generation > 0 ? rebalances.at(-generation) : undefined;
@@ -128,7 +139,8 @@ function observationOf({ nowMs, wallMs }: GroupFacts, position: WatchedPosition)
     isCounted: backlog !== undefined,
   };
   if (timestampMs === NO_RECORD) return none;
-  // A group that is past the start of an open transaction reads uncommitted records.
+  // Trust a count of zero only up to the last stable offset. A group beyond that offset reads uncommitted records,
+  // which are not counted.
   if (backlog?.records === 0 && offset <= backlog.stableEnd) {
     const { countedEnd, stableEnd, end, isPending } = backlog;
     if (isPending || end < offset + lag) return undefined;
@@ -210,7 +222,7 @@ function aboutGroup({ groupId, wallMs }: GroupFacts, worst: Late, all: readonly 
 
 function backlogText(topic: string, late: readonly Late[]): string {
   const count = late.reduce((sum, { seen }) => sum + seen.waiting.count, 0);
-  // Without a commit, earlier records may wait too.
+  // In a partition without a committed offset, only recent records were counted. Earlier ones may wait too.
   const isPart = late.some(({ position }) => position.isAssumed === true && position.offset > 0);
   const bound = late.every(({ seen }) => seen.waiting.isExact) ? '' : 'at most ';
   return `${bound}${counted(count, isPart ? 'recent record' : 'record')} of ${topic} waiting`;

@@ -16,7 +16,10 @@ interface GroupParts extends Pick<BrokerView, 'nodeId' | 'image' | 'groups'> {
   readonly timeline: Timeline;
 }
 
-/** Collects the facts about each group that this broker coordinates, and runs the group's rules on them. */
+/**
+ * Checks each consumer group that this broker coordinates for problems: it collects the group's state, and passes it to
+ * `GroupRules`.
+ */
 export class GroupWatch {
   rules: ReadonlyMap<string, GroupRules> = new Map();
   readonly #ports: Ports;
@@ -27,7 +30,9 @@ export class GroupWatch {
    */
   readonly #uncommitted: GroupLag;
   readonly #backlogs: BacklogCounts;
-  /** The end offsets of those partitions when the broker first saw them assigned. */
+  /**
+   * For each assigned partition without a committed offset: where its log ended when the broker first saw it assigned.
+   */
   #firstEnds = new Map<string, Offset>();
 
   constructor(ports: Ports, parts: GroupParts) {

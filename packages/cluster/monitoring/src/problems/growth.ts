@@ -1,12 +1,15 @@
 import type { Series, SeriesSet } from '@moldau/base';
 
-/** Steps for which a dropped or failed record counts as a problem: ten minutes by default. */
+/**
+ * Number of samples for which a dropped or failed record is still shown as a problem. They span ten minutes by default.
+ */
 export const RECENT_STEPS = 60;
 
 export type Values = Series['values'];
 
 /**
- * Sums the counts of the recent steps. `sinceMs` is the end of the first step with a count. Undefined if the sum is 0.
+ * Sums the last {@link RECENT_STEPS} values of a series of counts. `sinceMs` is the time of the first value above 0.
+ * Undefined if the sum is 0.
  */
 export function growthOf(
   counts: Values,

@@ -30,7 +30,7 @@ import type { Subject } from '../timeline/subject.ts';
  */
 const CAUSE_AGE_MS_MAX = 5_000;
 /**
- * A broker counts as flapping if it fails this often within the window below. A controlled shutdown is not a failure.
+ * A broker counts as flapping if it is fenced this often within `FLAP_WINDOW_MS`. A controlled shutdown does not count.
  */
 const FLAPS_MIN = 3;
 const FLAP_WINDOW_MS = 900_000;
@@ -137,7 +137,8 @@ function fencedProblem(
   return problemOf('broker-fenced', {
     summary: `broker ${brokerId} is down`,
     ...aboutBroker(brokerId),
-    // Stopping and starting are normal in a rolling restart. Partitions that are affected have a problem of their own.
+    // A broker that is stopping or starting gets only a warning, because that is normal in a rolling restart. Affected
+    // partitions get a problem of their own.
     isWarning: shuttingDown || isStarting,
     ...since,
     cause,
@@ -225,7 +226,7 @@ function summaryOf(kind: PartitionProblem, missing: readonly NodeId[]): string {
 }
 
 function sinceOf(knownMs: number | undefined, event: ClusterEvent | undefined): Since {
-  // Events use Kafka's term "fenced". Problems use plainer words.
+  // Replace Kafka's term "fenced", which events use, with plainer words for the problem.
   const cause = event?.cause.replace('was fenced', 'went down') ?? '';
   return { sinceMs: knownMs ?? event?.lastTimeMs, isSinceExact: knownMs !== undefined, cause };
 }

@@ -33,7 +33,7 @@ export function withoutEffects(
     if (kind === 'mirror-behind') return stopped.get(keyOf(subject));
     if (kind === 'queue-aging') return fullQueues.get(queueOf(problem));
     if (subject?.kind !== 'group') return undefined;
-    // A group that is known to hang at a record has a cause of its own.
+    // Blame an offline partition or an open transaction only if the group is not known to hang at a particular record.
     const places = record === undefined && kind !== 'group-behind' ? placesOf(problem) : [];
     const blockKind = kind === 'transaction-hanging' ? kind : 'offline';
     const block = places.map((place) => blocks.get(`${blockKind} ${place}`)).find((each) => each !== undefined);
@@ -46,7 +46,8 @@ export function withoutEffects(
   }
   return [...affected].map(([problem, all]) => {
     const others = all.filter((each) => keyOf(each) !== keyOf(problem.subject));
-    // A transaction that has stopped a reader is more than a warning, and so is a full queue whose jobs are overdue.
+    // Turn a warning into an error if an open transaction has stopped a consumer group, or if the jobs of a full queue
+    // are overdue.
     const stops =
       problem.kind === 'queue-full' ? all.length > 1 : problem.kind === 'transaction-hanging' && others.length > 0;
     const isWarning = problem.isWarning && !stops;
@@ -55,7 +56,8 @@ export function withoutEffects(
 }
 
 /**
- * Makes the topic the subject, for a transaction that the caller may not see or that is not yet reported as a problem.
+ * Turns the problem of a group that waits behind an open transaction into a problem of the topic. It is used if the
+ * caller may not see the transaction, or the transaction is not reported yet.
  */
 function ofTopic(problem: ClusterProblem): ClusterProblem {
   return { ...problem, subject: { kind: 'topic', name: problem.topics[0]?.topic ?? '' } };
@@ -77,7 +79,8 @@ export function joined(problems: readonly ClusterProblem[]): ClusterProblem[] {
   const alike = new Map<unknown, { readonly worst: ClusterProblem; readonly all: ClusterProblem[] }>();
   for (const each of [...problems].sort(bySeverity)) {
     const isJoined = each.subject?.kind === 'group' || each.subject?.kind === 'transaction';
-    // Each leader reports its own partitions of a topic, or of a full queue.
+    // Also join the problems of one kind about one topic or one full queue, because each leader reports only its own
+    // partitions.
     const own =
       each.subject?.kind === 'topic' || each.kind === 'queue-full' ? `${each.kind} ${each.subject?.name}` : each;
     getOrCreate(alike, isJoined ? keyOf(each.subject) : own, () => ({ worst: each, all: [] })).all.push(each);
@@ -91,10 +94,11 @@ export function joined(problems: readonly ClusterProblem[]): ClusterProblem[] {
     const affected = new Map(all.flatMap((each) => each.affected).map((each) => [keyOf(each), each]));
     const [only, other] = topics;
     return {
-      // A consumer that hangs at one record stalls in its other topics too, so the problem that names a record comes
+      // Prefer the texts of a problem that names a record. A consumer that hangs at one record stalls in its other
+      // topics too.
       // first.
       ...(all.find(({ kind, record }) => kind === worst.kind && record !== undefined) ?? worst),
-      // Queues and dead letters name whole topics.
+      // Keep the original list of topics if it names no partitions, as in problems of queues and dead letters.
       ...(first.partitionCount > 0 && first),
       subject: worst.subject ?? (only && !other ? { kind: 'topic', name: only.topic } : undefined),
       affected: [...affected.values()].slice(0, AFFECTED_MAX),

@@ -12,10 +12,13 @@ import { GroupWatch } from './group-watch.ts';
 
 /** Maximum number of problems, notes or blocked partitions of one kind that a broker returns. */
 const FINDINGS_MAX = 1_000;
-/** Findings count as unchecked if no step has renewed them for this time beyond the length of a step. */
+/**
+ * Time by which the broker's periodic check may be overdue. After that, its groups and disks are reported as not
+ * checked.
+ */
 const LATE_MS_MAX = 20_000;
 
-/** What the rules for problems read. */
+/** The parts of a broker that are read to find problems. */
 export interface WatchedParts {
   readonly ports: Ports;
   readonly broker: Pick<
@@ -36,8 +39,8 @@ export interface WatchedParts {
 }
 
 /**
- * Runs the rules for what only this broker sees: the groups that it coordinates, the partitions that it leads, and its
- * disks.
+ * Finds the problems that only this broker can see: in the groups that it coordinates, the partitions that it leads,
+ * and its disks.
  */
 export class OwnFindings {
   readonly #parts: WatchedParts;
@@ -73,7 +76,8 @@ export class OwnFindings {
     }
     if (this.#isStepping) return;
     this.#isStepping = true;
-    // A shard that was loaded while the lag was being measured has groups that were not measured. It stays unchecked.
+    // Find the partitions of the offsets topic whose groups were measured. One that was loaded during the measurement
+    // was missed, and is reported as not checked.
     const { shards: all } = broker.groups;
     const measured = new Set(lag.groups.map(({ groupId }) => all.of(groupId)));
     const covered = [...all].filter(
@@ -85,7 +89,7 @@ export class OwnFindings {
   }
 
   /**
-   * Returns the findings of the last step.
+   * Returns the problems that the last periodic check has found.
    *
    * @param groupId selects one group; empty for all
    */
@@ -161,7 +165,8 @@ export class OwnFindings {
     return [...this.#open].flatMap(([{ topic, partition, leader, log }, { offset, seenMs }]) => {
       const openMs = Math.round(ports.clock.nowMs() - seenMs);
       if (openMs < normalMs || leader === undefined) return [];
-      // The transaction may have ended since the last step, and its coordinator would then not know it.
+      // Skip a transaction that has ended since the last check. Its coordinator no longer knows it, so it would look
+      // abandoned.
       const open = log.openTransactions.find(({ firstOffset }) => firstOffset <= offset);
       return open === undefined ? [] : { topic, partition, offset, producerId: open.producerId, openMs };
     });

@@ -7,16 +7,19 @@
 import { type LagTrend, lagTrend, type Offset, TREND_STEPS } from '@moldau/base';
 
 /**
- * Log ends that are remembered within one waiting time. Their distance grows with the wait, so a year needs about a
- * hundred.
+ * How often the end offset of the log is noted, to measure how long records wait: this many times within the current
+ * waiting time. The notes get rarer as the wait grows, so a wait of a year needs about a hundred.
  */
 const MARKS_PER_WAIT = 8;
 /** A group that reads old records may take this long to catch up. */
 const REPLAY_MS_MAX = 6 * 3_600_000;
-/** Time in which the members of a group find their new coordinator and commit. */
+/**
+ * Time for which a broker watches a group before it may report the group as stalled. The members need this time to find
+ * a new coordinator and commit.
+ */
 const SETTLE_MS = 20_000;
 
-/** What the broker has seen of a group in one partition in one step. */
+/** The state of a group in one partition at one periodic check. */
 export interface Observation {
   readonly nowMs: number;
   readonly offset: Offset;
@@ -24,9 +27,9 @@ export interface Observation {
   readonly lag: number;
   /** The number of records that wait. Unless it is exact, it is an upper bound. */
   readonly waiting: { readonly count: number; readonly isExact: boolean };
-  /** Whether only a count of the records has shown that none waits. */
+  /** Whether the group has lag in offsets, but the leader's count has shown that no record waits. */
   readonly isCounted?: boolean;
-  /** The start of the open transaction, if the group has read all before it. */
+  /** The first offset of an open transaction, if the group has read all records before that offset. */
   readonly blockedAt?: Offset | undefined;
   /** The age of the next record, by its timestamp; 0 if it is unknown. */
   readonly recordAgeMs: number;
@@ -46,7 +49,10 @@ export class PartitionProgress {
   readonly #firstMs: number;
   /** Since when records have waited at this offset. */
   #stillMs: number;
-  /** The last time at which the group had reached the log end of the step before, or was reset. */
+  /**
+   * Since when the group has been behind. It counts as caught up when it reaches the log end of the previous check, or
+   * when its offset is reset.
+   */
   #behindMs: number;
   /** Since when the group has waited behind the same open transaction. */
   #blockedMs: number;
@@ -55,8 +61,8 @@ export class PartitionProgress {
   /** Earlier observations whose log end the group has not reached yet, the oldest first. */
   #marks: Observation[] = [];
   /**
-   * The latest observations that directly follow a commit. Between rare commits the lag rises, which would hide the
-   * trend.
+   * The latest observations in which the group's offset had just advanced. Only these give the trend of the lag,
+   * because between rare commits the lag always rises.
    */
   #moves: Observation[] = [];
 

@@ -7,7 +7,7 @@ import { growthOf, type Values } from './growth.ts';
 /** A backlog that the workers finish within this time is no problem, because queues exist to absorb bursts. */
 const DRAIN_MS_MAX = 600_000;
 
-/** What the rules know about a queue in one topic: its settings, and its series over the recent steps. */
+/** The settings and the recent history of a queue in one topic, from which its problems are found. */
 export interface QueueFacts extends Pick<SeriesSet, 'stepMs' | 'endMs'> {
   readonly name: string;
   readonly topic: string;
@@ -35,7 +35,8 @@ function aging({ name, normalMs, stepMs, endMs, ...series }: QueueFacts): Cluste
   const [waiting, ages, done] = [known(series.waiting), known(series.oldestSeconds), known(series.done)];
   const [count, oldestMs] = [waiting.at(-1) ?? 0, (ages.at(-1) ?? 0) * 1000];
   const trend = lagTrend(waiting, stepMs);
-  // The age comes from a record's timestamp, which may be old. So jobs must also have been waiting in all recent steps.
+  // Report old jobs only if jobs were waiting in all recent samples. The age alone proves nothing, because a new record
+  // may have an old timestamp.
   if (oldestMs < normalMs || trend === undefined || waiting.includes(0)) return [];
   if ((trend.catchUpSeconds ?? Number.POSITIVE_INFINITY) * 1000 <= Math.max(normalMs, DRAIN_MS_MAX)) return [];
   const perSecond = done.reduce((sum, rate) => sum + rate / done.length, 0);
@@ -52,7 +53,7 @@ function aging({ name, normalMs, stepMs, endMs, ...series }: QueueFacts): Cluste
   ];
   if (perSecond === 0 && running > 0)
     return found(
-      `its workers hold ${counted(running, 'job')}, and finish none`,
+      `its workers have taken ${counted(running, 'job')}, and finish none`,
       'look in their logs for a job that hangs',
     );
   if (perSecond === 0) return isAncient ? [] : found('no worker takes its jobs', 'start a worker');
@@ -67,7 +68,7 @@ function aging({ name, normalMs, stepMs, endMs, ...series }: QueueFacts): Cluste
     : [];
 }
 
-/** Returns a problem if jobs have failed for good in the recent steps. */
+/** Returns a problem if the queue has recently given up on jobs. */
 function failing(facts: QueueFacts): ClusterProblem[] {
   let before: number | undefined;
   const counts = facts.failed.map((level) => {

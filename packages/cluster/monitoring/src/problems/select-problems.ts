@@ -58,7 +58,8 @@ function visiblePart(access: Access, problem: ClusterProblem): ClusterProblem[] 
     return isWhole && (topics.length > 0 || access.allows('describeCluster', CLUSTER_RESOURCE)) ? [problem] : [];
   if (!maySee(access, subject)) return [];
   if (isWhole) return [problem];
-  // Problems of these subjects are about the hidden topic itself. The others name it only in their cause.
+  // The problem names a topic that the caller may not see. Drop it if it is about a group, queue or transaction.
+  // Otherwise only its cause names the topic, so drop the cause.
   return ['group', 'queue', 'transaction'].includes(subject.kind) ? [] : [{ ...problem, topics, cause: '' }];
 }
 

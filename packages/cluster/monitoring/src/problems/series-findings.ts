@@ -1,6 +1,6 @@
 /**
- * Runs the rules for queues, connectors, applications and mirrors on the series and reports, which are the same on
- * every broker.
+ * Finds the problems of queues, connectors, streams applications and mirrors. It needs only the series and the reports,
+ * which are the same on every broker.
  */
 import { counted, type Series, type SeriesMeasure, type SeriesSet } from '@moldau/base';
 import { SHARE_STATE_TOPIC } from '@moldau/coordinators';
@@ -11,7 +11,10 @@ import { RECENT_STEPS, type Values } from './growth.ts';
 import { queueProblems } from './queue-rules.ts';
 import { runningWorkProblems, type WorkFacts } from './work-rules.ts';
 
-/** A queue without counts for this many steps has been deleted, or its partitions have a problem of their own. */
+/**
+ * A queue that is missing from this many samples is no longer checked. It has been deleted, or its partitions have a
+ * problem of their own.
+ */
 const ABSENT_STEPS = 3;
 
 export const WORK_KINDS = ['connector', 'application', 'mirror'] as const;
@@ -37,10 +40,11 @@ export function queueFindings(view: SeriesView, image: ClusterImage): QueueFindi
   const valuesOf = lookup(history);
   const problems = history.series.flatMap(({ name, topic, measure, values, atLeast }) => {
     if (measure !== 'waiting') return [];
-    // A large backlog is counted only in part.
+    // Use the lower bound where the number of waiting jobs is unknown, because a large backlog is counted only in part.
     const waiting = values.map((count, index) => count ?? atLeast.get(index));
     const of = (wanted: SeriesMeasure): Values => valuesOf(name, topic, wanted);
-    // A queue that two complete samples did not have is new. Its jobs may have failed before its first sample, so it
+    // A queue is new if it was missing from the two complete samples before its first one. Its count of failed jobs
+    // then starts at 0, so that jobs that failed before its first sample are reported too.
     // starts from 0.
     const first = waiting.findIndex((each) => each !== undefined);
     const isNew = sampled[first - 1] !== undefined && sampled[first - 2] !== undefined;

@@ -2,7 +2,10 @@ import { durationText, shortened } from '@moldau/base';
 import { problemOf } from '@moldau/metadata';
 import type { BlockedPartition, ClusterProblem, FindTransactionsResponse, OpenTransaction } from '@moldau/proto';
 
-/** Returns a problem for each blocked partition, explained by what the coordinators know of its producer. */
+/**
+ * Returns a problem for each partition in which a transaction stays open too long. The cause comes from what the
+ * transaction coordinators know about the producer.
+ */
 export function transactionProblems(
   blocked: readonly BlockedPartition[],
   { transactions, isComplete }: FindTransactionsResponse,
@@ -11,7 +14,8 @@ export function transactionProblems(
   const byProducer = new Map(transactions.map((each) => [each.producerId, each]));
   return blocked.map(({ topic, partition, offset, producerId, openMs }) => {
     const open = byProducer.get(producerId);
-    // A later transaction of the producer ends only its own partitions.
+    // Use the producer's current transaction only if it includes this partition. Otherwise it is a later one, whose end
+    // will not unblock the partition.
     const known = open?.topics.some((each) => each.topic === topic && each.partitions.includes(partition))
       ? open
       : undefined;

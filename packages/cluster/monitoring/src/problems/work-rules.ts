@@ -13,7 +13,7 @@ export interface WorkFacts extends Pick<MergedReport, 'kind' | 'isSilent' | 'hea
   readonly normalMs: number;
 }
 
-/** The series of one connector, application or mirror over the recent steps. */
+/** The recent history of one connector, streams application or mirror. */
 export interface WorkSeries extends Pick<SeriesSet, 'stepMs' | 'endMs'> {
   readonly deadLetters: Values;
   readonly lateRecords: Values;
@@ -22,14 +22,17 @@ export interface WorkSeries extends Pick<SeriesSet, 'stepMs' | 'endMs'> {
 }
 
 /**
- * Whether the work's group commits nothing on purpose: it is paused, or holds records back. A task that hangs meanwhile
- * is reported as waiting.
+ * Whether a connector, application or mirror commits no offsets on purpose: it is paused, or holds records back. If one
+ * of its tasks hangs meanwhile, that task is reported as waiting.
  */
 export function pausesCommits({ work, isSilent }: MergedReport): boolean {
   return work !== undefined && (isPaused(work.tasks) || (work.isCollecting && !isSilent));
 }
 
-/** Returns a problem if the work has stopped: a task has failed or waits too long, or no report arrives. */
+/**
+ * Returns a problem if a connector, application or mirror has stopped: a task has failed or waits too long, or no
+ * report arrives.
+ */
 export function stoppedWorkProblems({ kind, work, isSilent, heardMs, wallMs, normalMs }: WorkFacts): ClusterProblem[] {
   const { tasks, name } = work;
   const subject = { kind, name };
@@ -62,7 +65,10 @@ export function stoppedWorkProblems({ kind, work, isSilent, heardMs, wallMs, nor
   return waiting.length === 0 ? [] : [problemOf('task-waiting', { ...about(waiting, 'is waiting'), nextStep })];
 }
 
-/** Returns the problems of work that runs: dead letters, dropped late records, and the lag of a mirror. */
+/**
+ * Returns the problems of a running connector, application or mirror: dead letters, dropped late records, and a
+ * mirror's lag.
+ */
 export function runningWorkProblems(facts: WorkFacts, series: WorkSeries): ClusterProblem[] {
   const { kind, work } = facts;
   const title = `${kind} ${shortened(work.name)}`;

@@ -19,7 +19,7 @@ import { admitReports, visibleReports } from './report-access.ts';
 import { type Entry, ReportTable } from './report-table.ts';
 
 const CALL = { timeoutMs: 2_000 };
-/** Time within which every running instance sends a report. */
+/** Time within which every running Connect worker, streams application and mirror sends a report. */
 const HEARD_ALL_MS = 7_000;
 /**
  * Maximum number of forwarded reports in flight to one broker. Further ones are dropped, and that broker asks for them
@@ -27,7 +27,7 @@ const HEARD_ALL_MS = 7_000;
  */
 const COPIES_MAX = 64;
 
-/** The reports as the rules see them. */
+/** Access to the reports of connectors, applications and mirrors, for finding their problems. */
 export interface ReportsView {
   /** Returns all reports, sorted by kind and name. ACLs are not applied. */
   all(): readonly MergedReport[];
@@ -47,8 +47,8 @@ export class BrokerReports implements ReportsView {
   readonly #channels: BrokerChannels;
   readonly #copyCounts = new Map<NodeId, number>();
   /**
-   * The time from which the table has all running instances. Undefined while the broker is fenced or out of touch with
-   * the controller: the others forward nothing to it then.
+   * The time from which this broker has the reports of all running processes. Undefined while the broker is fenced or
+   * out of touch with the controller, because other brokers forward no reports to it then.
    */
   #completeMs: number | undefined;
   #isComparing = false;
@@ -74,7 +74,7 @@ export class BrokerReports implements ReportsView {
     return this.#table.isFull(this.#ports.clock.nowMs()) ? `broker ${nodeId} has no room for further reports` : '';
   }
 
-  /** The last request of each running instance. */
+  /** The latest reports of each running Connect worker, streams application and mirror. */
   get running(): ReadonlyMap<string, Entry> {
     return this.#table.running;
   }
@@ -105,7 +105,8 @@ export class BrokerReports implements ReportsView {
   }
 
   /**
-   * Forgets old reports, and compares the table with another broker's if necessary. Must be called about once a second.
+   * Forgets old reports. If this broker may have missed reports, it fetches them from another broker. Must be called
+   * about once a second.
    */
   tick(): void {
     const nowMs = this.#ports.clock.nowMs();

@@ -3,7 +3,7 @@ import { CLUSTER_RESOURCE } from '@moldau/metadata';
 import type { MergedReport, SendReportsRequest, WorkReport } from '@moldau/proto';
 import type { Access } from '../broker-view.ts';
 
-/** Maximum length of the reports of one instance, as JSON. */
+/** Maximum length, as JSON, of the reports that one process sends in one request. */
 const REQUEST_LENGTH_MAX = 1024 * 1024;
 /** Maximum length of a name or a reason in a report. Problems and series repeat these texts. */
 const TEXT_LENGTH_MAX = 1_024;
@@ -11,8 +11,8 @@ const KINDS = ['connector', 'application', 'mirror'];
 const STATES = ['running', 'waiting', 'failed', 'paused'];
 
 /**
- * Whether a caller may see a report, and the problems and series made from it. It needs the same rights that show these
- * facts elsewhere.
+ * Whether a caller may see the report of a connector, application or mirror, and the problems and series made from it.
+ * The caller needs the same permission as for reading those facts through the other APIs.
  */
 export function mayDescribeReport(access: Access, kind: string, name: string): boolean {
   if (kind === 'connector') return access.allows('describeClusterConfigs', CLUSTER_RESOURCE);
@@ -54,8 +54,9 @@ function problemOf(request: SendReportsRequest): string | undefined {
 }
 
 /**
- * Removes from a report the group and the topics that its sender may not use. Tools show a report in place of its group
- * and producer, and hide its internal topics, so a sender must not claim those of others.
+ * Removes from a report the consumer group and the topics that the sender has no permission to use. Tools show a report
+ * in place of its group and producer, and hide its internal topics. Without this check, a sender could hide the groups
+ * and topics of others.
  */
 function ownWork(access: Access, work: WorkReport): WorkReport {
   const writes = (topic: string): boolean => access.allows('produce', topic);

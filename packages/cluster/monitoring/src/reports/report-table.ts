@@ -7,11 +7,11 @@ import { getOrCreate } from '@moldau/base';
 import type { MergedReport, ReportCopy, SendReportsRequest, WorkReport } from '@moldau/proto';
 
 /**
- * Time without a report after which an instance counts as silent. It reports every 5 s, and may have to try several
- * brokers.
+ * Time without a report after which a process counts as silent. A process reports every 5 s, and may have to try
+ * several brokers.
  */
 const SILENT_MS = 20_000;
-/** Time for which a broker remembers an instance that has ended. */
+/** Time for which a broker keeps the last reports of a process that has ended. */
 const KEPT_MS = 3_600_000;
 /**
  * Maximum length of all reports as JSON. That length predicts their size in memory better than their encoded size does.
@@ -19,10 +19,12 @@ const KEPT_MS = 3_600_000;
 const TABLE_LENGTH_MAX = 8 * 1024 * 1024;
 /** Maximum length of the reports of one principal to which ACLs apply. */
 const SHARE_LENGTH_MAX = 2 * 1024 * 1024;
-/** The reports of an instance count as at least this long, which limits the number of instances. */
+/**
+ * The reports of one process count as at least this long toward the size limits. That bounds the number of processes.
+ */
 const INSTANCE_LENGTH_MIN = 2_048;
 
-/** The last request of an instance. */
+/** The latest reports of one process: a Connect worker, or an instance of a streams application or mirror. */
 export interface Entry {
   readonly principal: string;
   readonly sent: SendReportsRequest;
@@ -39,10 +41,10 @@ export class ReportTable {
   #refusedMs = Number.NEGATIVE_INFINITY;
 
   /**
-   * Stores the reports of an instance, unless the table has later ones. Returns false if running instances fill the
-   * table.
+   * Stores the reports of one process, unless later ones are stored already. Returns false if the reports of running
+   * processes leave no room.
    *
-   * @param isRestricted whether ACLs apply to the principal, which then gets only a share of the table
+   * @param isRestricted whether ACLs apply to the principal, which may then use only a part of the room
    */
   put({ principal, sent, ageMs }: ReportCopy, nowMs: number, isRestricted = false): boolean {
     if (sent === undefined) return true;
@@ -69,25 +71,29 @@ export class ReportTable {
     return nowMs - this.#refusedMs < SILENT_MS;
   }
 
-  /** Whether the reports of an instance are overdue. It may have stopped, or this broker may have missed them. */
+  /**
+   * Whether any process is overdue with its report. The process may have stopped, or this broker may have missed the
+   * report.
+   */
   hasOverdue(nowMs: number): boolean {
     return [...this.running.values()].some(({ heardMs }) => nowMs - heardMs > SILENT_MS);
   }
 
   /**
-   * Notes that the table has all that the other brokers had at this time. An instance counts as silent only after such
-   * a comparison.
+   * Notes that this broker has fetched all reports that the other brokers had at this time. A process counts as silent
+   * only if its report was overdue even then.
    */
   compared(atMs: number): void {
     this.#comparedMs = atMs;
   }
 
-  /** Forgets the instances that have ended long ago, or whose work another one has taken over. */
+  /** Forgets the processes that ended long ago, or whose work another process has taken over. */
   forgetEnded(nowMs: number): void {
     const ownerOf = ({ sent }: Entry): string => `${sent.kind} ${sent.owner}`;
     const latestMs = new Map<string, number>();
     for (const each of this.#entries.values()) {
-      // Instances that died together sent their last reports a few seconds apart. The later one has not taken over from
+      // Backdate a process that may have crashed. Processes that crashed together sent their last reports a few seconds
+      // apart, and the later one must not count as the successor of the earlier.
       // the earlier.
       const heardMs = each.sent.isLast ? each.heardMs : each.heardMs - SILENT_MS / 2;
       latestMs.set(ownerOf(each), Math.max(latestMs.get(ownerOf(each)) ?? heardMs, heardMs));

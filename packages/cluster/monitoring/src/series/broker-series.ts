@@ -36,19 +36,23 @@ import type { OwnMeasurements, SeriesView, SourceRow } from './series-view.ts';
 import { StepSum } from './step-sum.ts';
 import { waitAtMost } from './wait-at-most.ts';
 
-/** The length of a step that a broker reports if it takes no samples. */
+/** The sampling interval that responses state if this broker takes no samples. */
 const STEP_MS = 10_000;
 /**
- * Time that another broker gets to take its sample. A partition leader that does not answer delays a sample by seconds.
+ * Time for which this broker waits while another broker takes its sample. A sample can take seconds if a partition
+ * leader does not answer.
  */
 const SAMPLE_MS_MAX = 5_000;
-/** Number of brokers from which missed steps are copied. The first one may have a gap of its own. */
+/**
+ * Number of other brokers from which this broker copies the samples that it has missed. The first broker may have
+ * missed some too.
+ */
 const COMPARED_BROKERS = 2;
-/** Time for which a request waits while missed steps are being copied. */
+/** Time for which a request for series waits while this broker copies missed samples from other brokers. */
 const COPY_WAIT_MS = 2_000;
 
 interface SeriesParts extends SampledParts, Pick<BrokerView, 'isCurrent' | 'checkCurrent'> {
-  /** The length of a step. If it is undefined, the broker takes no samples. */
+  /** The sampling interval. If it is undefined, the broker takes no samples. */
   readonly stepMs: number | undefined;
 }
 
@@ -105,7 +109,7 @@ export class BrokerSeries implements SeriesView {
     if (this.#parts.stepMs !== undefined) this.#schedule(this.#lastEnd(0));
   }
 
-  /** Copies what other brokers have of the steps that this one has missed. */
+  /** Copies the samples that this broker has missed from other brokers. */
   catchUp(): void {
     if (this.#parts.stepMs === undefined) return;
     this.#copying ??= this.#copy()
@@ -163,9 +167,9 @@ export class BrokerSeries implements SeriesView {
   }
 
   /**
-   * Returns the end of the last step that has ended.
+   * Returns when the last sampling interval ended.
    *
-   * @param earlyMs how long before its end a step counts as ended
+   * @param earlyMs an interval that ends within this time counts as ended already
    */
   #lastEnd(earlyMs: number): StepEnd {
     const { clock } = this.#ports;
@@ -178,7 +182,7 @@ export class BrokerSeries implements SeriesView {
     const { clock, timers, stopProcess } = this.#ports;
     this.#dueMs = last.monotonicMs + this.stepMs;
     this.#timer = timers.after(Math.max(0, Math.ceil(this.#dueMs - clock.nowMs())), () => {
-      // By the wall clock, a timer may be a little early.
+      // Allow for a timer that fires a little early by the wall clock.
       const end = this.#lastEnd(this.stepMs / 10);
       this.#schedule(end);
       this.#step(end).catch(stopProcess);
@@ -186,12 +190,13 @@ export class BrokerSeries implements SeriesView {
   }
 
   /**
-   * Takes this broker's sample, and stores the sum of all. The step stays unknown if the work of an earlier one is
-   * still running.
+   * Takes this broker's sample, and stores the sum of the samples of all brokers. If the previous call is still
+   * running, the values of this interval stay unknown.
    */
   async #step(end: StepEnd): Promise<void> {
     if (this.#isSampling) {
-      // Other brokers must not mistake the late sample for the sample of this step.
+      // The previous sample is still being taken. Offer none, so that other brokers do not count that one for this
+      // interval.
       this.#offer(undefined);
       return;
     }
@@ -226,7 +231,7 @@ export class BrokerSeries implements SeriesView {
       this.#sequences.set(id, sample.sequence);
       if (sample.sequence === 1 && before?.brokers.includes(id)) sum.markMissing(id, 'it has restarted');
     };
-    // A broker that was fenced during the whole step has served nobody.
+    // Skip brokers that were fenced during the whole interval, because they have served no client.
     const served = this.#peers().filter((id) => before?.brokers.includes(id) || !image().brokers.get(id)?.fenced);
     const limits = { timeoutMs: this.stepMs / 4 + SAMPLE_MS_MAX };
     const reading = served.map(async (id) => {
@@ -250,9 +255,12 @@ export class BrokerSeries implements SeriesView {
   }
 
   /**
-   * Returns the sample that is nearest to now, whatever the caller's clock says. It waits for the next sample if that
-   * is due soon. A caller that already has the latest one waits longer. Otherwise a caller whose requests arrive right
-   * at the limit would skip some samples and get others twice.
+   * Returns this broker's latest sample to another broker. If the next sample is due within a quarter of the sampling
+   * interval, it waits for that one instead. If the caller already has the latest sample, it waits for up to half of
+   * the interval. With one fixed waiting time, a caller whose timing jitters around it would miss some samples and get
+   * others twice. The caller's clock plays no part.
+   *
+   * @param after the sequence number of the last sample that the caller has
    */
   async #sampleAfter(after: number): Promise<SeriesSample> {
     const waitMsMax = this.stepMs / (after === this.#sequence ? 2 : 4);

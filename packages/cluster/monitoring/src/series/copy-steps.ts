@@ -13,17 +13,26 @@ import {
 import { type ReadStepsRequest, SeriesService, type StoredRow } from '@moldau/proto';
 import { cellIndex, isCountScope, isScope, type Row, rowKey, type SeriesStore, STEPS_KEPT } from './series-store.ts';
 
-/** Maximum number of rows in one response. They take under 2 MB, and a few milliseconds of work. */
+/**
+ * Maximum number of rows (the series of one topic, group or other name) in one response. That is under 2 MB, and a few
+ * milliseconds of work.
+ */
 const PAGE_ROWS = 200;
-/** Maximum number of responses in one copy. They hold more rows than a broker keeps. */
+/**
+ * Maximum number of pages that a broker reads when it copies the series of another. That is more than a broker can
+ * store.
+ */
 const PAGES_MAX = 400;
 const CALL = { timeoutMs: 3_000 };
 
-/** Copies each step in which the other broker has the samples of more brokers than this one. @throws RpcError */
+/**
+ * Copies from another broker the values of each sampling interval for which that broker has the samples of more brokers
+ * than this one has. @throws RpcError
+ */
 export async function copySteps(store: SeriesStore, clock: Clock, channel: RpcChannel): Promise<void> {
   const theirs = await channel.call(SeriesService.listSteps, {}, CALL);
   if (theirs.stepMs !== store.stepMs) return;
-  // Steps are matched by their age, so the clocks need not agree.
+  // Match the sampling intervals of the two brokers by their age, so that the clocks need not agree.
   const ahead = Math.round((clock.nowMs() - theirs.ageMs - store.end.monotonicMs) / store.stepMs);
   const shift = store.newest + ahead - theirs.newest;
   const better = theirs.steps
@@ -70,7 +79,7 @@ export function copyHandlers(store: SeriesStore, clock: Clock): RpcHandler[] {
 }
 
 function overwrite(store: SeriesStore, row: Row, numbers: readonly number[], cells: Float32Array): Row {
-  // A topic without traffic needs no row, while a group without lag does.
+  // A zero does not keep the series of a topic or producer alive, since it means no traffic. A group's zero lag does.
   const isCounted = isCountScope(row.scope);
   for (let at = 0; at < (row.ring.length / STEPS_KEPT) * numbers.length; at++) {
     const number = numbers[at % numbers.length] ?? 0;

@@ -1,13 +1,15 @@
 import type { TopicId } from '@moldau/base';
 
-/** Maximum number of pairs of a topic and a client id or queue that a broker counts in one step of the series. */
+/**
+ * Maximum number of counters in one sampling interval. There is one for each topic and client id, or topic and queue.
+ */
 const COUNTED_NAMES_MAX = 10_000;
 /** Maximum length of a client id or group id. Longer ones get no series. */
 export const COUNTED_NAME_LENGTH_MAX = 255;
 
 /** Counts records by topic and by client id or queue, since the last {@link drain}. */
 export class CountsByName {
-  /** Whether a name was left out, because it is too long or there are too many. */
+  /** Whether a client id or queue was not counted, because its name is too long or there are too many. */
   hasDropped = false;
   readonly #topics = new Map<TopicId, Map<string, number>>();
   #size = 0;

@@ -1,11 +1,13 @@
-/** Turns what a coordinator has measured by partition into the rows of groups and queues. */
+/**
+ * Adds up what a coordinator has measured for each partition into one set of values for each group or queue and topic.
+ */
 import { getOrCreate, joinCells, partialCell, SERIES_MEASURES } from '@moldau/base';
 import type { QueueCounts, QueuePartition, SampledRow } from '@moldau/proto';
 import type { MeasuredLag } from '../lag/group-lag.ts';
 import { ageSeconds, type Position } from '../lag/lag-metrics.ts';
 import { NO_RECORD } from '../lag/lag-protocol.ts';
 
-/** The progress of a group in one topic, as of the previous step. */
+/** The offsets of a group in one topic at the previous sample. */
 interface Progress {
   readonly positions: readonly Position[];
   /** Whether the group had lag, had no members, and did not move. */
@@ -18,7 +20,7 @@ export class GroupRows {
   #before = new Map<string, Progress>();
 
   /**
-   * Returns the rows of one step.
+   * Returns the lag and the rate of consumption of each group and topic, for one sample.
    *
    * @param seconds the time since the previous call
    */
@@ -36,7 +38,8 @@ export class GroupRows {
         }
         const before = this.#before.get(part + name);
         const moved = movedOffsets(before?.positions ?? [], positions);
-        // If the offsets of a stopped group move, somebody has reset them. A consumer that assigns partitions to itself
+        // Report no rate if the offsets of a stopped group move, because that is usually a reset. A consumer that
+        // assigns partitions to itself also moves them without being a member, so its rate appears one sample later.
         // looks the same, so its rate is known only from its second step on.
         const isReset = before?.isStopped === true && members === 0 && moved !== 0;
         progress.set(part + name, { positions, isStopped: members === 0 && moved === 0 && lag !== 0 });
@@ -83,7 +86,8 @@ export function queueRows(queues: readonly QueuePartition[], idOf: IdOf): Sample
 /** Returns the values of one partition of a queue. `done` is 0 here, because the partition leaders count it. */
 function queueCells({ waiting, delayed, running, oldestMs, failed, unread }: QueueCounts) {
   const certain = (count: number): number => (unread === 0 ? count : partialCell(Math.max(0, count - unread)));
-  // If only unread records wait, the oldest of them may not be due yet.
+  // Leave the age unknown if all waiting records are ones that the broker has not read yet. The oldest may be delayed,
+  // and not due.
   const oldestSeconds = unread === 0 || waiting > unread ? oldestMs / 1000 : undefined;
   return { waiting: certain(waiting), delayed: certain(delayed), running, oldestSeconds, done: 0, failed };
 }

@@ -9,18 +9,21 @@ interface Reading {
   readonly scope: SeriesScope;
   readonly work: WorkReport;
   readonly heardMs: number;
-  /** The rates, in the order of {@link COUNTERS}. Undefined after the first report, and after a count has fallen. */
+  /**
+   * The rates per second, in the order of {@link COUNTERS}. Undefined if there is only one report so far, or a counter
+   * has fallen.
+   */
   readonly rates: readonly number[] | undefined;
 }
 
 /**
- * Turns the counts in reports into rates. It divides by the time between two reports, because reports are not aligned
- * with the steps.
+ * Turns the counters that connectors, applications and mirrors report into rates. It divides by the time between two
+ * reports, because reports do not arrive in time with the broker's samples.
  */
 export class ReportRates {
   #readings = new Map<string, Reading>();
 
-  /** Returns the rows of one step. */
+  /** Returns the rates of each connector, application and mirror, for one sample. */
   step(running: ReadonlyMap<string, Entry>): SourceRow[] {
     const before = this.#readings;
     this.#readings = new Map();

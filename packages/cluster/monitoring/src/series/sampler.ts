@@ -114,7 +114,7 @@ export class Sampler {
         const { freeBytes, totalBytes } = await disk.space(path);
         found.set(path, [freeBytes, totalBytes]);
       } catch (error) {
-        // The row shows that the space is unknown.
+        // A disk error needs no further handling here: the sample shows the disk's space as unknown.
         if (!(error instanceof DiskError)) throw error;
       }
       this.#asked.delete(path);

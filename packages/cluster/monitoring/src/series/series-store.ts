@@ -8,9 +8,12 @@
 import { getOrCreate, SERIES_MEASURES, type SeriesScope } from '@moldau/base';
 import type { SeriesStep } from '@moldau/proto';
 
-/** Number of steps that are kept: an hour by default. A row takes 1440 bytes for each measure. */
+/** Number of samples that are kept of each series: an hour by default. They take 1440 bytes. */
 export const STEPS_KEPT = 360;
-/** Maximum number of rows in each scope; 140 MB in all. A flood of names in one scope does not affect the others. */
+/**
+ * Maximum number of topics, groups and other names that have series, for each kind of name (scope). All together take
+ * 140 MB. Too many names of one kind do not displace the others.
+ */
 export const ROWS_MAX: Readonly<Record<SeriesScope, number>> = {
   cluster: 1,
   broker: 1_000,
@@ -25,8 +28,8 @@ export const ROWS_MAX: Readonly<Record<SeriesScope, number>> = {
 };
 
 /**
- * The value of a cell whose row did not exist in that step, such as a topic that the group did not read yet. Totals
- * skip it.
+ * The value that is stored for a time at which a series did not exist, such as before a group began to read a topic.
+ * Totals skip it.
  */
 export const NO_ROW: number = Number.NEGATIVE_INFINITY;
 
@@ -35,27 +38,30 @@ export interface RowName {
   /** The client id, group, broker id or other name. It is empty in the scope `topic`. */
   readonly name: string;
   /**
-   * The topic id, the path of a disk, or empty. Because it is an id, a new topic with the same name starts without a
-   * history.
+   * The second part of the name of a series: a topic id, the path of a disk, or empty. Topics are named by id, so that
+   * a new topic with an old name starts without a history.
    */
   readonly part: string;
 }
 
-/** The values of a row in one step. */
+/** The values of one topic, group or other name in one sample. */
 export interface RowValues extends RowName {
   readonly cells: readonly number[];
   readonly isIdle: boolean;
 }
 
 export interface Row extends RowName {
-  /** A number that rises in the order of {@link SeriesStore.rows}. A copy uses it to ask for the next page. */
+  /**
+   * A number that rises with each row that is added to the store. A broker that copies the rows uses it to ask for the
+   * next page.
+   */
   readonly serial: number;
   readonly ring: Float32Array;
-  /** The newest step that had a value for it. */
+  /** The number of the newest sample that had a value for this row. */
   seenStep: number;
 }
 
-/** The end of a step on both clocks. */
+/** The end of a sampling interval, by the wall clock and by the monotonic clock. */
 export interface StepEnd {
   readonly wallMs: number;
   readonly monotonicMs: number;
@@ -64,21 +70,27 @@ export interface StepEnd {
 export const isScope = (scope: string): scope is SeriesScope => Object.hasOwn(SERIES_MEASURES, scope);
 export const hasTopic = (scope: SeriesScope): boolean =>
   scope === 'topic' || scope === 'producer' || scope === 'group' || scope === 'queue';
-/** Whether samples leave out the rows without traffic. */
+/**
+ * Whether this kind of series counts traffic. Samples leave out topics and producers without traffic, so a missing
+ * value means 0.
+ */
 export const isCountScope = (scope: SeriesScope): boolean => scope === 'topic' || scope === 'producer';
 export const rowKey = ({ scope, name, part }: RowName): string => `${scope}\0${part}\0${name}`;
 export const cellIndex = (measure: number, step: number): number => measure * STEPS_KEPT + (step % STEPS_KEPT);
 
 export class SeriesStore {
   readonly stepMs: number;
-  /** The rows, by {@link rowKey}. */
+  /** All series, by {@link rowKey}. A row has the series of one topic, group or other name. */
   readonly rows: Map<string, Row> = new Map();
-  /** The steps, by number. A step that this broker has missed has no entry. */
+  /** Which brokers each sample includes, by the sample's number. A sample that this broker has missed has no entry. */
   readonly steps: Map<number, SeriesStep> = new Map();
-  /** The number of the newest step. It starts high enough that steps copied from other brokers get positive numbers. */
+  /**
+   * The number of the newest sample. It starts high enough that older samples copied from other brokers get positive
+   * numbers.
+   */
   newest: number = STEPS_KEPT;
   end: StepEnd;
-  /** Rows that were removed or not admitted for lack of room. */
+  /** How often the series of a name were removed or not added for lack of room. */
   droppedRows = 0;
   readonly #counts = new Map<SeriesScope, number>();
   #serial = 0;
@@ -92,20 +104,24 @@ export class SeriesStore {
     return step <= this.newest && step > this.newest - STEPS_KEPT;
   }
 
-  /** Returns the value for a row that no sample of this step had: unknown, zero or {@link NO_ROW}. */
+  /**
+   * Returns the value to store for a name that the sample with this number does not contain: NaN if the sample is
+   * incomplete, 0 for traffic, and otherwise {@link NO_ROW}.
+   */
   absentCell(scope: SeriesScope, number: number): number {
     const step = this.steps.get(number);
     if (step === undefined || step.dropped.includes(scope)) return Number.NaN;
-    // A group has one coordinator, so its rows never lack the part of a missing broker.
+    // If a broker's sample is missing, the value is unknown. Groups are an exception: all topics of a group come from
+    // one broker.
     if (step.missing.length > 0 && scope !== 'group') return Number.NaN;
     return isCountScope(scope) ? 0 : NO_ROW;
   }
 
   /**
-   * Adds the next step.
+   * Stores the next sample of the whole cluster.
    *
-   * @param values the rows of the step, by {@link rowKey}
-   * @param exists returns false for a row of a deleted topic
+   * @param values the values of the sample, by {@link rowKey}
+   * @param exists returns false for the series of a deleted topic
    */
   append(
     end: StepEnd,
@@ -123,7 +139,8 @@ export class SeriesStore {
     for (const row of this.rows.values()) {
       if (this.holds(row.seenStep) && exists(row)) this.clear(row, numbers);
       else this.#remove(row);
-      // A queue's row that has just vanished counts as unknown. The coordinator of this topic's state may be moving,
+      // If a queue had values for this topic in the previous sample and has none now, store "unknown". The state of the
+      // queue in this topic may be moving to another coordinator, and the queue's total would be too low without it.
       // while that of the queue's other topics is not.
       if (row.scope === 'queue' && row.seenStep === newest - passed) this.clear(row, [newest], Number.NaN);
     }
@@ -136,7 +153,7 @@ export class SeriesStore {
     for (const [scope, rows] of newcomers) this.#admit(scope, rows, values);
   }
 
-  /** Sets these steps of a row to the given cell, or to {@link absentCell}. */
+  /** Overwrites a row's values in the samples with these numbers, with `given` or else with {@link absentCell}. */
   clear({ scope, ring }: Pick<Row, 'scope' | 'ring'>, numbers: readonly number[], given?: number): void {
     for (const number of numbers) {
       const cell = given ?? this.absentCell(scope, number);
@@ -144,14 +161,17 @@ export class SeriesStore {
     }
   }
 
-  /** Returns the ring buffer for a row that no sample has had. */
+  /** Returns the ring buffer for a new name, filled as if the name had been missing from all stored samples. */
   emptyRing(scope: SeriesScope): Float32Array {
     const ring = new Float32Array(SERIES_MEASURES[scope].length * STEPS_KEPT);
     this.clear({ scope, ring }, this.#lastNumbers(STEPS_KEPT));
     return ring;
   }
 
-  /** Adds a row with a copy of the ring. Returns undefined if its scope is full. */
+  /**
+   * Adds the series of a new name, with a copy of `ring` as their values. Returns undefined if there is no room for
+   * this kind of name.
+   */
   add({ scope, name, part }: RowName, ring: Float32Array): Row | undefined {
     if (this.#room(scope) === 0) return undefined;
     const row = { scope, name, part, serial: ++this.#serial, ring: ring.slice(), seenStep: 0 };
@@ -161,7 +181,8 @@ export class SeriesStore {
   }
 
   /**
-   * Notes that rows of this scope were dropped. Up to step `until`, a missing row then means unknown instead of zero.
+   * Notes that series of this kind were dropped for lack of room. In the samples up to number `until`, a missing name
+   * then means unknown instead of zero.
    */
   markDropped(scope: SeriesScope, until: number): void {
     for (const [number, step] of this.steps) {
@@ -171,8 +192,8 @@ export class SeriesStore {
   }
 
   /**
-   * Adds new rows. If the scope is full, the rows that have had no value for longest are removed first. Then idle rows
-   * make room for busy ones.
+   * Adds the series of new names. If there is no room, it first removes the names that have had no value for longest.
+   * Then groups and queues without members make room for active ones.
    */
   #admit(scope: SeriesScope, newcomers: RowValues[], values: ReadonlyMap<string, RowValues>): void {
     const ring = this.emptyRing(scope);

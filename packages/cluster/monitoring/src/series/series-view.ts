@@ -2,21 +2,21 @@ import type { SeriesFilter, SeriesMeasure, SeriesScope, SeriesSet } from '@molda
 import type { QueuePartition } from '@moldau/proto';
 import type { MeasuredLag } from '../lag/group-lag.ts';
 
-/** The series as the rules for problems and the reports use them. */
+/** Access to the last hour of the cluster's series, for the other parts of monitoring. */
 export interface SeriesView {
   readonly stepMs: number;
   /** Returns series of the whole cluster, whatever the ACLs say. */
   read(filter: SeriesFilter): SeriesSet;
-  /** Calls the listener after each step, once {@link read} returns that step. */
+  /** Calls the listener after each new sample, as soon as {@link read} includes that sample. */
   onStep(listener: (own: OwnMeasurements) => void): void;
   /**
-   * Adds a source of values that every broker knows completely. It is called once in each step, and brokers do not
-   * exchange its rows.
+   * Adds a source of values that every broker knows completely, so that brokers need not exchange them. It is called
+   * once for each sample.
    */
   addSource(source: () => Iterable<SourceRow>): void;
 }
 
-/** What a broker has measured in one step, by partition. */
+/** What one broker has measured for one sample, by partition. */
 export interface OwnMeasurements {
   /** The lag of the groups that the broker coordinates. */
   readonly lag: MeasuredLag;
@@ -29,6 +29,6 @@ export interface SourceRow {
   readonly name: string;
   /** The values, by measure. Rates are per second. A measure that is left out is unknown. */
   readonly values: { readonly [M in SeriesMeasure]?: number | undefined };
-  /** Whether the values lack a part, such as that of a silent worker. */
+  /** Whether the values are only lower bounds, for example because one Connect worker has not reported. */
   readonly isPartial?: boolean;
 }

@@ -11,7 +11,10 @@ interface SummedRow extends RowValues {
   isIdle: boolean;
 }
 
-/** Adds up the samples of all brokers for one step, and marks the values that lack a part. */
+/**
+ * Adds up the samples that all brokers took in one interval. A sum that lacks the part of a broker is marked as a lower
+ * bound.
+ */
 export class StepSum {
   readonly #rows = new Map<string, SummedRow>();
   readonly #brokers: NodeId[] = [];
@@ -24,14 +27,14 @@ export class StepSum {
     this.#brokers.push(nodeId);
     for (const scope of dropped) this.#dropped.add(scope);
     for (const { scope, name, part, cells, partitions, isIdle } of rows) {
-      // Another version may have further scopes and measures.
+      // Ignore scopes and measures that this version does not know. A broker of another version may send them.
       if (!isScope(scope)) continue;
       const known = SERIES_MEASURES[scope].map((_, index) => cells[index] ?? Number.NaN);
       this.#join({ scope, name, part, cells: known, partitions, isIdle });
     }
   }
 
-  /** Adds a row that this broker knows completely, without the samples of others. */
+  /** Adds values that this broker knows completely, and that are not part of other brokers' samples. */
   addWhole({ scope, name, values, isPartial }: SourceRow): void {
     const cells = SERIES_MEASURES[scope].map((measure) => Math.max(0, values[measure] ?? Number.NaN));
     this.#join({
@@ -54,12 +57,14 @@ export class StepSum {
       !hasTopic(scope) || topicById(image, part) !== undefined;
     const missing = this.#missing.sort((left, right) => left.nodeId - right.nodeId);
     const silent = new Set(missing.map(({ nodeId }) => nodeId));
-    // If all shards of share state were counted, a partition without state is just not in the queue yet. Otherwise it
+    // Check whether all partitions of the share state topic were counted. If so, a partition of a queue without counts
+    // has just not been consumed yet. If not, the queue's sums are lower bounds.
     // may be missing.
     const lacksStates = this.#queueShards !== topicByName(image, SHARE_STATE_TOPIC)?.partitions.length;
     for (const [key, row] of this.#rows) {
       const partitions = row.scope === 'queue' ? (topicById(image, row.part)?.partitions.length ?? 0) : 0;
-      // While a coordinator moves, two brokers may count a partition.
+      // Drop the values of deleted topics. Also drop those of a queue if two brokers counted the same partition, which
+      // happens while a coordinator moves.
       if (!exists(row) || row.partitions > partitions) this.#rows.delete(key);
       else if ((lacksStates && row.partitions < partitions) || this.#lacksPart(row, silent, image))
         row.cells = row.cells.map(partialCell);
@@ -70,7 +75,8 @@ export class StepSum {
   #join(row: SummedRow): void {
     const key = rowKey(row);
     const sum = this.#rows.get(key);
-    // A group has one coordinator. A second row for it replaces the first, and is not added to it.
+    // If two brokers send values for the same group and topic, keep the later ones instead of adding them: a group has
+    // only one coordinator.
     if (sum === undefined || row.scope === 'group') {
       this.#rows.set(key, row);
       return;
@@ -88,7 +94,8 @@ export class StepSum {
     if (scope === 'group' || !hasTopic(scope)) return false;
     if (this.#dropped.has(scope)) return true;
     if (silent.size === 0) return false;
-    // Any replica may have been the leader during the step, or have served consumers.
+    // A topic's sum is incomplete if any of its replicas is on a broker whose sample is missing. That replica may have
+    // been the leader, or have served consumers.
     return (topicById(image, part)?.partitions ?? []).some(({ replicas }) =>
       replicas.some(({ brokerId }) => silent.has(brokerId)),
     );

@@ -5,7 +5,10 @@ import type { IsrChange, ReachedLimit, WaitingReplicas } from '../broker-view.ts
 
 /** Throttling is counted for this time before it becomes an event, which then reaches the other nodes. */
 const THROTTLES_COLLECTED_MS = 5_000;
-/** Maximum number of quotas that get an event of their own in that time. Further ones share one event. */
+/**
+ * Maximum number of quotas that each get their own throttling event within `THROTTLES_COLLECTED_MS`. All further quotas
+ * share one event.
+ */
 const THROTTLES_MAX = 100;
 
 interface Collected {
@@ -53,10 +56,14 @@ export class BrokerEvents {
     collected.topics.add(topic, partition);
   }
 
-  /** Records the noted ISR changes. Called when all partitions have seen a batch of metadata. */
+  /**
+   * Records the ISR changes from {@link isrChanged} as events. Called when all partitions have applied a batch of
+   * metadata.
+   */
   applied({ brokers }: Pick<ClusterDelta, 'brokers'>): void {
     for (const { happening, topics } of this.#isrChanges.values()) {
-      // The controller has fenced the follower before the proposal arrived, and records that itself.
+      // Record no event if the controller fenced the follower before this leader's proposal arrived. The controller
+      // records that ISR change itself.
       const isOvertaken =
         happening.kind === 'isr-shrunk' && brokers.some(({ brokerId }) => brokerId === happening.nodeIds[0]);
       if (!isOvertaken) this.#timeline.extend({ ...happening, topics: topics.sorted() });
@@ -112,9 +119,9 @@ export class BrokerEvents {
     if (this.#clock.nowMs() - this.#flushedMs >= THROTTLES_COLLECTED_MS) this.flush();
   }
 
-  /** Records everything that has been collected. */
+  /** Records the collected ISR changes and throttles as events. */
   flush(): void {
-    // A partition that was truncating sees its metadata later than the others.
+    // Record ISR changes that came late: a partition that was truncating its log applies metadata after the others.
     this.applied({ brokers: [] });
     this.#flushedMs = this.#clock.nowMs();
     for (const { happening, topics, ...repetitions } of this.#throttles.values())

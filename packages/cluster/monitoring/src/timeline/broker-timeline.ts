@@ -40,7 +40,10 @@ export class BrokerTimeline {
       new TimelineSync(ports, logger, { link, timeline, load, store: new TimelineStore(store, logger, timeline) });
   }
 
-  /** Fetches the latest events, and returns what the brokers and the active controller have reported with them. */
+  /**
+   * Asks the other brokers and the active controller for their latest events. Returns the problems that they report
+   * about themselves, and those of this broker.
+   */
   async reportedProblems(): Promise<ClusterProblem[]> {
     await this.queries.fetchEvents();
     return [...this.#parts.ownProblems(), ...this.queries.problems];

@@ -14,9 +14,12 @@ import type { ControllerLink } from '../broker-view.ts';
 
 /** Timeout of one call. A node that does not answer delays the client's response by this time. */
 const CALL_TIMEOUT_MS = 1_000;
-/** The longest timeout, on an overloaded broker. It is still shorter than the client's. */
+/**
+ * Upper limit for the timeout of a call to another node. The timeout grows while this broker is overloaded, but stays
+ * below the client's.
+ */
 const CALL_TIMEOUT_MS_MAX = 4_000;
-/** Maximum number of calls to one node in one fetch of events. They carry more events than a timeline can hold. */
+/** Maximum number of pages of events that are read from one node at a time. That is more than a timeline can hold. */
 const CALLS_MAX = 100;
 
 type QueryPorts = Pick<Ports, 'rpc' | 'clock' | 'logger' | 'stopProcess'>;
@@ -28,8 +31,8 @@ export interface Silence extends SilentNode {
 }
 
 /**
- * Asks the other nodes for their events and problems when a client asks. So the response is up to date even without a
- * quorum.
+ * Fetches events and problems from the other nodes whenever a client asks for them. The response is then up to date
+ * even if the controllers have no quorum.
  */
 export class NodeQueries {
   readonly #nodeId: NodeId;
@@ -40,7 +43,10 @@ export class NodeQueries {
   readonly #channels: BrokerChannels;
   /** How far the events of each broker have been read. The key -1 stands for the active controller. */
   readonly #cursors = new Map<NodeId, EventCursor | undefined>();
-  /** The problems that each node reported in the latest fetch of events, under the same keys. */
+  /**
+   * The problems that each broker reported about itself with its latest events. The key -1 stands for the active
+   * controller.
+   */
   readonly #problems = new Map<NodeId, readonly ClusterProblem[]>();
   #running: Promise<readonly Silence[]> | undefined;
   #isClosed = false;
@@ -76,7 +82,7 @@ export class NodeQueries {
     return this.#running;
   }
 
-  /** What the other brokers have reported about themselves in the latest {@link fetchEvents}. */
+  /** The problems that the other nodes reported about themselves in the latest {@link fetchEvents}. */
   get problems(): readonly ClusterProblem[] {
     return [...this.#problems.values()].flat();
   }
@@ -111,7 +117,9 @@ export class NodeQueries {
     };
   }
 
-  /** Returns the quorum, and what its standby controllers report. */
+  /**
+   * Returns the state of the controller quorum, and the problems that the standby controllers report about themselves.
+   */
   async askStandbys(): Promise<{
     readonly quorum: DescribeQuorumResponse | undefined;
     readonly problems: ClusterProblem[];

@@ -5,7 +5,7 @@ import type { Subject } from './subject.ts';
 
 const EVENTS_DEFAULT = 200;
 const EVENTS_PER_PAGE_MAX = 1_000;
-/** Maximum number of kinds in one filter. Fewer kinds exist. */
+/** Maximum number of event kinds that a request may filter by. It is more than the number of kinds that exist. */
 const KINDS_MAX = 100;
 /** The format of a paging cursor: time, metadata offset and id. Cursors sort in the order of their events. */
 const PLACE = /^\d{16}\.\d{16}\../;
@@ -60,7 +60,7 @@ function visiblePart(event: ClusterEvent, subject: Subject): ClusterEvent | unde
     return isSelected && access.allows('describeGroup', event.groupId) ? event : undefined;
   }
   if (event.topics.length === 0) {
-    // An event about throttling reveals the name of a user and its quota.
+    // A throttling event needs the permission to describe quotas, because it reveals a user's name and quota.
     const action = event.kind === 'client-throttled' ? 'describeQuotas' : 'describeCluster';
     return subject.includesNodes && access.allows(action, CLUSTER_RESOURCE) ? event : undefined;
   }

@@ -8,7 +8,10 @@ import type { Access } from '../broker-view.ts';
 export class Subject {
   readonly filter: SubjectFilter;
   readonly access: Access;
-  /** The partition of the offsets topic that stores the group of the filter. Its leader is the group's coordinator. */
+  /**
+   * If the client asks about a group: the partition of the offsets topic that stores the group. That partition's leader
+   * is the group's coordinator.
+   */
   readonly #ofGroup: PartitionId | undefined;
 
   /** @throws RequestError when the filter is invalid, or names something that the client may not describe */

@@ -11,10 +11,13 @@ import { type EventCursor, TimelineService } from '@moldau/proto';
 import type { ControllerLink } from '../broker-view.ts';
 import type { TimelineStore } from './timeline-store.ts';
 
-/** Time for which a read waits for an event. A silent controller is noticed after twice this time. */
+/**
+ * Time for which the active controller may hold a request while it has no new event. The request times out after twice
+ * this time.
+ */
 const READ_WAIT_MS = 2_000;
 const WRITE_TIMEOUT_MS = 2_000;
-/** Pause after each call and each save, so that the next one carries several events. */
+/** Pause after each call to the controller and each write to disk, so that the next one carries several events. */
 const GATHER_MS = 50;
 const RETRY_MS = 250;
 /** Pause between calls to a controller whose version has no timeline. */
@@ -32,13 +35,15 @@ export class TimelineSync {
   /** Callbacks, each of which ends a pause or a wait for a change. */
   readonly #sleepers = new Set<() => void>();
   /**
-   * The id of the active controller's run, which changes when it restarts or another takes over. Empty until it has
-   * answered.
+   * The id of the process of the active controller. It changes when that controller restarts or another takes over.
+   * Empty until the controller has answered.
    */
   #controllerRun = '';
-  /** How far that run has received this broker's events. */
+  /**
+   * The position in this broker's timeline up to which the active controller's current process has received the events.
+   */
   #written: EventCursor | undefined;
-  /** Counts the changes after which the loops must write and save again. */
+  /** Counts new events and changes of the active controller. Each makes this broker send and save its events again. */
   #changes = 0;
   #onChange: (() => void)[] = [];
   #saving: Promise<void> = Promise.resolve();
@@ -89,7 +94,10 @@ export class TimelineSync {
       loop.catch(this.#ports.stopProcess);
   }
 
-  /** Ends the loops, then saves and sends the last events. Resolves soon, even if the controller does not answer. */
+  /**
+   * Stops the exchange of events, then saves the last events and sends them to the active controller. Resolves soon,
+   * even if the controller does not answer.
+   */
   close(): Promise<void> {
     this.#closing ??= this.#close();
     return this.#closing;
@@ -110,10 +118,10 @@ export class TimelineSync {
   }
 
   /**
-   * Runs the work again after each change.
+   * Calls `work` again whenever the timeline or the active controller has changed.
    *
-   * @param work returns how long to pause. A pause longer than {@link GATHER_MS} means that it failed, and it is then
-   * repeated.
+   * @param work returns how long to pause. A pause longer than {@link GATHER_MS} means that the call failed, and it is
+   * then repeated without waiting for a change.
    */
   async #afterEachChange(work: () => Promise<number>): Promise<void> {
     while (!this.#isClosed) {
@@ -127,7 +135,8 @@ export class TimelineSync {
 
   async #write(channel: RpcChannel, timeoutMs: number): Promise<void> {
     const to = this.#controllerRun;
-    // Until the controller has named its run, it is unknown which events it has. Its first response counts as a change.
+    // Send nothing before the controller's first response, because it is unknown which events the controller has. That
+    // response triggers this method again.
     if (to === '') return;
     const { copies, next, hasMore } = this.#timeline.read(this.#written, (source) => source !== to);
     const isEmpty = copies?.events.length === 0;
@@ -150,7 +159,8 @@ export class TimelineSync {
   }
 
   /**
-   * Calls the active controller. A failure must not make the link search for another one: the heartbeats decide that.
+   * Calls the active controller. If the call fails, the broker does not search for a new active controller: only failed
+   * heartbeats make it do that.
    */
   #call(work: (channel: RpcChannel) => Promise<void>): Promise<number> {
     return this.#attempt(async () => {

@@ -23,7 +23,7 @@ const AGING = { waiting: flat(50), oldestSeconds: steps((at) => at * 10) };
 
 test.each<[string, Partial<QueueFacts>, RegExp]>([
   ['no worker', AGING, /^queue-aging: queue q has 50 jobs waiting, the oldest for 12 min <- no worker/],
-  ['hanging workers', { ...AGING, running: flat(2) }, /hold 2 jobs, and finish none/],
+  ['hanging workers', { ...AGING, running: flat(2) }, /have taken 2 jobs, and finish none/],
   ['slow workers', { ...AGING, done: flat(0.25) }, /only 15 jobs a minute/],
   ['one partition is left', { ...AGING, done: flat(100) }, /leave the oldest/],
   [

@@ -97,7 +97,7 @@ test('problems: two groups are six minutes behind while nothing is written, also
   await world.run(140_000);
   expect((await world.diagnose({ groupId: 'g' })).problems).toMatchObject([
     {
-      cause: expect.stringMatching(/^consumer stuck on .* holds t\/0/),
+      cause: expect.stringMatching(/^consumer stuck on .* is assigned partition t\/0/),
       record: { topic: 't', partition: 0, offset: 1n },
     },
   ]);
