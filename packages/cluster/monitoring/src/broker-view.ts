@@ -85,7 +85,7 @@ interface DataDirectory {
 }
 
 /** The consumer groups that the broker coordinates. */
-export interface Groups extends Pick<GroupCoordinator, 'activity' | 'progress'> {
+interface Groups extends Pick<GroupCoordinator, 'activity' | 'progress'> {
   readonly shards: Iterable<GroupShard> & { of(groupId: string): GroupShard | CoordinatorFault };
 }
 
