@@ -183,7 +183,10 @@ export class BrokerProblems {
     if (workReports.gap !== '')
       unchecked.push({ part: 'connectors, applications and mirrors', reason: workReports.gap });
     if (!this.#isLed(OFFSETS_TOPIC) || !this.#isLed(SHARE_STATE_TOPIC))
-      unchecked.push({ part: 'some groups and queues', reason: 'some of the internal partitions that store them have no leader' });
+      unchecked.push({
+        part: 'some groups and queues',
+        reason: 'some of the internal partitions that store them have no leader',
+      });
     const notes = findings.flatMap((each) => each.notes);
     const groupCount = findings.reduce((sum, each) => sum + each.groupCount, 0);
     return { problems, notes, unchecked, reports, groupCount };

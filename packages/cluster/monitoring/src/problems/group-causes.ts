@@ -62,7 +62,10 @@ export function whyStalled(facts: GroupFacts, stalled: readonly [Late, ...Late[]
   const stands = `${memberText(holder)} is assigned partition ${place}, and commits no new offsets for it`;
   if (record === undefined) {
     const cause = `${stands}; the brokers cannot tell whether it is stuck at a particular record`;
-    return { cause, nextStep: `check that consumer's log for errors, or for a call that does not return; ${IF_NORMAL}` };
+    return {
+      cause,
+      nextStep: `check that consumer's log for errors, or for a call that does not return; ${IF_NORMAL}`,
+    };
   }
   const cause = `${stands}; the record at offset ${record.offset} is the only one that this consumer has left to process`;
   return { cause, nextStep: `look at that record and in the consumer's log; ${IF_NORMAL}`, record };
