@@ -1,5 +1,6 @@
 import { type ErrorCode, utf8Decode } from '@moldau/base';
 import { codecOf, compressionCodec, decompressedRecords, parseBatchHeader, readRecords } from '@moldau/records';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 import { type ClientPorts, type CompressionType, MoldauError, type ProducerOptions, string } from '../src/index.ts';
 import { describeBothWays, FakeCluster, type Fate } from './fake-cluster.ts';
@@ -140,7 +141,7 @@ const FATES: readonly Fate[] = [
 ];
 
 describeBothWays('compression under faults', (way) => {
-  test.each(Array.from({ length: 20 }, (_, seed) => seed))(
+  test.each(sampled(Array.from({ length: 20 }, (_, seed) => seed), 5))(
     'seed %i: records are written once and in order, and reported outcomes are true',
     async (seed) => {
       const cluster = newCluster(`compressed-${seed}`);

@@ -1,5 +1,6 @@
 import { pureChecksum, utf8Encode } from '@moldau/base';
 import { BatchBuilder } from '@moldau/records';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test, vi } from 'vitest';
 import { type Message, MoldauError, string } from '../src/index.ts';
 import { describeBothWays, FakeCluster, holdTurn } from './fake-cluster.ts';
@@ -225,7 +226,7 @@ describeBothWays('consumer', (way) => {
 });
 
 describeBothWays('consumer under faults', () => {
-  test.each(Array.from({ length: 30 }, (_, seed) => seed))('seed %i: each record once, in order', async (seed) => {
+  test.each(sampled(Array.from({ length: 30 }, (_, seed) => seed), 10))('seed %i: each record once, in order', async (seed) => {
     const cluster = newCluster(1000 + seed, 2);
     const { random } = cluster;
     const assignments = [{ topic: 't', from: 'earliest' as const }];

@@ -1,5 +1,6 @@
 import { type ErrorCode, utf8Decode } from '@moldau/base';
 import { parseBatchHeader } from '@moldau/records';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 import { type Client, MoldauError, type RecordMetadata, string } from '../src/index.ts';
 import { addressOf, describeBothWays, FakeCluster, type Fate, holdTurn } from './fake-cluster.ts';
@@ -334,7 +335,7 @@ const FATES: readonly Fate[] = [
 ];
 
 describeBothWays('idempotent producer under faults', () => {
-  test.each(Array.from({ length: 60 }, (_, seed) => seed))(
+  test.each(sampled(Array.from({ length: 60 }, (_, seed) => seed), 15))(
     'seed %i: records are written once and in order, and reported outcomes are true',
     async (seed) => {
       const cluster = new FakeCluster(`chaos-${seed}`);

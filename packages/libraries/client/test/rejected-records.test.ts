@@ -1,6 +1,7 @@
 import { utf8Decode } from '@moldau/base';
 import type { ProduceItem } from '@moldau/proto';
 import { parseBatchHeader, readBatchRecords } from '@moldau/records';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 import { type DeliveryReport, MoldauError, string } from '../src/index.ts';
 import { describeBothWays, FakeCluster, type Fate } from './fake-cluster.ts';
@@ -115,7 +116,7 @@ describeBothWays('rejected records', () => {
     expect(cluster.scheduler.nowMs).toBeLessThan(3000);
   });
 
-  test.each(Array.from({ length: 60 }, (_, seed) => seed))(
+  test.each(sampled(Array.from({ length: 60 }, (_, seed) => seed), 15))(
     'seed %i: good records are written once and in order, and each outcome is true',
     async (seed) => {
       const cluster = validating(`refused-${seed}`);

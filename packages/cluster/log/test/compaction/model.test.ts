@@ -1,6 +1,7 @@
 import { pureChecksum } from '@moldau/base';
 import { type Codec, compress, withRecords } from '@moldau/records';
 import fc from 'fast-check';
+import { IS_NIGHTLY } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 import { Compaction, type FinishedReplacement } from '../../src/compaction/compaction.ts';
 import type { LogConfig, LogDirectory, PartitionLog } from '../../src/index.ts';
@@ -274,6 +275,7 @@ function shareOf(step: Step): number {
 }
 
 test('compaction: agrees with a naive model', async () => {
+  const numRuns = IS_NIGHTLY ? 100 : 40;
   let checkedTwice = 0;
   await fc.assert(
     fc.asyncProperty(fc.nat({ max: 1_000_000 }), steps, async (seed, each) => {
@@ -281,7 +283,7 @@ test('compaction: agrees with a naive model', async () => {
       await run.perform(each);
       if (run.isCheckedTwice) checkedTwice++;
     }),
-    { numRuns: 100 },
+    { numRuns },
   );
-  expect(checkedTwice).toBeGreaterThan(50);
+  expect(checkedTwice).toBeGreaterThan(numRuns / 2);
 });

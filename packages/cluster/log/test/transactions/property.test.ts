@@ -1,4 +1,5 @@
 import fc from 'fast-check';
+import { IS_NIGHTLY } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 import type { LogDirectory, PartitionLog } from '../../src/index.ts';
 import { hosted } from '../../src/partition/replica-log.ts';
@@ -190,6 +191,7 @@ class Run {
 }
 
 test('transactions: consumers get what a naive model says', async () => {
+  const numRuns = IS_NIGHTLY ? 100 : 40;
   let abortedOnDisk = 0;
   await fc.assert(
     fc.asyncProperty(fc.nat({ max: 1_000_000 }), steps, async (seed, each) => {
@@ -197,7 +199,7 @@ test('transactions: consumers get what a naive model says', async () => {
       await run.perform(each);
       abortedOnDisk += run.abortedOnDisk;
     }),
-    { numRuns: 100 },
+    { numRuns },
   );
-  expect(abortedOnDisk).toBeGreaterThan(200);
+  expect(abortedOnDisk).toBeGreaterThan(2 * numRuns);
 });

@@ -1,5 +1,6 @@
 import { OFFSETS_TOPIC } from '@moldau/coordinators';
 import { SimRandom } from '@moldau/sim-host';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 import { GroupWorld } from '../../support/group-world.ts';
 
@@ -99,7 +100,7 @@ function highest(commits: readonly Commit[]): number {
   }, 0);
 }
 
-test.each(Array.from({ length: 30 }, (_, index) => `${index}`))(
+test.each(sampled(Array.from({ length: 30 }, (_, index) => `${index}`), 8))(
   'group offsets: acknowledged commits survive faults, seed %s',
   async (seed) => {
     await run(seed);

@@ -1,6 +1,7 @@
 import { present, randomInteger } from '@moldau/base';
 import { splitBatches } from '@moldau/records';
 import { SimRandom } from '@moldau/sim-host';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 import { continues, startingAt } from '../../../src/formats/partition-manifest.ts';
 import { RemoteLog } from '../../../src/reads/remote-log.ts';
@@ -17,7 +18,7 @@ interface Model {
   readonly transactions: { readonly rows: Row[]; marker: number; isAborted: boolean }[];
 }
 
-test.each(SEEDS)('tree: a random history reads as a plain list of its records does, seed %i', (seed) => {
+test.each(sampled(SEEDS, 3))('tree: a random history reads as a plain list of its records does, seed %i', (seed) => {
   const random = new SimRandom(`model ${seed}`);
   const below = (end: number): number => randomInteger(random, 0, end);
   const limits = { pageEntries: 2 + below(3), extentBytes: 100 + below(900), cacheBytes: 8000 << below(6) };
