@@ -141,59 +141,61 @@ const FATES: readonly Fate[] = [
 ];
 
 describeBothWays('compression under faults', (way) => {
-  test.each(sampled(Array.from({ length: 20 }, (_, seed) => seed), 5))(
-    'seed %i: records are written once and in order, and reported outcomes are true',
-    async (seed) => {
-      const cluster = newCluster(`compressed-${seed}`);
-      const { random } = cluster;
-      let faults = true;
-      cluster.fate = () =>
-        faults && random.chance(0.2)
-          ? (FATES[Math.floor(random.between(0, FATES.length))] ?? { kind: 'keep' })
-          : { kind: 'keep' };
-      const { client, ports } = cluster.client();
-      const compression = CODECS[seed % CODECS.length] ?? 'zstd';
-      const deliveryTimeoutMs = seed % 3 === 0 ? 400 : 60_000;
-      const options = { value: string(), compression, batchBytesMax: 1024, deliveryTimeoutMs, requestTimeoutMs: 2_000 };
-      const producer = client.producer(options);
-      const codes = new Map<string, string>();
-      const sent: Promise<void>[] = [];
-      for (const [n, value] of texts(200).entries()) {
-        cluster.scheduler.after(Math.floor(n / 10) * 20, () => {
-          codes.set(value, 'pending');
-          const settled = producer.send('t', { value }).then(
-            () => void codes.set(value, 'ok'),
-            (error: unknown) => void codes.set(value, error instanceof MoldauError ? error.code : String(error)),
-          );
-          sent.push(settled);
-        });
-      }
-      cluster.scheduler.after(300, () => {
-        const partition = cluster.partition('t', 0);
-        cluster.move(partition, 1 + ((partition.leaderId + 1) % 3));
+  test.each(
+    sampled(
+      Array.from({ length: 20 }, (_, seed) => seed),
+      5,
+    ),
+  )('seed %i: records are written once and in order, and reported outcomes are true', async (seed) => {
+    const cluster = newCluster(`compressed-${seed}`);
+    const { random } = cluster;
+    let faults = true;
+    cluster.fate = () =>
+      faults && random.chance(0.2)
+        ? (FATES[Math.floor(random.between(0, FATES.length))] ?? { kind: 'keep' })
+        : { kind: 'keep' };
+    const { client, ports } = cluster.client();
+    const compression = CODECS[seed % CODECS.length] ?? 'zstd';
+    const deliveryTimeoutMs = seed % 3 === 0 ? 400 : 60_000;
+    const options = { value: string(), compression, batchBytesMax: 1024, deliveryTimeoutMs, requestTimeoutMs: 2_000 };
+    const producer = client.producer(options);
+    const codes = new Map<string, string>();
+    const sent: Promise<void>[] = [];
+    for (const [n, value] of texts(200).entries()) {
+      cluster.scheduler.after(Math.floor(n / 10) * 20, () => {
+        codes.set(value, 'pending');
+        const settled = producer.send('t', { value }).then(
+          () => void codes.set(value, 'ok'),
+          (error: unknown) => void codes.set(value, error instanceof MoldauError ? error.code : String(error)),
+        );
+        sent.push(settled);
       });
-      cluster.scheduler.after(500, () => {
-        faults = false;
-      });
-      await cluster.scheduler.run({ untilMs: 500 });
-      await cluster.settle(Promise.all(sent));
-      const log = await valuesOf(cluster, ports);
-      const order = [...codes.keys()];
-      const indexes = log.map((value) => order.indexOf(value));
-      expect(new Set(log).size).toBe(log.length);
-      expect(indexes).toEqual([...indexes].sort((left, right) => left - right));
-      for (const [value, code] of codes) {
-        expect(['ok', 'OUTCOME_UNKNOWN', 'TIMED_OUT', 'MESSAGE_TOO_LARGE']).toContain(code);
-        if (code !== 'OUTCOME_UNKNOWN')
-          expect({ code, kept: log.includes(value) }).toEqual({ code, kept: code === 'ok' });
-      }
-      // A Kafka broker processes the requests of a connection one after the other, so one that waits for replicas
-      // delays all later ones.
-      if (way === 'gRPC' || deliveryTimeoutMs > 2_000) {
-        expect([...codes.values()].filter((code) => code === 'ok').length).toBeGreaterThan(0);
-        expect(codecsOf(cluster)).toContain(compression);
-      }
-      expect(producer.bufferedBytes).toBe(0);
-    },
-  );
+    }
+    cluster.scheduler.after(300, () => {
+      const partition = cluster.partition('t', 0);
+      cluster.move(partition, 1 + ((partition.leaderId + 1) % 3));
+    });
+    cluster.scheduler.after(500, () => {
+      faults = false;
+    });
+    await cluster.scheduler.run({ untilMs: 500 });
+    await cluster.settle(Promise.all(sent));
+    const log = await valuesOf(cluster, ports);
+    const order = [...codes.keys()];
+    const indexes = log.map((value) => order.indexOf(value));
+    expect(new Set(log).size).toBe(log.length);
+    expect(indexes).toEqual([...indexes].sort((left, right) => left - right));
+    for (const [value, code] of codes) {
+      expect(['ok', 'OUTCOME_UNKNOWN', 'TIMED_OUT', 'MESSAGE_TOO_LARGE']).toContain(code);
+      if (code !== 'OUTCOME_UNKNOWN')
+        expect({ code, kept: log.includes(value) }).toEqual({ code, kept: code === 'ok' });
+    }
+    // A Kafka broker processes the requests of a connection one after the other, so one that waits for replicas
+    // delays all later ones.
+    if (way === 'gRPC' || deliveryTimeoutMs > 2_000) {
+      expect([...codes.values()].filter((code) => code === 'ok').length).toBeGreaterThan(0);
+      expect(codecsOf(cluster)).toContain(compression);
+    }
+    expect(producer.bufferedBytes).toBe(0);
+  });
 });

@@ -226,7 +226,12 @@ describeBothWays('consumer', (way) => {
 });
 
 describeBothWays('consumer under faults', () => {
-  test.each(sampled(Array.from({ length: 30 }, (_, seed) => seed), 10))('seed %i: each record once, in order', async (seed) => {
+  test.each(
+    sampled(
+      Array.from({ length: 30 }, (_, seed) => seed),
+      10,
+    ),
+  )('seed %i: each record once, in order', async (seed) => {
     const cluster = newCluster(1000 + seed, 2);
     const { random } = cluster;
     const assignments = [{ topic: 't', from: 'earliest' as const }];

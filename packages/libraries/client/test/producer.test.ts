@@ -335,71 +335,72 @@ const FATES: readonly Fate[] = [
 ];
 
 describeBothWays('idempotent producer under faults', () => {
-  test.each(sampled(Array.from({ length: 60 }, (_, seed) => seed), 15))(
-    'seed %i: records are written once and in order, and reported outcomes are true',
-    async (seed) => {
-      const cluster = new FakeCluster(`chaos-${seed}`);
-      cluster.addTopic('t', 2);
-      const { random } = cluster;
-      let faults = true;
-      cluster.fate = () =>
-        faults && random.chance(0.15)
-          ? (FATES[Math.floor(random.between(0, FATES.length))] ?? { kind: 'keep' })
-          : { kind: 'keep' };
-      const deliveryTimeoutMs = seed % 3 === 0 ? 400 : 60_000;
-      const producer = cluster
-        .client()
-        .client.producer({ ...TEXT, batchBytesMax: 1024, deliveryTimeoutMs, requestTimeoutMs: 2_000 });
-      const outcomes: { value: string; partition: number; code: string; offset: bigint }[] = [];
-      const sent: Promise<void>[] = [];
-      for (let n = 0; n < 300; n++) {
-        const partition = n % 2;
-        const value = `${n}`.padStart(4, '0').padEnd(100, '.');
-        cluster.scheduler.after(random.between(0, 1) + Math.floor(n / 10) * 20, () => {
-          const outcome = { value, partition, code: 'pending', offset: -1n };
-          outcomes.push(outcome);
-          const settled = producer.send('t', { value, partition }).then(
-            ({ offset }) => {
-              outcome.code = 'ok';
-              outcome.offset = offset;
-            },
-            (error: unknown) => {
-              outcome.code = error instanceof MoldauError ? error.code : String(error);
-            },
-          );
-          sent.push(settled);
-        });
-      }
-      for (let move = 0; move < 6; move++) {
-        cluster.scheduler.after(random.between(0, 700), () => {
-          const partition = cluster.partition('t', move % 2);
-          cluster.move(partition, 1 + ((partition.leaderId + 1) % 3));
-        });
-      }
-      cluster.scheduler.after(800, () => {
-        faults = false;
-      });
-      await cluster.scheduler.run({ untilMs: 800 });
-      await cluster.settle(Promise.all(sent));
-      for (const partition of [0, 1]) {
-        const log = valuesOf(cluster, 't', partition);
-        expect(new Set(log).size).toBe(log.length);
-        const order = new Map(
-          outcomes.filter((each) => each.partition === partition).map(({ value }, index) => [value, index]),
+  test.each(
+    sampled(
+      Array.from({ length: 60 }, (_, seed) => seed),
+      15,
+    ),
+  )('seed %i: records are written once and in order, and reported outcomes are true', async (seed) => {
+    const cluster = new FakeCluster(`chaos-${seed}`);
+    cluster.addTopic('t', 2);
+    const { random } = cluster;
+    let faults = true;
+    cluster.fate = () =>
+      faults && random.chance(0.15)
+        ? (FATES[Math.floor(random.between(0, FATES.length))] ?? { kind: 'keep' })
+        : { kind: 'keep' };
+    const deliveryTimeoutMs = seed % 3 === 0 ? 400 : 60_000;
+    const producer = cluster
+      .client()
+      .client.producer({ ...TEXT, batchBytesMax: 1024, deliveryTimeoutMs, requestTimeoutMs: 2_000 });
+    const outcomes: { value: string; partition: number; code: string; offset: bigint }[] = [];
+    const sent: Promise<void>[] = [];
+    for (let n = 0; n < 300; n++) {
+      const partition = n % 2;
+      const value = `${n}`.padStart(4, '0').padEnd(100, '.');
+      cluster.scheduler.after(random.between(0, 1) + Math.floor(n / 10) * 20, () => {
+        const outcome = { value, partition, code: 'pending', offset: -1n };
+        outcomes.push(outcome);
+        const settled = producer.send('t', { value, partition }).then(
+          ({ offset }) => {
+            outcome.code = 'ok';
+            outcome.offset = offset;
+          },
+          (error: unknown) => {
+            outcome.code = error instanceof MoldauError ? error.code : String(error);
+          },
         );
-        const indexes = log.map((value) => order.get(value) ?? -1);
-        expect(indexes).toEqual([...indexes].sort((left, right) => left - right));
-        for (const { value, code, offset } of outcomes.filter((each) => each.partition === partition)) {
-          if (code === 'ok') expect(log[Number(offset)]).toBe(value);
-          else if (code !== 'OUTCOME_UNKNOWN')
-            expect({ code, kept: log.includes(value) }).toEqual({ code, kept: false });
-          expect(['ok', 'OUTCOME_UNKNOWN', 'TIMED_OUT', 'MESSAGE_TOO_LARGE']).toContain(code);
-        }
+        sent.push(settled);
+      });
+    }
+    for (let move = 0; move < 6; move++) {
+      cluster.scheduler.after(random.between(0, 700), () => {
+        const partition = cluster.partition('t', move % 2);
+        cluster.move(partition, 1 + ((partition.leaderId + 1) % 3));
+      });
+    }
+    cluster.scheduler.after(800, () => {
+      faults = false;
+    });
+    await cluster.scheduler.run({ untilMs: 800 });
+    await cluster.settle(Promise.all(sent));
+    for (const partition of [0, 1]) {
+      const log = valuesOf(cluster, 't', partition);
+      expect(new Set(log).size).toBe(log.length);
+      const order = new Map(
+        outcomes.filter((each) => each.partition === partition).map(({ value }, index) => [value, index]),
+      );
+      const indexes = log.map((value) => order.get(value) ?? -1);
+      expect(indexes).toEqual([...indexes].sort((left, right) => left - right));
+      for (const { value, code, offset } of outcomes.filter((each) => each.partition === partition)) {
+        if (code === 'ok') expect(log[Number(offset)]).toBe(value);
+        else if (code !== 'OUTCOME_UNKNOWN') expect({ code, kept: log.includes(value) }).toEqual({ code, kept: false });
+        expect(['ok', 'OUTCOME_UNKNOWN', 'TIMED_OUT', 'MESSAGE_TOO_LARGE']).toContain(code);
       }
-      if (deliveryTimeoutMs > 10_000) {
-        expect(outcomes.filter(({ code }) => code === 'ok').length).toBeGreaterThan(200);
-      }
-      expect(producer.bufferedBytes).toBe(0);
-    },
-  );
+    }
+    if (deliveryTimeoutMs > 10_000) {
+      expect(outcomes.filter(({ code }) => code === 'ok').length).toBeGreaterThan(200);
+    }
+    expect(producer.bufferedBytes).toBe(0);
+  });
 });

@@ -116,61 +116,62 @@ describeBothWays('rejected records', () => {
     expect(cluster.scheduler.nowMs).toBeLessThan(3000);
   });
 
-  test.each(sampled(Array.from({ length: 60 }, (_, seed) => seed), 15))(
-    'seed %i: good records are written once and in order, and each outcome is true',
-    async (seed) => {
-      const cluster = validating(`refused-${seed}`);
-      const { random } = cluster;
-      const partition = cluster.partition('t', 0);
-      const hasFaults = seed % 2 === 1;
-      const badShare = [0.02, 0.3, 0.9][seed % 3] ?? 0;
-      cluster.fate = (item) => {
-        const isFaulty = hasFaults && cluster.scheduler.nowMs < 800 && random.chance(0.15);
-        const fault = isFaulty ? FAULTS[Math.floor(random.between(0, FAULTS.length))] : undefined;
-        const rejected = rejection(item, seed % 4 === 0 ? 1 : Infinity);
-        // A rejection can get lost too.
-        if (rejected !== undefined && fault !== undefined) return { kind: 'break', appended: false };
-        return rejected ?? fault ?? KEEP;
-      };
-      let reported = 0;
-      const producer = cluster.client().client.producer({
-        ...TEXT,
-        batchBytesMax: 1024,
-        bufferBytesMax: 8192,
-        requestTimeoutMs: 2000,
-        idempotent: hasFaults || seed % 10 !== 0,
-        onDelivery: ({ recordCount }) => {
-          reported += recordCount;
-        },
+  test.each(
+    sampled(
+      Array.from({ length: 60 }, (_, seed) => seed),
+      15,
+    ),
+  )('seed %i: good records are written once and in order, and each outcome is true', async (seed) => {
+    const cluster = validating(`refused-${seed}`);
+    const { random } = cluster;
+    const partition = cluster.partition('t', 0);
+    const hasFaults = seed % 2 === 1;
+    const badShare = [0.02, 0.3, 0.9][seed % 3] ?? 0;
+    cluster.fate = (item) => {
+      const isFaulty = hasFaults && cluster.scheduler.nowMs < 800 && random.chance(0.15);
+      const fault = isFaulty ? FAULTS[Math.floor(random.between(0, FAULTS.length))] : undefined;
+      const rejected = rejection(item, seed % 4 === 0 ? 1 : Infinity);
+      // A rejection can get lost too.
+      if (rejected !== undefined && fault !== undefined) return { kind: 'break', appended: false };
+      return rejected ?? fault ?? KEEP;
+    };
+    let reported = 0;
+    const producer = cluster.client().client.producer({
+      ...TEXT,
+      batchBytesMax: 1024,
+      bufferBytesMax: 8192,
+      requestTimeoutMs: 2000,
+      idempotent: hasFaults || seed % 10 !== 0,
+      onDelivery: ({ recordCount }) => {
+        reported += recordCount;
+      },
+    });
+    const values: string[] = [];
+    const sent: ReturnType<typeof outcomeOf>[] = [];
+    for (let n = 0; n < 200; n++) {
+      cluster.scheduler.after(Math.floor(n / 25) * 60 + random.between(0, 1), () => {
+        const value = `${random.chance(badShare) ? 'bad' : 'ok'} ${n}`.padEnd(60, '.');
+        values.push(value);
+        sent.push(outcomeOf(producer.send('t', { value })));
       });
-      const values: string[] = [];
-      const sent: ReturnType<typeof outcomeOf>[] = [];
-      for (let n = 0; n < 200; n++) {
-        cluster.scheduler.after(Math.floor(n / 25) * 60 + random.between(0, 1), () => {
-          const value = `${random.chance(badShare) ? 'bad' : 'ok'} ${n}`.padEnd(60, '.');
-          values.push(value);
-          sent.push(outcomeOf(producer.send('t', { value })));
-        });
+    }
+    for (let move = 0; hasFaults && move < 3; move++)
+      cluster.scheduler.after(random.between(0, 700), () => cluster.move(partition, 1 + (partition.leaderId % 3)));
+    await cluster.scheduler.run({ untilMs: 800 });
+    const outcomes = await cluster.settle(Promise.all(sent));
+    const log = partition.records().map(textOf);
+    expect(log).toEqual(values.filter((value) => value.startsWith('ok') && log.includes(value)));
+    for (const [index, outcome] of outcomes.entries()) {
+      const value = values[index] ?? '';
+      if (typeof outcome === 'bigint') expect(log[Number(outcome)]).toBe(value);
+      else if (outcome.code === 'INVALID_RECORD') expect([outcome.message, value.slice(0, 3)]).toEqual([value, 'bad']);
+      else {
+        expect(hasFaults, outcome.message).toBe(true);
+        expect(outcome.code).toBe(
+          outcome.code === 'MESSAGE_TOO_LARGE' && !log.includes(value) ? outcome.code : 'OUTCOME_UNKNOWN',
+        );
       }
-      for (let move = 0; hasFaults && move < 3; move++)
-        cluster.scheduler.after(random.between(0, 700), () => cluster.move(partition, 1 + (partition.leaderId % 3)));
-      await cluster.scheduler.run({ untilMs: 800 });
-      const outcomes = await cluster.settle(Promise.all(sent));
-      const log = partition.records().map(textOf);
-      expect(log).toEqual(values.filter((value) => value.startsWith('ok') && log.includes(value)));
-      for (const [index, outcome] of outcomes.entries()) {
-        const value = values[index] ?? '';
-        if (typeof outcome === 'bigint') expect(log[Number(outcome)]).toBe(value);
-        else if (outcome.code === 'INVALID_RECORD')
-          expect([outcome.message, value.slice(0, 3)]).toEqual([value, 'bad']);
-        else {
-          expect(hasFaults, outcome.message).toBe(true);
-          expect(outcome.code).toBe(
-            outcome.code === 'MESSAGE_TOO_LARGE' && !log.includes(value) ? outcome.code : 'OUTCOME_UNKNOWN',
-          );
-        }
-      }
-      expect({ reported, bufferedBytes: producer.bufferedBytes }).toEqual({ reported: 200, bufferedBytes: 0 });
-    },
-  );
+    }
+    expect({ reported, bufferedBytes: producer.bufferedBytes }).toEqual({ reported: 200, bufferedBytes: 0 });
+  });
 });

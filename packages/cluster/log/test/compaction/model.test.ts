@@ -1,7 +1,7 @@
 import { pureChecksum } from '@moldau/base';
 import { type Codec, compress, withRecords } from '@moldau/records';
-import fc from 'fast-check';
 import { IS_NIGHTLY } from '@moldau/sim-host/test-tier';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Compaction, type FinishedReplacement } from '../../src/compaction/compaction.ts';
 import type { LogConfig, LogDirectory, PartitionLog } from '../../src/index.ts';

@@ -1,5 +1,5 @@
-import fc from 'fast-check';
 import { IS_NIGHTLY } from '@moldau/sim-host/test-tier';
+import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { LogDirectory, PartitionLog } from '../../src/index.ts';
 import { hosted } from '../../src/partition/replica-log.ts';

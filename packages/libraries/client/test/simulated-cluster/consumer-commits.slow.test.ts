@@ -9,6 +9,7 @@ import {
   GroupWorld,
   sleep,
 } from '@moldau/sim';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { beforeAll, describe, expect, test } from 'vitest';
 import {
   Client,
@@ -198,12 +199,14 @@ function fail(): never {
   throw new Error('no tea left');
 }
 
-describe.each([
+const WAYS = [
   ['grpc', 'classic'],
+  ['kafka', 'consumer'],
   ['grpc', 'consumer'],
   ['kafka', 'classic'],
-  ['kafka', 'consumer'],
-] as const)('commits after a loss, %s with %s', (transport, groupProtocol) => {
+] as const;
+
+describe.each(sampled(WAYS, 2))('commits after a loss, %s with %s', (transport, groupProtocol) => {
   test('a member that was too slow can commit neither in a transaction nor without one', () =>
     play(
       async (scene) => {

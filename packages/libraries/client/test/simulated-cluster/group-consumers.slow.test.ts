@@ -1,16 +1,18 @@
 import { topicByName } from '@moldau/metadata';
 import { BROKER_IDS, brokerHost, GroupWorld, type Reader } from '@moldau/sim';
-import { sampled } from '@moldau/sim-host/test-tier';
+import { IS_NIGHTLY, sampled } from '@moldau/sim-host/test-tier';
 import { describe, expect, test } from 'vitest';
 import { type GroupProtocolName, MoldauError } from '../../src/index.ts';
 
 const PARTITIONS = 6;
+/** Most of the time of these tests goes into their load. */
+const RECORD_EVERY_MS = IS_NIGHTLY ? 20 : 60;
 const SEEDS = sampled([1, 2, 3], 1);
 
 async function worldWith(seed: number, protocol: GroupProtocolName = 'classic'): Promise<GroupWorld> {
   const world = new GroupWorld(seed, protocol);
   await world.open(PARTITIONS);
-  world.produce(20);
+  world.produce(RECORD_EVERY_MS);
   return world;
 }
 

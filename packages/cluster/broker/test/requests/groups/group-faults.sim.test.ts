@@ -100,9 +100,11 @@ function highest(commits: readonly Commit[]): number {
   }, 0);
 }
 
-test.each(sampled(Array.from({ length: 30 }, (_, index) => `${index}`), 8))(
-  'group offsets: acknowledged commits survive faults, seed %s',
-  async (seed) => {
-    await run(seed);
-  },
-);
+test.each(
+  sampled(
+    Array.from({ length: 30 }, (_, index) => `${index}`),
+    8,
+  ),
+)('group offsets: acknowledged commits survive faults, seed %s', async (seed) => {
+  await run(seed);
+});
