@@ -258,6 +258,13 @@ test.each(range(0, 3))('DeleteGroups v%i: deletes only empty groups', async (ver
   ]);
 });
 
+test('DeleteGroups: a group that is named many times is deleted and answered once', async () => {
+  const { client, world } = await opened();
+  await world.settle(world.commit(world.broker(1).groups, 'plain', 1));
+  const { results } = await client.ask(deleteGroups, 1, { groupsNames: Array(130_000).fill('plain') });
+  expect(results).toMatchObject([{ groupId: 'plain', errorCode: 0 }]);
+});
+
 test('OffsetDelete: deletes the offsets', async () => {
   const { client, world } = await opened();
   const topics = [{ name: 't', partitions: [{ partitionIndex: 0 }, { partitionIndex: 77 }] }];

@@ -1,4 +1,4 @@
-import { checkCount, type ErrorCode, NO_ERROR, RequestError } from '@moldau/base';
+import { type ErrorCode, NO_ERROR, RequestError } from '@moldau/base';
 import {
   alterShareGroupOffsets,
   deleteShareGroupOffsets,
@@ -8,6 +8,7 @@ import {
 } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
 import type { Access } from '../../access/authorization/access.ts';
+import { mapGroups } from '../../requests/map-groups.ts';
 import { Repeats } from '../../requests/repeats.ts';
 import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
@@ -15,8 +16,6 @@ import { outcomeNumber } from '../kafka-errors.ts';
 import { type KafkaCall, type KafkaHandler, kafkaHandler } from '../kafka-handler.ts';
 import { resetShareOffsets, shareOffsets } from '../share-offsets.ts';
 
-/** Maximum number of groups in one request: as many as a broker coordinates by default. Each is a call to every broker. */
-const GROUPS_MAX = 20_000;
 /** Memory that the states of a large group take while they are collected. */
 const GROUP_BYTES = 256 * 1024;
 
@@ -31,12 +30,11 @@ type DescribedGroup = ResponseInput<typeof describeShareGroupOffsets>['groups'][
 export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
   return [
     kafkaHandler(describeShareGroupOffsets, async ({ groups }, call) => {
-      checkCount(groups.length, GROUPS_MAX, 'groups');
       const repeats = new Repeats();
       for (const { groupId } of groups) repeats.count(groupId, () => GROUP_BYTES);
       const access = context.authorizer.admit(call);
       return {
-        groups: await Promise.all(groups.map(({ groupId, topics }) => describe(context, access, groupId, topics))),
+        groups: await mapGroups(groups, ({ groupId, topics }) => describe(context, access, groupId, topics)),
       };
     }),
     kafkaHandler(alterShareGroupOffsets, async ({ groupId, topics }, call) => {
