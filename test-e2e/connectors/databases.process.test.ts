@@ -3,7 +3,10 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { RetriableError } from '@moldau/connect';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import type { Database } from '../../packages/services/connectors/src/sql/database.ts';
 import {
   connectTo,
   DatabaseServer,
@@ -25,6 +28,8 @@ import { sqlSourceCases } from './sql-source-cases.ts';
 import { uncleanElectionCases } from './unclean-election-cases.ts';
 import { upgradeCases } from './upgrade-cases.ts';
 
+const LOCK_ATTEMPTS_MAX = 20;
+
 const [postgres, postgres18, pgBouncer, mariadb] = await Promise.all([
   installPostgres(),
   installPostgres18(),
@@ -39,7 +44,7 @@ describe('SQLite', () => {
   allSqlCases('sqlite', () => ({
     settings,
     directories: [folder],
-    sql: (...statements) => runOn(connectTo(settings, [folder]), statements),
+    sql: (...statements) => runOn(connectTo(settings, [folder]).then(waitingForLocks), statements),
     async whileLost(action) {
       const holder = await connectTo(settings, [folder]);
       await holder.query({ sql: 'BEGIN EXCLUSIVE' });
@@ -76,6 +81,26 @@ describe('PostgreSQL 18', () => {
   sqlServerCases(server, pgBouncer);
   if (IS_NIGHTLY) upgradeCases(server);
 });
+
+/**
+ * Repeats a statement that finds the file locked. The tasks of these tests share this thread, so one that has a
+ * transaction open cannot end it while SQLite waits for the lock. In a worker each task has its own thread.
+ */
+function waitingForLocks(database: Database): Pick<Database, 'query' | 'close'> {
+  return {
+    async query(statement) {
+      for (let attempt = 1; ; attempt++) {
+        try {
+          return await database.query(statement);
+        } catch (error) {
+          if (!(error instanceof RetriableError) || attempt === LOCK_ATTEMPTS_MAX) throw error;
+          await delay(attempt);
+        }
+      }
+    },
+    close: () => database.close(),
+  };
+}
 
 function allSqlCases(product: Product, fixture: () => SqlFixture): void {
   for (const cases of [sqlSourceCases, sqlSinkCases, sqlCases]) cases(product, fixture);

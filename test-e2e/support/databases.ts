@@ -71,7 +71,7 @@ export async function connectTo(
 
 /** Runs statements on a new connection. Returns the rows of the last. */
 export async function runOn(
-  opening: Promise<Database>,
+  opening: Promise<Pick<Database, 'query' | 'close'>>,
   statements: readonly string[],
 ): Promise<readonly (readonly Cell[])[]> {
   const database = await opening;

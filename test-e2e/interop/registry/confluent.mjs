@@ -2,11 +2,11 @@
 import { createInterface } from 'node:readline';
 import { create, createFileRegistry, createMutableRegistry, fromJson } from '@bufbuild/protobuf';
 import { FileDescriptorSetSchema } from '@bufbuild/protobuf/wkt';
-import { SchemaRegistryClient } from './schemaregistry/dist/schemaregistry-client.js';
-import { AvroDeserializer, AvroSerializer } from './schemaregistry/dist/serde/avro.js';
-import { JsonDeserializer, JsonSerializer } from './schemaregistry/dist/serde/json.js';
-import { ProtobufDeserializer, ProtobufSerializer } from './schemaregistry/dist/serde/protobuf.js';
-import { SerdeType } from './schemaregistry/dist/serde/serde.js';
+import { SchemaRegistryClient } from '../schemaregistry/dist/schemaregistry-client.js';
+import { AvroDeserializer, AvroSerializer } from '../schemaregistry/dist/serde/avro.js';
+import { JsonDeserializer, JsonSerializer } from '../schemaregistry/dist/serde/json.js';
+import { ProtobufDeserializer, ProtobufSerializer } from '../schemaregistry/dist/serde/protobuf.js';
+import { SerdeType } from '../schemaregistry/dist/serde/serde.js';
 
 const connect = () => new SchemaRegistryClient({ baseURLs: [process.argv[2]] });
 const DESERIALIZERS = { AVRO: AvroDeserializer, JSON: JsonDeserializer, PROTOBUF: ProtobufDeserializer };
