@@ -39,7 +39,7 @@ type Product = 'postgresql' | 'mariadb';
 type Fault = (records: ConnectRecord[]) => ConnectRecord[];
 
 export function randomCopyCases(product: Product, server: () => DatabaseServer, shares: readonly number[]): void {
-  const [first = 0, last = first] = (env['COPY_SEEDS'] ?? (IS_NIGHTLY ? '0-999' : '0-9')).split('-').map(Number);
+  const [first = 0, last = first] = (env['COPY_SEEDS'] ?? (IS_NIGHTLY ? '0-999' : '0-4')).split('-').map(Number);
   for (const seed of range(first, last + 1).filter((each) => shares.includes(each % SHARES))) {
     test(`random copy: seed ${seed}`, () => copy(product, server(), seed));
   }

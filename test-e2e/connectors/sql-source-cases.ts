@@ -36,7 +36,7 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
   });
 
   // Each of these two reads 20,000 rows. They run on one product, and on all at night.
-  if (IS_NIGHTLY || product === 'mariadb')
+  if (IS_NIGHTLY || product === 'sqlite')
     test('SqlSource: a burst comes whole, and a row behind it stops the task', async () => {
       const all = range(0, 21_000).map((at) => 2 * at);
       await sql('CREATE TABLE burst (id INT PRIMARY KEY)', `INSERT INTO burst VALUES ${all.map((id) => `(${id})`)}`);
@@ -46,7 +46,7 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
       await expect(task.read(1, AUDIT_MS)).rejects.toThrow(/"burst" has got rows behind the offset/);
     });
 
-  if (IS_NIGHTLY || product === 'postgresql')
+  if (IS_NIGHTLY || product === 'sqlite')
     test('SqlSource: a row far behind the offset stops the task', async () => {
       await sql(
         'CREATE TABLE far (id INT PRIMARY KEY)',
@@ -63,76 +63,79 @@ export function sqlSourceCases(product: Product, fixture: () => SqlFixture): voi
       await expect(task.read(1, 4 * AUDIT_MS)).rejects.toThrow(/"far" has got rows behind the offset/);
     });
 
-  test.each([BY_ID, BY_TIME, BY_BOTH])('SqlSource: $mode finds a late row that comes with deletes', async (mode) => {
-    const insert = (id: number): string => `INSERT INTO hidden VALUES (${id}, '2020-01-0${id} 00:00:00')`;
-    await sql(
-      'DROP TABLE IF EXISTS hidden',
-      `CREATE TABLE hidden (id INT, at ${timestamp})`,
-      ...[1, 3, 5, 6, 7].map(insert),
-    );
-    await using stopped = from('hidden', mode);
-    await stopped.read(5);
-    await stopped.stop();
-    await sql('DELETE FROM hidden WHERE id = 1', insert(2));
-    await expect(stopped.read(9, AUDIT_MS)).rejects.toThrow(/rows behind the offset/);
-    await using running = from('hidden', mode);
-    await running.read(5);
-    await sql('BEGIN', 'DELETE FROM hidden WHERE id < 6', insert(4), 'COMMIT');
-    await expect(running.read(1, AUDIT_MS)).rejects.toThrow(/rows behind the offset/);
-  });
-
-  test('SqlSource: it warns of a table that is refilled under its old ids, but not of one updated row', async () => {
-    const parts =
-      product === 'postgresql' ? 'PARTITION BY LIST (id); CREATE TABLE refilled1 PARTITION OF refilled DEFAULT' : '';
-    const fill = (n: number, end: number): string =>
-      `INSERT INTO refilled VALUES ${range(1, end).map((id) => `(${id}, ${n})`)}`;
-    await sql(
-      `CREATE TABLE refilled (id INT, n INT) ${parts}`,
-      fill(0, 3),
-      'CREATE VIEW refilled_view AS SELECT * FROM refilled',
-    );
-    const config = { ...BY_ID, 'on.gap': 'warn' };
-    await using table = from('refilled', config);
-    await using view = from('refilled_view', config);
-    await using query = source({ ...config, query: 'SELECT * FROM refilled', 'topic.prefix': 't' });
-    const warningsAfter = async (...statements: string[]): Promise<string[]> => {
-      await sql(...statements);
-      for (const task of [table, view, query]) await task.read(1).then(() => task.stop());
-      return [table, view, query].map(({ status }) => status.warnings.join());
-    };
-    await warningsAfter();
-    expect(await warningsAfter('UPDATE refilled SET n = 1 WHERE id = 2', 'INSERT INTO refilled VALUES (3, 0)')).toEqual(
-      ['', '', ''],
-    );
-    for (const warnings of await warningsAfter(
-      `${product === 'sqlite' ? 'DELETE FROM' : 'TRUNCATE'} refilled`,
-      fill(7, 5),
-    ))
-      expect(warnings).toMatch(/was (replaced or )?refilled/);
-  });
-
-  test.each([BY_ID, BY_TIME, BY_BOTH])(
-    'SqlSource: $mode finds a row that came behind its offset during a stop',
-    async (mode) => {
-      const insert = (id: number): string => `INSERT INTO behind VALUES (${id}, '2020-01-0${id} 00:00:00')`;
+  // These cases of the audit run on two products, and on all at night.
+  if (IS_NIGHTLY || product !== 'mariadb') {
+    test.each([BY_ID, BY_TIME, BY_BOTH])('SqlSource: $mode finds a late row that comes with deletes', async (mode) => {
+      const insert = (id: number): string => `INSERT INTO hidden VALUES (${id}, '2020-01-0${id} 00:00:00')`;
       await sql(
-        'DROP TABLE IF EXISTS behind',
-        `CREATE TABLE behind (id INT, at ${timestamp})`,
-        ...[1, 3, 4].map(insert),
+        'DROP TABLE IF EXISTS hidden',
+        `CREATE TABLE hidden (id INT, at ${timestamp})`,
+        ...[1, 3, 5, 6, 7].map(insert),
       );
-      await using task = from('behind', mode);
-      await task.read(3);
-      await task.stop();
-      await sql(insert(2), insert(5));
-      await expect(task.read(1)).rejects.toThrow(/rows behind the offset.*on.gap=warn/);
-      const offset = task.offsets[0]?.offset ?? {};
-      await using warned = from('behind', { ...mode, 'on.gap': 'warn' }, offset);
-      expect(ids(await warned.read(1))).toContain(5);
-      expect(warned.status.warnings.join()).toMatch(/rows behind the offset/);
-      await using lowered = from('behind', mode, { ...offset, incrementing: 1, timestamp: '2020-01-01 00:00:00' });
-      expect(ids(await lowered.read(4))).toEqual([2, 3, 4, 5]);
-    },
-  );
+      await using stopped = from('hidden', mode);
+      await stopped.read(5);
+      await stopped.stop();
+      await sql('DELETE FROM hidden WHERE id = 1', insert(2));
+      await expect(stopped.read(9, AUDIT_MS)).rejects.toThrow(/rows behind the offset/);
+      await using running = from('hidden', mode);
+      await running.read(5);
+      await sql('BEGIN', 'DELETE FROM hidden WHERE id < 6', insert(4), 'COMMIT');
+      await expect(running.read(1, AUDIT_MS)).rejects.toThrow(/rows behind the offset/);
+    });
+
+    test('SqlSource: it warns of a table that is refilled under its old ids, but not of one updated row', async () => {
+      const parts =
+        product === 'postgresql' ? 'PARTITION BY LIST (id); CREATE TABLE refilled1 PARTITION OF refilled DEFAULT' : '';
+      const fill = (n: number, end: number): string =>
+        `INSERT INTO refilled VALUES ${range(1, end).map((id) => `(${id}, ${n})`)}`;
+      await sql(
+        `CREATE TABLE refilled (id INT, n INT) ${parts}`,
+        fill(0, 3),
+        'CREATE VIEW refilled_view AS SELECT * FROM refilled',
+      );
+      const config = { ...BY_ID, 'on.gap': 'warn' };
+      await using table = from('refilled', config);
+      await using view = from('refilled_view', config);
+      await using query = source({ ...config, query: 'SELECT * FROM refilled', 'topic.prefix': 't' });
+      const warningsAfter = async (...statements: string[]): Promise<string[]> => {
+        await sql(...statements);
+        for (const task of [table, view, query]) await task.read(1).then(() => task.stop());
+        return [table, view, query].map(({ status }) => status.warnings.join());
+      };
+      await warningsAfter();
+      expect(
+        await warningsAfter('UPDATE refilled SET n = 1 WHERE id = 2', 'INSERT INTO refilled VALUES (3, 0)'),
+      ).toEqual(['', '', '']);
+      for (const warnings of await warningsAfter(
+        `${product === 'sqlite' ? 'DELETE FROM' : 'TRUNCATE'} refilled`,
+        fill(7, 5),
+      ))
+        expect(warnings).toMatch(/was (replaced or )?refilled/);
+    });
+
+    test.each([BY_ID, BY_TIME, BY_BOTH])(
+      'SqlSource: $mode finds a row that came behind its offset during a stop',
+      async (mode) => {
+        const insert = (id: number): string => `INSERT INTO behind VALUES (${id}, '2020-01-0${id} 00:00:00')`;
+        await sql(
+          'DROP TABLE IF EXISTS behind',
+          `CREATE TABLE behind (id INT, at ${timestamp})`,
+          ...[1, 3, 4].map(insert),
+        );
+        await using task = from('behind', mode);
+        await task.read(3);
+        await task.stop();
+        await sql(insert(2), insert(5));
+        await expect(task.read(1)).rejects.toThrow(/rows behind the offset.*on.gap=warn/);
+        const offset = task.offsets[0]?.offset ?? {};
+        await using warned = from('behind', { ...mode, 'on.gap': 'warn' }, offset);
+        expect(ids(await warned.read(1))).toContain(5);
+        expect(warned.status.warnings.join()).toMatch(/rows behind the offset/);
+        await using lowered = from('behind', mode, { ...offset, incrementing: 1, timestamp: '2020-01-01 00:00:00' });
+        expect(ids(await lowered.read(4))).toEqual([2, 3, 4, 5]);
+      },
+    );
+  }
 
   test('SqlSource: null stops the task, but not one that has run with it before', async () => {
     await sql(

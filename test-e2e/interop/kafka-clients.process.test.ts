@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { compressionCodec } from '@moldau/records';
 import { beforeAll, describe, expect } from 'vitest';
+import { IS_NIGHTLY } from '../support/tier.ts';
 import { administrationFeatures } from './administration.ts';
 import type { ClientName } from './clients.ts';
 import { consoleToolCases } from './console-tools.ts';
@@ -75,56 +76,40 @@ describe('records of each client, read by all', () => {
     return new Map(topics.map((topic) => [topic, records.filter((record) => record.topic === topic)]));
   }
 
-  feature(
-    'produce and consume: keys, values, offsets',
-    async (_, name) => {
-      for (const [topic, records] of await read(name)) {
-        const expected = SAMPLES.map(({ key, value }, offset) => ({ topic, partition: 0, offset, key, value }));
-        expect(records.map(({ timestampMs, headers, ...rest }) => rest)).toEqual(expected);
-      }
-    },
-    { isWhole: true },
-  );
+  feature('produce and consume: keys, values, offsets', async (_, name) => {
+    for (const [topic, records] of await read(name)) {
+      const expected = SAMPLES.map(({ key, value }, offset) => ({ topic, partition: 0, offset, key, value }));
+      expect(records.map(({ timestampMs, headers, ...rest }) => rest)).toEqual(expected);
+    }
+  });
 
-  feature(
-    'headers',
-    async (_, name) => {
-      for (const [topic, records] of await read(name)) {
-        expect([topic, records.map(({ headers }) => headers)]).toEqual([topic, SAMPLES.map(({ headers }) => headers)]);
-      }
-    },
-    { isWhole: true },
-  );
+  feature('headers', async (_, name) => {
+    for (const [topic, records] of await read(name)) {
+      expect([topic, records.map(({ headers }) => headers)]).toEqual([topic, SAMPLES.map(({ headers }) => headers)]);
+    }
+  });
 
-  feature(
-    'tombstones',
-    async (_, name) => {
-      for (const [topic, records] of await read(name)) {
-        expect([topic, records.map(({ value }) => value === null)]).toEqual([
-          topic,
-          SAMPLES.map(({ value }) => value === null),
-        ]);
-      }
-    },
-    { isWhole: true },
-  );
+  feature('tombstones', async (_, name) => {
+    for (const [topic, records] of await read(name)) {
+      expect([topic, records.map(({ value }) => value === null)]).toEqual([
+        topic,
+        SAMPLES.map(({ value }) => value === null),
+      ]);
+    }
+  });
 
-  feature(
-    'timestamps',
-    async (_, name) => {
-      for (const [topic, records] of await read(name)) {
-        const times = records.map(({ timestampMs }) => timestampMs);
-        if (topic !== topicOf('written', 'kcat')) {
-          expect([topic, times]).toEqual([topic, SAMPLES.map(({ timestampMs }) => timestampMs)]);
-          continue;
-        }
-        // kcat has no option for timestamps and uses its clock.
-        for (const time of times) expect(Math.abs(time - writtenMs)).toBeLessThan(5 * MINUTE_MS);
-        expect(times).toEqual(times.toSorted((a, b) => a - b));
+  feature('timestamps', async (_, name) => {
+    for (const [topic, records] of await read(name)) {
+      const times = records.map(({ timestampMs }) => timestampMs);
+      if (topic !== topicOf('written', 'kcat')) {
+        expect([topic, times]).toEqual([topic, SAMPLES.map(({ timestampMs }) => timestampMs)]);
+        continue;
       }
-    },
-    { isWhole: true },
-  );
+      // kcat has no option for timestamps and uses its clock.
+      for (const time of times) expect(Math.abs(time - writtenMs)).toBeLessThan(5 * MINUTE_MS);
+      expect(times).toEqual(times.toSorted((a, b) => a - b));
+    }
+  });
 });
 
 describe('compression', () => {
@@ -132,21 +117,27 @@ describe('compression', () => {
   // smaller.
   const values = Array.from({ length: 200 }, (_, index) => `${'the same words again and again, '.repeat(20)}${index}`);
 
-  for (const codec of CODECS) {
-    const topics = present.map((name) => topicOf(codec, name));
+  for (const [turn, codec] of CODECS.entries()) {
+    // At night all clients write each codec. Otherwise they take turns, so that each writes one or two.
+    const writers = present.filter((_, index) => IS_NIGHTLY || index % 3 === turn % 3);
+    const topics = writers.map((name) => topicOf(codec, name));
 
     describe(codec, () => {
       beforeAll(async () => {
-        await forEachClient(async (name) => {
-          const stream = clientOf(name).stream(topicOf(codec, name), { compression: codec });
-          for (const value of values) stream.send(value);
-          expect((await stream.finish()).length).toBe(values.length);
-        });
+        await Promise.all(
+          writers.map(async (name) => {
+            const stream = clientOf(name).stream(topicOf(codec, name), { compression: codec });
+            for (const value of values) stream.send(value);
+            expect((await stream.finish()).length).toBe(values.length);
+          }),
+        );
       }, 3 * MINUTE_MS);
 
-      feature(`${codec}, of all clients`, async (client, name) => {
-        const batches = await cluster().batches(topicOf(codec, name));
-        expect(new Set(batches.map(compressionCodec))).toEqual(new Set([CODEC_IDS[codec]]));
+      feature(`${codec}, of all clients`, async (client) => {
+        for (const topic of topics) {
+          const batches = await cluster().batches(topic);
+          expect(new Set(batches.map(compressionCodec)), topic).toEqual(new Set([CODEC_IDS[codec]]));
+        }
         const records = await client.read(topics, topics.length * values.length);
         for (const topic of topics) {
           expect([topic, text(records.filter((record) => record.topic === topic))]).toEqual([topic, values]);
@@ -291,16 +282,12 @@ describe('killed leader', () => {
     await cluster().heal(leader);
   }, 4 * MINUTE_MS);
 
-  feature(
-    'kill -9 of a leader: nothing acknowledged is lost, all go on',
-    async (client, name) => {
-      const result = results.get(name);
-      expect(result?.error).toBeUndefined();
-      const acknowledged = result?.acknowledged ?? [];
-      expect(acknowledged.length).toBe(COUNT);
-      const read = text(await client.read([topicOf('killed', name)], COUNT));
-      expect(read).toEqual(Array.from({ length: COUNT }, (_, index) => `value-${index}`));
-    },
-    { isWhole: true },
-  );
+  feature('kill -9 of a leader: nothing acknowledged is lost, all go on', async (client, name) => {
+    const result = results.get(name);
+    expect(result?.error).toBeUndefined();
+    const acknowledged = result?.acknowledged ?? [];
+    expect(acknowledged.length).toBe(COUNT);
+    const read = text(await client.read([topicOf('killed', name)], COUNT));
+    expect(read).toEqual(Array.from({ length: COUNT }, (_, index) => `value-${index}`));
+  });
 });

@@ -15,6 +15,7 @@ import { combined, LoneNodes } from '../support/lone-nodes.ts';
 import { freePort } from '../support/ports.ts';
 import { startRelay } from '../support/relay.ts';
 import { TestCluster, valuesOf } from '../support/test-cluster.ts';
+import { IS_NIGHTLY } from '../support/tier.ts';
 import { until } from '../support/until.ts';
 import { loseAndRestore } from './lost-cluster.ts';
 
@@ -36,22 +37,26 @@ describe.skipIf((seaweed.missing ?? kcat.missing) !== undefined)('tiered storage
   });
 
   // These come first, because they need not wait until SeaweedFS takes objects.
-  test.each([
+  const wrongSettings = [
     ['remote.log.storage.url', 's3://histroy', 'The bucket does not exist.'],
     ['remote.log.storage.s3.access.key.id', 'hush', 'The object store does not know the access key.'],
     [KEY_SECRET, 'hush', 'The secret of the access key is wrong.'],
-  ])('a wrong %s ends the first start', async (name, value, words) => {
-    const nodes = new LoneNodes();
-    onTestFinished(() => nodes.close());
-    const node = nodes.start('a', {
-      ...combined(await freePort(), path.join(nodes.root, 'a')),
-      ...bucket,
-      [name]: value,
-    });
-    expect(await node.ended).toBe(1);
-    expect(node.err.trimEnd().split('\n').at(-1)).toContain(words);
-    expect(node.err).not.toContain('hush');
-  });
+  ] as const;
+  test.each(IS_NIGHTLY ? wrongSettings : wrongSettings.slice(-1))(
+    'a wrong %s ends the first start',
+    async (name, value, words) => {
+      const nodes = new LoneNodes();
+      onTestFinished(() => nodes.close());
+      const node = nodes.start('a', {
+        ...combined(await freePort(), path.join(nodes.root, 'a')),
+        ...bucket,
+        [name]: value,
+      });
+      expect(await node.ended).toBe(1);
+      expect(node.err.trimEnd().split('\n').at(-1)).toContain(words);
+      expect(node.err).not.toContain('hush');
+    },
+  );
 
   describe('once it takes objects', () => {
     beforeAll(async () => {

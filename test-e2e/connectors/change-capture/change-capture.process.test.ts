@@ -12,11 +12,9 @@ import { settingCases } from './setting-cases.ts';
 import { tableCases } from './table-cases.ts';
 
 const NIGHTLY_VERSIONS = IS_NIGHTLY ? ['14.23', '16.14', '17.10'] : [];
-const servers = [
-  // A newer Debian has a newer server, which passes the cases of 15 too.
-  { version: 15, installed: await installPostgres() },
-  { version: 18, installed: await installPostgres18() },
-];
+const servers = [{ version: 18, installed: await installPostgres18() }];
+// A newer Debian has a newer server, which passes the cases of 15 too.
+if (IS_NIGHTLY) servers.push({ version: 15, installed: await installPostgres() });
 for (const full of NIGHTLY_VERSIONS) {
   servers.push({
     version: Number.parseInt(full, 10),
@@ -40,7 +38,6 @@ describe.each(servers)('change capture on PostgreSQL $version', ({ version, inst
     });
   }
   harmCases(() => server, version);
-  if (version !== 18 && !IS_NIGHTLY) return;
   tableCases(() => server);
   settingCases(() => server);
   serverCases(() => server, version);

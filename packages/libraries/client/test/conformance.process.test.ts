@@ -4,6 +4,7 @@ import path from 'node:path';
 import { LoneKafka } from '@moldau/bench';
 import { pinoLogger } from '@moldau/host';
 import { DevError, LocalCluster } from '@moldau/local-cluster';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { describeApplication, streams, tumbling, topic as typedTopic } from '@moldau/streams';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { type Client, createClient, type Isolation, MoldauError, string } from '../src/index.ts';
@@ -43,11 +44,14 @@ async function apacheKafka(directory: string): Promise<Cluster> {
   return { bootstrap: [`kafka://${kafka.address}`], close: () => kafka.close() };
 }
 
-describe.each<readonly [string, (directory: string) => Promise<Cluster>]>([
+const WAYS: readonly (readonly [string, (directory: string) => Promise<Cluster>])[] = [
   ['Moldau over gRPC', (directory) => moldau(directory, 'grpc')],
   ['Moldau over the Kafka protocol', (directory) => moldau(directory, 'kafka')],
   ['Apache Kafka', apacheKafka],
-])('the client and %s', (way, start) => {
+];
+
+// Apache Kafka takes as long as both others, and runs at night. test-e2e/interop uses the client with it in each tier.
+describe.each(sampled(WAYS, 2))('the client and %s', (way, start) => {
   const directory = mkdtempSync(path.join(tmpdir(), 'moldau-ways-'));
   let cluster: Cluster | undefined;
   let missing = '';
