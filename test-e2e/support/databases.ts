@@ -278,15 +278,16 @@ function postgresPrograms(root: string): string | undefined {
   return [path.join(root, 'bin'), ...folders].findLast((folder) => existsSync(path.join(folder, 'initdb')));
 }
 
-/** conda-forge's server has the path of its time zones compiled in. Leading slashes keep the length of that path. */
+/** conda-forge's programs have the path of their folder compiled in. Leading slashes keep the length of that path. */
 function copyInstalled({ from, to }: { from: string; to: string }): void {
   cpSync(from, to, { recursive: true, verbatimSymlinks: true, filter: (file) => !UNUSED.test(file) });
-  const server = path.join(to, 'bin/postgres');
-  if (!existsSync(server)) return;
-  const zones = (old: string): string => path.join(to, 'share/zoneinfo').padStart(old.length, '/');
-  writeFileSync(
-    server,
-    readFileSync(server, 'latin1').replace(/(?<=\0)\/[^\0]*\/share\/zoneinfo(?=\0)/g, zones),
-    'latin1',
-  );
+  if (!existsSync(path.join(to, 'bin/postgres'))) return;
+  const bytesOf = (text: string): string => Buffer.from(text).toString('latin1');
+  const old = bytesOf(from);
+  const moved = bytesOf(to).padStart(old.length, '/');
+  if (moved.length > old.length) throw new Error(`PostgreSQL cannot move to ${to}: set TMPDIR to a shorter path`);
+  for (const name of ['postgres', 'initdb', 'pg_basebackup']) {
+    const program = path.join(to, 'bin', name);
+    writeFileSync(program, readFileSync(program, 'latin1').split(old).join(moved), 'latin1');
+  }
 }
