@@ -92,6 +92,9 @@ export function serverCases(server: () => DatabaseServer, version: number): void
       const end = await sql('SELECT pg_log_standby_snapshot()');
       const replayed = `SELECT WHERE pg_last_wal_replay_lsn() >= '${end}'`;
       await until('the standby has the WAL', async () => (await standby.sql(replayed)).length > 0);
+      // The standby keeps no copy of a slot that lags behind it, so the task must first confirm this record.
+      const confirmed = `SELECT FROM pg_replication_slots WHERE slot_name = 's' AND confirmed_flush_lsn >= '${end}'`;
+      await task.until('the slot has reached the record', async () => (await sql(confirmed)).length > 0);
       const synced = 'SELECT FROM pg_replication_slots WHERE synced AND NOT temporary';
       return (await standby.sql('SELECT pg_sync_replication_slots()', synced)).length > 0;
     });
