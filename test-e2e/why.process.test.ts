@@ -77,7 +77,7 @@ test('why: names the killed broker, also after the controller that knew the caus
   const out = await untilSaid(['why'], /no-active-controller/);
   expect(out).toMatch(election);
   expect(out).toMatch(
-    /under-replicated: orders\/0: the copies on broker 2 are not up to date\n +since at least 2\d{3}-/,
+    /under-replicated: orders\/0: the replicas on broker 2 are not up to date\n +since at least 2\d{3}-/,
   );
   expect(out).toContain('The latest events of broker 2 may be missing: it is fenced.');
   const { kind, items } = await cluster.ask(['why', 'broker', '2', '--kind', 'broker-fenced']);

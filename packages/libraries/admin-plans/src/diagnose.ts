@@ -102,10 +102,10 @@ async function ofMetadata(client: Client, filter: ProblemFilter, call: Call): Pr
         problemOf('broker-fenced', { ...aboutBroker(brokerId), summary: `broker ${brokerId} is down` }),
       ),
     ...of('offline', 'nothing can be written or read', offline),
-    ...of('disk-offline', 'a copy is offline', waiting),
-    ...of('under-replicated', 'a copy is not up to date', lagging),
-    ...of('under-min-zones', 'writes are rejected: the current copies are in too few zones', underMinimum),
-    ...of('in-too-few-zones', 'the copies are in too few zones', narrow),
+    ...of('disk-offline', 'a replica is offline', waiting),
+    ...of('under-replicated', 'a replica is not up to date', lagging),
+    ...of('under-min-zones', 'writes are rejected: the in-sync replicas are in too few zones', underMinimum),
+    ...of('in-too-few-zones', 'the replicas are in too few zones', narrow),
   ];
   if (quorum instanceof MoldauError) return { problems, unchecked: [{ part: 'controllers', reason: quorum.message }] };
   if (quorum.leaderId < 0) problems.push(problemOf('no-active-controller', { summary: 'no controller is active' }));

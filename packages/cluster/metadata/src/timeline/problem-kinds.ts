@@ -66,10 +66,10 @@ export type ProblemKind = (typeof ERRORS)[number] | (typeof WARNINGS)[number];
 const NEXT_STEPS: { readonly [K in ProblemKind]?: string } = {
   'no-active-controller': 'start a majority of the controllers, or fix the network to them',
   'voter-silent': 'start the controller, or fix the network to it',
-  offline: 'start the brokers that have the copies, or fix their disks',
+  offline: 'start the brokers that have the replicas, or fix their disks',
   'below-min-isr': 'start the missing brokers; if they run, check their disks and network',
   'under-min-zones': 'start the brokers of the missing zones',
-  'under-replicated': 'start the broker if it is down; its copies then catch up by themselves',
+  'under-replicated': 'start the broker if it is down; its replicas then catch up by themselves',
   'in-too-few-zones': 'spread them with `moldau reassign apply TOPIC`',
   'broker-fenced': 'start the broker; if it runs, check its log and its network',
   'disk-offline': 'repair the disk, or give it up with `moldau broker replace-directory`',

@@ -117,7 +117,6 @@ export class DiskRules {
     if (leftMs > samples.length * stepMs * LOOKAHEAD_FACTOR) return undefined;
     // Blame other files only if the logs grew by less than an eighth of the lost space. The journal holds a second copy
     // of new records for a while, and the brokers of a local cluster share a disk.
-    // and the brokers of a local cluster share a disk.
     const isByOthers = last.logBytes - first.logBytes < (first.freeBytes - last.freeBytes) / 8;
     const isTrend = isByOthers
       ? this.#samples.every((each) => each.freeBytes >= freeBytes)

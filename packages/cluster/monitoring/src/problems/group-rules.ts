@@ -45,7 +45,6 @@ export class GroupRules {
     if (progress === undefined || lag === 0 || timestampMs === NO_RECORD) return false;
     // Keep counting at an offset where the leader has found no waiting record. The lag in offsets alone would make the
     // group look late again.
-    // again.
     const wasCounted = progress.last.isCounted === true && progress.last.offset === offset;
     return wasCounted || progress.needsCount(normalMs);
   }

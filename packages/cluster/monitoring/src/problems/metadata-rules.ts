@@ -94,7 +94,7 @@ function ofZones(image: ClusterImage, subject: Selection): ClusterProblem[] {
   }
   const topics = narrow.sorted();
   const words = {
-    summary: 'the copies are in too few zones',
+    summary: 'the replicas are in too few zones',
     cause: 'several of their brokers share a zone, or have none',
   };
   return topics.length === 0 ? [] : [problemOf('in-too-few-zones', { ...words, topics })];
@@ -219,10 +219,10 @@ function explainsProblem(
 }
 
 function summaryOf(kind: PartitionProblem, missing: readonly NodeId[]): string {
-  const absent = `the copies on ${brokersText(missing)} are not up to date`;
-  if (kind === 'offline') return `nothing can be written or read: no copy on ${brokersText(missing)} can take over`;
+  const absent = `the replicas on ${brokersText(missing)} are not up to date`;
+  if (kind === 'offline') return `nothing can be written or read: no replica on ${brokersText(missing)} can take over`;
   if (kind === 'under-replicated') return absent;
-  return `writes that wait for all copies are rejected: ${missing.length === 0 ? 'the copies are in too few zones' : absent}`;
+  return `writes with acks=all are rejected: ${missing.length === 0 ? 'the replicas are in too few zones' : absent}`;
 }
 
 function sinceOf(knownMs: number | undefined, event: ClusterEvent | undefined): Since {

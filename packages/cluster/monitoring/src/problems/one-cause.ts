@@ -96,7 +96,6 @@ export function joined(problems: readonly ClusterProblem[]): ClusterProblem[] {
     return {
       // Prefer the texts of a problem that names a record. A consumer that hangs at one record stalls in its other
       // topics too.
-      // first.
       ...(all.find(({ kind, record }) => kind === worst.kind && record !== undefined) ?? worst),
       // Keep the original list of topics if it names no partitions, as in problems of queues and dead letters.
       ...(first.partitionCount > 0 && first),

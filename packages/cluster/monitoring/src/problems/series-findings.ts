@@ -45,7 +45,6 @@ export function queueFindings(view: SeriesView, image: ClusterImage): QueueFindi
     const of = (wanted: SeriesMeasure): Values => valuesOf(name, topic, wanted);
     // A queue is new if it was missing from the two complete samples before its first one. Its count of failed jobs
     // then starts at 0, so that jobs that failed before its first sample are reported too.
-    // starts from 0.
     const first = waiting.findIndex((each) => each !== undefined);
     const isNew = sampled[first - 1] !== undefined && sampled[first - 2] !== undefined;
     return queueProblems({

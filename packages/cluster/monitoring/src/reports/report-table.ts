@@ -94,7 +94,6 @@ export class ReportTable {
     for (const each of this.#entries.values()) {
       // Backdate a process that may have crashed. Processes that crashed together sent their last reports a few seconds
       // apart, and the later one must not count as the successor of the earlier.
-      // the earlier.
       const heardMs = each.sent.isLast ? each.heardMs : each.heardMs - SILENT_MS / 2;
       latestMs.set(ownerOf(each), Math.max(latestMs.get(ownerOf(each)) ?? heardMs, heardMs));
     }

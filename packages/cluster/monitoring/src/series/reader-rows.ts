@@ -40,7 +40,6 @@ export class GroupRows {
         const moved = movedOffsets(before?.positions ?? [], positions);
         // Report no rate if the offsets of a stopped group move, because that is usually a reset. A consumer that
         // assigns partitions to itself also moves them without being a member, so its rate appears one sample later.
-        // looks the same, so its rate is known only from its second step on.
         const isReset = before?.isStopped === true && members === 0 && moved !== 0;
         progress.set(part + name, { positions, isStopped: members === 0 && moved === 0 && lag !== 0 });
         const cells = [lag, lagSeconds, isReset ? Number.NaN : moved / seconds];

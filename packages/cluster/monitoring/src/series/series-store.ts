@@ -141,7 +141,6 @@ export class SeriesStore {
       else this.#remove(row);
       // If a queue had values for this topic in the previous sample and has none now, store "unknown". The state of the
       // queue in this topic may be moving to another coordinator, and the queue's total would be too low without it.
-      // while that of the queue's other topics is not.
       if (row.scope === 'queue' && row.seenStep === newest - passed) this.clear(row, [newest], Number.NaN);
     }
     const newcomers = new Map<SeriesScope, RowValues[]>();

@@ -59,7 +59,6 @@ export class StepSum {
     const silent = new Set(missing.map(({ nodeId }) => nodeId));
     // Check whether all partitions of the share state topic were counted. If so, a partition of a queue without counts
     // has just not been consumed yet. If not, the queue's sums are lower bounds.
-    // may be missing.
     const lacksStates = this.#queueShards !== topicByName(image, SHARE_STATE_TOPIC)?.partitions.length;
     for (const [key, row] of this.#rows) {
       const partitions = row.scope === 'queue' ? (topicById(image, row.part)?.partitions.length ?? 0) : 0;

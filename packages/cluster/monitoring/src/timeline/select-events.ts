@@ -18,7 +18,7 @@ export function checkEventFilter({ limit, kinds, after }: DescribeEventsRequest)
       `a page has at most ${EVENTS_PER_PAGE_MAX} events, not ${limit}: ask for fewer`,
     );
   if (kinds.length > KINDS_MAX)
-    throw new RequestError('INVALID_REQUEST', `at most ${KINDS_MAX} kinds are allowed at once`);
+    throw new RequestError('INVALID_REQUEST', `at most ${KINDS_MAX} kinds of events can be asked for at once`);
   if (after !== '' && !PLACE.test(after))
     throw new RequestError('INVALID_REQUEST', '"after" is not valid: give the "next" of the page before, or nothing');
 }

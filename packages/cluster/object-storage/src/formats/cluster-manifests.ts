@@ -171,7 +171,7 @@ export function putRetiredManifest(access: FolderAccess): Promise<void> {
   return access.bucket.put(keyOf(access, RETIRED_MANIFEST, 0), [utf8Encode('retired\n')]);
 }
 
-/** @throws ObjectStoreError */
+/** Whether `moldau backup retire` has given up this cluster folder. @throws ObjectStoreError */
 export async function isRetired(access: FolderAccess): Promise<boolean> {
   return (await list(access)).has(RETIRED_MANIFEST);
 }

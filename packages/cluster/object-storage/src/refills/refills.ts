@@ -107,7 +107,7 @@ export class Refills<P extends Partition> {
       } = shortage.obstacle ?? {};
       return problemOf('storage-short', {
         summary: `broker ${nodeId} lacks older records of ${topic} that its disks should keep`,
-        cause: `partition ${partition} starts at offset ${log.startOffset} instead of ${history.keepFrom}; ${message}`,
+        cause: `partition ${partition} starts at offset ${log.startOffset}, but its disk should have the records from ${history.keepFrom} on; ${message}`,
         nextStep: REMEDIES[reason],
         sinceMs: Math.round(clock.wallMs() - clock.nowMs() + shortage.sinceMs),
         subject: { kind: 'topic', name: topic },

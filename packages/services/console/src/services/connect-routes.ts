@@ -70,7 +70,8 @@ export function connectRoutes({ viewers, audit, connect, isMasking }: Parts): Ho
       if (effect === 'reads') await requireClusterRight(caller, 'DescribeConfigs', 'see connectors');
       else await requireClusterRight(caller, 'Alter', 'change connectors');
       if (isMasking && (effect === 'configures' || effect === 'validates')) {
-        const message = 'a connector could copy masked records, so this console configures none: use the command line';
+        const message =
+          'this console masks records, and a connector could get around that, so it cannot configure connectors: use the command line';
         throw new HttpError(403, 'MASKING', message);
       }
       return await new Exchange(name, service, isMasking).pass({ method, path, query }, body);

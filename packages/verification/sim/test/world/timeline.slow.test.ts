@@ -219,7 +219,7 @@ test('timeline: a partition without a leader names the loss of its last replica'
   world.broker(3).kill();
   await world.run(1_000);
   expect((await world.problems())[0]).toBe(
-    'offline 1: nothing can be written or read: no copy on broker 3 can take over <- broker 3 went down: its address refuses connections',
+    'offline 1: nothing can be written or read: no replica on broker 3 can take over <- broker 3 went down: its address refuses connections',
   );
   world.broker(3).start();
   await world.run(3_000);

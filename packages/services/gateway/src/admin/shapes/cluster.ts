@@ -103,7 +103,7 @@ export const Problem = z
   .object({
     kind: z.string().openapi({ example: 'under-replicated' }),
     severity: z.enum(['ERROR', 'WARNING']),
-    message: z.string().openapi({ example: 'the copies on broker 2 are not up to date' }),
+    message: z.string().openapi({ example: 'the replicas on broker 2 are not up to date' }),
     cause: z.string().openapi({ description: 'Empty if it is unknown.' }),
     since_ms: Long.nullable(),
     is_since_exact: z.boolean().openapi({ description: 'False if the problem may have begun earlier.' }),
