@@ -93,8 +93,8 @@ const PAGES: readonly (readonly [address: string, text: string, ...buttons: stri
   ['/nothing', 'no page at this address'],
 ];
 
-/** A check of accessibility takes about a second. So every third page gets one, and all pages at night. */
-const ACCESSIBILITY_STRIDE = IS_NIGHTLY ? 1 : 3;
+/** A check of accessibility takes about a second. So every fifth page and its dialogs get one, and all pages at night. */
+const ACCESSIBILITY_STRIDE = IS_NIGHTLY ? 1 : 5;
 
 describe('console pages', () => {
   test('each is accessible in both themes, fits a phone, and shows odd names as text', {
@@ -108,14 +108,15 @@ describe('console pages', () => {
       await shown(page, 'No such page');
       await visit(page, address);
       await shown(page, text);
-      if (index % ACCESSIBILITY_STRIDE === 0) expect.soft(await accessibilityFaults(page), address).toEqual([]);
+      const isInSample = index % ACCESSIBILITY_STRIDE === 0;
+      if (isInSample) expect.soft(await accessibilityFaults(page), address).toEqual([]);
       expect.soft(await overflowOnPhone(page), address).toBe(0);
       expect(await page.locator('#planted').count(), address).toBe(0);
       expect(await page.locator('body').textContent(), address).not.toContain('\u202e');
       for (const button of buttons) {
         await press(page, button);
         await page.getByRole('dialog').waitFor();
-        expect.soft(await accessibilityFaults(page), button).toEqual([]);
+        if (isInSample) expect.soft(await accessibilityFaults(page), button).toEqual([]);
         await page.keyboard.press('Escape');
       }
     }

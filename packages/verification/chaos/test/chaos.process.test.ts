@@ -1,6 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { env } from 'node:process';
 import { LocalCluster } from '@moldau/local-cluster';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { checkChaos, runChaos } from '../src/chaos.ts';
@@ -40,11 +41,22 @@ async function run(
   return { notes, checks: verdict.checks };
 }
 
+/** The night runs all of them, and other tiers the first three. */
+const FAULTS = [
+  { kind: 'kill', node: 'leader' },
+  { kind: 'freeze', node: 'follower', forMs: 1000 },
+  { kind: 'cut', node: 'follower', peers: 'controllers', forMs: 1000 },
+  { kind: 'slow', node: 'leader', forMs: 1000, delayMs: 20 },
+  { kind: 'clock-jump', node: 'leader', byMs: 60_000, forMs: 1000 },
+  { kind: 'wipe-disk', node: 'follower' },
+];
+
 const broken = (checks: readonly Check[]): readonly Check[] => checks.filter(({ result }) => result === 'violated');
 
 test(
-  'chaos run: nothing is lost with all kinds of workloads and faults',
+  'chaos run: nothing is lost with all kinds of workloads under faults',
   async () => {
+    const faults = env['TEST_TIER'] === 'nightly' ? FAULTS : FAULTS.slice(0, 3);
     const { notes, checks } = await run(
       scenario({
         workloads: [
@@ -53,18 +65,11 @@ test(
           { kind: 'compaction', ...load, keys: 20 },
           { kind: 'admin' },
         ],
-        faults: [
-          { kind: 'kill', node: 'leader' },
-          { kind: 'freeze', node: 'follower', forMs: 1000 },
-          { kind: 'cut', node: 'follower', peers: 'controllers', forMs: 1000 },
-          { kind: 'slow', node: 'leader', forMs: 1000, delayMs: 20 },
-          { kind: 'clock-jump', node: 'leader', byMs: 60_000, forMs: 1000 },
-          { kind: 'wipe-disk', node: 'follower' },
-        ],
+        faults,
       }),
     );
     expect(broken(checks)).toEqual([]);
-    expect(notes.filter((line) => /^\d\/6 /.test(line))).toHaveLength(6);
+    expect(notes.filter((line) => RegExp(`^\\d/${faults.length} `).test(line))).toHaveLength(faults.length);
   },
   TIMEOUT_MS,
 );

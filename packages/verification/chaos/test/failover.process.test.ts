@@ -13,8 +13,8 @@ const MODES: readonly (readonly [string, readonly string[]])[] = [
   ['follower, leader and controller killed, and restarted by the supervisor', ['--supervised']],
 ];
 
-// The last mode differs from the first one only in who restarts a node.
-test.each(env['TEST_TIER'] === 'nightly' ? MODES : MODES.slice(0, -1))(
+// Each mode starts six nodes, so only the night runs all of them.
+test.each(env['TEST_TIER'] === 'nightly' ? MODES : MODES.slice(0, 1))(
   'failover: no acknowledged record is lost with %s',
   async (_, options) => {
     const file = fileURLToPath(new URL('../src/failover/main.ts', import.meta.url));
