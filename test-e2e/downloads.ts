@@ -15,15 +15,15 @@ import { installUserTools } from './support/user-tools.ts';
 
 /** Roughly in the order in which the tests need them. */
 const waiting: (() => Promise<unknown>)[] = [
+  installUserTools,
+  ...[OLD_COMMIT, LEVEL_9_COMMIT, LEVEL_16_COMMIT].map((commit) => () => installOld(commit)),
   installPostgres,
   installPostgres18,
   installMariadb,
   installPgBouncer,
   installServices,
-  installUserTools,
   installClients,
   installChromium,
-  ...[LEVEL_16_COMMIT, LEVEL_9_COMMIT, OLD_COMMIT].map((commit) => () => installOld(commit)),
   findHelm,
   findKubernetesValidate,
   installPromtool,

@@ -70,6 +70,9 @@ const WITH_SCHEMAS = { program: 'schemas.mts', installed: 'npm-packed' };
 const TOO_OLD = 'Warning: the libraries of Moldau need Node 22.12 or newer, and this is 20.20.2';
 const COMMAND = path.join('node_modules', '.bin', 'moldau');
 
+// Not in a hook, whose timeout would depend on the network.
+for (const tool of await installUserTools()) required(tool);
+
 const scratch = mkdtempSync(path.join(tmpdir(), 'moldau-install-'));
 /** The `moldau` commands of all installations share the pinned Node that the first one fetches. */
 const SHARED_CACHE = { XDG_CACHE_HOME: path.join(scratch, 'cache') };
@@ -80,11 +83,7 @@ let commit = '';
 beforeAll(async () => {
   const packages = path.join(scratch, 'packages');
   mkdirSync(packages);
-  const [tools] = await Promise.all([
-    installUserTools(),
-    run(process.execPath, [path.join(ROOT, 'scripts/pack.ts'), packages]),
-  ]);
-  for (const tool of tools) required(tool);
+  await run(process.execPath, [path.join(ROOT, 'scripts/pack.ts'), packages]);
   sources.packed = readdirSync(packages).map((file) => path.join(packages, file));
 
   // The current state of the checkout, committed or not.
