@@ -508,6 +508,15 @@ importers:
         specifier: workspace:*
         version: link:../base
 
+  packages/foundation/registry-client:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../base
+      '@moldau/host':
+        specifier: workspace:*
+        version: link:../host
+
   packages/foundation/s3:
     dependencies:
       '@aws-sdk/client-s3':
@@ -522,6 +531,34 @@ importers:
       '@moldau/host':
         specifier: workspace:*
         version: link:../host
+
+  packages/foundation/schemas:
+    dependencies:
+      '@bufbuild/protobuf':
+        specifier: 'catalog:'
+        version: 2.17.0
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../base
+      '@moldau/registry-client':
+        specifier: workspace:*
+        version: link:../registry-client
+      diff:
+        specifier: 'catalog:'
+        version: 9.0.0
+      re2js:
+        specifier: 'catalog:'
+        version: 2.10.0
+    devDependencies:
+      ajv:
+        specifier: 'catalog:'
+        version: 8.20.0
+      avsc:
+        specifier: 'catalog:'
+        version: 5.7.9
+      protobufjs:
+        specifier: 'catalog:'
+        version: 8.8.1
 
   packages/foundation/settings:
     dependencies:
@@ -540,6 +577,21 @@ importers:
       zod:
         specifier: 'catalog:'
         version: 4.6.7
+
+  packages/libraries/admin-plans:
+    dependencies:
+      '@moldau/base':
+        specifier: workspace:*
+        version: link:../../foundation/base
+      '@moldau/client':
+        specifier: workspace:*
+        version: link:../client
+      '@moldau/metadata':
+        specifier: workspace:*
+        version: link:../../cluster/metadata
+      '@moldau/settings':
+        specifier: workspace:*
+        version: link:../../foundation/settings
 
   packages/libraries/client:
     dependencies:
@@ -583,43 +635,6 @@ importers:
       '@moldau/testing':
         specifier: workspace:*
         version: link:../testing
-
-  packages/foundation/registry-client:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/host':
-        specifier: workspace:*
-        version: link:../host
-
-  packages/foundation/schemas:
-    dependencies:
-      '@bufbuild/protobuf':
-        specifier: 'catalog:'
-        version: 2.17.0
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../base
-      '@moldau/registry-client':
-        specifier: workspace:*
-        version: link:../registry-client
-      diff:
-        specifier: 'catalog:'
-        version: 9.0.0
-      re2js:
-        specifier: 'catalog:'
-        version: 2.10.0
-    devDependencies:
-      ajv:
-        specifier: 'catalog:'
-        version: 8.20.0
-      avsc:
-        specifier: 'catalog:'
-        version: 5.7.9
-      protobufjs:
-        specifier: 'catalog:'
-        version: 8.8.1
 
   packages/libraries/streams:
     dependencies:
@@ -942,21 +957,6 @@ importers:
         specifier: workspace:*
         version: link:../../libraries/testing
 
-  packages/libraries/admin-plans:
-    dependencies:
-      '@moldau/base':
-        specifier: workspace:*
-        version: link:../../foundation/base
-      '@moldau/client':
-        specifier: workspace:*
-        version: link:../client
-      '@moldau/metadata':
-        specifier: workspace:*
-        version: link:../../cluster/metadata
-      '@moldau/settings':
-        specifier: workspace:*
-        version: link:../../foundation/settings
-
   packages/tools/cli:
     dependencies:
       '@moldau/admin-plans':
@@ -1163,6 +1163,10 @@ importers:
       zod:
         specifier: 'catalog:'
         version: 4.6.7
+    devDependencies:
+      '@moldau/sim-host':
+        specifier: workspace:*
+        version: link:../sim-host
 
   packages/verification/harness:
     dependencies:

@@ -286,6 +286,7 @@ testAtNight(
   },
 );
 
+// It restarts nodes 14 times, and each of its five evictions waits up to 30 s for a checkpoint.
 test('upgrade: a cluster of level 16 goes forward and back with its bucket, its points and a deleted topic', async (context) => {
   const old = await installOld(LEVEL_16_COMMIT);
   if (old.missing !== undefined) return context.skip(`commit ${LEVEL_16_COMMIT} cannot be installed: ${old.missing}`);
@@ -343,4 +344,4 @@ test('upgrade: a cluster of level 16 goes forward and back with its bucket, its 
   expect((await admin.describeFeatures()).levels).toEqual([{ name: 'metadata.version', level: LEVEL }]);
   await exercise('raised');
   expect(await run('consume deleted --until-end')).toBe('comes back\n');
-}, 360_000);
+}, 600_000);

@@ -20,11 +20,11 @@ const GAP_MS_MAX = 30_000;
 
 const SAMPLED_FAULTS = {
   'kill of a leader': { kind: 'kill', node: 'leader', downMs: FAULT_MS },
-  'pause of a leader': { kind: 'freeze', node: 'leader', forMs: FAULT_MS },
   'lost volume of a leader': { kind: 'wipe-disk', node: 'leader' },
   'network disconnect of a zone': { kind: 'cut', node: 'zone', forMs: FAULT_MS },
 };
 const OTHER_FAULTS = {
+  'pause of a leader': { kind: 'freeze', node: 'leader', forMs: FAULT_MS },
   'network disconnect of a leader': { kind: 'cut', node: 'leader', forMs: FAULT_MS },
   'kill of a zone': { kind: 'kill', node: 'zone', downMs: FAULT_MS },
   'rolling restart': { kind: 'rolling-restart' },

@@ -1,8 +1,8 @@
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { env } from 'node:process';
 import { LocalCluster } from '@moldau/local-cluster';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { checkChaos, runChaos } from '../src/chaos.ts';
 import { fromOutside } from '../src/named-cluster.ts';
@@ -56,7 +56,7 @@ const broken = (checks: readonly Check[]): readonly Check[] => checks.filter(({ 
 test(
   'chaos run: nothing is lost with all kinds of workloads under faults',
   async () => {
-    const faults = env['TEST_TIER'] === 'nightly' ? FAULTS : FAULTS.slice(0, 3);
+    const faults = sampled(FAULTS, 3);
     const { notes, checks } = await run(
       scenario({
         workloads: [

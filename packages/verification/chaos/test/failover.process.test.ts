@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { env } from 'node:process';
 import { fileURLToPath } from 'node:url';
+import { sampled } from '@moldau/sim-host/test-tier';
 import { expect, test } from 'vitest';
 
 /** The run takes half a minute on an idle machine. On a busy one, each node starts more slowly. */
@@ -14,7 +14,7 @@ const MODES: readonly (readonly [string, readonly string[]])[] = [
 ];
 
 // Each mode starts six nodes, so only the night runs all of them.
-test.each(env['TEST_TIER'] === 'nightly' ? MODES : MODES.slice(0, 1))(
+test.each(sampled(MODES, 1))(
   'failover: no acknowledged record is lost with %s',
   async (_, options) => {
     const file = fileURLToPath(new URL('../src/failover/main.ts', import.meta.url));
