@@ -30,7 +30,7 @@ describe('manifests', () => {
     expect((await world.openManifest(world.key(), 0)).answers).toEqual([{ error: 'fenced' }]);
     expect((await world.openManifest(world.key(), 2)).answers).toEqual([{ error: 'unknown-tier' }]);
     expect(manifestOf(await world.openManifest(world.key(), 1))).toMatchObject({ end: 10, leaderEpoch: 1 });
-    await expect(world.settle(world.coordinator.commit([late, late]))).rejects.toThrow('each once');
+    await expect(world.settle(world.coordinator.commit([late, late]))).rejects.toThrow('each only once');
   });
 
   test('a request waits for a storage coordinator that starts', async () => {
