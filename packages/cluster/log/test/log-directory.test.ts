@@ -327,7 +327,7 @@ test('checkpoint: segments are written in their own disk lane, not behind reader
   await world.settle(log.truncateTo(20));
   await world.settle(directory.close({ clean: true }));
   expect(lanes.write).toEqual(new Set(['checkpoint']));
-  expect(lanes.read).toContain('bulk');
+  expect(lanes.read).toContain('read');
 });
 
 describe('backlog of small appends', () => {

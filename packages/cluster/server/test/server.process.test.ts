@@ -34,7 +34,7 @@ class ServerProcess {
     const args = Object.entries(sets).flatMap(([name, value]) => ['--set', `${name}=${value}`]);
     this.child = spawn(process.execPath, [SERVER_ENTRY_FILE, ...args], {
       stdio: ipc ? ['ignore', 'pipe', stderr, 'ipc'] : ['ignore', 'pipe', stderr],
-      env: { ...process.env, UV_THREADPOOL_SIZE: '24' },
+      env: { ...process.env, UV_THREADPOOL_SIZE: '40' },
     });
     this.child.stdout?.on('data', (chunk: Buffer) => {
       this.output += chunk;

@@ -2,8 +2,8 @@
  * The file system of the machine.
  *
  * Every operation occupies a thread of Node's pool until the device responds. Lanes keep threads free for the journal:
- * with four busy threads an fdatasync was delayed by seconds. The lanes below take at most 20 threads. The launcher
- * sets UV_THREADPOOL_SIZE to 24.
+ * with four busy threads an fdatasync was delayed by seconds. The lanes below take at most 20 threads, and reads of
+ * records take what the pool has to spare (read-lanes.ts). The launcher sets UV_THREADPOOL_SIZE to 40.
  */
 import { constants, writev } from 'node:fs';
 import { type FileHandle, mkdir, open, readdir, rename, rm, stat, statfs, unlink } from 'node:fs/promises';
@@ -24,6 +24,7 @@ import {
 import { Level } from 'level';
 import { diskError } from './disk-errors.ts';
 import { diskSpace } from './disk-space.ts';
+import { type Lane, ReadLanes } from './read-lanes.ts';
 
 /** Writes and syncs of journals in progress. Each data directory has a journal, with at most one of each. */
 const JOURNAL_JOBS_MAX = 8;
@@ -34,6 +35,8 @@ const JOURNAL_JOBS_MAX = 8;
 const CHECKPOINT_JOBS_MAX = 8;
 /** Bulk work and changes of names are never urgent, and two jobs keep a device busy. */
 const BACKGROUND_JOBS_MAX = 2;
+/** Size of Node's thread pool without UV_THREADPOOL_SIZE. */
+const DEFAULT_POOL_THREADS = 4;
 
 /** Undefined on Windows, which has no such flag. */
 const WRITE_DURABLY = constants.O_DSYNC === undefined ? undefined : constants.O_WRONLY | constants.O_DSYNC;
@@ -41,17 +44,18 @@ const WRITE_DURABLY = constants.O_DSYNC === undefined ? undefined : constants.O_
 const FLAGS = { create: 'wx+', existing: 'r+' } as const;
 
 export class NodeDisk implements Disk {
-  readonly #lanes: Readonly<Record<DiskLane | 'names', JobQueue>> = {
+  readonly #lanes: Readonly<Record<Exclude<DiskLane, 'read'> | 'names', JobQueue>> = {
     journal: new JobQueue(JOURNAL_JOBS_MAX),
     checkpoint: new JobQueue(CHECKPOINT_JOBS_MAX),
     bulk: new JobQueue(BACKGROUND_JOBS_MAX),
     names: new JobQueue(BACKGROUND_JOBS_MAX),
   };
+  readonly #readLanes = new ReadLanes(Number(process.env['UV_THREADPOOL_SIZE']) || DEFAULT_POOL_THREADS);
   /** Directory syncs that have not started, by directory. They also cover names that change until they start. */
   readonly #nameSyncs = new Map<string, Promise<void>>();
 
   async open(path: string, options: { readonly lane: DiskLane; readonly mode: DiskOpenMode }): Promise<DiskFile> {
-    const lane = this.#lanes[options.lane];
+    const lane = options.lane === 'read' ? this.#readLanes.laneOf(path) : this.#lanes[options.lane];
     const handle = await run(lane, path, 'open', () => openHandle(path, options.mode));
     return new NodeFile(path, handle, lane);
   }
@@ -111,7 +115,7 @@ export class NodeDisk implements Disk {
    */
   lock(directory: string): Promise<DiskLock> {
     return this.#names(directory, 'lock', async () => {
-      await stat(directory);
+      this.#readLanes.addDirectory(directory, (await stat(directory)).dev);
       const path = resolve(directory, 'lock');
       const holder = new Level(path);
       try {
@@ -162,7 +166,7 @@ async function openAnew(level: Level, path: string): Promise<void> {
 class NodeFile implements DiskFile {
   readonly path: string;
   readonly #handle: FileHandle;
-  readonly #lane: JobQueue;
+  readonly #lane: Lane;
   /**
    * A second handle of the file whose writes are durable when they return: one job on the thread pool instead of two.
    */
@@ -173,7 +177,7 @@ class NodeFile implements DiskFile {
   #onWritesEnded: (() => void) | undefined;
   #closing: Promise<void> | undefined;
 
-  constructor(path: string, handle: FileHandle, lane: JobQueue) {
+  constructor(path: string, handle: FileHandle, lane: Lane) {
     this.path = path;
     this.#handle = handle;
     this.#lane = lane;
@@ -298,7 +302,7 @@ async function syncName(directory: string): Promise<void> {
   }
 }
 
-async function run<T>(queue: JobQueue, path: string, what: string, job: () => Promise<T>): Promise<T> {
+async function run<T>(queue: Lane, path: string, what: string, job: () => Promise<T>): Promise<T> {
   try {
     return await queue.run(job);
   } catch (error) {

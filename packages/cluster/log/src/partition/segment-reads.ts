@@ -58,7 +58,7 @@ export async function readSegments(log: ReadableLog, from: Offset, limits: ReadL
   for (let segment = store.segmentFor(from); segment !== undefined; segment = store.next(segment)) {
     const current = segment;
     try {
-      const result = await store.use(current, (open) => readSegment(open, current, log, from, limits));
+      const result = await store.read(current, (open) => readSegment(open, current, log, from, limits));
       // Return the result, unless this segment has no batch after `from` because it ends with a gap in the offsets. In
       // that case, continue with the next segment.
       if (result.kind !== 'read' || result.bytes > 0 || result.isAtLimit) return result;
@@ -157,7 +157,7 @@ export async function findTimestamp(
     if (segment.maxTimestamp < query.timestampMs) continue;
     if (!store.segments.includes(segment)) return { kind: 'changed' };
     try {
-      const found = await store.use(segment, (open) => findInSegment(open, segment, log, query));
+      const found = await store.read(segment, (open) => findInSegment(open, segment, log, query));
       if (found !== undefined) return found;
     } catch (error) {
       if (!isMissing(error) || store.segments.includes(segment)) throw error;

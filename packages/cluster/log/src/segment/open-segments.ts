@@ -56,7 +56,7 @@ export class OpenSegments {
    * Keeps the segment open while `run` runs, and opens it first if necessary.
    *
    * @param lane the disk queue to use. Readers of old records share one lane. Checkpoints have another, because appends
-   *   would be rejected if a checkpoint had to wait for readers. Flushes use a third, and wait for neither.
+   *   would be rejected if a checkpoint had to wait for readers. Flushes and background work have one each.
    */
   async use<T>(segment: Segment, lane: DiskLane, run: (open: OpenSegment) => Promise<T>): Promise<T> {
     const slot = this.#slots.get(segment.path) ?? this.#addSlot(segment.path);

@@ -314,7 +314,7 @@ export class SegmentStore {
       if (segment.abortedCount === 0) continue;
       if (!this.#segments.includes(segment)) return false;
       try {
-        const aborted = await this.use(segment, (open) => open.aborted());
+        const aborted = await this.read(segment, (open) => open.aborted());
         if (!addTouching(aborted.slice(0, countBelow(aborted, before)), range, found)) break;
       } catch (error) {
         if (!isMissing(error) || this.#segments.includes(segment)) throw error;
@@ -337,7 +337,12 @@ export class SegmentStore {
     });
   }
 
-  /** Opens the segment for reading. A checkpoint may append to it at the same time. */
+  /** Opens the segment for a reader of records. A checkpoint may append to it at the same time. */
+  read<T>(segment: Segment, run: (open: OpenSegment) => Promise<T>): Promise<T> {
+    return this.#open.use(segment, 'read', run);
+  }
+
+  /** Opens the segment like {@link read}, but for work in the background, which must not delay readers. */
   use<T>(segment: Segment, run: (open: OpenSegment) => Promise<T>): Promise<T> {
     return this.#open.use(segment, 'bulk', run);
   }

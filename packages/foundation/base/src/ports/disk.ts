@@ -1,8 +1,9 @@
 /**
  * The lane of a file's work. Lanes have separate queues with a limited number of jobs each, so that the journal's flush
- * never waits behind bulk reads.
+ * never waits behind other work. `read` is for readers of records, and each disk has its own. `bulk` is for work that no
+ * client waits for, such as compaction.
  */
-export type DiskLane = 'journal' | 'checkpoint' | 'bulk';
+export type DiskLane = 'journal' | 'checkpoint' | 'read' | 'bulk';
 
 /** `create`: must not exist; `existing`: must exist; `createOrOpen`: either. */
 export type DiskOpenMode = 'create' | 'existing' | 'createOrOpen';
