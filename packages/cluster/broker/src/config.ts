@@ -54,6 +54,8 @@ export interface BrokerConfig extends CoordinatorsConfig {
   readonly rack?: string;
   /** Name of the machine. Replicas of a partition are placed on different hosts if possible. */
   readonly host?: string;
+  /** The unit of which the broker is a shard: the id of its first shard. Default: the broker runs alone. */
+  readonly unit?: number;
   /** Checks ACLs. Default: every client may do everything. */
   readonly authorizer?: AuthorizerSettings | undefined;
   /** Checks the records of topics with validation. The broker closes it. Default: such topics reject all records. */

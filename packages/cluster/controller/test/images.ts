@@ -18,6 +18,7 @@ export function registration(brokerId: number, fields: Partial<RegisterBrokerRec
     kafkaAddress: '',
     kafkaListeners: [],
     objectStore: undefined,
+    unit: undefined,
     rack: '',
     host: '',
     directories: [{ directoryId: `directory-${brokerId}`, verdict: 'clean' }],

@@ -254,6 +254,7 @@ export class TestBroker {
           kafkaAddress: '',
           kafkaListeners: [],
           objectStore: undefined,
+          unit: undefined,
           rack: '',
           host: '',
           directories: [{ directoryId: this.directoryId, verdict: options.verdict ?? 'clean' }],

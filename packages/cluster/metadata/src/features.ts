@@ -74,6 +74,14 @@ export const SUPPORTED_FEATURES: readonly FeatureRange[] = [
   { name: METADATA_VERSION, minLevel: 1, maxLevel: RELEASE_0_2_LEVEL },
 ];
 
+/**
+ * Levels with which a shard of a unit registers. A controller of an older version ignores the unit of a registration,
+ * but it rejects a broker that does not support the level in force.
+ */
+export const SHARD_FEATURES: readonly FeatureRange[] = SUPPORTED_FEATURES.map((range) =>
+  range.name === METADATA_VERSION ? { ...range, minLevel: RELEASE_0_2_LEVEL } : range,
+);
+
 /** The level with which a new cluster starts. */
 export const METADATA_VERSION_DEFAULT: number = RELEASE_0_2_LEVEL;
 

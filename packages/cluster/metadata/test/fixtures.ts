@@ -27,6 +27,7 @@ function registration(brokerId: number, fields: Partial<RegisterBrokerRecord> = 
     kafkaAddress: '',
     kafkaListeners: [],
     objectStore: undefined,
+    unit: undefined,
     rack: '',
     host: '',
     directories: [{ directoryId: `directory-${brokerId}`, verdict: 'clean' }],

@@ -30,6 +30,8 @@ export interface NodeConfig {
   readonly storage: StorageConfig | undefined;
   readonly rack: string | undefined;
   readonly host: string | undefined;
+  /** The unit of which the broker is a shard. */
+  readonly unit: NodeId | undefined;
   /** Initial values for a new quorum, see {@link initialClusterConfigs}. */
   readonly initialConfigs: ReadonlyMap<string, string>;
   readonly settings: Settings;
@@ -76,6 +78,7 @@ export function nodeConfig(settings: Settings): NodeConfig {
     storage,
     rack: settings.text('broker.rack'),
     host: settings.text('broker.host'),
+    unit: settings.given('broker.unit') === undefined ? undefined : settings.integer('broker.unit'),
     initialConfigs: initialClusterConfigs(settings),
     settings,
   };
@@ -178,7 +181,7 @@ function checkRoles(
       'log.dirs is for brokers, and process.roles has no broker: a controller uses metadata.log.dir',
     );
   }
-  for (const name of ['broker.rack', 'broker.host']) {
+  for (const name of ['broker.rack', 'broker.host', 'broker.unit']) {
     if (roles.has('broker') || settings.given(name) === undefined) continue;
     throw new ConfigError(`${name} is for brokers, and process.roles has no broker: remove it`);
   }

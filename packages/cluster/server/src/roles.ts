@@ -44,7 +44,7 @@ export function controllerConfig(config: NodeConfig): ControllerConfig {
 
 /** Returns the configuration of the broker of a node. The caller opens and adds the object storage. */
 export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig {
-  const { settings, clusterId, rack, host } = config;
+  const { settings, clusterId, rack, host, unit } = config;
   for (const idle of idleStorageSettings(settings)) ports.logger.warn('setting has no effect without another', idle);
   return {
     nodeId: config.nodeId,
@@ -56,6 +56,7 @@ export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig
     controllers: config.voters.map(({ address }) => address),
     ...(rack !== undefined && { rack }),
     ...(host !== undefined && { host }),
+    ...(unit !== undefined && { unit }),
     sasl: saslConfig(settings, listenerOf(config, 'broker'), ports),
     authentication: authenticationSettings(settings),
     authorizer: authorizerSettings(settings),

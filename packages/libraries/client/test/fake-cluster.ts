@@ -364,6 +364,7 @@ export class FakeCluster {
         fenced: this.down.has(addressOf(brokerId)),
         shuttingDown: false,
         cordoned: false,
+        unit: undefined,
       })),
       topics: names.map((name) => {
         const topic = this.topics.get(name);

@@ -34,6 +34,7 @@ export class ScriptedCluster {
   readonly clients: NodeClientOptions[] = [];
   brokerIds: readonly number[] = [1, 2, 3];
   readonly racks = new Map<number, string>();
+  readonly units = new Map<number, number>();
   /** The racks that subscriptions have named. */
   readonly consumerRacks = new Set<string>();
   /** By topic, where it is above 1. */
@@ -172,6 +173,7 @@ export class ScriptedCluster {
       fenced: this.fencedBroker && brokerId === 3,
       shuttingDown: false,
       cordoned: this.cordoned.has(brokerId),
+      unit: this.units.get(brokerId),
     }));
     const names = request.brokersOnly ? [] : request.topics.length > 0 ? request.topics : [...this.topics.keys()];
     const topics = names.map((name) => {

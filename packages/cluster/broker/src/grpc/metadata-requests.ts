@@ -72,6 +72,7 @@ function brokerInfos(image: ClusterImage): BrokerInfo[] {
       kafkaAddress: broker.kafkaAddress,
       rack: broker.rack,
       host: broker.host,
+      unit: broker.unit,
       brokerEpoch: broker.brokerEpoch,
       fenced: broker.fenced,
       shuttingDown: broker.shuttingDown,

@@ -1,6 +1,6 @@
 import { assert, topicPartitionKey } from '@moldau/base';
 import type { LogDirectory } from '@moldau/log';
-import { SUPPORTED_FEATURES } from '@moldau/metadata';
+import { SHARD_FEATURES, SUPPORTED_FEATURES } from '@moldau/metadata';
 import { ReplicaReport } from '@moldau/proto';
 import type { RegistrationFacts } from '../controller-link/registration.ts';
 import type { BrokerParts } from './broker-parts.ts';
@@ -11,7 +11,7 @@ export function registrationFacts(
   { config, directories }: Pick<BrokerParts, 'config' | 'directories'>,
   listeners: Listeners,
 ): RegistrationFacts {
-  const { nodeId, rack = '', host = '' } = config;
+  const { nodeId, rack = '', host = '', unit } = config;
   const { address: grpcAddress, kafkaAddress } = listeners;
   assert(grpcAddress !== '', 'a broker listens before it registers');
   const kafkaListeners = listeners.kafkaListeners.length > 1 ? listeners.kafkaListeners : [];
@@ -19,7 +19,7 @@ export function registrationFacts(
   const storage = config.objectStorage;
   const objectStore = storage && { location: storage.location, secretIds: storage.secrets.map(({ id }) => id) };
   return {
-    record: { ...record, objectStore, features: SUPPORTED_FEATURES },
+    record: { ...record, objectStore, unit, features: unit === undefined ? SUPPORTED_FEATURES : SHARD_FEATURES },
     damaged: findDamagedReplicas(directories.online),
   };
 }

@@ -1191,9 +1191,11 @@ export interface BrokerInfo {
   readonly shuttingDown: boolean;
   /** The broker gets no new replicas: see the config cordoned.log.dirs. */
   readonly cordoned: boolean;
+  /** The unit of which the broker is a shard: the id of the unit's first shard. Absent for a broker that runs alone. */
+  readonly unit: number | undefined;
 }
 export const BrokerInfo: MessageCodec<BrokerInfo> = messageCodec<BrokerInfo>({
-  empty: () => ({ brokerId: 0, grpcAddress: '', kafkaAddress: '', rack: '', host: '', brokerEpoch: 0, fenced: false, shuttingDown: false, cordoned: false }),
+  empty: () => ({ brokerId: 0, grpcAddress: '', kafkaAddress: '', rack: '', host: '', brokerEpoch: 0, fenced: false, shuttingDown: false, cordoned: false, unit: undefined }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
     if (m.grpcAddress !== '') w.uint32(18).string(m.grpcAddress);
@@ -1204,6 +1206,7 @@ export const BrokerInfo: MessageCodec<BrokerInfo> = messageCodec<BrokerInfo>({
     if (m.fenced !== false) w.uint32(56).bool(m.fenced);
     if (m.shuttingDown !== false) w.uint32(64).bool(m.shuttingDown);
     if (m.cordoned !== false) w.uint32(72).bool(m.cordoned);
+    if (m.unit !== undefined) w.uint32(80).int32(m.unit);
   },
   read(r, end) {
     let brokerId: number = 0;
@@ -1215,6 +1218,7 @@ export const BrokerInfo: MessageCodec<BrokerInfo> = messageCodec<BrokerInfo>({
     let fenced: boolean = false;
     let shuttingDown: boolean = false;
     let cordoned: boolean = false;
+    let unit: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1245,11 +1249,14 @@ export const BrokerInfo: MessageCodec<BrokerInfo> = messageCodec<BrokerInfo>({
         case 72:
           cordoned = r.bool();
           break;
+        case 80:
+          unit = r.int32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { brokerId, grpcAddress, kafkaAddress, rack, host, brokerEpoch, fenced, shuttingDown, cordoned };
+    return { brokerId, grpcAddress, kafkaAddress, rack, host, brokerEpoch, fenced, shuttingDown, cordoned, unit };
   },
 });
 

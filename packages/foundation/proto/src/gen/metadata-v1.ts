@@ -333,9 +333,14 @@ export interface RegisterBrokerRecord {
   readonly kafkaListeners: readonly KafkaListener[];
   /** Absent if the broker has no object store, and while metadata.version is below 15. */
   readonly objectStore: RegisteredStore | undefined;
+  /**
+   * The unit of which the broker is a shard: the id of the unit's first shard. Absent for a broker that runs alone.
+   * Needs metadata.version 17.
+   */
+  readonly unit: number | undefined;
 }
 export const RegisterBrokerRecord: MessageCodec<RegisterBrokerRecord> = messageCodec<RegisterBrokerRecord>({
-  empty: () => ({ brokerId: 0, incarnationId: '', grpcAddress: '', kafkaAddress: '', rack: '', host: '', directories: [], features: [], brokerEpoch: 0, offlineDirectories: [], kafkaListeners: [], objectStore: undefined }),
+  empty: () => ({ brokerId: 0, incarnationId: '', grpcAddress: '', kafkaAddress: '', rack: '', host: '', directories: [], features: [], brokerEpoch: 0, offlineDirectories: [], kafkaListeners: [], objectStore: undefined, unit: undefined }),
   write(w, m) {
     if (m.brokerId !== 0) w.uint32(8).int32(m.brokerId);
     if (m.incarnationId !== '') w.uint32(18).string(m.incarnationId);
@@ -349,6 +354,7 @@ export const RegisterBrokerRecord: MessageCodec<RegisterBrokerRecord> = messageC
     for (const item of m.offlineDirectories) writeNested(w, 82, OfflineDirectory, item);
     for (const item of m.kafkaListeners) writeNested(w, 90, KafkaListener, item);
     if (m.objectStore !== undefined) writeNested(w, 98, RegisteredStore, m.objectStore);
+    if (m.unit !== undefined) w.uint32(104).int32(m.unit);
   },
   read(r, end) {
     let brokerId: number = 0;
@@ -363,6 +369,7 @@ export const RegisterBrokerRecord: MessageCodec<RegisterBrokerRecord> = messageC
     const offlineDirectories: OfflineDirectory[] = [];
     const kafkaListeners: KafkaListener[] = [];
     let objectStore: RegisteredStore | undefined = undefined;
+    let unit: number | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -402,11 +409,14 @@ export const RegisterBrokerRecord: MessageCodec<RegisterBrokerRecord> = messageC
         case 98:
           objectStore = readNested(r, RegisteredStore);
           break;
+        case 104:
+          unit = r.int32();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { brokerId, incarnationId, grpcAddress, kafkaAddress, rack, host, directories, features, brokerEpoch, offlineDirectories, kafkaListeners, objectStore };
+    return { brokerId, incarnationId, grpcAddress, kafkaAddress, rack, host, directories, features, brokerEpoch, offlineDirectories, kafkaListeners, objectStore, unit };
   },
 });
 

@@ -62,6 +62,12 @@ const IDENTITY: readonly ConfigDefinition[] = [
     undefined,
     'Label of the machine, when several brokers share one; replicas of a partition are kept apart where they can be.',
   ),
+  ofNode(
+    'broker.unit',
+    int(0),
+    undefined,
+    'The unit of which this broker is a shard: the node.id of its first shard. The shards of a unit count as one failure domain. moldau server sets it for the shards that it starts. Needs metadata.version 17.',
+  ),
 ];
 
 /** Data directories. */

@@ -127,6 +127,11 @@ export interface BrokerDescription {
   readonly kafkaAddress: string;
   readonly rack: string;
   readonly host: string;
+  /**
+   * The unit of which the broker is a shard: the id of the unit's first shard. Undefined for a broker that runs alone,
+   * and with the Kafka protocol.
+   */
+  readonly unit?: number | undefined;
   readonly brokerEpoch: number;
   readonly fenced: boolean;
   readonly shuttingDown: boolean;

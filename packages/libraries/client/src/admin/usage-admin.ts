@@ -1,7 +1,6 @@
 import { getOrCreate, NO_ERROR, type UnaryMethod } from '@moldau/base';
 import {
   ApiService,
-  type BrokerInfo,
   type LogDirInfo,
   type MetadataResponse,
   type RecordCount,
@@ -17,7 +16,7 @@ import { partitionKey } from '../partition-name.ts';
 import { throwIfAborted } from '../waiting.ts';
 import { askMetadata } from './admin-calls.ts';
 import { type AdminOptions, callOptions } from './admin-options.ts';
-import type { LogDirDescription } from './admin-types.ts';
+import type { BrokerDescription, LogDirDescription } from './admin-types.ts';
 import { LeaderSurvey } from './leader-survey.ts';
 import type {
   BrokerTraffic,
@@ -108,7 +107,7 @@ function recordsOf(
 /** @throws MoldauError when no broker answers, as with the Kafka protocol */
 export async function describeTraffic(
   source: ClientParts,
-  brokers: readonly BrokerInfo[],
+  brokers: readonly BrokerDescription[],
   options: CoordinatorOptions,
 ): Promise<ClusterTraffic> {
   const { answers, failures } = await askBrokers(source, brokers, ApiService.describeTraffic, {}, options);
@@ -130,7 +129,7 @@ export async function describeTraffic(
 /** The broker with the newest metadata names the topics, and the epochs of their leaders. @throws MoldauError when none answers */
 export async function describeStorage(
   source: ClientParts,
-  brokers: readonly BrokerInfo[],
+  brokers: readonly BrokerDescription[],
   topics: readonly string[],
   options: CoordinatorOptions,
 ): Promise<StorageDescription> {
@@ -188,7 +187,7 @@ export function logDirOf({
 /** Asks each unfenced broker once. The results are sorted by broker. */
 async function askBrokers<Request, Response>(
   { connections }: ClientParts,
-  brokers: readonly BrokerInfo[],
+  brokers: readonly BrokerDescription[],
   method: UnaryMethod<Request, Response>,
   request: Request,
   { timeoutMs, signal }: CoordinatorOptions,

@@ -78,6 +78,7 @@ export function brokerState(brokerId: number, options: Partial<BrokerState> = {}
     kafkaAddress: '',
     kafkaListeners: [],
     objectStore: undefined,
+    unit: undefined,
     rack: '',
     host: '',
     directories: [{ directoryId: `d${brokerId}`, verdict: 'clean' }],
