@@ -1,16 +1,14 @@
 import { mkdtempSync, rmSync } from 'node:fs';
-import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { text } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
 import { NodeTimers, nativeChecksum, nodeCompression, systemClock } from '@moldau/host';
 import { createTopics, decodeResponse, produce } from '@moldau/kafka-protocol';
 import { LocalCluster } from '@moldau/local-cluster';
 import { BATCH_HEADER_BYTES, BatchBuilder, compress, withRecords } from '@moldau/records';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { KafkaPeer } from '../src/connections/kafka-peer.ts';
-import type { WorkCounts } from './work-counter.ts';
+import { WORK_COUNTER, type WorkCounts, workCountsOf } from '../src/work/work-counts.ts';
 
 // Cost of a batch, in counts that do not depend on the machine. docs/reference/performance.md explains each of them.
 
@@ -65,9 +63,14 @@ let producers: KafkaPeer[] = [];
 
 beforeAll(async () => {
   data = mkdtempSync(path.join(tmpdir(), 'moldau-work-'));
-  vi.stubEnv('WORK_COUNTER', `${data}/work`);
-  vi.stubEnv('NODE_OPTIONS', `--import ${new URL('./work-counter.ts', import.meta.url).href}`);
-  cluster = await LocalCluster.start({ data, brokers: 3, controllers: 3, port: 0, restart: false });
+  cluster = await LocalCluster.start({
+    data,
+    brokers: 3,
+    controllers: 3,
+    port: 0,
+    restart: false,
+    nodeArguments: WORK_COUNTER,
+  });
   await cluster.untilReady();
   const [leader = ''] = cluster.kafkaBootstrap;
   const producer = await KafkaPeer.open(leader);
@@ -80,7 +83,6 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  vi.unstubAllEnvs();
   for (const producer of producers) producer.close();
   await cluster?.killAll();
   rmSync(data, { recursive: true, maxRetries: 20, retryDelay: 100 });
@@ -154,9 +156,8 @@ async function workSoFar(): Promise<Record<keyof typeof BROKERS, WorkCounts>> {
   return { leader: await workOf(BROKERS.leader), follower: await workOf(BROKERS.follower) };
 }
 
-async function workOf(broker: string): Promise<WorkCounts> {
-  const response = await text(connect(`${data}/work-${cluster?.node(broker).pid}`));
-  return JSON.parse(response) as WorkCounts;
+function workOf(broker: string): Promise<WorkCounts> {
+  return workCountsOf(cluster?.node(broker).pid ?? 0);
 }
 
 async function collectionsSoFar(): Promise<number> {

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { DevError } from '@moldau/local-cluster';
+import { DevError, type LocalCluster } from '@moldau/local-cluster';
 
 /** Memory and processor time of processes, as the kernel reports them. */
 export interface Usage {
@@ -30,10 +30,36 @@ export function secondsOf(tasks: readonly (number | string)[]): number {
 
 /** Returns the threads of Java's two compilers as `PID/task/TID`; none for another program. */
 export function compilerThreadsOf(pid: number): string[] {
+  return threadsOf(pid, /^C[12] Compiler/);
+}
+
+/** Returns the main thread of a process as `PID/task/TID`. In Node it runs the event loop. */
+export function mainThreadOf(pid: number): string {
+  return `${pid}/task/${pid}`;
+}
+
+/** Returns the threads whose name matches, as `PID/task/TID`. */
+export function threadsOf(pid: number, name: RegExp): string[] {
   const threads = unlessEnded(() => readdirSync(`/proc/${pid}/task`)) ?? [];
   return threads
     .map((thread) => `${pid}/task/${thread}`)
-    .filter((task) => /^C[12] Compiler/.test(unlessEnded(() => readFileSync(`/proc/${task}/comm`, 'utf8')) ?? ''));
+    .filter((task) => name.test(unlessEnded(() => readFileSync(`/proc/${task}/comm`, 'utf8')) ?? ''));
+}
+
+/** Returns how often threads have slept and were woken: their voluntary context switches. @throws DevError */
+export function wakeUpsOf(threads: readonly string[]): number {
+  const ofThread = (thread: string): number =>
+    Number(/^voluntary_ctxt_switches:\s+(\d+)$/m.exec(readProc(`${thread}/status`))?.[1]);
+  return threads.reduce((sum, thread) => sum + ofThread(thread), 0);
+}
+
+/** Returns the processes of a local cluster, or of its brokers. @throws DevError if one has ended */
+export function pidsOf(cluster: LocalCluster, role?: 'broker'): number[] {
+  const nodes = cluster.nodes.filter(({ plan }) => role === undefined || plan.role === role);
+  return nodes.map(({ pid, plan, lastWords }) => {
+    if (pid === undefined) throw new DevError(`${plan.name} is not running: ${lastWords.trim()}`);
+    return pid;
+  });
 }
 
 function readProc(file: string): string {

@@ -1,15 +1,16 @@
 import { connect, type Socket } from 'node:net';
+import { connect as connectTls } from 'node:tls';
 import { type Api, encodeRequest, FrameSplitter, type RequestInput } from '@moldau/kafka-protocol';
 import { DevError } from '@moldau/local-cluster';
 
-const FRAME_BYTES_MAX = 1024 * 1024;
+const FRAME_BYTES_MAX = 16 * 1024 * 1024;
 
-/** Kafka connection that sends one request at a time. */
+/** Kafka connection on a raw socket. Requests may overlap, and get their responses in order. */
 export class KafkaPeer {
   readonly #socket: Socket;
   readonly #splitter = new FrameSplitter(FRAME_BYTES_MAX);
-  #answered: ((frame: Uint8Array) => void) | undefined;
-  #failed: ((error: Error) => void) | undefined;
+  readonly #waiting: { resolve(frame: Uint8Array): void; reject(error: Error): void }[] = [];
+  #failure: Error | undefined;
   #correlation = 0;
 
   private constructor(socket: Socket) {
@@ -17,19 +18,20 @@ export class KafkaPeer {
     socket.setNoDelay(true);
     socket.on('data', (bytes) => {
       this.#splitter.append(bytes);
-      const frame = this.#splitter.next();
-      if (frame !== undefined) this.#answered?.(frame);
+      for (let frame = this.#splitter.next(); frame !== undefined; frame = this.#splitter.next())
+        this.#waiting.shift()?.resolve(frame);
     });
-    socket.on('error', (error) => this.#failed?.(error));
-    socket.on('close', () => this.#failed?.(new DevError('the broker closed a connection')));
+    socket.on('error', (error) => this.#fail(error));
+    socket.on('close', () => this.#fail(new DevError('the broker closed a connection')));
   }
 
-  /** Connects to `host:port`. @throws the system's error */
-  static async open(address: string): Promise<KafkaPeer> {
+  /** Connects to `host:port`, with TLS if the certificate of an authority is given. @throws the system's error */
+  static async open(address: string, ca?: string): Promise<KafkaPeer> {
     const [host = '', port] = address.split(':');
-    const socket = connect({ host, port: Number(port) });
+    const target = { host, port: Number(port) };
+    const socket = ca === undefined ? connect(target) : connectTls({ ...target, ca });
     await new Promise<void>((resolve, reject) => {
-      socket.once('connect', resolve);
+      socket.once(ca === undefined ? 'connect' : 'secureConnect', resolve);
       socket.once('error', reject);
     });
     return new KafkaPeer(socket);
@@ -37,10 +39,10 @@ export class KafkaPeer {
 
   /** Sends a request and returns the frame of the response. @throws if the connection ends */
   ask<A extends Api>(api: A, apiVersion: number, request: RequestInput<A>): Promise<Uint8Array> {
+    if (this.#failure) return Promise.reject(this.#failure);
     const correlationId = ++this.#correlation;
     return new Promise((resolve, reject) => {
-      this.#answered = resolve;
-      this.#failed = reject;
+      this.#waiting.push({ resolve, reject });
       // Sends all parts in one system call.
       this.#socket.cork();
       for (const part of encodeRequest(api, { apiVersion, correlationId, clientId: 'bench' }, request)) {
@@ -51,7 +53,12 @@ export class KafkaPeer {
   }
 
   close(): void {
-    this.#failed = undefined;
+    this.#waiting.length = 0;
     this.#socket.destroy();
+  }
+
+  #fail(error: Error): void {
+    this.#failure ??= error;
+    for (const { reject } of this.#waiting.splice(0)) reject(error);
   }
 }

@@ -3,7 +3,7 @@ import { type Client, createClient } from '@moldau/client';
 import { partitionsOf } from '@moldau/harness';
 import { httpRequest } from '@moldau/host/http';
 import { DevError, type LocalCluster } from '@moldau/local-cluster';
-import { usageOf } from '../against/process-usage.ts';
+import { pidsOf, usageOf } from '../against/process-usage.ts';
 import { KIB, percentile } from '../raw/figures.ts';
 import { createPartitions, RECORDS_PER_SECOND, sendSteadily, sendToEach, type Target } from './loads.ts';
 import { FEW_PARTITIONS, type PartitionsOptions } from './partitions-options.ts';
@@ -137,15 +137,6 @@ async function until(what: string, pollMs: number, holds: () => Promise<boolean>
     if (performance.now() > deadlineMs) throw new DevError(`not within ${DEADLINE_MS / 1000} s: ${what}`);
     await delay(pollMs);
   }
-}
-
-/** @throws DevError if a node has ended */
-function pidsOf(cluster: LocalCluster, role?: 'broker'): number[] {
-  const nodes = cluster.nodes.filter(({ plan }) => role === undefined || plan.role === role);
-  return nodes.map(({ pid, plan, lastWords }) => {
-    if (pid === undefined) throw new DevError(`${plan.name} has ended:\n${lastWords}`);
-    return pid;
-  });
 }
 
 function processorSeconds(cluster: LocalCluster): number {

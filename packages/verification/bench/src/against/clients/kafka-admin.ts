@@ -6,7 +6,7 @@ import { BROKERS, READY_DEADLINE_MS, READY_POLL_MS } from '../contestants/contes
 
 const CREATE_TOPICS_VERSION = 5;
 const DELETE_TOPICS_VERSION = 5;
-const METADATA_VERSION = 9;
+const METADATA_VERSION = 12;
 const PRODUCE_VERSION = 9;
 const RESPONSE_DEADLINE_MS = 60_000;
 /** UNKNOWN_TOPIC_OR_PARTITION: the broker has not received the metadata of the topic yet. */
@@ -100,6 +100,16 @@ export class KafkaAdmin {
         return partitions.length > 0 && partitions.every((one) => one.leaderId >= 0 && one.isrNodes.length === BROKERS);
       });
     }
+  }
+
+  /** Returns the id of a topic and the leaders of its partitions. @throws DevError */
+  async describe(name: string): Promise<{ topicId: string; leaders: Map<number, number> }> {
+    const [topic] = (await this.#metadata(this.#bootstrap[0] ?? '', [name])).topics;
+    if (topic?.errorCode !== 0) throw new DevError(`topic ${name} was not described: error ${topic?.errorCode}`);
+    return {
+      topicId: topic.topicId,
+      leaders: new Map(topic.partitions.map((one) => [one.partitionIndex, one.leaderId])),
+    };
   }
 
   async #metadata(address: string, names: readonly string[]) {

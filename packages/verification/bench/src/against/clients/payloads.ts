@@ -21,12 +21,25 @@ export function payloadLines(count: number, recordBytes: number): string {
 }
 
 /** Returns a compressed batch with one record. Its checksum is right, whatever number of records its header claims. */
-export async function compressedBatch(codec: Compression, claimedRecords: number): Promise<Uint8Array> {
-  const records = batchOf(1).subarray(BATCH_HEADER_BYTES);
+export function compressedBatch(codec: Compression, claimedRecords: number): Promise<Uint8Array> {
+  return withCompressed(batchOf(claimedRecords), batchOf(1).subarray(BATCH_HEADER_BYTES), codec);
+}
+
+/** Returns a batch whose records are lines of {@link payloadLines}. */
+export async function payloadBatch(count: number, recordBytes: number, codec?: Compression): Promise<Uint8Array> {
+  const builder = new BatchBuilder();
+  const nowMs = Date.now();
+  for (const line of payloadLines(count, recordBytes).split('\n'))
+    builder.append({ key: null, value: Buffer.from(line), headers: [] }, nowMs);
+  const batch = builder.finish(nativeChecksum);
+  return codec === undefined ? batch : await withCompressed(batch, batch.subarray(BATCH_HEADER_BYTES), codec);
+}
+
+async function withCompressed(batch: Uint8Array, records: Uint8Array, codec: Compression): Promise<Uint8Array> {
   const level = DEFAULT_LEVELS[codec];
   const compressed =
     codec === 'lz4' ? atOnce(compressLz4(records, level)) : await nodeCompression.compress(codec, records, level);
-  return withRecords(batchOf(claimedRecords), compressed, codec, nativeChecksum);
+  return withRecords(batch, compressed, codec, nativeChecksum);
 }
 
 function batchOf(records: number): Uint8Array {

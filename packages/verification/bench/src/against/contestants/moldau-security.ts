@@ -14,6 +14,8 @@ export type Security = (typeof SECURITIES)[number];
 export interface SecuritySetup {
   readonly cluster: Pick<LocalClusterOptions, 'port' | 'settings' | 'settingsOf'>;
   readonly listener: NonNullable<KafkaClientOptions['listener']>;
+  /** File with the certificate of the authority. */
+  readonly caFile: string;
   /** Call this when the cluster is ready. */
   createUser(kafkaBootstrap: readonly string[]): Promise<void>;
 }
@@ -31,10 +33,11 @@ export async function setUpSecurity(security: Security, directory: string): Prom
   const protocol = security === 'TLS' ? 'SSL' : 'SASL_SSL';
   const user = { name: 'bench', password: randomUUID() };
   const configFile = path.join(authority, 'load.properties');
+  const caFile = path.join(authority, 'ca.pem');
   const lines = [
     `security.protocol=${protocol}`,
     'ssl.truststore.type=PEM',
-    `ssl.truststore.location=${path.join(authority, 'ca.pem')}`,
+    `ssl.truststore.location=${caFile}`,
     'sasl.mechanism=SCRAM-SHA-256',
     `sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="${user.name}" password="${user.password}";`,
   ];
@@ -54,6 +57,7 @@ export async function setUpSecurity(security: Security, directory: string): Prom
       },
     },
     listener: { bootstrap, configFile },
+    caFile,
     createUser: async (kafkaBootstrap) => {
       await using client = createClient({ bootstrap: kafkaBootstrap.map((address) => `kafka://${address}`) });
       await client.admin().setPassword(user);

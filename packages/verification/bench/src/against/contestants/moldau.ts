@@ -1,13 +1,14 @@
-import { DevError, LocalCluster } from '@moldau/local-cluster';
+import { LocalCluster } from '@moldau/local-cluster';
 import { KafkaAdmin } from '../clients/kafka-admin.ts';
 import { KafkaClient } from '../clients/kafka-client.ts';
+import { pidsOf } from '../process-usage.ts';
 import type { Rivals } from '../rivals.ts';
 import { BROKERS, type Cluster, CONTROLLERS, type Contestant } from './contestant.ts';
 import { SECURITIES, type Security, setUpSecurity } from './moldau-security.ts';
 
 const RESTARTED = 'broker-1';
 /** By default a slow follower leaves the ISR for a while. Moldau would then wait for two copies, and Kafka for three. */
-const KEEP_SLOW_FOLLOWERS = ['replica.slow.time.max.ms', '0'] as const;
+export const KEEP_SLOW_FOLLOWERS = ['replica.slow.time.max.ms', '0'] as const;
 
 /** Each differs from `flushed`, which has the defaults, in one respect. */
 export type Variant = 'flushed' | 'replicated' | 'unvalidated' | Security;
@@ -59,11 +60,11 @@ class MoldauCluster implements Cluster {
   }
 
   brokerPids(): number[] {
-    return this.#pids('broker');
+    return pidsOf(this.#cluster, 'broker');
   }
 
   pids(): number[] {
-    return [...this.#pids('controller'), ...this.#pids('broker')];
+    return pidsOf(this.#cluster);
   }
 
   async restartBroker(): Promise<void> {
@@ -73,13 +74,5 @@ class MoldauCluster implements Cluster {
 
   close(): Promise<void> {
     return this.#cluster.killAll();
-  }
-
-  #pids(role: 'broker' | 'controller'): number[] {
-    const nodes = this.#cluster.nodes.filter(({ plan }) => plan.role === role);
-    return nodes.map((node) => {
-      if (node.pid !== undefined) return node.pid;
-      throw new DevError(`${node.plan.name} is not running: ${node.lastWords.trim()}`);
-    });
   }
 }

@@ -4,22 +4,22 @@ import { syncBuiltinESMExports } from 'node:module';
 import { createServer, Socket } from 'node:net';
 import { constants, type PerformanceEntry, PerformanceObserver } from 'node:perf_hooks';
 import { Duplex } from 'node:stream';
+import { GCProfiler, getHeapStatistics } from 'node:v8';
+import { isMainThread } from 'node:worker_threads';
+import { counterAddress, type WorkCounts } from './work-counts.ts';
 
-// Loaded into a node before its own code (`node --import`). It counts the node's work, and returns the current counts
-// on each connection to the socket file `$WORK_COUNTER-<process id>`.
+// Loaded into a node before its own code (`node --import`). It counts the work of the node's main thread, and returns
+// the current counts on each connection to its socket.
 
-/** Counts since the start of the process. */
-export interface WorkCounts {
-  /** Size of buffers that JavaScript code allocated. Buffers into which Node reads from sockets are not included. */
-  allocatedBytes: number;
-  fileWrites: number;
-  fileSyncs: number;
-  /** Writes to TCP sockets, and messages to HTTP/2 streams. Node combines all those of one turn into one write. */
-  socketWrites: number;
-  fullCollections: number;
-}
-
-const counts: WorkCounts = { allocatedBytes: 0, fileWrites: 0, fileSyncs: 0, socketWrites: 0, fullCollections: 0 };
+const counts: WorkCounts = {
+  allocatedBytes: 0,
+  copiedBytes: 0,
+  heapBytes: 0,
+  fileWrites: 0,
+  fileSyncs: 0,
+  socketWrites: 0,
+  fullCollections: 0,
+};
 
 type Method = (this: unknown, ...given: unknown[]) => unknown;
 
@@ -36,13 +36,25 @@ function watch(owner: object, name: string, count: (result: unknown, self: unkno
 
 function allocated(made: unknown, source: unknown): void {
   // A view of an ArrayBuffer allocates nothing.
-  if (!(source instanceof ArrayBuffer)) counts.allocatedBytes += (made as Uint8Array).byteLength;
+  if (source instanceof ArrayBuffer || source instanceof SharedArrayBuffer) return;
+  counts.allocatedBytes += (made as Uint8Array).byteLength;
+  if (typeof source === 'object') counts.copiedBytes += (made as Uint8Array).byteLength;
 }
 
 for (const name of ['alloc', 'allocUnsafe', 'allocUnsafeSlow', 'concat', 'from']) {
   watch(Buffer, name, (made, _, [source]) => allocated(made, source));
 }
-watch(Object.getPrototypeOf(Uint8Array.prototype) as object, 'slice', (made) => allocated(made, undefined));
+const typedArrays = Object.getPrototypeOf(Uint8Array.prototype) as object;
+watch(typedArrays, 'slice', allocated);
+watch(typedArrays, 'set', (_, __, [source]) => {
+  if (ArrayBuffer.isView(source)) counts.copiedBytes += source.byteLength;
+});
+watch(typedArrays, 'copyWithin', (_, bytes, [, start, end]) => {
+  counts.copiedBytes += (bytes as Uint8Array).subarray(start as number, end as number | undefined).byteLength;
+});
+watch(Buffer.prototype, 'copy', (bytes) => {
+  counts.copiedBytes += bytes as number;
+});
 globalThis.Uint8Array = new Proxy(Uint8Array, {
   construct(type, given: unknown[], made): object {
     const bytes = Reflect.construct(type, given, made) as object;
@@ -83,10 +95,24 @@ new PerformanceObserver((list) => {
   }
 }).observe({ entryTypes: ['gc'] });
 
-const { WORK_COUNTER: address } = process.env;
-createServer((socket) => {
-  askers.add(socket);
-  socket.end(JSON.stringify(counts));
-})
-  .listen(`${address}-${process.pid}`)
-  .unref();
+const collections = new GCProfiler();
+let collectedBytes = 0;
+
+/** Returns the size of all objects so far: those that were collected, and those that are still in the heap. */
+function heapBytes(): number {
+  for (const { beforeGC, afterGC } of collections.stop().statistics)
+    collectedBytes += beforeGC.heapStatistics.usedHeapSize - afterGC.heapStatistics.usedHeapSize;
+  collections.start();
+  return collectedBytes + getHeapStatistics().used_heap_size;
+}
+
+if (isMainThread) {
+  collections.start();
+  createServer((socket) => {
+    askers.add(socket);
+    counts.heapBytes = heapBytes();
+    socket.end(JSON.stringify(counts));
+  })
+    .listen(counterAddress(process.pid))
+    .unref();
+}
