@@ -59,7 +59,7 @@ const COMMANDS = {
   kubernetes: ['test-e2e/kubernetes/main.ts'],
   check: ['scripts/check.ts'],
   tidy: ['scripts/tidy.ts'],
-  gen: ['scripts/gen-proto.ts'],
+  gen: ['scripts/gen.ts'],
   lib: ['scripts/build-lib.ts', '--write-dependencies'],
   pack: ['scripts/pack.ts'],
   format: ['node_modules/@biomejs/biome/bin/biome', 'check', '--write', '.'],

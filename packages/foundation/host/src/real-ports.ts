@@ -1,4 +1,5 @@
 import type { Logger, LogThreshold, Ports } from '@moldau/base';
+import { foldedChecksum } from './folded-checksum.ts';
 import { openLevelStore } from './level-store.ts';
 import { nativeChecksum } from './native-checksum.ts';
 import { NodeByteStreams } from './node-byte-streams.ts';
@@ -24,7 +25,7 @@ export function realPorts(options: {
     random: new NodeRandom(),
     disk: new NodeDisk(),
     byteStreams: new NodeByteStreams(),
-    checksum: nativeChecksum,
+    checksum: foldedChecksum(nativeChecksum),
     compression: nodeCompression,
     crypto: nodeCrypto,
     logger,

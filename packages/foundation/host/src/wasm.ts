@@ -1,0 +1,33 @@
+/**
+ * WebAssembly, where the process can have it. It cannot with `--jitless`, on a processor without SIMD, or if `ulimit -v`
+ * leaves no room for the addresses that each memory reserves. The functions then return undefined.
+ */
+
+export interface WasmMemory {
+  readonly buffer: ArrayBuffer;
+}
+
+// Only TypeScript's library for browsers declares this global.
+declare const WebAssembly: {
+  readonly Module: new (bytes: Uint8Array) => object;
+  readonly Instance: new (module: object) => { readonly exports: unknown };
+  readonly Memory: new (pages: { initial: number; maximum: number }) => WasmMemory;
+  readonly CompileError: new () => Error;
+};
+
+/** Returns the exports of a module from `gen/`. */
+export function loadWasm<Exports>(base64: string): Exports | undefined {
+  return ifAvailable(
+    () => new WebAssembly.Instance(new WebAssembly.Module(Buffer.from(base64, 'base64'))).exports as Exports,
+  );
+}
+
+function ifAvailable<T>(create: () => T): T | undefined {
+  if (typeof WebAssembly === 'undefined') return undefined;
+  try {
+    return create();
+  } catch (error) {
+    if (error instanceof WebAssembly.CompileError || error instanceof RangeError) return undefined;
+    throw error;
+  }
+}

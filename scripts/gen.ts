@@ -1,0 +1,3 @@
+// Writes all generated code.
+import './gen-proto.ts';
+import './gen-wasm.ts';
