@@ -6,7 +6,7 @@
  */
 import type { BrokerEpoch, Logger, NodeId, Ports } from '@moldau/base';
 import { Coordinators, outageProblem, type StorageMetadata } from '@moldau/coordinators';
-import { brokerDynamicConfig, zonesIn } from '@moldau/metadata';
+import { brokerDynamicConfig, domainsIn, zonesIn } from '@moldau/metadata';
 import {
   BrokerProblems,
   BrokerReports,
@@ -263,6 +263,7 @@ function wirePartitionContext(
       return broker && { epoch: broker.brokerEpoch, fenced: broker.fenced, shuttingDown: broker.shuttingDown };
     },
     zoneOf: (id) => zonesIn(observer.image)(id),
+    domainOf: (id) => domainsIn(observer.image)(id),
     lagMsMax: () => dynamicConfig().replicaLagTimeMsMax,
     paces: new FollowerPaces(() => {
       const { replicaSlowTimeMsMax } = dynamicConfig();

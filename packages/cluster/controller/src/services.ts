@@ -42,7 +42,7 @@ export function controllerHandlers(
 
   const service = ControllerService;
   return [
-    decided(service.registerBroker, registerBroker),
+    decided(service.registerBroker, (image, request) => registerBroker(image, request, quorum.state.voters)),
     decided(service.alterPartition, alterPartition, ({ brokerId }) => ({ text: '', brokerId, isProposal: true })),
     decided(service.reportReplicas, reportReplicas, ({ brokerId, replicas }) => {
       const faults = [

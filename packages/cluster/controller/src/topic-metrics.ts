@@ -1,5 +1,5 @@
 import { gauge, type MetricSample } from '@moldau/base';
-import { type ClusterImage, replicationFactor } from '@moldau/metadata';
+import { type ClusterImage, domainsIn, isUnderReplicated } from '@moldau/metadata';
 
 /**
  * The metadata of topics under the names of kafka-exporter. They come from the active controller, because a partition
@@ -10,13 +10,14 @@ export function* topicSamples(image: ClusterImage): Iterable<MetricSample> {
   yield gauge('kafka_brokers', 'Brokers that clients can use', unfenced.length);
   for (const { name, partitions } of image.topics.values())
     yield gauge('kafka_topic_partitions', 'Partitions of the topic', partitions.length, { topic: name });
+  const domainOf = domainsIn(image);
   const prefix = 'kafka_topic_partition';
   for (const { name, partitions } of image.topics.values()) {
     for (const state of partitions) {
       const { leader, isr, replicas } = state;
       const labels = { topic: name, partition: String(state.partition) };
       const isPreferred = Number(leader === replicas[0]?.brokerId);
-      const isUnder = Number(isr.length < replicationFactor(state));
+      const isUnder = Number(isUnderReplicated(isr, state, domainOf));
       yield gauge(`${prefix}_leader`, 'Id of the leader; -1 for none', leader, labels);
       yield gauge(`${prefix}_leader_is_preferred`, '1 if the first replica leads', isPreferred, labels);
       yield gauge(`${prefix}_replicas`, 'Replicas of the partition', replicas.length, labels);

@@ -184,3 +184,17 @@ describe('stop reservations', () => {
     expect((await cluster.ask(14)).allowed).toBe(true);
   });
 });
+
+test('may-stop: a yes for a shard reserves its unit, also a shard that restarts before the unit stops', async () => {
+  const cluster = await new Cluster(1).start();
+  const empty = new TestBroker(cluster.world, 4);
+  empty.unit = 1;
+  await empty.join(cluster.active);
+  expect((await cluster.ask(4)).allowed).toBe(true);
+  expect(await reasonsOf(cluster.ask(2))).toContain('broker 1 has reserved a stop');
+
+  await cluster.world.settle(cluster.broker(1).register(cluster.active));
+  expect(await reasonsOf(cluster.ask(2))).toContain('broker 1 has reserved a stop');
+  await cluster.world.settle(empty.register(cluster.active));
+  expect(await reasonsOf(cluster.ask(2))).toContain('broker 1 is not in sync');
+});

@@ -189,6 +189,7 @@ function costBytes({ part }: FollowMetadataResponse): number {
 
 /** A broker that registers, sends heartbeats and follows the metadata, but stores no records. */
 export class TestBroker {
+  unit: number | undefined;
   readonly brokerId: NodeId;
   readonly process: SimProcess;
   readonly address: string;
@@ -254,7 +255,7 @@ export class TestBroker {
           kafkaAddress: '',
           kafkaListeners: [],
           objectStore: undefined,
-          unit: undefined,
+          unit: this.unit,
           rack: '',
           host: '',
           directories: [{ directoryId: this.directoryId, verdict: options.verdict ?? 'clean' }],

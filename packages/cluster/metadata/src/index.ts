@@ -11,6 +11,7 @@ export * from './configs/skipped-records.ts';
 export * from './configs/tiering-problems.ts';
 export * from './configs/topic-config.ts';
 export * from './configs/topic-config-problems.ts';
+export * from './failure-domains.ts';
 export { isLevelTooLow } from './feature-level.ts';
 export * from './features.ts';
 export { advanceImage, applyBatch, decodeBatch, encodeBatch, METADATA_BATCH_VERSION } from './image/apply-batch.ts';

@@ -178,5 +178,5 @@ export class MemoryStore implements KeyValueStore {
 
 /** The minimum of a topic that requires replicas and no zones. */
 export function minimumOf(minInsyncReplicas: number): InSyncMinimum {
-  return { minInsyncReplicas, minInsyncZones: 1, zoneOf: () => '' };
+  return { minInsyncReplicas, minInsyncZones: 1, zoneOf: () => '', domainOf: (brokerId) => brokerId };
 }

@@ -78,6 +78,7 @@ describe('explicit assignment', () => {
     firstPartition: 2,
     replicationFactor: 2,
     isRegistered: (id: number) => id <= 3,
+    domainOf: (id: number) => id,
     isCordoned: () => false,
     isActive: (id: number) => id <= 2,
   };

@@ -93,11 +93,13 @@ function isObstacle(error: unknown): error is Error {
   );
 }
 
-/** Whether the cluster will never accept this node: it belongs to another cluster, or its version is not supported. */
+/** Whether the cluster will never accept this node: it belongs to another cluster, its version is not supported, or its unit is wrong. */
 function isRejection(reason: unknown): reason is RequestError {
   return (
     reason instanceof RequestError &&
-    (reason.code === 'INCONSISTENT_CLUSTER_ID' || reason.code === 'UNSUPPORTED_VERSION')
+    (reason.code === 'INCONSISTENT_CLUSTER_ID' ||
+      reason.code === 'UNSUPPORTED_VERSION' ||
+      reason.code === 'INVALID_CONFIG')
   );
 }
 

@@ -1,7 +1,7 @@
 /** Plans another replication factor. Replicas are only added or only removed, so the leaders stay. */
 import { present } from '@moldau/base';
 import { type BrokerDescription, type PartitionDescription, partitionKey, type TopicDescription } from '@moldau/client';
-import { moveReplicas } from '@moldau/metadata';
+import { countDomains, moveReplicas, shardsRemark } from '@moldau/metadata';
 import { eligibleBrokerIds, isMoving, PlanError, type PlannedMove, planPlacements, targetOf } from './move-plans.ts';
 
 /**
@@ -28,8 +28,11 @@ export function planFactor(
     );
   }
   const tooFew = (): PlanError =>
-    new PlanError('TOO_FEW_BROKERS', `topic ${topic.name} needs ${factor} brokers that run and are not cordoned`);
-  if (factor > brokers.length) throw tooFew();
+    new PlanError(
+      'TOO_FEW_BROKERS',
+      `topic ${topic.name} needs ${factor} brokers that run and are not cordoned${shardsRemark(brokers)}`,
+    );
+  if (factor > countDomains(brokers)) throw tooFew();
   const byId = new Map(brokers.map((broker) => [broker.brokerId, broker]));
   const counts = new Map<number, number>();
   const placed = moveReplicas({

@@ -26,6 +26,7 @@ export {
   rejectWhileDown,
   runningBrokerIds,
   targetOf,
+  wholeUnits,
 } from './move-plans.ts';
 export { alterMoves, setMoveRate } from './moves.ts';
 export { offsetRanges } from './offset-ranges.ts';

@@ -10,7 +10,7 @@ import {
   type TopicUsage,
   type TrafficCounts,
 } from '@moldau/client';
-import { addLoad, type BrokerSpace, type Load, noLoad } from '@moldau/metadata';
+import { addLoad, type BrokerSpace, type DomainMember, type Load, noLoad, shardsOfUnit } from '@moldau/metadata';
 import { type Call, unlessRejected } from './call.ts';
 import { sumOf } from './replica-sizes.ts';
 
@@ -34,7 +34,7 @@ interface Sample {
 /** Watches the traffic for `durationMs`, unless there has never been any. @throws MoldauError */
 export async function measureLoads(
   client: Client,
-  brokers: readonly { readonly brokerId: number }[],
+  brokers: readonly DomainMember[],
   durationMs: number,
   call: Call,
 ): Promise<ClusterLoads> {
@@ -48,7 +48,7 @@ export async function measureLoads(
     !(first.traffic instanceof MoldauError) && first.traffic.brokers.some((each) => each.bytesIn + each.bytesOut > 0);
   const last = isUsed ? await sleep(client.ports.timers, durationMs, call.signal).then(take) : first;
   const { partitions, gaps } = loadsBetween(first, last);
-  const spaces = (await Promise.all(brokers.map(({ brokerId }) => spaceOf(admin, brokerId, call)))).filter(
+  const spaces = (await Promise.all(brokers.map(({ brokerId }) => spaceOf(admin, brokers, brokerId, call)))).filter(
     (each) => each !== undefined,
   );
   if (spaces.length === brokers.length) return { partitions, gaps, spaces: new Map(spaces) };
@@ -120,12 +120,19 @@ export function ratesSince(earlier: readonly BrokerTraffic[], now: BrokerTraffic
   });
 }
 
-async function spaceOf(admin: Admin, brokerId: number, call: Call): Promise<[number, BrokerSpace] | undefined> {
+async function spaceOf(
+  admin: Admin,
+  brokers: readonly DomainMember[],
+  brokerId: number,
+  call: Call,
+): Promise<[number, BrokerSpace] | undefined> {
   const all = await unlessRejected(call, admin.describeLogDirs(brokerId, { ...call, withSpace: true }));
   const online = all instanceof MoldauError ? [] : all.filter(({ problem }) => problem === '');
   const used = sumOf(online.map(({ sizeBytes }) => sizeBytes ?? null));
   const open = new Map(online.filter((each) => !each.cordoned).map((each) => [each.fileSystem ?? each.path, each]));
   const free = sumOf([...open.values()].map(({ usableBytes }) => usableBytes ?? null));
   if (used === null || free === null || online.length === 0) return undefined;
-  return [brokerId, { capacityBytes: Math.max(used + free, 1), roomBytes: free * FREE_SHARE_MAX }];
+  // The shards of a unit share its disks, and each of them reports all their free space.
+  const share = free / shardsOfUnit(brokers, brokerId).length;
+  return [brokerId, { capacityBytes: Math.max(used + share, 1), roomBytes: share * FREE_SHARE_MAX }];
 }

@@ -6,7 +6,17 @@ import {
   partitionKey,
   type TopicDescription,
 } from '@moldau/client';
-import { type BrokerSpace, balanceReplicas, evenLoads, moveReplicas, noLoad } from '@moldau/metadata';
+import {
+  type BrokerSpace,
+  balanceReplicas,
+  domainsIn,
+  evenLoads,
+  moveReplicas,
+  noLoad,
+  shardsOfUnit,
+  shardsRemark,
+  sharedUnitText,
+} from '@moldau/metadata';
 import type { ClusterLoads } from './measure-loads.ts';
 
 /** Brokers that do not tell their space count as equal. */
@@ -106,25 +116,40 @@ export function planPlacements(
   });
 }
 
-/** Moves all replicas of this broker to others, and no other replica. @throws PlanError as {@link planMoves} */
-export function planDrain({ brokers, topics }: Cluster, brokerId: number): PlannedMove[] {
-  checkBrokers(brokers, [brokerId]);
+/** Moves all replicas of these brokers to others, and no other replica. @throws PlanError as {@link planMoves} */
+export function planDrain({ brokers, topics }: Cluster, ...brokerIds: readonly number[]): PlannedMove[] {
+  checkBrokers(brokers, brokerIds);
+  const leaving = new Set(brokerIds);
   let start = 0;
   return topics.flatMap((topic) => {
-    const isOnIt = (each: PartitionDescription): boolean => targetOf(each).includes(brokerId);
-    const moving = topic.partitions.filter(isOnIt);
+    const isOnThem = (each: PartitionDescription): boolean => targetOf(each).some((id) => leaving.has(id));
+    const moving = topic.partitions.filter(isOnThem);
     const placed = moveReplicas({
       brokers,
       targets: eligibleBrokerIds(brokers),
-      leaving: new Set([brokerId]),
+      leaving,
       partitions: moving.map(targetOf),
-      existing: topic.partitions.filter((each) => !isOnIt(each)).map(targetOf),
+      existing: topic.partitions.filter((each) => !isOnThem(each)).map(targetOf),
       even: false,
       start,
     });
     start += moving.length;
     return changes(topic, moving, placed, brokers);
   });
+}
+
+/** Returns all shards of the units of these brokers. @throws PlanError for a broker that is not known to be in one */
+export function wholeUnits(brokers: readonly BrokerDescription[], brokerIds: readonly number[]): number[] {
+  checkBrokers(brokers, brokerIds);
+  const isInUnit = (id: number): boolean =>
+    brokers.some(({ brokerId, unit }) => unit === id || (brokerId === id && unit !== undefined));
+  const alone = brokerIds.find((id) => !isInUnit(id));
+  if (alone !== undefined) {
+    const hint =
+      'name the broker alone; if it is a shard, connect over gRPC, because the Kafka protocol shows no units';
+    throw new PlanError('USAGE', `broker ${alone} is not a shard of a unit`, hint);
+  }
+  return [...new Set(brokerIds.flatMap((id) => shardsOfUnit(brokers, id)))];
 }
 
 /**
@@ -236,14 +261,18 @@ function changes(
   brokers: readonly BrokerDescription[],
 ): PlannedMove[] {
   const running = runningBrokerIds(brokers);
+  const domainOf = domainsIn({ brokers: new Map(brokers.map((broker) => [broker.brokerId, broker])) });
   return partitions.flatMap((each, index): PlannedMove[] => {
     const [from, to] = [targetOf(each), placed[index]];
     const name = partitionKey({ topic: topic.name, partition: each.partition });
     if (to === undefined) {
-      const message = `${name} needs more brokers: too few of the allowed ones are running and not cordoned`;
+      const message = `${name} needs more brokers: too few of the allowed ones are running and not cordoned${shardsRemark(brokers)}`;
       throw new PlanError('TOO_FEW_BROKERS', message);
     }
     if (from.length === to.length && from.every((id, at) => to[at] === id)) return [];
+    const shared = sharedUnitText(to, domainOf);
+    if (shared !== undefined)
+      throw new PlanError('USAGE', `${name} would be on ${shared}`, 'name at most one shard of each unit');
     const adding = to.filter((id) => !each.replicas.includes(id));
     const absent = adding.find((id) => !running.has(id));
     if (absent !== undefined) {

@@ -201,3 +201,45 @@ test('rate: units are those of bytes, and anything else is rejected', () => {
   for (const text of ['', '0', '-1', '5Mb', '5M', '1e3', '9'.repeat(20)])
     expect(() => bytesPerSecond(text), text).toThrow('bytes per second');
 });
+
+describe('units', () => {
+  /** Brokers 3 and 4 are a unit, and broker 5 is empty. */
+  function withUnit(): ScriptedCluster {
+    const cluster = fourBrokers();
+    cluster.brokerIds = [1, 2, 3, 4, 5];
+    cluster.units.set(3, 3).set(4, 3);
+    return cluster;
+  }
+
+  const holders = ({ changes }: ScriptedCluster): Set<number> =>
+    new Set(
+      changes
+        .flatMap(([, request]) => (request as Partial<AlterPartitionReassignmentsRequest>).reassignments ?? [])
+        .flatMap(({ replicas }) => replicas?.brokerIds ?? []),
+    );
+
+  test('broker list has their column only if there are any', async () => {
+    expect((await withUnit().run(['broker', 'list'])).out).toMatch(/ID +UNIT +STATE.*\n +4 +3 +active/s);
+    expect((await fourBrokers().run(['broker', 'list'])).out).not.toContain('UNIT');
+  });
+
+  test.each([
+    ['4 --unit', [1, 2, 5]],
+    ['3 5', [1, 2, 4]],
+    ['1', [2, 3, 5]],
+  ])('broker drain %s leaves the replicas on %j', async (words, expected) => {
+    const cluster = withUnit();
+    expect((await cluster.run(['broker', 'drain', ...words.split(' '), '--yes'])).code).toBe(0);
+    expect(holders(cluster)).toEqual(new Set(expected));
+  });
+
+  test.each([
+    ['broker drain 1 5', 'the shards of a unit count as one broker'],
+    ['broker drain 1 --unit', 'broker 1 is not a shard of a unit'],
+    ['reassign apply orders/0 --replicas 1,3,4', 'brokers 3 and 4, which are shards of unit 3'],
+  ])('%s is rejected', async (words, text) => {
+    const cluster = withUnit();
+    expect((await cluster.run([...words.split(' '), '--yes'])).err).toContain(text);
+    expect(cluster.changes).toEqual([]);
+  });
+});

@@ -3,6 +3,7 @@ import {
   Backoff,
   type BrokerEpoch,
   type Clock,
+  type ErrorCode,
   errorCodeFromNumber,
   type Logger,
   type MetadataOffset,
@@ -14,6 +15,7 @@ import {
   type RpcStream,
   type RpcStreamEvents,
   randomUuid,
+  requiredLevel,
   sleep,
   type Timer,
   type Timers,
@@ -54,6 +56,8 @@ const RETRY_MS_MIN = 20;
 const RETRY_MS_MAX = 500;
 /** Number of unanswered heartbeats after which the stream is replaced. */
 const UNANSWERED_MAX = 64;
+/** With these errors a registration fails in the same way until an operator changes this broker. */
+const FINAL_CODES: readonly ErrorCode[] = ['INCONSISTENT_CLUSTER_ID', 'UNSUPPORTED_VERSION', 'INVALID_CONFIG'];
 
 type BrokerStatus = Pick<HeartbeatRequest, 'appliedOffset' | 'ready' | 'patienceMs'>;
 
@@ -126,8 +130,8 @@ export class Registration {
   /**
    * Registers and sends heartbeats until {@link close}.
    *
-   * @throws RequestError when the cluster will never accept this broker: it belongs to another cluster, or its version
-   *   is not supported
+   * @throws RequestError when the cluster will never accept this broker: it belongs to another cluster, its version
+   *   is not supported, or it may not be in its unit
    */
   async run(): Promise<void> {
     const backoff = new Backoff(this.#ports.random, { msMin: RETRY_MS_MIN, msMax: RETRY_MS_MAX });
@@ -139,11 +143,19 @@ export class Registration {
         if (this.#closed) return;
         await this.#beat(controller, brokerEpoch, backoff);
       } catch (error) {
-        if (!(error instanceof RpcError || error instanceof RequestError) || isFinal(error)) throw error;
+        if (!(error instanceof RpcError || error instanceof RequestError)) throw error;
+        if (error instanceof RequestError && FINAL_CODES.includes(error.code)) throw this.#withRemedy(error);
         if (!this.#closed) this.#logger.warn('registration with the controller failed', { err: error });
       }
       if (!this.#closed) await sleep(this.#timers, backoff.next());
     }
+  }
+
+  /** Adds what a shard needs to a rejection for its level. A controller of an older version cannot say that. */
+  #withRemedy(error: RequestError): RequestError {
+    if (error.code !== 'UNSUPPORTED_VERSION' || this.#facts().record.unit === undefined) return error;
+    const message = `Broker ${this.#brokerId} is a shard of a unit, and does not support the level of this cluster. Run it as a single broker for now. A unit needs ${requiredLevel(17)}`;
+    return new RequestError(error.code, message, { cause: error });
   }
 
   /** Sends a heartbeat at once, because a status that the controller waits for has changed. */
@@ -231,13 +243,6 @@ export class Registration {
     this.#events.committed(response.committedOffset);
     if (response.mayShutDown && this.#wantsShutdown) this.#onShutdown?.(response.committedOffset);
   }
-}
-
-/** The request fails in the same way until an operator changes this broker. */
-function isFinal(error: RpcError | RequestError): boolean {
-  return (
-    error instanceof RequestError && (error.code === 'INCONSISTENT_CLUSTER_ID' || error.code === 'UNSUPPORTED_VERSION')
-  );
 }
 
 /** `lost`: search for the controller. `refused`: the same, after an error in a response. `void`: register again. */

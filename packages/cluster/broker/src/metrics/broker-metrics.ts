@@ -1,6 +1,6 @@
 import { counter, gauge, type MetricSample } from '@moldau/base';
 import type { GroupCoordinator, TransactionCoordinator } from '@moldau/coordinators';
-import { isReassigning, replicationFactor } from '@moldau/metadata';
+import { isReassigning, isUnderReplicated } from '@moldau/metadata';
 import { type BrokerSeries, lagSamples, type MeasuredLag, partitionLagSamples } from '@moldau/monitoring';
 import type { StorageCoordinator, Tiering } from '@moldau/object-storage';
 import type { AuditLog } from '../access/audit/audit-log.ts';
@@ -56,7 +56,7 @@ export function* brokerSamples(of: {
   yield gauge(
     `${manager}_underreplicatedpartitions`,
     'Led partitions with a replica outside the ISR',
-    count(led, (each) => isrSize(each) < replicationFactor(each.state)),
+    count(led, ({ leader, state, minimum }) => isUnderReplicated((leader ?? state).isr, state, minimum.domainOf)),
   );
   yield gauge(
     `${manager}_underminisrpartitioncount`,
@@ -172,10 +172,6 @@ function* topicSamples(prefix: string, topic: string, counters: TopicCounters): 
   yield counter(`${prefix}_totalfetchrequests_total`, 'Subscriptions of consumers', counters.fetchRequests, labels);
   yield counter(`${prefix}_failedproducerequests_total`, 'Batches rejected', counters.failedProduceRequests, labels);
   yield counter(`${prefix}_failedfetchrequests_total`, 'Subscriptions rejected', counters.failedFetchRequests, labels);
-}
-
-function isrSize(partition: Partition): number {
-  return partition.leader?.isr.length ?? partition.state.isr.length;
 }
 
 function count(partitions: readonly Partition[], is: (partition: Partition) => boolean): number {

@@ -1,5 +1,5 @@
 import { gauge, type MetricSample } from '@moldau/base';
-import { meetsMinimum, replicationFactor } from '@moldau/metadata';
+import { isUnderReplicated, meetsMinimum } from '@moldau/metadata';
 import type { Partition } from '../partitions/partition.ts';
 import { isLedHere } from '../requests/leadership.ts';
 
@@ -13,13 +13,13 @@ export function* partitionSamples(partitions: readonly Partition[]): Iterable<Me
     const { leader, history, state } = partition;
     const labels = { topic: partition.topic, partition: String(partition.partition) };
     const isAtMinIsr = isAtMinimum(partition);
-    const isUnderReplicated = leader.isr.length < replicationFactor(state);
+    const lacksCopy = isUnderReplicated(leader.isr, state, partition.minimum.domainOf);
     const cluster = 'kafka_cluster_partition';
     // All values are read before the first `yield`, after which the leadership may end.
     const samples = [
       gauge(`${cluster}_underminisr`, '1 if the partition cannot take acks=all', Number(!leader.hasMinIsr), labels),
       gauge(`${cluster}_atminisr`, '1 if the ISR has exactly its minimum size', Number(isAtMinIsr), labels),
-      gauge(`${cluster}_underreplicated`, '1 if a replica is outside the ISR', Number(isUnderReplicated), labels),
+      gauge(`${cluster}_underreplicated`, '1 if a replica is outside the ISR', Number(lacksCopy), labels),
     ];
     if (history.startOffset !== undefined)
       samples.push(gauge('kafka_topic_partition_oldest_offset', 'Log start offset', history.startOffset, labels));
@@ -30,8 +30,8 @@ export function* partitionSamples(partitions: readonly Partition[]): Iterable<Me
   }
 }
 
-/** Whether the ISR is enough, but has a member without which it would lack a replica or a zone. */
+/** Whether the ISR is enough, but has a broker or unit without which it would lack a replica or a zone. */
 export function isAtMinimum({ isr, state, minimum }: Partition): boolean {
-  const without = (lost: number): number[] => isr.filter((id) => id !== lost);
+  const without = (lost: number): number[] => isr.filter((id) => minimum.domainOf(id) !== minimum.domainOf(lost));
   return meetsMinimum(isr, state, minimum) && isr.some((id) => !meetsMinimum(without(id), state, minimum));
 }

@@ -1,5 +1,5 @@
 import type { Clock, NodeId, PartitionId } from '@moldau/base';
-import type { ZoneOf } from '@moldau/metadata';
+import type { DomainOf, ZoneOf } from '@moldau/metadata';
 import type { Turn } from '../turn.ts';
 import type { BrokerCounters } from './counters.ts';
 import type { FollowerPaces } from './follower-paces.ts';
@@ -20,6 +20,8 @@ export interface PartitionContext {
   readonly broker: (brokerId: NodeId) => BrokerView | undefined;
   /** Zone of a broker in the applied metadata. */
   readonly zoneOf: ZoneOf;
+  /** Failure domain of a broker in the applied metadata. */
+  readonly domainOf: DomainOf;
   readonly lagMsMax: () => number;
   readonly paces: FollowerPaces;
   /** The only partitions that periodic tasks visit. A partition adds itself, and is removed when it is at rest. */

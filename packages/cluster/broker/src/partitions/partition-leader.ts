@@ -7,7 +7,7 @@ import {
   type Offset,
   type PartitionEpoch,
 } from '@moldau/base';
-import { secondsText } from '@moldau/metadata';
+import { countCopies, type DomainOf, secondsText } from '@moldau/metadata';
 import type { FollowerPaces } from './follower-paces.ts';
 import { Straggler } from './straggler.ts';
 
@@ -43,6 +43,7 @@ export interface LeaderStart {
   readonly countedEnd: Offset;
   /** Whether an ISR meets the topic's minimums of replicas and zones. Asked only when the ISR or the rule changes. */
   readonly isEnough: IsEnough;
+  readonly domainOf: DomainOf;
   /** Shared by all partitions that this broker leads. */
   readonly paces: FollowerPaces;
   readonly nowMs: number;
@@ -116,6 +117,7 @@ export class PartitionLeader {
   readonly #nodeId: NodeId;
   readonly #followers = new Map<NodeId, Follower>();
   readonly #paces: FollowerPaces;
+  readonly #domainOf: DomainOf;
   readonly #straggler = new Straggler();
   readonly #startedMs: number;
   #replicas: readonly NodeId[];
@@ -138,6 +140,7 @@ export class PartitionLeader {
     this.epochStart = start.epochStart;
     this.#nodeId = start.nodeId;
     this.#paces = start.paces;
+    this.#domainOf = start.domainOf;
     this.#startedMs = start.nowMs;
     this.#replicas = start.replicas;
     this.#isr = start.isr;
@@ -525,7 +528,7 @@ export class PartitionLeader {
 
   /** Whether these members can do without a slow follower. */
   #isSafe(isr: readonly NodeId[]): boolean {
-    return isr.length >= COPIES_MIN && this.#isEnough(isr);
+    return countCopies(isr, this.#domainOf) >= COPIES_MIN && this.#isEnough(isr);
   }
 
   /**

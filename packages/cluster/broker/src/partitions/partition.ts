@@ -10,6 +10,7 @@ import {
 } from '@moldau/base';
 import { type AppendResult, NO_PRODUCERS, type PartitionLog, type TransactionEnd } from '@moldau/log';
 import {
+  countCopies,
   hasReplica,
   type InSyncMinimum,
   isReplicaOffline,
@@ -164,7 +165,7 @@ export class Partition implements TurnTask {
   /** What the topic requires of the ISR. */
   get minimum(): InSyncMinimum {
     const { minInsyncReplicas, minInsyncZones } = this.#config;
-    return { minInsyncReplicas, minInsyncZones, zoneOf: this.#context.zoneOf };
+    return { minInsyncReplicas, minInsyncZones, zoneOf: this.#context.zoneOf, domainOf: this.#context.domainOf };
   }
 
   get leader(): PartitionLeader | undefined {
@@ -247,7 +248,7 @@ export class Partition implements TurnTask {
     const hasOlder = startOffset < Math.min(endOffset, log.startOffset);
     if (!hasOlder || endOffset <= (history.keepFrom ?? history.deletedBelow)) return false;
     const isOpening = history.manifest === undefined && this.#context.clock.nowMs() < this.#ledSinceMs + OPENING_MS;
-    return isOpening || (leader?.hasMinIsr === true && this.isr.length > 1);
+    return isOpening || (leader?.hasMinIsr === true && countCopies(this.isr, this.#context.domainOf) > 1);
   }
 
   /** Applies a change of the metadata or of the topic's configs. */
@@ -298,6 +299,7 @@ export class Partition implements TurnTask {
       highWatermark: Math.min(this.log.highWatermark, this.log.endOffset),
       countedEnd: this.countedEnd,
       isEnough: this.#isEnough,
+      domainOf: this.#context.domainOf,
       paces: this.#context.paces,
       nowMs: this.#context.clock.nowMs(),
     });

@@ -8,7 +8,7 @@ import {
   type TopicId,
 } from '@moldau/base';
 import { beginsUnjoined } from '@moldau/coordinators';
-import { allowsTransactions, isInternalTopic, type TopicConfig, zoneShortage } from '@moldau/metadata';
+import { allowsTransactions, isInternalTopic, sharedUnitText, type TopicConfig, zoneShortage } from '@moldau/metadata';
 import type { Acknowledged } from '@moldau/proto';
 import { type BatchHeader, isTransactional, type RecordBatches, withAppendTime } from '@moldau/records';
 import type { Access } from '../access/authorization/access.ts';
@@ -229,9 +229,11 @@ function leaderRejection(context: RequestContext, ask: ProduceAsk, partition: Pa
 /** Returns a clause that says which minimum the in-sync replicas miss. */
 export function isrShortage({ leader, minimum }: LedPartition): string {
   const shortage = zoneShortage(leader.isr, minimum);
-  return shortage === undefined
+  if (shortage !== undefined) return `the in-sync replicas are in ${shortage}`;
+  const shared = sharedUnitText(leader.isr, minimum.domainOf);
+  return shared === undefined
     ? `only ${leader.isr.length} replicas are in sync, fewer than min.insync.replicas`
-    : `the in-sync replicas are in ${shortage}`;
+    : `fewer copies than min.insync.replicas are in sync: the ISR has ${shared}`;
 }
 
 function readOnlyText({ topic, config }: Partition): string {

@@ -23,6 +23,7 @@ function leaderOf(start: Partial<LeaderStart> = {}): PartitionLeader {
     highWatermark: 90,
     countedEnd: 100,
     isEnough: (isr) => isr.length >= 2,
+    domainOf: (brokerId) => brokerId,
     paces: new FollowerPaces(() => 300),
     nowMs: 0,
     ...start,

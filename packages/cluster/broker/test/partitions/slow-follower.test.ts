@@ -31,6 +31,7 @@ class Load {
       isr: replicas,
       replicas,
       isEnough,
+      domainOf: (brokerId) => brokerId,
       paces,
       nowMs: 0,
       ...epochs,
@@ -132,6 +133,7 @@ test('slow follower: it returns at once when it is needed, or has restarted', ()
 
 test.each<[string, Partial<LeaderStart>]>([
   ['two copies', { replicas: [1, 3], isEnough: () => true }],
+  ['copies in two units', { isEnough: () => true, domainOf: (brokerId) => (brokerId === 2 ? 1 : brokerId) }],
   ['the minimum of the topic', { isEnough: (isr) => isr.includes(3) }],
 ])('slow follower: it stays to keep %s', (_, start) => {
   const load = new Load(start);

@@ -21,7 +21,7 @@ import {
   sleep,
   type Timer,
 } from '@moldau/base';
-import { type ClusterDelta, type ClusterImage, PATIENCE_MS_MAX, secondsText } from '@moldau/metadata';
+import { type ClusterDelta, type ClusterImage, domainsIn, PATIENCE_MS_MAX, secondsText } from '@moldau/metadata';
 import type { HeartbeatRequest, HeartbeatResponse } from '@moldau/proto';
 import type { ControllerTimes } from '../config.ts';
 import { BrokerLiveness } from './broker-liveness.ts';
@@ -197,9 +197,12 @@ export class BrokerWatch {
 
   /** A fencing helps only if other brokers can do the work. So sessions grow when most brokers are overloaded, not one. */
   #patienceMs(): number {
-    const reported = [...this.#connections.values()]
-      .map(({ patienceMs }) => patienceMs)
-      .sort((left, right) => right - left);
+    const domainOf = domainsIn(this.#cluster.committed);
+    // The shards of one overloaded machine must not be a majority.
+    const byDomain = new Map<NodeId, number>();
+    for (const [brokerId, { patienceMs }] of this.#connections)
+      byDomain.set(domainOf(brokerId), Math.max(patienceMs, byDomain.get(domainOf(brokerId)) ?? 0));
+    const reported = [...byDomain.values()].sort((left, right) => right - left);
     return Math.max(this.#cluster.patienceMs, reported[Math.floor(reported.length / 2)] ?? 0);
   }
 

@@ -28,6 +28,7 @@ import type {
 } from '@moldau/proto';
 import { CORDONED_LOG_DIRS } from '@moldau/settings';
 import { type Decision, electable, partitionChanges } from './decision.ts';
+import { checkUnit } from './units.ts';
 
 /** Maximum number of data directories of a broker. No host has as many. */
 const DIRECTORIES_MAX = 64;
@@ -38,7 +39,11 @@ const LABEL_LENGTH_MAX = 255;
 const BROKERS_MAX = 1_000;
 
 /** @throws RequestError when the broker may not join; the message says what to do */
-export function registerBroker(image: ClusterImage, request: RegisterBrokerRequest): Decision<RegisterBrokerResponse> {
+export function registerBroker(
+  image: ClusterImage,
+  request: RegisterBrokerRequest,
+  voters: readonly { readonly nodeId: NodeId }[] = [],
+): Decision<RegisterBrokerResponse> {
   const registration = validRegistration(image, request);
   const { brokerId, incarnationId } = registration;
   const existing = image.brokers.get(brokerId);
@@ -46,6 +51,10 @@ export function registerBroker(image: ClusterImage, request: RegisterBrokerReque
     // The response to the first attempt was lost.
     return { records: [], respond: () => ({ brokerEpoch: existing.brokerEpoch, clusterId: image.clusterId }) };
   }
+  checkUnit(image, registration, {
+    isOtherBroker: existing !== undefined && !sharesDirectory(existing, registration),
+    isController: voters.some(({ nodeId }) => nodeId === brokerId),
+  });
   if (existing !== undefined) rejectWhileAlive(existing, registration);
   else if (image.brokers.size >= BROKERS_MAX) {
     throw new RequestError(
@@ -119,13 +128,16 @@ function validRegistration(
  * Without a shared directory only its fencing proves that.
  */
 function rejectWhileAlive(existing: BrokerState, registration: RegisterBrokerRecord): void {
-  const known = new Set(existing.directories.map(({ directoryId }) => directoryId));
-  const shared = registration.directories.some(({ directoryId }) => known.has(directoryId));
-  if (shared || existing.fenced) return;
+  if (sharesDirectory(existing, registration) || existing.fenced) return;
   throw new RequestError(
     'DUPLICATE_BROKER_REGISTRATION',
     `Broker ${existing.brokerId} is already running at ${existing.grpcAddress} with other data directories. Give this one another node.id. If the old process has ended, try again when its session has expired.`,
   );
+}
+
+function sharesDirectory(existing: BrokerState, registration: RegisterBrokerRecord): boolean {
+  const known = new Set(existing.directories.map(({ directoryId }) => directoryId));
+  return registration.directories.some(({ directoryId }) => known.has(directoryId));
 }
 
 /** Fences the broker and moves its leadership, in one batch. */

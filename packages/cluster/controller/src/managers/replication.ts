@@ -4,14 +4,15 @@ import {
   allPartitions,
   type ClusterImage,
   changePartition,
+  domainsIn,
   isGroupsTopic,
   isReassigning,
+  isUnderReplicated,
   judgeAlterPartition,
   type PartitionState,
   partitionContext,
   partitionsToPreferredLeaders,
   partitionsWithoutReplicas,
-  replicationFactor,
   type TopicImage,
   topicById,
   topicByName,
@@ -188,6 +189,7 @@ const counted = new WeakMap<ClusterImage['topics'], PartitionCounts>();
 export function countPartitions(image: ClusterImage): PartitionCounts {
   const known = counted.get(image.topics);
   if (known !== undefined) return known;
+  const domainOf = domainsIn(image);
   let partitions = 0;
   let offline = 0;
   let underReplicated = 0;
@@ -196,7 +198,7 @@ export function countPartitions(image: ClusterImage): PartitionCounts {
   for (const partition of allPartitions(image)) {
     partitions++;
     if (partition.leader === NO_LEADER) offline++;
-    if (partition.isr.length < replicationFactor(partition)) underReplicated++;
+    if (isUnderReplicated(partition.isr, partition, domainOf)) underReplicated++;
     if (isReassigning(partition)) reassigning++;
     if (partition.leader !== partition.replicas[0]?.brokerId) notPreferred++;
   }

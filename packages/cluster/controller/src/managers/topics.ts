@@ -14,7 +14,9 @@ import {
   type BrokerState,
   type ClusterImage,
   clusterConfig,
+  countDomains,
   directoryForReplica,
+  domainsIn,
   type InSyncMinimum,
   inSyncMinimum,
   isActive,
@@ -25,6 +27,7 @@ import {
   mirrorConfigProblem,
   type PlacementRequest,
   placeReplicas,
+  shardsRemark,
   type TopicImage,
   targetReplicas,
   topicById,
@@ -306,21 +309,21 @@ function placementBrokers(
   }
   checkFactor(replicationFactor);
   const usable = [...image.brokers.values()].filter(({ brokerId }) => !isCordoned(image, brokerId));
-  if (replicationFactor > usable.length) {
+  if (replicationFactor > countDomains(usable)) {
     const cordoned = image.brokers.size > usable.length ? ' that are not cordoned' : '';
     throw new RequestError(
       'INVALID_REPLICATION_FACTOR',
-      `${replicationFactor} replicas need ${replicationFactor} brokers; there are ${usable.length}${cordoned}. Start more brokers, or ask for fewer replicas (default.replication.factor, when none was given).`,
+      `${replicationFactor} replicas need ${replicationFactor} brokers; there are ${countDomains(usable)}${cordoned}${shardsRemark(usable)}. Start more brokers, or ask for fewer replicas (default.replication.factor, when none was given).`,
     );
   }
   const brokers = usable.filter(isActive);
-  if (replicationFactor > brokers.length) {
+  if (replicationFactor > countDomains(brokers)) {
     checkActive(brokers, replicationFactor, minimum);
     return { brokers, reserves: usable.filter((broker) => !isActive(broker)) };
   }
   // Placement takes the brokers without a rack for one more rack, but they add no zone.
   const inZones = brokers.filter(({ rack }) => rack !== '');
-  return { brokers: minimum.minInsyncZones > 1 && inZones.length >= replicationFactor ? inZones : brokers };
+  return { brokers: minimum.minInsyncZones > 1 && countDomains(inZones) >= replicationFactor ? inZones : brokers };
 }
 
 /** @throws RequestError when a partition with only these brokers in its ISR would accept no records */
@@ -328,10 +331,11 @@ function checkActive(active: readonly BrokerState[], replicationFactor: number, 
   const ids = active.map(({ brokerId }) => brokerId);
   const needed = Math.min(minimum.minInsyncReplicas, replicationFactor);
   const zones = zoneShortage(ids, minimum);
-  if (ids.length >= needed && zones === undefined) return;
+  const copies = countDomains(active);
+  if (copies >= needed && zones === undefined) return;
   const shortage =
-    ids.length < needed
-      ? `${ids.length} of them would be on active brokers, and min.insync.replicas needs ${needed}`
+    copies < needed
+      ? `${copies} of them would be on active brokers, and min.insync.replicas needs ${needed}`
       : `those on active brokers would be in ${zones}`;
   throw new RequestError(
     'INVALID_REPLICATION_FACTOR',
@@ -357,6 +361,7 @@ function inOrder(
     isRegistered: (id) => image.brokers.has(id),
     isActive: (id) => isActive(image.brokers.get(id)),
     isCordoned: (id) => isCordoned(image, id),
+    domainOf: domainsIn(image),
   });
   if (problem !== undefined) throw new RequestError('INVALID_REPLICA_ASSIGNMENT', problem);
   checkFactor(assignments[0]?.brokerIds.length ?? 0);

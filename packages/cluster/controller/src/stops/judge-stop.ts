@@ -1,7 +1,7 @@
 /**
  * Decides whether a node may stop. The ISR of each partition and the voters of the quorum are groups that need some of
  * their members, and one rule applies to all: the members that are in sync and have not reserved a stop must be enough
- * without the node.
+ * without the node. For a shard, they must be enough without its whole unit.
  *
  * Some groups are too small for that even when all is well, such as a partition with one replica. They would block for
  * ever. The node then waits only for all other members, which is the best that the group can reach, and is warned.
@@ -11,6 +11,8 @@
 import type { NodeId } from '@moldau/base';
 import {
   type ClusterImage,
+  countCopies,
+  domainsIn,
   effectiveMinIsr,
   type InSyncMinimum,
   inSyncMinimum,
@@ -18,6 +20,7 @@ import {
   meetsMinimum,
   originReplicas,
   type PartitionState,
+  shardsOfUnit,
   targetReplicas,
 } from '@moldau/metadata';
 import type { VoterState } from '../quorum-node.ts';
@@ -51,38 +54,43 @@ interface Group {
 
 /** Returns why the node must not stop now, and the harm that no waiting prevents. */
 export function judgeStop(question: StopQuestion): StopVerdict {
-  const { nodeId, reserved } = question;
+  const { nodeId, image, reserved } = question;
+  const stopping = shardsOfUnit([...image.brokers.values()], nodeId);
+  const unit = stopping.length > 1 ? `unit ${domainsIn(image)(nodeId)}` : undefined;
   const reasons: string[] = [];
   const warnings: string[] = [];
-  for (const group of groupsOf(question)) {
-    const left = group.inSync.filter((id) => id !== nodeId && !reserved.has(id));
+  for (const group of groupsOf(question, stopping)) {
+    const left = group.inSync.filter((id) => !stopping.includes(id) && !reserved.has(id));
     const harm = group.harm(left);
     if (harm === undefined) continue;
-    const awaited = group.members.filter((id) => id !== nodeId && !left.includes(id));
+    const awaited = group.members.filter((id) => !stopping.includes(id) && !left.includes(id));
     const causes = awaited.map(
       (id) => `${group.role} ${id} ${reserved.has(id) ? 'has reserved a stop' : 'is not in sync'}`,
     );
     if (causes.length > 0) reasons.push(`${group.name} would ${harm}: ${causes.join(', ')}`);
-    else warnings.push(`${group.name} will ${harm} while ${group.role} ${nodeId} is down`);
+    else warnings.push(`${group.name} will ${harm} while ${unit ?? `${group.role} ${nodeId}`} is down`);
   }
   return { reasons: limitLines(reasons), warnings: limitLines(warnings) };
 }
 
-/** Yields the groups that rely on the node. */
-function* groupsOf({ nodeId, image, voters, reserved }: StopQuestion): IterableIterator<Group> {
-  if (voters.some((voter) => voter.nodeId === nodeId)) yield quorumGroup(voters);
+/** Yields the groups that rely on the stopping nodes. */
+function* groupsOf(
+  { nodeId, image, voters, reserved }: StopQuestion,
+  stopping: readonly NodeId[],
+): IterableIterator<Group> {
+  const stops = (id: NodeId): boolean => stopping.includes(id);
+  if (voters.some((voter) => stops(voter.nodeId))) yield quorumGroup(voters);
   if (!image.brokers.has(nodeId)) return;
   for (const topic of image.topics.values()) {
     const minimum = inSyncMinimum(image, topic.name);
     for (const partition of topic.partitions) {
       const name = (): string => `partition ${topic.name}/${partition.partition}`;
-      if (partition.isr.includes(nodeId) || mayStandIn(nodeId, partition, reserved))
+      if (partition.isr.some(stops) || mayStandIn(stops, partition, reserved))
         yield { name: name(), ...partitionGroup(partition, minimum) };
       if (!isReassigning(partition)) continue;
       // The reassignment may end before the node stops, and then the old replicas are gone.
       const moved = afterReassignment(partition);
-      if (moved.isr.includes(nodeId))
-        yield { name: `${name()} after its reassignment`, ...partitionGroup(moved, minimum) };
+      if (moved.isr.some(stops)) yield { name: `${name()} after its reassignment`, ...partitionGroup(moved, minimum) };
     }
   }
 }
@@ -91,9 +99,9 @@ function* groupsOf({ nodeId, image, voters, reserved }: StopQuestion): IterableI
  * Whether the broker may rejoin the ISR before another one is back from its stop. It waits for nothing else: two
  * brokers that need a restart to catch up would wait for each other.
  */
-function mayStandIn(nodeId: NodeId, partition: PartitionState, reserved: ReadonlySet<NodeId>): boolean {
+function mayStandIn(stops: (id: NodeId) => boolean, partition: PartitionState, reserved: ReadonlySet<NodeId>): boolean {
   const members = originReplicas(partition).map(({ brokerId }) => brokerId);
-  return members.includes(nodeId) && members.some((id) => id !== nodeId && reserved.has(id));
+  return members.some(stops) && members.some((id) => !stops(id) && reserved.has(id));
 }
 
 function quorumGroup(voters: readonly VoterState[]): Group {
@@ -117,7 +125,7 @@ function partitionGroup(partition: PartitionState, minimum: InSyncMinimum): Omit
       if (left.length === 0) return 'have no leader';
       if (meetsMinimum(left, partition, minimum)) return undefined;
       const minIsr = effectiveMinIsr(minimum.minInsyncReplicas, partition);
-      if (left.length < minIsr) return `fall under min.insync.replicas (${minIsr})`;
+      if (countCopies(left, minimum.domainOf) < minIsr) return `fall under min.insync.replicas (${minIsr})`;
       return `fall under min.insync.zones (${minimum.minInsyncZones})`;
     },
   };

@@ -6,9 +6,11 @@
  *
  * A later run needs no reservation: it counts only once it is in sync. Reservations are copied to the metadata, so the
  * next active controller continues them. It gives each the full time again, because monotonic clocks cannot be compared.
+ *
+ * A yes for a shard reserves the stop of each shard of its unit.
  */
 import { type NodeId, type Ports, RequestError, requiredLevel, type Timer } from '@moldau/base';
-import { allowsDeploymentFeatures, type ClusterImage } from '@moldau/metadata';
+import { allowsDeploymentFeatures, type ClusterImage, shardsOfUnit } from '@moldau/metadata';
 import type { MayStopRequest, MayStopResponse, MetadataRecord, StopReservationRecord } from '@moldau/proto';
 import type { Decision } from '../managers/decision.ts';
 import type { VoterState } from '../quorum-node.ts';
@@ -58,11 +60,12 @@ export class StopReservations {
     for (const { reservation } of this.#held.values()) {
       if (hasRestarted(reservation, image, voters)) this.#release(reservation.nodeId);
     }
-    const { reasons, warnings } = judgeStop({ nodeId, image, voters, reserved: new Set(this.#held.keys()) });
+    const { reasons, warnings } = judgeStop({ nodeId, image, voters, reserved: this.#reserved(image) });
     const allowed = reasons.length === 0;
     const reserves = allowed && !validateOnly;
     if (!validateOnly) this.#log(nodeId, { reasons, warnings }, voters);
-    if (reserves) this.#hold(reservationOf(nodeId, image, voters, Math.floor(this.#ports.clock.wallMs())));
+    for (const id of reserves ? shardsOfUnit([...image.brokers.values()], nodeId) : [])
+      this.#hold(reservationOf(id, image, voters, Math.floor(this.#ports.clock.wallMs())));
     const isVolatile = reserves && !allowsDeploymentFeatures(image.features);
     const response = {
       allowed,
@@ -75,6 +78,16 @@ export class StopReservations {
 
   end(): void {
     for (const nodeId of this.#held.keys()) this.#release(nodeId);
+  }
+
+  /**
+   * Returns the nodes that count as stopped. While a shard still runs with its reservation, the stop of its unit is yet
+   * to come, also for a shard that has restarted meanwhile.
+   */
+  #reserved(image: ClusterImage): ReadonlySet<NodeId> {
+    const brokers = [...image.brokers.values()];
+    const runs = (nodeId: NodeId): boolean => image.brokers.get(nodeId)?.fenced === false;
+    return new Set([...this.#held.keys()].flatMap((nodeId) => (runs(nodeId) ? shardsOfUnit(brokers, nodeId) : nodeId)));
   }
 
   #log(nodeId: NodeId, { reasons, warnings }: StopVerdict, voters: readonly VoterState[]): void {

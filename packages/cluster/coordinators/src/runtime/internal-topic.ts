@@ -1,5 +1,12 @@
 import { errorCodeFromNumber, RequestError } from '@moldau/base';
-import { type BrokerState, type ClusterImage, isActive, type TopicImage, topicByName } from '@moldau/metadata';
+import {
+  type BrokerState,
+  type ClusterImage,
+  countDomains,
+  isActive,
+  type TopicImage,
+  topicByName,
+} from '@moldau/metadata';
 import { type CreateTopicsRequest, CreateTopicsResponse } from '@moldau/proto';
 import type { MetadataAccess } from './broker-access.ts';
 
@@ -98,8 +105,9 @@ export class InternalTopic {
     // The topic keeps the number of replicas with which it is created. So brokers that are down count too, and only
     // metadata that is as new as the rejection may lower the number.
     const { offset, brokers } = this.image;
-    const isSmallCluster = offset >= response.metadataOffset && brokers.size > 0 && brokers.size < replicationFactor;
-    if (code === 'INVALID_REPLICATION_FACTOR' && isSmallCluster) return await this.#create(brokers.size);
+    const domains = countDomains([...brokers.values()]);
+    const isSmallCluster = offset >= response.metadataOffset && domains > 0 && domains < replicationFactor;
+    if (code === 'INVALID_REPLICATION_FACTOR' && isSmallCluster) return await this.#create(domains);
     throw new RequestError('COORDINATOR_NOT_AVAILABLE', `topic ${name} could not be created: ${outcome.message}`);
   }
 

@@ -5,7 +5,7 @@
  * Election order: the current leader if it may continue, then the ISR, then the ELR, each in the order of the replicas.
  * A replica whose directory is offline is skipped, and stays in the ELR meanwhile. No other replica is elected unless
  * an unclean election names the partition. The last known leader is not elected automatically, because it may lack
- * acknowledged records.
+ * acknowledged records. In the ISR, a shard in the unit of a stopped leader comes last: it is likely to stop too.
  *
  * A reassignment also ends here, with the change that brings all remaining replicas into the ISR.
  *
@@ -82,7 +82,10 @@ function decide(
   );
 
   const isActive = (id: NodeId): boolean => context.isActive(id) && !isOffline(id);
-  const elected = elect(partition, request.election, { order, isr: target, known, addingReplicas, isActive });
+  const isInStoppedUnit = (id: NodeId): boolean =>
+    context.domainOf(id) === context.domainOf(partition.leader) && !context.isActive(partition.leader);
+  const candidates = { order, isr: target, known, addingReplicas, isActive, isInStoppedUnit };
+  const elected = elect(partition, request.election, candidates);
   // A leader elected from outside the ISR is the only member of the new ISR.
   const isr =
     elected.leader !== NO_LEADER && !target.includes(elected.leader)
@@ -115,12 +118,14 @@ interface Candidates {
   /** They come last in an unclean election, because they may be almost empty. */
   readonly addingReplicas: readonly NodeId[];
   readonly isActive: (brokerId: NodeId) => boolean;
+  /** Whether the broker shares a unit with the current leader, and that one is fenced or shutting down. */
+  readonly isInStoppedUnit: (brokerId: NodeId) => boolean;
 }
 
 function elect(
   partition: PartitionState,
   election: ElectionKind,
-  { order, isr, known, addingReplicas, isActive }: Candidates,
+  { order, isr, known, addingReplicas, isActive, isInStoppedUnit }: Candidates,
 ): { readonly leader: NodeId; readonly unclean: boolean } {
   const inSync = order.filter((id) => isr.includes(id) && isActive(id));
   const preferred = order[0];
@@ -128,7 +133,7 @@ function elect(
     return { leader: preferred, unclean: false };
   }
   if (inSync.includes(partition.leader)) return { leader: partition.leader, unclean: false };
-  const leader = inSync[0] ?? known.find(isActive);
+  const leader = inSync.find((id) => !isInStoppedUnit(id)) ?? inSync[0] ?? known.find(isActive);
   if (leader !== undefined) return { leader, unclean: false };
   const lastResort = [...order.filter((id) => !addingReplicas.includes(id)), ...addingReplicas];
   const last = election === 'unclean' ? lastResort.find(isActive) : undefined;

@@ -2,13 +2,14 @@
  * The one rule by which in-sync replicas are enough for acknowledgements. Leaders advance the high watermark only while
  * it holds, and the controller keeps an ELR only while it does not, so both must judge an ISR alike.
  *
- * They do, because the rule reads only the topic's configs and the zones of the members. The zone of a member cannot
- * change: a broker names its rack when it registers, and a registration removes it from every ISR. For that reason the
+ * They do, because the rule reads only the topic's configs and the zones and units of the members. Those cannot
+ * change: a broker names them when it registers, and a registration removes it from every ISR. For that reason the
  * minimum of zones is not limited to the zones that the replicas span, as the minimum of replicas is limited to their
  * number. A broker that returned with another rack would otherwise weaken the guarantee, and nobody would notice.
  */
 import type { NodeId } from '@moldau/base';
 import { topicMinInsyncReplicas, topicMinInsyncZones } from '../configs/topic-config.ts';
+import { countCopies, type DomainOf, domainsIn } from '../failure-domains.ts';
 import type { ClusterImage } from '../image/cluster-image.ts';
 import { effectiveMinIsr, type PartitionState } from '../image/partition-state.ts';
 
@@ -21,6 +22,7 @@ export interface InSyncMinimum {
   readonly minInsyncReplicas: number;
   readonly minInsyncZones: number;
   readonly zoneOf: ZoneOf;
+  readonly domainOf: DomainOf;
 }
 
 /** Returns the minimums in force of a topic. */
@@ -29,6 +31,7 @@ export function inSyncMinimum(image: ClusterImage, topic: string): InSyncMinimum
     minInsyncReplicas: topicMinInsyncReplicas(image, topic),
     minInsyncZones: topicMinInsyncZones(image, topic),
     zoneOf: zonesIn(image),
+    domainOf: domainsIn(image),
   };
 }
 
@@ -37,13 +40,14 @@ export function zonesIn({ brokers }: ClusterImage): ZoneOf {
   return (brokerId) => brokers.get(brokerId)?.rack ?? '';
 }
 
-/** Whether `members`, as the ISR of this partition, satisfy the minimums of replicas and of zones. */
+/** Whether `members`, as the ISR of this partition, satisfy the minimums of replicas and of zones. A unit counts once. */
 export function meetsMinimum(
   members: readonly NodeId[],
   partition: Pick<PartitionState, 'replicas' | 'addingReplicas'>,
   minimum: InSyncMinimum,
 ): boolean {
-  return members.length >= effectiveMinIsr(minimum.minInsyncReplicas, partition) && spansZones(members, minimum);
+  const copies = countCopies(members, minimum.domainOf);
+  return copies >= effectiveMinIsr(minimum.minInsyncReplicas, partition) && spansZones(members, minimum);
 }
 
 /** Whether these brokers are in enough zones. A minimum of 1 requires nothing, so brokers need no rack for it. */

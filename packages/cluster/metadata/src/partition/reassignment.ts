@@ -10,6 +10,7 @@
  * into the ISR, so it needs no state of its own and survives a change of controller.
  */
 import type { ErrorCode, NodeId } from '@moldau/base';
+import { sharedUnitText } from '../failure-domains.ts';
 import type { PartitionState, ReplicaState } from '../image/partition-state.ts';
 import { type InSyncMinimum, meetsMinimum, spansZones, zoneShortage } from './in-sync-minimum.ts';
 
@@ -48,6 +49,11 @@ export function reassign(
   minimum: InSyncMinimum,
   create: (brokerId: NodeId) => ReplicaState,
 ): ReassignmentVerdict {
+  const shared = sharedUnitText(target, minimum.domainOf);
+  if (shared !== undefined) {
+    const message = `The replicas would be on ${shared}. Name at most one shard of each unit.`;
+    return { ok: false, error: 'INVALID_REPLICA_ASSIGNMENT', message };
+  }
   const shortage = zoneShortage(target, minimum);
   if (shortage !== undefined) {
     const message = `The replicas would be in ${shortage}. Name brokers in more zones, or lower min.insync.zones.`;

@@ -1,6 +1,6 @@
 /**
  * Evens out the number of replicas. The fullest broker gives one to the emptiest broker that can take any of its
- * partitions, so a broker rarely gets a replica and gives one too. Without racks and shared hosts it never does, and no
+ * partitions, so a broker rarely gets a replica and gives one too. Without racks, units and shared hosts it never does, and no
  * plan has fewer moves.
  *
  * The loop ends: a move either spreads a partition over more racks or hosts, or keeps that spread and brings the counts
@@ -56,12 +56,12 @@ function moveApart(partition: Movable, donor: Seat, open: readonly Seat[], share
   return best !== donor;
 }
 
-/** How much `seat`, in the place of `donor`, shares with the other replicas. Infinite if it has one of them. */
+/** How much `seat`, in the place of `donor`, shares with the other replicas. Infinite if it or its unit has one. */
 export function crowding({ seats }: Pick<Movable, 'seats'>, donor: Seat, seat: Seat): number {
   let shared = 0;
   for (const other of seats) {
     if (other === donor) continue;
-    if (other === seat) return Number.POSITIVE_INFINITY;
+    if (other.domain === seat.domain) return Number.POSITIVE_INFINITY;
     if (other.rack === seat.rack) shared += RACK_WEIGHT;
     if (other.host === seat.host) shared++;
   }

@@ -1,20 +1,20 @@
 /**
  * Placement of the replicas of new partitions.
  *
- * Brokers form a ring in which racks alternate. Leaders follow the ring from a random start and go to the broker that
- * leads the fewest partitions of the topic, so they are spread evenly. Each further replica goes to the broker whose
+ * Brokers form a ring in which racks and units alternate. Leaders follow the ring from a random start and go to the broker that
+ * leads the fewest partitions of the topic, then to one whose unit does. Each further replica goes to the broker whose
  * rack has the fewest replicas of the partition, then whose host has the fewest, then to the one with the fewest
  * replicas of the topic, then to the next in the ring. Racks come before hosts, because losing a rack also loses its
- * hosts. Neither is required: three brokers on one host still get three replicas.
+ * hosts. Neither is required: three brokers on one host still get three replicas. But a unit never gets two.
  */
-import { assert, type NodeId, present, type Random, randomInteger } from '@moldau/base';
+import { assert, getOrCreate, groupBy, type NodeId, present, type Random, randomInteger } from '@moldau/base';
+import { countDomains, type DomainMember, failureDomain } from '../failure-domains.ts';
 
 /** A broker that may get replicas. */
-export interface PlacementBroker {
-  readonly brokerId: NodeId;
+export interface PlacementBroker extends DomainMember {
   /** Empty when unknown. All such brokers count as one rack. */
   readonly rack: string;
-  /** Empty when unknown. Such a broker counts as its own host. */
+  /** Empty when unknown. Such a broker, or its unit, counts as its own host. */
   readonly host: string;
 }
 
@@ -24,7 +24,7 @@ export interface PlacementRequest {
   readonly reserves?: readonly PlacementBroker[];
   /** Number of partitions to place. */
   readonly partitionCount: number;
-  /** At most the number of brokers and reserves. */
+  /** At most the number of failure domains among brokers and reserves. */
   readonly replicationFactor: number;
   /** Replicas of the topic's existing partitions, so that the topic stays even as it grows. */
   readonly existing: readonly (readonly NodeId[])[];
@@ -34,9 +34,10 @@ export interface PlacementRequest {
 export function placeReplicas(request: PlacementRequest, random: Random): NodeId[][] {
   const { reserves = [], replicationFactor } = request;
   const brokers = [...request.brokers, ...reserves];
-  assert(replicationFactor >= 1 && replicationFactor <= brokers.length, 'each replica has its own broker', {
+  const domainCount = countDomains(brokers);
+  assert(replicationFactor >= 1 && replicationFactor <= domainCount, 'each replica has its own failure domain', {
     replicationFactor,
-    brokerCount: brokers.length,
+    domainCount,
   });
   const all = takeSeats(brokers);
   const reserveIds = new Set(reserves.map(({ brokerId }) => brokerId));
@@ -60,12 +61,20 @@ export function placeReplicas(request: PlacementRequest, random: Random): NodeId
  */
 export interface Seat {
   readonly brokerId: NodeId;
+  /** The shards of a unit share one object. */
+  readonly domain: Domain;
   readonly rack: number;
-  /** A unique number when the host is unknown. */
+  /** A number of its domain alone when the host is unknown. */
   readonly host: number;
   /** Leaders and replicas of the topic on this broker. */
   leaders: number;
   replicas: number;
+}
+
+/** A failure domain, which takes one replica of a partition. */
+interface Domain {
+  /** Leaders of the topic that were placed on its brokers. */
+  leaders: number;
 }
 
 /** Returns the ring of these brokers, without any replicas. */
@@ -73,15 +82,17 @@ export function takeSeats(brokers: readonly PlacementBroker[]): Seat[] {
   const ring = alternateRacks(brokers);
   const racks = new Map<string, number>();
   const hosts = new Map<string, number>();
+  const domains = new Map<NodeId, Domain>();
   const numberOf = (name: string, numbers: Map<string, number>): number => {
     const number = numbers.get(name) ?? numbers.size;
     numbers.set(name, number);
     return number;
   };
-  return ring.map(({ brokerId, rack, host }) => ({
-    brokerId,
-    rack: numberOf(rack, racks),
-    host: numberOf(host === '' ? `of broker ${brokerId} alone` : `host ${host}`, hosts),
+  return ring.map((broker) => ({
+    brokerId: broker.brokerId,
+    domain: getOrCreate(domains, failureDomain(broker), () => ({ leaders: 0 })),
+    rack: numberOf(broker.rack, racks),
+    host: numberOf(broker.host === '' ? `of domain ${failureDomain(broker)} alone` : `host ${broker.host}`, hosts),
     leaders: 0,
     replicas: 0,
   }));
@@ -95,8 +106,8 @@ function placePartition(
 ): NodeId[] {
   const taken = new ChosenSeats(all.length);
   while (taken.chosen.length < replicationFactor) {
-    const seats = taken.chosen.length < ring.length ? ring : all;
-    taken.add(present(bestSeat(seats, start, taken), 'a broker that is not chosen'));
+    const seat = bestSeat(ring, start, taken) ?? bestSeat(all, start, taken);
+    taken.add(present(seat, 'a broker in a domain that is not chosen'));
   }
   return taken.chosen.map(({ brokerId }) => brokerId);
 }
@@ -121,7 +132,7 @@ export class ChosenSeats {
 }
 
 /**
- * Returns the seat for the next replica, the first from `start` on among equals; undefined when all seats are taken.
+ * Returns the seat for the next replica, the first from `start` on among equals; undefined when all domains are taken.
  */
 export function bestSeat(
   ring: readonly Seat[],
@@ -129,7 +140,7 @@ export function bestSeat(
   { chosen, inRack, onHost }: ChosenSeats,
 ): Seat | undefined {
   const isLeader = chosen.length === 0;
-  const taken = new Set(chosen);
+  const taken = new Set(chosen.map(({ domain }) => domain));
   let best: Seat | undefined;
   let bestRack = 0;
   let bestHost = 0;
@@ -142,11 +153,11 @@ export function bestSeat(
       const worse =
         rack - bestRack ||
         host - bestHost ||
-        (isLeader ? seat.leaders - best.leaders : 0) ||
+        (isLeader ? seat.leaders - best.leaders || seat.domain.leaders - best.domain.leaders : 0) ||
         seat.replicas - best.replicas;
       if (worse >= 0) continue;
     }
-    if (taken.has(seat)) continue;
+    if (taken.has(seat.domain)) continue;
     best = seat;
     bestRack = rack;
     bestHost = host;
@@ -162,27 +173,29 @@ export function countReplicas(replicas: readonly (Seat | undefined)[]): void {
 /** Counts one replica. `index` is its position in the partition. */
 export function countReplica(seat: Seat, index: number): void {
   seat.replicas++;
-  if (index === 0) seat.leaders++;
+  if (index > 0) return;
+  seat.leaders++;
+  seat.domain.leaders++;
 }
 
 /**
- * Takes one broker of each rack in turn. Racks and brokers are sorted, so the ring does not depend on the order of
- * registration.
+ * Takes one broker of each rack in turn, and within a rack one shard of each unit. Racks and brokers are sorted, so the
+ * ring does not depend on the order of registration.
  */
 function alternateRacks(brokers: readonly PlacementBroker[]): PlacementBroker[] {
-  const racks = new Map<string, PlacementBroker[]>();
-  for (const broker of [...brokers].sort((left, right) => left.brokerId - right.brokerId)) {
-    const rack = racks.get(broker.rack);
-    if (rack === undefined) racks.set(broker.rack, [broker]);
-    else rack.push(broker);
-  }
-  const ordered = [...racks].sort(([left], [right]) => (left < right ? -1 : 1)).map(([, members]) => members);
-  const ring: PlacementBroker[] = [];
-  for (let turn = 0; ring.length < brokers.length; turn++) {
-    for (const members of ordered) {
-      const broker = members[turn];
-      if (broker !== undefined) ring.push(broker);
+  const sorted = [...brokers].sort((left, right) => left.brokerId - right.brokerId);
+  const racks = [...groupBy(sorted, ({ rack }) => rack)].sort(([left], [right]) => (left < right ? -1 : 1));
+  return interleave(racks.map(([, members]) => interleave([...groupBy(members, failureDomain).values()])));
+}
+
+/** Returns the first broker of each group, then the second of each, and so on. */
+function interleave(groups: readonly (readonly PlacementBroker[])[]): PlacementBroker[] {
+  const turns: PlacementBroker[][] = [];
+  for (const group of groups) {
+    for (const [turn, broker] of group.entries()) {
+      turns[turn] ??= [];
+      turns[turn].push(broker);
     }
   }
-  return ring;
+  return turns.flat();
 }

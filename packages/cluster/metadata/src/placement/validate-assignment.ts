@@ -1,5 +1,6 @@
 import type { NodeId } from '@moldau/base';
 import type { ReplicaAssignment } from '@moldau/proto';
+import { type DomainOf, sharedUnitText } from '../failure-domains.ts';
 
 /**
  * Returns what is wrong with an explicit assignment of new partitions and what to do, or undefined when it is valid.
@@ -14,6 +15,7 @@ export function assignmentProblem(
     readonly isRegistered: (brokerId: NodeId) => boolean;
     readonly isActive: (brokerId: NodeId) => boolean;
     readonly isCordoned: (brokerId: NodeId) => boolean;
+    readonly domainOf: DomainOf;
   },
 ): string | undefined {
   const numbers = assignments.map(({ partition }) => partition).sort((left, right) => left - right);
@@ -32,6 +34,9 @@ export function assignmentProblem(
     const unknown = brokerIds.find((id) => !options.isRegistered(id));
     if (unknown !== undefined)
       return `Partition ${partition} is assigned to broker ${unknown}, which is not registered. Name brokers of this cluster.`;
+    const shared = sharedUnitText(brokerIds, options.domainOf);
+    if (shared !== undefined)
+      return `Partition ${partition} is assigned to ${shared}. Name at most one shard of each unit.`;
     const cordoned = brokerIds.find((id) => options.isCordoned(id));
     if (cordoned !== undefined)
       return `Partition ${partition} is assigned to broker ${cordoned}, which is cordoned. Name others, or remove its cordoned.log.dirs.`;

@@ -55,7 +55,9 @@ const WARNINGS = [
   'voter-silent',
   'overloaded',
   'under-replicated',
+  'unit-in-several-racks',
   'in-too-few-zones',
+  'replicas-share-host',
   'group-unused',
 ] as const;
 const ORDER: readonly string[] = [...ERRORS, ...WARNINGS];
@@ -71,6 +73,9 @@ const NEXT_STEPS: { readonly [K in ProblemKind]?: string } = {
   'under-min-zones': 'start the brokers of the missing zones',
   'under-replicated': 'start the broker if it is down; its replicas then catch up by themselves',
   'in-too-few-zones': 'spread them with `moldau reassign apply TOPIC`',
+  'replicas-share-host':
+    'spread them with `moldau cluster balance`; if the hosts are too few for that, add a broker on another one',
+  'unit-in-several-racks': 'give all its shards the same broker.rack, and restart the unit',
   'broker-fenced': 'start the broker; if it runs, check its log and its network',
   'disk-offline': 'repair the disk, or give it up with `moldau broker replace-directory`',
   overloaded: 'raise its CPU limit, free its machine of other work, or lower the load',

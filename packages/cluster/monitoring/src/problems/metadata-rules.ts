@@ -23,6 +23,7 @@ import {
 } from '@moldau/metadata';
 import type { ClusterEvent, ClusterProblem, ProblemStart } from '@moldau/proto';
 import type { Subject } from '../timeline/subject.ts';
+import { sharedHostProblems, splitUnitProblems } from './machine-rules.ts';
 
 /**
  * An event that is this much older than a problem is not its cause. The margin allows for clocks that differ between
@@ -61,7 +62,13 @@ type Since = Pick<ClusterProblem, 'sinceMs' | 'isSinceExact' | 'cause'>;
 type Selection = Pick<Subject, 'includesTopic' | 'includesPartition'>;
 
 export function metadataProblems(sources: ProblemSources, subject: Selection): ClusterProblem[] {
-  return [...ofPartitions(sources, subject), ...ofZones(sources.image, subject), ...ofBrokers(sources)];
+  return [
+    ...ofPartitions(sources, subject),
+    ...ofZones(sources.image, subject),
+    ...sharedHostProblems(sources.image, subject),
+    ...splitUnitProblems(sources.image),
+    ...ofBrokers(sources),
+  ];
 }
 
 export function flappingBrokers({ image, timeline }: Omit<ProblemSources, 'starts'>, wallMs: number): ClusterProblem[] {

@@ -23,6 +23,8 @@ export type ClusterProblemKind =
   | 'below-min-isr'
   | 'under-min-zones'
   | 'in-too-few-zones'
+  | 'replicas-share-host'
+  | 'unit-in-several-racks'
   | 'under-replicated'
   | 'storage-unavailable'
   | 'storage-behind'

@@ -27,7 +27,7 @@ export interface CallOptions {
 
 /**
  * A broker that did not answer a call is used again within this time only if there is no other, because each attempt
- * would take its whole timeout. The same holds for the other brokers of its rack, which may have been lost with it.
+ * would take its whole timeout. The same holds for the other brokers of its rack or unit, which may have been lost with it.
  */
 const AVOIDED_MS = 10_000;
 /** Shortest attempt whose timeout shows a silent broker. A shorter one may end before its connection is rejected. */
@@ -52,8 +52,8 @@ export class BrokerCalls {
   readonly #protocol: Bootstrap['protocol'];
   readonly #attemptTimeoutMs: number;
   #brokers: readonly string[] = [];
-  /** Racks by address, of the brokers that have one. */
-  #racks: ReadonlyMap<string, string> = new Map();
+  /** By address, the rack of each broker, or else its unit. */
+  #places: ReadonlyMap<string, string | number | undefined> = new Map();
   readonly #aborter = new LinkedAbortController();
   #turn: number;
   /** Broker that last left a call unanswered. */
@@ -82,10 +82,10 @@ export class BrokerCalls {
   }
 
   /** Sets the brokers of the latest metadata. The bootstrap addresses remain as a fallback. */
-  brokersAre(brokers: readonly Pick<BrokerInfo, 'grpcAddress' | 'rack' | 'fenced'>[]): void {
+  brokersAre(brokers: readonly Pick<BrokerInfo, 'grpcAddress' | 'rack' | 'unit' | 'fenced'>[]): void {
     const known = brokers.filter(({ grpcAddress }) => grpcAddress !== '');
     this.#brokers = known.filter(({ fenced }) => !fenced).map(({ grpcAddress }) => grpcAddress);
-    this.#racks = new Map(known.filter(({ rack }) => rack !== '').map(({ grpcAddress, rack }) => [grpcAddress, rack]));
+    this.#places = new Map(known.map(({ grpcAddress, rack, unit }) => [grpcAddress, rack || unit]));
   }
 
   /** Sends the next call to another broker. */
@@ -203,8 +203,9 @@ export class BrokerCalls {
     const all = this.#addresses();
     const silent = this.#ports.clock.nowMs() < (this.#silent?.untilMs ?? 0) ? this.#silent?.address : undefined;
     const others = all.filter((each) => each !== silent);
-    const silentRack = silent === undefined ? undefined : this.#racks.get(silent);
-    const elsewhere = silentRack === undefined ? others : others.filter((each) => this.#racks.get(each) !== silentRack);
+    const silentPlace = silent === undefined ? undefined : this.#places.get(silent);
+    const elsewhere =
+      silentPlace === undefined ? others : others.filter((each) => this.#places.get(each) !== silentPlace);
     const asked = [elsewhere, others].find(({ length }) => length > 0) ?? all;
     if (asked.every((each) => unreached.has(each))) unreached.clear();
     while (unreached.has(asked[this.#turn % asked.length] ?? '')) this.#turn++;

@@ -45,7 +45,7 @@ export function BrokerPage({ name, query }: PageProps) {
         {() => {
           if (broker === undefined)
             return <Empty title="The cluster has no such broker">The overview lists all brokers.</Empty>;
-          if (tab === 'State') return <BrokerState broker={broker} />;
+          if (tab === 'State') return <BrokerState broker={broker} all={load.data?.brokers ?? []} />;
           return (
             <ConfigsTable
               path={`${CLUSTER}/brokers/${broker.broker_id}/configs`}
@@ -59,8 +59,9 @@ export function BrokerPage({ name, query }: PageProps) {
   );
 }
 
-function BrokerState({ broker }: { readonly broker: BrokerSummary }) {
-  const { broker_id, out_of_sync_replicas_count: outOfSync, rack } = broker;
+function BrokerState({ broker, all }: { readonly broker: BrokerSummary; readonly all: readonly BrokerSummary[] }) {
+  const { broker_id, out_of_sync_replicas_count: outOfSync, rack, unit } = broker;
+  const shards = all.filter((each) => each.unit === unit).map((each) => each.broker_id);
   return (
     <>
       <Stats>
@@ -81,6 +82,7 @@ function BrokerState({ broker }: { readonly broker: BrokerSummary }) {
                 Kafka: broker.kafka_address ?? undefined,
                 gRPC: broker.grpc_address ?? undefined,
                 Rack: rack === null ? undefined : <Name>{rack}</Name>,
+                Unit: unit === null ? undefined : `${unit} (shards: ${shards.join(', ')})`,
               }}
             />
           </Card>

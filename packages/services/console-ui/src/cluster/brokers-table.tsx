@@ -34,6 +34,11 @@ export function BrokersTable({
             </>
           ),
         },
+        brokers.some(({ unit }) => unit !== null) && {
+          title: 'Unit',
+          value: (broker) => broker.unit,
+          cell: ({ unit }) => (unit === null ? NONE : `Unit ${unit}`),
+        },
         { title: 'State', value: (broker) => broker.state, cell: ({ state }) => <StateBadge state={state} /> },
         { title: 'Address', value: (broker) => broker.kafka_address ?? broker.grpc_address },
         brokers.some(({ rack }) => rack !== null) && {

@@ -16,6 +16,7 @@ const PLANS = [
   ['BALANCE', 'Balance all brokers'],
   ['SPREAD', 'Spread a topic, or change its replicas'],
   ['DRAIN', 'Empty a broker'],
+  ['DRAIN_UNIT', 'Empty all shards of a unit'],
   ['MOVES', 'Move one partition'],
 ] as const;
 
@@ -86,7 +87,7 @@ export function Reassign({ onClose, ...given }: ReassignProps) {
       </div>
       {plan !== 'BALANCE' && (
         <div class="fields">
-          {plan === 'DRAIN' ? (
+          {plan === 'DRAIN' || plan === 'DRAIN_UNIT' ? (
             <TextField label="Broker" type="whole" {...field('broker')} />
           ) : (
             <TextField label="Topic" {...field('topic')} />
@@ -118,6 +119,8 @@ function planOf({
       return { type };
     case 'DRAIN':
       return { type, broker_id: wholeOf('Broker', broker) };
+    case 'DRAIN_UNIT':
+      return { type: 'DRAIN', broker_id: wholeOf('Broker', broker), whole_unit: true };
     case 'MOVES':
       return {
         type,

@@ -232,7 +232,11 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   ],
   /** A slow follower is removed although only the leader remains. */
   'slow-follower-leaves-one-copy': [
-    { file: 'cluster/broker/src/partitions/partition-leader.ts', find: 'isr.length >= COPIES_MIN &&', replace: '' },
+    {
+      file: 'cluster/broker/src/partitions/partition-leader.ts',
+      find: 'countCopies(isr, this.#domainOf) >= COPIES_MIN &&',
+      replace: '',
+    },
   ],
   /** A slow follower is removed although the rest has too few replicas or zones. */
   'slow-follower-leaves-below-minimum': [
@@ -582,8 +586,8 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'silent-voter-may-stop': [
     {
       file: 'cluster/controller/src/stops/judge-stop.ts',
-      find: 'voter.nodeId === nodeId',
-      replace: 'voter.nodeId === nodeId && voter.startedMs !== undefined',
+      find: 'stops(voter.nodeId)',
+      replace: 'stops(voter.nodeId) && voter.startedMs !== undefined',
     },
   ],
   /** A log line that cannot be written stops the node. */

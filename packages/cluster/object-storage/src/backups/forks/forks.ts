@@ -3,8 +3,10 @@ import { quoted, RequestError, randomUuid, type TopicId } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
 import {
   type ClusterImage,
+  countDomains,
   isCordoned,
   isInternalTopic,
+  shardsRemark,
   type TopicImage,
   topicByName,
   topicConfig,
@@ -310,10 +312,12 @@ export class Forks implements CoordinatorTask {
       }
     }
 
-    const brokers = [...this.#image.brokers.keys()].filter((id) => !isCordoned(this.#image, id)).length;
-    const { replicationFactor = Math.min(source.template.replicationFactor, brokers) } = request;
+    const usable = [...this.#image.brokers.values()].filter(({ brokerId }) => !isCordoned(this.#image, brokerId));
+    const { replicationFactor = Math.min(source.template.replicationFactor, countDomains(usable)) } = request;
     if (replicationFactor < (request.replicationFactor ?? source.template.replicationFactor))
-      warnings.push(`Its replication factor is ${replicationFactor}, because this cluster has too few brokers.`);
+      warnings.push(
+        `Its replication factor is ${replicationFactor}, because this cluster has too few brokers${shardsRemark(usable)}.`,
+      );
     if (source.template.isReadOnly && name === request.source) {
       configs.set('mirror.state', 'stopped');
       warnings.push(

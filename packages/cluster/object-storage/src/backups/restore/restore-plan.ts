@@ -9,6 +9,7 @@ import {
   type ConfigResource,
   clusterConfigValue,
   configResourceKey,
+  countDomains,
   imageToBatches,
   isCordoned,
   isInternalTopic,
@@ -16,6 +17,7 @@ import {
   quotaEntityKey,
   quotaEntityOf,
   scramKey,
+  shardsRemark,
   skippedOffsets,
   skippedRecordsValue,
   type TopicImage,
@@ -201,7 +203,7 @@ function clusterConfigsOf({ image: old, manifests }: OpenPoint, image: ClusterIm
 /** Plans the topics to create. @param target the new cluster, with the restored cluster configs already applied */
 function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target, warn: Warn): RestorePlan['topics'] {
   const { image, ageMs } = target;
-  const { brokers, zones } = roomOf(image);
+  const { brokers, zones, remark } = roomOf(image);
   const otherDefaults = TOPIC_CONFIGS.filter(
     ({ scopes, defaultName, defaultValue }) =>
       scopes.includes('cluster') &&
@@ -228,7 +230,7 @@ function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target,
   const planned = ({ name, topicId, tierId, partitions }: TopicImage): RestorePlan['topics'][number] => {
     const replicas = partitions.reduce((max, each) => Math.max(max, targetReplicas(each).length), 1);
     if (replicas > brokers)
-      warn(`This cluster has ${counted(brokers, 'broker')}, so these topics have fewer replicas`, name);
+      warn(`This cluster has ${counted(brokers, 'broker')}${remark}, so these topics have fewer replicas`, name);
     const replicationFactor = Math.min(replicas, brokers);
     const configs = configsOf(name, Math.min(zones, replicationFactor));
     const own = (manifests.get(tierId) ?? []).map((manifest) => ({
@@ -253,11 +255,11 @@ function topicsOf({ image: old, manifests, leftOut }: OpenPoint, target: Target,
     .map(planned);
 }
 
-/** Returns how many brokers and zones can take replicas. Brokers that are down count too, as for any new topic. */
-function roomOf(image: ClusterImage): Record<'brokers' | 'zones', number> {
+/** Returns how many brokers and zones can take replicas. A unit counts once. Brokers that are down count too, as for any new topic. */
+function roomOf(image: ClusterImage): { readonly brokers: number; readonly zones: number; readonly remark: string } {
   const usable = [...image.brokers.values()].filter(({ brokerId }) => !isCordoned(image, brokerId));
   const racks = new Set(usable.flatMap(({ rack }) => rack || []));
-  return { brokers: Math.max(usable.length, 1), zones: Math.max(racks.size, 1) };
+  return { brokers: Math.max(countDomains(usable), 1), zones: Math.max(racks.size, 1), remark: shardsRemark(usable) };
 }
 
 function valuesOf(image: ClusterImage, resource: ConfigResource): ReadonlyMap<string, string> {

@@ -126,6 +126,12 @@ describe('plan of a restore', () => {
     expect([topic, topics[0]?.replicationFactor]).toEqual([{ 'min.insync.zones': '1' }, 2]);
   });
 
+  test('the shards of a unit take one replica', () => {
+    const shard = RegisterBrokerRecord.create({ brokerId: 7, unit: 0 });
+    const { topics } = plan([], [{ kind: 'registerBroker', value: shard }], { racks: ['', ''] });
+    expect(topics.map(({ replicationFactor }) => replicationFactor)).toEqual([2, 2]);
+  });
+
   test.for([
     [100, '1000'],
     [5000, '7201000'],

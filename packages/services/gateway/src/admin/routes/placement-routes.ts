@@ -15,6 +15,7 @@ import {
   planMoves,
   rejectWhileDown,
   setMoveRate,
+  wholeUnits,
   withSizes,
 } from '@moldau/admin-plans';
 import { unreachable } from '@moldau/base';
@@ -215,7 +216,8 @@ async function planOf(
     }
     case 'DRAIN': {
       const cluster = { brokers, topics: await admin.describeTopics([], call) };
-      return { cluster, moves: planDrain(cluster, plan.broker_id) };
+      const brokerIds = plan.whole_unit === true ? wholeUnits(brokers, [plan.broker_id]) : [plan.broker_id];
+      return { cluster, moves: planDrain(cluster, ...brokerIds) };
     }
     case 'BALANCE': {
       const cluster = { brokers, topics: await admin.describeTopics([], call) };

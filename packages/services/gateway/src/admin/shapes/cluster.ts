@@ -46,6 +46,7 @@ export const BrokerSummary = z
     grpc_address: z.string().nullable(),
     kafka_address: z.string().nullable(),
     rack: z.string().nullable(),
+    unit: z.int().nullable().describe('The unit of which the broker is a shard: the id of its first shard.'),
     leaders_count: z.int(),
     replicas_count: z.int(),
     out_of_sync_replicas_count: z.int(),

@@ -40,7 +40,11 @@ export const ReassignRequest = z
         broker_ids: z.array(BrokerId).min(1).optional(),
         replication_factor: z.int().min(1).optional(),
       }),
-      z.strictObject({ type: z.literal('DRAIN'), broker_id: BrokerId }),
+      z.strictObject({
+        type: z.literal('DRAIN'),
+        broker_id: BrokerId,
+        whole_unit: z.boolean().optional().describe('Also empties the other shards of its unit.'),
+      }),
       z.strictObject({ type: z.literal('BALANCE') }),
     ]),
     bytes_per_second: Long.min(1)

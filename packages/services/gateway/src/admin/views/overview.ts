@@ -43,6 +43,7 @@ export async function overviewOf(scope: AdminScope): Promise<Overview> {
       grpc_address: broker.grpcAddress === broker.kafkaAddress ? null : broker.grpcAddress,
       kafka_address: broker.kafkaAddress || null,
       rack: broker.rack || null,
+      unit: broker.unit ?? null,
       leaders_count: leaders.get(broker.brokerId) ?? 0,
       replicas_count: replicas.get(broker.brokerId) ?? 0,
       out_of_sync_replicas_count: lagging.get(broker.brokerId) ?? 0,

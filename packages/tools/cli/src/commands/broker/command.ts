@@ -6,6 +6,8 @@ import { rateOption, WAIT_HELP } from '../../input/move-options.ts';
 import { collect, integer } from '../../input/option-values.ts';
 import { addConfig } from '../config/command.ts';
 
+const UNIT_HELP = 'also all other shards of the same unit';
+
 /** Adds `moldau broker`. */
 export function addBroker(program: Command, act: Act): void {
   const broker = program.command('broker').alias('brokers').description('brokers');
@@ -17,7 +19,7 @@ export function addBroker(program: Command, act: Act): void {
     );
   broker
     .command('may-stop')
-    .argument('<id>', 'node id of a broker or a controller', integer(0))
+    .argument('<id>', 'node id of a broker or a controller; a shard stands for its whole unit', integer(0))
     .description('ask the controllers whether a node may stop now; a yes reserves the stop; exit code 3: no')
     .option('--wait', 'ask until the response is yes, for as long as --timeout says')
     .action((id: number, options: { wait?: boolean }, command: Command) =>
@@ -25,22 +27,24 @@ export function addBroker(program: Command, act: Act): void {
     );
   broker
     .command('drain')
-    .argument('<id>', 'broker id', integer(0))
+    .argument('<id...>', 'broker ids', brokerIds)
+    .option('--unit', UNIT_HELP)
     .description(
       'move all replicas off a broker: shows the plan, then asks; new topics may still be placed on it unless it is cordoned',
     )
     .option('--wait', WAIT_HELP)
     .addOption(rateOption())
-    .action((id: number, options, command: Command) =>
-      act(command, async (context) => (await import('./empty-broker.ts')).drainBroker(context, id, options)),
+    .action((ids: number[], options, command: Command) =>
+      act(command, async (context) => (await import('./empty-broker.ts')).drainBrokers(context, ids, options)),
     );
   broker
     .command('remove')
-    .argument('<id>', 'broker id', integer(0))
+    .argument('<id...>', 'broker ids', brokerIds)
+    .option('--unit', UNIT_HELP)
     .description('cordon and empty a broker, and unregister it once it is stopped; exit code 3 if it still runs')
     .addOption(rateOption())
-    .action((id: number, options, command: Command) =>
-      act(command, async (context) => (await import('./empty-broker.ts')).removeBroker(context, id, options)),
+    .action((ids: number[], options, command: Command) =>
+      act(command, async (context) => (await import('./empty-broker.ts')).removeBrokers(context, ids, options)),
     );
   broker
     .command('directories')
@@ -83,4 +87,8 @@ export function addBroker(program: Command, act: Act): void {
       ),
     );
   addConfig(broker, act, 'broker');
+}
+
+function brokerIds(text: string, earlier: readonly number[] = []): number[] {
+  return [...earlier, integer(0)(text)];
 }

@@ -7,9 +7,11 @@ import {
   planDrain,
   runningBrokerIds,
   targetOf,
+  wholeUnits,
 } from '@moldau/admin-plans';
 import { counted } from '@moldau/base';
 import type { Admin } from '@moldau/client';
+import { brokersText, shardsOfUnit } from '@moldau/metadata';
 import { AUTO_REPLICA_REBALANCE, CORDONED_LOG_DIRS } from '@moldau/settings';
 import { CliError, EXIT, explain } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
@@ -18,67 +20,105 @@ import { cordonsOf, setCordons } from '../../moves/cordons.ts';
 import { describeAll, type MoveOptions, runMoves, showPlan, UNDO_MOVES } from '../../moves/move-run.ts';
 import { keyOf } from '../../partitions/partition-arguments.ts';
 
-/** Moves all replicas off a broker. If the controller would move others onto it, the broker is cordoned first. */
-export async function drainBroker(context: Context, brokerId: number, options: MoveOptions): Promise<number> {
+interface EmptyOptions extends MoveOptions {
+  /** Whether each id stands for all shards of its unit. */
+  readonly unit?: boolean;
+}
+
+/** Moves all replicas off brokers. If the controller would move others onto them, they are cordoned first. */
+export async function drainBrokers(context: Context, named: readonly number[], options: EmptyOptions): Promise<number> {
   const admin = await context.admin();
   const cluster = await describeAll(context, admin);
-  const moves = planDrain(cluster, brokerId);
-  const cordons = !isCordoned(cluster, brokerId) && (await balancesReplicas(context, admin));
+  const brokerIds = selectBrokers(context, cluster, named, options);
+  const moves = planDrain(cluster, ...brokerIds);
+  const open = notCordoned(cluster, brokerIds);
+  const cordons = open.length > 0 && (await balancesReplicas(context, admin));
   const cost = `${await showPlan(context, admin, cluster.topics, moves)}${rackWarning(cluster, moves)}`;
   if (moves.length === 0) context.note('there is nothing to move');
   const isAsked = moves.length > 0 || cordons || context.options.dryRun === true;
   if (
     isAsked &&
-    !(await context.mayChange(`${cost}${cordons ? `; it cordons broker ${brokerId}` : ''}. ${UNDO_MOVES}`))
+    !(await context.mayChange(`${cost}${cordons ? `; it cordons ${brokersText(open)}` : ''}. ${UNDO_MOVES}`))
   )
     return EXIT.done;
-  return await empty(context, admin, cordons ? await cordon(context, admin, brokerId) : cluster, brokerId, options);
+  return await empty(context, admin, cordons ? await cordon(context, admin, open) : cluster, brokerIds, options);
 }
 
-/** Cordons and empties a broker, waits until it is stopped, and unregisters it. */
-export async function removeBroker(context: Context, brokerId: number, options: MoveOptions): Promise<number> {
+/** Cordons and empties brokers, waits until they are stopped, and unregisters them. */
+export async function removeBrokers(
+  context: Context,
+  named: readonly number[],
+  options: EmptyOptions,
+): Promise<number> {
   const admin = await context.admin();
   const cluster = await describeAll(context, admin);
-  const moves = planDrain(cluster, brokerId);
-  rejectEndless(cluster, brokerId, moves);
+  const brokerIds = selectBrokers(context, cluster, named, options);
+  const moves = planDrain(cluster, ...brokerIds);
+  for (const brokerId of brokerIds) rejectEndless(cluster, brokerId, moves);
   const cost = `${await showPlan(context, admin, cluster.topics, moves)}${rackWarning(cluster, moves)}`;
-  const removal = `broker ${brokerId} is removed from the cluster. To undo it, start the broker again and run cluster balance`;
+  const removal = `${brokersAre(brokerIds)} removed from the cluster. To undo it, start ${brokerIds.length > 1 ? 'them' : 'the broker'} again and run cluster balance`;
   if (!(await context.mayChange(moves.length > 0 ? `${cost}; then ${removal}` : removal))) return EXIT.done;
-  const cordoned = isCordoned(cluster, brokerId) ? cluster : await cordon(context, admin, brokerId);
-  const exitCode = await empty(context, admin, cordoned, brokerId, { ...options, wait: true });
+  const open = notCordoned(cluster, brokerIds);
+  const cordoned = open.length === 0 ? cluster : await cordon(context, admin, open);
+  const exitCode = await empty(context, admin, cordoned, brokerIds, { ...options, wait: true });
   if (exitCode !== EXIT.done) return exitCode;
-  await awaitStop(context, admin, brokerId);
-  // The controller checks that no replica is left, also of topics that this user cannot see.
-  await admin.unregisterBroker(brokerId, context.call);
-  context.note(`broker ${brokerId} is removed`);
+  await awaitStop(context, admin, brokerIds);
+  // The named brokers go last, so that the same command finds the rest of their unit after an interruption.
+  for (const brokerId of new Set([...brokerIds.filter((id) => !named.includes(id)), ...named])) {
+    // The controller checks that no replica is left, also of topics that this user cannot see.
+    await admin.unregisterBroker(brokerId, context.call);
+    context.note(`broker ${brokerId} is removed`);
+  }
   return EXIT.done;
+}
+
+/** Returns the brokers to empty, and says which shards of their units stay. @throws PlanError */
+function selectBrokers(
+  context: Context,
+  { brokers }: Cluster,
+  named: readonly number[],
+  { unit = false }: EmptyOptions,
+): readonly number[] {
+  if (unit) return wholeUnits(brokers, named);
+  const staying = new Set(named.flatMap((id) => shardsOfUnit(brokers, id)).filter((id) => !named.includes(id)));
+  if (staying.size > 0)
+    context.note(`${brokersAre([...staying])} in the same unit, and may get replicas; --unit empties the whole unit`);
+  return named;
+}
+
+function brokersAre(brokerIds: readonly number[]): string {
+  return `${brokersText(brokerIds)} ${brokerIds.length > 1 ? 'are' : 'is'}`;
 }
 
 function empty(
   context: Context,
   admin: Admin,
   cluster: Cluster,
-  brokerId: number,
+  brokerIds: readonly number[],
   { wait = false, rate }: MoveOptions,
 ): Promise<number> {
-  const leaving = [...partitionsByKey(cluster.topics)].filter(([, each]) => each.removingReplicas.includes(brokerId));
+  const leaving = [...partitionsByKey(cluster.topics)].filter(([, each]) =>
+    each.removingReplicas.some((id) => brokerIds.includes(id)),
+  );
   const ongoing = new Set(leaving.map(([key]) => key));
-  return runMoves(context, admin, { moves: planDrain(cluster, brokerId), ongoing, wait, rate });
+  return runMoves(context, admin, { moves: planDrain(cluster, ...brokerIds), ongoing, wait, rate });
 }
 
-function isCordoned({ brokers }: Cluster, brokerId: number): boolean {
-  return brokers.some((broker) => broker.brokerId === brokerId && broker.cordoned);
+function notCordoned({ brokers }: Cluster, brokerIds: readonly number[]): number[] {
+  return brokerIds.filter((id) => !brokers.some((broker) => broker.brokerId === id && broker.cordoned));
 }
 
-/** Returns the cluster afterwards: the broker may have got replicas since the plan was shown. */
-async function cordon(context: Context, admin: Admin, brokerId: number): Promise<Cluster> {
-  const before = await cordonsOf(context, brokerId);
-  await setCordons(context, brokerId, [...before, '*']);
-  const undo =
-    before.length === 0
-      ? `unset ${brokerId} ${CORDONED_LOG_DIRS}`
-      : `set ${brokerId} '${CORDONED_LOG_DIRS}=${before.join()}'`;
-  context.note(`broker ${brokerId} gets no new replicas; to undo this: npx moldau broker config ${undo}`);
+/** Returns the cluster afterwards: the brokers may have got replicas since the plan was shown. */
+async function cordon(context: Context, admin: Admin, brokerIds: readonly number[]): Promise<Cluster> {
+  for (const brokerId of brokerIds) {
+    const before = await cordonsOf(context, brokerId);
+    await setCordons(context, brokerId, [...before, '*']);
+    const undo =
+      before.length === 0
+        ? `unset ${brokerId} ${CORDONED_LOG_DIRS}`
+        : `set ${brokerId} '${CORDONED_LOG_DIRS}=${before.join()}'`;
+    context.note(`broker ${brokerId} gets no new replicas; to undo this: npx moldau broker config ${undo}`);
+  }
   return await describeAll(context, admin);
 }
 
@@ -125,19 +165,22 @@ function rackWarning({ brokers }: Cluster, moves: readonly PlannedMove[]): strin
 }
 
 /** A running broker would register again. @throws CliError if it still runs after `--timeout` */
-async function awaitStop(context: Context, admin: Admin, brokerId: number): Promise<void> {
+async function awaitStop(context: Context, admin: Admin, brokerIds: readonly number[]): Promise<void> {
+  const them = brokerIds.length > 1 ? 'them' : 'it';
   const runs = async (): Promise<boolean> =>
-    (await admin.describeCluster(context.call)).brokers.some((each) => each.brokerId === brokerId && !each.fenced);
+    (await admin.describeCluster(context.call)).brokers.some(
+      (each) => brokerIds.includes(each.brokerId) && !each.fenced,
+    );
   if (!(await runs())) return;
-  context.note(`broker ${brokerId} is empty: stop it now; waiting for up to ${context.options.timeout}`);
+  context.note(`${brokersAre(brokerIds)} empty: stop ${them} now; waiting for up to ${context.options.timeout}`);
   const deadlineMs = context.io.nowMs() + context.call.timeoutMs;
   while (context.io.nowMs() < deadlineMs) {
     // After Ctrl-C the next call throws.
     await sleep(Math.min(LOOK_INTERVAL_MS, context.call.timeoutMs));
     if (!(await runs())) return;
   }
-  throw new CliError('STILL_RUNNING', `broker ${brokerId} is empty, but still running`, {
+  throw new CliError('STILL_RUNNING', `${brokersAre(brokerIds)} empty, but still running`, {
     exitCode: EXIT.no,
-    hint: 'stop it, and run this command again',
+    hint: `stop ${them}, and run this command again`,
   });
 }

@@ -4,8 +4,10 @@ import type { Column } from '../../output/table.ts';
 
 export async function listBrokers(context: Context): Promise<number> {
   const { brokers } = await (await context.admin()).describeCluster(context.call);
+  const unit: Column<BrokerDescription> = { header: 'UNIT', value: (broker) => broker.unit ?? '', right: true };
   const columns: readonly Column<BrokerDescription>[] = [
     { header: 'ID', value: (broker) => broker.brokerId, right: true },
+    ...(brokers.some((broker) => broker.unit !== undefined) ? [unit] : []),
     { header: 'STATE', value: stateOf },
     { header: 'GRPC', value: (broker) => broker.grpcAddress },
     { header: 'KAFKA', value: (broker) => broker.kafkaAddress },
