@@ -7,20 +7,19 @@ async function running(poolThreads: number, devices: Readonly<Record<string, num
   const lanes = new ReadLanes(poolThreads);
   for (const [directory, device] of Object.entries(devices)) lanes.addDirectory(directory, device);
   const started: string[] = [];
-  const hang = Promise.withResolvers<void>();
+  const counted = setImmediate().then(() =>
+    Object.keys(devices).map((directory) => started.filter((each) => each === directory).length),
+  );
   const reads = Object.keys(devices).flatMap((directory) =>
     Array.from({ length: 20 }, (_, index) =>
       lanes.laneOf(`${directory}/orders-${index}/0.log`).run(() => {
         started.push(directory);
-        return hang.promise;
+        return counted;
       }),
     ),
   );
-  await setImmediate();
-  const counts = Object.keys(devices).map((directory) => started.filter((each) => each === directory).length);
-  hang.resolve();
   await Promise.all(reads);
-  return counts;
+  return counted;
 }
 
 test('read lanes: a disk that hangs does not stop the reads of another', async () => {
