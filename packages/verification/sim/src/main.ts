@@ -31,6 +31,9 @@ const SEEDS_PER_REPORT = 100;
 const REQUESTS_SHARE = 0.2;
 /** One of this many nightly seeds is tiered, and one is mixed. It shares no factor with the twelve seeds that take turns at the loops. */
 const SEEDS_PER_TIERED = 5;
+/** One of this many nightly seeds has units, unless it is mixed. It shares no factor with the other turns. */
+const SEEDS_PER_UNITS = 7;
+const CI_UNIT_SEEDS = IS_NIGHTLY ? 12 : 2;
 const CI_TIERED_SEEDS = IS_NIGHTLY ? 12 : 4;
 const CI_MIXED_SEEDS = IS_NIGHTLY ? 16 : 6;
 
@@ -45,21 +48,32 @@ function* seedsOf({
   kind,
   isTiered,
   isMixed,
+  hasUnits,
   mix,
 }: Command): Generator<Job> {
   const endMs = performance.now() + minutes * 60_000;
   if (kind === 'minutes') {
     let seed = seedStart;
-    do yield { seed: seed++, only, planted, isTiered, isMixed, mix };
+    do yield { seed: seed++, only, planted, isTiered, isMixed, hasUnits, mix };
     while (performance.now() < endMs);
     return;
   }
   const isTimed = kind === 'nightly';
   for (let seed = seedStart; seed < seedEnd && !(isTimed && performance.now() >= endMs); seed++) {
-    const turn = isTimed && !isTiered && !isMixed ? seed % SEEDS_PER_TIERED : undefined;
-    yield { seed, only, planted, mix, isTiered: isTiered || turn === 0, isMixed: isMixed || turn === 1 };
+    const turn = isTimed && !isTiered && !isMixed && !hasUnits ? seed % SEEDS_PER_TIERED : undefined;
+    const drawsUnits = turn !== undefined && turn !== 1 && seed % SEEDS_PER_UNITS === 0;
+    yield {
+      seed,
+      only,
+      planted,
+      mix,
+      isTiered: isTiered || turn === 0,
+      isMixed: isMixed || turn === 1,
+      hasUnits: hasUnits || drawsUnits,
+    };
   }
-  if (kind !== 'ci' || isTiered || isMixed) return;
+  if (kind !== 'ci' || isTiered || isMixed || hasUnits) return;
+  for (let seed = 1; seed <= CI_UNIT_SEEDS; seed++) yield { seed, only, planted, hasUnits: true };
   for (let seed = 1; seed <= CI_TIERED_SEEDS; seed++) yield { seed, only, planted, isTiered: true };
   for (let seed = 1; seed <= CI_MIXED_SEEDS; seed++) yield { seed, only, planted, isMixed: true };
 }
@@ -82,7 +96,8 @@ async function runMany(command: Command): Promise<boolean> {
   const tiered = { total: emptyTierCoverage(), count: 0 };
   const pairs = new Pairs();
   const hasTiered = command.isTiered || command.kind === 'nightly';
-  const places = new Places(command.only ?? (hasTiered ? TIERED_FAULT_KINDS : FAULT_KINDS));
+  const kinds = command.only ?? (hasTiered ? TIERED_FAULT_KINDS : FAULT_KINDS);
+  const places = new Places(command.hasUnits || command.kind === 'nightly' ? [...kinds, 'unit-loss'] : kinds);
   const partitions: PartitionCounts = { all: 0, exempt: 0, exemptOnce: 0 };
   let passed = 0;
   let failed = 0;
@@ -149,10 +164,10 @@ function missed(total: Coverage, places: Places, seedCount: number, isNightly: b
 
 async function main(args: readonly string[]): Promise<boolean> {
   const command = parseCommand(args, Date.now() % FRESH_SEED_END);
-  const { only, planted, seedStart, isTiered, isMixed, mix } = command;
+  const { only, planted, seedStart, isTiered, isMixed, hasUnits, mix } = command;
   switch (command.kind) {
     case 'seed':
-      return runOne({ seed: seedStart, only, planted, isTiered, isMixed, mix }, command.trace);
+      return runOne({ seed: seedStart, only, planted, isTiered, isMixed, hasUnits, mix }, command.trace);
     case 'planted':
       return planted !== undefined && (await catchPlanted(import.meta.filename, planted, command, say));
     case 'table':

@@ -60,6 +60,7 @@ export type FaultKind =
   | 'clock-jump'
   | 'late-markers'
   | 'crash-after-truncation'
+  | 'unit-loss'
   | (typeof BUCKET_FAULT_KINDS)[number];
 
 export const FAULT_KINDS: readonly FaultKind[] = [
@@ -231,6 +232,8 @@ export interface SimOptions extends KafkaClientOptions, LoopOptions {
   readonly backups?: BackupPlan;
   /** Features and operator actions. Only mixed seeds have them. */
   readonly mix?: Mix;
+  /** The unit of each broker that is a shard. Only seeds with units have it. */
+  readonly units?: ReadonlyMap<NodeId, NodeId>;
   /** The brokers with their racks, instead of the usual ones. No seed draws it. */
   readonly racks?: ReadonlyMap<NodeId, string>;
   /** Brokers save the timeline and exchange it, as in production. No seed draws it. */
@@ -386,12 +389,13 @@ function drawCompaction(seed: number): number {
 }
 
 export function describeOptions(options: SimOptions): string {
-  const { faultEveryMs, racks, ends, tiering, backups, mix, ...rest } = options;
+  const { faultEveryMs, racks, units, ends, tiering, backups, mix, ...rest } = options;
   const faults = [...faultEveryMs].map(([kind, everyMs]) => `${kind}/${everyMs}ms`).join(' ') || 'none';
   const text = (value: number | boolean | string): string =>
     String(typeof value === 'number' ? Math.round(value * 1000) / 1000 : value);
   const others = Object.entries({ ...rest, ...tiering, ...backups }).map(([name, value]) => `${name}=${text(value)}`);
   if (racks !== undefined) others.push(`racks=${[...racks].map(([id, rack]) => `${id}:${rack}`).join()}`);
+  if (units !== undefined) others.push(`units=${[...units].map(([id, unit]) => `${id}:${unit}`).join()}`);
   if (mix !== undefined) others.push(`mix=${mix.join()}`);
   return `${others.join(' ')} ends: ${ends.join(', ') || 'none'}; faults: ${faults}`;
 }

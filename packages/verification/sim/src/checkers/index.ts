@@ -58,6 +58,7 @@ import { offsetsInOrder } from './replication/offsets-in-order.ts';
 import { oneFetcher } from './replication/one-fetcher.ts';
 import { replicationQuorumSuperset } from './replication/replication-quorum-superset.ts';
 import { trueHighWatermark } from './replication/true-high-watermark.ts';
+import { unitCountsOnce } from './replication/unit-counts-once.ts';
 import { disksKeepTheirCopies } from './tier/disks-keep-their-copies.ts';
 import { evictedIsUploaded } from './tier/evicted-is-uploaded.ts';
 import { keysAreWrittenOnce } from './tier/keys-are-written-once.ts';
@@ -149,6 +150,7 @@ export const INVARIANTS: readonly Invariant[] = [
   internalTopicsAreReplicated,
   ...TIER_INVARIANTS,
   trueHighWatermark,
+  unitCountsOnce,
   leaderCandidateCompleteness,
   replicationQuorumSuperset,
   partitionLeaderCompleteness,

@@ -16,6 +16,7 @@ export interface Command {
   readonly planted: string | undefined;
   readonly isTiered: boolean;
   readonly isMixed: boolean;
+  readonly hasUnits: boolean;
   readonly mix: Mix | undefined;
   readonly trace: boolean;
   /** Number of processes; undefined for one per core. */
@@ -36,11 +37,12 @@ const USAGE = `usage: npm run sim -- one of
   --nightly [--minutes M] [--seeds A..B]  run 10,000 new seeds, or the given ones, for at most 10 hours or M minutes
   --planted BUG          run up to 1,000 seeds until one catches the planted bug
   --table [--seeds A..B] search these seeds for every planted bug; writes sim/src/planted/caught.md
-  --ci                   run the fixed seeds, 1 to ${SEEDS_JUDGED}, and a few tiered and mixed ones
+  --ci                   run the fixed seeds, 1 to ${SEEDS_JUDGED}, and a few tiered ones, mixed ones and ones with units
   --requests COUNT [--seed N] [--trace]  send generated requests with boundary values, in new seeds or from seed N on
 and  --only KIND[,KIND]  inject only these kinds of faults: ${TIERED_FAULT_KINDS.join(', ')}
      --planted BUG       with --seed or --seeds: enable this bug
      --tiered            give the cluster a bucket, tier its topics, and restore it at the end
+     --units             make some brokers the shards of units, and end whole units, also with --only
      --mixed             let random features and operator actions meet on one topic, and count the pairs
      --with ITEM[,ITEM]  with --mixed: exactly these, actions in this order: ${MIX_ITEMS.join(', ')}
      --workers N         run N seeds at a time, instead of one per core`;
@@ -65,7 +67,10 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
   const isMixed = values.mixed ?? false;
   if (isMixed && isTiered) throw new UsageError('a seed is either --tiered or --mixed');
   if (values.with !== undefined && !isMixed) throw new UsageError('--with needs --mixed');
+  const hasUnits = values.units ?? false;
+  if (isMixed && hasUnits) throw new UsageError('--units does not go with --mixed');
   const common = {
+    hasUnits,
     isTiered,
     isMixed,
     mix: values.with === undefined ? undefined : mixItems(values.with),
@@ -90,7 +95,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
   });
   if (values.requests !== undefined) {
     if (
-      [seeds, minutes, planted, only, values.table, values.ci, values.nightly, values.mixed].some(
+      [seeds, minutes, planted, only, values.table, values.ci, values.nightly, values.mixed, values.units].some(
         (each) => each !== undefined,
       )
     )
@@ -117,7 +122,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
 type Values = Readonly<
   Partial<
     Record<'seed' | 'seeds' | 'minutes' | 'planted' | 'only' | 'requests' | 'with' | 'workers', string> &
-      Record<'table' | 'ci' | 'trace' | 'nightly' | 'tiered' | 'mixed', boolean>
+      Record<'table' | 'ci' | 'trace' | 'nightly' | 'tiered' | 'mixed' | 'units', boolean>
   >
 >;
 
@@ -137,6 +142,7 @@ function parse(args: readonly string[]): { readonly values: Values } {
     nightly: flag,
     tiered: flag,
     mixed: flag,
+    units: flag,
     with: text,
     workers: text,
   };

@@ -2,6 +2,7 @@ import { emptyCoverage } from '../coverage.ts';
 import { type Mix, mixedOptions } from '../mixed/mix.ts';
 import { drawOptions, type FaultKind, type SimOptions } from '../options.ts';
 import type { SeedResult } from '../run-seed.ts';
+import { withUnits } from '../units.ts';
 
 /** One seed to run, with everything that determines its run. */
 export interface Job {
@@ -10,6 +11,7 @@ export interface Job {
   readonly planted: string | undefined;
   readonly isTiered?: boolean;
   readonly isMixed?: boolean;
+  readonly hasUnits?: boolean;
   /** Of a mixed seed, instead of the features and actions that it draws. */
   readonly mix?: Mix | undefined;
 }
@@ -20,16 +22,18 @@ export interface JobResult {
   readonly durationMs: number;
 }
 
-export function optionsOf({ seed, only, isTiered, isMixed, mix }: Job): SimOptions {
-  return isMixed ? mixedOptions(seed, only, mix) : drawOptions(seed, only, isTiered);
+export function optionsOf({ seed, only, isTiered, isMixed, hasUnits, mix }: Job): SimOptions {
+  if (isMixed) return mixedOptions(seed, only, mix);
+  const options = drawOptions(seed, only, isTiered);
+  return hasUnits ? withUnits(options) : options;
 }
 
 /** Returns the command that repeats this job. */
-export function replayCommand({ seed, only, planted, isTiered, isMixed, mix }: Job): string {
+export function replayCommand({ seed, only, planted, isTiered, isMixed, hasUnits, mix }: Job): string {
   const kind = isMixed ? ` --mixed${mix === undefined ? '' : ` --with ${mix.join(',')}`}` : isTiered ? ' --tiered' : '';
   const restricted = only === undefined ? '' : ` --only ${only.join(',')}`;
   const bug = planted === undefined ? '' : ` --planted ${planted}`;
-  return `npm run sim -- --seed ${seed}${kind}${restricted}${bug}`;
+  return `npm run sim -- --seed ${seed}${kind}${hasUnits ? ' --units' : ''}${restricted}${bug}`;
 }
 
 /** Result of a job without a verdict. Its observations are lost with its process. */

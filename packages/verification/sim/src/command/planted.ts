@@ -11,7 +11,7 @@ import { runJob } from './run-job.ts';
 
 const TABLE_PATH = path.join(import.meta.dirname, '../planted/caught.md');
 
-type Range = Pick<Command, 'seedStart' | 'seedEnd' | 'only' | 'isTiered' | 'workers'>;
+type Range = Pick<Command, 'seedStart' | 'seedEnd' | 'only' | 'isTiered' | 'hasUnits' | 'workers'>;
 
 interface PlantedVerdict {
   readonly planted: PlantedCase;
@@ -54,11 +54,18 @@ export async function writeTable(entry: string, command: Command, say: (line: st
 async function search(
   entry: string,
   planted: PlantedCase,
-  { seedStart, seedEnd, only = planted.only, isTiered, workers }: Range,
+  { seedStart, seedEnd, only = planted.only, isTiered, hasUnits, workers }: Range,
   say: (line: string) => void,
 ): Promise<PlantedVerdict> {
   const { bug, mix } = planted;
-  const each = { only, planted: bug, isTiered: isTiered || planted.isTiered === true, isMixed: mix !== undefined, mix };
+  const each = {
+    only,
+    planted: bug,
+    isTiered: isTiered || planted.isTiered === true,
+    hasUnits: hasUnits || planted.hasUnits === true,
+    isMixed: mix !== undefined,
+    mix,
+  };
   const failures = new Map<number, string>();
   const isCaught = (): boolean => [...failures.values()].some((check) => catches(planted, check));
   await runJobs(entry, jobsOf(each, seedStart, seedEnd), {
@@ -116,10 +123,11 @@ function rowStart({ bug, inverts }: PlantedCase): string {
 }
 
 function rowOf({ planted, seed, invariant, others }: PlantedVerdict): string {
-  const { primary, alternative, only, isTiered, mix } = planted;
+  const { primary, alternative, only, isTiered, hasUnits, mix } = planted;
   const other = alternative === undefined ? '' : `${alternative.invariant}: ${alternative.because}`;
   const seen = seed === undefined ? '**not caught**' : invariant;
-  const kind = mix === undefined ? (isTiered ? '--tiered' : '') : `--mixed --with ${mix.join(',')}`;
+  const world = [isTiered && '--tiered', hasUnits && '--units'].filter(Boolean).join(' ');
+  const kind = mix === undefined ? world : `--mixed --with ${mix.join(',')}`;
   const flags = `${kind} ${only === undefined ? '' : `--only ${only.join(',')}`}`.trim();
   const needed = flags === '' || seed === undefined ? (seed ?? '') : `${seed}, \`${flags}\``;
   return `${rowStart(planted)} ${primary} | ${other} | ${seen} | ${needed} | ${others.join(', ')} |`;

@@ -32,7 +32,7 @@ export function describeResult({ job, result, durationMs }: JobResult): string {
   const exempt = partitions.exempt > 0 ? `, ${partitions.exempt} partitions exempt` : '';
   if (result.mixed !== undefined)
     return `mixed seed ${job.seed}: ${verdict} (${run}, trace ${traceHash.toString(16)}; met ${result.mixed.join(', ') || 'nothing'})`;
-  return `${job.isTiered ? 'tiered ' : ''}seed ${job.seed}: ${verdict} (${run}, trace ${traceHash.toString(16)}; ${describeCoverage({ ...coverage, ...result.tierCoverage })}${exempt})`;
+  return `${job.isTiered ? 'tiered ' : ''}seed ${job.seed}${job.hasUnits ? ' with units' : ''}: ${verdict} (${run}, trace ${traceHash.toString(16)}; ${describeCoverage({ ...coverage, ...result.tierCoverage })}${exempt})`;
 }
 
 export function describeCoverage(coverage: Coverage | TierCoverage): string {

@@ -13,7 +13,7 @@ import type { Fault, FaultContext } from './fault.ts';
 import { lateMarkers } from './late-markers.ts';
 import { logFailure } from './log-failure.ts';
 import { lossyLink, metadataLag, oneWayPartition, partition, reset, slowLink } from './network-faults.ts';
-import { cleanRestart, kill, overload, pause, powerLoss, powerLossOfAll, stall } from './process-faults.ts';
+import { cleanRestart, kill, overload, pause, powerLoss, powerLossOfAll, stall, unitLoss } from './process-faults.ts';
 import { voterChange } from './voter-change.ts';
 
 const FAULTS: readonly Fault[] = [
@@ -46,6 +46,7 @@ const FAULTS: readonly Fault[] = [
   clockJump,
   lateMarkers,
   crashAfterTruncation,
+  unitLoss,
   ...BUCKET_FAULTS,
 ];
 

@@ -185,13 +185,39 @@ export const cleanRestart: Fault = {
   strike(context) {
     const { world, random } = context;
     const machine = pick<Machine<unknown>>(random, running(world.machines()));
-    if (machine === undefined || machine.stopping || machine.node === undefined) return false;
-    machine.held = true;
-    machine.stop(() => {
-      machine.held = false;
-      holdDown(context, machine, random.chance(AT_ONCE_SHARE));
-    });
-    return true;
+    return machine !== undefined && restartCleanly(context, machine);
+  },
+};
+
+/** Returns false if the node is starting or stopping. */
+function restartCleanly(context: FaultContext, machine: Machine<unknown>): boolean {
+  if (machine.stopping || machine.node === undefined) return false;
+  machine.held = true;
+  machine.stop(() => {
+    machine.held = false;
+    holdDown(context, machine, context.random.chance(AT_ONCE_SHARE));
+  });
+  return true;
+}
+
+/** All shards of a unit end at once: they are killed, lose power, or stop cleanly. They return one by one. */
+export const unitLoss: Fault = {
+  kind: 'unit-loss',
+  strike(context) {
+    const { world, random } = context;
+    const { units } = world.ghost;
+    const unit = pick(random, units.values());
+    const shards = running([...units].flatMap(([id, its]) => (its === unit && world.brokers.get(id)) || []));
+    const way = pick(random, ['kill', 'power', 'stop'] as const);
+    if (way === 'stop') return shards.filter((machine) => restartCleanly(context, machine)).length > 0;
+    for (const machine of shards) {
+      if (way === 'kill') killOne(context, machine);
+      else {
+        world.crashed(machine.host);
+        losePower(context, machine, false);
+      }
+    }
+    return shards.length > 0;
   },
 };
 

@@ -25,6 +25,8 @@ import { type TransactionEvent, TransactionHistory } from './transaction-history
  * and consumed records), the network (votes), and the data that logs were given. It survives every crash.
  */
 export class Ghost {
+  /** Maps each broker that is a shard to its unit, as the world has set them up. */
+  readonly units: Map<NodeId, NodeId> = new Map();
   /** Maps `term voter-replica` to the candidate, from votes that left a node. */
   readonly votes: Map<string, string> = new Map();
   /** Maps `topicId:partition` to what is known of the partition. */

@@ -161,6 +161,14 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
       replace: '',
     },
   ],
+  /** Two shards of one unit count as two in-sync replicas. */
+  'shards-count-twice': [
+    {
+      file: 'cluster/metadata/src/partition/in-sync-minimum.ts',
+      find: 'countCopies(members, minimum.domainOf)',
+      replace: 'members.length',
+    },
+  ],
   /** A new follower truncates to its high watermark instead of by leader epoch (before KIP-101). */
   'truncate-to-hw': [
     {

@@ -12,6 +12,8 @@ export interface PlantedCase {
   readonly only?: readonly FaultKind[];
   /** Whether the bug needs tiered seeds. */
   readonly isTiered?: boolean;
+  /** Whether the bug needs seeds with units. */
+  readonly hasUnits?: boolean;
   /** The features and actions of the mixed seeds that the bug needs. */
   readonly mix?: Mix;
   /** Another invariant that the bug may violate first, and why. */
@@ -68,6 +70,12 @@ export const PLANTED_CASES: readonly PlantedCase[] = [
     bug: 'hw-under-min-isr',
     inverts: 'the high watermark moves although the committed ISR is too small',
     primary: CANDIDATES,
+  },
+  {
+    bug: 'shards-count-twice',
+    inverts: 'two shards of one unit count as two in-sync replicas',
+    primary: 'replication/unit-counts-once',
+    hasUnits: true,
   },
   {
     bug: 'truncate-to-hw',

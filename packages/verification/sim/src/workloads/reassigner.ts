@@ -15,6 +15,8 @@ const TURN_SHARE = 0.4;
 const TURN_MS_MAX = 30;
 /** Share of reassignments that change the replication factor. It is never below the default min.insync.replicas, 2. */
 const RESIZE_SHARE = 0.2;
+/** Probability that a second shard of a unit stays in a request, which the controller must then reject. */
+const SAME_UNIT_SHARE = 0.1;
 const REPLICATION_FACTOR = 3;
 /** Share of reassignments before which a replication throttle is set, changed or removed. */
 const THROTTLE_SHARE = 0.3;
@@ -25,7 +27,7 @@ const CLUSTER = { type: 'cluster', name: '' } as const;
 const REPLICATION_FACTORS = [2, 3, 4] as const;
 /**
  * Expected errors: the topic is gone; there is no reassignment to cancel; or the request would remove replicas that are
- * still needed, or names a broker that is not registered yet.
+ * still needed, or names a broker that is not registered yet, or two shards of one unit.
  */
 const CODES: readonly ClientErrorCode[] = [
   'UNKNOWN_TOPIC_OR_PARTITION',
@@ -109,11 +111,13 @@ export class ReassignerWorkload {
 
   #brokers(from: number[]): number[] {
     const factor = this.#random.chance(RESIZE_SHARE) ? pick(this.#random, REPLICATION_FACTORS) : REPLICATION_FACTOR;
+    const { units } = this.#context.world.ghost;
     const chosen: number[] = [];
     while (chosen.length < (factor ?? REPLICATION_FACTOR)) {
       const [next] = from.splice(Math.floor(this.#random.between(0, from.length)), 1);
       if (next === undefined) break;
-      chosen.push(next);
+      const isTwice = units.has(next) && chosen.some((id) => units.get(id) === units.get(next));
+      if (!isTwice || this.#random.chance(SAME_UNIT_SHARE)) chosen.push(next);
     }
     return chosen;
   }

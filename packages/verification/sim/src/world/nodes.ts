@@ -68,6 +68,7 @@ export function bootBroker(
   logObserver: LogObserver,
   objectStorage?: ObjectStorage,
 ): Promise<Broker> {
+  const unit = options.units?.get(nodeId);
   return startBroker(ports, {
     nodeId,
     logDirectories: logDirectories(options),
@@ -77,7 +78,8 @@ export function bootBroker(
     // As many coordinators as for groups.
     transactions: { topicPartitions: options.groups },
     controllers: controllerIds(options).map(controllerAddress),
-    host: `host-${nodeId}`,
+    host: `host-${unit ?? nodeId}`,
+    ...(unit !== undefined && { unit }),
     rack: options.racks?.get(nodeId) ?? '',
     ...(options.quickGroups && { share: quickShareGroups(options) }),
     keepsTimeline: options.keepsTimeline ?? false,

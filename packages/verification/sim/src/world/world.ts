@@ -149,8 +149,11 @@ export class World {
       });
       this.controllers.set(nodeId, machine);
     }
+    for (const [brokerId, unit] of options.units ?? []) this.ghost.units.set(brokerId, unit);
     const spareCount =
-      options.reassignEveryMs > 0 ? Infinity : Number(!first && options.mix?.includes('move-replica') === true);
+      options.reassignEveryMs > 0 || options.units !== undefined
+        ? Infinity
+        : Number(!first && options.mix?.includes('move-replica') === true);
     const spares = SPARE_BROKER_IDS.slice(0, spareCount);
     for (const nodeId of options.racks?.keys() ?? [...BROKER_IDS, ...spares])
       this.brokers.set(nodeId, this.#brokerMachine(nodeId));

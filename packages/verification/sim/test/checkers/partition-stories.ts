@@ -26,6 +26,13 @@ const twoEpochs = [
   { epoch: 2, startOffset: 1 },
 ];
 
+/** Returns a ghost in which this broker and broker 1 are a unit. */
+function withShard(brokerId: number): Ghost {
+  const ghost = new Ghost();
+  ghost.units.set(1, 1).set(brokerId, 1);
+  return ghost;
+}
+
 /** Broker 1 holds these records and reports these fields. All other fields are correct. */
 function shown(records: readonly (readonly [number, string])[], options: Partial<ReplicaView>, ghost = new Ghost()) {
   logged(ghost, 1, records);
@@ -35,6 +42,29 @@ function shown(records: readonly (readonly [number, string])[], options: Partial
 }
 
 export const PARTITION_STORIES: Readonly<Record<string, readonly Story[]>> = {
+  'replication/unit-counts-once': [
+    {
+      complaint: /two of the replicas 1,2,3 are in one unit/,
+      steps: () => [4, 2].map((shard) => observation({ ghost: withShard(shard), quorum })),
+    },
+    {
+      complaint: /high watermark from 1 to 2, but isr 1,3 is in too few units/,
+      steps: () => {
+        const moving = image(9, partition({ addingReplicas: [3], removingReplicas: [1] }));
+        return [
+          [1, 2, 3],
+          [1, 3],
+          [1, 3],
+        ].map((isr, highWatermark) =>
+          observation({
+            ghost: withShard(3),
+            quorum: [node(11, { image: moving })],
+            brokers: [{ ...leading({ isr, highWatermark }), image: moving }],
+          }),
+        );
+      },
+    },
+  ],
   'replication/true-high-watermark': [
     {
       complaint: /high watermark 1, but records up to 2 are acknowledged/,
