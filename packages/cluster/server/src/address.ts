@@ -7,7 +7,7 @@ export interface Address {
   readonly port: number;
 }
 
-const PORT_MAX = 65_535;
+export const PORT_MAX = 65_535;
 /** Addresses that mean all interfaces. Clients cannot connect to them. */
 const WILDCARDS: ReadonlySet<string> = new Set(['0.0.0.0', '::']);
 

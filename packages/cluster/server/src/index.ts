@@ -6,7 +6,7 @@ export { type NodeInfo, readNodeInfo } from './node-file.ts';
 export type { ServerOptions } from './run-server.ts';
 
 /**
- * Runs one node until it must stop: at SIGTERM or SIGINT, or when its supervisor is gone. Resolves with the exit code,
+ * Runs one node, or a unit of shards, until SIGTERM or SIGINT, or until its supervisor is gone. Resolves with the exit code,
  * with which the caller should end this process: 0 after a clean stop, 1 if the node could not start or its stop took
  * too long. After a bug the process ends at once with 70, and this function does not return.
  */

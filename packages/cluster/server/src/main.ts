@@ -1,12 +1,18 @@
 /**
  * Entry of a node in its own process, as the supervisor starts it: `node main.ts --config FILE [--set NAME=VALUE]...`
+ * The supervisor of a unit starts its shards with `--shard INDEX`.
  */
 import { parseArgs } from 'node:util';
-import { runServer } from './run-server.ts';
+import { runServer, runShard } from './run-server.ts';
 
 const { values } = parseArgs({
-  options: { config: { type: 'string' }, set: { type: 'string', multiple: true, default: [] } },
+  options: {
+    config: { type: 'string' },
+    set: { type: 'string', multiple: true, default: [] },
+    shard: { type: 'string' },
+  },
 });
+if (values.shard !== undefined) process.exit(await runShard());
 const code = await runServer({
   ...(values.config !== undefined && { configFile: values.config }),
   sets: values.set,

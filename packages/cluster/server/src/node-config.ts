@@ -7,6 +7,7 @@ import { rejectExposure } from './exposure.ts';
 import { allListeners, type ListenerConfig, type Listeners, type Role, readListeners } from './listeners.ts';
 import { type StorageConfig, storageConfig } from './storage/storage-settings.ts';
 import { readTls, type TlsConfig } from './tls/tls-config.ts';
+import { wantedShards } from './unit/shard-count.ts';
 
 /** One controller of `controller.quorum.voters`. */
 interface VoterAddress {
@@ -32,6 +33,8 @@ export interface NodeConfig {
   readonly host: string | undefined;
   /** The unit of which the broker is a shard. */
   readonly unit: NodeId | undefined;
+  /** The value of `broker.shards`. A shard has the number that its unit runs. */
+  readonly shards: number | 'auto';
   /** Initial values for a new quorum, see {@link initialClusterConfigs}. */
   readonly initialConfigs: ReadonlyMap<string, string>;
   readonly settings: Settings;
@@ -79,6 +82,7 @@ export function nodeConfig(settings: Settings): NodeConfig {
     rack: settings.text('broker.rack'),
     host: settings.text('broker.host'),
     unit: settings.given('broker.unit') === undefined ? undefined : settings.integer('broker.unit'),
+    shards: wantedShards(settings),
     initialConfigs: initialClusterConfigs(settings),
     settings,
   };
@@ -181,7 +185,14 @@ function checkRoles(
       'log.dirs is for brokers, and process.roles has no broker: a controller uses metadata.log.dir',
     );
   }
-  for (const name of ['broker.rack', 'broker.host', 'broker.unit']) {
+  for (const name of [
+    'broker.rack',
+    'broker.host',
+    'broker.unit',
+    'broker.shards',
+    'broker.shard.id.step',
+    'broker.shard.port.step',
+  ]) {
     if (roles.has('broker') || settings.given(name) === undefined) continue;
     throw new ConfigError(`${name} is for brokers, and process.roles has no broker: remove it`);
   }

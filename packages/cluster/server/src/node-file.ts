@@ -6,7 +6,10 @@ import { isError, type NodeId } from '@moldau/base';
 export interface NodeInfo {
   readonly role: 'broker' | 'controller' | 'combined';
   readonly id: NodeId;
+  /** The process to signal for a stop. For a shard, this is the supervisor of its unit. */
   readonly pid: number;
+  /** The own process of a shard. */
+  readonly shardPid?: number;
   /** `host:port` for clients and peers; for a combined node that of the broker. */
   readonly grpc: string;
   /** `host:port` for Kafka clients; absent if the node does not serve them. */

@@ -1,4 +1,4 @@
-import { type MetricsSource, RequestError } from '@moldau/base';
+import { type MetricsSource, type NodeId, RequestError } from '@moldau/base';
 import type { AdminServer } from './admin/admin-server.ts';
 import type { HealthFact } from './admin/health.ts';
 import type { StopAnswer } from './admin/may-stop.ts';
@@ -45,6 +45,13 @@ export class OpenNode {
         'the node is starting or stopping, so it cannot ask the controllers',
       );
     return await role.mayStop(options);
+  }
+
+  /** Returns the registered brokers that are no shards of this unit. @throws RequestError */
+  brokersOutside(unit: NodeId | undefined): NodeId[] {
+    const image = this.roles.at(-1)?.inspect().image;
+    if (image === undefined) throw new RequestError('BROKER_NOT_AVAILABLE', 'the node is starting or stopping');
+    return [...image.brokers.values()].filter((broker) => broker.unit !== unit).map(({ brokerId }) => brokerId);
   }
 
   metrics(): MetricsSource[] {

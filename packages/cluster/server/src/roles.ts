@@ -1,6 +1,7 @@
 import path from 'node:path';
 import type { BrokerConfig, KafkaListenersConfig } from '@moldau/broker';
 import type { ControllerConfig } from '@moldau/controller';
+import { LOG_DIRECTORY_CONFIG_DEFAULT } from '@moldau/log';
 import { ConfigError } from '@moldau/settings';
 import { formatAddress } from './address.ts';
 import { authorizerSettings } from './authorizer-settings.ts';
@@ -68,6 +69,8 @@ export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig
     keepsTimeline: true,
     seriesStepMs: settings.integer('series.step.ms'),
     log: {
+      // The reserve is for writes that are under way, and all shards of a unit write to the same disks.
+      freeBytesMin: LOG_DIRECTORY_CONFIG_DEFAULT.freeBytesMin * (config.shards === 'auto' ? 1 : config.shards),
       scrubMs: settings.integer('log.scrub.interval.ms'),
       producerExpiryMs: settings.integer('producer.id.expiration.ms'),
     },
@@ -77,7 +80,7 @@ export function brokerConfig(config: NodeConfig, ports: SaslPorts): BrokerConfig
 }
 
 /** Returns the directory in which a broker stores the metadata and the roster of its data directories. */
-export function brokerMetadataDirectory({ nodeDir }: NodeConfig): string {
+export function brokerMetadataDirectory({ nodeDir }: Pick<NodeConfig, 'nodeDir'>): string {
   return path.join(nodeDir, 'metadata');
 }
 

@@ -17,7 +17,7 @@ import {
 import { EXIT_CODE_STOPPED, NodeByteStreams, pinoLogger, realPorts, runningDeadline, zstdMissing } from '@moldau/host';
 import { GrpcRpc } from '@moldau/host/grpc';
 import { ConfigError } from '@moldau/settings';
-import { startAdminServer } from './admin/admin-server.ts';
+import { type AdminSubject, startAdminServer } from './admin/admin-server.ts';
 import { InSyncLatch } from './admin/in-sync-latch.ts';
 import { LostLines } from './admin/lost-lines.ts';
 import { nodeInfo } from './admin/node-info.ts';
@@ -29,8 +29,12 @@ import { removeNodeInfo, writeNodeInfo } from './node-file.ts';
 import { OpenNode } from './open-node.ts';
 import { type ConfigSources, readConfig } from './read-config.ts';
 import { startRoles } from './start-roles.ts';
-import { type StopReason, StopRequest } from './stop-request.ts';
+import { EXIT_CODE_STOP_TOO_SLOW, type StopReason, StopRequest } from './stop-request.ts';
 import { NodeTls } from './tls/node-tls.ts';
+import { runUnit } from './unit/run-unit.ts';
+import { availableResources } from './unit/shard-count.ts';
+import { SupervisorLink } from './unit/supervisor-link.ts';
+import { unitSize } from './unit/unit-size.ts';
 
 /** Arguments of `moldau server`. */
 export interface ServerOptions extends ConfigSources {
@@ -41,7 +45,6 @@ export interface ServerOptions extends ConfigSources {
 }
 
 const EXIT_CODE_CANNOT_START = 1;
-const EXIT_CODE_STOP_TOO_SLOW = 1;
 /** Interval at which the node checks whether it has become ready, and in sync. */
 const READY_POLL_MS = 500;
 /**
@@ -51,7 +54,40 @@ const READY_POLL_MS = 500;
 const ORPHANED_CONTROLLER_MS = 1_000;
 
 /** Implements `runServer` of the package's index. */
-export async function runServer(options: ServerOptions): Promise<number> {
+export function runServer(options: ServerOptions): Promise<number> {
+  const { release } = options;
+  return runProcess(options, async ({ config, warnings, doubts }, logging, stop) => {
+    const { logger } = logging;
+    for (const warning of warnings) logger.warn('setting given twice', { warning });
+    for (const warning of doubts) logger.warn('setting is taken literally', { warning });
+    const count = await unitSize(config, availableResources(), logger);
+    if (count > 1) return await runUnit(config, logging, stop, { count, release });
+    return await runNode(config, logging, stop, { release });
+  });
+}
+
+/** Runs one shard of a unit, with the settings that its supervisor sends. Resolves with the exit code. */
+export async function runShard(): Promise<number> {
+  // A child inherits stderr in blocking mode. Opening the stream ends that, so a stuck reader cannot block the shard.
+  void process.stderr;
+  const supervisor = new SupervisorLink();
+  const { sets, release } = await supervisor.start;
+  let refusing: Promise<void> | undefined;
+  const onRefused = (message: string): void => {
+    refusing = supervisor.send({ kind: 'refused', message });
+  };
+  const code = await runProcess({ sets, env: {}, onRefused }, ({ config }, logging, stop) =>
+    runNode(config, logging, stop, { release, supervisor }),
+  );
+  await refusing;
+  return code;
+}
+
+/** Sets up what a node, a shard and a supervisor have in common: settings, logging and signals. */
+async function runProcess(
+  options: ServerOptions,
+  run: (read: Awaited<ReturnType<typeof readConfig>>, logging: Logging, stop: StopRequest) => Promise<number>,
+): Promise<number> {
   const stop = new StopRequest(process);
   collectByAllMemory();
   collectSmallHeapRarely();
@@ -60,17 +96,16 @@ export async function runServer(options: ServerOptions): Promise<number> {
     // Without zstd a broker cannot validate compressed batches of producers or read those in its log.
     const missing = zstdMissing();
     if (missing !== undefined) throw new ConfigError(missing);
-    const { config, warnings, doubts } = await readConfig(options);
+    const read = await readConfig(options);
+    const { config } = read;
     const logThreshold: LogThreshold = { level: config.settings.text('log.level') as LogLevel };
     const lostLines = new LostLines();
     const onLost = (lines: number): void => lostLines.add(lines);
     const logger = pinoLogger({ level: logThreshold, onLost }).child({ node: config.nodeId });
-    for (const warning of warnings) logger.warn('setting given twice', { warning });
-    for (const warning of doubts) logger.warn('setting is taken literally', { warning });
     stopOnBugs(logger);
     ignoreHangUp(logger);
     const auditLogger = pinoLogger({ onLost }).child({ node: config.nodeId });
-    return await runNode(config, { logger, auditLogger, logThreshold, lostLines }, stop, options.release);
+    return await run(read, { logger, auditLogger, logThreshold, lostLines }, stop);
   } catch (error) {
     if (!isObstacle(error)) throw error;
     options.onRefused(error.message);
@@ -130,7 +165,7 @@ async function runNode(
   config: NodeConfig,
   logging: Logging,
   stop: StopRequest,
-  release: string | undefined,
+  { release, supervisor }: { readonly release: string | undefined; readonly supervisor?: SupervisorLink },
 ): Promise<number> {
   const { logger } = logging;
   const real = realPorts(logging);
@@ -143,8 +178,9 @@ async function runNode(
       real.stopProcess(reason);
     }
   };
+  supervisor?.stopRequested.then((reason) => stop.ask(reason)).catch(stopProcess);
   await mkdir(config.nodeDir, { recursive: true });
-  const tls = await NodeTls.open(config, real);
+  const tls = await NodeTls.open(config, real, (listener) => !supervisor || listener !== config.listeners.admin);
   const rpc = new GrpcRpc(real.clock, logger, {
     tls: tls.dialer,
     listeners: tls.listeners,
@@ -164,7 +200,7 @@ async function runNode(
   const stopped = new AbortController();
   stop.requested.then(() => stopped.abort()).catch(stopProcess);
   try {
-    open.admin = await startAdminServer(config.listeners.admin.listen, {
+    const subject: AdminSubject = {
       https: tls.admin && { tls: tls.admin, principals: config.tls.adminPrincipals },
       lag: open.lag,
       lagMsMax: config.settings.integer('health.loop.lag.ms.max'),
@@ -175,7 +211,10 @@ async function runNode(
       stopProcess,
       versions: () => versionsText(release, open.roles[0]?.inspect().image),
       metrics: () => [nodeInfo(config), ...open.metrics(), tls, logging.lostLines],
-    });
+    };
+    open.admin = supervisor
+      ? await supervisor.serve({ ...subject, otherBrokers: () => open.brokersOutside(config.unit) })
+      : await startAdminServer(config.listeners.admin.listen, subject);
     await startRoles(config, ports, open.roles, stopped.signal);
   } catch (error) {
     await open.close();
@@ -183,7 +222,7 @@ async function runNode(
     logger.info('stopped before it had found the cluster');
     return 0;
   }
-  await announce(config, open, logger);
+  await announce(config, open, logger, supervisor !== undefined);
   // A killed node would not write the compile cache at its exit, and its next start would compile everything again.
   module.flushCompileCache();
   const comparing = warnOfOverruledDefaults(config, open, logger, stopped.signal);
@@ -199,7 +238,7 @@ async function runNode(
   return clean ? 0 : EXIT_CODE_STOP_TOO_SLOW;
 }
 
-async function announce(config: NodeConfig, open: OpenNode, logger: Logger): Promise<void> {
+async function announce(config: NodeConfig, open: OpenNode, logger: Logger, isShard: boolean): Promise<void> {
   const role = config.roles.size === 2 ? 'combined' : config.roles.has('broker') ? 'broker' : 'controller';
   const grpc = open.roles.at(-1)?.address ?? '';
   const admin = open.admin?.address ?? '';
@@ -207,7 +246,7 @@ async function announce(config: NodeConfig, open: OpenNode, logger: Logger): Pro
   await writeNodeInfo(config.nodeDir, {
     role,
     id: config.nodeId,
-    pid: process.pid,
+    ...(isShard ? { pid: process.ppid, shardPid: process.pid } : { pid: process.pid }),
     grpc,
     ...(kafka !== '' && { kafka }),
     admin,

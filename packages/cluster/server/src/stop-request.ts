@@ -1,7 +1,9 @@
 import { constants } from 'node:os';
 
 /** Reason for a node to stop. */
-export type StopReason = 'SIGTERM' | 'SIGINT' | 'supervisor gone' | 'rejected by the cluster';
+export type StopReason = 'SIGTERM' | 'SIGINT' | 'supervisor gone' | 'rejected by the cluster' | 'a shard cannot run';
+
+export const EXIT_CODE_STOP_TOO_SLOW = 1;
 
 /** The part of `process` that concerns its end. Tests pass their own. */
 export interface StoppableProcess {

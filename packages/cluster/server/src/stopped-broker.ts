@@ -4,6 +4,8 @@ import { NodeDisk, openLevelStore } from '@moldau/host';
 import { ConfigError } from '@moldau/settings';
 import { type ConfigSources, readConfig } from './read-config.ts';
 import { brokerMetadataDirectory } from './roles.ts';
+import { shardDirectory } from './unit/shard-plan.ts';
+import { storedShardIds } from './unit/stored-shards.ts';
 
 /** Arguments of `moldau broker replace-directory --stopped`. */
 export interface StoppedReplacement extends ConfigSources, Replacement {
@@ -14,9 +16,11 @@ export interface StoppedReplacement extends ConfigSources, Replacement {
 export async function replaceDirectory(options: StoppedReplacement): Promise<void> {
   const { brokerId } = options;
   const { config } = await readConfig(options);
-  if (config.nodeId !== brokerId || !config.roles.has('broker'))
+  const isShard = (await storedShardIds(config)).includes(brokerId);
+  if ((config.nodeId !== brokerId && !isShard) || !config.roles.has('broker'))
     throw new ConfigError(`these settings are those of node ${config.nodeId}, which is not broker ${brokerId}`);
-  const metadataDirectory = brokerMetadataDirectory(config);
+  const nodeDir = isShard ? shardDirectory(config.nodeDir, brokerId) : config.nodeDir;
+  const metadataDirectory = brokerMetadataDirectory({ nodeDir });
   try {
     const ports = { disk: new NodeDisk(), openStore: openLevelStore };
     await replaceWhileStopped(ports, { nodeId: brokerId, metadataDirectory }, options);

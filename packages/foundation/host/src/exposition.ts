@@ -8,39 +8,68 @@ const SERIES_PER_TURN = 2_000;
 
 /** The series of one name. Finished text is kept as bytes, which the garbage collector need not copy. */
 interface Family {
+  /** The lines HELP and TYPE. */
+  readonly head: string;
   readonly chunks: Buffer[];
   text: string;
 }
 
-/** Converts metrics to the text format of Prometheus, which groups all series of a name under one HELP and TYPE. */
-export async function expose(sources: readonly MetricsSource[]): Promise<Buffer> {
+/** The metrics of one process as text, by their names. They can be sent to another process. */
+export type MetricFamilies = ReadonlyMap<string, { readonly head: string; readonly chunks: readonly Uint8Array[] }>;
+
+/**
+ * Converts metrics to the text format of Prometheus, which groups all series of a name under one HELP and TYPE.
+ *
+ * @param others metrics of other processes, whose labels tell them apart
+ */
+export async function expose(
+  sources: readonly MetricsSource[],
+  others: readonly MetricFamilies[] = [],
+): Promise<Buffer> {
+  const merged = new Map<string, Uint8Array[]>();
+  for (const families of [await metricFamilies(sources), ...others]) {
+    for (const [name, { head, chunks }] of families)
+      merged.set(name, [...(merged.get(name) ?? [Buffer.from(head)]), ...chunks]);
+  }
+  return Buffer.concat([...merged.values()].flat());
+}
+
+/** Converts the metrics of this process for {@link expose}. @param common labels that every series gets */
+export async function metricFamilies(
+  sources: readonly MetricsSource[],
+  common: MetricSample['labels'] = {},
+): Promise<MetricFamilies> {
+  const commonPairs = labelPairs(common);
   const samples = sources.map((source) => [...source.samples()]);
   const details = await Promise.all(sources.flatMap((source) => source.details?.() ?? []));
   const families = new Map<string, Family>();
   let count = 0;
   for (const part of [...samples, ...details]) {
     for (const sample of part) {
-      if (++count <= SERIES_MAX) add(families, sample);
+      if (++count <= SERIES_MAX) add(families, sample, commonPairs);
       if (count % SERIES_PER_TURN !== 0) continue;
       encode(families);
       await nextTurn();
     }
   }
   const help = 'Series omitted from this response because it has too many.';
-  add(families, gauge('moldau_metrics_dropped_series', help, Math.max(0, count - SERIES_MAX)));
+  add(families, gauge('moldau_metrics_dropped_series', help, Math.max(0, count - SERIES_MAX)), commonPairs);
   encode(families);
-  return Buffer.concat([...families.values()].flatMap(({ chunks }) => chunks));
+  return families;
 }
 
-function add(families: Map<string, Family>, sample: MetricSample): void {
+function add(families: Map<string, Family>, sample: MetricSample, commonPairs: readonly string[]): void {
   const { name, help, type, suffix = '', value } = sample;
   let family = families.get(name);
   if (family === undefined) {
-    const text = `# HELP ${name} ${help.replaceAll('\\', '\\\\').replaceAll('\n', '\\n')}\n# TYPE ${name} ${type}\n`;
-    family = { chunks: [], text };
+    const head = `# HELP ${name} ${help.replaceAll('\\', '\\\\').replaceAll('\n', '\\n')}\n# TYPE ${name} ${type}\n`;
+    family = { head, chunks: [], text: '' };
     families.set(name, family);
   }
-  family.text += `${name}${suffix}${labels(sample)} ${number(value)}\n`;
+  const pairs = labelPairs(sample.labels);
+  pairs.push(...commonPairs);
+  const labels = pairs.length === 0 ? '' : `{${pairs.join(',')}}`;
+  family.text += `${name}${suffix}${labels} ${number(value)}\n`;
 }
 
 function encode(families: ReadonlyMap<string, Family>): void {
@@ -50,9 +79,8 @@ function encode(families: ReadonlyMap<string, Family>): void {
   }
 }
 
-function labels(sample: MetricSample): string {
-  const pairs = Object.entries(sample.labels).map(([name, value]) => `${name}="${escapeLabel(value)}"`);
-  return pairs.length === 0 ? '' : `{${pairs.join(',')}}`;
+function labelPairs(labels: MetricSample['labels']): string[] {
+  return Object.entries(labels).map(([name, value]) => `${name}="${escapeLabel(value)}"`);
 }
 
 function escapeLabel(value: string): string {
@@ -64,11 +92,18 @@ function number(value: number): string {
   return value === Number.NEGATIVE_INFINITY ? '-Inf' : String(value);
 }
 
-/** Lets scrapes that overlap share one response, so that many scrapers cost as much as one. */
-export function sharedExposition(sources: () => readonly MetricsSource[]): () => Promise<Buffer> {
+/** Lets scrapes that overlap share one response, so that many scrapers cost as much as one. `others` is read first. */
+export function sharedExposition(
+  sources: () => readonly MetricsSource[],
+  others?: () => Promise<readonly MetricFamilies[]>,
+): () => Promise<Buffer> {
+  const scrape = async (): Promise<Buffer> => {
+    const families = others && (await others());
+    return await expose(sources(), families);
+  };
   let running: Promise<Buffer> | undefined;
   return () => {
-    running ??= expose(sources()).finally(() => {
+    running ??= scrape().finally(() => {
       running = undefined;
     });
     return running;

@@ -1,6 +1,6 @@
 export { availableChecksum } from './available-checksum.ts';
 export { DirectoryObjectStore } from './directory-object-store.ts';
-export { expose, sharedExposition } from './exposition.ts';
+export { expose, type MetricFamilies, metricFamilies, sharedExposition } from './exposition.ts';
 export { JwksTokenVerifier } from './jwks-token-verifier.ts';
 export { openLevelStore } from './level-store.ts';
 export { LogOutput, type LogOutputOptions } from './log-output.ts';

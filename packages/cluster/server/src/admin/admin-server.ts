@@ -1,7 +1,13 @@
 import { type IncomingMessage, type ServerResponse, STATUS_CODES } from 'node:http';
 import type { Socket } from 'node:net';
 import { ANONYMOUS_PRINCIPAL, type Logger, type MetricsSource } from '@moldau/base';
-import { type Arrival, sharedExposition, TlsAcceptor, type TlsListenerOptions } from '@moldau/host';
+import {
+  type Arrival,
+  type MetricFamilies,
+  sharedExposition,
+  TlsAcceptor,
+  type TlsListenerOptions,
+} from '@moldau/host';
 import { HttpListener } from '@moldau/host/http';
 import { ConfigError } from '@moldau/settings';
 import { type Address, formatAddress } from '../address.ts';
@@ -18,7 +24,7 @@ const HEADER_BYTES_MAX = 8 * 1024;
 export interface AdminSubject {
   /** With TLS, only nodes and these principals read metrics and details, which name topics, groups and users. */
   readonly https?: { readonly tls: TlsListenerOptions; readonly principals: ReadonlySet<string> } | undefined;
-  readonly lag: LoopLag;
+  readonly lag: Pick<LoopLag, 'maxMs'>;
   readonly lagMsMax: number;
   facts(): readonly HealthFact[];
   /** The further condition of `/readyz?in-sync`. */
@@ -29,6 +35,8 @@ export interface AdminSubject {
   /** Receives a bug. */
   readonly stopProcess: (reason: unknown) => void;
   metrics(): readonly MetricsSource[];
+  /** The metrics of the shards, if this process supervises a unit. */
+  readonly shardMetrics?: () => Promise<readonly MetricFamilies[]>;
 }
 
 interface Response {
@@ -54,7 +62,7 @@ export async function startAdminServer(address: Address, subject: AdminSubject):
   /** Connections without a known caller. They may read, but not reserve a stop, which holds up other nodes. */
   const anonymous = new WeakSet<Socket>();
   const mayStop = new MayStopRoute(subject.mayStop, subject.logger);
-  const exposition = sharedExposition(() => subject.metrics());
+  const exposition = sharedExposition(() => subject.metrics(), subject.shardMetrics);
   const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
     const isStranger = strangers.has(request.socket);
     // The time limit of an unauthenticated connection must not hit a later probe.

@@ -1,5 +1,6 @@
 import type { MetricSample, MetricsSource, Ports, Timer } from '@moldau/base';
 import { type KeyPair, TlsDialer, type TlsListenerOptions } from '@moldau/host';
+import type { ListenerConfig } from '../listeners.ts';
 import type { NodeConfig } from '../node-config.ts';
 import { SecuredListener } from './secured-listener.ts';
 import { readKeys, readTrust } from './store-reader.ts';
@@ -46,10 +47,18 @@ export class NodeTls implements MetricsSource {
     }
   }
 
-  /** @throws ConfigError if a store cannot be used */
-  static async open(config: NodeConfig, ports: TlsPorts): Promise<NodeTls> {
-    const tls = new NodeTls(config, ports);
-    if (config.tls.listeners.length > 0) await tls.#refresh();
+  /**
+   * @param isServed selects the listeners of this process, since the supervisor of a unit serves the admin port
+   * @throws ConfigError if a store cannot be used
+   */
+  static async open(
+    config: NodeConfig,
+    ports: TlsPorts,
+    isServed: (listener: ListenerConfig) => boolean = () => true,
+  ): Promise<NodeTls> {
+    const listeners = config.tls.listeners.filter(({ listener }) => isServed(listener));
+    const tls = new NodeTls({ ...config, tls: { ...config.tls, listeners } }, ports);
+    if (listeners.length > 0) await tls.#refresh();
     return tls;
   }
 

@@ -68,6 +68,24 @@ const IDENTITY: readonly ConfigDefinition[] = [
     undefined,
     'The unit of which this broker is a shard: the node.id of its first shard. The shards of a unit count as one failure domain. moldau server sets it for the shards that it starts. Needs metadata.version 17.',
   ),
+  ofNode(
+    'broker.shards',
+    TEXT,
+    '1',
+    'Number of broker processes that this node runs as one unit, from 1 to 64. auto: one for each 1.5 cores and 2 GiB of memory. More than one need metadata.version 17.',
+  ),
+  ofNode(
+    'broker.shard.id.step',
+    int(1),
+    '10000',
+    'Shard N, counted from 0, has the id node.id + N times this step. It must be above every node.id, and the same on all units.',
+  ),
+  ofNode(
+    'broker.shard.port.step',
+    int(1, 65_535),
+    '100',
+    'Shard N, counted from 0, adds N times this step to the ports of the broker in listeners and advertised.listeners. Port 0 stays 0.',
+  ),
 ];
 
 /** Data directories. */

@@ -99,6 +99,11 @@ export class Settings {
     return [...this.#given.keys()].filter((name) => name.startsWith(LISTENER_PREFIX));
   }
 
+  /** The texts of all settings that were set, by their names. */
+  get allGiven(): ReadonlyMap<string, string> {
+    return this.#given;
+  }
+
   /** Returns the text that was set, after validation; undefined if the default applies. */
   given(name: string): string | undefined {
     return this.#given.get(this.#key(name));

@@ -9,6 +9,7 @@ export function addServer(program: Command, act: Act): void {
     .description('run a node as broker, controller or both')
     .option('--config <file>', 'properties file')
     .option('--set <name=value>', 'setting that overrides file and environment; repeatable', collect)
+    .option('--shards <number|auto>', 'run that many brokers as one unit, to use more cores; sets broker.shards')
     .action((options, command: Command) =>
       act(command, async (context) => (await import('./server.ts')).serve(context, options)),
     );

@@ -9,12 +9,15 @@ export interface ServerCommandOptions {
 }
 
 /** Runs a node in this process until it is stopped. It handles signals itself. @throws CliError if it cannot start */
-export async function serve(context: Context, { config, set = [] }: ServerCommandOptions): Promise<number> {
+export async function serve(
+  context: Context,
+  { config, set = [], shards }: ServerCommandOptions & { readonly shards?: string },
+): Promise<number> {
   let rejection: string | undefined;
   const code = await runServer({
     release: packageVersion(),
     ...(config !== undefined && { configFile: config }),
-    sets: set,
+    sets: shards === undefined ? set : [...set, `broker.shards=${shards}`],
     env: context.io.env,
     onRefused: (message) => {
       rejection = message;
