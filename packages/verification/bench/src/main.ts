@@ -29,6 +29,7 @@ else if (process.argv[2] === 'growth') await import('./growth/main.ts');
 else if (process.argv[2] === 'paired') await import('./paired/main.ts');
 else if (process.argv[2] === 'partitions') await import('./partitions/main.ts');
 else if (process.argv[2] === 'search') await import('./search/main.ts');
+else if (process.argv[2] === 'shards') await import('./shards/main.ts');
 else if (process.argv[2] === 'storage') await import('./storage/main.ts');
 else if (process.argv[2] === 'streams') await import('./streams/main.ts');
 else if (process.argv.some((word) => /^--against(=|$)/.test(word))) await import('./against/main.ts');
