@@ -70,6 +70,7 @@ const CASES: Readonly<Record<string, Case>> = {
     fires: [{ ...one('up', lately(0, 30, 1)), ...one('moldau_node_info', '1+0x15 stale') }],
     silent: [one('up', always(1)), one('up', lately(0, 2, 1))],
   },
+  MoldauShardDown: threshold('moldau_shard_up', { good: 1, bad: 0, minutes: 2 }, ',shard="1"'),
   MoldauNoActiveController: {
     fires: [
       one(ACTIVE, always(0)),

@@ -10,7 +10,7 @@ import { freePort } from './support/ports.ts';
 import { installPromtool, MONITORING, promtool, testQueries } from './support/promtool.ts';
 import { START_TIMEOUT_MS, until } from './support/until.ts';
 
-/* Compares the page of metrics, the dashboard and the alert rules with what a node that has both roles serves. */
+/* Compares the page of metrics, the dashboard and the alert rules with what a unit that has both roles serves. */
 
 const PAGE = fileURLToPath(new URL('../docs/reference/metrics.md', import.meta.url));
 const TABLE = /^\| metric \| type \|.*\n(?:\|.*\n)+/m;
@@ -49,7 +49,7 @@ beforeAll(async () => {
   };
   const { admin, kafka } = await nodes.untilReady(
     NAME,
-    nodes.start(NAME, { ...properties, ...tls, ...storage, ...QUICK_RULES, listeners }),
+    nodes.start(NAME, { ...properties, ...tls, ...storage, ...QUICK_RULES, listeners }, ['--shards', '2']),
   );
   const use = (...argv: string[]): ReturnType<typeof moldau> =>
     moldau(['-b', `kafka://${kafka}`, ...argv], { stdin: 'hello\n' });
@@ -69,11 +69,13 @@ beforeAll(async () => {
 }, START_TIMEOUT_MS);
 afterAll(() => nodes.close());
 
-/** Returns a row for each family of a response of /metrics. */
+/** Returns a row for each family of a response of /metrics. The page says once that a shard adds its label. */
 function rows(text: string): string[] {
   return [...text.matchAll(/^# HELP (\w+) (.+)\n# TYPE \1 (\w+)\n\1(?:_bucket)?(?:\{(.*)\})? /gm)].map(
     ([, name, help = '', type, labels = '']) => {
-      const names = labelNames(labels).map((label) => `\`${label}\``);
+      const names = labelNames(labels)
+        .filter((label) => label !== 'shard' || name?.startsWith('moldau_shard_'))
+        .map((label) => `\`${label}\``);
       return `| \`${name}\` | ${type} | ${names.join(', ')} | ${help.replace(/\.$/, '')} |\n`;
     },
   );
@@ -91,7 +93,7 @@ function served(): { readonly name: string; readonly labels: string; readonly va
 /** Returns the metrics and labels of a query, with its legend or annotations, that the node does not serve. */
 function unserved(query: string): string[] {
   const all = served();
-  const labelsOf = (name: string): string[] => labelNames(all.find((each) => each.name === name)?.labels ?? '');
+  const labelsOf = (name: string): string[] => labelNames(all.findLast((each) => each.name === name)?.labels ?? '');
   const selectors = [...query.matchAll(/\b((?:kafka|moldau|nodejs|process)_\w+)(?:\{(.*?)\})?/g)];
   if (selectors.length === 0) return [`any metric of ${query}`];
   const missing: string[] = [];
@@ -106,16 +108,17 @@ function unserved(query: string): string[] {
   return [...missing, ...used.filter((label) => !known.includes(label))];
 }
 
-/** `vitest run PATH -u` writes the table again. */
+/** `vitest run PATH -u` writes the table again. It is sorted, because the order of a response depends on the leaders. */
 test('metrics page: its table has every metric of the node', async () => {
   const page = readFileSync(PAGE, 'utf8');
   expect(page).toMatch(TABLE);
-  await expect(page.replace(TABLE, () => HEAD + rows(exposition).join(''))).toMatchFileSnapshot(PAGE);
+  await expect(page.replace(TABLE, () => HEAD + rows(exposition).sort().join(''))).toMatchFileSnapshot(PAGE);
 });
 
 test('metrics: the lag of a group is served in records and seconds', () => {
-  const labels = '{consumergroup="readers",topic="greetings",partition="0"}';
-  expect(exposition).toContain(`\nkafka_consumergroup_lag${labels} 1\n`);
+  expect(exposition).toMatch(
+    /^kafka_consumergroup_lag\{consumergroup="readers",topic="greetings",partition="0",shard="\d"\} 1$/m,
+  );
   const seconds = Number(served().find(({ name }) => name === 'moldau_consumergroup_lag_seconds')?.value);
   expect(seconds).toBeGreaterThan(0);
   expect(seconds).toBeLessThan(START_TIMEOUT_MS / 1000);

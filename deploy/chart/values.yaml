@@ -45,12 +45,16 @@ controllers:
 # Broker N is the pod NAME-broker-N, and has the node id N. The values mean the same as those of controllers.
 brokers:
   replicas: 3
+  # Broker processes in each pod. They share its volume and its resources: docs/guide/shards.md.
+  shards: 1
+  # To lower shards, empty them first, and set this to the new number.
+  confirmFewerShards: 0
   confirmScaleIn: 0
   updatePartition: 0
   storage:
     size: 100Gi
     className: ""
-  # A broker uses one core. The memory beyond its heap is for buffers and the page cache.
+  # For the whole pod. Each shard uses one core. The memory beyond its heap is for buffers and the page cache.
   resources:
     requests: { cpu: "1", memory: 2Gi }
     limits: { memory: 2Gi }

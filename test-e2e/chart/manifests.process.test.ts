@@ -49,6 +49,13 @@ const RELEASES: Readonly<Record<string, Release>> = {
       },
     },
   },
+  shards: {
+    values: {
+      brokers: { shards: 3 },
+      external: { type: 'LoadBalancer', host: 'k{id}' },
+      networkPolicy: { enabled: true },
+    },
+  },
   'a gateway': { values: { external: { ...GATEWAY, tlsSecret: 'public' }, zones: { minimum: 3 } } },
 };
 
@@ -359,6 +366,12 @@ test.concurrent.each<[object, string | RegExp, Release?]>([
     'one file of authorities',
   ],
   [{ brokers: { settings: { 'node.id': 1 } } }, 'the chart sets node.id'],
+  [{ brokers: { settings: { 'broker.shards': 2 } } }, 'the value brokers.shards'],
+  [{ brokers: { shards: 'auto' } }, /brokers.shards/],
+  [{ brokers: { shards: 5 } }, 'would share a memory limit of 2Gi'],
+  [{ brokers: { shards: 2, replicas: 501 } }, 'at most 1000 brokers'],
+  [{ brokers: { shards: 2 }, external: GATEWAY }, 'the shards of a pod share one'],
+  [{ brokers: { shards: 2 }, external: { type: 'NodePort', host: 'a', port: 32700 } }, 'end at 32767'],
   [{ patches: [{ kind: 'Service', name: 'a', merge: {} }] }, 'patches[0] matches no resource'],
   [{ console: { plugins: [] } }, /console.plugins/],
   [{ provisioning: { schemas: [{ subject: 'a', schema: '"int"' }] } }, 'needs registry.enabled'],

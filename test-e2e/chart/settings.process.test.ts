@@ -10,6 +10,7 @@ import { type NodeConfig, nodeConfig } from '@moldau/server/composition';
 import { readSettings } from '@moldau/settings';
 import { beforeEach, expect, onTestFinished, test } from 'vitest';
 import { allListeners } from '../../packages/cluster/server/src/listeners.ts';
+import { planShards } from '../../packages/cluster/server/src/unit/shard-plan.ts';
 import { freePort } from '../support/ports.ts';
 import { LocalPod, type Surroundings } from './local-pod.ts';
 import { HELM, OIDC, render } from './render.ts';
@@ -28,13 +29,20 @@ async function configOf(resources: Resources, name: string, surroundings?: Surro
   const { settings, warnings } = readSettings({ file: { path: file, text }, env: pod.variables(), sets: [] });
   expect(warnings).toEqual([]);
   const config = nodeConfig(settings);
-  const ports = allListeners(config.listeners).map(({ listen }) => listen.port);
+  const ports = [
+    ...new Set(shardsOf(config).flatMap(({ listeners }) => allListeners(listeners).map(({ listen }) => listen.port))),
+  ];
   expect(pod.container.ports?.map(({ containerPort }) => containerPort)).toEqual(ports);
   const stopSeconds =
     Number(pod.container.lifecycle?.preStop.exec.command[4]) +
     settings.integer('controlled.shutdown.timeout.ms') / 1000;
   expect(pod.spec.terminationGracePeriodSeconds).toBeGreaterThan(stopSeconds);
   return config;
+}
+
+function shardsOf(unit: NodeConfig): NodeConfig[] {
+  if (unit.shards === 1) return [unit];
+  return planShards(unit, Number(unit.shards)).map(({ sets }) => nodeConfig(readSettings({ env: {}, sets }).settings));
 }
 
 const advertised = ({ listeners }: NodeConfig) => listeners.kafka.map((listener) => listener.advertised);
@@ -118,6 +126,24 @@ test('chart settings: values arrive as they were written, and a node port is adv
     `127.0.2.1:${resources.one('Service', 'moldau-external-1').spec.ports[0]?.nodePort}`,
   );
 });
+
+test.each(['NodePort', 'LoadBalancer'])(
+  'chart settings: a %s leads to each shard where it is advertised',
+  async (type) => {
+    const external = { type, host: 'k{id}', port: 31090 };
+    const resources = await render({ values: { brokers: { shards: 3 }, external, networkPolicy: { enabled: true } } });
+    const shards = shardsOf(await configOf(resources, 'moldau-broker-1'));
+    expect(shards.map(({ nodeId }) => nodeId)).toEqual([1, 10001, 20001]);
+    const [{ ports = [] }] = resources.one('StatefulSet', 'moldau-broker').spec.template.spec.containers;
+    const routes = resources.one('Service', 'moldau-external-1').spec.ports.map(({ nodePort, port, targetPort }) => ({
+      advertised: `k1:${nodePort ?? port}`,
+      listen: { port: ports.find(({ name }) => name === targetPort)?.containerPort },
+    }));
+    expect(shards.map(({ listeners }) => listeners.kafka[1])).toMatchObject(routes);
+    const admitted = resources.one('NetworkPolicy', 'moldau-broker').spec.ingress?.flatMap((rule) => rule.ports);
+    for (const { name, containerPort: port } of ports) if (name !== 'admin') expect(admitted).toContainEqual({ port });
+  },
+);
 
 test('chart settings: only brokers get the bucket, with its secrets, authority and role', async () => {
   const annotations = { 'eks.amazonaws.com/role-arn': 'arn' };

@@ -220,6 +220,15 @@ test('uninstall: the nodes end, the volumes stay, and a new install has all reco
   expect(await load.during(() => load.progress())).toMatchObject({ ours: whole, librdkafka: whole });
 });
 
+test('shards: each pod grows into a unit, and a deleted one comes back', async () => {
+  const { release, underLoad, upgrade } = await fresh({});
+  await underLoad('from 1 to 2 shards', () => upgrade({ brokers: { shards: 2 } }));
+  expect(await release.list('broker', 'list')).toHaveLength(6);
+  await underLoad('balance over the shards', () => release.moldau('cluster', 'balance', '--yes'));
+  await expect(upgrade()).rejects.toThrow('confirmFewerShards=1');
+  await underLoad('deletion of a unit', () => release.kubectl('delete', 'pod', 'moldau-broker-0', TIMEOUT));
+});
+
 test(`upgrade: from the chart and the image of ${LEVEL_9_COMMIT}, controllers first, and a rollback`, async () => {
   const { release, underLoad, upgrade } = await fresh({}, LEVEL_9_COMMIT);
   const old = async (): Promise<string[]> =>

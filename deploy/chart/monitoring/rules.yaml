@@ -14,6 +14,14 @@ groups:
         annotations:
           summary: "Node {{ $labels.instance }} does not answer scrapes."
           description: "Start the node, or check the network and the certificate of the scraper."
+      - alert: MoldauShardDown
+        expr: moldau_shard_up == 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "Shard {{ $labels.shard }} of {{ $labels.instance }} is down or does not answer."
+          description: "`/readyz` and the log of the unit say why."
       - alert: MoldauNoActiveController
         expr: |-
           (

@@ -43,7 +43,7 @@
 {{- end }}
 {{- $args := list
   "--command-config" "/etc/moldau/chart/client.properties" "--timeout" "240s" "--yes"
-  "cluster" "apply" "/etc/moldau/chart/cluster.json" "--brokers" (int .root.Values.brokers.replicas | toString)
+  "cluster" "apply" "/etc/moldau/chart/cluster.json" "--brokers" (include "moldau.brokerCount" .root)
 }}
 {{- include "moldau.toolPod" (dict "root" .root "args" (concat $args .args) "env" $env) }}
 restartPolicy: Never

@@ -32,12 +32,15 @@ spec:
     statefulset.kubernetes.io/pod-name: "{{ include "moldau.name" $ }}-broker-{{ $id }}"
     {{- end }}
   ports:
-    - name: external
-      port: {{ int $external.port }}
-      targetPort: external
+    {{- $shards := include "moldau.shardPorts" $ | fromYamlArray }}
+    {{- range ternary (slice $shards 0 1) $shards (eq $id "bootstrap") }}
+    - name: external{{ .suffix }}
+      port: {{ add (int $external.port) .offset }}
+      targetPort: external{{ .suffix }}
       {{- if eq $external.type "NodePort" }}
-      nodePort: {{ add (int $external.port) $index }}
+      nodePort: {{ add (int $external.port) $index .offset }}
       {{- end }}
+    {{- end }}
 {{- if eq $external.type "TLSRoute" }}
 ---
 apiVersion: gateway.networking.k8s.io/v1

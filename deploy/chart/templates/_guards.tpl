@@ -8,6 +8,7 @@
   {{- include "moldau.guardQuorum" . }}
   {{- include "moldau.guardZones" . }}
   {{- include "moldau.guardExternal" . }}
+  {{- include "moldau.guardShards" . }}
   {{- include "moldau.guardProvisioning" . }}
   {{- include "moldau.guardMirrors" . }}
   {{- include "moldau.guardPlatform" . }}
@@ -153,8 +154,10 @@
   {{- $fixed := list
     "process.roles" "node.id" "controller.quorum.voters" "listeners" "advertised.listeners" "admin.listener"
     "metadata.log.dir" "broker.rack" "broker.host" "controlled.shutdown.timeout.ms"
+    "broker.unit" "broker.shard.id.step" "broker.shard.port.step"
   }}
   {{- range keys $values.settings (get $values (print (last .) "s")).settings }}
+    {{- if eq . "broker.shards" }}{{ fail "the chart must know the ports of the shards: replace the setting broker.shards with the value brokers.shards" }}{{ end }}
     {{- if has . $fixed }}{{ fail (printf "the chart sets %s: remove it from the settings" .) }}{{ end }}
   {{- end }}
 {{- end }}
@@ -169,6 +172,12 @@
     {{- $replicas := int $own.replicas }}
     {{- if and (lt $replicas (int .spec.replicas)) (ne $replicas (int $own.confirmScaleIn)) }}
       {{- fail (printf "this would stop the %s from %s-%d on for good. Remove them from the cluster first (docs/guide/kubernetes.md), then set %s.confirmScaleIn=%d" $roles $name $replicas $roles $replicas) }}
+    {{- end }}
+    {{- $shards := include "moldau.shards" $root | int }}
+    {{- range (first .spec.template.spec.containers).ports }}
+      {{- if and (eq (toString .name) (printf "grpc-%d" $shards)) (ne $shards (int $own.confirmFewerShards)) }}
+        {{- fail (printf "this would stop the shards from %d on in every pod. Empty them first (docs/guide/shards.md), then set brokers.confirmFewerShards=%d" $shards $shards) }}
+      {{- end }}
     {{- end }}
   {{- end }}
 {{- end }}

@@ -51,9 +51,16 @@ spec:
   ingress:
     # The release includes the controllers, which probe the port of a broker to learn whether its process has ended.
     - from: {{ prepend $policy.clients (dict "podSelector" $release) | toJson }}
-      ports: [{ port: 19100 }, { port: 9092 }]
+      ports:
+        {{- range include "moldau.shardPorts" $ | fromYamlArray }}
+        - port: {{ add 19100 .offset }}
+        - port: {{ add 9092 .offset }}
+        {{- end }}
     {{- if include "moldau.hasExternal" . }}
-    - ports: [{ port: 9094 }]
+    - ports:
+        {{- range include "moldau.shardPorts" $ | fromYamlArray }}
+        - port: {{ add 9094 .offset }}
+        {{- end }}
       {{- with .Values.external.sourceRanges }}
       from:
         {{- range . }}

@@ -124,8 +124,8 @@ spec:
             - { name: POD_IP, valueFrom: { fieldRef: { fieldPath: status.podIP } } }
             - name: RELEASE_SERVICES
               value: "{{ include "moldau.bootstrapHost" $ }},{{ include "moldau.name" $ }}-controller.{{ include "moldau.domain" $ }}"
-            # A share of the memory limit. Records are in buffers, which are outside of the heap.
-            - { name: NODE_OPTIONS, value: --max-old-space-size-percentage=50 }
+            # A share of the memory limit for each shard. Records are in buffers, which are outside of the heap.
+            - { name: NODE_OPTIONS, value: --max-old-space-size-percentage={{ div 50 (ternary (include "moldau.shards" $) 1 $isBroker) }} }
             {{- if and $isBroker $hasTls (include "moldau.brokersRegistry" $) }}
             - { name: PASSWORD_BROKER, valueFrom: {{ include "moldau.password" (list $ "broker") }} }
             - { name: MOLDAU_CONFLUENT_BASIC_AUTH_USER_INFO, value: "moldau-broker:$(PASSWORD_BROKER)" }
@@ -142,10 +142,12 @@ spec:
           ports:
             - { name: admin, containerPort: 19644 }
             {{- if $isBroker }}
-            - { name: grpc, containerPort: 19100 }
-            - { name: kafka, containerPort: 9092 }
+            {{- range include "moldau.shardPorts" $ | fromYamlArray }}
+            - { name: grpc{{ .suffix }}, containerPort: {{ add 19100 .offset }} }
+            - { name: kafka{{ .suffix }}, containerPort: {{ add 9092 .offset }} }
             {{- if include "moldau.hasExternal" $ }}
-            - { name: external, containerPort: 9094 }
+            - { name: external{{ .suffix }}, containerPort: {{ add 9094 .offset }} }
+            {{- end }}
             {{- end }}
             {{- else }}
             - { name: controller, containerPort: 19090 }

@@ -28,6 +28,8 @@ number of brokers, so a new broker restarts no other node.
     {{- if include "moldau.hasExternal" $root }}{{ $listeners = printf "%s,EXTERNAL://%s:9094" $listeners $any }}{{ end }}
     {{- $_ := merge (set $settings "listeners" $listeners) (dict "log.dirs" "/var/lib/moldau/log") }}
     {{- $_ := merge $settings (include "moldau.oidcSettings" $root | fromYaml) (include "moldau.storageSettings" $root | fromYaml) }}
+    {{- $shards := include "moldau.shards" $root }}
+    {{- if ne $shards "1" }}{{ $_ := set $settings "broker.shards" $shards }}{{ end }}
     {{- with include "moldau.brokersRegistry" $root }}
       {{- $_ := set $settings "confluent.schema.registry.url" . }}
       {{- if $hasTls }}{{ $_ := set $settings "confluent.ssl.truststore.location" "/etc/moldau/tls/ca.crt" }}{{ end }}

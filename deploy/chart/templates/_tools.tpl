@@ -63,7 +63,7 @@ spec:
     spec:
       {{- include "moldau.applyPod" (dict "root" . "declared" $provisioning "args" $args "env" $access) | nindent 6 }}
 {{- end }}
-{{- $command := list "sh" "/etc/moldau/chart/test.sh" "/etc/moldau/chart/client.properties" (toString $brokers) (min 3 $brokers | toString) }}
+{{- $command := list "sh" "/etc/moldau/chart/test.sh" "/etc/moldau/chart/client.properties" (include "moldau.brokerCount" $) (min 3 $brokers | toString) }}
 ---
 apiVersion: v1
 kind: Pod
