@@ -71,9 +71,9 @@ class Unit {
     process.kill(pid, signal);
   }
 
-  async moldau(line: string, code = 0): Promise<Said> {
+  async moldau(line: string): Promise<Said> {
     const said = await moldau(['-b', `${HOST}:${this.port}`, ...line.split(' ')]);
-    expect(said.code, said.err).toBe(code);
+    expect(said.code, said.err).toBe(0);
     return said;
   }
 
@@ -144,7 +144,9 @@ moldau_node_info{node_id="10001",roles="broker",shard="1"} 1\n`);
     const again = await unit.ready(2);
     await expectAllRecords();
 
-    expect((await unit.moldau('broker remove 10001 --yes --timeout 3s', 3)).err).toContain('still running');
+    const removal = unit.nodes.run(['-b', `${HOST}:${unit.port}`, 'broker', 'remove', '10001', '--yes']);
+    await removal.untilSaid(/empty: stop/);
+    await removal.kill();
     await stop(again);
     const shrunk = await unit.ready(1);
     expect(shrunk.err).toContain('an empty shard no longer runs');

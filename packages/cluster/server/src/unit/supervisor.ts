@@ -93,8 +93,8 @@ export class Supervisor {
     const last = processes.splice(0, roles.has('controller') ? 1 : 0);
     let clean = true;
     for (const group of [processes, last]) {
-      const exits = await Promise.all(group.map((process) => process?.stop(reason, deadlineMs)));
-      clean &&= exits.every((exit) => exit === undefined || exit.code === 0);
+      const exits = await Promise.all(group.flatMap((process) => process?.stop(reason, deadlineMs) ?? []));
+      clean &&= exits.every(({ code }) => code === 0);
     }
     return clean;
   }
