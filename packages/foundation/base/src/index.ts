@@ -66,7 +66,7 @@ export type {
 } from './ports/byte-streams.ts';
 export { type Checksum, pureChecksum } from './ports/checksum.ts';
 export type { Clock } from './ports/clock.ts';
-export { type Compression, ExpansionError, type NativeCodec } from './ports/compression.ts';
+export { type Compression, ExpansionError, type Lz4BlockDecoder, type NativeCodec } from './ports/compression.ts';
 export { type Crypto, ENCRYPTION_TAG_BYTES, type HashName, type LoginCrypto } from './ports/crypto.ts';
 export * from './ports/disk.ts';
 export type { KeyValueChange, KeyValueStore } from './ports/key-value-store.ts';

@@ -1,5 +1,6 @@
 import zlib from 'node:zlib';
 import { type Compression, ExpansionError, isError, MalformedBytesError, type NativeCodec } from '@moldau/base';
+import { decodeLz4Block } from './lz4-block.ts';
 
 /** Returns a message if this Node lacks zstd, which was added in 22.15; undefined if it has zstd. */
 export function zstdMissing(): string | undefined {
@@ -23,8 +24,10 @@ const CHUNK_BYTES_MIN = 2 * 1024;
  */
 const JOINED_BYTES_MAX = 16 * 1024 * 1024;
 
-/** Codecs of Node's zlib. */
+/** Codecs of Node's zlib, and blocks of LZ4 in WebAssembly. */
 export const nodeCompression: Compression = {
+  decodeLz4Block,
+
   async decompress(codec, bytes, bytesMax) {
     const limits = { bytesMax: Math.min(bytesMax, JOINED_BYTES_MAX), chunkBytesMin: JOB_CHUNK_BYTES_MIN };
     try {

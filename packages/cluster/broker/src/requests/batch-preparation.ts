@@ -22,7 +22,7 @@ import {
   walkRecords,
   withRecords,
 } from '@moldau/records';
-import { DecompressionLanes } from './decompression-lanes.ts';
+import { DecompressionLanes, releaseDecompressed } from './decompression-lanes.ts';
 import {
   checkRecords,
   looksAtRecords,
@@ -86,9 +86,11 @@ export class BatchPreparation {
     const { clock, checksum } = this.#ports;
     const startedMs = clock.nowMs();
     try {
-      const plain = this.#plainAtOnce(codecOf(compressionCodec(header)), batch.subarray(BATCH_HEADER_BYTES));
+      const codec = codecOf(compressionCodec(header));
+      const plain = this.#plainAtOnce(codec, batch.subarray(BATCH_HEADER_BYTES));
       if (plain === undefined) return undefined;
       const found = atOnce(checkRecords(plain, header, config, clock.wallMs()));
+      if (codec === 'gzip' || codec === 'zstd') releaseDecompressed(plain);
       if (found.kind === 'rejected') return found;
       return found.isIrregular ? undefined : assignCreateTime(batch, header, found.maxTimestamp, checksum);
     } catch (error) {

@@ -41,7 +41,7 @@ export class DecompressionLanes {
       try {
         return await use(plain);
       } finally {
-        if (plain.buffer.byteLength >= OWN_MEMORY_BYTES_MIN) release(new Uint8Array(plain.buffer));
+        releaseDecompressed(plain);
       }
     };
     try {
@@ -51,4 +51,9 @@ export class DecompressionLanes {
       return this.#narrow.run(() => inLane(DECOMPRESSED_BYTES_MAX));
     }
   }
+}
+
+/** Frees records that a decoder has returned in memory of its own. */
+export function releaseDecompressed({ buffer }: Uint8Array): void {
+  if (buffer.byteLength >= OWN_MEMORY_BYTES_MIN) release(new Uint8Array(buffer));
 }

@@ -43,8 +43,8 @@ export const DEFAULT_LEVELS: Readonly<Record<Codec, number>> = { gzip: -1, snapp
  */
 export const DECOMPRESSED_BYTES_MAX: number = 256 * 1024 * 1024;
 
-/** Up to this compressed size, gzip and zstd take less processor time on the event loop than in a thread. */
-const NATIVE_AT_ONCE_BYTES_MAX = 32 * 1024;
+/** Compressed sizes that take less than 1 ms on the event loop. A thread would add a large share to that. */
+const NATIVE_AT_ONCE_BYTES_MAX = { gzip: 32 * 1024, zstd: 128 * 1024 } as const;
 /** Bytes copied in one step: about 1 ms. */
 const JOIN_STEP_BYTES = 1024 * 1024;
 
@@ -64,7 +64,7 @@ export function decompress(
     case 'snappy':
       return inSteps(decompressSnappy(bytes, decoding), ports.timers);
     case 'lz4':
-      return inSteps(decompressLz4(bytes, decoding), ports.timers);
+      return inSteps(decompressLz4(bytes, decoding, ports.compression.decodeLz4Block), ports.timers);
   }
 }
 
@@ -81,8 +81,8 @@ export function decompressAtOnce(
 ): Uint8Array | undefined {
   try {
     if (codec === 'snappy') return atOnce(decompressSnappy(bytes, decoding));
-    if (codec === 'lz4') return atOnce(decompressLz4(bytes, decoding));
-    if (bytes.length > NATIVE_AT_ONCE_BYTES_MAX) return undefined;
+    if (codec === 'lz4') return atOnce(decompressLz4(bytes, decoding, compression.decodeLz4Block));
+    if (bytes.length > NATIVE_AT_ONCE_BYTES_MAX[codec]) return undefined;
     const [first, second] = codec === 'zstd' ? zstdFrames(bytes) : [bytes];
     if (first === undefined || second !== undefined) return undefined;
     return compression.decompressAtOnce(codec, first, decoding.bytesMax);

@@ -9,7 +9,7 @@
  *
  * The decoder does not verify the checksums of blocks and content, because the checksum of the batch covers every byte.
  */
-import { MalformedBytesError } from '@moldau/base';
+import { type Lz4BlockDecoder, MalformedBytesError } from '@moldau/base';
 import type { Decoding } from './decoding.ts';
 import { GrowingBytes, viewOf } from './growing-bytes.ts';
 import { hashOf, matchLength, newHashTable } from './matches.ts';
@@ -53,13 +53,15 @@ const STEP_BYTES = 256 * 1024;
 export function* decompressLz4(
   bytes: Uint8Array,
   { bytesMax, buffer, isStrict = false }: Decoding,
+  decodeFast?: Lz4BlockDecoder,
 ): Generator<void, Uint8Array> {
   const view = viewOf(bytes);
   const out = new GrowingBytes(bytesMax, buffer ?? 2 * bytes.length);
   let nextStep = STEP_BYTES;
   let position = 0;
   do {
-    position = skippableFrameEnd(view, position) ?? (yield* decompressFrame(bytes, view, position, out, isStrict));
+    position =
+      skippableFrameEnd(view, position) ?? (yield* decompressFrame(bytes, view, position, out, isStrict, decodeFast));
     if (position > bytes.length) throw new MalformedBytesError('a frame of LZ4 is cut');
     // Frames may be empty, so yield by bytes read, not per frame.
     if (position < nextStep) continue;
@@ -76,6 +78,7 @@ function* decompressFrame(
   start: number,
   out: GrowingBytes,
   isStrict: boolean,
+  decodeFast: Lz4BlockDecoder | undefined,
 ): Generator<void, number> {
   const frame = readFrameHeader(bytes, view, start);
   const outStart = out.length;
@@ -86,7 +89,10 @@ function* decompressFrame(
     if (size === 0) return position + (frame.hasContentChecksum ? 4 : 0);
     const length = size & ~STORED;
     const room = { start: frame.isIndependent ? out.length : outStart, end: out.length + frame.blockBytes };
-    if (size >= STORED) out.append(bytes, position, position + length);
+    const block = bytes.subarray(position, position + length);
+    // A linked block that refers to earlier ones is invalid for the fast decoder, which leaves it at that match.
+    const plain = size >= STORED ? block : decodeFast?.(block, frame.blockBytes);
+    if (plain !== undefined) out.append(plain);
     else if (!decompressBlock(bytes, view, { start: position, end: position + length }, out, room) && isStrict)
       throw new MalformedBytesError(`a block of LZ4 does not end with ${MATCH_END_MARGIN} literals`);
     position += length + (frame.hasBlockChecksum ? 4 : 0);
