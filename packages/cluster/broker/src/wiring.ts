@@ -288,7 +288,7 @@ function wireDiskMoves({ ledger }: Basics, later: () => WiredBroker): Parts<'mov
 }
 
 function wireTiering(
-  { ports, logger, config, link, directories }: Basics,
+  { ports, logger, config, link, directories, counters }: Basics,
   { observer, coordinators, storageCoordination }: Parts<'observer' | 'coordinators' | 'storageCoordination'>,
   later: Later<'replicas' | 'client'>,
 ): Tiering<Partition> {
@@ -296,6 +296,7 @@ function wireTiering(
   const controllers = { observer, link };
   return new Tiering<Partition>(ports, logger, {
     nodeId,
+    counters,
     storage: config.objectStorage,
     coordinator: storageCoordination.coordinator.client,
     transactions: coordinators.transactions,

@@ -8,6 +8,7 @@ import type { StorageCoordinatorClient } from './coordinator/coordinator-client.
 import { Bucket } from './formats/bucket.ts';
 import { TIER_LIMITS_DEFAULT, type TierLimits } from './formats/limits.ts';
 import { BlobCache } from './reads/blob-cache.ts';
+import { type AppendCounters, DownloadPace } from './reads/download-pace.ts';
 import { RefillPlans } from './refills/refill-plans.ts';
 import { type RefillOptions, Refills } from './refills/refills.ts';
 import { Closures } from './uploads/closures.ts';
@@ -44,6 +45,7 @@ interface TieringOptions<P extends Partition> extends RefillOptions<P> {
   readonly transactions: TransactionCoordinator;
   readonly image: () => ClusterImage;
   readonly controllers: ControllerAccess;
+  readonly counters: AppendCounters;
 }
 
 /**
@@ -100,6 +102,7 @@ export class Tiering<P extends Partition = Partition> {
       limits,
       bucket,
       cache: new BlobCache(ports, bucket, limits),
+      pace: new DownloadPace(ports, options.counters),
       coordinator,
       commits,
       failures,
@@ -179,7 +182,7 @@ export class Tiering<P extends Partition = Partition> {
     if (this.#work === undefined) return [];
     const { context, repairs, refills } = this.#work;
     return [
-      ...tieringSamples(context.bucket, this.#tiered(), this.#ports.clock.nowMs()),
+      ...tieringSamples(context, this.#tiered(), this.#ports.clock.nowMs()),
       ...repairs.samples(),
       ...refills.samples(),
     ];
@@ -192,6 +195,7 @@ export class Tiering<P extends Partition = Partition> {
     this.#work?.refills.close();
     this.#timer?.cancel();
     this.#work?.context.cache.close();
+    this.#work?.context.pace.close();
     this.#failures.close();
     this.#closures.stop();
   }

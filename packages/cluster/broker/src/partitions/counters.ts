@@ -4,6 +4,8 @@ export class BrokerCounters {
   isrExpands = 0;
   slowFollowerRemovals = 0;
   failedIsrUpdates = 0;
+  /** Bytes that were offered to the logs that this broker leads. */
+  leaderBytesIn = 0;
   replicationBytesIn = 0;
   replicationBytesOut = 0;
   truncations = 0;

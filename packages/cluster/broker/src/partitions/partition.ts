@@ -335,6 +335,7 @@ export class Partition implements TurnTask {
     assert(this.leader === leader, 'only the leader of this epoch appends');
     if (this.#isClosed) return CLOSED;
     const outcome = this.log.appendAsLeader(records, leader.leaderEpoch);
+    this.#context.counters.leaderBytesIn += records.bytes.length;
     // Also after a rejection: with a full disk, another replica should lead.
     this.#context.turn.settle(this);
     return outcome;
@@ -345,6 +346,7 @@ export class Partition implements TurnTask {
     assert(this.leader === leader, 'only the leader of this epoch appends');
     if (this.#isClosed) return CLOSED;
     const outcome = this.log.appendMirrored(records, leader.leaderEpoch);
+    this.#context.counters.leaderBytesIn += records.bytes.length;
     this.#context.turn.settle(this);
     return outcome;
   }

@@ -4,6 +4,7 @@ import type { BlobKind, Bucket } from '../formats/bucket.ts';
 import type { TierLimits } from '../formats/limits.ts';
 import { nameOf, objectKey, type Pointer } from '../formats/object-key.ts';
 import { readEitherWay } from '../formats/second-copy.ts';
+import type { DownloadPace } from './download-pace.ts';
 import { type Loan, Loans } from './loans.ts';
 
 /** The most downloads from the bucket that run at once. */
@@ -110,10 +111,10 @@ export class BlobCache {
    * Gets an extent for a consumer, and holds it in the cache. The consumer calls {@link release} when it has read to
    * the end.
    */
-  async hold(at: Pointer): Promise<Loan> {
+  async hold(at: Pointer, pace?: DownloadPace): Promise<Loan> {
     const name = nameOf(at);
-    const hold = (): Promise<Uint8Array> => this.#hold(at).finally(() => this.#holding.delete(name));
-    return this.#loans.lend(this.#peek(at) ?? (await getOrCreate(this.#holding, name, hold))) ?? this.hold(at);
+    const hold = (): Promise<Uint8Array> => this.#hold(at, pace).finally(() => this.#holding.delete(name));
+    return this.#loans.lend(this.#peek(at) ?? (await getOrCreate(this.#holding, name, hold))) ?? this.hold(at, pace);
   }
 
   /**
@@ -163,11 +164,12 @@ export class BlobCache {
     return this.#loans.lend(plain) ?? this.#borrow(at, kind);
   }
 
-  async #hold(at: Pointer): Promise<Uint8Array> {
+  async #hold(at: Pointer, pace?: DownloadPace): Promise<Uint8Array> {
     await new Promise<void>((admit) => {
       this.#waiting.push({ bytes: at.bytes, admit });
       this.#admit(0);
     });
+    await pace?.take(at.bytes);
     try {
       const { plain, end } = await this.#borrow(at, 'extent');
       if (this.#isClosed) return plain;

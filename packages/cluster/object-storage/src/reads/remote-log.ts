@@ -17,6 +17,7 @@ import { withCopy } from '../formats/second-copy.ts';
 import { isStorageError } from '../formats/storage-error.ts';
 import { bytesOf, type TreeEntry } from '../formats/tree-entry.ts';
 import type { Blobs } from './blob-cache.ts';
+import type { DownloadPace } from './download-pace.ts';
 
 /**
  * The most downloads of later extents that one read starts. Each read adds its own, so the read-ahead grows the longer
@@ -58,13 +59,19 @@ export class RemoteLog {
    * Returns batches of one extent, starting with the batch that contains or follows `from`. If it returns none and
    * `from` lies in a gap, `nextOffset` is the end of that gap. `aborted` lacks the transactions whose markers come
    * after the manifest's end offset.
+   *
+   * @param pace delays the downloads. Default: they start at once.
    */
-  async read(from: Offset, limits: ReadLimits): Promise<ReadResult & { readonly extentEnd?: Offset }> {
+  async read(
+    from: Offset,
+    limits: ReadLimits,
+    pace?: DownloadPace,
+  ): Promise<ReadResult & { readonly extentEnd?: Offset }> {
     assert(from >= this.manifest.start, 'a read begins at or above the start', { from, start: this.manifest.start });
     const end = Math.min(limits.end, this.manifest.end);
     for await (const entry of this.extents(from, ({ base }) => base < end)) {
       const wasCached = entry.at !== undefined && this.blobs.has(entry.at);
-      const { plain, end: release } = await fromBucket(entry, (at) => this.blobs.hold(at));
+      const { plain, end: release } = await fromBucket(entry, (at) => this.blobs.hold(at, pace));
       const extent = within(entry, plain);
       const { start, stop, nextOffset } = slice(extent, from, limits);
       if (stop === extent.length && entry.at !== undefined) this.blobs.release(entry.at);
@@ -72,7 +79,7 @@ export class RemoteLog {
         release();
         continue;
       }
-      if (wasCached || stop === extent.length) this.#prefetch(entry.end, end).catch(leaveToReader);
+      if (wasCached || stop === extent.length) this.#prefetch(entry.end, end, pace).catch(leaveToReader);
       const parts = stop > start ? [extent.subarray(start, stop)] : [];
       const result = { parts, bytes: stop - start, nextOffset, extentEnd: entry.end, release };
       if (limits.withAborted !== true || stop === start) return result;
@@ -205,12 +212,14 @@ export class RemoteLog {
     return fromBucket(entry, (at) => this.blobs.get(at, kind));
   }
 
-  async #prefetch(from: Offset, end: Offset): Promise<void> {
+  async #prefetch(from: Offset, end: Offset, pace: DownloadPace | undefined): Promise<void> {
     let [seen, begun] = [0, 0];
     for await (const { at } of this.extents(from, ({ base }) => base < end)) {
       if (seen++ === this.blobs.limits.readAhead || begun === PREFETCHES_PER_READ) return;
+      // A long queue of read-ahead would delay the downloads for which consumers wait.
+      if (pace?.hasWaiting === true) return;
       if (at === undefined || !this.blobs.mayPrefetch(at)) continue;
-      this.blobs.hold(at).then((loan) => loan.end(), leaveToReader);
+      this.blobs.hold(at, pace).then((loan) => loan.end(), leaveToReader);
       begun++;
     }
   }

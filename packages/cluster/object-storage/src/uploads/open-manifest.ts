@@ -31,7 +31,7 @@ export function openManifest(context: TieringContext, led: LedManifest): OpenMan
     // broker does not apply them to the log.
     ...(led.isMismatched && { start: Math.min(manifest.start, partition.log.startOffset), epochs: [] }),
     read: async (from, limits) => {
-      const read = await ask((remote) => remote.read(from, limits));
+      const read = await ask((remote) => remote.read(from, limits, context.pace));
       // Have the next repair check the damaged range again. A read within it has succeeded, so the operator may have
       // put the object back.
       if (led.damage !== undefined && led.damage.base <= from && from < led.damage.end) {

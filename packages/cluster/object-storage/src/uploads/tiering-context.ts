@@ -4,6 +4,7 @@ import type { StorageCoordinatorClient } from '../coordinator/coordinator-client
 import type { Bucket } from '../formats/bucket.ts';
 import type { TierLimits } from '../formats/limits.ts';
 import type { BlobCache } from '../reads/blob-cache.ts';
+import type { DownloadPace } from '../reads/download-pace.ts';
 import type { DamagedRange } from '../reads/remote-log.ts';
 import type { Failures } from './failures.ts';
 import type { LedManifest } from './led-manifest.ts';
@@ -15,6 +16,7 @@ export interface TieringContext {
   readonly limits: TierLimits;
   readonly bucket: Bucket;
   readonly cache: BlobCache;
+  readonly pace: DownloadPace;
   readonly coordinator: StorageCoordinatorClient;
   readonly commits: ManifestCommits;
   readonly failures: Failures;

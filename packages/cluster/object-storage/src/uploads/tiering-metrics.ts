@@ -1,6 +1,6 @@
 import { counter, gauge, getOrCreate, type MetricSample } from '@moldau/base';
-import type { Bucket } from '../formats/bucket.ts';
 import type { LedManifest } from './led-manifest.ts';
+import type { TieringContext } from './tiering-context.ts';
 
 const REMOTE = 'kafka_server_brokertopicmetrics_remote';
 
@@ -9,7 +9,7 @@ const REMOTE = 'kafka_server_brokertopicmetrics_remote';
  * share objects.
  */
 export function* tieringSamples(
-  { counts }: Bucket,
+  { bucket: { counts }, pace }: TieringContext,
   leds: readonly LedManifest[],
   nowMs: number,
 ): Iterable<MetricSample> {
@@ -19,6 +19,8 @@ export function* tieringSamples(
   yield counter(`${REMOTE}fetchrequests_total`, 'Downloads from object storage', counts.get.requests);
   yield counter(`${REMOTE}fetcherrors_total`, 'Downloads that failed', counts.get.errors);
   yield counter(`${REMOTE}fetchbytes_total`, 'Bytes downloaded', counts.get.bytes);
+  const pacedHelp = 'Time in which downloads for consumers have waited, so that they do not delay producers';
+  yield counter('moldau_storage_download_wait_seconds_total', pacedHelp, Math.round(pace.waitedMs) / 1000);
   const topics = new Map<string, { lagBytes: number; bytes: number; damaged: number }>();
   let sinceMs = nowMs;
   for (const led of leds) {

@@ -716,8 +716,8 @@ export const MUTATIONS: Readonly<Record<string, readonly Mutation[]>> = {
   'failed-get-reads-as-gap': [
     {
       file: 'cluster/object-storage/src/reads/remote-log.ts',
-      find: '=> this.blobs.hold(at)',
-      replace: '=> this.blobs.hold(at).catch(() => ({ plain: new Uint8Array(), end() {} }))',
+      find: '=> this.blobs.hold(at, pace)',
+      replace: '=> this.blobs.hold(at, pace).catch(() => ({ plain: new Uint8Array(), end() {} }))',
     },
   ],
 
