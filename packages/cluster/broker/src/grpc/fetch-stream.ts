@@ -70,7 +70,7 @@ class FetchSubscription implements PartitionReader {
     this.awaitsPush = request.confirm;
     const on = { read: () => stream.dirty(this), fault: (error: unknown) => stream.faulted(this, error) };
     this.isCommittedOnly = request.readCommitted;
-    this.cursor = new LogCursor(partition.history, request.offset, on, request.readCommitted);
+    this.cursor = new LogCursor(partition.history, request.offset, on, { withAborted: request.readCommitted });
     partition.addConsumer(this);
   }
 
@@ -202,8 +202,10 @@ class FetchStream implements RpcStreamEvents<FetchRequest>, TurnTask {
     for (const subscription of [...this.#dirty]) {
       if (bytes >= bytesMax) break;
       this.#dirty.delete(subscription);
+      // A disk read that starts now belongs to a later message.
+      const room = subscription.cursor.needsDisk ? bytesMax : bytesMax - bytes;
       if (subscription.creditBytes > 0)
-        bytes += this.#take(subscription, Math.min(bytesMax - bytes, subscription.creditBytes), pushes);
+        bytes += this.#take(subscription, Math.min(room, subscription.creditBytes), pushes);
     }
     if (bytes > 0) this.#throttle.charge('consumer_byte_rate', this.#client, bytes);
   }

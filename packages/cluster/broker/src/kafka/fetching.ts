@@ -28,9 +28,7 @@ import type { KafkaCall } from './kafka-handler.ts';
 // from another partition that is in memory. The same holds for the cache of the bucket, but a download holds up no other
 // partition. It goes on after the response, and a later request finds it in the cache.
 
-/**
- * Maximum size of a response, whatever the client allows. All disk reads of a broker (32 of 1 MiB) come to twice this.
- */
+/** Maximum size of a response, whatever the client allows. */
 const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
 /**
  * The limit does not go below this when many bytes are in flight already. A response always holds at least one batch.
@@ -226,7 +224,9 @@ export class Fetching implements TurnTask {
       this.dirty(of);
     };
     const on = { read: () => this.dirty(of), fault };
-    return new LogCursor(partition.history, of.wanted.offset, on, this.#bounds.isCommittedOnly);
+    // The cursor ends with this request, so the log reads ahead for the next one.
+    const options = { withAborted: this.#bounds.isCommittedOnly, readsAhead: true };
+    return new LogCursor(partition.history, of.wanted.offset, on, options);
   }
 
   runTurn(): void {

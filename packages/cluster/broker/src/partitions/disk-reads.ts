@@ -2,7 +2,8 @@ import type { LogCursor } from './log-cursor.ts';
 
 /**
  * Maximum number of disk reads for consumers and catching-up replicas of the whole broker, running or waiting to be
- * taken. Each holds up to 1 MiB, so this limits their memory and leaves the disk time for appends.
+ * taken. Each holds up to 1 MiB, or 4 MiB if a Kafka consumer asks for that much. So this limits their memory, and leaves
+ * the disk time for appends.
  */
 const BROKER_READS_MAX = 32;
 /** The same for reads of the bucket, which take longer. Each may keep an extent in memory. */

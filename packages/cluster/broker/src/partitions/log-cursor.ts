@@ -1,8 +1,9 @@
 import { assert, type Offset } from '@moldau/base';
-import type { PartitionLog, ReadResult } from '@moldau/log';
+import type { PartitionLog, ReadLimits, ReadResult } from '@moldau/log';
 
 /** A log, or the history of its partition. */
 type Readable = Pick<PartitionLog, 'read' | 'memoryStart'>;
+type ReadOptions = Pick<ReadLimits, 'withAborted' | 'readsAhead'>;
 
 /**
  * The position of a reader in one log. Batches in memory are returned at once. Batches on the disk or in the bucket
@@ -12,25 +13,24 @@ export class LogCursor {
   readonly #log: Readable;
   readonly #onRead: () => void;
   readonly #onFault: (error: unknown) => void;
-  readonly #withAborted: boolean;
+  readonly #options: ReadOptions;
   #position: Offset;
   #read: ReadResult | undefined;
   #reading = false;
   #closed = false;
   #afterRead: (() => void)[] = [];
 
-  /** @param withAborted also returns the aborted transactions, for a consumer with `read_committed` */
   constructor(
     log: Readable,
     position: Offset,
     on: { readonly read: () => void; readonly fault: (error: unknown) => void },
-    withAborted = false,
+    options: ReadOptions = {},
   ) {
     this.#log = log;
     this.#position = position;
     this.#onRead = on.read;
     this.#onFault = on.fault;
-    this.#withAborted = withAborted;
+    this.#options = options;
   }
 
   /** Everything below this offset was returned. */
@@ -68,7 +68,8 @@ export class LogCursor {
       maxBytes: bytesMax,
       end,
       minOneBatch,
-      withAborted: this.#withAborted,
+      withAborted: this.#options.withAborted ?? false,
+      readsAhead: this.#options.readsAhead ?? false,
     });
     if (!(read instanceof Promise)) return this.#taken(read);
     this.#reading = true;

@@ -2,6 +2,7 @@ import { type Checksum, isMissing, type Offset } from '@moldau/base';
 import { batchEndOffset } from '@moldau/records';
 import type { EpochHistory } from '../epoch-history.ts';
 import type { OpenSegment } from '../segment/open-segments.ts';
+import type { FilePiece } from '../segment/read-ahead.ts';
 import type { Segment } from '../segment/segment.ts';
 import { scanSegment } from '../segment/segment-scan.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
@@ -39,8 +40,8 @@ export type SegmentRead = SegmentBatches | SegmentsChanged | SegmentDamage;
  * the requested offset.
  */
 const INDEX_SLACK_BYTES = 64 * 1024;
-/** Maximum size of one read. Larger reads are no cheaper, and each running read holds this much memory. */
-const READ_BYTES_MAX = 1024 * 1024;
+/** Maximum size of one read. Its checksums take less than 1 ms, and each running read holds this much memory. */
+const READ_BYTES_MAX = 4 * 1024 * 1024;
 const EPOCH_FAULT = 'the epoch of a batch is wrong';
 
 /** The parts of a log that a read of its segments needs. */
@@ -85,7 +86,7 @@ async function readSegment(
   from: Offset,
   limits: ReadLimits,
 ): Promise<SegmentRead & { isAtLimit?: boolean }> {
-  const { buffers } = open;
+  const { file, buffers, ahead } = open;
   let memory: Uint8Array | undefined;
   const releaseChunks = (): void => {
     if (memory !== undefined) buffers.give(memory);
@@ -97,13 +98,21 @@ async function readSegment(
   let isAtLimit = false;
   let isAtEnd = false;
   let isEpochWrong = false;
-  const range = log.segments.rangeFrom(open.index.positionBelow(from), open.index, segment);
+  const windowBytes = Math.min(limits.maxBytes, READ_BYTES_MAX) + INDEX_SLACK_BYTES;
+  const pieceFor = (offset: Offset): FilePiece => {
+    const position = open.index.positionBelow(offset);
+    return { position, bytes: Math.min(windowBytes, segment.sizeBytes - position) };
+  };
+  const piece = pieceFor(from);
+  const range = log.segments.rangeFrom(piece.position, open.index, segment);
   const readEnd = Math.min(limits.end, log.writtenEnd);
+  if (limits.readsAhead === true) memory = await ahead.take(file, piece);
   const scan = await scanSegment(
-    open.file,
+    file,
     {
       ...range,
-      windowBytes: Math.min(limits.maxBytes, READ_BYTES_MAX) + INDEX_SLACK_BYTES,
+      windowBytes,
+      firstWindow: memory,
       memory: (bytes) => {
         releaseChunks();
         memory = buffers.take(bytes);
@@ -132,6 +141,9 @@ async function readSegment(
   );
   const fault = isEpochWrong ? EPOCH_FAULT : scan.fault;
   const bytes = part.length;
+  const hasMore = bytes > 0 && nextOffset < Math.min(readEnd, range.endOffset);
+  if (limits.readsAhead === true && hasMore && !log.segments.wasTruncated(segment, range))
+    ahead.start(file, pieceFor(nextOffset));
   if (bytes > 0) return { kind: 'read', parts: [part], bytes, nextOffset, isAtLimit, isAtEnd, release: releaseChunks };
   releaseChunks();
   if (fault === undefined)

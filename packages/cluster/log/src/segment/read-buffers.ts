@@ -1,4 +1,4 @@
-/** Maximum memory of the free buffers that a data directory keeps for later reads: 16 reads of the largest size. */
+/** Maximum memory of the free buffers that a data directory keeps for later reads: the reads for one full response. */
 const KEPT_BYTES_MAX = 17 * 1024 * 1024;
 /** The sizes of read buffers are rounded up to a multiple of this, so that reads of similar size can reuse them. */
 const SIZE_STEP_BYTES = 64 * 1024;

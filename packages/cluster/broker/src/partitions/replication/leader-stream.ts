@@ -314,8 +314,10 @@ export class LeaderStream implements RpcStreamEvents<FollowerMessage>, Subscript
     for (const subscription of [...this.#dirty]) {
       if (bytes >= PUSH_BYTES_MAX) break;
       this.#dirty.delete(subscription);
+      // A disk read that starts now belongs to a later message.
+      const room = subscription.cursor.needsDisk ? PUSH_BYTES_MAX : PUSH_BYTES_MAX - bytes;
       if (subscription.creditBytes > 0)
-        bytes += this.#take(subscription, Math.min(PUSH_BYTES_MAX - bytes, subscription.creditBytes), pushes);
+        bytes += this.#take(subscription, Math.min(room, subscription.creditBytes), pushes);
       const isOpen = this.#subscriptions.get(subscription.number) === subscription;
       if (isOpen && subscription.isBehind) this.#behind.add(subscription);
     }
