@@ -16,6 +16,10 @@ export interface AgainstOptions {
   readonly validation: boolean;
   /** Whether Moldau takes part only with its default durability. */
   readonly flushed: boolean;
+  /** Whether Kafka also takes part with a sync before each acknowledgement. */
+  readonly kafkaFlushed: boolean;
+  /** Whether Moldau and Kafka use TLS for the load and between their nodes. */
+  readonly tls: boolean;
   readonly rows: readonly Row[];
   readonly rounds: number;
   readonly times: Times;
@@ -47,6 +51,8 @@ Kafka, and a Markdown table. Kafka and Moldau are measured with the same client,
 
   --against LIST     kafka, nats or both, each with the floor; none measures only Moldau
   --flushed          measure Moldau only with its default durability, not also with "replicated"
+  --kafka-flushed    also measure a Kafka that syncs before each acknowledgement (flush.messages=1)
+  --tls              Moldau and Kafka use TLS, for the client and between their nodes; the floor does not take part
   --security         measure Moldau (flushed) without TLS, with TLS also between its nodes, and with TLS + SCRAM; rivals have no TLS
   --validation       measure Moldau (flushed) with and without the validation of batches
   --list             print only the names of the rows
@@ -70,6 +76,8 @@ export function againstOptions(argv: string[]): AgainstOptions {
       against: { type: 'string', default: '' },
       list: { type: 'boolean', default: false },
       flushed: { type: 'boolean', default: false },
+      'kafka-flushed': { type: 'boolean', default: false },
+      tls: { type: 'boolean', default: false },
       security: { type: 'boolean', default: false },
       validation: { type: 'boolean', default: false },
       rows: { type: 'string' },
@@ -88,8 +96,17 @@ export function againstOptions(argv: string[]): AgainstOptions {
   const usual = values.quick ? QUICK : { rounds: ROUNDS, warmUpSeconds: WARM_UP_SECONDS, seconds: SECONDS, share: 1 };
   const warmUpSeconds = wholeNumber('--warm-up', values['warm-up'] ?? String(usual.warmUpSeconds), 1);
   const firstWarmUp = values['first-warm-up'] ?? String(FIRST_WARM_UP_TIMES * warmUpSeconds);
+  const rivals = rivalsOf(values.against);
+  if (values['kafka-flushed'] && !rivals.includes('kafka'))
+    throw new DevUsageError('--kafka-flushed needs --against kafka');
+  if (values.tls && rivals.includes('nats'))
+    throw new DevUsageError('--tls is not available for NATS: use --against kafka');
+  if (values.tls && values.security)
+    throw new DevUsageError('--security compares with a Moldau without TLS: leave out --tls');
   return {
-    rivals: rivalsOf(values.against),
+    rivals,
+    kafkaFlushed: values['kafka-flushed'],
+    tls: values.tls,
     security: values.security,
     validation: values.validation,
     flushed: values.flushed,

@@ -85,11 +85,13 @@ function setupOf({ rounds, times, rivals }: AgainstOptions): Omit<Results, keyof
 }
 
 function contestantsOf(options: AgainstOptions, rivals: Rivals): Contestant[] {
-  const makers = { kafka, nats };
+  const { tls } = options;
   return [
-    ...variantsOf(options).map((variant) => moldau(variant, rivals)),
-    ...options.rivals.map((name) => makers[name](rivals)),
-    ...(options.rivals.length > 0 ? [floor] : []),
+    ...variantsOf(options).map((variant) => moldau({ variant, tls }, rivals)),
+    ...(options.rivals.includes('kafka') ? [kafka({ durability: 'replicated', tls }, rivals)] : []),
+    ...(options.kafkaFlushed ? [kafka({ durability: 'flushed', tls }, rivals)] : []),
+    ...(options.rivals.includes('nats') ? [nats(rivals)] : []),
+    ...(options.rivals.length > 0 && !tls ? [floor] : []),
   ];
 }
 

@@ -1,6 +1,6 @@
 import { DevError } from '@moldau/local-cluster';
 import type { Progress, Window } from './clients/load-client.ts';
-import { compilerThreadsOf, secondsOf } from './process-usage.ts';
+import { compilerThreadsOf, eventLoopOf, secondsOf } from './process-usage.ts';
 
 /** Work and processor time in a span of time. */
 export interface Sample {
@@ -8,6 +8,8 @@ export interface Sample {
   /** Bytes of record values. */
   readonly bytes: number;
   readonly serverSeconds: number;
+  /** The part of the servers' time that Node's event loops took. */
+  readonly eventLoopSeconds: number;
   readonly clientSeconds: number;
   /** The part of the servers' and the client's time that Java's compilers took. */
   readonly compilerSeconds: number;
@@ -28,6 +30,7 @@ export class Meter implements Window {
   readonly #pids: MeteredPids;
   /** They are looked up before the load, because the search takes long enough to show in a latency. */
   readonly #compilers: readonly string[];
+  readonly #eventLoops: readonly string[];
   /** Totals at each report. */
   readonly #readings: Sample[] = [];
 
@@ -36,6 +39,7 @@ export class Meter implements Window {
     this.intervalMs = intervalMs;
     this.#pids = pids;
     this.#compilers = [...pids.servers, ...pids.clients].flatMap(compilerThreadsOf);
+    this.#eventLoops = pids.servers.flatMap(eventLoopOf);
   }
 
   /** @throws DevError if a process has ended */
@@ -44,6 +48,7 @@ export class Meter implements Window {
       seconds: elapsedMs / 1000,
       bytes,
       serverSeconds: secondsOf(this.#pids.servers),
+      eventLoopSeconds: secondsOf(this.#eventLoops),
       clientSeconds: secondsOf(this.#pids.clients),
       compilerSeconds: secondsOf(this.#compilers),
       waitingSeconds: secondsOf(this.#pids.waiting),
@@ -87,6 +92,7 @@ function between(from: Sample, to: Sample): Sample {
     seconds: to.seconds - from.seconds,
     bytes: to.bytes - from.bytes,
     serverSeconds: to.serverSeconds - from.serverSeconds,
+    eventLoopSeconds: to.eventLoopSeconds - from.eventLoopSeconds,
     clientSeconds: to.clientSeconds - from.clientSeconds,
     compilerSeconds: to.compilerSeconds - from.compilerSeconds,
     waitingSeconds: to.waitingSeconds - from.waitingSeconds,

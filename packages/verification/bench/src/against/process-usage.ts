@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { DevError, type LocalCluster } from '@moldau/local-cluster';
 
 /** Memory and processor time of processes, as the kernel reports them. */
@@ -33,9 +33,9 @@ export function compilerThreadsOf(pid: number): string[] {
   return threadsOf(pid, /^C[12] Compiler/);
 }
 
-/** Returns the main thread of a process as `PID/task/TID`. In Node it runs the event loop. */
-export function mainThreadOf(pid: number): string {
-  return `${pid}/task/${pid}`;
+/** Returns the thread of Node's event loop as `PID/task/TID`; none for another program. */
+export function eventLoopOf(pid: number): string[] {
+  return unlessEnded(() => readlinkSync(`/proc/${pid}/exe`)) === process.execPath ? [`${pid}/task/${pid}`] : [];
 }
 
 /** Returns the threads whose name matches, as `PID/task/TID`. */

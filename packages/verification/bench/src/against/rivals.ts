@@ -1,5 +1,7 @@
+import { fileURLToPath } from 'node:url';
 import { ensureInstalled, ensureJars, KAFKA_VERSION } from '@moldau/harness';
-import { KafkaLoad } from './clients/kafka-load.ts';
+import { LoadProcess } from './clients/load-process.ts';
+import { KEEP_COMPILER_THREADS } from './process-usage.ts';
 
 export const NATS_VERSION = '2.15.3';
 const NATS_TOOL_VERSION = '0.5.0';
@@ -10,6 +12,8 @@ const JARS = [
   `org.apache.kafka:kafka-tools:${KAFKA_VERSION}`,
   'org.slf4j:slf4j-simple:1.7.36',
 ];
+const LOAD_PROGRAM = fileURLToPath(new URL('clients/KafkaLoad.java', import.meta.url));
+const LOAD_OPTIONS = ['-Xms1g', '-Xmx1g', KEEP_COMPILER_THREADS, '-Dorg.slf4j.simpleLogger.defaultLogLevel=error'];
 const GO_MODULES = [
   `github.com/nats-io/nats-server/v2@v${NATS_VERSION}`,
   `github.com/nats-io/natscli/nats@v${NATS_TOOL_VERSION}`,
@@ -23,7 +27,7 @@ export class Rivals {
   readonly #signal: AbortSignal;
   #jars: Promise<string> | undefined;
   #nats: Promise<string> | undefined;
-  #load: KafkaLoad | undefined;
+  #load: LoadProcess | undefined;
 
   constructor(signal: AbortSignal) {
     this.#signal = signal;
@@ -35,9 +39,15 @@ export class Rivals {
     return this.#jars;
   }
 
-  /** Returns the process with Kafka's client, and starts it if it does not run. @throws DevError */
-  async kafkaLoad(): Promise<KafkaLoad> {
-    if (this.#load?.pid === undefined) this.#load = await KafkaLoad.start(await this.kafkaClassPath(), this.#signal);
+  /**
+   * Returns the process with Kafka's client, and starts it if it does not run. One serves all clusters, so Moldau and
+   * Kafka get their load from the same compiled code.
+   *
+   * @throws DevError
+   */
+  async kafkaLoad(): Promise<LoadProcess> {
+    const argv = [...LOAD_OPTIONS, '-cp', await this.kafkaClassPath(), LOAD_PROGRAM];
+    if (this.#load?.pid === undefined) this.#load = await LoadProcess.start('java', argv, this.#signal);
     return this.#load;
   }
 

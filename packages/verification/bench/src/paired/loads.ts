@@ -35,7 +35,7 @@ export const LOADS: ReadonlyMap<string, Load> = new Map<string, Load>([
     'batches',
     fullBatches(`batches of 64 KiB into ${PARTITIONS} partitions, ${IN_FLIGHT} requests in flight to each broker`),
   ],
-  ['lz4', fullBatches('the same with LZ4; 64 KiB is the compressed size', 'lz4')],
+  ['lz4', fullBatches('the same with LZ4, of about 64 KiB when compressed', 'lz4')],
   ['zstd', fullBatches('the same with zstd', 'zstd')],
   [
     'small',

@@ -1,4 +1,4 @@
-import { mainThreadOf, secondsOf, threadsOf, wakeUpsOf } from '../against/process-usage.ts';
+import { eventLoopOf, secondsOf, threadsOf, wakeUpsOf } from '../against/process-usage.ts';
 import { KIB, percentile } from '../raw/figures.ts';
 import { countSystemCalls } from '../work/system-calls.ts';
 import { type WorkCounts, workCountsOf } from '../work/work-counts.ts';
@@ -41,7 +41,7 @@ export async function startMeasurement(
 function times(pids: readonly number[]): Figures {
   return new Map([
     ['processor time, µs', 1e6 * secondsOf(pids)],
-    ['  of the event loops', 1e6 * secondsOf(pids.map(mainThreadOf))],
+    ['  of the event loops', 1e6 * secondsOf(pids.flatMap(eventLoopOf))],
     ["  of V8's compiler and collector", 1e6 * secondsOf(pids.flatMap((pid) => threadsOf(pid, /V8Worker/)))],
   ]);
 }

@@ -33,6 +33,9 @@ test.each([
   [['--against', ''], '--against must be kafka, nats or none, not ""'],
   [['--against', 'kafka', '--rows', 'start,speed'], 'there is no row "speed"'],
   [['--against', 'kafka', '--rounds', '0'], '--rounds is a whole number of at least 1, not "0"'],
+  [['--against', 'none', '--kafka-flushed'], '--kafka-flushed needs --against kafka'],
+  [['--against', 'kafka,nats', '--tls'], '--tls is not available for NATS'],
+  [['--against', 'kafka', '--tls', '--security'], 'leave out --tls'],
   [['--against', 'kafka', '--data', ''], '--data must not be empty'],
 ])('against options: %j is rejected', (argv, message) => {
   expect(() => againstOptions(argv)).toThrow(message);

@@ -15,7 +15,12 @@ async function endOf(at: (second: number) => Second, msMax = 240_000) {
   const sample = (): Sample => {
     const { megabytes = 100, secondsPerGigabyte = 20, compilerShare = 0 } = at(second++);
     const serverSeconds = (secondsPerGigabyte * megabytes) / 1000;
-    const others = { clientSeconds: 0, waitingSeconds: 0, compilerSeconds: compilerShare * serverSeconds };
+    const others = {
+      eventLoopSeconds: 0,
+      clientSeconds: 0,
+      waitingSeconds: 0,
+      compilerSeconds: compilerShare * serverSeconds,
+    };
     return { seconds: 1, bytes: megabytes * 1e6, serverSeconds, ...others };
   };
   const load = async (ms: number) => Array.from({ length: ms / 1000 }, sample);

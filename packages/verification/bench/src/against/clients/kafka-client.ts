@@ -2,7 +2,6 @@ import { existsSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type { Rivals } from '../rivals.ts';
 import { KafkaAdmin } from './kafka-admin.ts';
-import type { LoadFields } from './kafka-load.ts';
 import { latencies, progressIn } from './kafka-load-output.ts';
 import {
   BATCH_BYTES,
@@ -18,6 +17,7 @@ import {
   RECORD_BYTES,
   type Window,
 } from './load-client.ts';
+import type { LoadFields } from './load-process.ts';
 import { compressedBatch, payloadLines } from './payloads.ts';
 
 /** Time allowed besides the load: to connect, and to finish the last records. */

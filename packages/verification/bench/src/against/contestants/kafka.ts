@@ -9,6 +9,7 @@ import { KafkaClient } from '../clients/kafka-client.ts';
 import { KEEP_COMPILER_THREADS } from '../process-usage.ts';
 import type { Rivals } from '../rivals.ts';
 import { BROKERS, type Cluster, type Contestant } from './contestant.ts';
+import { type KafkaTls, setUpKafkaTls, TLS_PORTS } from './kafka-tls.ts';
 import { NodeProcess } from './node-process.ts';
 
 const CONTROLLERS = 3;
@@ -29,19 +30,25 @@ export const JAVA_OPTIONS: readonly string[] = [
   '-Dorg.slf4j.simpleLogger.defaultLogLevel=warn',
 ];
 
-/**
- * Three controllers and three brokers in KRaft mode with Kafka's defaults. Kafka acknowledges a record before it is on
- * any disk.
- */
-export function kafka(rivals: Rivals): Contestant {
+export interface KafkaVariant {
+  /** `replicated` is Kafka's default: it acknowledges a record before it is on any disk. `flushed` syncs each append. */
+  readonly durability: 'replicated' | 'flushed';
+  readonly tls: boolean;
+}
+
+/** Three controllers and three brokers in KRaft mode, otherwise with Kafka's defaults. */
+export function kafka(variant: KafkaVariant, rivals: Rivals): Contestant {
+  const topicConfigs = new Map(variant.durability === 'flushed' ? [['flush.messages', '1']] : []);
   return {
-    name: 'Kafka, replicated',
+    name: `Kafka, ${variant.durability}${variant.tls ? ', TLS' : ''}`,
     system: 'kafka',
     validatesBatches: true,
     start: async (directory, signal) => {
       const classPath = await rivals.kafkaClassPath();
-      const ports = await findFreePorts(CONTROLLERS + BROKERS);
-      const nodes = plan(directory, ports);
+      const ports = await findFreePorts(TLS_PORTS + CONTROLLERS + BROKERS);
+      const tlsPorts = ports.splice(0, TLS_PORTS);
+      const tls = variant.tls ? await setUpKafkaTls(directory, tlsPorts) : undefined;
+      const nodes = plan(directory, ports, tls);
       const clusterId = uuidFromBytes(randomBytes(16));
       await Promise.all(nodes.map((node) => format(node, { classPath, clusterId, signal })));
       const processes = nodes.map(
@@ -58,7 +65,7 @@ export function kafka(rivals: Rivals): Contestant {
       return new KafkaCluster(
         processes,
         new KafkaAdmin(bootstrap, signal),
-        new KafkaClient({ bootstrap, rivals, directory, topicConfigs: new Map(), signal }),
+        new KafkaClient({ bootstrap, listener: tls?.listener, rivals, directory, topicConfigs, signal }),
       );
     },
   };
@@ -72,7 +79,7 @@ interface KafkaNode {
 }
 
 /** Writes the properties of each node. `ports` contains the ports of the controllers, then those of the brokers. */
-function plan(directory: string, ports: readonly number[]): KafkaNode[] {
+function plan(directory: string, ports: readonly number[], tls: KafkaTls | undefined): KafkaNode[] {
   const voters = ports.slice(0, CONTROLLERS).map((port, index) => `${FIRST_CONTROLLER_ID + index}@127.0.0.1:${port}`);
   return ports.map((port, index) => {
     const isController = index < CONTROLLERS;
@@ -80,12 +87,16 @@ function plan(directory: string, ports: readonly number[]): KafkaNode[] {
     const name = `${isController ? 'controller' : 'broker'}-${id}`;
     const home = path.join(directory, name);
     mkdirSync(home, { recursive: true });
+    const listeners = isController
+      ? [`CONTROLLER://127.0.0.1:${port}`]
+      : [`PLAINTEXT://127.0.0.1:${port}`, ...(tls?.listenersOf(id) ?? [])];
     const properties = [
       `process.roles=${isController ? 'controller' : 'broker'}`,
       `node.id=${id}`,
       `controller.quorum.voters=${voters.join(',')}`,
       'controller.listener.names=CONTROLLER',
-      `listeners=${isController ? 'CONTROLLER' : 'PLAINTEXT'}://127.0.0.1:${port}`,
+      `listeners=${listeners.join()}`,
+      ...(tls?.properties ?? []),
       `log.dirs=${path.join(home, 'data')}`,
       `offsets.topic.replication.factor=${BROKERS}`,
       // The same as in Moldau's local cluster. With a single consumer, the delay would only cost time.

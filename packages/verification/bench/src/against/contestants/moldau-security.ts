@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { initAuthority, lockedNodeSettings } from '@moldau/cli/authority';
 import { createClient } from '@moldau/client';
 import { findFreePorts, HOST, type LocalClusterOptions } from '@moldau/local-cluster';
 import type { KafkaClientOptions } from '../clients/kafka-client.ts';
+import { createCertificates } from './certificates.ts';
 import { BROKERS, CONTROLLERS } from './contestant.ts';
 
 export const SECURITIES = ['TLS', 'TLS + SCRAM'] as const;
@@ -25,19 +25,16 @@ export interface SecuritySetup {
  * creates the topics and the user.
  */
 export async function setUpSecurity(security: Security, directory: string): Promise<SecuritySetup> {
-  const authority = path.resolve(directory, 'security');
-  await initAuthority({ directory: authority });
+  const { caFile, nodeSettings, clientProperties } = await createCertificates(directory);
   // One range for all ports, so that they differ.
   const ports = await findFreePorts(4 * BROKERS + 2 * CONTROLLERS);
   const bootstrap = ports.splice(0, BROKERS).map((port) => `${HOST}:${port}`);
   const protocol = security === 'TLS' ? 'SSL' : 'SASL_SSL';
   const user = { name: 'bench', password: randomUUID() };
-  const configFile = path.join(authority, 'load.properties');
-  const caFile = path.join(authority, 'ca.pem');
+  const configFile = path.resolve(directory, 'load.properties');
   const lines = [
     `security.protocol=${protocol}`,
-    'ssl.truststore.type=PEM',
-    `ssl.truststore.location=${caFile}`,
+    ...clientProperties,
     'sasl.mechanism=SCRAM-SHA-256',
     `sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="${user.name}" password="${user.password}";`,
   ];
@@ -46,7 +43,7 @@ export async function setUpSecurity(security: Security, directory: string): Prom
     cluster: {
       port: ports[0],
       settings: new Map([
-        ...lockedNodeSettings(path.join(authority, 'nodes/localhost')),
+        ...nodeSettings,
         ['listener.security.protocol.map', `CONTROLLER:SSL,GRPC:SSL,KAFKA:PLAINTEXT,LOAD:${protocol}`],
         ['listener.name.load.ssl.client.auth', 'none'],
         ['allow.everyone.if.no.acl.found', 'true'],

@@ -14,10 +14,10 @@ export const KEEP_SLOW_FOLLOWERS = ['replica.slow.time.max.ms', '0'] as const;
 export type Variant = 'flushed' | 'replicated' | 'unvalidated' | Security;
 
 /** Three controllers and three brokers of this checkout, measured with Kafka's client. */
-export function moldau(variant: Variant, rivals: Rivals): Contestant {
-  const security = SECURITIES.find((each) => each === variant);
+export function moldau({ variant, tls }: { variant: Variant; tls: boolean }, rivals: Rivals): Contestant {
+  const security = tls ? 'TLS' : SECURITIES.find((each) => each === variant);
   return {
-    name: `Moldau, ${variant}`,
+    name: `Moldau, ${variant}${tls ? ', TLS' : ''}`,
     system: 'moldau',
     validatesBatches: variant !== 'unvalidated',
     start: async (directory, signal) => {

@@ -3,7 +3,7 @@ import { summarize } from '../statistics.ts';
 import { numberText, ratioText } from './numbers.ts';
 import { CURVE_LINES, curveSummary } from './wording.ts';
 
-const NAME_WIDTH = 22;
+const NAME_WIDTH = 24;
 const NUMBER_WIDTH = 10;
 const WIDTH_MAX = 120;
 const CURVE_COLUMNS_MAX = 12;

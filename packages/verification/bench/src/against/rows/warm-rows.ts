@@ -113,6 +113,7 @@ export function brokerMegabytes(cluster: Cluster): number {
 function processorFigures(what: string, { processor: goal, processorToFloor: floorGoal }: Goals): FigureKind[] {
   return [
     { title: `processor time of the cluster, ${what}`, unit: 's/GB', better: 'less', goal, floorGoal },
+    { title: `processor time of Node's event loops, ${what}`, unit: 's/GB', better: 'less', isDetail: true },
     { title: `processor time of the client, ${what}`, unit: 's/GB', better: 'less', isDetail: true },
     { title: `share of Java's compilers in both, ${what}`, unit: '%', better: 'less', isDetail: true },
     { title: `share of a core for the waiting clusters, ${what}`, unit: '%', better: 'less', isDetail: true },
@@ -122,6 +123,7 @@ function processorFigures(what: string, { processor: goal, processorToFloor: flo
 function processorValues(total: Sample): Values {
   return [
     perGigabyte(total.serverSeconds, total),
+    total.eventLoopSeconds > 0 ? perGigabyte(total.eventLoopSeconds, total) : undefined,
     // A client that starts a process for each load is not measured.
     total.clientSeconds > 0 ? perGigabyte(total.clientSeconds, total) : undefined,
     compilerPercent(total),

@@ -1,32 +1,28 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import { fileURLToPath } from 'node:url';
 import { killOnExit } from '@moldau/harness';
 import { DevError } from '@moldau/local-cluster';
-import { KEEP_COMPILER_THREADS } from '../process-usage.ts';
 
-const PROGRAM = fileURLToPath(new URL('KafkaLoad.java', import.meta.url));
-const JAVA_OPTIONS = ['-Xms1g', '-Xmx1g', KEEP_COMPILER_THREADS, '-Dorg.slf4j.simpleLogger.defaultLogLevel=error'];
 const START_DEADLINE_MS = 120_000;
 const LAST_WORDS_CHARS = 300;
 
-/** Fields of a load, as KafkaLoad.java reads them. Those without a value are left out. */
+/** Fields of a load, as the client's program reads them. Those without a value are left out. */
 export type LoadFields = Readonly<Record<string, string | number | undefined>>;
 
 /**
- * The process of KafkaLoad.java. One serves all clusters, so Moldau and Kafka get their load from the same compiled
- * code. It runs one load at a time, and ends with this program.
+ * The process of a foreign Kafka client. It prints `ready`, reads a load as one line, runs it, and begins again. It ends
+ * with this program.
  */
-export class KafkaLoad {
+export class LoadProcess {
   readonly #child: ChildProcessWithoutNullStreams;
   readonly #lines: AsyncIterator<string>;
   readonly #closed: Promise<unknown>;
   #lastWords = '';
 
-  private constructor(classPath: string, signal: AbortSignal) {
+  private constructor(program: string, argv: readonly string[], signal: AbortSignal) {
     // Has its own process group, because Ctrl-C goes to this process, which then stops everything in order.
     const options = { detached: true, signal, killSignal: 'SIGKILL' } as const;
-    this.#child = spawn('java', [...JAVA_OPTIONS, '-cp', classPath, PROGRAM], options);
+    this.#child = spawn(program, argv, options);
     killOnExit(this.#child);
     const remember = (words: unknown): void => {
       this.#lastWords = (this.#lastWords + String(words)).slice(-LAST_WORDS_CHARS);
@@ -39,8 +35,8 @@ export class KafkaLoad {
   }
 
   /** Resolves when the process waits for a load. @throws DevError */
-  static async start(classPath: string, signal: AbortSignal): Promise<KafkaLoad> {
-    const load = new KafkaLoad(classPath, signal);
+  static async start(program: string, argv: readonly string[], signal: AbortSignal): Promise<LoadProcess> {
+    const load = new LoadProcess(program, argv, signal);
     await load.#untilReady(START_DEADLINE_MS, () => undefined);
     return load;
   }
@@ -69,7 +65,7 @@ export class KafkaLoad {
         onLine(line.value);
       }
       await this.#closed;
-      throw new DevError(`Kafka's client failed: ${this.#lastWords.trim().replaceAll(/\s+/g, ' ')}`);
+      throw new DevError(`the Kafka client failed: ${this.#lastWords.trim().replaceAll(/\s+/g, ' ')}`);
     } catch (error) {
       // A load that goes on would disturb the next measurement.
       this.#child.kill('SIGKILL');
