@@ -4,7 +4,9 @@ import { partitionsOf } from '@moldau/harness';
 import { httpRequest } from '@moldau/host/http';
 import { DevError, type LocalCluster } from '@moldau/local-cluster';
 import { pidsOf, usageOf } from '../against/process-usage.ts';
+import { summarize } from '../against/statistics.ts';
 import { KIB, percentile } from '../raw/figures.ts';
+import { startLibrdkafka } from './librdkafka.ts';
 import { createPartitions, RECORDS_PER_SECOND, sendSteadily, sendToEach, type Target } from './loads.ts';
 import { FEW_PARTITIONS, type PartitionsOptions } from './partitions-options.ts';
 
@@ -26,12 +28,15 @@ const IN_SYNC_POLL_MS = 250;
 const WRITE_BACK_MS = 32_000;
 /** Each steady load follows one at its own rate, during which the nodes compile their code. */
 const WARM_UP_SECONDS_MAX = 10;
+/** Rounds of librdkafka that create the logs and compile the code, and those that are measured. */
+const WARM_UP_ROUNDS = 3;
+const ROUNDS = 3;
 const DEADLINE_MS = 120_000;
 
 /** Measures a cluster that is ready and has no topics. */
 export async function measurePartitions(
   cluster: LocalCluster,
-  { partitions, seconds }: PartitionsOptions,
+  { partitions, seconds, librdkafka }: PartitionsOptions,
   report: Report,
 ): Promise<void> {
   const clients: Client[] = [];
@@ -42,6 +47,7 @@ export async function measurePartitions(
   };
   const run: Run = { cluster, newClient, seconds, report };
   try {
+    if (librdkafka) return await measureLibrdkafka(run, partitions);
     await measureRunning(run, partitions);
   } finally {
     await Promise.all(clients.map((client) => client.close()));
@@ -64,6 +70,27 @@ async function measureRunning(run: Run, partitions: number): Promise<void> {
   report('resident memory of a replica', (brokerBytes(cluster) - bytesBefore) / (3 * partitions) / 1000, 'kB');
   await measureLoad(run, all);
   await measureFailover(run, all);
+}
+
+async function measureLibrdkafka(run: Run, partitions: number): Promise<void> {
+  const { cluster, newClient, report } = run;
+  using producer = await startLibrdkafka(cluster.kafkaBootstrap, await createPartitions(newClient, 'many', partitions));
+  for (let i = 0; i < WARM_UP_ROUNDS; i++) await producer.round();
+  const brokerSeconds = (): number => usageOf(pidsOf(cluster, 'broker')).processorSeconds;
+  const before = brokerSeconds();
+  const rounds: number[] = [];
+  while (rounds.length < ROUNDS) rounds.push(await producer.round());
+  const usual = summarize(rounds)?.median ?? Number.NaN;
+  report(`a round of ${partitions} requests, median of ${ROUNDS}`, usual, 's');
+  report(
+    'processor time of all brokers for each request',
+    (1000 * (brokerSeconds() - before)) / (ROUNDS * partitions),
+    'ms',
+  );
+  await measureRest(run);
+  const [, afterKill] = await Promise.all([cluster.kill(`broker-${VICTIM}`), producer.round()]);
+  report('a round that begins with kill -9 of a broker', afterKill, 's');
+  report('that is longer by', afterKill - usual, 's');
 }
 
 /** @throws DevError if the node gave up its clean stop */

@@ -5,6 +5,8 @@ import { DevUsageError } from '@moldau/local-cluster';
 /** Options of `npm run bench -- partitions`. */
 export interface PartitionsOptions {
   readonly partitions: number;
+  /** Whether librdkafka sends the records, instead of `@moldau/client`. */
+  readonly librdkafka: boolean;
   /** Duration of each measurement at a steady rate or at rest. */
   readonly seconds: number;
   /** Directory for the files of the cluster. */
@@ -21,6 +23,8 @@ what they cost: creation, a record into each, memory, processor time at rest and
 and a clean stop. The light load also runs before, on ${FEW_PARTITIONS} partitions.
 
   --partitions N   partitions of the cluster, default 10000
+  --librdkafka     instead, measure rounds in which librdkafka sends a request for each partition, the cluster at rest,
+                   and a round that begins with a kill -9; installs confluent-kafka, and needs Python
   --seconds N      duration of each measurement under load or at rest, default 30: a shorter one may miss the checkpoints
   --data DIR       directory for the cluster's data, default the current directory
 `;
@@ -31,6 +35,7 @@ export function partitionsOptions(argv: string[]): PartitionsOptions {
     args: argv,
     options: {
       partitions: { type: 'string', default: '10000' },
+      librdkafka: { type: 'boolean', default: false },
       seconds: { type: 'string', default: '30' },
       data: { type: 'string', default: '.' },
     },
@@ -39,6 +44,7 @@ export function partitionsOptions(argv: string[]): PartitionsOptions {
   return {
     partitions: wholeNumber('--partitions', values.partitions, FEW_PARTITIONS + 1),
     seconds: wholeNumber('--seconds', values.seconds, 1),
+    librdkafka: values.librdkafka,
     data: values.data,
   };
 }

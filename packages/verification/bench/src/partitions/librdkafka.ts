@@ -1,0 +1,40 @@
+import path from 'node:path';
+import { groupBy } from '@moldau/base';
+import { ensureInstalled } from '@moldau/harness';
+import { LoadProcess } from '../against/clients/load-process.ts';
+import type { Target } from './loads.ts';
+
+const PACKAGES = ['confluent-kafka==2.16.1'];
+const PROGRAM = path.join(import.meta.dirname, 'librdkafka-rounds.py');
+const ROUND_DEADLINE_MS = 300_000;
+
+/** An idempotent producer of librdkafka, in its own process. It sends a request for each partition. */
+export interface Librdkafka extends Disposable {
+  /** Sends one record to each partition. Returns the seconds until all were acknowledged. @throws DevError */
+  round(): Promise<number>;
+}
+
+/** @throws DevError if librdkafka cannot be installed or started */
+export async function startLibrdkafka(bootstrap: readonly string[], targets: readonly Target[]): Promise<Librdkafka> {
+  const ended = new AbortController();
+  const { signal } = ended;
+  const folder = await ensureInstalled({ name: 'librdkafka', packages: PACKAGES, signal }, async (where, step) => {
+    await step('python3', ['-m', 'venv', where]);
+    await step(pythonIn(where), ['-m', 'pip', 'install', '--quiet', '--only-binary', ':all:', ...PACKAGES]);
+  });
+  const load = await LoadProcess.start(pythonIn(folder), [PROGRAM, bootstrap.join()], signal);
+  const topics = [...groupBy(targets, ({ topic }) => topic)];
+  const partitionCounts = Object.fromEntries(topics.map(([name, { length }]) => [name, length]));
+  return {
+    round: async () => {
+      const startedMs = performance.now();
+      await load.run(partitionCounts, ROUND_DEADLINE_MS, () => undefined);
+      return (performance.now() - startedMs) / 1000;
+    },
+    [Symbol.dispose]: () => ended.abort(),
+  };
+}
+
+function pythonIn(folder: string): string {
+  return path.join(folder, 'bin', 'python');
+}
