@@ -24,6 +24,12 @@ function nextReplica(
   return free.reduce((best, broker) => (less(cost(broker), cost(best)) ? broker : best));
 }
 
+/** Returns the numbers of racks and hosts of the first replica, of the first two, and so on. */
+function spreadOf(replicas: readonly PlacementBroker[]): number[][] {
+  const labels = [replicas.map(({ rack }) => rack), replicas.map(({ host, brokerId }) => host || String(brokerId))];
+  return labels.map((names) => names.map((_, index) => new Set(names.slice(0, index + 1)).size));
+}
+
 const brokers = fc.array(fc.record({ rack: fc.constantFrom('', 'a', 'b', 'c'), host: fc.constantFrom('', 'h', 'i') }), {
   minLength: 1,
   maxLength: 9,
@@ -45,7 +51,10 @@ test('placement: the result matches the simple model', () => {
         const turned = [...seats.slice(start), ...seats.slice(0, start)];
         const chosen: PlacementBroker[] = [];
         while (chosen.length < replicationFactor) chosen.push(nextReplica(turned, chosen, placed.slice(0, partition)));
-        expect(ids).toEqual(chosen.map(({ brokerId }) => brokerId));
+        // One follower may have moved up to be the successor, if the first replicas stay as far apart.
+        const expected = chosen.map(({ brokerId }) => brokerId);
+        expect(ids.toSpliced(1, 1)).toEqual(expected.filter((id) => id !== ids[1]));
+        expect(spreadOf(ids.flatMap((id) => all[id] ?? []))).toEqual(spreadOf(chosen));
       }
     }),
     { numRuns: 200 },

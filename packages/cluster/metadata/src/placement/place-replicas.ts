@@ -7,8 +7,9 @@
  * replicas of the topic, then to the next in the ring. Racks come before hosts, because losing a rack also loses its
  * hosts. Neither is required: three brokers on one host still get three replicas. But a unit never gets two.
  */
-import { assert, getOrCreate, groupBy, type NodeId, present, type Random, randomInteger } from '@moldau/base';
+import { assert, getOrCreate, groupBy, type NodeId, present, type Random, randomFraction } from '@moldau/base';
 import { countDomains, type DomainMember, failureDomain } from '../failure-domains.ts';
+import { Successors } from './successors.ts';
 
 /** A broker that may get replicas. */
 export interface PlacementBroker extends DomainMember {
@@ -45,10 +46,14 @@ export function placeReplicas(request: PlacementRequest, random: Random): NodeId
   const seats = new Map(all.map((seat) => [seat.brokerId, seat]));
   for (const ids of request.existing) countReplicas(ids.map((id) => seats.get(id)));
 
-  const start = randomInteger(random, 0, ring.length);
+  const position = randomFraction(random) * ring.length;
+  const start = Math.floor(position);
+  const successors = new Successors(request.existing, position - start);
   const placed: NodeId[][] = [];
   for (let partition = 0; partition < request.partitionCount; partition++) {
-    const ids = placePartition({ ring, all }, start + partition, replicationFactor);
+    const chosen = placePartition({ ring, all }, start + partition, replicationFactor);
+    const active = chosen.filter(({ brokerId }) => !reserveIds.has(brokerId));
+    const ids = [...successors.order(active), ...chosen.slice(active.length).map(({ brokerId }) => brokerId)];
     countReplicas(ids.map((id) => seats.get(id)));
     placed.push(ids);
   }
@@ -103,13 +108,13 @@ function placePartition(
   { ring, all }: { readonly ring: readonly Seat[]; readonly all: readonly Seat[] },
   start: number,
   replicationFactor: number,
-): NodeId[] {
+): Seat[] {
   const taken = new ChosenSeats(all.length);
   while (taken.chosen.length < replicationFactor) {
     const seat = bestSeat(ring, start, taken) ?? bestSeat(all, start, taken);
     taken.add(present(seat, 'a broker in a domain that is not chosen'));
   }
-  return taken.chosen.map(({ brokerId }) => brokerId);
+  return taken.chosen;
 }
 
 /** The seats chosen for a partition, and their number per rack and per host. */
