@@ -6,7 +6,7 @@ import { KIB } from '../raw/figures.ts';
 import type { LeaderConnection } from './leader-connection.ts';
 
 /** Called with each response: its number of batches, and when its request was sent. */
-export type OnResponse = (batches: number, sentAtMs: number) => void;
+type OnResponse = (batches: number, sentAtMs: number) => void;
 
 /** What the client does to both sides. */
 export interface Load {

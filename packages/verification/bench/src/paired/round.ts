@@ -77,5 +77,5 @@ async function watch(sides: readonly Side[], { warmUpSeconds, seconds, signal }:
 function preloadOf(name: keyof Round, { counts, plantedPercent }: PairedOptions): readonly string[] {
   if (counts) return WORK_COUNTER;
   if (plantedPercent === undefined) return [];
-  return ['--import', `${new URL('./planted-cost.ts', import.meta.url)}?percent=${name === 'b' ? plantedPercent : 0}`];
+  return [`--import=${new URL('./planted-cost.ts', import.meta.url)}?percent=${name === 'b' ? plantedPercent : 0}`];
 }

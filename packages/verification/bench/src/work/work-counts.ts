@@ -19,7 +19,7 @@ export interface WorkCounts {
 }
 
 /** Arguments for Node that load the counter into a process. */
-export const WORK_COUNTER: readonly string[] = ['--import', new URL('./work-counter.ts', import.meta.url).href];
+export const WORK_COUNTER: readonly string[] = [`--import=${new URL('./work-counter.ts', import.meta.url)}`];
 
 /** Returns the counts of a process that was started with {@link WORK_COUNTER}. */
 export async function workCountsOf(pid: number): Promise<WorkCounts> {
