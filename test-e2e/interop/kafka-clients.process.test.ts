@@ -282,12 +282,16 @@ describe('killed leader', () => {
     await cluster().heal(leader);
   }, 4 * MINUTE_MS);
 
-  feature('kill -9 of a leader: nothing acknowledged is lost, all go on', async (client, name) => {
-    const result = results.get(name);
-    expect(result?.error).toBeUndefined();
-    const acknowledged = result?.acknowledged ?? [];
-    expect(acknowledged.length).toBe(COUNT);
-    const read = text(await client.read([topicOf('killed', name)], COUNT));
-    expect(read).toEqual(Array.from({ length: COUNT }, (_, index) => `value-${index}`));
-  });
+  feature(
+    'kill -9 of a leader: nothing acknowledged is lost, all go on',
+    async (client, name) => {
+      const result = results.get(name);
+      expect(result?.error).toBeUndefined();
+      const acknowledged = result?.acknowledged ?? [];
+      expect(acknowledged.length).toBe(COUNT);
+      const read = text(await client.read([topicOf('killed', name)], COUNT));
+      expect(read).toEqual(Array.from({ length: COUNT }, (_, index) => `value-${index}`));
+    },
+    { isWhole: true },
+  );
 });
