@@ -47,7 +47,6 @@ export class Turn {
   }
 
   #run(): void {
-    this.#scheduled = false;
     try {
       const settling = this.#settling;
       this.#settling = [];
@@ -64,5 +63,8 @@ export class Turn {
     } catch (error) {
       this.#fail(error);
     }
+    // Only work that this turn has left needs another one. Most of what settling adds was sent above.
+    this.#scheduled = false;
+    if (this.#settling.length + this.#sending.length > 0) this.#schedule();
   }
 }

@@ -35,6 +35,8 @@ import {
 const AT_ONCE_BYTES_MAX = 1024 * 1024;
 /** Maximum time for checks in one turn. The other batches of the turn are checked later. */
 const TURN_MS_MAX = 10;
+/** Time for checks that may still count in later turns. To reset it after each turn costs two passes of the event loop. */
+const CARRIED_MS_MAX = 2;
 
 type PreparationPorts = Pick<Ports, 'compression' | 'timers' | 'checksum' | 'clock'>;
 
@@ -111,7 +113,7 @@ export class BatchPreparation {
   }
 
   #spend(ms: number): void {
-    if (this.#turnMs === 0 && ms > 0) {
+    if (this.#turnMs < CARRIED_MS_MAX && this.#turnMs + ms >= CARRIED_MS_MAX) {
       this.#ports.timers.afterPoll(() => {
         this.#turnMs = 0;
       });
