@@ -14,6 +14,7 @@ export { Backoff, type BackoffBounds, exponentialBackoffMs, withJitter } from '.
 export { base64Decode, base64Encode } from './bytes/base64.ts';
 export { byteLength, bytesEqual, concatBytes, ownBytes } from './bytes/concat.ts';
 export { crc32c, joinCrc32c } from './bytes/crc32c.ts';
+export { pooledBytes } from './bytes/pooled-bytes.ts';
 export { readUpTo } from './bytes/read-up-to.ts';
 export { ByteReader, MalformedBytesError } from './bytes/reader.ts';
 export { release } from './bytes/release.ts';

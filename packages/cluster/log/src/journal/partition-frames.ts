@@ -1,6 +1,7 @@
 import {
   ByteReader,
   ByteWriter,
+  pooledBytes,
   type LeaderEpoch,
   MalformedBytesError,
   type Offset,
@@ -98,10 +99,14 @@ const TYPES = {
 
 /** Bytes of an append frame's payload before the batches. */
 export const APPEND_PREFIX_BYTES = 28;
+/** Enough for a `written` frame with a few leader epochs. */
+const USUAL_PAYLOAD_BYTES = 128;
 
 /** Encodes a frame. The batches are not copied. */
 export function encodeJournalFrame(frame: JournalFrame): { type: number; parts: Uint8Array[] } {
-  const writer = new ByteWriter(APPEND_PREFIX_BYTES).uint32(frame.log);
+  const writer = new ByteWriter(
+    pooledBytes(frame.kind === 'append' ? APPEND_PREFIX_BYTES : USUAL_PAYLOAD_BYTES),
+  ).uint32(frame.log);
   const parts: Uint8Array[] = [];
   switch (frame.kind) {
     case 'append':
