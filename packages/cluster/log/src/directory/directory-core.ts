@@ -314,7 +314,7 @@ export class DirectoryCore implements LogHost {
 
   put(frame: JournalFrame, linked?: LinkedWrite): void {
     const { type, parts } = encodeJournalFrame(frame);
-    this.frames.append(type, parts, linked);
+    this.frames.append(type, parts, linked, frame.kind === 'append' ? frame.batches : undefined);
     this.checkpointLater();
   }
 

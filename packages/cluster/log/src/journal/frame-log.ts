@@ -1,4 +1,4 @@
-import { assert, byteLength, DiskError, type DiskFile } from '@moldau/base';
+import { assert, byteLength, DiskError, type DiskFile, pooledBytes } from '@moldau/base';
 import {
   encodeFileHeader,
   encodeFrameHeader,
@@ -7,6 +7,7 @@ import {
   FRAME_HEADER_BYTES,
   FRAME_PAYLOAD_BYTES_MAX,
   type Frame,
+  type FramePayload,
   type FrameSequence,
 } from './frame.ts';
 import {
@@ -45,10 +46,9 @@ export interface LinkedWrite {
   durable(): void;
 }
 
-interface WaitingFrame {
+interface WaitingFrame extends FramePayload {
   readonly type: number;
   readonly sequence: FrameSequence;
-  readonly parts: readonly Uint8Array[];
   readonly bytes: number;
   readonly linked: LinkedWrite | undefined;
 }
@@ -85,6 +85,8 @@ export class FrameLog {
   readonly #files: FrameLogFile[];
   readonly #spares: SpareFiles;
   #file: DiskFile | undefined;
+  /** Whether the file is reused, so that its old content follows the frames. */
+  #isOverwriting = false;
   #salt: number;
   #endBytes: number;
   #endCrc: number;
@@ -172,13 +174,14 @@ export class FrameLog {
    * Adds a frame to the next flush. The parts must not change until that flush has ended.
    *
    * @param type 0..255, defined by the caller
+   * @param batches see {@link FramePayload.batches}
    */
-  append(type: number, parts: readonly Uint8Array[], linked?: LinkedWrite): FrameSequence {
+  append(type: number, parts: readonly Uint8Array[], linked?: LinkedWrite, batches?: Uint8Array): FrameSequence {
     const bytes = byteLength(parts);
     assert(!this.#closed, 'appends need an open log', { directory: this.#directory });
     assert(bytes <= FRAME_PAYLOAD_BYTES_MAX, 'a payload is within its bound', { bytes });
     const sequence = this.#nextSequence++;
-    this.#waiting.push({ type, sequence, parts, bytes, linked });
+    this.#waiting.push({ type, sequence, parts, batches, bytes, linked });
     if (linked !== undefined) this.#linkedEnd = this.#nextSequence;
     this.#waitingBytes += bytes + FRAME_HEADER_BYTES;
     return sequence;
@@ -303,7 +306,7 @@ export class FrameLog {
 
   /** Writes the frames to the file. Durable when resolved. */
   async #write(file: DiskFile, frames: readonly WaitingFrame[]): Promise<void> {
-    const headers = new Uint8Array(frames.length * FRAME_HEADER_BYTES);
+    const headers = pooledBytes(frames.length * FRAME_HEADER_BYTES);
     let parts: Uint8Array[] = [];
     let bytes = 0;
     let isSplit = false;
@@ -328,7 +331,7 @@ export class FrameLog {
       await file.write(this.#endBytes, parts);
       await file.sync();
     } else {
-      await file.writeDurably(this.#endBytes, parts);
+      await file.writeDurably(this.#endBytes, parts, { mayPad: this.#isOverwriting });
     }
     this.#endBytes += bytes;
   }
@@ -353,6 +356,7 @@ export class FrameLog {
     await disk.syncDirectory(this.#directory);
     await previous?.close();
     this.#files.push({ path, firstSequence: this.#writtenEnd, sizeBytes: 0 });
+    this.#isOverwriting = header.isReused;
     this.#salt = salt;
     this.#endBytes = FILE_HEADER_BYTES;
     this.#namedEnd = this.#writtenEnd;

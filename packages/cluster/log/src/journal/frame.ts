@@ -1,4 +1,5 @@
 import type { Checksum } from '@moldau/base';
+import { batchesCrc32c } from '@moldau/records';
 
 /**
  * The two byte layouts of a frame log. All numbers are big-endian.
@@ -52,6 +53,12 @@ export interface FrameHeader {
   readonly durableEnd: FrameSequence;
 }
 
+export interface FramePayload {
+  readonly parts: readonly Uint8Array[];
+  /** The part that consists of record batches with verified checksums. The frame's checksum is derived from theirs. */
+  readonly batches?: Uint8Array | undefined;
+}
+
 /** One frame as read from the disk. The payload is a view of the bytes that were read. */
 export interface Frame extends FrameHeader {
   readonly payload: Uint8Array;
@@ -86,7 +93,7 @@ export function decodeFileHeader(bytes: Uint8Array, checksum: Checksum): FileHea
 export function encodeFrameHeader(
   into: Uint8Array,
   frame: Omit<FrameHeader, 'crc'>,
-  payload: { readonly parts: readonly Uint8Array[]; readonly bytes: number },
+  payload: FramePayload & { readonly bytes: number },
   salt: number,
   checksum: Checksum,
 ): number {
@@ -99,7 +106,8 @@ export function encodeFrameHeader(
   setInt64(view, 16, frame.sequence);
   setInt64(view, 24, frame.durableEnd);
   let crc = checksum.crc32c(into.subarray(4, FRAME_HEADER_BYTES), salt);
-  for (const part of payload.parts) crc = checksum.crc32c(part, crc);
+  for (const part of payload.parts)
+    crc = part === payload.batches ? batchesCrc32c(part, checksum, crc) : checksum.crc32c(part, crc);
   view.setUint32(0, crc);
   return crc;
 }
