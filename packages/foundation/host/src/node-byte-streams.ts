@@ -13,6 +13,7 @@ import {
   type RpcCloseReason,
   type TlsClientOptions,
 } from '@moldau/base';
+import { borrowReads } from './borrowed-reads.ts';
 import { lookup } from './name-lookup.ts';
 import { TlsAcceptor, type TlsListenerOptions } from './tls/tls-acceptor.ts';
 import { TlsDialer, tlsRejection } from './tls/tls-dialer.ts';
@@ -23,6 +24,9 @@ import { writeParts } from './write-parts.ts';
  * little more.
  */
 const HIGH_WATER_BYTES = 1024 * 1024;
+
+/** Size of a read for a receiver that borrows the bytes. Most requests fit, and a receiver that pauses keeps no more. */
+const BORROWED_BYTES_MAX = 256 * 1024;
 
 /**
  * Nagle's algorithm is disabled: each turn of the event loop sends its bytes in few writes, and waiting for more would
@@ -136,9 +140,11 @@ class SocketStream implements ByteStream {
 
   /** @param explain adds to the reason of a close that this side has not asked for */
   start(events: ByteStreamEvents, explain = (reason: RpcCloseReason): RpcCloseReason => reason): void {
-    this.#socket.on('data', (buffer: Buffer) => {
-      if (!this.#closing) events.onBytes(new Uint8Array(buffer.buffer, buffer.byteOffset, buffer.length));
-    });
+    const onBytes = (bytes: Uint8Array): void => {
+      if (!this.#closing) events.onBytes(bytes);
+    };
+    if (events.borrowsBytes && !this.#socket.connecting) borrowReads(this.#socket, onBytes, BORROWED_BYTES_MAX);
+    else this.#socket.on('data', (read: Buffer) => onBytes(new Uint8Array(read.buffer, read.byteOffset, read.length)));
     this.#socket.on('drain', () => {
       if (!this.#closing) events.onReady();
     });

@@ -148,3 +148,26 @@ describe('frame splitter: invalid sizes', () => {
     expect(splitter.next()?.length).toBe(3);
   });
 });
+
+test('frame splitter: borrowed chunks may be overwritten, however many frames were taken from them', () => {
+  const someFrames = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 12 });
+  fc.assert(
+    fc.property(someFrames, fc.array(fc.nat()), fc.array(fc.nat(4)), (frames, places, takes) => {
+      const splitter = new FrameSplitter(MAX);
+      const memory = new Uint8Array(MAX);
+      const taken: Uint8Array[] = [];
+      for (const [index, chunk] of cut(concatBytes(frames.map(framed)), places).entries()) {
+        memory.set(chunk);
+        splitter.borrow(memory.subarray(0, chunk.length), () => {
+          for (let left = takes[index] ?? 1; left > 0; left--) {
+            const frame = splitter.next();
+            if (frame !== undefined) taken.push(splitter.toKeep(frame));
+          }
+        });
+        memory.fill(0xdd);
+      }
+      expect(plain([...taken, ...take(splitter)])).toEqual(plain(frames));
+      expect(splitter.heldBytes).toBe(0);
+    }),
+  );
+});

@@ -22,7 +22,7 @@ interface Bound {
 /** Limits for one batch of 64 KiB with acks=all and three replicas. */
 const BATCH_BOUNDS: readonly Bound[] = [
   // Each copy of the batch counts as 1. The tenth is for small buffers.
-  { what: 'copies', leader: 2.1, follower: 1.1, of: ({ allocatedBytes }) => allocatedBytes / BATCH.length },
+  { what: 'copies', leader: 1.1, follower: 1.1, of: ({ allocatedBytes }) => allocatedBytes / BATCH.length },
   // The batch goes to its segment, and a short frame to the journal. Each is written and synced in one operation.
   {
     what: 'writes and syncs of files',

@@ -103,7 +103,11 @@ export interface KafkaApis {
 
 export function kafkaApis(context: KafkaContext, intercept: KafkaInterceptor = (handler) => handler): KafkaApis {
   const served = [...handlersOf(context), apiVersionsHandler(context, () => table.advertised)];
-  const handlers = served.map((handler) => intercept(handler));
+  const handlers = served.map((handler) => {
+    const wrapper = intercept(handler);
+    // A wrapper may pass the request on later.
+    return wrapper === handler ? handler : { ...wrapper, borrowsRequest: false };
+  });
   const table = new ApiTable(handlers.map(({ api }) => api));
   const byKey = new Map(handlers.map((handler) => [handler.api.key, handler]));
   const handler = (apiKey: number): KafkaHandler => {

@@ -84,6 +84,7 @@ export interface KafkaConnectionContext {
 
 export class KafkaConnection implements ByteStreamEvents, TurnTask {
   queued = false;
+  readonly borrowsBytes = true;
   readonly sasl: SaslSession | undefined;
   readonly #context: KafkaConnectionContext;
   readonly #stream: ByteStream;
@@ -164,8 +165,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
     this.#context.counters.bytesIn += bytes.length;
     if (this.#state !== 'open') return;
     this.#heardMs = this.#context.clock.nowMs();
-    this.#splitter.append(bytes);
-    this.#take();
+    this.#splitter.borrow(bytes, () => this.#take());
   }
 
   onReady(): void {
@@ -237,7 +237,7 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       if (frame === undefined) break;
       this.#requests++;
       if (this.#awaitsLogin && this.#requests > LOGIN_REQUESTS_MAX) this.#reject('too many requests before the login');
-      else if (this.sasl?.expectsBareFrame) this.#serveBare(this.sasl, frame);
+      else if (this.sasl?.expectsBareFrame) this.#serveBare(this.sasl, this.#splitter.toKeep(frame));
       else this.#serve(frame);
       if (this.#outgoing.count > 0) this.#context.turn.send(this);
     }
@@ -284,10 +284,12 @@ export class KafkaConnection implements ByteStreamEvents, TurnTask {
       this.#answered(exchange, encodeApiVersionsFallback(header.correlationId));
       return;
     }
-    const { api, body } = opened;
+    const { api } = opened;
+    const handler = this.#context.apis.handler(api.key);
+    const body = handler.borrowsRequest ? opened.body : this.#splitter.toKeep(opened.body);
     this.#context.counters.request(api.name);
     const request = this.#orReject(() => decodeRequest(api, header.apiVersion, body));
-    if (request !== undefined) this.#ask(this.#context.apis.handler(api.key), request, exchange);
+    if (request !== undefined) this.#ask(handler, request, exchange);
   }
 
   /** A bare frame cannot carry an error, so a failure only closes the connection. */

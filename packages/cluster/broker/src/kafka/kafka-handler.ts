@@ -54,6 +54,8 @@ export interface KafkaHandler {
    * and any other error is a bug. Returns `undefined` if the client wants no response.
    */
   readonly serve: (request: unknown, call: KafkaCall) => Promise<unknown> | unknown;
+  /** Whether `serve` copies all bytes that it keeps of a request before it returns. The connection then copies none. */
+  readonly borrowsRequest?: boolean;
   /** Reports the error codes of a response, for the metrics. */
   readonly errors: ReturnType<typeof errorsIn>;
 }

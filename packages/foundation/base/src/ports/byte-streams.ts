@@ -28,7 +28,9 @@ export interface ByteStream {
 
 /** Events of one end. None follows `onClose`. */
 export interface ByteStreamEvents {
-  /** The receiver owns the bytes. */
+  /** Whether the receiver keeps no view of the bytes after `onBytes`. Their memory then serves the next read. */
+  readonly borrowsBytes?: true;
+  /** The receiver owns the bytes, unless it only borrows them. */
   onBytes(bytes: Uint8Array): void;
   /** The queue was above the transport's limit and is below it again. */
   onReady(): void;

@@ -27,6 +27,8 @@ export class FrameSplitter {
   #position = 0;
   /** Whether a returned frame is a view of the first chunk; the chunk must not be released then. */
   #isViewed = false;
+  /** The chunk of the running call of {@link borrow}. */
+  #borrowed: Uint8Array | undefined;
   #heldBytes = 0;
   /** The size of the current frame: its bytes so far, and their value once all four have arrived. */
   readonly #prefix = new Uint8Array(SIZE_BYTES);
@@ -59,6 +61,30 @@ export class FrameSplitter {
   }
 
   /**
+   * Appends bytes that are valid only during this call, and lets `takeFrames` call {@link next}. Copies the bytes that
+   * it leaves.
+   */
+  borrow(chunk: Uint8Array, takeFrames: () => void): void {
+    if (chunk.length === 0) return;
+    this.append(chunk);
+    this.#borrowed = this.#chunks.at(-1);
+    takeFrames();
+    this.#borrowed = undefined;
+    const left = this.#chunks.pop();
+    if (left === undefined) return;
+    const isBegun = this.#chunks.length === 0;
+    this.#chunks.push(left.slice(isBegun ? this.#position : 0));
+    if (!isBegun) return;
+    this.#position = 0;
+    this.#isViewed = false;
+  }
+
+  /** Returns a frame or a part of one as bytes that stay valid: a copy if they are borrowed. */
+  toKeep(bytes: Uint8Array): Uint8Array {
+    return bytes.buffer === this.#borrowed?.buffer ? bytes.slice() : bytes;
+  }
+
+  /**
    * Returns the next complete frame without its size, or undefined if more bytes are needed.
    *
    * @throws MalformedBytesError for an invalid size, and on every later call: the start of the next frame is unknown
@@ -70,7 +96,7 @@ export class FrameSplitter {
       if (this.#position === chunk.length) {
         this.#chunks.shift();
         this.#position = 0;
-        if (!this.#isViewed) release(chunk);
+        if (!this.#isViewed && chunk !== this.#borrowed) release(chunk);
         this.#isViewed = false;
       }
       if (frame !== undefined) return frame;

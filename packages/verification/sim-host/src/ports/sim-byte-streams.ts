@@ -155,6 +155,8 @@ class StreamEnd implements ByteStream {
       this.#takenBytes = 0;
     }
     this.#events?.onBytes(bytes);
+    // The next read of a real socket would overwrite them.
+    if (this.#events?.borrowsBytes && bytes.length > 0) bytes.fill(0xdd);
   }
 
   #credit(bytes: number): void {

@@ -3,6 +3,7 @@ import {
   type ByteStream,
   type ByteStreamEvents,
   type ByteStreams,
+  bytesEqual,
   concatBytes,
   type RpcCloseReason,
   sleep,
@@ -68,6 +69,17 @@ class EventRecorder implements ByteStreamEvents {
   }
 }
 
+/** Records copies of bytes that it only borrows. */
+class Borrower extends EventRecorder {
+  readonly borrowsBytes = true;
+  afterBytes = (): void => undefined;
+
+  override onBytes(bytes: Uint8Array): void {
+    super.onBytes(bytes.slice());
+    this.afterBytes();
+  }
+}
+
 interface Pair {
   readonly listener: ByteListener;
   readonly client: ByteStream;
@@ -76,8 +88,7 @@ interface Pair {
   readonly atServer: EventRecorder;
 }
 
-async function pair(world: ByteStreamsWorld): Promise<Pair> {
-  const atServer = new EventRecorder();
+async function pair(world: ByteStreamsWorld, atServer = new EventRecorder()): Promise<Pair> {
   const atClient = new EventRecorder();
   let accepted: (stream: ByteStream) => void = () => undefined;
   const server = new Promise<ByteStream>((resolve) => {
@@ -196,9 +207,37 @@ function endSuite(make: () => Promise<ByteStreamsWorld>): void {
 }
 
 function flowSuite(make: () => Promise<ByteStreamsWorld>): void {
-  test('a paused reader holds the writer back and loses nothing', () =>
+  test('a reader that borrows its bytes and pauses often gets them in order, and none during a pause', () =>
     within(make, async (world) => {
-      const { listener, client, server, atClient, atServer } = await pair(world);
+      const atServer = new Borrower();
+      const { listener, client, server } = await pair(world, atServer);
+      let isPaused = false;
+      let readsInPauses = 0;
+      atServer.afterBytes = () => {
+        if (isPaused) readsInPauses++;
+        if (atServer.chunks.length % 3 !== 1) return;
+        isPaused = true;
+        server.pause();
+        world.timers.after(2, () => {
+          isPaused = false;
+          server.resume();
+        });
+      };
+      const sent = numbered(3_000_000);
+      for (let at = 0; at < sent.length; at += 100_000) client.write([sent.subarray(at, at + 100_000)]);
+      client.end();
+      await atServer.until(() => atServer.reasons.length > 0);
+      expect(bytesEqual(atServer.bytes, sent)).toBe(true);
+      expect(readsInPauses).toBe(0);
+      await listener.close({ graceMs: 1000 });
+    }));
+
+  test.each([
+    ['owns', EventRecorder],
+    ['borrows', Borrower],
+  ])('a paused reader that %s its bytes holds the writer back and loses nothing', (_, Recorder) =>
+    within(make, async (world) => {
+      const { listener, client, server, atClient, atServer } = await pair(world, new Recorder());
       server.pause();
       let written = 0;
       while (client.write([new Uint8Array(BLOCK_BYTES)])) {
@@ -215,7 +254,8 @@ function flowSuite(make: () => Promise<ByteStreamsWorld>): void {
       await atServer.until(() => atServer.chunks.reduce((sum, chunk) => sum + chunk.length, 0) === written);
       client.end();
       await listener.close({ graceMs: 1000 });
-    }));
+    }),
+  );
 }
 
 function listenSuite(make: () => Promise<ByteStreamsWorld>): void {

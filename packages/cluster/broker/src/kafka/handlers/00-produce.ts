@@ -37,12 +37,13 @@ const TOPIC_IDS_FROM_VERSION = 13;
 export function produceHandler(context: KafkaContext): KafkaHandler {
   // Each connection has one throttle, so it stands for the connection.
   const ofConnections = new WeakMap<ClientThrottle, WorkQueues<Partition>>();
-  return kafkaHandler(produce, (request, call) => {
+  const handler = kafkaHandler(produce, (request, call) => {
     call.throttle.charge('producer_byte_rate', call, call.requestBytes);
     const earlier = ofConnections.get(call.throttle) ?? new WorkQueues<Partition>();
     ofConnections.set(call.throttle, earlier);
     return new Producing(context, request, call, earlier).run();
   });
+  return { ...handler, borrowsRequest: true };
 }
 
 /** One partition of the request, and its result. */
@@ -91,8 +92,8 @@ class Producing {
       const slots = topic.partitionData.map(({ index, records }) => {
         const slot: Slot = { index, topicId: 'code' in known ? topic.topicId : known.topicId, result: undefined };
         if ('code' in known) this.#reject(slot, known);
-        // Copy the batch: the log keeps it for a while. Without the copy, each batch would keep the whole request in
-        // memory. slice() would fill the copy with zeros first.
+        // Copy the batch: the request is only borrowed, and the log keeps the batch for a while.
+        // slice() would fill the copy with zeros first.
         else this.#produce(slot, new Uint8Array(withoutPadding(records ?? NO_RECORDS)));
         return slot;
       });

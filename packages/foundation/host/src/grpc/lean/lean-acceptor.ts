@@ -1,6 +1,7 @@
 /** The server's side of lean connections: tells them from other connections by their opening, and serves their stream. */
 import type { Socket } from 'node:net';
 import { formatAddress } from '@moldau/base';
+import { borrowReads } from '../../borrowed-reads.ts';
 import type { ServerCall, ServerCallEvents } from '../call.ts';
 import { CANCELLED, trailerFields } from '../close-reason.ts';
 import { CLIENT_OPENING, type Fields, headersFrame, SERVER_OPENING } from './frames.ts';
@@ -105,6 +106,6 @@ function serveLean(socket: Socket, firstBytes: Buffer, arrival: LeanArrival): vo
       connection.end();
     },
   };
-  socket.on('data', (bytes: Buffer) => connection.read(bytes, bytes.length));
+  borrowReads(socket, (bytes) => connection.read(bytes, bytes.length));
   connection.read(firstBytes, firstBytes.length);
 }

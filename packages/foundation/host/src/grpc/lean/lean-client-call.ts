@@ -7,6 +7,7 @@
 import { connect, type Socket } from 'node:net';
 import { TLSSocket } from 'node:tls';
 import { dialAddress, parseAddress, type RpcCloseReason, type Timer } from '@moldau/base';
+import { borrowReads } from '../../borrowed-reads.ts';
 import { type TlsDialer, tlsRejection } from '../../tls/tls-dialer.ts';
 import type { ClientCall, ClientCallEvents } from '../call.ts';
 import { CANCELLED, connectFailure, reasonOfTrailers, UNANSWERED } from '../close-reason.ts';
@@ -15,12 +16,6 @@ import { CLIENT_ID_HEADER } from '../grpc-options.ts';
 import { CLIENT_OPENING, END_FRAME, headersFrame, SERVER_OPENING } from './frames.ts';
 import { LeanConnection } from './lean-connection.ts';
 import { Opening } from './opening.ts';
-
-/** A message of replication with 1 MiB of batches fits, so that one read usually has all of it. */
-const READ_BYTES_MAX = 2 * 1024 * 1024;
-
-/** All connections of the process read into this memory. Each read is processed before the next begins. */
-let readBuffer: Uint8Array | undefined;
 
 export interface LeanDial {
   readonly address: string;
@@ -91,26 +86,19 @@ export class LeanClientCall implements ClientCall {
 
   #connect(): Socket {
     const { address, dialer } = this.#dial;
-    const options = { ...parseAddress(dialAddress(address)), noDelay: true };
-    if (dialer !== undefined) {
-      const secured = dialer.secure(connect(options), parseAddress(address).host, ['h2']);
-      return secured.on('data', (bytes: Buffer) => this.#read(bytes, bytes.length));
-    }
-    readBuffer ??= Buffer.allocUnsafeSlow(READ_BYTES_MAX);
-    const callback = (count: number, bytes: Uint8Array): boolean => {
-      this.#read(bytes, count);
-      return true;
-    };
-    return connect({ ...options, onread: { buffer: readBuffer, callback } });
+    const plain = connect({ ...parseAddress(dialAddress(address)), noDelay: true });
+    const socket = dialer?.secure(plain, parseAddress(address).host, ['h2']) ?? plain;
+    const connected = dialer === undefined ? 'connect' : 'secureConnect';
+    return socket.once(connected, () => borrowReads(socket, (bytes) => this.#read(bytes)));
   }
 
-  #read(bytes: Uint8Array, end: number): void {
+  #read(bytes: Uint8Array): void {
     const opening = this.#opening;
     if (opening === undefined) {
-      this.#connection?.read(bytes, end);
+      this.#connection?.read(bytes, bytes.length);
       return;
     }
-    const peer = opening.add(bytes.subarray(0, end));
+    const peer = opening.add(bytes);
     if (peer === 'undecided') return;
     this.#endDial();
     if (peer === 'other') this.#socket.destroy();
