@@ -15,5 +15,8 @@ export const LEVELS: ReadonlyMap<number, string> = new Map([
   [14, 'moves of replicas between disks'],
   [15, 'tiered storage; afterwards restart the brokers that have an object store'],
   [16, 'restore points, undelete and forks'],
-  [17, 'undelete with the offsets of groups, second copies of indexes in the bucket, and detection of copied disks'],
+  [
+    17,
+    'undelete with the offsets of groups, second copies of indexes in the bucket, detection of copied disks, and units of shards',
+  ],
 ]);
