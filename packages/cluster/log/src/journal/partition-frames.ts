@@ -1,11 +1,11 @@
 import {
   ByteReader,
   ByteWriter,
-  pooledBytes,
   type LeaderEpoch,
   MalformedBytesError,
   type Offset,
   type PartitionId,
+  pooledBytes,
   type TopicId,
   uuidFromBytes,
   uuidToBytes,
