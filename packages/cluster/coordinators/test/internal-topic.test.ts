@@ -20,7 +20,7 @@ async function created(activeCount: number, known: { offset: number; brokerCount
       topics: [{ outcome, topicId: '', partitions: 1, replicationFactor: factor }],
     };
   };
-  const brokers = new Map(Array.from({ length: known.brokerCount }, (_, id) => [id, {} as BrokerState]));
+  const brokers = new Map(Array.from({ length: known.brokerCount }, (_, id) => [id, { brokerId: id } as BrokerState]));
   const image = { ...EMPTY_IMAGE, offset: known.offset, brokers };
   const definition = { name: '__state', partitions: 1, replicationFactor: 3, configs: new Map() };
   const topic = new InternalTopic({ image: () => image, createTopics }, definition);
