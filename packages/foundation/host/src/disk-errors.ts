@@ -1,5 +1,4 @@
 import { DiskError, type DiskErrorCode, isError } from '@moldau/base';
-import type { Lane } from './read-lanes.ts';
 
 const CODES: Readonly<Record<string, DiskErrorCode>> = {
   ENOENT: 'ENOENT',
@@ -28,13 +27,4 @@ function codeOf(error: unknown): DiskErrorCode {
   if (!isError(error)) return 'EOTHER';
   const own = 'code' in error && typeof error.code === 'string' ? CODES[error.code] : undefined;
   return own ?? (error.cause === undefined ? 'EOTHER' : codeOf(error.cause));
-}
-
-/** Runs a job in the queue of a lane, and turns its failure into a DiskError. */
-export async function runInLane<T>(queue: Lane, path: string, what: string, job: () => Promise<T>): Promise<T> {
-  try {
-    return await queue.run(job);
-  } catch (error) {
-    throw diskError(error, path, what);
-  }
 }

@@ -5,9 +5,11 @@
  * with four busy threads an fdatasync was delayed by seconds. The lanes below take at most 20 threads, and reads of
  * records take what the pool has to spare (read-lanes.ts). The launcher sets UV_THREADPOOL_SIZE to 40.
  */
+import { constants, writev } from 'node:fs';
 import { type FileHandle, mkdir, open, readdir, rename, rm, stat, statfs, unlink } from 'node:fs/promises';
 import { dirname, parse, relative, resolve, sep } from 'node:path';
 import {
+  byteLength,
   type Disk,
   type DiskEntry,
   DiskError,
@@ -20,10 +22,9 @@ import {
   JobQueue,
 } from '@moldau/base';
 import { Level } from 'level';
-import { diskError, runInLane } from './disk-errors.ts';
+import { diskError } from './disk-errors.ts';
 import { diskSpace } from './disk-space.ts';
-import { NodeFile } from './node-file.ts';
-import { ReadLanes } from './read-lanes.ts';
+import { type Lane, ReadLanes } from './read-lanes.ts';
 
 /** Writes and syncs of journals in progress. Each data directory has a journal, with at most one of each. */
 const JOURNAL_JOBS_MAX = 8;
@@ -36,6 +37,9 @@ const CHECKPOINT_JOBS_MAX = 8;
 const BACKGROUND_JOBS_MAX = 2;
 /** Size of Node's thread pool without UV_THREADPOOL_SIZE. */
 const DEFAULT_POOL_THREADS = 4;
+
+/** Undefined on Windows, which has no such flag. */
+const WRITE_DURABLY = constants.O_DSYNC === undefined ? undefined : constants.O_WRONLY | constants.O_DSYNC;
 
 const FLAGS = { create: 'wx+', existing: 'r+' } as const;
 
@@ -52,7 +56,7 @@ export class NodeDisk implements Disk {
 
   async open(path: string, options: { readonly lane: DiskLane; readonly mode: DiskOpenMode }): Promise<DiskFile> {
     const lane = options.lane === 'read' ? this.#readLanes.laneOf(path) : this.#lanes[options.lane];
-    const handle = await runInLane(lane, path, 'open', () => openHandle(path, options.mode));
+    const handle = await run(lane, path, 'open', () => openHandle(path, options.mode));
     return new NodeFile(path, handle, lane);
   }
 
@@ -68,7 +72,7 @@ export class NodeDisk implements Disk {
   }
 
   list(path: string): Promise<DiskEntry[]> {
-    return runInLane(this.#lanes.bulk, path, 'list', async () => {
+    return run(this.#lanes.bulk, path, 'list', async () => {
       const entries = await readdir(path, { withFileTypes: true });
       return entries
         .map((entry): DiskEntry => ({ name: entry.name, kind: entry.isDirectory() ? 'directory' : 'file' }))
@@ -85,7 +89,7 @@ export class NodeDisk implements Disk {
   }
 
   removeDirectory(path: string): Promise<void> {
-    return runInLane(this.#lanes.bulk, path, 'remove directory', () => rm(path, { recursive: true }));
+    return run(this.#lanes.bulk, path, 'remove directory', () => rm(path, { recursive: true }));
   }
 
   /**
@@ -122,7 +126,7 @@ export class NodeDisk implements Disk {
         const message = 'another process uses this directory: stop it first, or give this one a directory of its own';
         throw new DiskError('ELOCKED', directory, message, { cause: error });
       }
-      return { release: () => runInLane(this.#lanes.names, directory, 'release', () => holder.close()) };
+      return { release: () => run(this.#lanes.names, directory, 'release', () => holder.close()) };
     });
   }
 
@@ -140,7 +144,7 @@ export class NodeDisk implements Disk {
   }
 
   #names<T>(path: string, what: string, job: () => Promise<T>): Promise<T> {
-    return runInLane(this.#lanes.names, path, what, job);
+    return run(this.#lanes.names, path, what, job);
   }
 }
 
@@ -157,6 +161,123 @@ async function openAnew(level: Level, path: string): Promise<void> {
     for (const name of await readdir(path)) if (name !== 'LOCK') await rm(resolve(path, name));
     await level.open();
   }
+}
+
+class NodeFile implements DiskFile {
+  readonly path: string;
+  readonly #handle: FileHandle;
+  readonly #lane: Lane;
+  /**
+   * A second handle of the file whose writes are durable when they return: one job on the thread pool instead of two.
+   */
+  #durable: Promise<FileHandle> | undefined;
+  #durableHandle: FileHandle | undefined;
+  /** Number of writes in the thread pool. Their handle does not know them, so {@link close} must wait for them. */
+  #writeCount = 0;
+  #onWritesEnded: (() => void) | undefined;
+  #closing: Promise<void> | undefined;
+
+  constructor(path: string, handle: FileHandle, lane: Lane) {
+    this.path = path;
+    this.#handle = handle;
+    this.#lane = lane;
+  }
+
+  size(): Promise<number> {
+    return run(this.#lane, this.path, 'size', async () => (await this.#handle.stat()).size);
+  }
+
+  read(position: number, into: Uint8Array): Promise<number> {
+    return run(this.#lane, this.path, 'read', async () => {
+      let count = 0;
+      while (count < into.length) {
+        const { bytesRead } = await this.#handle.read(into, count, into.length - count, position + count);
+        if (bytesRead === 0) break;
+        count += bytesRead;
+      }
+      return count;
+    });
+  }
+
+  write(position: number, parts: readonly Uint8Array[]): Promise<void> {
+    return this.#lane.run(() => this.#writeAll(this.#handle, position, parts));
+  }
+
+  writeDurably(position: number, parts: readonly Uint8Array[]): Promise<void> {
+    const durable = this.#durableHandle;
+    if (durable !== undefined) return this.#lane.run(() => this.#writeAll(durable, position, parts));
+    return run(this.#lane, this.path, 'durable write', async () => {
+      if (WRITE_DURABLY === undefined || this.#closing !== undefined) {
+        await this.#writeAll(this.#handle, position, parts);
+        await this.#handle.datasync();
+        return;
+      }
+      this.#durable ??= open(this.path, WRITE_DURABLY);
+      this.#durableHandle = await this.#durable;
+      await this.#writeAll(this.#durableHandle, position, parts);
+    });
+  }
+
+  sync(): Promise<void> {
+    return run(this.#lane, this.path, 'sync', () => this.#handle.datasync());
+  }
+
+  truncate(size: number): Promise<void> {
+    return run(this.#lane, this.path, 'truncate', () => this.#handle.truncate(size));
+  }
+
+  close(): Promise<void> {
+    return run(this.#lane, this.path, 'close', () => {
+      this.#closing ??= this.#closeHandles();
+      return this.#closing;
+    });
+  }
+
+  async #closeHandles(): Promise<void> {
+    // A failure to open this handle was reported by the write that needed it.
+    const durable = await this.#durable?.catch(() => undefined);
+    while (this.#writeCount > 0) {
+      await new Promise<void>((resolve) => {
+        this.#onWritesEnded = resolve;
+      });
+    }
+    await Promise.all([durable?.close(), this.#handle.close()]);
+  }
+
+  /**
+   * Uses the descriptor with a callback. `FileHandle.writev` allocates two buffers and several promises for each call, which
+   * takes more time than starting the write.
+   */
+  #writeAll(handle: FileHandle, position: number, parts: readonly Uint8Array[]): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const writeFrom = (at: number, left: readonly Uint8Array[]): void => {
+        const bytes = byteLength(left);
+        if (bytes === 0) resolve();
+        else if (handle.fd < 0) reject(new DiskError('EOTHER', this.path, 'write: the file is closed'));
+        else {
+          writev(handle.fd, left, at, (error, count) => {
+            if (error !== null) reject(diskError(error, this.path, 'write'));
+            else if (count === bytes) resolve();
+            else if (count === 0) reject(new DiskError('EOTHER', this.path, 'write: the system took no bytes'));
+            else writeFrom(at + count, afterBytes(left, count));
+            if (--this.#writeCount === 0) this.#onWritesEnded?.();
+          });
+          this.#writeCount++;
+        }
+      };
+      writeFrom(position, parts);
+    });
+  }
+}
+
+/** Returns the parts that a short write did not write. */
+function afterBytes(parts: readonly Uint8Array[], count: number): Uint8Array[] {
+  let left = count;
+  for (const [index, part] of parts.entries()) {
+    if (left < part.length) return [part.subarray(left), ...parts.slice(index + 1)];
+    left -= part.length;
+  }
+  return [];
 }
 
 async function openHandle(path: string, mode: DiskOpenMode): Promise<FileHandle> {
@@ -178,5 +299,13 @@ async function syncName(directory: string): Promise<void> {
     await handle.sync();
   } finally {
     await handle.close();
+  }
+}
+
+async function run<T>(queue: Lane, path: string, what: string, job: () => Promise<T>): Promise<T> {
+  try {
+    return await queue.run(job);
+  } catch (error) {
+    throw diskError(error, path, what);
   }
 }

@@ -3,8 +3,6 @@
  * leaves no room for the addresses that each memory reserves. The functions then return undefined.
  */
 
-const WASM_PAGE_BYTES = 64 * 1024;
-
 export interface WasmMemory {
   readonly buffer: ArrayBuffer;
 }
@@ -22,12 +20,6 @@ export function loadWasm<Exports>(base64: string): Exports | undefined {
   return ifAvailable(
     () => new WebAssembly.Instance(new WebAssembly.Module(Buffer.from(base64, 'base64'))).exports as Exports,
   );
-}
-
-/** Returns memory that begins at a page of the system, which no other kind of buffer promises. */
-export function pageAlignedBytes(count: number): Uint8Array | undefined {
-  const pages = Math.ceil(count / WASM_PAGE_BYTES);
-  return ifAvailable(() => new Uint8Array(new WebAssembly.Memory({ initial: pages, maximum: pages }).buffer, 0, count));
 }
 
 function ifAvailable<T>(create: () => T): T | undefined {

@@ -153,27 +153,6 @@ test.each(['write', 'writeDurably'] as const)(
   },
 );
 
-test('a durable write that may be padded is whole blocks outside the page cache, and a close waits for it', async () => {
-  const { path, end } = await directory();
-  await writeFile(join(path, 'file'), new Uint8Array(16_384).fill(7));
-  const file = await new NodeDisk().open(join(path, 'file'), { lane: 'journal', mode: 'existing' });
-  const writes: { position: number; bytes: number; flags: number }[] = [];
-  const { O_DIRECT, O_DSYNC } = fs.constants;
-  spyOnWrites().mockImplementation((fd, parts, position, done) => {
-    const [, octal = ''] = /^flags:\s+(\d+)/m.exec(fs.readFileSync(`/proc/self/fdinfo/${fd}`, 'utf8')) ?? [];
-    writes.push({
-      position,
-      bytes: Buffer.concat(parts).length,
-      flags: Number.parseInt(octal, 8) & (O_DIRECT | O_DSYNC),
-    });
-    realWritev(fd, parts, position, done);
-  });
-  await Promise.all([file.writeDurably(4097, [Uint8Array.of(1, 2)], { mayPad: true }), file.close()]);
-  expect(writes).toEqual([{ position: 4096, bytes: 4096, flags: O_DIRECT | O_DSYNC }]);
-  expect([...(await readFile(join(path, 'file'))).subarray(4095, 4100)]).toEqual([7, 7, 1, 2, 0]);
-  await end();
-});
-
 test('disk lanes: bulk work does not delay the journal', async () => {
   const { path, end } = await directory();
   const disk = new NodeDisk();

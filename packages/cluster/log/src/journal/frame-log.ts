@@ -85,8 +85,6 @@ export class FrameLog {
   readonly #files: FrameLogFile[];
   readonly #spares: SpareFiles;
   #file: DiskFile | undefined;
-  /** Whether the file is reused, so that its old content follows the frames. */
-  #isOverwriting = false;
   #salt: number;
   #endBytes: number;
   #endCrc: number;
@@ -331,7 +329,7 @@ export class FrameLog {
       await file.write(this.#endBytes, parts);
       await file.sync();
     } else {
-      await file.writeDurably(this.#endBytes, parts, { mayPad: this.#isOverwriting });
+      await file.writeDurably(this.#endBytes, parts);
     }
     this.#endBytes += bytes;
   }
@@ -356,7 +354,6 @@ export class FrameLog {
     await disk.syncDirectory(this.#directory);
     await previous?.close();
     this.#files.push({ path, firstSequence: this.#writtenEnd, sizeBytes: 0 });
-    this.#isOverwriting = header.isReused;
     this.#salt = salt;
     this.#endBytes = FILE_HEADER_BYTES;
     this.#namedEnd = this.#writtenEnd;

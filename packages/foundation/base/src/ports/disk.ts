@@ -74,11 +74,8 @@ export interface DiskFile {
   /**
    * Writes like {@link write} and makes these bytes durable in one step. It does not make earlier writes durable. After
    * a rejection their state is unknown, as with {@link sync}.
-   *
-   * @param options `mayPad`: the caller overwrites the file from front to back, one write at a time, and needs nothing
-   *   that follows these bytes. Up to 4 KiB of that may become zeros. Padding never makes the file longer.
    */
-  writeDurably(position: number, parts: readonly Uint8Array[], options?: { readonly mayPad: boolean }): Promise<void>;
+  writeDurably(position: number, parts: readonly Uint8Array[]): Promise<void>;
   truncate(size: number): Promise<void>;
   close(): Promise<void>;
 }

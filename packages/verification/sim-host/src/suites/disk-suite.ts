@@ -85,30 +85,6 @@ function bytesSuite(make: () => Promise<DiskWorld>): void {
       expect(await text(file)).toBe('Head-middle-end');
       await file.close();
     }));
-
-  test('durable writes that may be padded keep all earlier bytes, and the size of the file', () =>
-    within(make, async ({ disk, directory }) => {
-      const file = await create(disk, `${directory}/f`);
-      const oldBytes = 100_001;
-      await file.write(0, [new Uint8Array(oldBytes).fill(255)]);
-      const expected = new Uint8Array(200_000).fill(255);
-      let position = 32;
-      for (const [index, count] of [1, 4063, 4096, 7, 70_000, 300, 5, 19_000, 1000, 1400, 30_000, 9].entries()) {
-        const bytes = expected.subarray(position, position + count).fill(index + 1);
-        // One write in between is an ordinary one.
-        await file.writeDurably(position, [bytes.subarray(0, 3), bytes.subarray(3)], { mayPad: count !== 300 });
-        position += count;
-        const found = new Uint8Array(expected.length);
-        const size = await file.read(0, found);
-        expect(size).toBe(Math.max(oldBytes, position));
-        const firstWrong = found.subarray(0, size).findIndex((byte, at) => {
-          const isPadding = byte === 0 && at >= position && at < position + 4096;
-          return byte !== expected[at] && !isPadding;
-        });
-        expect(firstWrong).toBe(-1);
-      }
-      await file.close();
-    }));
 }
 
 function filesSuite(make: () => Promise<DiskWorld>): void {
