@@ -224,9 +224,7 @@ export class Fetching implements TurnTask {
       this.dirty(of);
     };
     const on = { read: () => this.dirty(of), fault };
-    // The cursor ends with this request, so the log reads ahead for the next one.
-    const options = { withAborted: this.#bounds.isCommittedOnly, readsAhead: true };
-    return new LogCursor(partition.history, of.wanted.offset, on, options);
+    return new LogCursor(partition.history, of.wanted.offset, on, this.#bounds.isCommittedOnly);
   }
 
   runTurn(): void {

@@ -1,9 +1,8 @@
 import { assert, type Offset } from '@moldau/base';
-import type { PartitionLog, ReadLimits, ReadResult } from '@moldau/log';
+import type { PartitionLog, ReadResult } from '@moldau/log';
 
 /** A log, or the history of its partition. */
 type Readable = Pick<PartitionLog, 'read' | 'memoryStart'>;
-type ReadOptions = Pick<ReadLimits, 'withAborted' | 'readsAhead'>;
 
 /**
  * The position of a reader in one log. Batches in memory are returned at once. Batches on the disk or in the bucket
@@ -13,24 +12,25 @@ export class LogCursor {
   readonly #log: Readable;
   readonly #onRead: () => void;
   readonly #onFault: (error: unknown) => void;
-  readonly #options: ReadOptions;
+  readonly #withAborted: boolean;
   #position: Offset;
   #read: ReadResult | undefined;
   #reading = false;
   #closed = false;
   #afterRead: (() => void)[] = [];
 
+  /** @param withAborted also returns the aborted transactions, for a consumer with `read_committed` */
   constructor(
     log: Readable,
     position: Offset,
     on: { readonly read: () => void; readonly fault: (error: unknown) => void },
-    options: ReadOptions = {},
+    withAborted = false,
   ) {
     this.#log = log;
     this.#position = position;
     this.#onRead = on.read;
     this.#onFault = on.fault;
-    this.#options = options;
+    this.#withAborted = withAborted;
   }
 
   /** Everything below this offset was returned. */
@@ -68,8 +68,7 @@ export class LogCursor {
       maxBytes: bytesMax,
       end,
       minOneBatch,
-      withAborted: this.#options.withAborted ?? false,
-      readsAhead: this.#options.readsAhead ?? false,
+      withAborted: this.#withAborted,
     });
     if (!(read instanceof Promise)) return this.#taken(read);
     this.#reading = true;

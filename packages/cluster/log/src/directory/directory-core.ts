@@ -152,7 +152,7 @@ export class DirectoryCore implements LogHost {
     this.config = options.config;
     this.observer = options.observer;
     this.ageClock = new AgeClock(ports.clock);
-    this.openSegments = new OpenSegments(ports, options.config.openSegmentsMax);
+    this.openSegments = new OpenSegments(ports.disk, ports.checksum, options.config.openSegmentsMax);
     this.tails = new TailCache(options.config.tailBytesMax);
     this.space = new FreeSpace(ports, options.path, options.config.freeBytesMin, (error) => this.fail(error));
     this.census = new LogCensus(ports.timers);

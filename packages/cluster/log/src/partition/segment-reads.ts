@@ -2,7 +2,6 @@ import { type Checksum, isMissing, type Offset } from '@moldau/base';
 import { batchEndOffset } from '@moldau/records';
 import type { EpochHistory } from '../epoch-history.ts';
 import type { OpenSegment } from '../segment/open-segments.ts';
-import type { FilePiece } from '../segment/read-ahead.ts';
 import type { Segment } from '../segment/segment.ts';
 import { scanSegment } from '../segment/segment-scan.ts';
 import type { SegmentStore } from '../segment/segment-store.ts';
@@ -86,7 +85,7 @@ async function readSegment(
   from: Offset,
   limits: ReadLimits,
 ): Promise<SegmentRead & { isAtLimit?: boolean }> {
-  const { file, buffers, ahead } = open;
+  const { buffers } = open;
   let memory: Uint8Array | undefined;
   const releaseChunks = (): void => {
     if (memory !== undefined) buffers.give(memory);
@@ -98,21 +97,13 @@ async function readSegment(
   let isAtLimit = false;
   let isAtEnd = false;
   let isEpochWrong = false;
-  const windowBytes = Math.min(limits.maxBytes, READ_BYTES_MAX) + INDEX_SLACK_BYTES;
-  const pieceFor = (offset: Offset): FilePiece => {
-    const position = open.index.positionBelow(offset);
-    return { position, bytes: Math.min(windowBytes, segment.sizeBytes - position) };
-  };
-  const piece = pieceFor(from);
-  const range = log.segments.rangeFrom(piece.position, open.index, segment);
+  const range = log.segments.rangeFrom(open.index.positionBelow(from), open.index, segment);
   const readEnd = Math.min(limits.end, log.writtenEnd);
-  if (limits.readsAhead === true) memory = await ahead.take(file, piece);
   const scan = await scanSegment(
-    file,
+    open.file,
     {
       ...range,
-      windowBytes,
-      firstWindow: memory,
+      windowBytes: Math.min(limits.maxBytes, READ_BYTES_MAX) + INDEX_SLACK_BYTES,
       memory: (bytes) => {
         releaseChunks();
         memory = buffers.take(bytes);
@@ -141,9 +132,6 @@ async function readSegment(
   );
   const fault = isEpochWrong ? EPOCH_FAULT : scan.fault;
   const bytes = part.length;
-  const hasMore = bytes > 0 && nextOffset < Math.min(readEnd, range.endOffset);
-  if (limits.readsAhead === true && hasMore && !log.segments.wasTruncated(segment, range))
-    ahead.start(file, pieceFor(nextOffset));
   if (bytes > 0) return { kind: 'read', parts: [part], bytes, nextOffset, isAtLimit, isAtEnd, release: releaseChunks };
   releaseChunks();
   if (fault === undefined)

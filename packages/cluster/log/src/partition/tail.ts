@@ -215,8 +215,6 @@ export interface ReadLimits {
   readonly minOneBatch: boolean;
   /** Whether the read also returns the aborted transactions, for a consumer with `read_committed`. */
   readonly withAborted?: boolean;
-  /** Whether the reader will soon ask for the next batches, so that the disk should read them already. */
-  readonly readsAhead?: boolean;
 }
 
 /** Returns the batches that end after `from`, within the limits; undefined when there are none. */

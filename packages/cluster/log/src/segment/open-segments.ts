@@ -1,7 +1,6 @@
-import type { Checksum, Disk, DiskFile, DiskLane, Ports } from '@moldau/base';
+import type { Checksum, Disk, DiskFile, DiskLane } from '@moldau/base';
 import { readIfThere } from '../checked-file.ts';
 import { type AbortedTransaction, abortedBy, decodeAborted, NONE_ABORTED } from './aborted-transactions.ts';
-import { ReadAhead } from './read-ahead.ts';
 import { ReadBuffers } from './read-buffers.ts';
 import type { Segment } from './segment.ts';
 import { SegmentIndex } from './segment-index.ts';
@@ -13,7 +12,6 @@ export interface OpenSegment {
   readonly index: SegmentIndex;
   /** Memory for reads of the file. */
   readonly buffers: ReadBuffers;
-  readonly ahead: ReadAhead;
   /** Returns the aborted transactions whose markers are in the segment, up to the segment's `abortedCount`. */
   readonly aborted: () => Promise<readonly AbortedTransaction[]>;
   /** Reports that the segment's number of aborted transactions has changed. */
@@ -41,12 +39,10 @@ export class OpenSegments {
   readonly #checksum: Checksum;
   readonly #countMax: number;
   readonly #buffers = new ReadBuffers();
-  readonly #ahead: ReadAhead;
   readonly #slots = new Map<string, Slot>();
   #useCount = 0;
 
-  constructor({ disk, checksum, timers }: Pick<Ports, 'disk' | 'checksum' | 'timers'>, countMax: number) {
-    this.#ahead = new ReadAhead(timers, this.#buffers);
+  constructor(disk: Disk, checksum: Checksum, countMax: number) {
     this.#disk = disk;
     this.#checksum = checksum;
     this.#countMax = countMax;
@@ -117,7 +113,7 @@ export class OpenSegments {
     const abortedChanged = (): void => {
       slot.aborted = undefined;
     };
-    const open = { file, index, buffers: this.#buffers, ahead: this.#ahead, aborted, abortedChanged };
+    const open = { file, index, buffers: this.#buffers, aborted, abortedChanged };
     slot.opened.set(lane, open);
     return open;
   }
@@ -134,7 +130,6 @@ export class OpenSegments {
     if (this.#slots.get(path) === slot) this.#slots.delete(path);
     const files = [...slot.files.values()];
     slot.files.clear();
-    await this.#ahead.drop(path);
     for (const opening of files) {
       const file = await opening.catch(() => undefined);
       await file?.close();

@@ -35,8 +35,6 @@ export interface ScanRange {
   readonly windowBytes?: number;
   /** Expected base offset of the first batch, from the index or the name of the segment. Default: unknown. */
   readonly firstOffset?: Offset;
-  /** Bytes from `startBytes` on that were read already. They replace the first read. Default: none. */
-  readonly firstWindow?: Uint8Array | undefined;
   /** Returns the memory for a read. Default: newly allocated. */
   readonly memory?: (bytes: number) => Uint8Array;
   /** Called after each read; true ends the scan. Default: the scan continues. */
@@ -69,9 +67,9 @@ export async function scanSegment(
   const place = new Place(range);
   let position = range.startBytes;
   let wanted = windowBytes;
-  for (let given = range.firstWindow; position < range.endBytes; given = undefined) {
-    const window = given ?? memory(Math.min(wanted, range.endBytes - position));
-    const bytes = given ?? window.subarray(0, await file.read(position, window));
+  while (position < range.endBytes) {
+    const window = memory(Math.min(wanted, range.endBytes - position));
+    const bytes = window.subarray(0, await file.read(position, window));
     // Treat a short read as the last one too. The file is shorter than expected after a crash between its truncation
     // and the checkpoint that records it.
     const isLast = position + bytes.length >= range.endBytes || bytes.length < window.length;

@@ -442,7 +442,6 @@ export class SegmentStore {
       open.index.truncateTo(position);
       last.sizeBytes = position;
       last.maxTimestamp = maxTimestamp;
-      await open.ahead.drop(last.path);
       await open.file.truncate(position);
       await open.file.sync();
       return false;
