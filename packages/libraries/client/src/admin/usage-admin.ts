@@ -1,4 +1,4 @@
-import { getOrCreate, NO_ERROR, type UnaryMethod } from '@moldau/base';
+import { getOrCreate, NO_ERROR, RpcError, sleep, type UnaryMethod } from '@moldau/base';
 import {
   ApiService,
   type LogDirInfo,
@@ -30,6 +30,8 @@ import type {
 
 /** Time for which one silent broker delays the responses of the others. */
 const BROKER_TIMEOUT_MS = 3_000;
+/** A channel that found nobody listening refuses calls until its next dial, which comes within this time. */
+const NEXT_DIAL_MS = 300;
 
 export async function describeTopicUsage(
   source: ClientParts,
@@ -184,9 +186,9 @@ export function logDirOf({
   };
 }
 
-/** Asks each unfenced broker once. The results are sorted by broker. */
+/** Asks each unfenced broker. One that refuses may just have restarted, and is asked once more. The results are sorted by broker. */
 async function askBrokers<Request, Response>(
-  { connections }: ClientParts,
+  { connections, ports }: ClientParts,
   brokers: readonly BrokerDescription[],
   method: UnaryMethod<Request, Response>,
   request: Request,
@@ -197,10 +199,20 @@ async function askBrokers<Request, Response>(
 }> {
   const limits = { timeoutMs: Math.min(timeoutMs, BROKER_TIMEOUT_MS), ...(signal && { signal }) };
   const asked = brokers.filter(({ fenced }) => !fenced).sort((left, right) => left.brokerId - right.brokerId);
+  const ask = async (address: string): Promise<Response> => {
+    try {
+      return await connections.channel(address).call(method, request, limits);
+    } catch (error) {
+      const leftMs = limits.timeoutMs - NEXT_DIAL_MS;
+      if (!(error instanceof RpcError && error.code === 'refused') || leftMs <= 0) throw error;
+      await sleep(ports.timers, NEXT_DIAL_MS, signal);
+      return await connections.channel(address).call(method, request, { ...limits, timeoutMs: leftMs });
+    }
+  };
   const results = await Promise.all(
     asked.map(async ({ brokerId, grpcAddress }) => {
       try {
-        return { brokerId, response: await connections.channel(grpcAddress).call(method, request, limits) };
+        return { brokerId, response: await ask(grpcAddress) };
       } catch (thrown) {
         throwIfAborted(signal);
         const error = errorFromCall(thrown);
