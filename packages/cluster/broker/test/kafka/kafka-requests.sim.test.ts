@@ -294,6 +294,23 @@ test('Produce and Fetch: a broker that does not lead returns the leader and its 
   expect(fetched.nodeEndpoints).toEqual([endpoint]);
 });
 
+test('Produce: an error after the append has the offset of the batch, and one before it has none', async () => {
+  const [world, topicId] = await brokers(3, 'appended');
+  const client = world.kafka(1);
+  await send(client, ['a']);
+  world.network.partition('broker-1', 'broker-3');
+  const waiting = client.send(produce, 9, produceRequest(batchOf(['b'])));
+  await world.until(() => world.replica(2, topicId)?.endOffset === 2);
+  world.controller.moveLeader(topicId, 0, 2);
+  const appended = await client.answer(produce, 9, waiting);
+  const refused = await client.ask(produce, 9, produceRequest(batchOf(['c'])));
+  const errorCode = errorNumber('NOT_LEADER_OR_FOLLOWER');
+  expect([appended, refused].map(({ responses }) => responses[0]?.partitionResponses[0])).toMatchObject([
+    { errorCode, baseOffset: 1 },
+    { errorCode, baseOffset: -1 },
+  ]);
+});
+
 test('Fetch: waits for records, but not longer than requested', async () => {
   const [world] = await brokers(1, 'long poll');
   const [reader, writer] = [world.kafka(1), world.kafka(1)];

@@ -111,7 +111,8 @@ class Producing {
     if (error === undefined) this.#succeed(slot, partition, wait.baseOffset, appendTimeMs);
     else {
       partition.counters.failedProduceRequests++;
-      this.#reject(slot, afterAppend(error));
+      // As in Kafka, an offset says that the batch was appended. That of an old duplicate is forgotten.
+      this.#reject(slot, afterAppend(error), Math.max(wait.baseOffset, 0));
     }
     this.#ended();
   }
@@ -193,13 +194,13 @@ class Producing {
     slot.result = { index: slot.index, errorCode: 0, baseOffset, logAppendTimeMs, logStartOffset };
   }
 
-  #reject(slot: Slot, { code, message, recordErrors = [] }: Omit<ProduceRejection, 'kind'>): void {
+  #reject(slot: Slot, { code, message, recordErrors = [] }: Omit<ProduceRejection, 'kind'>, baseOffset = -1): void {
     this.#refused ??= message;
     const leader = this.#hints.leaderOf(code, { topicId: slot.topicId, partition: slot.index });
     slot.result = {
       index: slot.index,
       errorCode: errorNumber(code),
-      baseOffset: -1,
+      baseOffset,
       errorMessage: message,
       recordErrors: recordErrors.map((error) => ({ batchIndex: error.index, batchIndexErrorMessage: error.message })),
       ...(leader && { currentLeader: leader }),
