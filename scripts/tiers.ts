@@ -16,7 +16,11 @@ export const TIERS: Readonly<Record<string, Tier>> = {
   // Tests of real processes wait for about half of their time.
   e2e: { hasChecks: false, projects: E2E, filesPerCore: 2, simulations: ['--ci'] },
   kubernetes: { hasChecks: false, projects: ['kubernetes'] },
-  nightly: { hasChecks: true, projects: [...QUICK, ...E2E, 'kubernetes'], simulations: ['--ci', '--nightly'] },
+  nightly: {
+    hasChecks: true,
+    projects: [...QUICK, ...E2E, 'kubernetes'],
+    simulations: ['--ci', '--all-planted', '--nightly'],
+  },
 };
 
 /** Whether these arguments of Vitest select only projects and shards. Others may make it skip tests within a file. */

@@ -35,6 +35,12 @@ jobs:
       command: TEST_TIER=nightly npm run sim -- --ci && npm run sim -- --nightly --minutes 300
       minutes: 350
 
+  planted-bugs:
+    uses: ./.github/workflows/on-debian.yml
+    with:
+      command: npm run sim -- --all-planted
+      minutes: 350
+
   kubernetes-not-run:
     runs-on: ubuntu-24.04
     timeout-minutes: 5

@@ -3,7 +3,7 @@ import process from 'node:process';
 import { IS_NIGHTLY } from '@moldau/sim-host/test-tier';
 import { type Command, parseCommand, UsageError } from './command/arguments.ts';
 import { type Job, type JobResult, optionsOf } from './command/job.ts';
-import { catchPlanted, writeTable } from './command/planted.ts';
+import { catchAllPlanted, catchPlanted, writeTable } from './command/planted.ts';
 import { runJobs } from './command/pool.ts';
 import {
   addPartitions,
@@ -170,6 +170,8 @@ async function main(args: readonly string[]): Promise<boolean> {
       return runOne({ seed: seedStart, only, planted, isTiered, isMixed, hasUnits, mix }, command.trace);
     case 'planted':
       return planted !== undefined && (await catchPlanted(import.meta.filename, planted, command, say));
+    case 'all-planted':
+      return catchAllPlanted(import.meta.filename, command, say);
     case 'table':
       return writeTable(import.meta.filename, command, say);
     case 'requests':

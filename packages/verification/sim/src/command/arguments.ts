@@ -7,7 +7,7 @@ import { PLANTED_CASES } from '../planted/table.ts';
 
 /** A parsed `npm run sim` command line. */
 export interface Command {
-  readonly kind: 'seed' | 'seeds' | 'ci' | 'minutes' | 'nightly' | 'planted' | 'table' | 'requests';
+  readonly kind: 'seed' | 'seeds' | 'ci' | 'minutes' | 'nightly' | 'planted' | 'all-planted' | 'table' | 'requests';
   readonly seedStart: number;
   /** Exclusive. */
   readonly seedEnd: number;
@@ -36,6 +36,7 @@ const USAGE = `usage: npm run sim -- one of
   --minutes M            run new random seeds for M minutes
   --nightly [--minutes M] [--seeds A..B]  run 10,000 new seeds, or the given ones, for at most 10 hours or M minutes
   --planted BUG          run up to 1,000 seeds until one catches the planted bug
+  --all-planted          do so for each bug of sim/src/planted/caught.md, and begin with the seed that it names
   --table [--seeds A..B] search these seeds for every planted bug; writes sim/src/planted/caught.md
   --ci                   run the fixed seeds, 1 to ${SEEDS_JUDGED}, and a few tiered ones, mixed ones and ones with units
   --requests COUNT [--seed N] [--trace]  send generated requests with boundary values, in new seeds or from seed N on
@@ -95,14 +96,28 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
   });
   if (values.requests !== undefined) {
     if (
-      [seeds, minutes, planted, only, values.table, values.ci, values.nightly, values.mixed, values.units].some(
-        (each) => each !== undefined,
-      )
+      [
+        seeds,
+        minutes,
+        planted,
+        only,
+        values['all-planted'],
+        values.table,
+        values.ci,
+        values.nightly,
+        values.mixed,
+        values.units,
+      ].some((each) => each !== undefined)
     )
       throw new UsageError('--requests goes only with --seed, --trace and --tiered');
     const start = seed === undefined ? freshSeed : wholeNumber('seed', seed);
     const requests = positive('requests', String(wholeNumber('requests', values.requests)));
     return { ...command('requests', start, Number.MAX_SAFE_INTEGER, Infinity), requests };
+  }
+  if (values['all-planted']) {
+    if (Object.keys(values).some((name) => name !== 'all-planted' && name !== 'workers'))
+      throw new UsageError('--all-planted goes only with --workers');
+    return command('all-planted', 1, 1 + SEEDS_MAX_PLANTED);
   }
   if (seed !== undefined) return command('seed', wholeNumber('seed', seed), wholeNumber('seed', seed) + 1);
   if (table) return command('table', Number(range?.[1] ?? 1), Number(range?.[2] ?? SEEDS_MAX_PLANTED) + 1);
@@ -122,7 +137,7 @@ export function parseCommand(args: readonly string[], freshSeed: number): Comman
 type Values = Readonly<
   Partial<
     Record<'seed' | 'seeds' | 'minutes' | 'planted' | 'only' | 'requests' | 'with' | 'workers', string> &
-      Record<'table' | 'ci' | 'trace' | 'nightly' | 'tiered' | 'mixed' | 'units', boolean>
+      Record<'all-planted' | 'table' | 'ci' | 'trace' | 'nightly' | 'tiered' | 'mixed' | 'units', boolean>
   >
 >;
 
@@ -136,6 +151,7 @@ function parse(args: readonly string[]): { readonly values: Values } {
     planted: text,
     only: text,
     requests: text,
+    'all-planted': flag,
     table: flag,
     ci: flag,
     trace: flag,

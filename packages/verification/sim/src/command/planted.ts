@@ -10,8 +10,12 @@ import { describeFailure } from './report.ts';
 import { runJob } from './run-job.ts';
 
 const TABLE_PATH = path.join(import.meta.dirname, '../planted/caught.md');
+const SEED_COLUMN = 6;
 
-type Range = Pick<Command, 'seedStart' | 'seedEnd' | 'only' | 'isTiered' | 'hasUnits' | 'workers'>;
+type Range = Pick<Command, 'seedStart' | 'seedEnd' | 'only' | 'isTiered' | 'hasUnits' | 'workers'> & {
+  /** A seed to try before the others. */
+  readonly firstSeed?: number;
+};
 
 interface PlantedVerdict {
   readonly planted: PlantedCase;
@@ -35,6 +39,28 @@ export async function catchPlanted(
   return isCaught;
 }
 
+/** Returns whether all bugs that a seed has caught before are still caught, by that seed or another one. */
+export async function catchAllPlanted(entry: string, range: Range, say: (line: string) => void): Promise<boolean> {
+  const seeds = recordedSeeds();
+  let caughtCount = 0;
+  for (const [planted, firstSeed] of seeds)
+    if ((await search(entry, planted, { ...range, firstSeed }, say)).seed !== undefined) caughtCount++;
+  say(`${caughtCount} passed, ${seeds.size - caughtCount} failed`);
+  return caughtCount === seeds.size;
+}
+
+/** Returns the cases for which the table names a seed. */
+export function recordedSeeds(page: string = readFileSync(TABLE_PATH, 'utf8')): Map<PlantedCase, number> {
+  const lines = page.split('\n');
+  const seeds = new Map<PlantedCase, number>();
+  for (const planted of PLANTED_CASES) {
+    const row = lines.find((line) => line.startsWith(rowStart(planted)));
+    const seed = Number.parseInt(row?.split('|')[SEED_COLUMN] ?? '', 10);
+    if (!Number.isNaN(seed)) seeds.set(planted, seed);
+  }
+  return seeds;
+}
+
 /** Searches seeds for every planted bug, for those of tiered seeds, or for the given one, in turn. Writes each row as soon as it is known. */
 export async function writeTable(entry: string, command: Command, say: (line: string) => void): Promise<boolean> {
   const cases = PLANTED_CASES.filter(
@@ -54,7 +80,7 @@ export async function writeTable(entry: string, command: Command, say: (line: st
 async function search(
   entry: string,
   planted: PlantedCase,
-  { seedStart, seedEnd, only = planted.only, isTiered, hasUnits, workers }: Range,
+  { seedStart, seedEnd, firstSeed, only = planted.only, isTiered, hasUnits, workers }: Range,
   say: (line: string) => void,
 ): Promise<PlantedVerdict> {
   const { bug, mix } = planted;
@@ -68,7 +94,7 @@ async function search(
   };
   const failures = new Map<number, string>();
   const isCaught = (): boolean => [...failures.values()].some((check) => catches(planted, check));
-  await runJobs(entry, jobsOf(each, seedStart, seedEnd), {
+  await runJobs(entry, jobsOf(each, seedStart, seedEnd, firstSeed), {
     onResult: ({ job, result }) => {
       if (result.failure !== undefined) failures.set(job.seed, result.failure.check);
     },
@@ -90,8 +116,9 @@ async function search(
   return verdict;
 }
 
-function* jobsOf(each: Omit<Job, 'seed'>, seedStart: number, seedEnd: number): Generator<Job> {
-  for (let seed = seedStart; seed < seedEnd; seed++) yield { ...each, seed };
+function* jobsOf(each: Omit<Job, 'seed'>, seedStart: number, seedEnd: number, firstSeed?: number): Generator<Job> {
+  if (firstSeed !== undefined) yield { ...each, seed: firstSeed };
+  for (let seed = seedStart; seed < seedEnd; seed++) if (seed !== firstSeed) yield { ...each, seed };
 }
 
 function describe({ planted: { bug }, seed, invariant, others }: PlantedVerdict): string {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { tablePage } from '../../src/command/planted.ts';
+import { recordedSeeds, tablePage } from '../../src/command/planted.ts';
 import { PLANTED_CASES } from '../../src/planted/table.ts';
 
 const [first] = PLANTED_CASES;
@@ -15,4 +15,6 @@ test('planted bugs: a new row replaces the old one and keeps the others', () => 
   expect(rows(one)).toEqual([expect.stringMatching(/\| 11 \|/)]);
   expect(rows(both)).toEqual([rows(one)[0], expect.stringMatching(/\| 22, /)]);
   expect(rows(newer)).toEqual([expect.stringContaining('**not caught**'), rows(both)[1]]);
+  expect([...recordedSeeds(both).values()]).toEqual([11, 22]);
+  expect(recordedSeeds(newer)).toEqual(new Map([[second, 22]]));
 });

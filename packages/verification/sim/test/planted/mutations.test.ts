@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { recordedSeeds } from '../../src/command/planted.ts';
 import { runJob } from '../../src/command/run-job.ts';
 import { mutate } from '../../src/planted/mutate.ts';
 import { MUTATIONS } from '../../src/planted/mutations.ts';
@@ -35,6 +36,8 @@ test.each(['', 'a.b a.b', 'a-b'])(
 test('mutations: a seed or a test is named for each bug', () => {
   const named = new Set([...PLANTED_CASES, ...CATCHING_TESTS].map(({ bug }) => bug));
   expect(named).toEqual(new Set(Object.keys(MUTATIONS)));
+  const plantedAtNight = [...recordedSeeds().keys(), ...CATCHING_TESTS].map(({ bug }) => bug);
+  expect(new Set(plantedAtNight)).toEqual(named);
 });
 
 test.each(CATCHING_TESTS)('mutations: the test that catches $bug exists in $file', ({ file, name }) => {
