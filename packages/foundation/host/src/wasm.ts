@@ -1,6 +1,6 @@
 /**
  * WebAssembly, where the process can have it. It cannot with `--jitless`, on a processor without SIMD, or if `ulimit -v`
- * leaves no room for the addresses that each memory reserves. The functions then return undefined.
+ * leaves no room for the addresses that each memory reserves.
  */
 
 export interface WasmMemory {
@@ -11,21 +11,14 @@ export interface WasmMemory {
 declare const WebAssembly: {
   readonly Module: new (bytes: Uint8Array) => object;
   readonly Instance: new (module: object) => { readonly exports: unknown };
-  readonly Memory: new (pages: { initial: number; maximum: number }) => WasmMemory;
   readonly CompileError: new () => Error;
 };
 
-/** Returns the exports of a module from `gen/`. */
+/** Returns the exports of a module from `gen/`, or undefined in a process without WebAssembly. */
 export function loadWasm<Exports>(base64: string): Exports | undefined {
-  return ifAvailable(
-    () => new WebAssembly.Instance(new WebAssembly.Module(Buffer.from(base64, 'base64'))).exports as Exports,
-  );
-}
-
-function ifAvailable<T>(create: () => T): T | undefined {
   if (typeof WebAssembly === 'undefined') return undefined;
   try {
-    return create();
+    return new WebAssembly.Instance(new WebAssembly.Module(Buffer.from(base64, 'base64'))).exports as Exports;
   } catch (error) {
     if (error instanceof WebAssembly.CompileError || error instanceof RangeError) return undefined;
     throw error;

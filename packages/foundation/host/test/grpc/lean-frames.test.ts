@@ -22,7 +22,7 @@ function readAll(bytes: Buffer, pieceBytes: () => number): (Buffer | string)[] {
   const lent = Buffer.alloc(bytes.length);
   for (let at = 0; at < bytes.length; ) {
     const count = bytes.copy(lent, 0, at, at + pieceBytes());
-    reader.read(lent, count);
+    reader.read(lent.subarray(0, count));
     lent.fill(0xdd, 0, count);
     at += count;
   }

@@ -34,7 +34,8 @@ export class FrameReader {
   }
 
   /** Reads the first `end` bytes. @throws MalformedBytesError, after which the reader must not be used */
-  read(bytes: Uint8Array, end: number): void {
+  read(bytes: Uint8Array): void {
+    const end = bytes.length;
     for (let at = 0; at < end; ) {
       if (this.#type === DATA) {
         const count = this.#message.take(bytes, at, Math.min(end, at + this.#leftBytes));

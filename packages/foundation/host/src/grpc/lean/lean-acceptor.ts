@@ -106,6 +106,6 @@ function serveLean(socket: Socket, firstBytes: Buffer, arrival: LeanArrival): vo
       connection.end();
     },
   };
-  borrowReads(socket, (bytes) => connection.read(bytes, bytes.length));
-  connection.read(firstBytes, firstBytes.length);
+  borrowReads(socket, (bytes) => connection.read(bytes));
+  connection.read(firstBytes);
 }

@@ -95,7 +95,7 @@ export class LeanClientCall implements ClientCall {
   #read(bytes: Uint8Array): void {
     const opening = this.#opening;
     if (opening === undefined) {
-      this.#connection?.read(bytes, bytes.length);
+      this.#connection?.read(bytes);
       return;
     }
     const peer = opening.add(bytes);
@@ -105,7 +105,7 @@ export class LeanClientCall implements ClientCall {
     const call = peer === 'lean' ? this.#begin() : this.#dial.otherwise();
     this.#call = call;
     for (const action of this.#waiting.splice(0)) action(call);
-    this.#connection?.read(opening.rest, opening.rest.length);
+    this.#connection?.read(opening.rest);
   }
 
   #begin(): ClientCall {

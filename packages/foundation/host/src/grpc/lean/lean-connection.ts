@@ -81,11 +81,11 @@ export class LeanConnection implements Call {
   }
 
   /** Reads the first `end` bytes, and keeps no view of them. */
-  read(bytes: Uint8Array, end: number): void {
+  read(bytes: Uint8Array): void {
     if (this.#socket.destroyed) return;
     this.#silentIntervals = 0;
     try {
-      this.#reader.read(bytes, end);
+      this.#reader.read(bytes);
     } catch (error) {
       if (!(error instanceof MalformedBytesError)) throw error;
       this.destroy({ code: 'failed', message: `the peer's frames cannot be read: ${error.message}` });
