@@ -91,14 +91,18 @@ const JOINED_BYTES_MIN = 8 * 1024;
  */
 export function batchesCrc32c(bytes: Uint8Array, checksum: Checksum, previous = 0): number {
   let crc = previous;
+  // The bytes before this position are in `crc`. Neighbouring small batches share one call.
+  let done = 0;
   for (let position = 0; position < bytes.length; ) {
     const size = batchBytesAt(bytes, position);
-    const isJoined = size >= JOINED_BYTES_MIN;
-    crc = checksum.crc32c(bytes.subarray(position, position + (isJoined ? UNCHECKED_BYTES : size)), crc);
-    if (isJoined) crc = joinCrc32c(crc, batchCrcAt(bytes, position), size - UNCHECKED_BYTES);
+    if (size >= JOINED_BYTES_MIN) {
+      crc = checksum.crc32c(bytes.subarray(done, position + UNCHECKED_BYTES), crc);
+      crc = joinCrc32c(crc, batchCrcAt(bytes, position), size - UNCHECKED_BYTES);
+      done = position + size;
+    }
     position += size;
   }
-  return crc;
+  return done < bytes.length ? checksum.crc32c(bytes.subarray(done), crc) : crc;
 }
 
 /**
