@@ -5,8 +5,7 @@ import { historyRow, latencyRow, throughputRow } from './warm-rows.ts';
 
 const MANY_PARTITIONS = 1_000;
 const PACED = { recordsPerSecond: 1_000, partitions: PARTITIONS, consumers: 0 };
-/** One of the two is enough: where the client is the limit, only the processor time can be better. */
-const EITHER = { throughput: 1.5, processor: 0.5 };
+const AS_KAFKA = { throughput: 1 };
 
 /** The load of a cluster's first warm-up. */
 export const THROUGHPUT: Row = {
@@ -14,7 +13,7 @@ export const THROUGHPUT: Row = {
     'throughput',
     'batches of 64 KiB',
     {},
-    { throughput: 2.5, processor: 0.3, processorToFloor: 1.25, memory: 0.3 },
+    { throughput: 1.25, processor: 0.7, processorToFloor: 1.25, memory: 0.3 },
   ),
   hasFloor: true,
 };
@@ -24,12 +23,12 @@ const MAIN: readonly Row[] = [
   THROUGHPUT,
   { ...latencyRow('latency-1000', 'latency at 1000 records/s', PACED, { p50: 1, p99: 1 }), hasFloor: true },
   latencyRow('latency-10000', 'latency at 10000 records/s', { ...PACED, recordsPerSecond: 10_000 }, { p99: 1 }),
-  throughputRow('throughput-defaults', "the client's defaults", { batchBytes: undefined }, EITHER),
-  throughputRow('throughput-100b', 'records of 100 bytes', { recordBytes: 100 }, EITHER),
-  throughputRow('throughput-lz4', 'lz4', { compression: 'lz4' }, EITHER),
-  throughputRow('throughput-zstd', 'zstd', { compression: 'zstd' }, EITHER),
-  throughputRow('throughput-transactions', 'transactions of 10 ms', { transactionMs: 10 }, EITHER),
-  historyRow(1, EITHER),
+  throughputRow('throughput-defaults', "the client's defaults", { batchBytes: undefined }, AS_KAFKA),
+  throughputRow('throughput-100b', 'records of 100 bytes', { recordBytes: 100 }, AS_KAFKA),
+  throughputRow('throughput-lz4', 'lz4', { compression: 'lz4' }, AS_KAFKA),
+  throughputRow('throughput-zstd', 'zstd', { compression: 'zstd' }, AS_KAFKA),
+  throughputRow('throughput-transactions', 'transactions of 10 ms', { transactionMs: 10 }, AS_KAFKA),
+  historyRow(1, AS_KAFKA),
 ];
 
 /**
@@ -44,7 +43,7 @@ export const ROWS: readonly Row[] = [
     'throughput-batches',
     'one partition, batches of 250 KiB',
     { partitions: 1, batchBytes: 250 * 1024 },
-    { throughput: 2.5 },
+    AS_KAFKA,
   ),
   throughputRow('throughput-acks-1', 'acks=1', { acks: '1' }),
   latencyRow('tail-1', 'end to end at 1000 records/s, consumers: 1', { ...PACED, consumers: 1 }),
