@@ -33,7 +33,7 @@ export class FrameReader {
     this.#events = events;
   }
 
-  /** Reads the first `end` bytes. @throws MalformedBytesError, after which the reader must not be used */
+  /** @throws MalformedBytesError, after which the reader must not be used */
   read(bytes: Uint8Array): void {
     const end = bytes.length;
     for (let at = 0; at < end; ) {

@@ -80,7 +80,7 @@ export class LeanConnection implements Call {
     this.send(OPENING_RESPONSE);
   }
 
-  /** Reads the first `end` bytes, and keeps no view of them. */
+  /** Reads the bytes, and keeps no view of them. */
   read(bytes: Uint8Array): void {
     if (this.#socket.destroyed) return;
     this.#silentIntervals = 0;
