@@ -23,7 +23,6 @@ import { LostLines } from './admin/lost-lines.ts';
 import { nodeInfo } from './admin/node-info.ts';
 import { versionsText } from './admin/versions.ts';
 import { overruledDefaults } from './cluster-defaults.ts';
-import { optimizeEarly } from './early-optimization.ts';
 import { collectByAllMemory, collectSmallHeapRarely, scavengeAlone } from './garbage-collection.ts';
 import type { NodeConfig } from './node-config.ts';
 import { removeNodeInfo, writeNodeInfo } from './node-file.ts';
@@ -226,8 +225,6 @@ async function runNode(
   await announce(config, open, logger, supervisor !== undefined);
   // A killed node would not write the compile cache at its exit, and its next start would compile everything again.
   module.flushCompileCache();
-  // Only now, because most code of the start never runs again.
-  optimizeEarly();
   const comparing = warnOfOverruledDefaults(config, open, logger, stopped.signal);
   const latching = pollUntil(() => latch.check().ok, stopped.signal);
   const reason = await stop.requested;
