@@ -29,7 +29,7 @@ const WRITE_BACK_MS = 32_000;
 /** Each steady load follows one at its own rate, during which the nodes compile their code. */
 const WARM_UP_SECONDS_MAX = 10;
 /** Rounds of librdkafka that create the logs and compile the code, and those that are measured. */
-const WARM_UP_ROUNDS = 3;
+const WARM_UP_ROUNDS = 8;
 const ROUNDS = 3;
 const DEADLINE_MS = 120_000;
 
