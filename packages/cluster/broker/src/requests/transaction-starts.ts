@@ -27,7 +27,7 @@ export interface TransactionAsk {
 export class TransactionStarts extends WorkQueues<string> {}
 
 /** Returns the key of the producer in {@link TransactionStarts}. */
-export function startKey({ topicId, partition }: Partition, { producerId }: BatchHeader): string {
+export function startKey({ topicId, partition }: Partition, { producerId }: Pick<BatchHeader, 'producerId'>): string {
   return `${topicId}-${partition}-${producerId}`;
 }
 
