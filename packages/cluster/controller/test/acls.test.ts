@@ -29,6 +29,13 @@ test('ACLs: none is written below level 7', () => {
   expect(rejected(() => createAcls(atLevel(6), { acls: [ACL] })).code).toBe('UNSUPPORTED_VERSION');
 });
 
+test('ACLs: none for a subnet is written below level 17', () => {
+  const request = { acls: [{ ...ACL, host: '10.0.0.0/8' }] };
+  const { records, respond } = createAcls(atLevel(16), request);
+  expect([records, respond(1).outcomes[0]?.errorCode]).toEqual([[], errorNumber('UNSUPPORTED_VERSION')]);
+  expect(createAcls(atLevel(17), request).records).toHaveLength(1);
+});
+
 test('ACLs: a filter with an unknown value deletes nothing', () => {
   const image = apply(atLevel(7), createAcls(atLevel(7), { acls: [ACL] }).records);
   const { records, respond } = deleteAcls(image, { filters: [{ ...ANY, operation: 'unspecified' }] });

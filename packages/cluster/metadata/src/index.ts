@@ -1,5 +1,6 @@
 export * from './acls/acl.ts';
 export { selectAcls } from './acls/acl-filter.ts';
+export { hostIncludes, isSubnet } from './acls/acl-host.ts';
 export { AclSet } from './acls/acl-set.ts';
 export * from './acls/deciding-acl.ts';
 export * from './configs/backup-config.ts';
@@ -52,4 +53,4 @@ export { AffectedTopics, brokersText, firstPartitions } from './timeline/affecte
 export { LoadMeter, PATIENCE_MS_MAX } from './timeline/load-meter.ts';
 export * from './timeline/problem-kinds.ts';
 export * from './timeline/timeline.ts';
-export { isGroupsTopic, isInternalTopic, TIER_STATE_TOPIC, topicCollisionKey } from './topic-name.ts';
+export { INTERNAL_TOPICS, isGroupsTopic, isInternalTopic, TIER_STATE_TOPIC, topicCollisionKey } from './topic-name.ts';

@@ -9,7 +9,11 @@ export const TIER_STATE_TOPIC = '__tier_state';
 const GROUPS_TOPICS = ['__consumer_offsets', '__share_group_state'];
 
 /** Topics in which brokers store their own state. */
-const INTERNAL_TOPICS: ReadonlySet<string> = new Set([...GROUPS_TOPICS, '__transaction_state', TIER_STATE_TOPIC]);
+export const INTERNAL_TOPICS: ReadonlySet<string> = new Set([
+  ...GROUPS_TOPICS,
+  '__transaction_state',
+  TIER_STATE_TOPIC,
+]);
 
 /**
  * Whether only brokers write to the topic. Its number of partitions determines where they store each key, so it cannot

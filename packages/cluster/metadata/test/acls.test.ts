@@ -32,7 +32,7 @@ const anyAcl = fc.record<Acl>({
   resourceName: fc.constantFrom('*', 'a', 'ab', 'abc', 'ac'),
   patternType: fc.constantFrom('literal', 'prefixed'),
   principal: fc.constantFrom('User:*', 'User:a', 'User:b'),
-  host: fc.constantFrom('*', '10.0.0.1', '10.0.0.2'),
+  host: fc.constantFrom('*', '10.0.0.1', '10.0.0.2', '10.0.0.0/31'),
   operation: fc.constantFrom(
     'all',
     'read',
@@ -130,6 +130,32 @@ test('ACLs: the sample of level 7 is read', () => {
   expect(decodeBatch(sample).records).toEqual([...records('acl', [ACL]), ...records('removeAcl', [ACL])]);
 });
 
+test('ACLs: the sample of level 17 is read', () => {
+  const acl = '0802 12026f72 1804 2206557365723a61 2a043a3a2f30 3004 3803';
+  const sample = Buffer.from(`0801 121c 7a1a ${acl}`.replaceAll(' ', ''), 'hex');
+  expect(decodeBatch(sample).records).toEqual(records('acl', [{ ...ACL, host: '::/0' }]));
+});
+
+// Kafka 4.4.0 matches the same addresses.
+test.each([
+  ['10.0.0.0/8', '10.0.0.0 10.0.0.1 10.255.255.255'],
+  ['10.1.2.3/8', '10.0.0.0 10.0.0.1 10.255.255.255'],
+  ['10.0.0.0/08', '10.0.0.0 10.0.0.1 10.255.255.255'],
+  ['10.0.0.0/31', '10.0.0.0 10.0.0.1'],
+  ['10.0.0.0/32', '10.0.0.0'],
+  ['0.0.0.0/0', '10.0.0.0 10.0.0.1 10.255.255.255 11.0.0.0'],
+  ['::/0', '2001:db8::1 2001:db9::'],
+  ['2001:DB8::/32', '2001:db8::1'],
+  ['2001:db8::1/128', '2001:db8::1'],
+])('ACLs: the subnet %s matches %s', (subnet, matched) => {
+  const acl = { ...ACL, host: subnet };
+  expect(aclProblem(acl)).toBeUndefined();
+  const { acls } = apply(EMPTY_IMAGE, ...records('acl', [acl]));
+  const hosts = ['10.0.0.0', '10.0.0.1', '10.255.255.255', '11.0.0.0', '2001:db8::1', '2001:db9::'];
+  expect(hosts.filter((host) => decidingAcl(acls, { ...acl, host }) !== 'no-matching-acl').join(' ')).toBe(matched);
+  expect(hosts.filter((host) => hasWriteAcl(acls, { ...acl, host })).join(' ')).toBe(matched);
+});
+
 test.each<[Partial<Acl>, string]>([
   [{ operation: 'any' }, 'operation'],
   [{ permission: 'unspecified' }, 'permission'],
@@ -139,7 +165,16 @@ test.each<[Partial<Acl>, string]>([
   [{ resourceName: '\ud800' }, 'Unicode'],
   [{ resourceType: 'cluster' }, 'kafka-cluster'],
   [{ principal: 'ann' }, 'User:name'],
-  [{ host: '10.0.0.0/8' }, 'IP address'],
+  ...[
+    'example.com',
+    'example.com/8',
+    '10.0.0.0/33',
+    '::/129',
+    '10.0.0.0/',
+    '10.0.0.0/8/8',
+    '::ffff:10.0.0.0/104',
+    '::ffff:10.0.0.0/8',
+  ].map((host): [Partial<Acl>, string] => [{ host }, 'IP address']),
 ])('ACLs: invalid one %# is rejected', (fields, message) => {
   expect(aclProblem({ ...ACL, ...fields })).toContain(message);
 });
@@ -150,7 +185,9 @@ function walk(
 ): string {
   const onResource = acls.filter((acl) => acl.resourceType === resourceType && covers(acl, resourceName));
   const own = onResource.filter(
-    (acl) => [principal, 'User:*'].includes(acl.principal) && [host, '*'].includes(acl.host),
+    (acl) =>
+      [principal, 'User:*'].includes(acl.principal) &&
+      [host, '*', host === '10.0.0.1' && '10.0.0.0/31'].includes(acl.host),
   );
   if (own.some((acl) => acl.permission === 'deny' && [operation, 'all'].includes(acl.operation))) return 'deny';
   const enough = [operation, 'all'];

@@ -6,6 +6,7 @@ import { expect, test } from 'vitest';
 import { AuditLog } from '../../src/access/audit/audit-log.ts';
 import type { MetadataState } from '../../src/access/authorization/access.ts';
 import { Authorizer } from '../../src/access/authorization/authorizer.ts';
+import { PastAccess } from '../../src/access/authorization/past-access.ts';
 
 const ANN = { principal: 'User:ann', peer: '10.0.0.1:5' };
 const ACL: Acl = {
@@ -34,6 +35,8 @@ test.each([
   ['10.0.0.1', '[::ffff:10.0.0.1]:5'],
   ['10.0.0.1', '::ffff:10.0.0.1:5'],
   ['0:0:0:0:0:0:0:1', '[::1]:5'],
+  ['10.0.0.0/31', '[::ffff:10.0.0.1]:5'],
+  ['FE80::/10', '[fe80::1%eth0]:5'],
   ['FE80::1', '[fe80::1%eth0]:5'],
 ])('authorizer: the host %s matches the peer %s, and the decision is remembered only for that client', (host, peer) => {
   const { authorizer } = opened({ ...ACL, host });
@@ -43,6 +46,22 @@ test.each([
     { principal: 'User:bob', peer },
   ];
   expect(callers.map((caller) => authorizer.admit(caller).allows('consume', 't'))).toEqual([true, false, false]);
+});
+
+test.each([
+  ['10.1.0.0/16', false],
+  ['10.0.0.0/7', true],
+  ['10.2.0.0/16', true],
+  ['2001:db8::/48', false],
+  ['2001:db8::/31', true],
+])('authorizer: whether a grant for %s adds readers to the subnets of a deleted topic: %s', (host, addsReaders) => {
+  const then: Acl[] = [
+    { ...ACL, host: '10.0.0.0/8' },
+    { ...ACL, host: '2001:db8::/32' },
+    { ...ACL, host: '10.2.3.0/24', permission: 'deny' },
+  ];
+  const past = new PastAccess(opened({ ...ACL, host }).authorizer.admit(ANN), 't', then);
+  expect(past.hasNewReadersIn('t')).toBe(addsReaders);
 });
 
 test('authorizer: allow.everyone.if.no.acl.found opens only resources without any ACL', () => {

@@ -1,5 +1,13 @@
 import { RequestError, requiredLevel } from '@moldau/base';
-import { aclKey, aclProblem, allowsSecurityRecords, type ClusterImage, selectAcls } from '@moldau/metadata';
+import {
+  aclKey,
+  aclProblem,
+  allowsSecurityRecords,
+  allowsSubnets,
+  type ClusterImage,
+  isSubnet,
+  selectAcls,
+} from '@moldau/metadata';
 import type {
   Acl,
   AclFilter,
@@ -34,13 +42,15 @@ export function createAcls(image: ClusterImage, { acls }: CreateAclsRequest): De
   const outcomes = acls.map((acl): Outcome => {
     const problem = aclProblem(acl);
     if (problem !== undefined) return rejection('INVALID_REQUEST', problem);
+    if (isSubnet(acl.host) && !allowsSubnets(image.features))
+      return rejection('UNSUPPORTED_VERSION', `ACLs for subnets need ${requiredLevel(17)}`);
     if (after.has(acl)) return OK;
     if (after.size >= ACLS_MAX)
       return rejection('POLICY_VIOLATION', `A cluster has at most ${ACLS_MAX} ACLs. Delete some, or use prefixes.`);
     if (after.entriesLike(acl).length >= ENTRIES_MAX)
       return rejection(
         'POLICY_VIOLATION',
-        `A principal has at most ${ENTRIES_MAX} ACLs on one resource. Name fewer hosts.`,
+        `A principal has at most ${ENTRIES_MAX} ACLs on one resource. Name fewer hosts, or use subnets.`,
       );
     after.add(acl);
     records.push({ record: { kind: 'acl', value: acl } });

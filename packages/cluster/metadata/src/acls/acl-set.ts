@@ -2,10 +2,11 @@
  * The ACLs of a cluster, immutable and indexed. A check looks up the name, the wildcard and each length of prefix that
  * is in use, for the principal and for all users. A change copies only the shards that it touches.
  */
-import { assert, canonicalIp, groupBy } from '@moldau/base';
+import { assert, groupBy } from '@moldau/base';
 import type { Acl, AclResourceType } from '@moldau/proto';
 import { ShardedMap, type ShardedMapEdit } from '../sharded-map.ts';
 import { ACL_TEXT_LENGTH_MAX, ACL_WILDCARD } from './acl.ts';
+import { hostKey } from './acl-host.ts';
 
 /** The resources that an ACL applies to. */
 export type ResourcePattern = Pick<Acl, 'resourceType' | 'patternType' | 'resourceName'>;
@@ -69,9 +70,12 @@ export class AclSet {
     return this.patternsOf(resourceType, name).flatMap((pattern) => this.#byPattern?.get(patternKey(pattern)) ?? []);
   }
 
-  /** Whether an ACL with exactly this principal and host allows writing to a topic. */
-  hasWriter(of: Pick<Acl, 'principal' | 'host'>): boolean {
-    return this.#indexes.writers.has(writerKey(of));
+  /** Whether an ACL with exactly this principal allows writing to a topic from this host. */
+  hasWriter({ principal, host }: Pick<Acl, 'principal' | 'host'>): boolean {
+    const key = hostKey(host);
+    for (let length = 0; length <= key.length; length++)
+      if (this.#indexes.writers.has(writerKey(key.slice(0, length), principal))) return true;
+    return false;
   }
 
   *values(): IterableIterator<Acl> {
@@ -143,7 +147,7 @@ export class AclSetEdit {
     count(this.#patterns, patternKey(acl), step);
     if (patternType === 'prefixed') count(this.#prefixLengths, resourceName.length, step);
     if (resourceType === 'topic' && permission === 'allow' && (operation === 'write' || operation === 'all'))
-      count(this.#writers, writerKey(acl), step);
+      count(this.#writers, writerKey(hostKey(acl.host), principal), step);
   }
 }
 
@@ -172,6 +176,6 @@ function entriesKey(pattern: ResourcePattern, principal: string): string {
   return `${principal.length} ${principal} ${patternKey(pattern)}`;
 }
 
-function writerKey({ principal, host }: Pick<Acl, 'principal' | 'host'>): string {
-  return `${canonicalIp(host)} ${principal}`;
+function writerKey(keyOfHost: string, principal: string): string {
+  return `${keyOfHost} ${principal}`;
 }

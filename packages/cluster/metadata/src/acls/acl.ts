@@ -1,5 +1,6 @@
 import { isIpAddress } from '@moldau/base';
 import type { Acl } from '@moldau/proto';
+import { isSubnet } from './acl-host.ts';
 
 /** The literal name for all resources of a type, and the host for all addresses. */
 export const ACL_WILDCARD = '*';
@@ -60,7 +61,7 @@ export function aclProblem(acl: Acl): string | undefined {
   if (resourceType === 'cluster' && resourceName !== CLUSTER_RESOURCE)
     return `The name of the cluster resource must be ${CLUSTER_RESOURCE}.`;
   if (!isPrincipal(principal)) return `${JSON.stringify(principal)} is not a principal. Write it as User:name.`;
-  if (host !== ACL_WILDCARD && !isIpAddress(host))
-    return `The host ${JSON.stringify(host)} would match no client. Give an IP address, or * for all.`;
+  if (host !== ACL_WILDCARD && !isIpAddress(host) && !isSubnet(host))
+    return `The host ${JSON.stringify(host)} would match no client. Give an IP address, a subnet such as 10.1.0.0/16, or * for all.`;
   return undefined;
 }

@@ -1,9 +1,9 @@
-import { canonicalIp } from '@moldau/base';
 import type { Acl, AclOperation } from '@moldau/proto';
-import { ACL_WILDCARD, ALL_USERS } from './acl.ts';
+import { ALL_USERS } from './acl.ts';
+import { hostIncludes } from './acl-host.ts';
 import type { AclSet } from './acl-set.ts';
 
-/** An operation of a client on one resource. The host is a {@link canonicalIp}. */
+/** An operation of a client on one resource. A subnet or `*` as its host stands for the addresses in it that no narrower ACL names. */
 export type AccessQuestion = Omit<Acl, 'patternType' | 'permission'>;
 
 /** The operation that is allowed together with another one. A denial implies nothing. */
@@ -25,7 +25,7 @@ export function decidingAcl(acls: AclSet, question: AccessQuestion): Acl | 'no-m
   let allowing: Acl | undefined;
   for (const pattern of patterns) {
     for (const acl of [...acls.entries(pattern, question.principal), ...acls.entries(pattern, ALL_USERS)]) {
-      if (!applies(acl, question)) continue;
+      if (!coversOperation(acl, question.operation) || !hostIncludes(acl.host, question.host)) continue;
       if (acl.permission !== 'allow') return acl;
       allowing ??= acl;
     }
@@ -35,13 +35,11 @@ export function decidingAcl(acls: AclSet, question: AccessQuestion): Acl | 'no-m
 
 /** Whether an ACL allows the client to write to some topic. Denials are not considered. */
 export function hasWriteAcl(acls: AclSet, client: Pick<AccessQuestion, 'principal' | 'host'>): boolean {
-  return [client.principal, ALL_USERS].some((principal) =>
-    [client.host, ACL_WILDCARD].some((host) => acls.hasWriter({ principal, host })),
-  );
+  return [client.principal, ALL_USERS].some((principal) => acls.hasWriter({ principal, host: client.host }));
 }
 
-function applies({ host, operation, permission }: Acl, question: AccessQuestion): boolean {
-  if (host !== ACL_WILDCARD && canonicalIp(host) !== question.host) return false;
-  if (operation === 'all' || operation === question.operation) return true;
-  return permission === 'allow' && IMPLIED[operation] === question.operation;
+/** Whether the ACL allows or denies this operation. */
+export function coversOperation({ operation, permission }: Acl, asked: AclOperation): boolean {
+  if (operation === 'all' || operation === asked) return true;
+  return permission === 'allow' && IMPLIED[operation] === asked;
 }

@@ -1367,7 +1367,7 @@ export interface Acl {
   readonly patternType: AclPatternType;
   /** "User:name", or "User:*" for all. */
   readonly principal: string;
-  /** IP address of the client, or "*" for all. */
+  /** IP address of the client, a subnet (from level 17), or "*" for all. */
   readonly host: string;
   readonly operation: AclOperation;
   readonly permission: AclPermission;

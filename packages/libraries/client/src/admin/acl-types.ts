@@ -25,7 +25,7 @@ export interface Acl {
   /** A name, a prefix, or `*` for all names. The cluster is called `kafka-cluster`. */
   readonly resourceName: string;
   readonly patternType: 'literal' | 'prefixed';
-  /** IP address of the client, or `*` for all. */
+  /** IP address of the client, a subnet such as `10.1.0.0/16`, or `*` for all. */
   readonly host: string;
   readonly permission: 'allow' | 'deny';
 }

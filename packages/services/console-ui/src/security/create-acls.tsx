@@ -68,7 +68,13 @@ export function CreateAcls({
           value={permission}
           onChange={setPermission}
         />
-        <TextField label="Host" hint="An IP address, or * for all." required value={host} onChange={setHost} />
+        <TextField
+          label="Host"
+          hint="An IP address, a subnet, or * for all."
+          required
+          value={host}
+          onChange={setHost}
+        />
       </div>
       <div class="fields">
         <SelectField label="Resource" options={RESOURCE_TYPES} value={type} onChange={setType} />

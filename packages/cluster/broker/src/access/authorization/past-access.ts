@@ -2,7 +2,7 @@
  * ACLs go by name, and both names and ACLs change. So the records of a deleted topic or of a restore point also keep the
  * ACLs of their time. Whoever may create ACLs could give itself any right, and is exempt.
  */
-import { canonicalIp, type Denial, groupBy } from '@moldau/base';
+import { type Denial, groupBy } from '@moldau/base';
 import { ACL_WILDCARD, ALL_USERS, CLUSTER_RESOURCE } from '@moldau/metadata';
 import type { Acl } from '@moldau/proto';
 import type { Access } from './access.ts';
@@ -56,12 +56,12 @@ export class PastAccess {
     const acls = [...this.#acls, ...now.acls.matching('topic', name)];
     const hosts = groupBy(acls, ({ principal }) => principal);
     const hostsOf = (principal: string): string[] => (hosts.get(principal) ?? []).map(({ host }) => host);
-    // The wildcards stand for the users and hosts that no ACL names.
+    // Wildcards and subnets stand for those of their users and addresses that no narrower ACL names.
     const common = new Set([ACL_WILDCARD, ...hostsOf(ALL_USERS)]);
     let count = 0;
     for (const principal of new Set([ALL_USERS, ...hosts.keys()])) {
       for (const host of new Set([...common, ...hostsOf(principal)])) {
-        const reader = { principal, host: host === ACL_WILDCARD ? host : canonicalIp(host) };
+        const reader = { principal, host };
         if (++count > READERS_MAX) return true;
         if (
           grants(now, reader, PERMISSIONS.consume, name) &&

@@ -14,7 +14,11 @@ export function addAcl(program: Command, act: Act): void {
       .command(verb)
       .description(description)
       .requiredOption('--user <name>', "whose right it is; '*' is every user; repeatable", collect)
-      .option('--host <ip>', `address of the client; repeatable; default: ${hostDefault}`, collect)
+      .option(
+        '--host <ip>',
+        `address of the client${verb === 'check' ? '' : ', or a subnet such as 10.1.0.0/16'}; repeatable; default: ${hostDefault}`,
+        collect,
+      )
       .addHelpText('after', `\n${RESOURCE_HELP}`)
       .action((options) =>
         act(command, async (context) => (await load())[`${verb}Acls`](context, { ...options, rights })),
