@@ -1,10 +1,11 @@
+import type { Acl } from '@moldau/client';
 import { MirrorLink } from '@moldau/proto';
 import { type BatchHeader, DELETE_HORIZON_BIT } from '@moldau/records';
 import { expect, test } from 'vitest';
 import type { ConfiguredTopic } from '../src/cluster/topics.ts';
 import { PartitionLag } from '../src/copy/partition-lag.ts';
 import { continuesCopy } from '../src/copy/same-batch.ts';
-import { mirroredAcls } from '../src/sync/acl-sync.ts';
+import { limitedGrants, mirroredAcls } from '../src/sync/acl-plan.ts';
 import { PARTITIONS_MAX, planTopics } from '../src/sync/topic-plan.ts';
 
 const LAST: BatchHeader = {
@@ -59,7 +60,31 @@ test.each([
   expect(acls.map((each) => `${each.patternType} ${each.resourceName}`).join()).toBe(wanted);
 });
 
-test('topic plan: leaves out what the target would reject', () => {
+test.each<[Partial<Acl>, boolean]>([
+  [{}, true],
+  [{ principal: 'User:*' }, true],
+  [{ principal: 'User:b' }, false],
+  [{ operation: 'all' }, true],
+  [{ operation: 'describe' }, true],
+  [{ operation: 'write' }, false],
+  [{ resourceName: '*', patternType: 'literal' }, true],
+  [{ resourceName: 'app.secret', patternType: 'literal' }, true],
+  [{ resourceName: 'other' }, false],
+  [{ resourceType: 'group' }, false],
+  [{ host: '10.0.0.0/8' }, true],
+  [{ host: '10.1.2.3' }, true],
+  [{ host: '10.2.0.0/16' }, false],
+  [{ host: '010.0.0.0/8' }, true],
+  [{ host: 'app.example.com' }, false],
+])('ACLs: whether a denial with %o limits a grant: %s', (fields, limits) => {
+  const grant: Acl = {
+    ...{ principal: 'User:a', host: '10.1.0.0/16', operation: 'read', permission: 'allow' },
+    ...{ resourceType: 'topic', resourceName: 'app.', patternType: 'prefixed' },
+  };
+  expect(limitedGrants([grant], [{ ...grant, permission: 'deny', ...fields }])).toEqual(limits ? [grant] : []);
+});
+
+test('topic plan: limits or leaves out what the target would reject', () => {
   const topic = (name: string, partitionCount: number, values: Record<string, string> = {}): ConfiguredTopic => {
     const entry = { source: 'topic', type: '', documentation: '', readOnly: false };
     const configs = new Map(Object.entries(values).map(([key, value]) => [key, { ...entry, name: key, value }]));
@@ -68,6 +93,7 @@ test('topic plan: leaves out what the target would reject', () => {
   const values = {
     'segment.ms': '5',
     'max.message.bytes': '2000000000',
+    'compression.type': 'brotli',
     'remote.storage.enable': 'true',
     'local.retention.ms': '1000',
     'confluent.placement.constraints': '{}',
@@ -77,12 +103,16 @@ test('topic plan: leaves out what the target would reject', () => {
   const plan = planTopics(MirrorLink.create({ name: 'dr' }), { source, target: [] });
   const configs = {
     'segment.ms': '5',
+    'max.message.bytes': '32505856',
     'mirror.state': 'mirroring',
     'mirror.link': 'dr',
     'mirror.source.topic.id': 'id-a',
   };
   expect(plan.created).toEqual([{ name: 'a', partitions: 1, configs }]);
-  expect(plan.problems).toEqual([{ topic: 'a', message: expect.stringContaining('max.message.bytes') }]);
+  expect(plan.problems).toEqual([
+    { topic: 'a', message: expect.stringContaining('max.message.bytes=2000000000') },
+    { topic: 'a', message: expect.stringContaining('is not copied') },
+  ]);
   expect(plan.blocked).toMatchObject([{ topic: 'b', why: 'too-many' }]);
 });
 

@@ -1,3 +1,5 @@
+import { INTERNAL_TOPICS } from '@moldau/metadata';
+
 // A pattern is a name, or a prefix followed by "*". ACLs have the same two kinds, so the names that a link and an ACL
 // have in common are a pattern again.
 
@@ -5,9 +7,18 @@ export function matches(patterns: readonly string[], name: string): boolean {
   return patterns.some((pattern) => (pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : name === pattern));
 }
 
-/** Whether a link with these patterns copies the topic. Names with two underscores first belong to a cluster itself. */
+/** Topics in which Moldau, Kafka and mirrors keep the state of one cluster. */
+const RESERVED_TOPICS = [...INTERNAL_TOPICS, '__cluster_metadata', '__remote_log_metadata', '__mirrors*', '__drill.*'];
+
+/** Returns a reserved topic, or a pattern of some, that a link with this pattern would copy. */
+export function reservedTopicIn(pattern: string): string | undefined {
+  if (!pattern.startsWith('__')) return undefined;
+  return RESERVED_TOPICS.find((reserved) => commonNames(namesOf(reserved), namesOf(pattern)) !== undefined);
+}
+
+/** Whether a link with these patterns copies the topic. A name that begins with `__` needs a pattern that does too. */
 export function selectsTopic(patterns: readonly string[], name: string): boolean {
-  return !name.startsWith('__') && matches(patterns, name);
+  return matches(name.startsWith('__') ? patterns.filter((each) => each.startsWith('__')) : patterns, name);
 }
 
 /** The names of a pattern, in the terms of ACLs. All names are the empty prefix. */

@@ -167,10 +167,9 @@ export class LinkRun {
     const failures = isDue ? await applyTopicPlan(clusters.target, plan, call) : [];
     if (isDue) await this.#list();
     else this.#startAndStop();
-    const ofAcls = await this.#attempt('ACLs', async () => {
-      await syncAcls(clusters, { link, store: this.#state.store, mayChange: this.#mayChange }, call);
-      return [];
-    });
+    const ofAcls = await this.#attempt('ACLs', () =>
+      syncAcls(clusters, { link, store: this.#state.store, mayChange: this.#mayChange }, call),
+    );
     return [...plan.blocked, ...plan.problems, ...failures, ...ofAcls];
   }
 

@@ -47,7 +47,7 @@ export async function handOver(
   if (link.state === 'paused') throw handoverError(`mirror ${link.name} is paused: resume it`);
   if (!statusOf(store, link.name, partsOf(target).ports.clock.wallMs()).isCopierRunning)
     throw handoverError(`no copier is running: start moldau mirror run ${link.name}`);
-  const copies = await completeTopics(clusters, link, call);
+  const copies = await completeTopics(clusters, { link, note }, call);
   const originals = await withConfigs(source, await sourceTopics(source, link, call), call);
   // A topic that is a copy itself has no producers. One that an interrupted failover has fenced is fenced again.
   const fenced = originals.filter((topic) => configOf(topic, 'mirror.source.topic.id') === '');
@@ -55,7 +55,9 @@ export async function handOver(
   try {
     await awaitEqualEnds(clusters, { originals, copies }, call);
     const mayChange = (): Promise<boolean> => Promise.resolve(true);
-    await syncAcls(clusters, { link, store, mayChange }, call);
+    const ofAcls = await syncAcls(clusters, { link, store, mayChange }, call);
+    throwFirst(ofAcls.filter(({ isHarmless }) => !isHarmless));
+    for (const { message } of ofAcls) note(message);
     throwFirst(await syncGroups(clusters, { link, copies, mayChange }, call));
   } catch (error) {
     // Also after an interruption, so without its signal.
@@ -65,11 +67,16 @@ export async function handOver(
 }
 
 /** Returns the copies, when each topic of the source has one that can reach its end. @throws MoldauError */
-async function completeTopics(clusters: Clusters, link: MirrorLink, call: Call): Promise<ConfiguredTopic[]> {
+async function completeTopics(
+  clusters: Clusters,
+  { link, note }: { readonly link: MirrorLink; readonly note: (text: string) => void },
+  call: Call,
+): Promise<ConfiguredTopic[]> {
   const { target } = clusters;
   const plan = await compareTopics(clusters, link, await targetTopics(target, link, call), call);
   throwFirst(plan.blocked.filter(({ why }) => why !== 'deleted'));
   throwFirst(await applyTopicPlan(target, plan, call));
+  for (const { topic, message } of plan.problems) note(`topic ${topic}: ${message}`);
   const copies = await listCopies(target, link, call);
   const errors = copies.map((copy) => ({ topic: copy.name, message: configOf(copy, 'mirror.error') }));
   throwFirst(errors.filter(({ message }) => message !== ''));

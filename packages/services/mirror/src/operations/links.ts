@@ -2,7 +2,7 @@ import { topicNameProblem } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
 import { MirrorLink } from '@moldau/proto';
 import type { Call, Clusters } from '../cluster/call.ts';
-import { namesOf } from '../cluster/name-patterns.ts';
+import { namesOf, reservedTopicIn } from '../cluster/name-patterns.ts';
 import { configOf, listCopies, setConfigs, targetTopics } from '../cluster/topics.ts';
 import { LinkStore } from '../link/link-store.ts';
 import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
@@ -110,8 +110,9 @@ function checkLink({ name, topics, groups }: NewLink): void {
     const names = namesOf(pattern);
     if (pattern !== '*' && topicNameProblem(names.name) !== undefined)
       throw invalid(`${JSON.stringify(pattern)} is neither a topic name nor a prefix followed by "*"`);
-    if (names.name.startsWith('__'))
-      throw invalid(`${pattern} cannot be mirrored: such topics belong to their cluster`);
+    const reserved = reservedTopicIn(pattern);
+    if (reserved !== undefined)
+      throw invalid(`${pattern} cannot be mirrored: each cluster has its own ${reserved}. Name other topics`);
   }
   if (groups.includes('')) throw invalid('a group name is empty');
 }

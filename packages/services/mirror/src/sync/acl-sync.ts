@@ -1,15 +1,27 @@
-import type { Acl, Client } from '@moldau/client';
-import { aclKey } from '@moldau/metadata';
-import type { MirrorLink } from '@moldau/proto';
+import { type Acl, type Client, PartialFailureError } from '@moldau/client';
+import { aclKey, aclProblem, aclText } from '@moldau/metadata';
+import type { MirrorLink, MirrorProblem, Acl as StoredAcl } from '@moldau/proto';
 import { type Call, type Clusters, hasCode } from '../cluster/call.ts';
-import { commonNames, type Names, namesOf } from '../cluster/name-patterns.ts';
 import type { LinkStore } from '../link/link-store.ts';
+import { limitedGrants, matchesNoClient, mirroredAcls, placeholderFor } from './acl-plan.ts';
 
 /** Number of ACLs in one call: far below what a controller accepts. */
 const ACLS_PER_CALL = 500;
 
+/** An ACL of the source that the target lacks. */
+interface AclProblem extends MirrorProblem {
+  /** Whether the ACL applies to no client in the source either. */
+  readonly isHarmless: boolean;
+}
+
+interface Uncopied {
+  readonly acl: Acl;
+  readonly why: string;
+}
+
 /**
- * Creates the ACLs of the source, and deletes those that the link has created and the source no longer has.
+ * Creates the ACLs of the source, and deletes those that the link has created and the source no longer has. An ACL that
+ * the target rejects does not hold up the others, except that a denial holds up the grants which it limits.
  *
  * @param mayChange is asked before a change
  * @throws MoldauError
@@ -18,41 +30,105 @@ export async function syncAcls(
   { source, target }: Clusters,
   { link, store, mayChange }: { link: MirrorLink; store: LinkStore; mayChange: () => Promise<boolean> },
   call: Call,
-): Promise<void> {
-  if (!link.copiesAcls) return;
-  const wanted = byKey((await aclsOf(source, call)).flatMap((acl) => mirroredAcls(acl, link)));
-  if (wanted.size === 0 && store.acls(link.name).length === 0) return;
-  const existing = byKey(await target.admin().describeAcls({}, call));
-  // After the ACLs: another copier notes an ACL before it creates it.
-  if (!(await mayChange())) return;
-  const owned = new Map(store.acls(link.name).map((acl) => [aclKey(acl), acl]));
-  const missing = [...wanted].filter(([key]) => !existing.has(key));
-  const revoked = [...existing].filter(([key]) => owned.has(key) && !wanted.has(key));
-  const noted = new Map([...owned, ...missing]);
-  if (noted.size > owned.size) await store.putAcls(link.name, [...noted.values()], call);
+): Promise<AclProblem[]> {
+  if (!link.copiesAcls) return [];
+  const wanted = (await aclsOf(source, call)).flatMap((acl) => mirroredAcls(acl, link));
+  if (wanted.length === 0 && store.acls(link.name).length === 0) return [];
+  const existing = await target.admin().describeAcls({}, call);
+  // After the ACLs: another copier records an ACL before it creates it.
+  if (!(await mayChange())) return [];
+  const update = new AclUpdate({ target, store, name: link.name, call }, existing);
   // Denials are created first and deleted last, so that no step allows what neither state does.
-  for (const acls of inParts(missing, 'deny')) await target.admin().createAcls(acls, call);
-  for (const acls of inParts(revoked, 'allow')) await target.admin().deleteAcls(acls, call);
-  const kept = [...noted].filter(([key]) => wanted.has(key)).map(([, acl]) => acl);
-  if (kept.length < noted.size) await store.putAcls(link.name, kept, call);
+  const denials = await update.ensure(wanted.filter(({ permission }) => permission === 'deny'));
+  const grants = wanted.filter(({ permission }) => permission === 'allow');
+  const limited = byKey(
+    limitedGrants(
+      grants,
+      denials.map(({ acl }) => acl),
+    ),
+  );
+  const uncopied = [
+    ...denials,
+    ...(await update.ensure(grants.filter((acl) => !limited.has(aclKey(acl))))),
+    ...Array.from(limited.values(), (acl) => ({ acl, why: 'A denial that limits it is not copied. Fix that one.' })),
+  ];
+  const placeholders = await update.ensure(uncopied.map(({ acl }) => placeholderFor(acl)));
+  await update.deleteOthers();
+  return [...uncopied, ...placeholders].map(({ acl, why }) => ({
+    topic: '',
+    message: `the target lacks the ACL "${aclText(acl)}": ${why}`,
+    isHarmless: matchesNoClient(acl),
+  }));
 }
 
-/**
- * Returns the ACLs of the target for one of the source. Those of topics and groups are narrowed to the names that the link
- * selects, so that they give no right to others.
- */
-export function mirroredAcls(acl: Acl, link: Pick<MirrorLink, 'topics' | 'groups'>): Acl[] {
-  const { resourceType, resourceName, patternType } = acl;
-  if (resourceType === 'transactional-id') return [acl];
-  const patterns = resourceType === 'topic' ? link.topics : resourceType === 'group' ? link.groups : [];
-  const isAll = patternType === 'literal' && resourceName === '*';
-  const own: Names = { name: isAll ? '' : resourceName, isPrefix: isAll || patternType === 'prefixed' };
-  return patterns.flatMap((pattern): Acl[] => {
-    const names = commonNames(own, namesOf(pattern));
-    if (names === undefined) return [];
-    if (names.name === '') return [acl];
-    return [{ ...acl, resourceName: names.name, patternType: names.isPrefix ? 'prefixed' : 'literal' }];
-  });
+interface UpdateContext {
+  readonly target: Client;
+  readonly store: LinkStore;
+  /** Of the link. */
+  readonly name: string;
+  readonly call: Call;
+}
+
+/** One round of changes to the target's ACLs. It records in the store which of them the link has created. */
+class AclUpdate {
+  readonly #context: UpdateContext;
+  readonly #existing: ReadonlyMap<string, Acl>;
+  readonly #owned: Map<string, StoredAcl>;
+  /** Keys of the ACLs that are wanted and exist. */
+  readonly #kept = new Set<string>();
+
+  constructor(context: UpdateContext, existing: readonly Acl[]) {
+    this.#context = context;
+    this.#existing = byKey(existing);
+    this.#owned = byKey(context.store.acls(context.name));
+  }
+
+  /** Creates those of the ACLs that are missing, and returns the rejected ones. @throws MoldauError */
+  async ensure(acls: readonly Acl[]): Promise<Uncopied[]> {
+    const { store, name, call } = this.#context;
+    const rejected: Uncopied[] = [];
+    const missing: Acl[] = [];
+    for (const [key, acl] of byKey(acls)) {
+      this.#kept.add(key);
+      if (this.#existing.has(key)) continue;
+      const why = aclProblem(acl);
+      if (why === undefined) missing.push(acl);
+      else rejected.push({ acl, why });
+    }
+    const ownedBefore = this.#owned.size;
+    for (const acl of missing) this.#owned.set(aclKey(acl), acl);
+    if (this.#owned.size > ownedBefore) await store.putAcls(name, [...this.#owned.values()], call);
+    for (const part of inParts(missing)) rejected.push(...(await this.#create(part)));
+    // A failback deletes the originals of recorded ACLs that this cluster lacks.
+    for (const { acl } of rejected) this.#kept.delete(aclKey(acl));
+    return rejected;
+  }
+
+  /** Deletes the link's ACLs that were not passed to {@link ensure}, grants first. @throws MoldauError */
+  async deleteOthers(): Promise<void> {
+    const { target, store, name, call } = this.#context;
+    const others = [...this.#owned.keys()].filter((key) => !this.#kept.has(key));
+    if (others.length === 0) return;
+    const revoked = others.flatMap((key) => this.#existing.get(key) ?? []);
+    for (const permission of ['allow', 'deny'])
+      for (const part of inParts(revoked.filter((acl) => acl.permission === permission)))
+        await target.admin().deleteAcls(part, call);
+    for (const key of others) this.#owned.delete(key);
+    await store.putAcls(name, [...this.#owned.values()], call);
+  }
+
+  async #create(acls: readonly Acl[]): Promise<Uncopied[]> {
+    try {
+      await this.#context.target.admin().createAcls(acls, this.#context.call);
+      return [];
+    } catch (error) {
+      if (!(error instanceof PartialFailureError)) throw error;
+      return acls.flatMap((acl, index) => {
+        const why = error.outcomes[index]?.error?.message;
+        return why === undefined ? [] : { acl, why };
+      });
+    }
+  }
 }
 
 async function aclsOf(source: Client, call: Call): Promise<readonly Acl[]> {
@@ -64,12 +140,10 @@ async function aclsOf(source: Client, call: Call): Promise<readonly Acl[]> {
   }
 }
 
-function byKey(acls: readonly Acl[]): Map<string, Acl> {
+function byKey<T extends StoredAcl>(acls: readonly T[]): Map<string, T> {
   return new Map(acls.map((acl) => [aclKey(acl), acl]));
 }
 
-function* inParts(entries: readonly (readonly [string, Acl])[], first: Acl['permission']): Generator<Acl[]> {
-  const acls = entries.map(([, acl]) => acl);
-  acls.sort((left, right) => Number(right.permission === first) - Number(left.permission === first));
+function* inParts(acls: readonly Acl[]): Generator<Acl[]> {
   for (let at = 0; at < acls.length; at += ACLS_PER_CALL) yield acls.slice(at, at + ACLS_PER_CALL);
 }

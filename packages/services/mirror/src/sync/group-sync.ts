@@ -32,7 +32,7 @@ export async function syncGroups(
   const onPartial = ({ message }: Error): void =>
     void unlisted.push({ topic: '', message: `the offsets of some groups are not copied: ${message}` });
   const groups = (await source.admin().listGroups({ ...call, onPartial })).filter(
-    ({ groupId, protocolType }) => ['', 'consumer'].includes(protocolType) && matches(link.groups, groupId),
+    ({ groupId, protocolType }) => protocolType !== 'share' && matches(link.groups, groupId),
   );
   if (groups.length === 0) return unlisted;
   const { ends } = await endOffsets(target, sound, call);

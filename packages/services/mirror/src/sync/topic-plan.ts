@@ -34,7 +34,7 @@ export interface TopicPlan {
   readonly configured: readonly (Topic & { readonly values: Readonly<Record<string, string | undefined>> })[];
   /** Topics that are not copied. The copy of a topic that the source has deleted is kept. */
   readonly blocked: readonly (MirrorProblem & { readonly why: 'taken' | 'too-many' | 'deleted' | 'replaced' })[];
-  /** Configs that are not copied. */
+  /** Configs that are not copied as they are. */
   readonly problems: readonly MirrorProblem[];
 }
 
@@ -60,8 +60,8 @@ export function planTopics(
       continue;
     }
     room -= added;
-    const { values, refused } = copiedConfigs(original);
-    problems.push(...refused.map((message) => ({ topic: name, message })));
+    const { values, differences } = copiedConfigs(original);
+    problems.push(...differences.map((message) => ({ topic: name, message })));
     if (copy === undefined) {
       created.push({ name, partitions, configs: { ...values, ...copyConfigs(link.name, topicId) } });
       continue;
@@ -103,17 +103,30 @@ function isCopied(name: string): boolean {
   return definition !== undefined && definition.fixed === undefined && !definition.isManaged && !OWN_CONFIGS.test(name);
 }
 
-function copiedConfigs({ configs }: ConfiguredTopic): { values: Record<string, string>; refused: string[] } {
+function copiedConfigs({ configs }: ConfiguredTopic): { values: Record<string, string>; differences: string[] } {
   const values: Record<string, string> = {};
-  const refused: string[] = [];
+  const differences: string[] = [];
   for (const { name, value, source } of configs.values()) {
     if (!isCopied(name) || (source !== 'topic' && !COPIED_DEFAULTS.has(name))) continue;
     const kept = keptValue('topic', name, value);
     const problem = configProblem('topic', name, kept);
-    if (problem === undefined) values[name] = kept;
-    else refused.push(`a config of the source is not copied: ${problem}`);
+    const taken = problem === undefined ? kept : nearestValue(name, kept);
+    if (taken === undefined) differences.push(`a config of the source is not copied: ${problem}`);
+    else {
+      values[name] = taken;
+      if (taken !== kept)
+        differences.push(`the source has ${name}=${value}, but the copy has Moldau's limit, ${taken}`);
+    }
   }
-  return { values, refused };
+  return { values, differences };
+}
+
+/** Returns the limit that a number exceeds. A negative number may mean "unlimited", so the minimum is not near to it. */
+function nearestValue(name: string, value: string): string | undefined {
+  const type = configDefinition('topic', name)?.type;
+  if (type?.kind !== 'integer' || !/^\d+$/.test(value)) return undefined;
+  if (Number(value) > type.max) return String(type.max);
+  return Number(value) < type.min ? String(type.min) : undefined;
 }
 
 function configChanges(

@@ -1,9 +1,10 @@
 import { present } from '@moldau/base';
-import { string } from '@moldau/client';
+import { Admin, string } from '@moldau/client';
 import { CoordinationService, TransactionMarkers } from '@moldau/proto';
-import { expect, test } from 'vitest';
+import { parseBatchHeader } from '@moldau/records';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { changeLink, deleteLink } from '../../src/index.ts';
-import { CALL, LINK, MirrorWorld, values } from './mirror-world.ts';
+import { CALL, LINK, MirrorWorld, type Site, values } from './mirror-world.ts';
 
 test('mirror: copies batches, transactions, configs, new partitions and new topics, and rejects producers', () =>
   MirrorWorld.run({}, async (world) => {
@@ -189,6 +190,59 @@ test.each([
   }),
 );
 
+test('mirror: copies a topic that begins with two underscores if it is named, but none that is reserved', () =>
+  MirrorWorld.run({}, async (world) => {
+    const { east, west } = world;
+    await east.admin.createTopics(['__connect_offsets', '__unnamed'].map((name) => ({ name, partitions: 1 })));
+    await east.send('__connect_offsets', ['a']);
+    for (const pattern of ['__*', '__con*', '__consumer_offsets', '__mirrors', '__drill.dr.0'])
+      await expect(world.link({ topics: [pattern] })).rejects.toThrow('each cluster has its own');
+    await world.link({ topics: ['*', '_*', '__connect_*'] });
+    world.copier();
+    await world.sleep(3_000);
+    await world.failOver(false);
+    await west.send('__connect_offsets', ['b']);
+    expect(await west.read('__connect_offsets')).toEqual(['0 a', '2 b']);
+    await expect(west.admin.describeTopics(['__unnamed'])).rejects.toMatchObject({
+      code: 'UNKNOWN_TOPIC_OR_PARTITION',
+    });
+  }));
+
+test('mirror: a closed source takes only the markers of its open transactions, and a stopped copy none', () =>
+  MirrorWorld.run({ brokers: 2 }, async (world) => {
+    const { east, west } = world;
+    await east.admin.createTopics([{ name: 't', partitions: 1 }]);
+    await world.link();
+    world.copier();
+    const stop = [{ type: 'topic', name: 't', setting: 'mirror.state', value: 'stopped' }] as const;
+    const abortIn = async (site: Site, producerId: number): Promise<void> => {
+      const { topicId, partitions } = present((await site.admin.describeTopics(['t']))[0], 'the topic');
+      const markers = [
+        TransactionMarkers.create({ producerId, producerEpoch: 9, partitions: [{ topicId, partition: 0 }] }),
+      ];
+      const leader = site.channel(String(partitions[0]?.leaderId), 19100);
+      const { results } = await leader.call(CoordinationService.writeTransactionMarkers, { markers }, CALL);
+      expect(results).toEqual([{ errorCodes: [0] }]);
+    };
+    await using producer = east.producer({ transactionalId: 't' });
+    await producer.transaction(async (each) => {
+      await each.send('t', { value: 'open' });
+      await world.expectEqual('t');
+      for (const { admin } of [east, west]) await admin.alterConfigs(stop);
+      await world.sleep(500);
+    });
+    await world.until('the source has the commit', async () => (await east.range('t'))[1] === 2);
+    await abortIn(east, 99_999);
+    // Both clusters assign the same producer ids.
+    const [batch = ''] = await west.batches('t');
+    await abortIn(west, parseBatchHeader(Buffer.from(batch, 'hex')).producerId);
+    expect([await east.range('t'), await west.range('t')]).toEqual([
+      [0, 2],
+      [0, 1],
+    ]);
+    expect(await east.read('t')).toEqual(['0 open']);
+  }));
+
 test('mirror: keeps to its throttle', () =>
   MirrorWorld.run({}, async (world) => {
     await world.east.admin.createTopics([{ name: 't', partitions: 1 }]);
@@ -228,6 +282,21 @@ test('mirror: copies offsets of groups up to the end of the copy, but not over a
     await world.until('a step back is copied', async () => (await offsetOf('app-idle')) === 1n);
     expect([await offsetOf('app-active'), await offsetOf('other')]).toEqual([undefined, undefined]);
     expect(await world.problems()).toBe('');
+  }));
+
+test('mirror: copies the offsets of a streams group', () =>
+  MirrorWorld.run({}, async (world) => {
+    // Only Kafka has such groups.
+    const listed = [{ groupId: 'app', protocolType: 'streams', state: 'Empty' }] as const;
+    const spy = vi.spyOn(Admin.prototype, 'listGroups').mockResolvedValue(listed);
+    onTestFinished(() => spy.mockRestore());
+    await world.east.admin.createTopics([{ name: 't', partitions: 1 }]);
+    await world.east.send('t', ['a']);
+    await world.east.admin.alterGroupOffsets('app', [{ topic: 't', partition: 0, offset: 1n }]);
+    await world.link();
+    world.copier();
+    await world.sleep(5_000);
+    expect((await world.west.admin.describeGroup('app')).partitions[0]?.committedOffset).toBe(1n);
   }));
 
 test('mirror: copies ACLs for its own names only, and revokes only those that it has created', () =>

@@ -1,0 +1,64 @@
+/** Which ACLs the target gets for those of the source. They must never allow more than the source does. */
+import { groupBy } from '@moldau/base';
+import type { Acl } from '@moldau/client';
+import { ACL_WILDCARD, ALL_USERS, aclProblem, coversOperation, hostIncludes } from '@moldau/metadata';
+import type { MirrorLink } from '@moldau/proto';
+import { commonNames, type Names, namesOf } from '../cluster/name-patterns.ts';
+
+/** No connection comes from this address. */
+const NO_CLIENT = '0.0.0.0';
+
+/**
+ * Returns the ACLs of the target for one of the source. Those of topics and groups are narrowed to the names that the link
+ * selects, so that they give no right to others.
+ */
+export function mirroredAcls(acl: Acl, link: Pick<MirrorLink, 'topics' | 'groups'>): Acl[] {
+  const { resourceType } = acl;
+  if (resourceType === 'transactional-id') return [acl];
+  const patterns = resourceType === 'topic' ? link.topics : resourceType === 'group' ? link.groups : [];
+  return patterns.flatMap((pattern): Acl[] => {
+    const names = commonNames(resourcesOf(acl), namesOf(pattern));
+    if (names === undefined) return [];
+    if (names.name === '') return [acl];
+    return [{ ...acl, resourceName: names.name, patternType: names.isPrefix ? 'prefixed' : 'literal' }];
+  });
+}
+
+/** Whether the host is a name, or a pattern such as `10.0.*`. Kafka stores such an ACL, and never applies it. */
+export function matchesNoClient({ host }: Acl): boolean {
+  return host !== ACL_WILDCARD && !/[:/]|^\d+(\.\d+){3}$/.test(host);
+}
+
+/** Returns the grants that may allow something that one of the denials forbids. */
+export function limitedGrants(grants: readonly Acl[], denials: readonly Acl[]): Acl[] {
+  const effective = denials.filter((denial) => !matchesNoClient(denial));
+  const byPrincipal = groupBy(effective, ({ principal }) => principal);
+  return grants.filter((grant) => {
+    const lists =
+      grant.principal === ALL_USERS ? [effective] : [byPrincipal.get(grant.principal), byPrincipal.get(ALL_USERS)];
+    return lists.some((list) => list?.some((denial) => mayLimit(denial, grant)));
+  });
+}
+
+/**
+ * Returns an ACL for the same resources that applies to no client. It takes the place of one that is not copied, because
+ * with `allow.everyone.if.no.acl.found` a resource without any ACL is open to all.
+ */
+export function placeholderFor(acl: Acl): Acl {
+  return { ...acl, principal: ALL_USERS, host: NO_CLIENT, operation: 'all', permission: 'deny' };
+}
+
+function mayLimit(denial: Acl, grant: Acl): boolean {
+  return (
+    denial.resourceType === grant.resourceType &&
+    (denial.operation === 'all' || coversOperation(grant, denial.operation)) &&
+    commonNames(resourcesOf(denial), resourcesOf(grant)) !== undefined &&
+    // Kafka reads some subnets that Moldau rejects, such as 010.0.0.0/8.
+    (aclProblem(denial) !== undefined || hostIncludes(denial.host, grant.host) || hostIncludes(grant.host, denial.host))
+  );
+}
+
+function resourcesOf({ resourceName, patternType }: Acl): Names {
+  const isAll = patternType === 'literal' && resourceName === ACL_WILDCARD;
+  return { name: isAll ? '' : resourceName, isPrefix: isAll || patternType === 'prefixed' };
+}
