@@ -212,6 +212,11 @@ export function allowsSubnets(features: ReadonlyMap<string, number>): boolean {
   return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_2_LEVEL;
 }
 
+/** Whether the levels in force allow mirrors that copy more than topics, ACLs and offsets, or fail over in steps. */
+export function allowsFullMirrors(features: ReadonlyMap<string, number>): boolean {
+  return (features.get(METADATA_VERSION) ?? 0) >= RELEASE_0_2_LEVEL;
+}
+
 export function supportsFeature(ranges: readonly FeatureRange[], name: string, level: number): boolean {
   return ranges.some((range) => range.name === name && range.minLevel <= level && level <= range.maxLevel);
 }

@@ -5,6 +5,7 @@ export { createTopicIfMissing } from './admin/create-if-missing.ts';
 export { groupCommitter } from './admin/group-admin.ts';
 export { silentLeaders } from './admin/leader-survey.ts';
 export { diagnosisOf } from './admin/problem-admin.ts';
+export { quotaEntityOf, quotaEntityParts } from './admin/quota-admin.ts';
 export type { ClientParts } from './cluster/client-parts.ts';
 export { askLeaders } from './cluster/leader-calls.ts';
 export { EARLIEST, LATEST, listOffsets } from './cluster/list-offsets.ts';

@@ -3,7 +3,17 @@ export { Copier } from './copy/copier.ts';
 export { type Drill, drill } from './operations/drill.ts';
 export { type FailbackPlan, failBack, planFailback, type Surplus } from './operations/failback.ts';
 export { failOver, type RecoveryPoint } from './operations/failover.ts';
-export { changeLink, createLink, deleteLink, type NewLink, readLink } from './operations/links.ts';
+export {
+  changeLink,
+  compareClusters,
+  createLink,
+  deleteLink,
+  editLink,
+  type LinkScope,
+  type NewLink,
+  newLink,
+  readLink,
+} from './operations/links.ts';
 export {
   describeLinks,
   isLagKnown,
@@ -13,3 +23,4 @@ export {
   topicLags,
   totalLag,
 } from './operations/status.ts';
+export { resolveStep } from './operations/step.ts';

@@ -56,7 +56,7 @@ test.each([
     permission: 'allow',
     resourceType: 'topic',
   } as const;
-  const acls = mirroredAcls({ ...acl, resourceName, patternType }, { topics: ['app.*', 'one'], groups: [] });
+  const acls = mirroredAcls({ ...acl, resourceName, patternType }, MirrorLink.create({ topics: ['app.*', 'one'] }));
   expect(acls.map((each) => `${each.patternType} ${each.resourceName}`).join()).toBe(wanted);
 });
 

@@ -2,7 +2,7 @@
 import { lengthDelimitedEnd, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { Acl } from './metadata-v1.ts';
+import { Acl, QuotaEntityPart } from './metadata-v1.ts';
 
 export type MirrorLinkState = 'unspecified' | 'active' | 'paused' | 'failing-over' | 'failed-over';
 export const mirrorLinkStateCodec: EnumCodec<MirrorLinkState> = enumCodec([[0, 'unspecified'], [1, 'active'], [2, 'paused'], [3, 'failing-over'], [4, 'failed-over']]);
@@ -24,9 +24,22 @@ export interface MirrorLink {
   readonly bytesPerSecondMax: number;
   /** Set by a failover. */
   readonly failoverPoints: readonly FailoverPoint[];
+  /**
+   * The fields from here on are set from level 17 of metadata.version.
+   * Names, or prefixes that end with "*".
+   */
+  readonly excludedTopics: readonly string[];
+  readonly excludedGroups: readonly string[];
+  /** Topics whose own failover has begun and not ended. After it they have a failover point. */
+  readonly movingTopics: readonly string[];
+  /** Groups that have been failed over on their own: names, or prefixes that end with "*". */
+  readonly movedGroups: readonly string[];
+  /** Topics for which a failover has created an ACL in the source that denies Write to all. It is not copied. */
+  readonly fencedTopics: readonly string[];
+  readonly copiesQuotas: boolean;
 }
 export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
-  empty: () => ({ name: '', state: mirrorLinkStateCodec.empty, sourceAddresses: [], sourceProfile: '', sourceClusterId: '', topics: [], groups: [], copiesAcls: false, bytesPerSecondMax: 0, failoverPoints: [] }),
+  empty: () => ({ name: '', state: mirrorLinkStateCodec.empty, sourceAddresses: [], sourceProfile: '', sourceClusterId: '', topics: [], groups: [], copiesAcls: false, bytesPerSecondMax: 0, failoverPoints: [], excludedTopics: [], excludedGroups: [], movingTopics: [], movedGroups: [], fencedTopics: [], copiesQuotas: false }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.state !== mirrorLinkStateCodec.empty) w.uint32(16).int32(mirrorLinkStateCodec.number(m.state));
@@ -38,6 +51,12 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
     if (m.copiesAcls !== false) w.uint32(64).bool(m.copiesAcls);
     if (m.bytesPerSecondMax !== 0) int64Write(w.uint32(72), m.bytesPerSecondMax);
     for (const item of m.failoverPoints) writeNested(w, 82, FailoverPoint, item);
+    for (const item of m.excludedTopics) w.uint32(90).string(item);
+    for (const item of m.excludedGroups) w.uint32(98).string(item);
+    for (const item of m.movingTopics) w.uint32(106).string(item);
+    for (const item of m.movedGroups) w.uint32(114).string(item);
+    for (const item of m.fencedTopics) w.uint32(122).string(item);
+    if (m.copiesQuotas !== false) w.uint32(128).bool(m.copiesQuotas);
   },
   read(r, end) {
     let name: string = '';
@@ -50,6 +69,12 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
     let copiesAcls: boolean = false;
     let bytesPerSecondMax: number = 0;
     const failoverPoints: FailoverPoint[] = [];
+    const excludedTopics: string[] = [];
+    const excludedGroups: string[] = [];
+    const movingTopics: string[] = [];
+    const movedGroups: string[] = [];
+    const fencedTopics: string[] = [];
+    let copiesQuotas: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -83,11 +108,29 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
         case 82:
           failoverPoints.push(readNested(r, FailoverPoint));
           break;
+        case 90:
+          excludedTopics.push(r.string());
+          break;
+        case 98:
+          excludedGroups.push(r.string());
+          break;
+        case 106:
+          movingTopics.push(r.string());
+          break;
+        case 114:
+          movedGroups.push(r.string());
+          break;
+        case 122:
+          fencedTopics.push(r.string());
+          break;
+        case 128:
+          copiesQuotas = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, state, sourceAddresses, sourceProfile, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax, failoverPoints };
+    return { name, state, sourceAddresses, sourceProfile, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax, failoverPoints, excludedTopics, excludedGroups, movingTopics, movedGroups, fencedTopics, copiesQuotas };
   },
 });
 
@@ -147,18 +190,26 @@ export interface MirrorProgress {
   readonly reportedMs: number;
   readonly topics: readonly TopicProgress[];
   readonly problems: readonly MirrorProblem[];
+  /** From level 17 of metadata.version. A forced failover shows them when the source is gone. */
+  readonly differences: readonly MirrorDifference[];
+  /** From level 17. The source has records beyond the failover points. Copiers update this after a failover too. */
+  readonly lateWrites: readonly MirrorProblem[];
 }
 export const MirrorProgress: MessageCodec<MirrorProgress> = messageCodec<MirrorProgress>({
-  empty: () => ({ reportedMs: 0, topics: [], problems: [] }),
+  empty: () => ({ reportedMs: 0, topics: [], problems: [], differences: [], lateWrites: [] }),
   write(w, m) {
     if (m.reportedMs !== 0) int64Write(w.uint32(8), m.reportedMs);
     for (const item of m.topics) writeNested(w, 18, TopicProgress, item);
     for (const item of m.problems) writeNested(w, 26, MirrorProblem, item);
+    for (const item of m.differences) writeNested(w, 34, MirrorDifference, item);
+    for (const item of m.lateWrites) writeNested(w, 42, MirrorProblem, item);
   },
   read(r, end) {
     let reportedMs: number = 0;
     const topics: TopicProgress[] = [];
     const problems: MirrorProblem[] = [];
+    const differences: MirrorDifference[] = [];
+    const lateWrites: MirrorProblem[] = [];
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -171,11 +222,55 @@ export const MirrorProgress: MessageCodec<MirrorProgress> = messageCodec<MirrorP
         case 26:
           problems.push(readNested(r, MirrorProblem));
           break;
+        case 34:
+          differences.push(readNested(r, MirrorDifference));
+          break;
+        case 42:
+          lateWrites.push(readNested(r, MirrorProblem));
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { reportedMs, topics, problems };
+    return { reportedMs, topics, problems, differences, lateWrites };
+  },
+});
+
+/** Something that programs will find different in the target after a failover. */
+export interface MirrorDifference {
+  /** What differs, such as "quotas". */
+  readonly kind: string;
+  readonly message: string;
+  readonly remedy: string;
+}
+export const MirrorDifference: MessageCodec<MirrorDifference> = messageCodec<MirrorDifference>({
+  empty: () => ({ kind: '', message: '', remedy: '' }),
+  write(w, m) {
+    if (m.kind !== '') w.uint32(10).string(m.kind);
+    if (m.message !== '') w.uint32(18).string(m.message);
+    if (m.remedy !== '') w.uint32(26).string(m.remedy);
+  },
+  read(r, end) {
+    let kind: string = '';
+    let message: string = '';
+    let remedy: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          kind = r.string();
+          break;
+        case 18:
+          message = r.string();
+          break;
+        case 26:
+          remedy = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { kind, message, remedy };
   },
 });
 
@@ -314,5 +409,66 @@ export const MirroredAcls: MessageCodec<MirroredAcls> = messageCodec<MirroredAcl
       }
     }
     return { acls };
+  },
+});
+
+/** Key quotas/NAME, from level 17: the values that the link has set or is about to set. */
+export interface MirroredQuotas {
+  readonly quotas: readonly MirroredQuota[];
+}
+export const MirroredQuotas: MessageCodec<MirroredQuotas> = messageCodec<MirroredQuotas>({
+  empty: () => ({ quotas: [] }),
+  write(w, m) {
+    for (const item of m.quotas) writeNested(w, 10, MirroredQuota, item);
+  },
+  read(r, end) {
+    const quotas: MirroredQuota[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          quotas.push(readNested(r, MirroredQuota));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { quotas };
+  },
+});
+
+export interface MirroredQuota {
+  readonly entity: readonly QuotaEntityPart[];
+  readonly key: string;
+  readonly value: number;
+}
+export const MirroredQuota: MessageCodec<MirroredQuota> = messageCodec<MirroredQuota>({
+  empty: () => ({ entity: [], key: '', value: 0 }),
+  write(w, m) {
+    for (const item of m.entity) writeNested(w, 10, QuotaEntityPart, item);
+    if (m.key !== '') w.uint32(18).string(m.key);
+    if (m.value !== 0) w.uint32(25).double(m.value);
+  },
+  read(r, end) {
+    const entity: QuotaEntityPart[] = [];
+    let key: string = '';
+    let value: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          entity.push(readNested(r, QuotaEntityPart));
+          break;
+        case 18:
+          key = r.string();
+          break;
+        case 25:
+          value = r.double();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { entity, key, value };
   },
 });

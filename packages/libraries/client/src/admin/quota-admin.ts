@@ -46,7 +46,7 @@ export async function alterQuotas(
 
 /** @throws MoldauError INVALID_ARGUMENT */
 function wireQuotaFilters(filter: QuotaEntity): QuotaFilter[] {
-  return partsOf('filter', filter).map(({ type, name }) => {
+  return quotaEntityParts('filter', filter).map(({ type, name }) => {
     return { type, match: name === undefined ? 'default' : 'name', name: name ?? '' };
   });
 }
@@ -59,27 +59,31 @@ function wireAlteration(name: string, { entity, values }: QuotaAlteration): Wire
     if (value === null || typeof value === 'number') return { key, value: value ?? undefined };
     throw new MoldauError('INVALID_ARGUMENT', `${name}.values.${key} must be a number or null, not ${kindOf(value)}`);
   });
-  return { entity: partsOf(`${name}.entity`, entity), changes };
+  return { entity: quotaEntityParts(`${name}.entity`, entity), changes };
 }
 
 /** Sorts by user, then client id, then address. A default comes before the names. */
 function sortedQuotas(entries: readonly DescribedQuotas[]): QuotaDescription[] {
   const keyed = entries.map(({ entity: parts, values }) => {
-    const entity: { -readonly [Field in keyof QuotaEntity]: QuotaEntity[Field] } = {};
-    let key = '';
-    for (const [field, type] of PARTS) {
-      const part = parts.find((each) => each.type === type);
-      if (part !== undefined) entity[field] = part.name ?? null;
-      key += part === undefined ? '1\0' : `0${part.name ?? ''}\0`;
-    }
+    const entity = quotaEntityOf(parts);
+    const key = PARTS.map(([field]) => (entity[field] === undefined ? '1\0' : `0${entity[field] ?? ''}\0`)).join('');
     const sorted = [...values].sort((left, right) => (left.key < right.key ? -1 : 1));
     return { key, entity, values: Object.fromEntries(sorted.map((each) => [each.key, each.value])) };
   });
   return keyed.sort((left, right) => (left.key < right.key ? -1 : 1)).map(({ entity, values }) => ({ entity, values }));
 }
 
+export function quotaEntityOf(parts: readonly QuotaEntityPart[]): QuotaEntity {
+  const entity: { -readonly [Field in keyof QuotaEntity]: QuotaEntity[Field] } = {};
+  for (const [field, type] of PARTS) {
+    const part = parts.find((each) => each.type === type);
+    if (part !== undefined) entity[field] = part.name ?? null;
+  }
+  return entity;
+}
+
 /** @throws MoldauError INVALID_ARGUMENT */
-function partsOf(name: string, entity: QuotaEntity): QuotaEntityPart[] {
+export function quotaEntityParts(name: string, entity: QuotaEntity): QuotaEntityPart[] {
   checkObject(name, entity);
   // A misspelt field would otherwise select a wider entity.
   const unknown = Object.keys(entity).find((key) => !PARTS.some(([field]) => field === key));

@@ -16,8 +16,8 @@ export function reservedTopicIn(pattern: string): string | undefined {
   return RESERVED_TOPICS.find((reserved) => commonNames(namesOf(reserved), namesOf(pattern)) !== undefined);
 }
 
-/** Whether a link with these patterns copies the topic. A name that begins with `__` needs a pattern that does too. */
-export function selectsTopic(patterns: readonly string[], name: string): boolean {
+/** Whether the patterns name the topic. A name that begins with `__` needs a pattern that does too. */
+export function matchesTopic(patterns: readonly string[], name: string): boolean {
   return matches(name.startsWith('__') ? patterns.filter((each) => each.startsWith('__')) : patterns, name);
 }
 
@@ -37,6 +37,6 @@ export function commonNames(left: Names, right: Names): Names | undefined {
   return includes(right, left) ? left : undefined;
 }
 
-function includes(wide: Names, narrow: Names): boolean {
+export function includes(wide: Names, narrow: Names): boolean {
   return wide.isPrefix ? narrow.name.startsWith(wide.name) : !narrow.isPrefix && narrow.name === wide.name;
 }

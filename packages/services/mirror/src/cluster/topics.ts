@@ -2,9 +2,9 @@ import { NO_ERROR } from '@moldau/base';
 import { type Client, type ConfigAlteration, type ConfigValue, MoldauError } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
 import { ApiService, type MirrorLink } from '@moldau/proto';
+import { selectsTopic } from '../link/scope.ts';
 import type { Call } from './call.ts';
 import type { CopyPartition } from './mirror-calls.ts';
-import { selectsTopic } from './name-patterns.ts';
 
 /** Number of topics in one call. The description of a topic's configs has about 10 KB. */
 const TOPICS_PER_CALL = 100;
@@ -37,7 +37,7 @@ export async function listTopics(
 /** Returns the topics of the source that the link selects. @throws MoldauError INCONSISTENT_CLUSTER_ID */
 export async function sourceTopics(source: Client, link: MirrorLink, call: Call): Promise<Topic[]> {
   const { clusterId, topics } = await listTopics(source, call);
-  if (clusterId === link.sourceClusterId) return topics.filter(({ name }) => selectsTopic(link.topics, name));
+  if (clusterId === link.sourceClusterId) return topics.filter(({ name }) => selectsTopic(link, name));
   const message = `the source of mirror ${link.name} is cluster ${link.sourceClusterId}, but ${clusterId} answered: check the addresses`;
   throw new MoldauError('INCONSISTENT_CLUSTER_ID', message);
 }
@@ -47,7 +47,7 @@ export async function targetTopics(target: Client, link: MirrorLink, call: Call)
   const { topics } = await listTopics(target, call);
   return await withConfigs(
     target,
-    topics.filter(({ name }) => selectsTopic(link.topics, name)),
+    topics.filter(({ name }) => selectsTopic(link, name)),
     call,
   );
 }

@@ -1,12 +1,14 @@
-import { type AbortSignalLike, bytesEqual, counter, gauge, type MetricSample, type MetricsSource } from '@moldau/base';
+import { type AbortSignalLike, counter, gauge, type MetricSample, type MetricsSource } from '@moldau/base';
 import { MoldauError } from '@moldau/client';
-import { delay, partsOf } from '@moldau/client/parts';
-import { MirrorLink } from '@moldau/proto';
+import { delay, LinkedAbortController, partsOf } from '@moldau/client/parts';
+import type { MirrorLink } from '@moldau/proto';
 import { type Clusters, failureOf } from '../cluster/call.ts';
 import { LinkStore } from '../link/link-store.ts';
+import { isWorking } from '../link/scope.ts';
 import { type CopierState, LinkRun } from './link-run.ts';
 import { mirrorReport } from './mirror-report.ts';
 import { lagRecords, lagSeconds } from './partition-lag.ts';
+import { SourceWatch } from './source-watch.ts';
 
 /** Time within which a copier follows a pause or a failover. */
 const WATCH_EVERY_MS = 500;
@@ -24,7 +26,9 @@ export class Copier implements MetricsSource {
   constructor(clusters: Clusters, name: string) {
     this.#clusters = clusters;
     this.#name = name;
-    this.#state = { store: new LinkStore(clusters.target), copiedBytes: 0, copiedRecords: 0, progress: undefined };
+    const store = new LinkStore(clusters.target);
+    const watch = new SourceWatch(clusters, store, name);
+    this.#state = { store, watch, copiedBytes: 0, copiedRecords: 0, progress: undefined };
   }
 
   /** Why the link cannot be read from the target; undefined when it can. */
@@ -34,6 +38,22 @@ export class Copier implements MetricsSource {
 
   /** Resolves when the signal aborts or the link is deleted. Failures of either cluster do not end it. */
   async run(signal: AbortSignalLike): Promise<void> {
+    const aborter = new LinkedAbortController(signal);
+    const tasks = [this.#follow(aborter), this.#state.watch.run(aborter)].map(async (task) => {
+      try {
+        await task;
+      } catch (error) {
+        if (!(aborter.aborted && error instanceof MoldauError)) throw error;
+      } finally {
+        aborter.abort(new MoldauError('CLOSED', 'the copier has ended'));
+      }
+    });
+    await Promise.allSettled(tasks);
+    await this.#state.store.close();
+    await Promise.all(tasks);
+  }
+
+  async #follow(signal: AbortSignalLike): Promise<void> {
     const { clock, timers, logger } = partsOf(this.#clusters.target).ports;
     let run: LinkRun | undefined;
     const reports = () => (run && this.#link ? [mirrorReport(this.#link, this.#state, clock.wallMs())] : []);
@@ -43,28 +63,24 @@ export class Copier implements MetricsSource {
         run?.throwIfBroken();
         const link = await this.#read(signal);
         if (link === 'deleted') return logger.info('the mirror does not exist', { mirror: this.#name });
-        if (link !== undefined && !isSame(link, this.#link)) {
+        if (link !== undefined && !(this.#link && this.#state.store.isCurrent(this.#link))) {
           await run?.close();
           this.#link = link;
           logger.info('the mirror has a new state', { mirror: link.name, state: link.state });
-          const isWorking = link.state === 'active' || link.state === 'paused';
-          run = isWorking ? new LinkRun(this.#clusters, link, this.#state, signal) : undefined;
-          if (!isWorking) this.#state.progress = undefined;
+          run = isWorking(link) ? new LinkRun(this.#clusters, link, this.#state, signal) : undefined;
+          if (run === undefined) this.#state.progress = undefined;
         }
         await delay(timers, WATCH_EVERY_MS, signal);
       }
-    } catch (error) {
-      if (!(signal.aborted && error instanceof MoldauError)) throw error;
     } finally {
       await reporter.end();
       await run?.close();
-      await this.#state.store.close();
     }
   }
 
   *samples(): Iterable<MetricSample> {
     const mirror = this.#name;
-    const { copiedBytes, progress } = this.#state;
+    const { copiedBytes, progress, watch } = this.#state;
     const nowMs = partsOf(this.#clusters.target).ports.clock.wallMs();
     for (const state of STATES)
       yield gauge('moldau_mirror_state', '1 for the state of the mirror.', Number(this.#link?.state === state), {
@@ -74,7 +90,8 @@ export class Copier implements MetricsSource {
     yield counter('moldau_mirror_copied_bytes_total', 'Bytes of batches that this copier has appended.', copiedBytes, {
       mirror,
     });
-    const problemCount = (progress?.problems.length ?? 0) + Number(this.#unreadable !== undefined);
+    const problemCount =
+      (progress?.problems.length ?? 0) + watch.findings.lateWrites.length + Number(this.#unreadable !== undefined);
     yield gauge('moldau_mirror_problems', 'Problems that moldau mirror status shows.', problemCount, { mirror });
     for (const { topic, partitions } of progress?.topics ?? []) {
       for (const [partition, each] of partitions.entries()) {
@@ -117,8 +134,4 @@ export class Copier implements MetricsSource {
       return undefined;
     }
   }
-}
-
-function isSame(link: MirrorLink, other: MirrorLink | undefined): boolean {
-  return other !== undefined && bytesEqual(MirrorLink.encode(link), MirrorLink.encode(other));
 }

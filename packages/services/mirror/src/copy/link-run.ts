@@ -17,16 +17,17 @@ import {
   targetTopics,
 } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { syncAcls } from '../sync/acl-sync.ts';
-import { syncGroups } from '../sync/group-sync.ts';
+import { unmoved } from '../link/scope.ts';
+import type { StateSync } from '../sync/state-sync.ts';
+import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { applyTopicPlan, changesTopics, compareTopics } from '../sync/topic-sync.ts';
 import { type CopyContext, PartitionCopier } from './partition-copier.ts';
 import { PartitionLag } from './partition-lag.ts';
+import type { SourceWatch } from './source-watch.ts';
 import { Throttle } from './throttle.ts';
 
 /** Pauses between the rounds of each task. */
 const TOPICS_EVERY_MS = 5_000;
-const GROUPS_EVERY_MS = 2_000;
 const REPORT_EVERY_MS = 1_000;
 const CALL_MS = 10_000;
 /** Timeout of the request for end offsets. It is short, so that reports go on while the source is gone. */
@@ -41,6 +42,7 @@ const MESSAGE_LENGTH_MAX = 500;
 /** What outlasts a change of the link. */
 export interface CopierState {
   readonly store: LinkStore;
+  readonly watch: SourceWatch;
   copiedBytes: number;
   copiedRecords: number;
   progress: MirrorProgress | undefined;
@@ -154,7 +156,7 @@ export class LinkRun {
   /** A failover may have begun while the source was asked. */
   readonly #mayChange = async (): Promise<boolean> => {
     await this.#state.store.refresh(this.#call);
-    return this.#state.store.find(this.#link.name)?.state === 'active';
+    return this.#link.state === 'active' && this.#state.store.isCurrent(this.#link);
   };
 
   async #syncTopics(): Promise<readonly MirrorProblem[]> {
@@ -167,21 +169,19 @@ export class LinkRun {
     const failures = isDue ? await applyTopicPlan(clusters.target, plan, call) : [];
     if (isDue) await this.#list();
     else this.#startAndStop();
-    const ofAcls = await this.#attempt('ACLs', () =>
-      syncAcls(clusters, { link, store: this.#state.store, mayChange: this.#mayChange }, call),
-    );
-    return [...plan.blocked, ...plan.problems, ...failures, ...ofAcls];
+    return [...plan.blocked, ...plan.problems, ...failures];
   }
 
-  #syncGroups(): Promise<readonly MirrorProblem[]> {
+  #syncState(sync: StateSync): Promise<readonly MirrorProblem[]> {
     const copies = [...this.#copies.values()].filter((copy) => copy.unnoted === undefined).map(({ topic }) => topic);
-    return syncGroups(this.#clusters, { link: this.#link, copies, mayChange: this.#mayChange }, this.#call);
+    const round = { link: this.#link, store: this.#state.store, copies, mayChange: this.#mayChange };
+    return sync.copy(this.#clusters, round, this.#call);
   }
 
   /** Finds the copies in the target. They are copied even if the topics of the source cannot be compared. */
   async #list(): Promise<readonly ConfiguredTopic[]> {
     for (const copy of this.#copies.values()) await this.#noteError(copy);
-    const existing = await targetTopics(this.#clusters.target, this.#link, this.#call);
+    const existing = unmoved(this.#link, await targetTopics(this.#clusters.target, this.#link, this.#call));
     const topics = new Map(existing.filter((topic) => isCopy(topic, this.#link)).map((topic) => [topic.name, topic]));
     for (const [name, copy] of this.#copies) {
       if (topics.get(name)?.topicId === copy.topic.topicId) continue;
@@ -202,7 +202,8 @@ export class LinkRun {
     if (!this.#isListed) {
       this.#isListed = true;
       this.#every('lag', REPORT_EVERY_MS, () => this.#report());
-      if (this.#link.state === 'active') this.#every('groups', GROUPS_EVERY_MS, () => this.#syncGroups());
+      if (this.#link.state === 'active')
+        for (const sync of STATE_SYNCS) this.#every(sync.name, sync.everyMs, () => this.#syncState(sync));
     }
     return existing;
   }
@@ -290,6 +291,7 @@ export class LinkRun {
     this.#setProblems('copies', copies.flatMap(problemsOf));
     const problems = [...this.#problems].flatMap(([task, found]) => (task === 'lag' ? [] : found));
     this.#state.progress = {
+      ...this.#state.watch.findings,
       reportedMs: this.#ports.clock.wallMs(),
       topics: copies.map(({ topic: { name, topicId }, lags }) => ({
         topic: name,

@@ -8,7 +8,8 @@ const REPORTED_PROBLEMS_MAX = 10;
 
 /** Returns what a copier tells the brokers of the target. A topic with a problem is a task that waits. */
 export function mirrorReport(link: MirrorLink, { progress, copiedRecords }: CopierState, nowMs: number): OwnReport {
-  const { topics = [], problems = [] } = progress ?? {};
+  const { topics = [] } = progress ?? {};
+  const problems = progress === undefined ? [] : [...progress.problems, ...progress.lateWrites];
   const partitions = topics.flatMap((each) => each.partitions);
   const reasons = new Map(problems.slice(0, REPORTED_PROBLEMS_MAX).map((it) => [it.topic || 'copier', it.message]));
   const waiting = [...reasons].map(([id, reason]) => ({ id, state: 'waiting' as const, reason }));

@@ -1,13 +1,12 @@
-import { type AbortSignalLike, MalformedBytesError, utf8Decode } from '@moldau/base';
+import { type AbortSignalLike, bytesEqual, MalformedBytesError, utf8Decode } from '@moldau/base';
 import { bytes, type Client, type Message, MoldauError, string } from '@moldau/client';
 import { EARLIEST, LATEST, listOffsets, partsOf, unlessError } from '@moldau/client/parts';
-import { type Acl, type MessageCodec, MirroredAcls, MirrorLink, MirrorProgress } from '@moldau/proto';
+import { type MessageCodec, MirrorLink, MirrorProgress } from '@moldau/proto';
 import { type Call, hasCode, withDeadline } from '../cluster/call.ts';
 
 /** The compacted topic with the links into a cluster. Its values are in proto/moldau/mirror/v1/records.proto. */
 const TOPIC = '__mirrors';
 const AT = { topic: TOPIC, partition: 0 };
-const KINDS = ['progress', 'acls', 'link'] as const;
 const READ_BYTES = 1024 * 1024;
 const TOPIC_CONFIGS = {
   'cleanup.policy': 'compact',
@@ -17,7 +16,11 @@ const TOPIC_CONFIGS = {
   'max.message.bytes': String(8 * 1024 * 1024),
 };
 
-type Key = `${(typeof KINDS)[number]}/${string}`;
+/** A kind of record that each link may have, under the key `KIND/NAME`. */
+export interface Entry<T> {
+  readonly kind: string;
+  readonly codec: MessageCodec<T>;
+}
 
 /** The links into one cluster, as of the last {@link refresh}. The last write of a key wins. */
 export class LinkStore {
@@ -67,8 +70,14 @@ export class LinkStore {
     return this.#decoded(`progress/${name}`, MirrorProgress);
   }
 
-  acls(name: string): readonly Acl[] {
-    return this.#decoded(`acls/${name}`, MirroredAcls)?.acls ?? [];
+  get<T>({ kind, codec }: Entry<T>, name: string): T | undefined {
+    return this.#decoded(`${kind}/${name}`, codec);
+  }
+
+  /** Whether this is the stored version of the link. */
+  isCurrent(link: MirrorLink): boolean {
+    const stored = this.find(link.name);
+    return stored !== undefined && bytesEqual(MirrorLink.encode(stored), MirrorLink.encode(link));
   }
 
   /** Creates the topic unless it exists. @throws MoldauError */
@@ -85,12 +94,25 @@ export class LinkStore {
     return this.#put(`progress/${name}`, MirrorProgress.encode(progress), call);
   }
 
-  putAcls(name: string, acls: readonly Acl[], call: Call): Promise<void> {
-    return this.#put(`acls/${name}`, MirroredAcls.encode({ acls }), call);
+  put<T>({ kind, codec }: Entry<T>, name: string, value: T, call: Call): Promise<void> {
+    return this.#put(`${kind}/${name}`, codec.encode(value), call);
   }
 
+  /** Changes fields of the latest version of a link, so that a long command does not undo another. @throws MoldauError */
+  async updateLink(name: string, change: (link: MirrorLink) => Partial<MirrorLink>, call: Call): Promise<MirrorLink> {
+    await this.refresh(call);
+    const link = this.link(name);
+    await this.putLink({ ...link, ...change(link) }, call);
+    await this.refresh(call);
+    return this.link(name);
+  }
+
+  /** Removes all records of a link, the link itself last. @throws MoldauError */
   async remove(name: string, call: Call): Promise<void> {
-    for (const kind of KINDS) await this.#put(`${kind}/${name}`, null, call);
+    await this.refresh(call);
+    const last = `link/${name}`;
+    const others = [...this.#values.keys()].filter((key) => key.endsWith(`/${name}`) && key !== last);
+    for (const key of [...others, last]) await this.#put(key, null, call);
   }
 
   /** Ends the writes that still wait. */
@@ -102,7 +124,7 @@ export class LinkStore {
     await this.close();
   }
 
-  async #put(key: Key, value: Uint8Array | null, call: Call): Promise<void> {
+  async #put(key: string, value: Uint8Array | null, call: Call): Promise<void> {
     this.#producer ??= producerOf(this.#client);
     const producer = this.#producer;
     try {
@@ -161,7 +183,7 @@ export class LinkStore {
     else this.#values.set(utf8Decode(key), Uint8Array.from(value));
   }
 
-  #decoded<T>(key: Key, codec: MessageCodec<T>): T | undefined {
+  #decoded<T>(key: string, codec: MessageCodec<T>): T | undefined {
     const value = this.#values.get(key);
     try {
       return value && codec.decode(value);

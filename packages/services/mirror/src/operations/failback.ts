@@ -1,6 +1,6 @@
 import { MoldauError } from '@moldau/client';
 import { partitionKey } from '@moldau/client/parts';
-import type { Acl, FailoverPoint, MirrorLink } from '@moldau/proto';
+import type { FailoverPoint, MirrorLink } from '@moldau/proto';
 import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
 import { describeMirrored } from '../cluster/mirror-calls.ts';
 import {
@@ -12,9 +12,10 @@ import {
   targetTopics,
 } from '../cluster/topics.ts';
 import { LinkStore } from '../link/link-store.ts';
+import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { copyConfigs } from '../sync/topic-plan.ts';
 import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
-import { checkClusters } from './links.ts';
+import { admitLink, checkClusters } from './links.ts';
 import { finalEnds, stopTopics } from './promotion.ts';
 
 // In a failback the old source is the target, and the cluster that took over is the source.
@@ -29,8 +30,8 @@ export interface Surplus {
 
 export interface FailbackPlan {
   readonly link: MirrorLink;
-  /** The ACLs that the old link has created. Their originals now follow the new source. */
-  readonly acls: readonly Acl[];
+  /** The store of the cluster that took over. */
+  readonly oldStore: LinkStore;
   /** The topics of the old source that become copies. */
   readonly topics: readonly (ConfiguredTopic & { readonly point: FailoverPoint })[];
   readonly surplus: readonly Surplus[];
@@ -57,7 +58,8 @@ export async function planFailback(
       'DUPLICATE_RESOURCE',
       `this cluster has a mirror ${name} that is ${own.state}: see moldau mirror status`,
     );
-  const link: MirrorLink = { ...old, ...wanted, state: 'active', sourceClusterId, failoverPoints: [] };
+  const unmoved = { failoverPoints: [], movedGroups: [], fencedTopics: [] };
+  const link = await admitLink(clusters, { ...old, ...wanted, ...unmoved, state: 'active', sourceClusterId }, call);
   const promoted = new Set((await sourceTopics(source, link, call)).map(({ topicId }) => topicId));
   const points = new Map(
     old.failoverPoints.filter(({ topicId }) => promoted.has(topicId)).map((each) => [each.sourceTopicId, each]),
@@ -69,7 +71,7 @@ export async function planFailback(
   const surplus = await mapConcurrently(topics, async (topic) =>
     surplusOf(topic.point, await mapConcurrently(partitionsOf(topic), (at) => describeMirrored(target, at, call))),
   );
-  return { link, acls: oldStore.acls(name), topics, surplus: surplus.flat() };
+  return { link, oldStore, topics, surplus: surplus.flat() };
 }
 
 /**
@@ -98,7 +100,8 @@ export async function failBack(clusters: Clusters, plan: FailbackPlan, call: Cal
   await using store = new LinkStore(target);
   await store.create(call);
   await store.remove(link.name, call);
-  await store.putAcls(link.name, plan.acls, call);
+  const reversal = { link, store, oldStore: plan.oldStore, points: topics.map(({ point }) => point) };
+  for (const sync of STATE_SYNCS) await sync.reverse?.(clusters, reversal, call);
   await store.putLink(link, call);
   // Soon, or a producer could create a deleted topic as an ordinary one. The copier repeats and reports what fails.
   await applyTopicPlan(target, await compareTopics(clusters, link, await targetTopics(target, link, call), call), call);

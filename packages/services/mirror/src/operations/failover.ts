@@ -6,9 +6,11 @@ import { endOffsets } from '../cluster/end-offsets.ts';
 import { inSource, listCopies, type Topic } from '../cluster/topics.ts';
 import { lagRecords } from '../copy/partition-lag.ts';
 import { LinkStore } from '../link/link-store.ts';
-import { handOver } from './handover.ts';
+import { isWorking } from '../link/scope.ts';
+import { type HandoverOptions, handOver } from './handover.ts';
 import { finalEnds, promoteTopic, stopTopics } from './promotion.ts';
 import { type PartitionStatus, statusOf } from './status.ts';
+import { resolveStep, type Step } from './step.ts';
 
 /** Timeout of calls to the source. It may be gone, and a failover must not wait for it. */
 const SOURCE_MS = 2_000;
@@ -29,60 +31,66 @@ export interface RecoveryPoint {
   readonly abortedTransactions: number;
 }
 
-export type FailoverOptions = {
-  readonly name: string;
-  readonly target: Client;
-  readonly note: (text: string) => void;
-} & (
-  | { readonly isForced: false; readonly source: Client }
-  | { readonly isForced: true; readonly source: Client | undefined }
-);
+export type FailoverOptions = HandoverOptions & { readonly target: Client } & (
+    | { readonly isForced: false; readonly source: Client }
+    | { readonly isForced: true; readonly source: Client | undefined }
+  );
 
 /**
- * Makes the copies of a link writable. A failover that was interrupted continues when it is run again.
+ * Makes the copies of a link writable, or those of one step. A failover that was interrupted continues when it is run again.
  *
  * @throws MoldauError
  */
 export async function failOver(options: FailoverOptions, call: Call): Promise<RecoveryPoint[]> {
-  const { name, target, note } = options;
+  const { name, target } = options;
   await using store = await LinkStore.open(target, call);
-  let link = store.link(name);
-  if (!options.isForced && (link.state === 'active' || link.state === 'paused'))
-    await handOver({ source: options.source, target }, { link, store, note }, call);
+  const step = options.step && (await resolveStep(target, store.link(name), options.step, call));
+  if (!options.isForced && isWorking(store.link(name)))
+    await handOver({ source: options.source, target }, store, { ...options, step }, call);
   await store.refresh(call);
   const { partitions: reported } = statusOf(store, name, partsOf(target).ports.clock.wallMs());
-  link = { ...link, state: 'failing-over' };
-  await store.putLink(link, call);
+  const link = await store.updateLink(name, (old) => (step ? begun(old, step) : { state: 'failing-over' }), call);
 
-  const copies = await listCopies(target, link, call);
+  const named = new Set(step?.topics);
+  const moves = (topic: string): boolean => step === undefined || named.has(topic);
+  const copies = (await listCopies(target, link, call)).filter((copy) => moves(copy.name));
   await stopTopics(target, copies, call);
   const failures: string[] = [];
   const aborted = new Map<string, number>();
-  const points = new Map(link.failoverPoints.map((point) => [point.topicId, point]));
+  const found: FailoverPoint[] = [];
   const stopped = await eachTopic(copies, { failures, call }, async (copy) => {
     const ends = await finalEnds(target, copy, call);
     const { name: topic, topicId } = copy;
     for (const [partition, end] of ends.entries())
       aborted.set(partitionKey({ topic, partition }), end.openTransactions);
-    // An earlier attempt may have appended markers since.
-    if (!points.has(topicId))
-      points.set(topicId, {
-        topic,
-        topicId,
-        sourceTopicId: inSource(copy).topicId,
-        endOffsets: ends.map(({ endOffset }) => endOffset),
-      });
+    found.push({ topic, topicId, sourceTopicId: inSource(copy).topicId, endOffsets: ends.map((it) => it.endOffset) });
   });
-  link = { ...link, failoverPoints: [...points.values()].sort((left, right) => (left.topic < right.topic ? -1 : 1)) };
-  await store.putLink(link, call);
+  const { failoverPoints } = await store.updateLink(name, (old) => withPoints(old, found), call);
 
   const [recovery] = await Promise.all([
-    recoveryPoints(options, { points: link.failoverPoints, reported, aborted }, call),
+    recoveryPoints(options, { points: failoverPoints.filter(({ topic }) => moves(topic)), reported, aborted }, call),
     eachTopic(stopped, { failures, call }, (copy) => promoteTopic(target, copy, call)),
   ]);
   if (failures.length > 0) throw unfinishedError(link, failures);
-  await store.putLink({ ...link, state: 'failed-over' }, call);
+  const ended = ({ state, movingTopics }: MirrorLink): Partial<MirrorLink> => ({
+    state: step ? state : 'failed-over',
+    movingTopics: movingTopics.filter((topic) => !moves(topic)),
+  });
+  await store.updateLink(name, ended, call);
   return recovery;
+}
+
+function begun({ movingTopics, movedGroups }: MirrorLink, step: Step): Partial<MirrorLink> {
+  return {
+    movingTopics: [...new Set([...movingTopics, ...step.topics])],
+    movedGroups: [...new Set([...movedGroups, ...step.groups])],
+  };
+}
+
+/** A stored point stays: the attempt that stored it may have appended markers since. */
+function withPoints({ failoverPoints }: MirrorLink, found: readonly FailoverPoint[]): Partial<MirrorLink> {
+  const points = new Map([...found, ...failoverPoints].map((point) => [point.topicId, point]));
+  return { failoverPoints: [...points.values()].sort((left, right) => (left.topic < right.topic ? -1 : 1)) };
 }
 
 /** Compares the ends of the copies with those of the source, or else with the last report. */

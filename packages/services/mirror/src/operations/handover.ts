@@ -1,31 +1,47 @@
 import { type Client, MoldauError } from '@moldau/client';
 import { delay, partitionKey, partsOf } from '@moldau/client/parts';
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
-import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
+import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
+import { matches } from '../cluster/name-patterns.ts';
 import {
   type ConfiguredTopic,
   configOf,
   listCopies,
   partitionsOf,
-  setConfigs,
   sourceTopics,
   type Topic,
   targetTopics,
   withConfigs,
 } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
-import { syncAcls } from '../sync/acl-sync.ts';
-import { syncGroups } from '../sync/group-sync.ts';
+import { unmoved } from '../link/scope.ts';
+import type { SyncProblem } from '../sync/state-sync.ts';
+import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
+import { closeSource, reopenSource } from './fence.ts';
 import { statusOf } from './status.ts';
+import type { Step } from './step.ts';
 
 /**
  * Time for which the ends must stand still: a leader may not have received the fence yet, or still replicate batches.
  */
 const SETTLE_MS = 500;
 const RECHECK_MS = 100;
+const STATE_RECHECK_MS = 250;
 const ENDS_MS_MAX = 3_000;
+
+export interface HandoverOptions {
+  /** Of the link. */
+  readonly name: string;
+  /** Without it, the whole link moves. */
+  readonly step?: Step | undefined;
+  /** Closes a source without read-only topics by an ACL, and fails if the source cannot be closed. */
+  readonly fences?: boolean | undefined;
+  /** Goes on if offsets, jobs or schemas are not copied. */
+  readonly acceptsLoss?: boolean | undefined;
+  readonly note: (text: string) => void;
+}
 
 /**
  * The first half of a planned failover: closes the source to producers if it can, and waits until the target has all that
@@ -36,93 +52,94 @@ const ENDS_MS_MAX = 3_000;
  */
 export async function handOver(
   clusters: Clusters,
-  {
-    link,
-    store,
-    note,
-  }: { readonly link: MirrorLink; readonly store: LinkStore; readonly note: (text: string) => void },
+  store: LinkStore,
+  options: HandoverOptions,
   call: Call,
 ): Promise<void> {
   const { source, target } = clusters;
-  if (link.state === 'paused') throw handoverError(`mirror ${link.name} is paused: resume it`);
-  if (!statusOf(store, link.name, partsOf(target).ports.clock.wallMs()).isCopierRunning)
-    throw handoverError(`no copier is running: start moldau mirror run ${link.name}`);
-  const copies = await completeTopics(clusters, { link, note }, call);
-  const originals = await withConfigs(source, await sourceTopics(source, link, call), call);
+  const { name, step, note } = options;
+  const { clock } = partsOf(target).ports;
+  const link = store.link(name);
+  if (link.state === 'paused') throw handoverError(`mirror ${name} is paused: resume it`);
+  if (!statusOf(store, name, clock.wallMs()).isCopierRunning)
+    throw handoverError(`no copier is running: start moldau mirror run ${name}`);
+  const named = new Set(step?.topics);
+  const moves = (topic: string): boolean => step === undefined || named.has(topic);
+  const copies = await completeTopics(clusters, { link, moves, note }, call);
+  const moving = unmoved(link, await sourceTopics(source, link, call)).filter((topic) => moves(topic.name));
+  const originals = await withConfigs(source, moving, call);
+  const topics = new Set(moving.map((topic) => topic.name));
+  const movesGroup = (groupId: string): boolean => step === undefined || matches(step.groups, groupId);
+  const copyState = async (isFinal: boolean): Promise<SyncProblem[]> => {
+    const mayChange = (): Promise<boolean> => store.refresh(call).then(() => true);
+    const round = { link: store.link(name), store, copies, mayChange, handover: { isFinal, topics, movesGroup } };
+    const problems = (await mapConcurrently(STATE_SYNCS, (sync) => sync.copy(clusters, round, call))).flat();
+    throwFirst(problems.filter(({ severity }) => severity === 'unsafe'));
+    const loss = problems.find(({ severity }) => severity === 'loss');
+    if (loss !== undefined && !options.acceptsLoss) throw handoverError(problemText(loss), '--accept-loss');
+    return problems;
+  };
+  // What refuses the failover anyway must not interrupt the producers.
+  await copyState(false);
   // A topic that is a copy itself has no producers. One that an interrupted failover has fenced is fenced again.
-  const fenced = originals.filter((topic) => configOf(topic, 'mirror.source.topic.id') === '');
-  const isFenced = await fence(source, { topics: fenced, link, note }, call);
+  const written = originals.filter((topic) => configOf(topic, 'mirror.source.topic.id') === '');
+  const fence = { name, store, topics: written, isRequired: options.fences === true, note };
   try {
-    await awaitEqualEnds(clusters, { originals, copies }, call);
-    const mayChange = (): Promise<boolean> => Promise.resolve(true);
-    const ofAcls = await syncAcls(clusters, { link, store, mayChange }, call);
-    throwFirst(ofAcls.filter(({ isHarmless }) => !isHarmless));
-    for (const { message } of ofAcls) note(message);
-    throwFirst(await syncGroups(clusters, { link, copies, mayChange }, call));
+    await closeSource(clusters, fence, call);
+    const wait = { ...call, deadlineMs: clock.nowMs() + call.timeoutMs };
+    await awaitEqualEnds(clusters, { originals, copies: copies.filter((copy) => moves(copy.name)) }, wait);
+    const problems = await (options.acceptsLoss ? copyState(true) : awaitState(target, () => copyState(true), wait));
+    for (const problem of problems) note(problemText(problem));
   } catch (error) {
     // Also after an interruption, so without its signal.
-    if (isFenced) await unfence(source, { topics: fenced, note }, { timeoutMs: call.timeoutMs });
+    await reopenSource(clusters, fence, { timeoutMs: call.timeoutMs });
     throw error;
   }
 }
 
-/** Returns the copies, when each topic of the source has one that can reach its end. @throws MoldauError */
+interface Wait extends Call {
+  readonly deadlineMs: number;
+}
+
+/** Repeats a round until nothing is pending, and returns its other problems. @throws MoldauError */
+async function awaitState(target: Client, round: () => Promise<SyncProblem[]>, wait: Wait): Promise<SyncProblem[]> {
+  const { clock, timers } = partsOf(target).ports;
+  for (;;) {
+    const problems = await round();
+    const pending = problems.find(({ severity }) => severity === 'pending');
+    if (pending === undefined) return problems;
+    if (clock.nowMs() >= wait.deadlineMs)
+      throw handoverError(`after ${wait.timeoutMs} ms ${problemText(pending)}`, '--accept-loss');
+    await delay(timers, STATE_RECHECK_MS, wait.signal);
+  }
+}
+
+/** Returns all copies, when each topic that moves has one that can reach its end. @throws MoldauError */
 async function completeTopics(
   clusters: Clusters,
-  { link, note }: { readonly link: MirrorLink; readonly note: (text: string) => void },
+  { link, moves, note }: { link: MirrorLink; moves: (topic: string) => boolean; note: (text: string) => void },
   call: Call,
 ): Promise<ConfiguredTopic[]> {
   const { target } = clusters;
+  const ofMoving = (problems: readonly MirrorProblem[]): MirrorProblem[] => problems.filter((it) => moves(it.topic));
   const plan = await compareTopics(clusters, link, await targetTopics(target, link, call), call);
-  throwFirst(plan.blocked.filter(({ why }) => why !== 'deleted'));
-  throwFirst(await applyTopicPlan(target, plan, call));
-  for (const { topic, message } of plan.problems) note(`topic ${topic}: ${message}`);
-  const copies = await listCopies(target, link, call);
+  throwFirst(ofMoving(plan.blocked.filter(({ why }) => why !== 'deleted')));
+  throwFirst(ofMoving(await applyTopicPlan(target, plan, call)));
+  for (const problem of ofMoving(plan.problems)) note(problemText(problem));
+  const copies = unmoved(link, await listCopies(target, link, call));
   const errors = copies.map((copy) => ({ topic: copy.name, message: configOf(copy, 'mirror.error') }));
-  throwFirst(errors.filter(({ message }) => message !== ''));
+  throwFirst(ofMoving(errors.filter(({ message }) => message !== '')));
   return copies;
-}
-
-interface Fence {
-  readonly topics: readonly Topic[];
-  readonly note: (text: string) => void;
-}
-
-/** Returns whether any topic may be fenced. Only Moldau has read-only topics. */
-async function fence(
-  source: Client,
-  { topics, link, note }: Fence & { readonly link: MirrorLink },
-  call: Call,
-): Promise<boolean> {
-  try {
-    await setConfigs(source, topics, () => ({ 'mirror.state': 'stopped', 'mirror.link': link.name }), call);
-    return true;
-  } catch (error) {
-    const failure = failureOf(error, call.signal);
-    const isUnsupported = failure.code === 'INVALID_CONFIG';
-    const why = isUnsupported ? 'it has no read-only topics' : failure.message;
-    note(`the source is not closed to producers (${why}): stop them yourself`);
-    return !isUnsupported;
-  }
-}
-
-async function unfence(source: Client, { topics, note }: Fence, call: Call): Promise<void> {
-  try {
-    await setConfigs(source, topics, () => ({ 'mirror.state': undefined, 'mirror.link': undefined }), call);
-  } catch (error) {
-    const how = 'run moldau topic config unset TOPIC mirror.state mirror.link there';
-    note(`topics of the source may still be read-only (${failureOf(error, undefined).message}): ${how}`);
-  }
 }
 
 /** Also waits for the open transactions of the source: they could still commit there. @throws MoldauError */
 async function awaitEqualEnds(
   { source, target }: Clusters,
   { originals, copies }: { readonly originals: readonly Topic[]; readonly copies: readonly Topic[] },
-  call: Call,
+  { deadlineMs, ...call }: Wait,
 ): Promise<void> {
   const { clock, timers } = partsOf(target).ports;
-  const deadlineMs = clock.nowMs() + call.timeoutMs;
+  if (originals.length === 0) return;
   const once = { ...call, timeoutMs: Math.min(call.timeoutMs, ENDS_MS_MAX) };
   const keys = originals.flatMap(partitionsOf).map(partitionKey);
   let settled: ReadonlyMap<string, number> | undefined;
@@ -147,10 +164,13 @@ async function awaitEqualEnds(
 }
 
 function throwFirst([problem]: readonly MirrorProblem[]): void {
-  if (problem !== undefined)
-    throw handoverError(problem.topic === '' ? problem.message : `topic ${problem.topic}: ${problem.message}`);
+  if (problem !== undefined) throw handoverError(problemText(problem));
 }
 
-function handoverError(why: string): MoldauError {
-  return new MoldauError('POLICY_VIOLATION', `nothing was failed over; ${why}; or use --force`);
+function problemText({ topic, message }: MirrorProblem): string {
+  return topic === '' ? message : `topic ${topic}: ${message}`;
+}
+
+function handoverError(why: string, flag = '--force'): MoldauError {
+  return new MoldauError('POLICY_VIOLATION', `nothing was failed over; ${why}; or use ${flag}`);
 }

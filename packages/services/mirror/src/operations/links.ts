@@ -1,10 +1,14 @@
 import { topicNameProblem } from '@moldau/base';
 import { type Client, MoldauError } from '@moldau/client';
-import { MirrorLink } from '@moldau/proto';
+import { type MirrorDifference, MirrorLink } from '@moldau/proto';
+import { findDifferences } from '../check/differences.ts';
 import type { Call, Clusters } from '../cluster/call.ts';
+import { requireFullMirrors } from '../cluster/level.ts';
 import { namesOf, reservedTopicIn } from '../cluster/name-patterns.ts';
-import { configOf, listCopies, setConfigs, targetTopics } from '../cluster/topics.ts';
+import { configOf, listCopies, setConfigs, sourceTopics, targetTopics } from '../cluster/topics.ts';
 import { LinkStore } from '../link/link-store.ts';
+import { isWorking, selectsTopic } from '../link/scope.ts';
+import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
 
 const NAME = /^[a-zA-Z0-9][a-zA-Z0-9-]{0,62}$/;
@@ -13,6 +17,19 @@ const PATTERNS_MAX = 1_000;
 export type NewLink = Pick<
   MirrorLink,
   'name' | 'sourceAddresses' | 'sourceProfile' | 'topics' | 'groups' | 'copiesAcls' | 'bytesPerSecondMax'
+> &
+  Partial<LinkScope>;
+
+/** The kinds of state that a link may copy, each with its flag. */
+const SCOPE_FLAGS = [
+  ['copiesAcls', '--acls'],
+  ['copiesQuotas', '--quotas'],
+] as const;
+
+/** What a link copies. */
+export type LinkScope = Pick<
+  MirrorLink,
+  'topics' | 'groups' | 'excludedTopics' | 'excludedGroups' | (typeof SCOPE_FLAGS)[number][0]
 >;
 
 /**
@@ -27,11 +44,10 @@ export async function createLink(
   { validateOnly, ...call }: Call & { readonly validateOnly?: boolean },
 ): Promise<readonly { readonly name: string; readonly partitions?: number | undefined }[]> {
   const { target } = clusters;
-  checkLink(wanted);
+  const link = await newLink(clusters, wanted, call);
   await using store = await LinkStore.open(target, call);
   if (store.find(wanted.name) !== undefined)
     throw new MoldauError('DUPLICATE_RESOURCE', `mirror ${wanted.name} exists: delete it, or choose another name`);
-  const link = MirrorLink.create({ ...wanted, state: 'active', sourceClusterId: await checkClusters(clusters, call) });
   const plan = await compareTopics(clusters, link, await targetTopics(target, link, call), call);
   const [blocked] = plan.blocked;
   if (blocked !== undefined) throw new MoldauError('POLICY_VIOLATION', `topic ${blocked.topic}: ${blocked.message}`);
@@ -42,6 +58,55 @@ export async function createLink(
   if (failure === undefined) return plan.created;
   const message = `mirror ${link.name} is created, but not the copy of ${failure.topic}; its copier will try again: ${failure.message}`;
   throw new MoldauError('INVALID_REQUEST', message);
+}
+
+/** Returns the link that {@link createLink} would store. @throws MoldauError */
+export async function newLink(clusters: Clusters, wanted: NewLink, call: Call): Promise<MirrorLink> {
+  const link = MirrorLink.create({ copiesQuotas: true, ...wanted, state: 'active' });
+  checkLink(link);
+  const admitted = await admitLink(clusters, { ...link, sourceClusterId: await checkClusters(clusters, call) }, call);
+  checkGranted(wanted, admitted);
+  return admitted;
+}
+
+/** Returns the link without the defaults that the target's level or the user's rights do not allow. @throws MoldauError */
+export async function admitLink(clusters: Clusters, wanted: MirrorLink, call: Call): Promise<MirrorLink> {
+  if (wanted.excludedTopics.length + wanted.excludedGroups.length > 0)
+    await requireFullMirrors(clusters.target, 'a mirror with exclusions', call);
+  let link = wanted;
+  for (const sync of STATE_SYNCS) link = (await sync.admit?.(clusters, link, call)) ?? link;
+  return link;
+}
+
+/** Changes what a link copies, and returns it. A list replaces the stored one. @throws MoldauError */
+export async function editLink(
+  clusters: Clusters,
+  name: string,
+  change: Partial<LinkScope>,
+  { validateOnly, ...call }: Call & { readonly validateOnly?: boolean },
+): Promise<MirrorLink> {
+  const { target } = clusters;
+  await using store = await LinkStore.open(target, call);
+  const old = workingLink(store, name);
+  const link = { ...old, ...change };
+  checkLink(link);
+  checkGranted(change, await admitLink(clusters, link, call));
+  const orphan = (await listCopies(target, old, call)).find((copy) => !selectsTopic(link, copy.name));
+  if (orphan !== undefined) {
+    const message = `the copy of ${orphan.name} would stay read-only without a mirror: fail it over with --topics, or pause the mirror and delete it`;
+    throw new MoldauError('POLICY_VIOLATION', message);
+  }
+  const plan = await compareTopics(clusters, link, await targetTopics(target, link, call), call);
+  const blocked = plan.blocked.find(({ topic }) => !selectsTopic(old, topic));
+  if (blocked !== undefined) throw new MoldauError('POLICY_VIOLATION', `topic ${blocked.topic}: ${blocked.message}`);
+  return validateOnly === true ? link : await store.updateLink(name, () => change, call);
+}
+
+/** Lists what programs will find different after a failover. The link need not be stored. @throws MoldauError */
+export async function compareClusters(clusters: Clusters, link: MirrorLink, call: Call): Promise<MirrorDifference[]> {
+  // A source that is down, or is another cluster, is one failure and not many differences.
+  await sourceTopics(clusters.source, link, call);
+  return await findDifferences(clusters, { link, store: await LinkStore.open(clusters.target, call) }, call);
 }
 
 /** Returns the id of the source, if the target can mirror it. @throws MoldauError */
@@ -68,18 +133,13 @@ export async function changeLink(
   call: Call,
 ): Promise<void> {
   await using store = await LinkStore.open(target, call);
-  const link = store.link(name);
-  if (link.state !== 'active' && link.state !== 'paused')
-    throw new MoldauError(
-      'POLICY_VIOLATION',
-      `mirror ${name} is ${link.state}: it no longer copies. See moldau mirror failback`,
-    );
+  const link = workingLink(store, name);
   if ('state' in change && change.state === 'active') {
     const copies = await listCopies(target, link, call);
     const halted = copies.filter((copy) => configOf(copy, 'mirror.error') !== '');
     await setConfigs(target, halted, () => ({ 'mirror.error': undefined }), call);
   }
-  await store.putLink({ ...link, ...change }, call);
+  await store.updateLink(name, () => change, call);
 }
 
 /** Deletes a link that has no copies left. The ACLs and offsets that it has copied stay. @throws MoldauError */
@@ -98,19 +158,35 @@ export async function deleteLink(
   if (validateOnly !== true) await store.remove(name, call);
 }
 
+/** @throws MoldauError */
+function workingLink(store: LinkStore, name: string): MirrorLink {
+  const link = store.link(name);
+  if (isWorking(link)) return link;
+  const message = `mirror ${name} is ${link.state}: it no longer copies. See moldau mirror failback`;
+  throw new MoldauError('POLICY_VIOLATION', message);
+}
+
+/** A default may be left out, but not what the user has asked for. @throws MoldauError */
+function checkGranted(wanted: Partial<LinkScope>, admitted: MirrorLink): void {
+  const [, flag] = SCOPE_FLAGS.find(([field]) => wanted[field] === true && !admitted[field]) ?? [];
+  if (flag === undefined) return;
+  const message = `${flag} needs level 17 of metadata.version here, and more rights in both clusters: see moldau mirror check`;
+  throw new MoldauError('POLICY_VIOLATION', message);
+}
+
 /** @throws MoldauError INVALID_ARGUMENT */
-function checkLink({ name, topics, groups }: NewLink): void {
+function checkLink({ name, topics, groups, excludedTopics, excludedGroups }: MirrorLink): void {
   const invalid = (message: string): MoldauError => new MoldauError('INVALID_ARGUMENT', message);
   if (!NAME.test(name))
     throw invalid(`${JSON.stringify(name)} cannot name a mirror: use up to 63 letters, digits and "-"`);
   if (topics.length === 0) throw invalid('a mirror needs at least one topic or pattern');
-  if (topics.length + groups.length > PATTERNS_MAX)
+  if (topics.length + groups.length + excludedTopics.length + excludedGroups.length > PATTERNS_MAX)
     throw invalid(`a mirror has at most ${PATTERNS_MAX} names and patterns`);
-  for (const pattern of topics) {
+  for (const pattern of [...topics, ...excludedTopics]) {
     const names = namesOf(pattern);
     if (pattern !== '*' && topicNameProblem(names.name) !== undefined)
       throw invalid(`${JSON.stringify(pattern)} is neither a topic name nor a prefix followed by "*"`);
-    const reserved = reservedTopicIn(pattern);
+    const reserved = topics.includes(pattern) ? reservedTopicIn(pattern) : undefined;
     if (reserved !== undefined)
       throw invalid(`${pattern} cannot be mirrored: each cluster has its own ${reserved}. Name other topics`);
   }

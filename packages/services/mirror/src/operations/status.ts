@@ -1,10 +1,11 @@
 import { getOrCreate } from '@moldau/base';
 import type { Client } from '@moldau/client';
 import { partsOf } from '@moldau/client/parts';
-import type { MirrorLink, MirrorProblem } from '@moldau/proto';
+import type { MirrorDifference, MirrorLink, MirrorProblem } from '@moldau/proto';
 import type { Call } from '../cluster/call.ts';
 import { lagRecords, lagSeconds } from '../copy/partition-lag.ts';
 import { LinkStore } from '../link/link-store.ts';
+import { isWorking, movedTopics } from '../link/scope.ts';
 
 /**
  * Age at which a report counts as missing. A copier reports every second, and every few seconds while a cluster does
@@ -33,6 +34,8 @@ export interface LinkStatus {
   /** As of the last report. After a failover, the last report before it. */
   readonly partitions: readonly PartitionStatus[];
   readonly problems: readonly MirrorProblem[];
+  /** What the link does not copy, as of the last report. */
+  readonly differences: readonly MirrorDifference[];
 }
 
 /** Describes one link, or all. Needs only the target. @throws MoldauError */
@@ -46,10 +49,9 @@ export async function describeLinks(target: Client, name: string | undefined, ca
 export function statusOf(store: LinkStore, name: string, nowMs: number): LinkStatus {
   const link = store.link(name);
   const progress = store.progress(name);
-  const isWorking = link.state === 'active' || link.state === 'paused';
-  const isCopierRunning = isWorking && progress !== undefined && nowMs - progress.reportedMs <= REPORT_AGE_MS_MAX;
+  const isCopierRunning = isWorking(link) && progress !== undefined && nowMs - progress.reportedMs <= REPORT_AGE_MS_MAX;
   // While a copier runs, only its own clock counts. Without one, the copies fall behind unseen.
-  const atMs = isWorking && !isCopierRunning ? nowMs : (progress?.reportedMs ?? nowMs);
+  const atMs = isWorking(link) && !isCopierRunning ? nowMs : (progress?.reportedMs ?? nowMs);
   const partitions = (progress?.topics ?? []).flatMap(({ topic, partitions: all }) =>
     all.map((each, partition) => ({
       topic,
@@ -66,7 +68,12 @@ export function statusOf(store: LinkStore, name: string, nowMs: number): LinkSta
     link,
     isCopierRunning,
     partitions,
-    problems: isCopierRunning ? (progress?.problems ?? []) : idleProblems(link),
+    problems: [
+      ...(isCopierRunning ? (progress?.problems ?? []) : idleProblems(link)),
+      ...unfinishedSteps(link),
+      ...(progress?.lateWrites ?? []),
+    ],
+    differences: progress?.differences ?? [],
   };
 }
 
@@ -106,6 +113,14 @@ export function topicLags(
   const topics = new Map<string, PartitionStatus[]>();
   for (const each of partitions) getOrCreate(topics, each.topic, () => []).push(each);
   return [...topics].map(([topic, own]) => ({ topic, partitions: own.length, ...totalLag(own) }));
+}
+
+function unfinishedSteps(link: MirrorLink): MirrorProblem[] {
+  const moved = movedTopics(link);
+  return [...link.movingTopics, ...link.fencedTopics.filter((topic) => !moved.has(topic))].map((topic) => ({
+    topic,
+    message: `its failover has not ended: if it was interrupted, run moldau mirror failover ${link.name} --topics ${topic} again`,
+  }));
 }
 
 function idleProblems({ name, state }: MirrorLink): MirrorProblem[] {

@@ -1,27 +1,60 @@
 /** Which ACLs the target gets for those of the source. They must never allow more than the source does. */
 import { groupBy } from '@moldau/base';
 import type { Acl } from '@moldau/client';
-import { ACL_WILDCARD, ALL_USERS, aclProblem, coversOperation, hostIncludes } from '@moldau/metadata';
+import { ACL_WILDCARD, ALL_USERS, aclKey, aclProblem, coversOperation, hostIncludes } from '@moldau/metadata';
 import type { MirrorLink } from '@moldau/proto';
-import { commonNames, type Names, namesOf } from '../cluster/name-patterns.ts';
+import { commonNames, includes, type Names, namesOf } from '../cluster/name-patterns.ts';
+import { movedTopics } from '../link/scope.ts';
 
 /** No connection comes from this address. */
 const NO_CLIENT = '0.0.0.0';
+
+/** Returns the ACLs that the target is to have for those of the source. */
+export function wantedAcls(ofSource: readonly Acl[], link: MirrorLink): Acl[] {
+  const fences = new Set(link.fencedTopics.map((topic) => aclKey(fenceAcl(topic))));
+  const isMoved = movedAcls(link);
+  return ofSource
+    .filter((acl) => !fences.has(aclKey(acl)))
+    .flatMap((acl) => mirroredAcls(acl, link))
+    .filter((acl) => !isMoved(acl));
+}
 
 /**
  * Returns the ACLs of the target for one of the source. Those of topics and groups are narrowed to the names that the link
  * selects, so that they give no right to others.
  */
-export function mirroredAcls(acl: Acl, link: Pick<MirrorLink, 'topics' | 'groups'>): Acl[] {
+export function mirroredAcls(acl: Acl, link: MirrorLink): Acl[] {
   const { resourceType } = acl;
   if (resourceType === 'transactional-id') return [acl];
   const patterns = resourceType === 'topic' ? link.topics : resourceType === 'group' ? link.groups : [];
+  const excluded = resourceType === 'topic' ? link.excludedTopics : link.excludedGroups;
   return patterns.flatMap((pattern): Acl[] => {
     const names = commonNames(resourcesOf(acl), namesOf(pattern));
     if (names === undefined) return [];
+    // A denial stays, because a grant for a wider prefix also covers the excluded names.
+    if (acl.permission === 'allow' && isWithin(names, excluded)) return [];
     if (names.name === '') return [acl];
     return [{ ...acl, resourceName: names.name, patternType: names.isPrefix ? 'prefixed' : 'literal' }];
   });
+}
+
+/** Returns a test for the ACLs that concern only moved topics or groups. They no longer follow the source. */
+export function movedAcls(link: MirrorLink): (acl: Acl) => boolean {
+  const topics = movedTopics(link);
+  return (acl) =>
+    acl.resourceType === 'topic'
+      ? acl.patternType === 'literal' && topics.has(acl.resourceName)
+      : acl.resourceType === 'group' && isWithin(resourcesOf(acl), link.movedGroups);
+}
+
+/** Returns the ACL with which a failover closes a topic of Apache Kafka to producers. */
+export function fenceAcl(topic: string): Acl {
+  const resource = { resourceType: 'topic', resourceName: topic, patternType: 'literal' } as const;
+  return { ...resource, principal: ALL_USERS, host: ACL_WILDCARD, operation: 'write', permission: 'deny' };
+}
+
+export function appliesToTopic(acl: Acl, name: string): boolean {
+  return acl.resourceType === 'topic' && includes(resourcesOf(acl), { name, isPrefix: false });
 }
 
 /** Whether the host is a name, or a pattern such as `10.0.*`. Kafka stores such an ACL, and never applies it. */
@@ -56,6 +89,10 @@ function mayLimit(denial: Acl, grant: Acl): boolean {
     // Kafka reads some subnets that Moldau rejects, such as 010.0.0.0/8.
     (aclProblem(denial) !== undefined || hostIncludes(denial.host, grant.host) || hostIncludes(grant.host, denial.host))
   );
+}
+
+function isWithin(names: Names, patterns: readonly string[]): boolean {
+  return patterns.some((pattern) => includes(namesOf(pattern), names));
 }
 
 function resourcesOf({ resourceName, patternType }: Acl): Names {

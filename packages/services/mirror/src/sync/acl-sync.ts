@@ -1,19 +1,33 @@
 import { type Acl, type Client, PartialFailureError } from '@moldau/client';
 import { aclKey, aclProblem, aclText } from '@moldau/metadata';
-import type { MirrorLink, MirrorProblem, Acl as StoredAcl } from '@moldau/proto';
+import { MirroredAcls, type Acl as StoredAcl } from '@moldau/proto';
 import { type Call, type Clusters, hasCode } from '../cluster/call.ts';
-import type { LinkStore } from '../link/link-store.ts';
-import { limitedGrants, matchesNoClient, mirroredAcls, placeholderFor } from './acl-plan.ts';
+import type { Entry, LinkStore } from '../link/link-store.ts';
+import { aclDifferences } from './acl-differences.ts';
+import { limitedGrants, matchesNoClient, movedAcls, placeholderFor, wantedAcls } from './acl-plan.ts';
+import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
 
 /** Number of ACLs in one call: far below what a controller accepts. */
 const ACLS_PER_CALL = 500;
 
-/** An ACL of the source that the target lacks. */
-interface AclProblem extends MirrorProblem {
-  /** Whether the ACL applies to no client in the source either. */
-  readonly isHarmless: boolean;
-}
+const OWNED: Entry<MirroredAcls> = { kind: 'acls', codec: MirroredAcls };
 
+export const ACL_SYNC: StateSync = {
+  name: 'ACLs',
+  everyMs: 5_000,
+  copy: syncAcls,
+
+  async differences({ source, target }, { link }, call) {
+    const acls = (await aclsOf(source, call)) ?? [];
+    return aclDifferences(link, { source: acls, target: acls.length === 0 ? [] : await aclsOf(target, call) });
+  },
+
+  /** The originals of the ACLs that the old link has created now follow the new source. */
+  reverse: (_, { link, store, oldStore }, call) =>
+    store.put(OWNED, link.name, { acls: ownedAcls(oldStore, link.name) }, call),
+};
+
+/** An ACL of the source that the target lacks. */
 interface Uncopied {
   readonly acl: Acl;
   readonly why: string;
@@ -23,17 +37,16 @@ interface Uncopied {
  * Creates the ACLs of the source, and deletes those that the link has created and the source no longer has. An ACL that
  * the target rejects does not hold up the others, except that a denial holds up the grants which it limits.
  *
- * @param mayChange is asked before a change
  * @throws MoldauError
  */
-export async function syncAcls(
+async function syncAcls(
   { source, target }: Clusters,
-  { link, store, mayChange }: { link: MirrorLink; store: LinkStore; mayChange: () => Promise<boolean> },
+  { link, store, mayChange }: SyncRound,
   call: Call,
-): Promise<AclProblem[]> {
+): Promise<SyncProblem[]> {
   if (!link.copiesAcls) return [];
-  const wanted = (await aclsOf(source, call)).flatMap((acl) => mirroredAcls(acl, link));
-  if (wanted.length === 0 && store.acls(link.name).length === 0) return [];
+  const wanted = wantedAcls((await aclsOf(source, call)) ?? [], link);
+  if (wanted.length === 0 && ownedAcls(store, link.name).length === 0) return [];
   const existing = await target.admin().describeAcls({}, call);
   // After the ACLs: another copier records an ACL before it creates it.
   if (!(await mayChange())) return [];
@@ -53,11 +66,12 @@ export async function syncAcls(
     ...Array.from(limited.values(), (acl) => ({ acl, why: 'A denial that limits it is not copied. Fix that one.' })),
   ];
   const placeholders = await update.ensure(uncopied.map(({ acl }) => placeholderFor(acl)));
+  await update.ensure(existing.filter(movedAcls(link)));
   await update.deleteOthers();
   return [...uncopied, ...placeholders].map(({ acl, why }) => ({
     topic: '',
     message: `the target lacks the ACL "${aclText(acl)}": ${why}`,
-    isHarmless: matchesNoClient(acl),
+    severity: matchesNoClient(acl) ? 'harmless' : 'unsafe',
   }));
 }
 
@@ -80,7 +94,7 @@ class AclUpdate {
   constructor(context: UpdateContext, existing: readonly Acl[]) {
     this.#context = context;
     this.#existing = byKey(existing);
-    this.#owned = byKey(context.store.acls(context.name));
+    this.#owned = byKey(ownedAcls(context.store, context.name));
   }
 
   /** Creates those of the ACLs that are missing, and returns the rejected ones. @throws MoldauError */
@@ -97,7 +111,7 @@ class AclUpdate {
     }
     const ownedBefore = this.#owned.size;
     for (const acl of missing) this.#owned.set(aclKey(acl), acl);
-    if (this.#owned.size > ownedBefore) await store.putAcls(name, [...this.#owned.values()], call);
+    if (this.#owned.size > ownedBefore) await store.put(OWNED, name, { acls: [...this.#owned.values()] }, call);
     for (const part of inParts(missing)) rejected.push(...(await this.#create(part)));
     // A failback deletes the originals of recorded ACLs that this cluster lacks.
     for (const { acl } of rejected) this.#kept.delete(aclKey(acl));
@@ -114,7 +128,7 @@ class AclUpdate {
       for (const part of inParts(revoked.filter((acl) => acl.permission === permission)))
         await target.admin().deleteAcls(part, call);
     for (const key of others) this.#owned.delete(key);
-    await store.putAcls(name, [...this.#owned.values()], call);
+    await store.put(OWNED, name, { acls: [...this.#owned.values()] }, call);
   }
 
   async #create(acls: readonly Acl[]): Promise<Uncopied[]> {
@@ -131,11 +145,16 @@ class AclUpdate {
   }
 }
 
-async function aclsOf(source: Client, call: Call): Promise<readonly Acl[]> {
+function ownedAcls(store: LinkStore, name: string): readonly StoredAcl[] {
+  return store.get(OWNED, name)?.acls ?? [];
+}
+
+/** Returns undefined for a cluster without an authorizer. */
+async function aclsOf(client: Client, call: Call): Promise<readonly Acl[] | undefined> {
   try {
-    return await source.admin().describeAcls({}, call);
+    return await client.admin().describeAcls({}, call);
   } catch (error) {
-    if (hasCode(error, 'SECURITY_DISABLED')) return [];
+    if (hasCode(error, 'SECURITY_DISABLED')) return undefined;
     throw error;
   }
 }

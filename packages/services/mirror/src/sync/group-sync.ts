@@ -1,29 +1,39 @@
 import type { Offset } from '@moldau/base';
 import type { Client, CommittedOffset, GroupOffset } from '@moldau/client';
 import { Coordinator, fetchCommitted, partitionKey, partsOf } from '@moldau/client/parts';
-import type { MirrorLink, MirrorProblem } from '@moldau/proto';
+import type { MirrorProblem } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
 import { matches } from '../cluster/name-patterns.ts';
-import { type ConfiguredTopic, configOf, inSource, sourceTopics } from '../cluster/topics.ts';
+import { someNames } from '../cluster/some-names.ts';
+import { configOf, inSource, sourceTopics } from '../cluster/topics.ts';
+import { copiesGroup } from '../link/scope.ts';
+import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
+
+export const GROUP_SYNC: StateSync = {
+  name: 'groups',
+  everyMs: 2_000,
+  copy: syncGroups,
+
+  async differences({ source }, { link }, call) {
+    const others = (await source.admin().listGroups(call))
+      .filter(({ groupId, protocolType }) => protocolType === 'share' || !copiesGroup(link, groupId))
+      .map(({ groupId }) => groupId)
+      .filter((groupId) => !matches(link.movedGroups, groupId));
+    const message = `the offsets of these groups are not copied: ${someNames(others)}`;
+    return others.length === 0 ? [] : [{ kind: 'groups', message, remedy: 'set their offsets after the failover' }];
+  },
+};
 
 /**
  * Commits the offsets that the groups have in the source. A group with members in the target is left alone: its
  * coordinator rejects the commit.
- *
- * @param mayChange is asked before each commit
- * @returns the groups that failed
- * @throws MoldauError
  */
-export async function syncGroups(
+async function syncGroups(
   { source, target }: Clusters,
-  {
-    link,
-    copies,
-    mayChange,
-  }: { link: MirrorLink; copies: readonly ConfiguredTopic[]; mayChange: () => Promise<boolean> },
+  { link, copies, mayChange }: SyncRound,
   call: Call,
-): Promise<MirrorProblem[]> {
+): Promise<SyncProblem[]> {
   if (link.groups.length === 0 || copies.length === 0) return [];
   // Offsets of a topic that was created again, or has lost records, mean other records.
   const ids = new Set((await sourceTopics(source, link, call)).map(({ topicId }) => topicId));
@@ -32,9 +42,9 @@ export async function syncGroups(
   const onPartial = ({ message }: Error): void =>
     void unlisted.push({ topic: '', message: `the offsets of some groups are not copied: ${message}` });
   const groups = (await source.admin().listGroups({ ...call, onPartial })).filter(
-    ({ groupId, protocolType }) => protocolType !== 'share' && matches(link.groups, groupId),
+    ({ groupId, protocolType }) => protocolType !== 'share' && copiesGroup(link, groupId),
   );
-  if (groups.length === 0) return unlisted;
+  if (groups.length === 0) return unlisted.map(asPending);
   const { ends } = await endOffsets(target, sound, call);
   const failures = await mapConcurrently(groups, async ({ groupId }) => {
     try {
@@ -48,7 +58,11 @@ export async function syncGroups(
       return [{ topic: '', message: `the offsets of group ${groupId} are not copied: ${message}` }];
     }
   });
-  return [...unlisted, ...failures.flat()];
+  return [...unlisted, ...failures.flat()].map(asPending);
+}
+
+function asPending(problem: MirrorProblem): SyncProblem {
+  return { ...problem, severity: 'pending' };
 }
 
 function fetchGroupOffsets(client: Client, groupId: string, call: Call): Promise<readonly CommittedOffset[]> {

@@ -2,6 +2,7 @@ import type { NewTopicSpec, PartitionGrowth } from '@moldau/client';
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
 import { configDefinition, configProblem, keptValue } from '@moldau/settings';
 import { type ConfiguredTopic, configOf, inSource, isCopy, type Topic } from '../cluster/topics.ts';
+import { unmoved } from '../link/scope.ts';
 
 /**
  * Maximum number of partitions of a link. A report of the progress has all partitions, and one request asks a broker
@@ -48,9 +49,9 @@ export function planTopics(
   const blocked: TopicPlan['blocked'][number][] = [];
   const problems: MirrorProblem[] = [];
   const existing = new Map(topics.target.map((topic) => [topic.name, topic]));
-  const copies = topics.target.filter((topic) => isCopy(topic, link));
+  const copies = unmoved(link, topics.target).filter((topic) => isCopy(topic, link));
   let room = PARTITIONS_MAX - copies.reduce((sum, { partitionCount }) => sum + partitionCount, 0);
-  for (const original of topics.source) {
+  for (const original of unmoved(link, topics.source)) {
     const { name, topicId, partitionCount: partitions } = original;
     const copy = existing.get(name);
     const added = Math.max(partitions - (copy?.partitionCount ?? 0), 0);
@@ -81,6 +82,7 @@ export function copyConfigs(link: string, sourceTopicId: string): Record<string,
   return { 'mirror.state': 'mirroring', 'mirror.link': link, 'mirror.source.topic.id': sourceTopicId };
 }
 
+/** The cause, a semicolon, and the remedy. */
 const BLOCKED = {
   taken: 'this cluster has a topic of this name that is not a copy of this mirror; delete it, or mirror other topics',
   'too-many': `a mirror has at most ${PARTITIONS_MAX} partitions; use several mirrors`,
@@ -98,7 +100,7 @@ function findObstacle(
   return inSource(copy).topicId === original.topicId ? undefined : 'replaced';
 }
 
-function isCopied(name: string): boolean {
+export function isCopiedConfig(name: string): boolean {
   const definition = configDefinition('topic', name);
   return definition !== undefined && definition.fixed === undefined && !definition.isManaged && !OWN_CONFIGS.test(name);
 }
@@ -107,7 +109,7 @@ function copiedConfigs({ configs }: ConfiguredTopic): { values: Record<string, s
   const values: Record<string, string> = {};
   const differences: string[] = [];
   for (const { name, value, source } of configs.values()) {
-    if (!isCopied(name) || (source !== 'topic' && !COPIED_DEFAULTS.has(name))) continue;
+    if (!isCopiedConfig(name) || (source !== 'topic' && !COPIED_DEFAULTS.has(name))) continue;
     const kept = keptValue('topic', name, value);
     const problem = configProblem('topic', name, kept);
     const taken = problem === undefined ? kept : nearestValue(name, kept);
@@ -135,7 +137,7 @@ function configChanges(
 ): Record<string, string | undefined> {
   const changes: Record<string, string | undefined> = {};
   for (const { name, source } of copy.configs.values())
-    if (source === 'topic' && isCopied(name) && values[name] === undefined) changes[name] = undefined;
+    if (source === 'topic' && isCopiedConfig(name) && values[name] === undefined) changes[name] = undefined;
   for (const [name, value] of Object.entries(values)) if (configOf(copy, name) !== value) changes[name] = value;
   return changes;
 }

@@ -20,6 +20,12 @@ export interface WorldOptions {
   readonly superUsers?: Readonly<Record<string, readonly string[]>>;
 }
 
+interface FailoverOptions extends Pick<Parameters<typeof failOver>[0], 'step' | 'acceptsLoss'> {
+  readonly from?: Site;
+  readonly to?: Site;
+  readonly timeoutMs?: number;
+}
+
 /** One controller, its brokers, and a client. Its hosts begin with its name. */
 export class Site {
   readonly name: string;
@@ -234,9 +240,13 @@ export class MirrorWorld {
     await createLink(this.clusters(), { name: LINK, sourceAddresses: this.east.kafka, ...defaults, ...wanted }, CALL);
   }
 
-  failOver(isForced: boolean, { from = this.east, to = this.west, timeoutMs = CALL.timeoutMs } = {}) {
+  async failOver(
+    isForced: boolean,
+    { from = this.east, to = this.west, timeoutMs = CALL.timeoutMs, ...more }: FailoverOptions = {},
+  ) {
     const note = (text: string): void => void this.notes.push(text);
-    return failOver({ name: LINK, ...this.clusters(from, to), isForced, note }, { timeoutMs });
+    await using source = this.clusters(from, to).source;
+    return await failOver({ name: LINK, source, target: to.client, isForced, note, ...more }, { timeoutMs });
   }
 
   async status(site = this.west): Promise<LinkStatus> {

@@ -15,15 +15,32 @@ export function addMirror(program: Command, act: Act): void {
     .description('copies of the topics of another cluster; connect to the cluster that has the copies');
   const withSource = (verb: string, description: string): Command =>
     mirror
-      .command(`${verb} <name>`)
+      .command(verb.includes(' ') ? verb : `${verb} <name>`)
       .description(description)
       .option('--source <addresses>', 'Kafka listeners of the source, kafka://HOST:PORT,...')
       .option('--source-profile <name>', 'addresses, TLS and login of the source from this profile')
       .option('--source-config <file>', "TLS and login of the source from a properties file of Kafka's clients");
-  withSource('create', 'create a mirror and its read-only topics; mirror run fills them')
-    .requiredOption('--topics <patterns>', "names, or prefixes with *: 'orders,payments.*'", list)
-    .option('--groups <patterns>', "groups whose offsets are copied; '' for none", list, ['*'])
-    .option('--no-acls', 'do not copy ACLs')
+  const withScope = (verb: string, description: string): Command =>
+    withSource(verb, description)
+      .option('--topics <patterns>', "names, or prefixes with *: 'orders,payments.*'", list)
+      .option('--groups <patterns>', "groups whose offsets are copied; '' for none (default: '*')", list)
+      .option('--exclude-topics <patterns>', 'topics that are left out', list)
+      .option('--exclude-groups <patterns>', 'groups that are left out', list)
+      .option('--acls', 'copy ACLs (default)')
+      .option('--no-acls', 'do not copy ACLs')
+      .option('--quotas', 'copy quotas (default, if the rights allow it)')
+      .option('--no-quotas', 'do not copy quotas');
+  withScope(
+    'check [name]',
+    'list what will differ after a failover, with remedies; exit code 3 if anything does',
+  ).action((name: string | undefined, options, command: Command) =>
+    act(command, async (context) => (await import('./check.ts')).checkMirror(context, name, options)),
+  );
+  withScope('edit', 'change what a mirror copies; a list replaces the stored one').action(
+    (name: string, options, command: Command) =>
+      act(command, async (context) => (await links()).editMirror(context, name, options)),
+  );
+  withScope('create', 'create a mirror and its read-only topics; mirror run fills them')
     .option('--throttle <rate>', RATE_HELP, rate, 0)
     .action((name: string, options, command: Command) =>
       act(command, async (context) => (await links()).createMirror(context, name, options)),
@@ -68,13 +85,17 @@ export function addMirror(program: Command, act: Act): void {
       act(command, async (context) => (await recovery()).drillMirror(context, name, options)),
   );
   withSource('failover', 'close the source to producers, wait up to --timeout for lag 0, and make the copies writable')
+    .option('--topics <patterns>', 'move only these topics; the rest goes on being copied', list)
+    .option('--groups <patterns>', 'move only these groups; the rest goes on being copied', list)
+    .option('--fence', 'close the topics of Apache Kafka by an ACL; fail if the source cannot be closed')
+    .option('--accept-loss', 'wait only for the records, and go on if offsets, jobs or schemas are not copied')
     .option('--force', 'do not wait, and leave the source alone: for a source that is gone')
     .action((name: string, options, command: Command) =>
       act(command, async (context) => (await recovery()).failOverMirror(context, name, options)),
     );
   withSource('failback', 'on the old source: mirror the cluster that took over; asks before it drops records').action(
     (name: string, options, command: Command) =>
-      act(command, async (context) => (await recovery()).failBackMirror(context, name, options)),
+      act(command, async (context) => (await import('./failback.ts')).failBackMirror(context, name, options)),
   );
   mirror
     .command('delete <name>')

@@ -1,13 +1,13 @@
-import { changeLink, createLink, deleteLink, readLink } from '@moldau/mirror';
+import { changeLink, compareClusters, createLink, deleteLink, editLink, newLink, readLink } from '@moldau/mirror';
+import { usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
-import { openSource, openTarget, type SourceOptions } from './source.ts';
+import { noteDifferences } from './check.ts';
+import { DEFAULT_SCOPE, type ScopeOptions, scopeOf } from './scope.ts';
+import { openSource, openTarget } from './source.ts';
 import { listMirrors } from './status.ts';
 
-interface CreateOptions extends SourceOptions {
-  readonly topics: readonly string[];
-  readonly groups: readonly string[];
-  readonly acls: boolean;
+interface CreateOptions extends ScopeOptions {
   readonly throttle: number;
 }
 
@@ -22,19 +22,34 @@ const COPIES: readonly Column<CopyRow>[] = [
 ];
 
 export async function createMirror(context: Context, name: string, options: CreateOptions): Promise<number> {
-  const { topics, groups, acls: copiesAcls, throttle: bytesPerSecondMax } = options;
+  if (options.topics === undefined) throw usageError('the topics are missing', "add --topics, such as --topics '*'");
   const validateOnly = context.options.dryRun === true;
   const { client, named } = await openSource(context, options);
   await using source = client;
   const target = await openTarget(context);
-  const link = { name, ...named, topics, groups, copiesAcls, bytesPerSecondMax };
-  const created = await createLink({ source, target }, link, { ...context.call, validateOnly });
+  const link = { name, ...named, ...DEFAULT_SCOPE, ...scopeOf(options), bytesPerSecondMax: options.throttle };
+  const clusters = { source, target };
+  const created = await createLink(clusters, link, { ...context.call, validateOnly });
+  noteDifferences(context, await compareClusters(clusters, await newLink(clusters, link, context.call), context.call));
   if (created.length === 0) context.note('no topic of the source matches yet');
   context.note(
     validateOnly ? '--dry-run, nothing was created' : `to copy, keep this running: moldau mirror run ${name}`,
   );
   const items = created.map(({ name: topic, partitions = 0 }) => ({ topic, partitions }));
   return await context.show({ kind: 'MirroredTopicList', items, columns: COPIES });
+}
+
+export async function editMirror(context: Context, name: string, options: ScopeOptions): Promise<number> {
+  const change = scopeOf(options);
+  if (Object.keys(change).length === 0) throw usageError('nothing is to be changed', 'add an option such as --topics');
+  const validateOnly = context.options.dryRun === true;
+  const target = await openTarget(context);
+  await using source = (await openSource(context, options, await readLink(target, name, context.call))).client;
+  const clusters = { source, target };
+  const link = await editLink(clusters, name, change, { ...context.call, validateOnly });
+  noteDifferences(context, await compareClusters(clusters, link, context.call));
+  if (validateOnly) context.note('--dry-run, nothing was changed');
+  return await listMirrors(context, name);
 }
 
 export async function changeMirror(

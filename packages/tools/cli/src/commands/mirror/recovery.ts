@@ -1,11 +1,20 @@
 import { counted } from '@moldau/base';
 import type { Client } from '@moldau/client';
-import { drill, failBack, failOver, planFailback, type RecoveryPoint, readLink, type Surplus } from '@moldau/mirror';
+import {
+  compareClusters,
+  describeLinks,
+  drill,
+  failOver,
+  type RecoveryPoint,
+  readLink,
+  resolveStep,
+} from '@moldau/mirror';
 import type { MirrorLink } from '@moldau/proto';
-import { CliError } from '../../cli-error.ts';
+import { CliError, usageError } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
-import { type Column, Table } from '../../output/table.ts';
+import type { Column } from '../../output/table.ts';
 import { timeText } from '../../output/time-text.ts';
+import { noteDifferences } from './check.ts';
 import { openSource, openTarget, type SourceOptions } from './source.ts';
 
 const POINTS: readonly Column<RecoveryPoint>[] = [
@@ -17,19 +26,15 @@ const POINTS: readonly Column<RecoveryPoint>[] = [
   { header: 'ABORTED', value: (each) => each.abortedTransactions, right: true },
 ];
 
-const SURPLUS: readonly Column<Surplus>[] = [
-  { header: 'TOPIC', value: (each) => each.topic },
-  { header: 'PARTITION', value: (each) => each.partition, right: true },
-  { header: 'FROM', value: (each) => each.startOffset, right: true },
-  { header: 'END', value: (each) => each.endOffset, right: true },
-  { header: 'RECORDS', value: (each) => each.endOffset - each.startOffset, right: true },
-];
+interface FailoverOptions extends SourceOptions {
+  readonly force?: boolean;
+  readonly topics?: readonly string[];
+  readonly groups?: readonly string[];
+  readonly fence?: boolean;
+  readonly acceptLoss?: boolean;
+}
 
-export async function failOverMirror(
-  context: Context,
-  name: string,
-  options: SourceOptions & { readonly force?: boolean },
-): Promise<number> {
+export async function failOverMirror(context: Context, name: string, options: FailoverOptions): Promise<number> {
   const kind = 'RecoveryPointList';
   const target = await openTarget(context);
   const link = await readLink(target, name, context.call);
@@ -37,9 +42,21 @@ export async function failOverMirror(
   await using source = isForced
     ? await sourceIfAny(context, options, link)
     : (await openSource(context, options, link)).client;
+  const { topics, groups, fence: fences, acceptLoss: acceptsLoss } = options;
+  if (isForced && fences) throw usageError('--force leaves the source alone, so it excludes --fence');
+  const wanted = (topics ?? groups) && { topics: topics ?? [], groups: groups ?? [] };
+  const step = wanted && (await resolveStep(target, link, wanted, context.call));
+  // An interrupted failover continues without the source.
+  if (source === undefined || isForced || link.state !== 'active') await noteReported(context, target, name);
+  else noteDifferences(context, await compareClusters({ source, target }, link, context.call));
+  const ended = step
+    ? `the mirroring of ${[...step.topics.map((it) => `topic ${it}`), ...step.groups.map((it) => `group ${it}`)].join(', ')}`
+    : `mirror ${name}`;
+  const closing =
+    step?.topics.length === 0 ? '' : ': the topics of the source become read-only, and their copies writable';
   const what = isForced
-    ? `this ends mirror ${name} at once: records that are not copied yet will be missing, and the source stays writable`
-    : `this ends mirror ${name}: the topics of the source become read-only, and their copies writable`;
+    ? `this ends ${ended} at once: records that are not copied yet will be missing, and the source stays writable`
+    : `this ends ${ended}${closing}`;
   if (context.options.dryRun === true) {
     context.note(`${what}: --dry-run, nothing was changed; see also moldau mirror drill`);
     return await context.show({ kind, items: [], columns: POINTS });
@@ -48,15 +65,24 @@ export async function failOverMirror(
   const startedMs = context.io.nowMs();
   const how =
     isForced || source === undefined ? ({ isForced: true, source } as const) : ({ isForced, source } as const);
-  const items = await failOver({ name, target, note: (text) => context.note(text), ...how }, context.call);
+  const items = await failOver(
+    { name, target, step, fences, acceptsLoss, note: (text) => context.warn(text), ...how },
+    context.call,
+  );
   context.note(`failed over in ${Math.round(context.io.nowMs() - startedMs)} ms; ${missingText(items)}`);
-  return await context.show({ kind, items, columns: POINTS });
+  const errors = (isForced ? [] : items.filter(({ missingRecords }) => missingRecords > 0)).map((each) => ({
+    code: 'FAILED',
+    message: `${each.topic}/${each.partition} has moved, but a producer has written to the source from offset ${each.endOffset} on`,
+    hint: 'move that producer here, and send these records again',
+  }));
+  return await context.show({ kind, items, columns: POINTS, errors });
 }
 
 export async function drillMirror(context: Context, name: string, options: SourceOptions): Promise<number> {
   const target = await openTarget(context);
   await using source = await sourceIfAny(context, options, await readLink(target, name, context.call));
   const { points, startedMs, recoveryMs } = await drill({ source, target }, name, context.call);
+  await noteReported(context, target, name);
   const oldestMs = points.reduce((oldest, { completeMs }) => Math.min(oldest, completeMs ?? -Infinity), startedMs);
   const age = oldestMs === -Infinity ? '' : `, from the last ${((startedMs - oldestMs) / 1000).toFixed(1)} s at most`;
   context.note(`recovery point: ${missingText(points)}${age}`);
@@ -71,28 +97,9 @@ export async function drillMirror(context: Context, name: string, options: Sourc
   });
 }
 
-export async function failBackMirror(context: Context, name: string, options: SourceOptions): Promise<number> {
-  const { client, named } = await openSource(context, options);
-  await using source = client;
-  const clusters = { source, target: await openTarget(context) };
-  const plan = await planFailback(clusters, { name, ...named }, context.call);
-  const { surplus, topics } = plan;
-  const count = surplus.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0);
-  const dropped = new Set(surplus.map(({ topic }) => topic));
-  const loss = `, and drops ${counted(count, 'record')} that only this cluster has: it deletes ${counted(dropped.size, 'topic')} here to copy all again`;
-  const what = `this turns ${counted(topics.length, 'topic')} of this cluster into read-only copies${count > 0 ? loss : ''}`;
-  if (context.options.dryRun === true) context.note(`${what}: --dry-run, nothing was changed`);
-  else {
-    if (count > 0 && context.options.yes !== true)
-      context.io.stderr.write(new Table(SURPLUS, { headers: true }).rows(surplus));
-    const undo = count > 0 ? 'This cannot be undone: the dropped records are not kept' : 'A failover undoes it';
-    await context.confirm(`${what}. ${undo}`, count > 0 ? { text: name, what: 'the name of the mirror' } : undefined);
-    await failBack(clusters, plan, context.call);
-    context.note(
-      `to copy, keep this running: moldau mirror run ${name}; to move the producers back: moldau mirror failover ${name}`,
-    );
-  }
-  return await context.show({ kind: 'DroppedRecordsList', items: surplus, columns: SURPLUS });
+/** Names what the mirror does not copy, as a copier last found it. */
+async function noteReported(context: Context, target: Client, name: string): Promise<void> {
+  for (const { differences } of await describeLinks(target, name, context.call)) noteDifferences(context, differences);
 }
 
 /** In an emergency, a missing profile or secret must not be in the way. */

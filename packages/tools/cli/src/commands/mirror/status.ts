@@ -10,6 +10,7 @@ import {
 import { EXIT } from '../../cli-error.ts';
 import type { Context } from '../../context.ts';
 import type { Column } from '../../output/table.ts';
+import { noteDifferences } from './check.ts';
 import { openTarget } from './source.ts';
 
 const LAG: readonly Column<MirrorLag>[] = [
@@ -57,6 +58,7 @@ export async function mirrorStatus(
   options: { readonly partitions?: boolean },
 ): Promise<number> {
   const found = await findLinks(context, name);
+  for (const { differences } of found) noteDifferences(context, differences);
   const errors = found.flatMap(({ problems }) =>
     problems.map(({ topic, message }) => ({
       code: 'FAILED',
@@ -81,14 +83,21 @@ async function findLinks(context: Context, name: string | undefined): Promise<Li
 function mirrorRow({ link, isCopierRunning, partitions, problems }: LinkStatus) {
   const { name, state, sourceAddresses: source, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax } = link;
   const settings = { source, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax };
-  return { name, state, ...settings, isCopierRunning, ...totalLag(partitions), problems: problems.length };
+  const { excludedTopics, excludedGroups, movedGroups, copiesQuotas } = link;
+  const scope = { excludedTopics, excludedGroups, movedGroups, copiesQuotas };
+  return { name, state, ...settings, ...scope, isCopierRunning, ...totalLag(partitions), problems: problems.length };
 }
 
 function topicRows({ link, partitions, problems }: LinkStatus) {
   const troubled = new Set(problems.map(({ topic }) => topic));
-  return topicLags(partitions).map(({ topic, ...lag }) => ({
-    topic,
-    state: troubled.has(topic) ? 'problem' : link.state,
-    ...lag,
-  }));
+  const lags = new Map(topicLags(partitions).map((lag) => [lag.topic, { state: link.state, ...lag }]));
+  for (const { topic, endOffsets } of link.failoverPoints)
+    lags.set(topic, {
+      topic,
+      partitions: endOffsets.length,
+      ...totalLag([]),
+      ...lags.get(topic),
+      state: 'failed-over',
+    });
+  return [...lags.values()].map((row) => ({ ...row, state: troubled.has(row.topic) ? 'problem' : row.state }));
 }

@@ -1,0 +1,32 @@
+import type { MirrorDifference } from '@moldau/proto';
+import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
+import type { StateSync, SyncRound } from '../sync/state-sync.ts';
+import { STATE_SYNCS } from '../sync/state-syncs.ts';
+import { settingDifferences } from './setting-differences.ts';
+import { topicDifferences } from './topic-differences.ts';
+
+const CHECKS: readonly Pick<StateSync, 'name' | 'differences'>[] = [
+  { name: 'topics', differences: topicDifferences },
+  { name: 'settings', differences: settingDifferences },
+  ...STATE_SYNCS,
+];
+
+/** Lists what programs will find different in the target after a failover, and what could not be compared. */
+export async function findDifferences(
+  clusters: Clusters,
+  of: Pick<SyncRound, 'link' | 'store'>,
+  call: Call,
+): Promise<MirrorDifference[]> {
+  const found = CHECKS.map(async ({ name, differences }) => {
+    try {
+      return await differences(clusters, of, call);
+    } catch (error) {
+      const { code, message } = failureOf(error, call.signal);
+      const remedy = code.endsWith('AUTHORIZATION_FAILED')
+        ? 'run moldau mirror check as a user who may describe them in both clusters'
+        : 'compare them yourself, or run moldau mirror check later';
+      return [{ kind: name, message: `the ${name} of the clusters could not be compared: ${message}`, remedy }];
+    }
+  });
+  return (await Promise.all(found)).flat();
+}

@@ -1,0 +1,68 @@
+import { groupBy } from '@moldau/base';
+import type { MirrorDifference } from '@moldau/proto';
+import { configDefinition } from '@moldau/settings';
+import type { Call, Clusters } from '../cluster/call.ts';
+import { reservedTopicIn } from '../cluster/name-patterns.ts';
+import { someNames } from '../cluster/some-names.ts';
+import { type ConfiguredTopic, listTopics, sourceTopics, targetTopics, withConfigs } from '../cluster/topics.ts';
+import { selectsTopic, unmoved } from '../link/scope.ts';
+import type { SyncRound } from '../sync/state-sync.ts';
+import { isCopiedConfig, planTopics } from '../sync/topic-plan.ts';
+
+interface TopicDifference extends MirrorDifference {
+  readonly topic: string;
+}
+
+/** Lists the topics and their configs that the link does not copy as they are. @throws MoldauError */
+export async function topicDifferences(
+  { source, target }: Clusters,
+  { link }: Pick<SyncRound, 'link'>,
+  call: Call,
+): Promise<MirrorDifference[]> {
+  const originals = await withConfigs(source, unmoved(link, await sourceTopics(source, link, call)), call);
+  const existing = await targetTopics(target, link, call);
+  const copies = new Map(existing.map((topic) => [topic.name, topic]));
+  const { blocked, problems } = planTopics(link, { source: originals, target: existing });
+  const others = (await listTopics(source, call)).topics.filter(
+    ({ name }) => !selectsTopic(link, name) && reservedTopicIn(name) === undefined,
+  );
+  const found: TopicDifference[] = [
+    ...others.map(({ name }) => ({
+      kind: 'topics',
+      topic: name,
+      message: 'not selected by this mirror',
+      remedy: 'add those that your programs need to --topics',
+    })),
+    ...blocked.map(({ topic, message: both }) => {
+      const [message = '', remedy = ''] = both.split('; ');
+      return { kind: 'topics', topic, message, remedy };
+    }),
+    ...problems.map((problem) => ({
+      ...problem,
+      kind: 'limits',
+      remedy: 'set a value that Moldau accepts in the source, and see whether your programs work with it',
+    })),
+    ...originals.flatMap((original) => uncopiedConfigs(original, copies.get(original.name))),
+  ];
+  return [...groupBy(found, ({ message }) => message).values()].flatMap((alike) =>
+    alike.slice(0, 1).map(({ kind, message, remedy }) => ({
+      kind,
+      message: `${someNames(alike.map(({ topic }) => topic))}: ${message}`,
+      remedy,
+    })),
+  );
+}
+
+function uncopiedConfigs(original: ConfiguredTopic, copy: ConfiguredTopic | undefined): TopicDifference[] {
+  return [...original.configs.values()].flatMap(({ name, value, source }) => {
+    if (source !== 'topic' || isCopiedConfig(name) || name.endsWith('.throttled.replicas')) return [];
+    const definition = configDefinition('topic', name);
+    const own = definition?.fixed === undefined ? copy?.configs.get(name)?.value : definition.defaultValue;
+    if (definition?.isManaged || own === value) return [];
+    const remedy =
+      definition === undefined
+        ? 'Moldau has no such config: make sure that nothing depends on it'
+        : (definition.fixed ?? `it depends on the cluster. To keep it: moldau topic config set TOPIC ${name}=${value}`);
+    return { kind: 'configs', topic: original.name, message: `${name}=${value} is not copied`, remedy };
+  });
+}

@@ -1,0 +1,22 @@
+import { type Client, MoldauError } from '@moldau/client';
+import { allowsFullMirrors } from '@moldau/metadata';
+import { type Call, hasCode } from './call.ts';
+
+const RAISE_LEVEL = 'upgrade all nodes and copiers, and raise metadata.version of this cluster to 17';
+
+/** Whether the target's `metadata.version` allows the fields and requests of level 17. @throws MoldauError */
+export async function hasFullMirrors(target: Client, call: Call): Promise<boolean> {
+  try {
+    const { levels } = await target.admin().describeFeatures(call);
+    return allowsFullMirrors(new Map(levels.map(({ name, level }) => [name, level])));
+  } catch (error) {
+    if (hasCode(error, 'UNSUPPORTED_VERSION')) return false;
+    throw error;
+  }
+}
+
+/** @throws MoldauError UNSUPPORTED_VERSION */
+export async function requireFullMirrors(target: Client, what: string, call: Call): Promise<void> {
+  if (!(await hasFullMirrors(target, call)))
+    throw new MoldauError('UNSUPPORTED_VERSION', `${what} needs level 17 of metadata.version: ${RAISE_LEVEL}`);
+}

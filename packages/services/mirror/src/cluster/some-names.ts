@@ -1,0 +1,7 @@
+const NAMES_MAX = 5;
+
+/** Returns the first names for a message, and the number of the others. */
+export function someNames(names: readonly string[]): string {
+  const others = names.length - NAMES_MAX;
+  return names.slice(0, NAMES_MAX).join(', ') + (others > 0 ? ` and ${others} more` : '');
+}

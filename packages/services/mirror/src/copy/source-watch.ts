@@ -1,0 +1,78 @@
+import type { AbortSignalLike } from '@moldau/base';
+import { delay, partsOf } from '@moldau/client/parts';
+import { type MirrorLink, MirrorProgress } from '@moldau/proto';
+import { findDifferences } from '../check/differences.ts';
+import { type Call, type Clusters, failureOf } from '../cluster/call.ts';
+import { hasFullMirrors } from '../cluster/level.ts';
+import { sourceTopics } from '../cluster/topics.ts';
+import type { LinkStore } from '../link/link-store.ts';
+import { isWorking } from '../link/scope.ts';
+import { findLateWrites } from './late-writes.ts';
+
+const ROUND_MS = 5_000;
+const DIFFERENCES_EVERY_MS = 60_000;
+const CALL_MS = 10_000;
+/** Number of findings of each kind in a report, which must stay small. `moldau mirror check` lists all differences. */
+const FINDINGS_MAX = 50;
+
+type Findings = Pick<MirrorProgress, 'differences' | 'lateWrites'>;
+
+/** Looks at the source for what the link does not copy. While the source is gone, the last findings stand. */
+export class SourceWatch {
+  readonly #clusters: Clusters;
+  readonly #store: LinkStore;
+  readonly #name: string;
+  #found: Partial<Findings> = {};
+  #compared: { readonly link: MirrorLink; readonly atMs: number } | undefined;
+
+  constructor(clusters: Clusters, store: LinkStore, name: string) {
+    this.#clusters = clusters;
+    this.#store = store;
+    this.#name = name;
+  }
+
+  get findings(): Findings {
+    const { differences = [], lateWrites = [] } = { ...this.#store.progress(this.#name), ...this.#found };
+    return { differences, lateWrites };
+  }
+
+  /** @throws MoldauError when the signal aborts */
+  async run(signal: AbortSignalLike): Promise<never> {
+    const { timers, logger } = partsOf(this.#clusters.target).ports;
+    for (;;) {
+      await delay(timers, ROUND_MS, signal);
+      try {
+        await this.#look({ timeoutMs: CALL_MS, signal });
+      } catch (error) {
+        // Before a failover the copier reports a silent cluster. After it, the source is expected to go away.
+        logger.debug('the source cannot be inspected', { reason: failureOf(error, signal).message });
+      }
+    }
+  }
+
+  async #look(call: Call): Promise<void> {
+    const link = this.#store.find(this.#name);
+    if (link === undefined || !(await hasFullMirrors(this.#clusters.target, call))) return;
+    const lateWrites = (await findLateWrites(this.#clusters, link, call)).slice(0, FINDINGS_MAX);
+    const known = new Set(this.findings.lateWrites.map(({ topic }) => topic));
+    for (const { topic, message } of lateWrites.filter((each) => !known.has(each.topic)))
+      partsOf(this.#clusters.target).ports.logger.warn('the mirror has a problem', { topic, problem: message });
+    this.#found = { ...this.#found, lateWrites };
+    if (isWorking(link)) return await this.#compare(link, call);
+    // Nothing else reports after a failover.
+    const last = this.#store.progress(link.name) ?? MirrorProgress.create({});
+    if (JSON.stringify(last.lateWrites) !== JSON.stringify(lateWrites) && this.#store.isCurrent(link))
+      await this.#store.putProgress(link.name, { ...last, lateWrites }, call);
+  }
+
+  async #compare(link: MirrorLink, call: Call): Promise<void> {
+    const atMs = partsOf(this.#clusters.target).ports.clock.nowMs();
+    const last = this.#compared;
+    if (last !== undefined && this.#store.isCurrent(last.link) && atMs - last.atMs < DIFFERENCES_EVERY_MS) return;
+    const differences = await findDifferences(this.#clusters, { link, store: this.#store }, call);
+    // Fails if the source has gone meanwhile. A forced failover then needs the earlier findings.
+    await sourceTopics(this.#clusters.source, link, call);
+    this.#found = { ...this.#found, differences: differences.slice(0, FINDINGS_MAX) };
+    this.#compared = { link, atMs };
+  }
+}

@@ -1,0 +1,29 @@
+/** Which topics and groups a link copies, and which of them have moved to the target. */
+import type { MirrorLink } from '@moldau/proto';
+import { matches, matchesTopic } from '../cluster/name-patterns.ts';
+
+/** Whether the topic belongs to the link. It may have moved. */
+export function selectsTopic({ topics, excludedTopics }: MirrorLink, name: string): boolean {
+  return matchesTopic(topics, name) && !matches(excludedTopics, name);
+}
+
+/** Whether the link copies the offsets of the group. */
+export function copiesGroup({ groups, excludedGroups, movedGroups }: MirrorLink, groupId: string): boolean {
+  return matches(groups, groupId) && !matches(excludedGroups, groupId) && !matches(movedGroups, groupId);
+}
+
+/** Returns the names of the topics whose failover has begun or ended. Copiers leave them alone. */
+export function movedTopics({ movingTopics, failoverPoints }: MirrorLink): Set<string> {
+  return new Set([...movingTopics, ...failoverPoints.map(({ topic }) => topic)]);
+}
+
+/** Returns the topics whose failover has not begun. */
+export function unmoved<T extends { readonly name: string }>(link: MirrorLink, topics: readonly T[]): T[] {
+  const moved = movedTopics(link);
+  return topics.filter(({ name }) => !moved.has(name));
+}
+
+/** Whether a failover of the whole link has not begun. */
+export function isWorking({ state }: MirrorLink): boolean {
+  return state === 'active' || state === 'paused';
+}

@@ -1,0 +1,87 @@
+/** Closes topics of the source to producers: in Moldau by their config, in Apache Kafka by an ACL. */
+import { type Acl, MoldauError } from '@moldau/client';
+import { aclKey } from '@moldau/metadata';
+import { type Call, type Clusters, failureOf, hasCode } from '../cluster/call.ts';
+import { requireFullMirrors } from '../cluster/level.ts';
+import { type ConfiguredTopic, setConfigs } from '../cluster/topics.ts';
+import type { LinkStore } from '../link/link-store.ts';
+import { appliesToTopic, fenceAcl } from '../sync/acl-plan.ts';
+
+export interface Fence {
+  /** Of the link. */
+  readonly name: string;
+  readonly store: LinkStore;
+  readonly topics: readonly ConfiguredTopic[];
+  /** Whether the user has asked for a fence. Only then ACLs are changed, and a failure ends the failover. */
+  readonly isRequired: boolean;
+  readonly note: (text: string) => void;
+}
+
+/** Some topics may be closed even if this fails. @throws MoldauError */
+export async function closeSource(clusters: Clusters, fence: Fence, call: Call): Promise<void> {
+  const { name, topics, isRequired, note } = fence;
+  if (topics.length === 0) return;
+  if (!isMoldau(topics)) {
+    if (isRequired) return await denyWrites(clusters, fence, call);
+    return note(
+      'the source is not closed to producers (it has no read-only topics): stop them yourself, or use --fence',
+    );
+  }
+  try {
+    await setConfigs(clusters.source, topics, () => ({ 'mirror.state': 'stopped', 'mirror.link': name }), call);
+  } catch (error) {
+    if (isRequired) throw error;
+    note(`the source is not closed to producers (${failureOf(error, call.signal).message}): stop them yourself`);
+  }
+}
+
+/** Undoes {@link closeSource}, or tells the user how to. */
+export async function reopenSource({ source }: Clusters, fence: Fence, call: Call): Promise<void> {
+  const { name, store, topics, note } = fence;
+  try {
+    if (isMoldau(topics))
+      return await setConfigs(source, topics, () => ({ 'mirror.state': undefined, 'mirror.link': undefined }), call);
+    const names = new Set(topics.map((topic) => topic.name));
+    const fenced = store.link(name).fencedTopics.filter((topic) => names.has(topic));
+    if (fenced.length === 0) return;
+    await source.admin().deleteAcls(fenced.map(fenceAcl), call);
+    await store.updateLink(name, (link) => ({ fencedTopics: link.fencedTopics.filter((it) => !names.has(it)) }), call);
+  } catch (error) {
+    const how = isMoldau(topics)
+      ? 'run moldau topic config unset TOPIC mirror.state mirror.link there'
+      : 'delete their ACLs that deny Write to User:* there';
+    note(`topics of the source may still be read-only (${failureOf(error, undefined).message}): ${how}`);
+  }
+}
+
+/** Only Moldau describes this config. */
+function isMoldau(topics: readonly ConfiguredTopic[]): boolean {
+  return topics.some(({ configs }) => configs.has('durability'));
+}
+
+async function denyWrites({ source, target }: Clusters, { name, store, topics }: Fence, call: Call): Promise<void> {
+  await requireFullMirrors(target, '--fence', call);
+  let acls: readonly Acl[];
+  try {
+    acls = await source.admin().describeAcls({ resourceType: 'topic' }, call);
+  } catch (error) {
+    if (!hasCode(error, 'SECURITY_DISABLED')) throw error;
+    throw fenceError('the source has no authorizer. Stop its producers, and leave out --fence');
+  }
+  // Such a topic is used by super users, whom no ACL stops, or by everyone, whom its first ACL locks out.
+  const open = topics.find((topic) => !acls.some((acl) => appliesToTopic(acl, topic.name)));
+  if (open !== undefined)
+    throw fenceError(
+      `topic ${open.name} has no ACL in the source, so a denial would also lock out its readers. Allow them to read it first`,
+    );
+  const existing = new Set(acls.map(aclKey));
+  const added = topics.map((topic) => topic.name).filter((topic) => !existing.has(aclKey(fenceAcl(topic))));
+  if (added.length === 0) return;
+  // First, or a copier would copy the denials.
+  await store.updateLink(name, (link) => ({ fencedTopics: [...new Set([...link.fencedTopics, ...added])] }), call);
+  await source.admin().createAcls(added.map(fenceAcl), call);
+}
+
+function fenceError(why: string): MoldauError {
+  return new MoldauError('POLICY_VIOLATION', `nothing was failed over, because --fence cannot work: ${why}`);
+}

@@ -1,0 +1,34 @@
+import { type Client, MoldauError } from '@moldau/client';
+import type { MirrorLink } from '@moldau/proto';
+import type { Call } from '../cluster/call.ts';
+import { requireFullMirrors } from '../cluster/level.ts';
+import { matches } from '../cluster/name-patterns.ts';
+import { listCopies } from '../cluster/topics.ts';
+import { copiesGroup, isWorking, movedTopics } from '../link/scope.ts';
+
+/** The part of a link that a failover moves, while the rest goes on being copied. Names, or prefixes with `*`. */
+export interface Step {
+  readonly topics: readonly string[];
+  readonly groups: readonly string[];
+}
+
+/**
+ * Checks that each name of a step means something, and returns it with the names of its topics in place of patterns.
+ *
+ * @throws MoldauError
+ */
+export async function resolveStep(target: Client, link: MirrorLink, step: Step, call: Call): Promise<Step> {
+  const invalid = (why: string): MoldauError => new MoldauError('INVALID_ARGUMENT', `nothing was failed over: ${why}`);
+  await requireFullMirrors(target, 'a failover of single topics or groups', call);
+  if (!isWorking(link)) throw invalid(`mirror ${link.name} is ${link.state} as a whole`);
+  if (step.topics.length + step.groups.length === 0) throw invalid('no topic and no group is named');
+  const copies = (await listCopies(target, link, call)).map(({ name }) => name);
+  const topics = [...new Set([...copies, ...movedTopics(link)])];
+  const noTopic = step.topics.find((pattern) => !topics.some((name) => matches([pattern], name)));
+  if (noTopic !== undefined) throw invalid(`mirror ${link.name} has no copy of ${noTopic}. See moldau mirror status`);
+  const listed = step.groups.length === 0 ? [] : await target.admin().listGroups(call);
+  const groups = listed.map(({ groupId }) => groupId).filter((id) => copiesGroup({ ...link, movedGroups: [] }, id));
+  const noGroup = step.groups.find((pattern) => !groups.some((id) => matches([pattern], id)));
+  if (noGroup !== undefined) throw invalid(`mirror ${link.name} has copied no group ${noGroup}. See moldau group list`);
+  return { topics: topics.filter((name) => matches(step.topics, name)), groups: step.groups };
+}

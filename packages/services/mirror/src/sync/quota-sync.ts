@@ -1,0 +1,95 @@
+import { counted } from '@moldau/base';
+import { type Client, PartialFailureError, type QuotaAlteration } from '@moldau/client';
+import { quotaEntityOf, quotaEntityParts } from '@moldau/client/parts';
+import { type MirroredQuota, MirroredQuotas } from '@moldau/proto';
+import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
+import { hasFullMirrors } from '../cluster/level.ts';
+import type { Entry } from '../link/link-store.ts';
+import { planQuotas, type QuotaPlan, quotaText } from './quota-plan.ts';
+import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
+
+const OWNED: Entry<MirroredQuotas> = { kind: 'quotas', codec: MirroredQuotas };
+const RIGHTS = 'DescribeConfigs on the source cluster, and AlterConfigs on this one';
+/** Shows whether the user may change quotas. It is only validated. */
+const PROBE: QuotaAlteration = { entity: { user: null }, values: { producer_byte_rate: null } };
+
+/** Copies the quotas of clients. One that somebody has set in the target stays. */
+export const QUOTA_SYNC: StateSync = {
+  name: 'quotas',
+  everyMs: 5_000,
+  copy: syncQuotas,
+
+  async differences(clusters, of, call) {
+    const kind = 'quotas';
+    if (of.link.copiesQuotas)
+      return (await compareQuotas(clusters, of, call)).overridden.map((quota) => ({
+        kind,
+        message: `the source has the quota ${quotaText(quota)}, but this cluster has its own value`,
+        remedy: 'to follow the source, remove the quota here',
+      }));
+    const { length } = await quotasOf(clusters.source, call);
+    const remedy = `set them here, or add --quotas with moldau mirror edit, which needs ${RIGHTS}`;
+    return length === 0 ? [] : [{ kind, message: `the mirror does not copy ${counted(length, 'quota')}`, remedy }];
+  },
+
+  async admit({ source, target }, link, call) {
+    if (!link.copiesQuotas || !(await hasFullMirrors(target, call))) return { ...link, copiesQuotas: false };
+    try {
+      await quotasOf(source, call);
+      await target.admin().alterQuotas([PROBE], { ...call, validateOnly: true });
+      return link;
+    } catch (error) {
+      const { code } = failureOf(error, call.signal);
+      if (code !== 'CLUSTER_AUTHORIZATION_FAILED' && code !== 'UNSUPPORTED_VERSION') throw error;
+      return { ...link, copiesQuotas: false };
+    }
+  },
+
+  async reverse(_, { link, store, oldStore }, call) {
+    const owned = oldStore.get(OWNED, link.name);
+    if (link.copiesQuotas && owned !== undefined) await store.put(OWNED, link.name, owned, call);
+  },
+};
+
+async function syncQuotas(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+  const { link, store, mayChange } = round;
+  if (!link.copiesQuotas) return [];
+  const { set, removed, owned } = await compareQuotas(clusters, round, call);
+  // The old and the new value are recorded first, so the quota stays the link's wherever this round ends.
+  const quotas = [...owned, ...set];
+  const recorded = store.get(OWNED, link.name)?.quotas ?? [];
+  const isRecorded = quotas.map(quotaText).join() === recorded.map(quotaText).join();
+  if ((isRecorded && set.length + removed.length === 0) || !(await mayChange())) return [];
+  if (!isRecorded) await store.put(OWNED, link.name, { quotas }, call);
+  const changes = [...set.map((quota) => [quota, quota.value] as const), ...removed.map((it) => [it, null] as const)];
+  const problems = await mapConcurrently(changes, async ([quota, value]): Promise<SyncProblem[]> => {
+    try {
+      const change = { entity: quotaEntityOf(quota.entity), values: { [quota.key]: value } };
+      await clusters.target.admin().alterQuotas([change], call);
+      return [];
+    } catch (error) {
+      if (!(error instanceof PartialFailureError)) throw error;
+      const why = error.outcomes[0]?.error?.message;
+      return [{ topic: '', message: `the quota ${quotaText(quota)} is not copied: ${why}`, severity: 'harmless' }];
+    }
+  });
+  return problems.flat();
+}
+
+async function compareQuotas(
+  clusters: Clusters,
+  { link, store }: Pick<SyncRound, 'link' | 'store'>,
+  call: Call,
+): Promise<QuotaPlan> {
+  const source = await quotasOf(clusters.source, call);
+  const target = await quotasOf(clusters.target, call);
+  // After the quotas: another copier records a value before it sets it.
+  await store.refresh(call);
+  return planQuotas({ source, target, recorded: store.get(OWNED, link.name)?.quotas ?? [] });
+}
+
+async function quotasOf(client: Client, call: Call): Promise<MirroredQuota[]> {
+  return (await client.admin().describeQuotas({}, call)).flatMap(({ entity, values }) =>
+    Object.entries(values).map(([key, value]) => ({ entity: quotaEntityParts('entity', entity), key, value })),
+  );
+}

@@ -1,0 +1,37 @@
+import { counted } from '@moldau/base';
+import { failBack, planFailback, type Surplus } from '@moldau/mirror';
+import type { Context } from '../../context.ts';
+import { type Column, Table } from '../../output/table.ts';
+import { openSource, openTarget, type SourceOptions } from './source.ts';
+
+const SURPLUS: readonly Column<Surplus>[] = [
+  { header: 'TOPIC', value: (each) => each.topic },
+  { header: 'PARTITION', value: (each) => each.partition, right: true },
+  { header: 'FROM', value: (each) => each.startOffset, right: true },
+  { header: 'END', value: (each) => each.endOffset, right: true },
+  { header: 'RECORDS', value: (each) => each.endOffset - each.startOffset, right: true },
+];
+
+export async function failBackMirror(context: Context, name: string, options: SourceOptions): Promise<number> {
+  const { client, named } = await openSource(context, options);
+  await using source = client;
+  const clusters = { source, target: await openTarget(context) };
+  const plan = await planFailback(clusters, { name, ...named }, context.call);
+  const { surplus, topics } = plan;
+  const count = surplus.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0);
+  const dropped = new Set(surplus.map(({ topic }) => topic));
+  const loss = `, and drops ${counted(count, 'record')} that only this cluster has: it deletes ${counted(dropped.size, 'topic')} here to copy all again`;
+  const what = `this turns ${counted(topics.length, 'topic')} of this cluster into read-only copies${count > 0 ? loss : ''}`;
+  if (context.options.dryRun === true) context.note(`${what}: --dry-run, nothing was changed`);
+  else {
+    if (count > 0 && context.options.yes !== true)
+      context.io.stderr.write(new Table(SURPLUS, { headers: true }).rows(surplus));
+    const undo = count > 0 ? 'This cannot be undone: the dropped records are not kept' : 'A failover undoes it';
+    await context.confirm(`${what}. ${undo}`, count > 0 ? { text: name, what: 'the name of the mirror' } : undefined);
+    await failBack(clusters, plan, context.call);
+    context.note(
+      `to copy, keep this running: moldau mirror run ${name}; to move the producers back: moldau mirror failover ${name}`,
+    );
+  }
+  return await context.show({ kind: 'DroppedRecordsList', items: surplus, columns: SURPLUS });
+}

@@ -1,0 +1,31 @@
+import type { LinkScope } from '@moldau/mirror';
+import type { SourceOptions } from './source.ts';
+
+/** The options that say what a mirror copies. */
+export interface ScopeOptions extends SourceOptions {
+  readonly topics?: readonly string[];
+  readonly groups?: readonly string[];
+  readonly excludeTopics?: readonly string[];
+  readonly excludeGroups?: readonly string[];
+  readonly acls?: boolean;
+  readonly quotas?: boolean;
+}
+
+export const DEFAULT_SCOPE: Pick<LinkScope, 'topics' | 'groups' | 'copiesAcls'> = {
+  topics: ['*'],
+  groups: ['*'],
+  copiesAcls: true,
+};
+
+/** Returns the fields of a link for which an option is given. */
+export function scopeOf(options: ScopeOptions): Partial<LinkScope> {
+  const { topics, groups, excludeTopics, excludeGroups, acls, quotas } = options;
+  return {
+    ...(topics && { topics }),
+    ...(groups && { groups }),
+    ...(excludeTopics && { excludedTopics: excludeTopics }),
+    ...(excludeGroups && { excludedGroups: excludeGroups }),
+    ...(acls !== undefined && { copiesAcls: acls }),
+    ...(quotas !== undefined && { copiesQuotas: quotas }),
+  };
+}
