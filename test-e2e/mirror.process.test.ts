@@ -128,9 +128,15 @@ test('mirror command: creates, copies, reports, drills, fails over and fails bac
 
   await onEast(['produce', 'orders', '-p', '0'], 'stray\n');
   const failback = ['mirror', 'failback', 'dr', '--source', west.local.kafkaBootstrap.join()];
-  expect(await onEast(failback)).toMatchObject({ code: 2, err: expect.stringContaining('drops 1 record') });
+  expect(await onEast(failback)).toMatchObject({ code: 2, err: expect.stringContaining('moves up to 1 record') });
   expect((await onEast(['consume', 'orders', '--until-end'])).out).toContain('stray');
-  expect(await onEast([...failback, '-y'])).toMatchObject({ code: 0 });
+  expect(await onEast([...failback, '-y'])).toMatchObject({
+    code: 0,
+    err: expect.stringContaining('saved 1 record of orders: moldau consume __failback.1.orders --until-end'),
+  });
+  expect((await onEast(['consume', '__failback.1.orders', '--until-end'])).out).toBe('stray\n');
+  // No copier runs, so these records have stayed.
+  expect((await onEast(['consume', 'orders', '--until-end'])).out).toBe('a\nb\nc\nd\n');
   expect(await onEast(['produce', 'orders'], 'x\n')).toMatchObject({
     err: expect.stringContaining('read-only mirror'),
   });

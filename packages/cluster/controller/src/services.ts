@@ -16,6 +16,7 @@ import { renewLeaders } from './managers/renewals.ts';
 import { alterPartition, electLeaders, reportReplicas } from './managers/replication.ts';
 import { beginRestore, continueRestore, createFromHeads, openStore } from './managers/restores.ts';
 import { alterScramCredentials } from './managers/scram-credentials.ts';
+import { removeTail } from './managers/tail-removals.ts';
 import { confirmKeeper, resetStore } from './managers/tiers.ts';
 import { createPartitions, createTopics, deleteTopics } from './managers/topics.ts';
 import type { QuorumController } from './quorum-controller.ts';
@@ -77,6 +78,7 @@ export function controllerHandlers(
     decided(service.beginAdoption, beginAdoption, () => requested('a recovery from the bucket')),
     decided(service.finishAdoption, finishAdoption),
     decided(service.renewLeaders, renewLeaders, () => ({ text: 'a deletion of its topic was not completed' })),
+    decided(service.removeTail, removeTail, () => requested('a failback')),
     decided(service.resetStore, resetStore),
     decided(service.confirmKeeper, confirmKeeper),
     decided(service.openStore, (image, _request, context) => openStore(image, context)),

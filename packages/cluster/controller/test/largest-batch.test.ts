@@ -35,6 +35,7 @@ function largest(replicationFactor: number): ClusterImage {
           addingReplicas: [],
           removingReplicas: [],
           isRecoveringFromBucket: false,
+          tailRemoval: undefined,
         },
       },
     }),

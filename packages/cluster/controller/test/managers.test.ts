@@ -452,6 +452,7 @@ describe('leader election', () => {
             replicas: undefined,
             bumpLeaderEpoch: false,
             isRecoveringFromBucket: undefined,
+            tailRemoval: undefined,
             moved: undefined,
             addingReplicas: undefined,
             removingReplicas: undefined,

@@ -48,6 +48,7 @@ export { type MoveRequest, moveReplicas } from './placement/move-replicas.ts';
 export { type PlacementBroker, type PlacementRequest, placeReplicas } from './placement/place-replicas.ts';
 export { topicSizeProblem } from './placement/topic-size.ts';
 export { assignmentProblem } from './placement/validate-assignment.ts';
+export { parseSavedTopicName, savedTopicName } from './saved-topic-name.ts';
 export { ShardedMap } from './sharded-map.ts';
 export { AffectedTopics, brokersText, firstPartitions } from './timeline/affected-topics.ts';
 export { LoadMeter, PATIENCE_MS_MAX } from './timeline/load-meter.ts';

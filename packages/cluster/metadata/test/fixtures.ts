@@ -117,6 +117,7 @@ export function partitionState(
     addingReplicas: [],
     removingReplicas: [],
     isRecoveringFromBucket: false,
+    tailRemoval: undefined,
     ...fields,
   };
 }

@@ -64,6 +64,7 @@ test('optional fields: an absent field differs from 0 and from an empty message'
             replicas: undefined,
             bumpLeaderEpoch: false,
             isRecoveringFromBucket: undefined,
+            tailRemoval: undefined,
             moved: undefined,
             addingReplicas: undefined,
             removingReplicas: undefined,

@@ -1,5 +1,6 @@
 export type { Call, Clusters } from './cluster/call.ts';
 export { Copier } from './copy/copier.ts';
+export type { SavedRecords } from './failback/saved-topics.ts';
 export { type Drill, drill } from './operations/drill.ts';
 export { type FailbackPlan, failBack, planFailback, type Surplus } from './operations/failback.ts';
 export { failOver, type RecoveryPoint } from './operations/failover.ts';

@@ -5,9 +5,11 @@ import { leaderInstead } from '../requests/leadership.ts';
 import { appendMirrored, describeMirrored, promoteMirrored } from '../requests/mirrored-partitions.ts';
 import type { RequestContext } from '../requests/request-context.ts';
 import type { Services } from '../requests/services.ts';
+import { truncateMirrored } from '../requests/truncate-mirrored.ts';
 
 /** The requests of copiers and of failovers. */
-export function mirrorHandlers({ requests: context, authorizer }: Services): RpcHandler[] {
+export function mirrorHandlers(services: Services): RpcHandler[] {
+  const { requests: context, authorizer } = services;
   const handler = <Request extends MirroredPartition>(
     method: UnaryMethod<Request, MirroredResult>,
     serve: (context: RequestContext, access: Access, request: Request) => Promise<Partial<MirroredResult>>,
@@ -25,6 +27,7 @@ export function mirrorHandlers({ requests: context, authorizer }: Services): Rpc
     });
   return [
     handler(MirrorApiService.describeMirrored, describeMirrored),
+    handler(MirrorApiService.truncateMirrored, (_, access, request) => truncateMirrored(services, access, request)),
     handler(MirrorApiService.appendMirrored, appendMirrored),
     handler(MirrorApiService.promoteMirrored, promoteMirrored),
   ];

@@ -27,6 +27,11 @@ export class FirstBatch {
     return startOffset === this.#start ? this.#base : startOffset;
   }
 
+  /** Called when other batches may get the offsets of the known one. */
+  forget(): void {
+    this.#start = -1;
+  }
+
   /**
    * Finds the first batch, if necessary on the disk. The log start offset may move meanwhile, so the result may be
    * outdated again. @throws RequestError

@@ -28,6 +28,7 @@ import { FirstBatch } from './first-batch.ts';
 import { History } from './history.ts';
 import type { PartitionContext } from './partition-context.ts';
 import { PartitionLeader } from './partition-leader.ts';
+import { dropTail } from './removed-tail.ts';
 
 // One replica on this broker, and the only writer of its log. Its role follows the applied metadata:
 //
@@ -82,6 +83,8 @@ export class Partition implements TurnTask {
   queued = false;
   /** While its topic is being deleted, the partition rejects batches: an undelete would lack them. */
   closure: { readonly id: number } | undefined;
+  /** The leader epoch of the last removal of a tail for which the log was checked. */
+  checkedRemovalEpoch: LeaderEpoch = -1;
   readonly topicId: TopicId;
   readonly partition: PartitionId;
   readonly topic: string;
@@ -407,6 +410,20 @@ export class Partition implements TurnTask {
     if (end < log.endOffset) this.#context.counters.truncations++;
     const lacksValues = end < log.compactedEnd && !this.mayBeElected(this.nodeId);
     await this.#change(() => (lacksValues ? log.resetTo(0, [], NO_PRODUCERS) : log.truncateTo(end)));
+  }
+
+  /**
+   * Drops the records that a failback has removed. The replica must be idle. After a failure it stays so, because it
+   * must not serve them.
+   */
+  async removeTail(offset: Offset): Promise<void> {
+    assert(this.#role.kind === 'idle', 'only an idle replica drops a removed tail');
+    assert(!this.#changing, 'only one truncation or reset runs at a time');
+    this.#changing = true;
+    await dropTail(this.log, offset, { isTiered: this.#tierId !== '', isEligible: this.mayBeElected(this.nodeId) });
+    this.firstBatch.forget();
+    this.#changing = false;
+    this.#context.changed(this);
   }
 
   /** Empties the log and starts it where the leader's log begins. Durable when resolved. */

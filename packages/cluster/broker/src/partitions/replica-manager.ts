@@ -7,6 +7,7 @@ import {
   type NodeId,
   type PartitionId,
   type Ports,
+  RequestError,
   type TopicId,
   uuidToBytes,
 } from '@moldau/base';
@@ -33,6 +34,7 @@ import type { DataDirectories } from './directories/data-directories.ts';
 import type { ReplicaId } from './directories/move-ledger.ts';
 import { Partition } from './partition.ts';
 import type { PartitionContext } from './partition-context.ts';
+import { hasRemovedTail } from './removed-tail.ts';
 
 /** A replica that the metadata assigns to this broker. Its log may not be open yet. */
 interface AssignedReplica {
@@ -282,6 +284,7 @@ export class ReplicaManager {
     const wasOfTier = isOfTier(partition);
     partition.setTierId(topicById(image, state.topicId)?.tierId ?? '');
     partition.update(state, config);
+    if (this.#beginTailRemoval(partition)) return;
     if (state.leader === this.#nodeId && state.isRecoveringFromBucket) {
       if (partition.role.kind === 'follower') this.#events.unfollows(partition);
       partition.beginRecoveryFromBucket();
@@ -296,6 +299,24 @@ export class ReplicaManager {
       this.#events.follows(partition);
     }
     if (wasOfTier || isOfTier(partition)) this.#events.tiers(partition);
+  }
+
+  /** Returns whether the replica must first drop records that a failback has removed. It gets its role after that. */
+  #beginTailRemoval(partition: Partition): boolean {
+    const { log, state, config, topic } = partition;
+    const { tailRemoval } = state;
+    if (tailRemoval === undefined || tailRemoval.leaderEpoch === partition.checkedRemovalEpoch) return false;
+    partition.checkedRemovalEpoch = tailRemoval.leaderEpoch;
+    if (!hasRemovedTail(log, state, config)) return false;
+    const fields = { topic, partition: state.partition, offset: tailRemoval.offset, endOffset: log.endOffset };
+    this.#logger.info('replica drops the records that a failback has removed', fields);
+    this.#standDown(partition);
+    partition.removeTail(tailRemoval.offset).catch((err: unknown) => {
+      // After these errors the replica is deleted, or offline with its directory.
+      if (!(err instanceof DiskError || err instanceof RequestError)) this.#ports.stopProcess(err);
+      this.#logger.warn('replica cannot drop the records that a failback has removed', { ...fields, err });
+    });
+    return true;
   }
 
   #standDown(partition: Partition): void {

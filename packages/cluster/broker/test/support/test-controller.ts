@@ -138,6 +138,7 @@ export class TestController {
             addingReplicas: [],
             removingReplicas: [],
             isRecoveringFromBucket: false,
+            tailRemoval: undefined,
           },
         },
       });
@@ -242,6 +243,7 @@ const NO_CHANGE = {
   replicas: undefined,
   bumpLeaderEpoch: false,
   isRecoveringFromBucket: undefined,
+  tailRemoval: undefined,
   moved: undefined,
   addingReplicas: undefined,
   removingReplicas: undefined,

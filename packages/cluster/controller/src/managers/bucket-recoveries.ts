@@ -17,7 +17,6 @@ import {
 } from '@moldau/proto';
 import { type Decision, decideEach, electable, OK, rejection, unknownPartition } from './decision.ts';
 
-/** The leader stays, in a new epoch. The others may have what it discards, so none of them stays eligible. */
 export function beginAdoption(image: ClusterImage, request: BeginAdoptionRequest): Decision<AdoptionResponse> {
   return decideEach(request.partitions, (name) => {
     const topic = topicByName(image, name.topic);
@@ -31,17 +30,25 @@ export function beginAdoption(image: ClusterImage, request: BeginAdoptionRequest
     if (state.leader === NO_LEADER)
       return rejection('LEADER_NOT_AVAILABLE', 'It has no leader. Start its brokers, or request an unclean election.');
     if (state.isRecoveringFromBucket) return OK;
-    const { topicId, partition, isr, elr, leader } = state;
-    const ineligible = [...isr, ...elr].filter((id) => id !== leader);
-    const context = partitionContext(image, topic.name, electable(image));
-    const change = changePartition(state, { election: 'when-needed', ineligible }, context);
-    return PartitionChangeRecord.create({
-      ...change,
-      topicId,
-      partition,
-      bumpLeaderEpoch: true,
-      isRecoveringFromBucket: true,
-    });
+    return bucketRecoveryStart(image, topic.name, state);
+  });
+}
+
+/**
+ * Returns the change that begins a recovery from the bucket. The leader stays, in a new epoch. The others may have what
+ * it discards, so none of them stays eligible.
+ */
+export function bucketRecoveryStart(image: ClusterImage, topic: string, state: PartitionState): PartitionChangeRecord {
+  const { topicId, partition, isr, elr, leader } = state;
+  const ineligible = [...isr, ...elr].filter((id) => id !== leader);
+  const context = partitionContext(image, topic, electable(image));
+  const change = changePartition(state, { election: 'when-needed', ineligible }, context);
+  return PartitionChangeRecord.create({
+    ...change,
+    topicId,
+    partition,
+    bumpLeaderEpoch: true,
+    isRecoveringFromBucket: true,
   });
 }
 

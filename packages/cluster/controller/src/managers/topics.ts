@@ -404,6 +404,7 @@ function partitionRecord(
         addingReplicas: [],
         removingReplicas: [],
         isRecoveringFromBucket,
+        tailRemoval: undefined,
       },
     },
   };

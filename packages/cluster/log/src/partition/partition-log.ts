@@ -162,7 +162,13 @@ export interface PartitionLog extends LogStatus {
    * @throws RequestError when the log was deleted or closed while its segments were read. The journal must not record a
    *   truncation of a log after its deletion.
    */
-  truncateTo(offset: Offset): Promise<void>;
+  truncateTo(
+    offset: Offset,
+    options?: {
+      /** Rebuilds the producer state even if it names no truncated batch: the producers of old batches have expired. */
+      readonly rebuildsProducers: boolean;
+    },
+  ): Promise<void>;
 
   /**
    * Truncates the log before the damage, so that the rest can be fetched again. Empties the log when it is unknown what

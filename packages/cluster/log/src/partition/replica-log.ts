@@ -359,7 +359,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
     return limits.withAborted === true ? { ...result, aborted: this.#recentAborts(from, result) } : result;
   }
 
-  async truncateTo(offset: Offset): Promise<void> {
+  async truncateTo(offset: Offset, options?: { readonly rebuildsProducers: boolean }): Promise<void> {
     assert(offset >= this.#at.start, 'a log is truncated at or above its start', { offset, start: this.#at.start });
     if (offset >= this.#at.end) return;
     while (this.#departure?.freeze !== undefined) await this.#departure.freeze.ended;
@@ -377,7 +377,7 @@ export class ReplicaLog implements PartitionLog, HostedLog, WrittenLog, CheckedL
       this.#truncateMemory(boundary);
       this.#journal({ kind: 'truncate', log: this.number, durableEnd: this.#at.flushed, endOffset: boundary });
       const durable = this.#host.durable();
-      if (this.#producers.reachesBeyond(boundary)) {
+      if (options?.rebuildsProducers || this.#producers.reachesBeyond(boundary)) {
         this.#stableMax = stableMax;
         this.writer.keepStartState();
         await Promise.all([this.#rebuildUnlessDamaged(), durable]);

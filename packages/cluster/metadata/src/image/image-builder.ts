@@ -374,6 +374,7 @@ export class ImageBuilder {
       addingReplicas: trimmed(record.addingReplicas),
       removingReplicas: trimmed(record.removingReplicas),
       isRecoveringFromBucket: record.isRecoveringFromBucket,
+      tailRemoval: record.tailRemoval,
     });
     changed.add(record.partition);
   }
@@ -394,6 +395,7 @@ export class ImageBuilder {
       addingReplicas: change.addingReplicas?.brokerIds ?? before.addingReplicas,
       removingReplicas: change.removingReplicas?.brokerIds ?? before.removingReplicas,
       isRecoveringFromBucket: change.isRecoveringFromBucket ?? before.isRecoveringFromBucket,
+      tailRemoval: tailRemovalAfter(before, change),
     };
     changed.add(change.partition);
   }
@@ -480,4 +482,9 @@ function withDirectory(replicas: readonly ReplicaState[], to: ReplicaDirectory |
   return replicas.map((replica) =>
     replica.brokerId === to.brokerId ? { ...replica, directoryId: to.directoryId } : replica,
   );
+}
+
+function tailRemovalAfter(before: PartitionState, change: PartitionChangeRecord): PartitionState['tailRemoval'] {
+  const removal = change.tailRemoval ?? before.tailRemoval;
+  return removal?.isInBucket && change.isRecoveringFromBucket === false ? { ...removal, isInBucket: false } : removal;
 }

@@ -7,6 +7,7 @@ import type {
   PartitionId,
   TopicId,
 } from '@moldau/base';
+import type { TailRemoval } from '@moldau/proto';
 
 /**
  * Directory id of an offline replica: its broker is running but cannot reach the directory, because the disk is full,
@@ -55,6 +56,8 @@ export interface PartitionState {
   readonly removingReplicas: readonly NodeId[];
   /** Whether the leader must make its log agree with the bucket before it serves. No other replica is in the ISR. */
   readonly isRecoveringFromBucket: boolean;
+  /** The latest removal of records by a failback. */
+  readonly tailRemoval: TailRemoval | undefined;
 }
 
 export function hasReplica(partition: PartitionState, brokerId: NodeId): boolean {

@@ -37,7 +37,8 @@ export function* imageToBatches(
 /** Nearly all records are partitions. Their size is bounded without encoding them a second time. */
 function encodedBytesMax(whole: MetadataRecord): number {
   const { record } = whole;
-  if (record?.kind !== 'partition') return MetadataRecord.encode(whole).length;
+  if (record?.kind !== 'partition' || record.value.tailRemoval !== undefined)
+    return MetadataRecord.encode(whole).length;
   let bytes = PARTITION_NUMBERS_BYTES_MAX + record.value.topicId.length;
   for (const { directoryId, incarnationId } of record.value.replicas)
     bytes += REPLICA_NUMBERS_BYTES_MAX + directoryId.length + incarnationId.length;

@@ -93,7 +93,7 @@ function decide(
       : inOrder(partition.isr, order, target);
   const isEnough = meetsMinimum(isr, wanted.assignment, context);
   const elr = elected.unclean || isEnough ? [] : known.filter((id) => !isr.includes(id));
-  const { topicId, leaderEpoch, partitionEpoch, isRecoveringFromBucket } = partition;
+  const { topicId, leaderEpoch, partitionEpoch, isRecoveringFromBucket, tailRemoval } = partition;
   const { leader } = elected;
   return {
     topicId,
@@ -107,6 +107,7 @@ function decide(
     addingReplicas,
     removingReplicas,
     isRecoveringFromBucket,
+    tailRemoval,
   };
 }
 
@@ -172,6 +173,7 @@ function toRecord(
     addingReplicas: addingChanged ? { brokerIds: after.addingReplicas } : undefined,
     removingReplicas: removingChanged ? { brokerIds: after.removingReplicas } : undefined,
     isRecoveringFromBucket: undefined,
+    tailRemoval: undefined,
   };
 }
 

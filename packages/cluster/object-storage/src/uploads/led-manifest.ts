@@ -106,7 +106,19 @@ export class LedManifest {
   }
 
   get needsTruncation(): boolean {
-    return this.isCurrent && this.isOpen && this.isRecoveringFromBucket && this.manifest.truncation !== undefined;
+    const isTooLong = this.manifest.truncation !== undefined || this.hasRemovedTail;
+    return this.isCurrent && this.isOpen && this.isRecoveringFromBucket && isTooLong;
+  }
+
+  /** The offset from which a failback removes the records, until the recovery from the bucket has ended. */
+  get removedFrom(): Offset | undefined {
+    const { tailRemoval } = this.partition.state;
+    return tailRemoval?.isInBucket ? tailRemoval.offset : undefined;
+  }
+
+  /** Whether the manifest still reaches into the records that a failback removes. */
+  get hasRemovedTail(): boolean {
+    return this.manifest.end > (this.removedFrom ?? Infinity);
   }
 
   get config(): RemoteConfig {

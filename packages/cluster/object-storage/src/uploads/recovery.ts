@@ -45,20 +45,23 @@ export function chooseWholeDownloads({ limits: { roundBytes } }: TieringContext,
 
 /**
  * Has the storage coordinator save the manifests, in the bucket, if a recovery is about to replace local records with
- * those that the manifests name.
+ * those that the manifests name, or if a failback has removed records.
  */
 export async function prepareRecoveries(
   { commits, coordinator }: TieringContext,
   leds: readonly LedManifest[],
 ): Promise<void> {
-  const replaced = leds.filter((led) => led.manifest.truncation === undefined && needsRecords(led));
+  const replaced = leds.filter(
+    (led) => led.manifest.truncation === undefined && !led.hasRemovedTail && needsRecords(led),
+  );
   // If the first upload of a log is unfinished, mark it as finished, because no disk has the records from which it
   // could start again.
   const changes = replaced
     .filter(({ manifest }) => manifest.end < manifest.firstCopyEnd)
     .map((led) => ({ led, base: led.manifest, next: { ...led.manifest, firstCopyEnd: led.manifest.end } }));
   await commits.commit(changes);
-  if (replaced.every(({ unsavedAt }) => unsavedAt === undefined)) return;
+  const shortened = leds.filter((led) => led.removedFrom !== undefined && !led.hasRemovedTail);
+  if ([...replaced, ...shortened].every(({ unsavedAt }) => unsavedAt === undefined)) return;
   await coordinator.save();
   await commits.refresh();
 }
@@ -71,7 +74,7 @@ export async function recoverFromBucket(context: TieringContext, led: LedManifes
   const { partition, manifest } = led;
   const { log } = partition;
   checkRecovering(led);
-  if (manifest.truncation !== undefined)
+  if (manifest.truncation !== undefined || led.hasRemovedTail)
     throw (
       led.failure ??
       new RequestError(
@@ -79,6 +82,7 @@ export async function recoverFromBucket(context: TieringContext, led: LedManifes
         "the partition's records in the bucket are not truncated to the chosen offset or time yet",
       )
     );
+  if (led.removedFrom !== undefined) await settleTailRemoval(led);
   if (needsRecords(led)) {
     if (!led.isOpen || led.unsavedAt !== undefined || manifest.end < manifest.firstCopyEnd)
       throw new RequestError('COORDINATOR_NOT_AVAILABLE', "the partition's manifest is not in the bucket yet");
@@ -96,6 +100,19 @@ export async function recoverFromBucket(context: TieringContext, led: LedManifes
   log.setHighWatermark(manifest.end);
   await flushed(context.ports, led);
   return true;
+}
+
+/** Checks that the bucket has lost a failback's tail for good, and empties a log that lacks an open transaction. */
+async function settleTailRemoval(led: LedManifest): Promise<void> {
+  const { partition, manifest } = led;
+  // A storage coordinator that reloads its state would bring the tail back.
+  if (!led.isOpen || led.unsavedAt !== undefined)
+    throw new RequestError('COORDINATOR_NOT_AVAILABLE', "the partition's manifest is not in the bucket yet");
+  // A transaction whose marker was in the tail is open again, and its first records may be evicted.
+  const { startOffset, endOffset } = partition.log;
+  if (startOffset <= manifest.stableEnd || endOffset > manifest.end) return;
+  await partition.startOver({ offset: 0, epochs: [], producerState: NO_PRODUCERS });
+  checkRecovering(led);
 }
 
 /**

@@ -10,7 +10,7 @@ import type { ManifestChange } from './manifest-commits.ts';
 import { retained, retainedOnDisk } from './retention.ts';
 import { noteDamage, type TieringContext } from './tiering-context.ts';
 import type { LocalLog } from './tree/local-batches.ts';
-import { performTruncation } from './tree/truncation.ts';
+import { performTruncation, withoutTail, withTruncation } from './tree/truncation.ts';
 import { isRepackDue, upload } from './tree/upload.ts';
 
 /** How many partitions a round of uploads works on at once. Each may hold a few extents in memory. */
@@ -87,8 +87,8 @@ export async function uploadRound(
 }
 
 /**
- * Truncates the restored and forked partitions that are not truncated yet. Their new blobs share one object in the
- * bucket.
+ * Truncates the restored and forked partitions that are not truncated yet, and those whose tail a failback removes.
+ * Their new blobs share one object in the bucket.
  */
 export async function truncationRound(context: TieringContext, leds: readonly LedManifest[]): Promise<void> {
   const { limits, ports, cache, commits } = context;
@@ -98,6 +98,11 @@ export async function truncationRound(context: TieringContext, leds: readonly Le
     const job = { out, checksum: ports.checksum, wallMs: Math.floor(ports.clock.wallMs()) };
     const goesOn = (): boolean => out.bytes < COMMIT_ROUNDS * limits.roundBytes && !out.hasFailed;
     const { changes, outage } = await gather(context, left, goesOn, (led) => {
+      const { removedFrom } = led;
+      if (removedFrom !== undefined) {
+        led.wantedStart = Math.min(led.wantedStart, removedFrom);
+        return withoutTail(new RemoteLog(cache, withTruncation(led.manifest, { end: removedFrom })), out);
+      }
       const onLoss = givesUpDamage(led, ports.clock.nowMs())
         ? (lost: DamagedRange) => noteDamage(context, led, lost)
         : undefined;

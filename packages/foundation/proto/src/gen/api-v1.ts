@@ -7734,6 +7734,50 @@ export const AppendMirroredRequest: MessageCodec<AppendMirroredRequest> = messag
   },
 });
 
+export interface TruncateMirroredRequest {
+  readonly topicId: string;
+  readonly partition: number;
+  /** The first offset to remove. It must not lie within a batch. */
+  readonly offset: number;
+  /** If the log ends elsewhere beyond `offset`, nothing is changed, and the error is INVALID_RECORD_STATE. */
+  readonly expectedEnd: number;
+}
+export const TruncateMirroredRequest: MessageCodec<TruncateMirroredRequest> = messageCodec<TruncateMirroredRequest>({
+  empty: () => ({ topicId: '', partition: 0, offset: 0, expectedEnd: 0 }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.offset !== 0) int64Write(w.uint32(24), m.offset);
+    if (m.expectedEnd !== 0) int64Write(w.uint32(32), m.expectedEnd);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let partition: number = 0;
+    let offset: number = 0;
+    let expectedEnd: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          offset = int64Read(r);
+          break;
+        case 32:
+          expectedEnd = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, partition, offset, expectedEnd };
+  },
+});
+
 export interface MirroredResult {
   readonly errorCode: number;
   readonly message: string;
@@ -8910,12 +8954,18 @@ export const BackupApiService: {
 export const MirrorApiService: {
   /** Answered when all records of the leader are replicated. */
   readonly describeMirrored: UnaryMethod<MirroredPartition, MirroredResult>;
+  /**
+   * Needs mirror.state=stopped, mirror.source.topic.id, and level 17 of metadata.version. Begins to remove the last
+   * records on all replicas. Repeat it until `end_offset` of the result is at most `offset`.
+   */
+  readonly truncateMirrored: UnaryMethod<TruncateMirroredRequest, MirroredResult>;
   /** Needs mirror.state=mirroring. Answered when the batches are replicated. */
   readonly appendMirrored: UnaryMethod<AppendMirroredRequest, MirroredResult>;
   /** Needs mirror.state=stopped. Aborts the open transactions, and forgets the producers of the other cluster. */
   readonly promoteMirrored: UnaryMethod<MirroredPartition, MirroredResult>;
 } = {
   describeMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/DescribeMirrored', request: MirroredPartition, response: MirroredResult },
+  truncateMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/TruncateMirrored', request: TruncateMirroredRequest, response: MirroredResult },
   appendMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/AppendMirrored', request: AppendMirroredRequest, response: MirroredResult },
   promoteMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/PromoteMirrored', request: MirroredPartition, response: MirroredResult },
 };

@@ -1698,6 +1698,74 @@ export const RenewLeadersRequest: MessageCodec<RenewLeadersRequest> = messageCod
   },
 });
 
+export interface RemoveTailRequest {
+  readonly topicId: string;
+  readonly partition: number;
+  /** The removal ends this epoch, so a repeated or late request fails. */
+  readonly leaderEpoch: number;
+  /** The first offset to remove. */
+  readonly offset: number;
+}
+export const RemoveTailRequest: MessageCodec<RemoveTailRequest> = messageCodec<RemoveTailRequest>({
+  empty: () => ({ topicId: '', partition: 0, leaderEpoch: 0, offset: 0 }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.leaderEpoch !== 0) w.uint32(24).int32(m.leaderEpoch);
+    if (m.offset !== 0) int64Write(w.uint32(32), m.offset);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let partition: number = 0;
+    let leaderEpoch: number = 0;
+    let offset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          leaderEpoch = r.int32();
+          break;
+        case 32:
+          offset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, partition, leaderEpoch, offset };
+  },
+});
+
+export interface RemoveTailResponse {
+  readonly metadataOffset: number;
+}
+export const RemoveTailResponse: MessageCodec<RemoveTailResponse> = messageCodec<RemoveTailResponse>({
+  empty: () => ({ metadataOffset: 0 }),
+  write(w, m) {
+    if (m.metadataOffset !== 0) int64Write(w.uint32(8), m.metadataOffset);
+  },
+  read(r, end) {
+    let metadataOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          metadataOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { metadataOffset };
+  },
+});
+
 export interface AdoptedPartition {
   readonly topicId: string;
   readonly partition: number;
@@ -4008,6 +4076,8 @@ export const ControllerService: {
   readonly finishAdoption: UnaryMethod<FinishAdoptionRequest, AdoptionResponse>;
   /** Gives the leaders a new epoch, in which no deletion that was prepared in the named one can succeed. */
   readonly renewLeaders: UnaryMethod<RenewLeadersRequest, AdoptionResponse>;
+  /** A leader asks that all replicas drop the last records of a stopped copy. From level 17 of metadata.version on. */
+  readonly removeTail: UnaryMethod<RemoveTailRequest, RemoveTailResponse>;
   /**
    * Draws new ids for the cluster folder (store) and all tiered topics. Records that are only in the bucket are given
    * up.
@@ -4055,6 +4125,7 @@ export const ControllerService: {
   beginAdoption: { kind: 'unary', path: '/moldau.controller.v1.Controller/BeginAdoption', request: BeginAdoptionRequest, response: AdoptionResponse },
   finishAdoption: { kind: 'unary', path: '/moldau.controller.v1.Controller/FinishAdoption', request: FinishAdoptionRequest, response: AdoptionResponse },
   renewLeaders: { kind: 'unary', path: '/moldau.controller.v1.Controller/RenewLeaders', request: RenewLeadersRequest, response: AdoptionResponse },
+  removeTail: { kind: 'unary', path: '/moldau.controller.v1.Controller/RemoveTail', request: RemoveTailRequest, response: RemoveTailResponse },
   resetStore: { kind: 'unary', path: '/moldau.controller.v1.Controller/ResetStore', request: ResetStoreRequest, response: ResetStoreResponse },
   confirmKeeper: { kind: 'unary', path: '/moldau.controller.v1.Controller/ConfirmKeeper', request: ConfirmKeeperRequest, response: ConfirmKeeperResponse },
   openStore: { kind: 'unary', path: '/moldau.controller.v1.Controller/OpenStore', request: OpenStoreRequest, response: StorageChangeResponse },

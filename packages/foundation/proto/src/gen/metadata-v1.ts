@@ -882,9 +882,11 @@ export interface PartitionRecord {
   readonly removingReplicas: readonly number[];
   /** The leader must make its log agree with the bucket before it serves. From level 15 of metadata.version on. */
   readonly isRecoveringFromBucket: boolean;
+  /** The latest one. From level 17 of metadata.version on. */
+  readonly tailRemoval: TailRemoval | undefined;
 }
 export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<PartitionRecord>({
-  empty: () => ({ topicId: '', partition: 0, replicas: [], isr: [], elr: [], leader: 0, leaderEpoch: 0, partitionEpoch: 0, addingReplicas: [], removingReplicas: [], isRecoveringFromBucket: false }),
+  empty: () => ({ topicId: '', partition: 0, replicas: [], isr: [], elr: [], leader: 0, leaderEpoch: 0, partitionEpoch: 0, addingReplicas: [], removingReplicas: [], isRecoveringFromBucket: false, tailRemoval: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -913,6 +915,7 @@ export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<Parti
       w.ldelim();
     }
     if (m.isRecoveringFromBucket !== false) w.uint32(88).bool(m.isRecoveringFromBucket);
+    if (m.tailRemoval !== undefined) writeNested(w, 98, TailRemoval, m.tailRemoval);
   },
   read(r, end) {
     let topicId: string = '';
@@ -926,6 +929,7 @@ export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<Parti
     const addingReplicas: number[] = [];
     const removingReplicas: number[] = [];
     let isRecoveringFromBucket: boolean = false;
+    let tailRemoval: TailRemoval | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -974,11 +978,54 @@ export const PartitionRecord: MessageCodec<PartitionRecord> = messageCodec<Parti
         case 88:
           isRecoveringFromBucket = r.bool();
           break;
+        case 98:
+          tailRemoval = readNested(r, TailRemoval);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, replicas, isr, elr, leader, leaderEpoch, partitionEpoch, addingReplicas, removingReplicas, isRecoveringFromBucket };
+    return { topicId, partition, replicas, isr, elr, leader, leaderEpoch, partitionEpoch, addingReplicas, removingReplicas, isRecoveringFromBucket, tailRemoval };
+  },
+});
+
+/** A failback has removed the last records of a partition. Each replica drops them before it leads or follows. */
+export interface TailRemoval {
+  /** The first removed offset. */
+  readonly offset: number;
+  /** The epoch that began with the removal. Only batches of earlier epochs are dropped. */
+  readonly leaderEpoch: number;
+  /** The bucket may still have the records. It becomes false when the recovery from the bucket ends. */
+  readonly isInBucket: boolean;
+}
+export const TailRemoval: MessageCodec<TailRemoval> = messageCodec<TailRemoval>({
+  empty: () => ({ offset: 0, leaderEpoch: 0, isInBucket: false }),
+  write(w, m) {
+    if (m.offset !== 0) int64Write(w.uint32(8), m.offset);
+    if (m.leaderEpoch !== 0) w.uint32(16).int32(m.leaderEpoch);
+    if (m.isInBucket !== false) w.uint32(24).bool(m.isInBucket);
+  },
+  read(r, end) {
+    let offset: number = 0;
+    let leaderEpoch: number = 0;
+    let isInBucket: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          offset = int64Read(r);
+          break;
+        case 16:
+          leaderEpoch = r.int32();
+          break;
+        case 24:
+          isInBucket = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { offset, leaderEpoch, isInBucket };
   },
 });
 
@@ -1042,9 +1089,10 @@ export interface PartitionChangeRecord {
   readonly addingReplicas: BrokerList | undefined;
   readonly removingReplicas: BrokerList | undefined;
   readonly isRecoveringFromBucket: boolean | undefined;
+  readonly tailRemoval: TailRemoval | undefined;
 }
 export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messageCodec<PartitionChangeRecord>({
-  empty: () => ({ topicId: '', partition: 0, isr: undefined, elr: undefined, leader: undefined, replicas: undefined, bumpLeaderEpoch: false, moved: undefined, addingReplicas: undefined, removingReplicas: undefined, isRecoveringFromBucket: undefined }),
+  empty: () => ({ topicId: '', partition: 0, isr: undefined, elr: undefined, leader: undefined, replicas: undefined, bumpLeaderEpoch: false, moved: undefined, addingReplicas: undefined, removingReplicas: undefined, isRecoveringFromBucket: undefined, tailRemoval: undefined }),
   write(w, m) {
     if (m.topicId !== '') w.uint32(10).string(m.topicId);
     if (m.partition !== 0) w.uint32(16).int32(m.partition);
@@ -1057,6 +1105,7 @@ export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messag
     if (m.addingReplicas !== undefined) writeNested(w, 74, BrokerList, m.addingReplicas);
     if (m.removingReplicas !== undefined) writeNested(w, 82, BrokerList, m.removingReplicas);
     if (m.isRecoveringFromBucket !== undefined) w.uint32(88).bool(m.isRecoveringFromBucket);
+    if (m.tailRemoval !== undefined) writeNested(w, 98, TailRemoval, m.tailRemoval);
   },
   read(r, end) {
     let topicId: string = '';
@@ -1070,6 +1119,7 @@ export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messag
     let addingReplicas: BrokerList | undefined = undefined;
     let removingReplicas: BrokerList | undefined = undefined;
     let isRecoveringFromBucket: boolean | undefined = undefined;
+    let tailRemoval: TailRemoval | undefined = undefined;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -1106,11 +1156,14 @@ export const PartitionChangeRecord: MessageCodec<PartitionChangeRecord> = messag
         case 88:
           isRecoveringFromBucket = r.bool();
           break;
+        case 98:
+          tailRemoval = readNested(r, TailRemoval);
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { topicId, partition, isr, elr, leader, replicas, bumpLeaderEpoch, moved, addingReplicas, removingReplicas, isRecoveringFromBucket };
+    return { topicId, partition, isr, elr, leader, replicas, bumpLeaderEpoch, moved, addingReplicas, removingReplicas, isRecoveringFromBucket, tailRemoval };
   },
 });
 

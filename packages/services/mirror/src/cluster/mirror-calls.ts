@@ -35,6 +35,23 @@ export function describeInState(
   });
 }
 
+/** Removes the records of a stopped copy from `offset` on. Resolves when a leader serves without them. @throws MoldauError */
+export function truncateMirrored(
+  target: Client,
+  at: CopyPartition,
+  tail: { readonly offset: Offset; readonly expectedEnd: Offset },
+  call: Call,
+): Promise<void> {
+  const request = { ...at, ...tail };
+  return withDeadline(target, call, async (signal) => {
+    for (;;) {
+      const { endOffset } = await askLeader(target, MirrorApiService.truncateMirrored, request, { ...call, signal });
+      if (endOffset <= tail.offset) return;
+      await delay(partsOf(target).ports.timers, RECHECK_MS, signal);
+    }
+  });
+}
+
 /** @throws MoldauError INVALID_RECORD_STATE if the log ends elsewhere, also because of an earlier attempt of this call */
 export function appendMirrored(
   target: Client,

@@ -8,7 +8,14 @@ export function matches(patterns: readonly string[], name: string): boolean {
 }
 
 /** Topics in which Moldau, Kafka and mirrors keep the state of one cluster. */
-const RESERVED_TOPICS = [...INTERNAL_TOPICS, '__cluster_metadata', '__remote_log_metadata', '__mirrors*', '__drill.*'];
+const RESERVED_TOPICS = [
+  ...INTERNAL_TOPICS,
+  '__cluster_metadata',
+  '__remote_log_metadata',
+  '__mirrors*',
+  '__drill.*',
+  '__failback.*',
+];
 
 /** Returns a reserved topic, or a pattern of some, that a link with this pattern would copy. */
 export function reservedTopicIn(pattern: string): string | undefined {

@@ -91,7 +91,7 @@ test('mirror failover: producer ids of the source do not make new batches duplic
     expect((await west.read('t')).slice(12)).toEqual(values('b', 6).map((value, index) => `${13 + index} ${value}`));
   }));
 
-test('mirror failover: a forced one aborts open transactions and says what is missing; failback drops that', () =>
+test('mirror failover: a forced one aborts open transactions and says what is missing; failback saves that', () =>
   MirrorWorld.run({}, async (world) => {
     const { east, west } = world;
     await east.admin.createTopics(['t', 'whole'].map((name) => ({ name, partitions: 1 })));
@@ -128,12 +128,11 @@ test('mirror failover: a forced one aborts open transactions and says what is mi
     world.network.healAll();
     await world.sleep(6_000);
     copier.kill();
-    const stale = await reverse(world);
-    await east.send('t', ['late']);
-    await expect(failBack(world.clusters(west, east), stale, CALL)).rejects.toThrow('nothing was dropped');
     const plan = await reverse(world);
-    expect(plan.surplus).toEqual([{ topic: 't', partition: 0, startOffset: 2, endOffset: 6 }]);
-    await failBack(world.clusters(west, east), plan, CALL);
+    expect(plan.surplus).toEqual([{ topic: 't', partition: 0, startOffset: 1, endOffset: 5 }]);
+    await east.send('t', ['late']);
+    expect(await failBack(world.clusters(west, east), plan, CALL)).toMatchObject([{ topic: 't', records: 4 }]);
+    expect(await east.read('__failback.1.t')).toEqual(['1 open', '3 lost0', '4 lost1', '5 late']);
     world.copier('copier-back', west, east);
     await world.expectEqual('t');
     await world.expectEqual('whole');

@@ -1,5 +1,5 @@
 import { type Ports, present, type RpcChannel } from '@moldau/base';
-import { type Broker, start as startBroker } from '@moldau/broker';
+import { type Broker, type BrokerConfig, start as startBroker } from '@moldau/broker';
 import { Client, type ProducerOptions, string } from '@moldau/client';
 import { LinkedAbortController, listOffsets, partsOf } from '@moldau/client/parts';
 import { start as startController } from '@moldau/controller';
@@ -16,6 +16,8 @@ export const LINK = 'dr';
 export interface WorldOptions {
   readonly seed?: number;
   readonly brokers?: number;
+  /** Returns further configs for a starting broker. */
+  readonly brokerConfig?: (of: { world: MirrorWorld; ports: Ports; host: string }) => Partial<BrokerConfig>;
   /** Brokers have an authorizer with these super users, by site. Tests and copiers are anonymous. */
   readonly superUsers?: Readonly<Record<string, readonly string[]>>;
 }
@@ -34,7 +36,7 @@ export class Site {
   readonly #world: MirrorWorld;
   #client: Client | undefined;
 
-  constructor(world: MirrorWorld, name: string, { brokers = 1, superUsers }: WorldOptions) {
+  constructor(world: MirrorWorld, name: string, { brokers = 1, superUsers, brokerConfig }: WorldOptions) {
     this.#world = world;
     this.name = name;
     const address = `${name}-controller:19090`;
@@ -66,6 +68,7 @@ export class Site {
           groups: { ...small, initialRebalanceDelayMs: 0 },
           transactions: { ...small, topicMinIsr: 1 },
           log: { checkpointMs: 1_000, tailBytesMax: 16 * 1024 },
+          ...brokerConfig?.({ world, ports, host }),
         });
       this.brokers.push(world.machine(host, boot));
     }

@@ -40,6 +40,7 @@ const change = (of: { readonly leader?: number; readonly isr?: readonly number[]
       removingReplicas: undefined,
       bumpLeaderEpoch: false,
       isRecoveringFromBucket: undefined,
+      tailRemoval: undefined,
     },
   },
 });

@@ -66,6 +66,7 @@ export function partition(options: Partial<PartitionState> = {}): PartitionState
     addingReplicas: [],
     removingReplicas: [],
     isRecoveringFromBucket: false,
+    tailRemoval: undefined,
     ...options,
   };
 }

@@ -46,6 +46,7 @@ export const PERMISSIONS = {
 
   initProducerId: { operation: 'idempotent-write', on: 'cluster' },
   writeMarkers: { operation: 'alter', on: 'cluster', orOnCluster: 'cluster-action' },
+  truncateMirrored: { operation: 'alter', on: 'cluster' },
   writeMirrored: { operation: 'alter', on: 'cluster' },
   verifyTransactions: { operation: 'cluster-action', on: 'cluster' },
   describeCluster: { operation: 'describe', on: 'cluster' },

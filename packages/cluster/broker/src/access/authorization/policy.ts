@@ -5,6 +5,7 @@ import {
   CLUSTER_RESOURCE,
   decidingAcl,
   hasWriteAcl,
+  parseSavedTopicName,
 } from '@moldau/metadata';
 import type { Acl, CheckAccessResponse } from '@moldau/proto';
 import type { Permission } from './permissions.ts';
@@ -57,6 +58,10 @@ export class Policy {
     if (settings === undefined) return { allowed: true, reason: 'no-authorizer', acl: undefined };
     if (settings.superUsers.has(question.principal)) return { allowed: true, reason: 'super-user', acl: undefined };
     const found = decidingAcl(this.acls, question);
+    // The records that a failback has saved keep the ACLs of their topic. Of those for the new name only denials count.
+    const saved = question.resourceType === 'topic' ? parseSavedTopicName(question.resourceName) : undefined;
+    if (saved !== undefined && (typeof found === 'string' || found.permission === 'allow'))
+      return this.verdict({ ...question, resourceName: saved.original });
     if (typeof found !== 'string') return { allowed: found.permission === 'allow', reason: 'acl', acl: found };
     return { allowed: found === 'no-acl-found' && settings.allowsIfNoAclFound, reason: found, acl: undefined };
   }

@@ -81,6 +81,11 @@ export const GRPC_PROBES: readonly Probe[] = [
   ],
   ['DescribeMirrored', ({ world, topicId }) => world.call(MirrorApiService.describeMirrored, { topicId })],
   [
+    'TruncateMirrored',
+    ({ world, topicId }) => world.call(MirrorApiService.truncateMirrored, { topicId }),
+    { gets: 'POLICY_VIOLATION' },
+  ],
+  [
     'AppendMirrored',
     ({ world, topicId }) => world.call(MirrorApiService.appendMirrored, { topicId, records: batch() }),
     { gets: 'POLICY_VIOLATION' },

@@ -75,18 +75,8 @@ export async function performTruncation(
     );
     return edge;
   });
-  const { start, compactedEnd, firstCopyEnd, wholeFrom, epochs, leaderEpoch } = remote.manifest;
-  const manifest = {
-    ...remote.manifest,
-    truncation: undefined,
-    lostAtTruncation,
-    end,
-    compactedEnd: Math.min(compactedEnd, end),
-    firstCopyEnd: Math.min(firstCopyEnd, end),
-    wholeFrom: Math.min(wholeFrom, end),
-    epochs: epochs.filter(({ startOffset }) => startOffset < end),
-    producerIdMax: -1,
-  };
+  const { start, leaderEpoch } = remote.manifest;
+  const manifest = { ...endingAt(remote.manifest, end), lostAtTruncation, producerIdMax: -1 };
   if (end === start) return emptyAt(manifest, start);
   // Give the abort markers the time of the last records. With the current time they would delay retention, and lookups
   // by time would find them.
@@ -102,6 +92,35 @@ export async function performTruncation(
   entries.push(...(await writeExtent(out, [...trimmed, scan.add(concatBytes(batches))], 'packed')));
   const root = await writeRoot(out, remote.blobs, { entries, open: [] });
   return { ...manifest, ...scan.facts, root, bytes: bytesOf(entries) };
+}
+
+/**
+ * Ends a partition at its truncation point for a failback, and returns the manifest to commit. Transactions that are open
+ * there stay open, because the mirror copies their markers. The point may lie below the log start offset.
+ */
+export async function withoutTail(remote: RemoteLog, out: BlobWriter): Promise<PartitionManifest> {
+  const end = await truncationEnd(remote);
+  const manifest = { ...endingAt(remote.manifest, end), evictedTimes: undefined };
+  if (end <= manifest.start) return emptyAt(manifest, end);
+  const { open, entries, trimmed } = await edgeOf(remote);
+  entries.push(...(await writeExtent(out, trimmed, 'packed', end)));
+  const root = await writeRoot(out, remote.blobs, { entries, open });
+  const stableEnd = Math.max(manifest.start, open[0]?.firstOffset ?? end);
+  return { ...manifest, root, stableEnd, bytes: bytesOf(entries) };
+}
+
+/** Returns the manifest with its offsets and epochs limited to a lower end. Its tree is still the old one. */
+function endingAt(manifest: PartitionManifest, end: Offset): PartitionManifest {
+  const { compactedEnd, firstCopyEnd, wholeFrom, epochs } = manifest;
+  return {
+    ...manifest,
+    truncation: undefined,
+    end,
+    compactedEnd: Math.min(compactedEnd, end),
+    firstCopyEnd: Math.min(firstCopyEnd, end),
+    wholeFrom: Math.min(wholeFrom, end),
+    epochs: epochs.filter(({ startOffset }) => startOffset < end),
+  };
 }
 
 /**

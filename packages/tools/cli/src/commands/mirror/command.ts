@@ -93,9 +93,11 @@ export function addMirror(program: Command, act: Act): void {
     .action((name: string, options, command: Command) =>
       act(command, async (context) => (await recovery()).failOverMirror(context, name, options)),
     );
-  withSource('failback', 'on the old source: mirror the cluster that took over; asks before it drops records').action(
-    (name: string, options, command: Command) =>
-      act(command, async (context) => (await import('./failback.ts')).failBackMirror(context, name, options)),
+  withSource(
+    'failback',
+    'on the old source: mirror the cluster that took over; saves the records that it lacks',
+  ).action((name: string, options, command: Command) =>
+    act(command, async (context) => (await import('./failback.ts')).failBackMirror(context, name, options)),
   );
   mirror
     .command('delete <name>')

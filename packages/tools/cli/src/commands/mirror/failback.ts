@@ -1,5 +1,5 @@
 import { counted } from '@moldau/base';
-import { failBack, planFailback, type Surplus } from '@moldau/mirror';
+import { failBack, planFailback, type SavedRecords, type Surplus } from '@moldau/mirror';
 import type { Context } from '../../context.ts';
 import { type Column, Table } from '../../output/table.ts';
 import { openSource, openTarget, type SourceOptions } from './source.ts';
@@ -17,21 +17,26 @@ export async function failBackMirror(context: Context, name: string, options: So
   await using source = client;
   const clusters = { source, target: await openTarget(context) };
   const plan = await planFailback(clusters, { name, ...named }, context.call);
-  const { surplus, topics } = plan;
+  const { surplus, topics, warnings } = plan;
+  for (const warning of warnings) context.warn(warning);
   const count = surplus.reduce((sum, { startOffset, endOffset }) => sum + endOffset - startOffset, 0);
-  const dropped = new Set(surplus.map(({ topic }) => topic));
-  const loss = `, and drops ${counted(count, 'record')} that only this cluster has: it deletes ${counted(dropped.size, 'topic')} here to copy all again`;
-  const what = `this turns ${counted(topics.length, 'topic')} of this cluster into read-only copies${count > 0 ? loss : ''}`;
+  const moves = `, and moves up to ${counted(count, 'record')} that only this cluster has into topics named __failback.*`;
+  const what = `this turns ${counted(topics.length, 'topic')} of this cluster into read-only copies${count > 0 ? moves : ''}`;
+  let saved: readonly SavedRecords[] = [];
   if (context.options.dryRun === true) context.note(`${what}: --dry-run, nothing was changed`);
   else {
     if (count > 0 && context.options.yes !== true)
       context.io.stderr.write(new Table(SURPLUS, { headers: true }).rows(surplus));
-    const undo = count > 0 ? 'This cannot be undone: the dropped records are not kept' : 'A failover undoes it';
+    const undo = count > 0 ? 'This cannot be undone: other records get their offsets' : 'A failover undoes it';
     await context.confirm(`${what}. ${undo}`, count > 0 ? { text: name, what: 'the name of the mirror' } : undefined);
-    await failBack(clusters, plan, context.call);
+    saved = await failBack(clusters, plan, context.call);
+    for (const { topic, savedTopic, records } of saved)
+      context.note(`saved ${counted(records, 'record')} of ${topic}: moldau consume ${savedTopic} --until-end`);
     context.note(
       `to copy, keep this running: moldau mirror run ${name}; to move the producers back: moldau mirror failover ${name}`,
     );
   }
-  return await context.show({ kind: 'DroppedRecordsList', items: surplus, columns: SURPLUS });
+  const savedTopics = new Map(saved.map(({ topic, savedTopic }) => [topic, savedTopic]));
+  const items = surplus.map((each) => ({ ...each, savedTopic: savedTopics.get(each.topic) ?? null }));
+  return await context.show({ kind: 'DroppedRecordsList', items, columns: SURPLUS });
 }

@@ -1,0 +1,17 @@
+/** The parts of the name of a topic in which a failback has saved records. */
+export interface SavedTopicName {
+  /** The topic that had the records. Its ACLs apply to the saved topic. */
+  readonly original: string;
+  /** Counts the saved topics of one original. */
+  readonly number: number;
+}
+
+export function savedTopicName({ original, number }: SavedTopicName): string {
+  return `__failback.${number}.${original}`;
+}
+
+/** Returns undefined for the name of any other topic. */
+export function parseSavedTopicName(name: string): SavedTopicName | undefined {
+  const [, number, original] = /^__failback\.(\d{1,6})\.(.{1,249})$/.exec(name) ?? [];
+  return original === undefined ? undefined : { original, number: Number(number) };
+}

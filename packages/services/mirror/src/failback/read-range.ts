@@ -1,0 +1,73 @@
+import type { Offset } from '@moldau/base';
+import type { Client } from '@moldau/client';
+import { delay, EARLIEST, LATEST, listOffsets, partsOf } from '@moldau/client/parts';
+import { type BatchHeader, batchEndOffset, splitBatches } from '@moldau/records';
+import { BatchReader } from '../cluster/batch-reader.ts';
+import { type Call, failureOf, withDeadline } from '../cluster/call.ts';
+import type { CopyPartition } from '../cluster/mirror-calls.ts';
+
+const CREDIT_BYTES = 1024 * 1024;
+const RETRY_MS = 200;
+/** A leader that sends nothing for this long may have been replaced. */
+const SILENCE_MS = 5_000;
+
+interface Range {
+  readonly start: Offset;
+  readonly end: Offset;
+}
+
+export interface Batch {
+  readonly header: BatchHeader;
+  readonly bytes: Uint8Array;
+}
+
+/** Returns the log start offset and the high watermark. @throws MoldauError */
+export async function rangeOf(client: Client, { topic, partition }: CopyPartition, call: Call): Promise<Range> {
+  const queries = [EARLIEST, LATEST].map((timestamp) => ({ topic, partition, timestamp }));
+  const [start, end] = await listOffsets(partsOf(client), queries, { ...call, isolation: 'read-uncommitted' });
+  return { start: start?.offset ?? 0, end: end?.offset ?? 0 };
+}
+
+/**
+ * Yields the batches that have offsets in the range, some at a time, through changes of the leader.
+ *
+ * @param call its time limits each wait for further batches
+ * @throws MoldauError
+ */
+export async function* readRange(
+  client: Client,
+  at: CopyPartition,
+  { start, end }: Range,
+  call: Call,
+): AsyncGenerator<Batch[]> {
+  const parts = partsOf(client);
+  const { clock, timers } = parts.ports;
+  let offset = start;
+  let deadlineMs = clock.nowMs() + call.timeoutMs;
+  while (offset < end) {
+    const reader = new BatchReader(parts);
+    try {
+      const subscription = reader.subscribe({ ...at, offset, creditBytes: CREDIT_BYTES });
+      while (offset < end) {
+        const wait = { ...call, timeoutMs: SILENCE_MS };
+        const { records } = await withDeadline(client, wait, (signal) => subscription.take(signal));
+        const batches: Batch[] = [];
+        for (const { header, position } of splitBatches(records)) {
+          if (header.baseOffset < end)
+            batches.push({ header, bytes: records.subarray(position, position + header.sizeBytes) });
+          offset = batchEndOffset(header);
+        }
+        yield batches;
+        subscription.done(records.length);
+        if (records.length > 0) deadlineMs = clock.nowMs() + call.timeoutMs;
+      }
+    } catch (error) {
+      const { retriable, code } = failureOf(error, call.signal);
+      if (!(retriable || code === 'TIMED_OUT') || clock.nowMs() >= deadlineMs) throw error;
+      parts.metadata.refreshSoon();
+      await delay(timers, RETRY_MS, call.signal);
+    } finally {
+      reader.close();
+    }
+  }
+}
