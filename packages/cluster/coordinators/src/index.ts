@@ -1,4 +1,5 @@
 export { Coordinators, type CoordinatorsConfig } from './coordinators.ts';
+export { claimOffsets } from './groups/claimed-offsets.ts';
 export type { MemberInGeneration } from './groups/group.ts';
 export type { ActiveMember, GroupActivity } from './groups/group-activity.ts';
 export {
@@ -57,6 +58,7 @@ export { SHARE_SETTINGS_DEFAULT, SHARE_STATE_TOPIC, type ShareSettings } from '.
 export { ShareState, type ShareStateValue } from './share/share-state.ts';
 export { type CountTimes, ShareStateClient } from './share/share-state-client.ts';
 export {
+  decodeKeptState,
   decodeRecords,
   encodeRecords,
   GROUP_ID_LENGTH_MAX,

@@ -17,7 +17,7 @@ export { type ConfigDefinition, type ConfigScope, type ConfigType, isSecret } fr
 export { configDefinition, configProblem, integerValue, keptValue, listValue } from './configs/config-value.ts';
 export { GROUP_CONFIGS, GROUP_CONFIGS_OF_LEVEL_10, NORMAL_WAIT_MS } from './configs/group-configs.ts';
 export { idleTopicConfigs } from './configs/idle-topic-configs.ts';
-export { MIRROR_CONFIGS, type MirrorState, mirrorStateOf } from './configs/mirror-configs.ts';
+export { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS, type MirrorState, mirrorStateOf } from './configs/mirror-configs.ts';
 export { NODE_CONFIGS } from './configs/node-configs.ts';
 export { SSE_ALGORITHMS, STORAGE_CONFIGS } from './configs/storage-configs.ts';
 export { isThrottled, type ThrottledReplicas, throttledReplicas } from './configs/throttled-replicas.ts';

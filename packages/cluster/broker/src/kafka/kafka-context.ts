@@ -10,6 +10,7 @@ import {
   type Timers,
   type TopicId,
 } from '@moldau/base';
+import type { Coordinators } from '@moldau/coordinators';
 import { type BrokerState, type ClusterImage, type TopicImage, topicById, topicByName } from '@moldau/metadata';
 import type { Access } from '../access/authorization/access.ts';
 import type { NamedAction } from '../access/authorization/permissions.ts';
@@ -31,6 +32,7 @@ export interface KafkaContext extends Services {
   readonly moves: DiskMoves;
   readonly cordons: Cordons;
   readonly share: ShareDelivery;
+  readonly coordinators: Coordinators;
 }
 
 /** Address of a broker for Kafka clients. */

@@ -5,6 +5,7 @@ import { CallLogins } from '../grpc/call-logins.ts';
 import { grpcHandlers } from '../grpc/handlers.ts';
 import { lagHandlers } from '../grpc/lag-requests.ts';
 import { logDirHandlers } from '../grpc/log-dir-requests.ts';
+import { mirrorGroupHandlers } from '../grpc/mirror-group-requests.ts';
 import { queueHandlers } from '../grpc/queue-requests.ts';
 import { shareStartHandlers } from '../grpc/share-starts.ts';
 import { shareHandler } from '../grpc/share-stream.ts';
@@ -67,6 +68,7 @@ export class Listeners {
       moves,
       cordons,
       share,
+      coordinators: this.#parts.coordinators,
     });
   }
 
@@ -94,6 +96,7 @@ export class Listeners {
       ...this.#parts.series.handlers(authorizer),
       shareHandler(services, share, ports.random),
       ...shareStartHandlers(services, share),
+      ...mirrorGroupHandlers({ requests: services.requests, coordinators, share }, authorizer),
       ...queueHandlers(services, share, coordinators.shareStates),
       ...this.#parts.workReports.handlers(authorizer),
       ...logDirHandlers(this.#parts, authorizer, (name) => upkeep.replace(name)),

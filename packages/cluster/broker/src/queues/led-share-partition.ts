@@ -10,7 +10,7 @@ import {
 } from '@moldau/base';
 import type { SharePartitionKey } from '@moldau/coordinators';
 import type { ReadResult } from '@moldau/log';
-import { type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
+import { closedGroups, closesGroup, type ShareGroupConfig, shareGroupConfig } from '@moldau/metadata';
 import type { ShareEpochStart } from '@moldau/proto';
 import { type BatchAt, batchEndOffset, splitBatches } from '@moldau/records';
 import { HistoryUnavailable } from '../partitions/history.ts';
@@ -143,6 +143,8 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   #hasReadRestored = false;
   /** Whether the memory for delayed records stopped its reading when it last looked. */
   #wasStopped = false;
+  /** Whether a failover of a mirror kept a request waiting when it last looked. */
+  #wasClosed = false;
   #leaseEndMs = Number.NEGATIVE_INFINITY;
   #predecessorEndMs = Number.NEGATIVE_INFINITY;
   #isRenewing = false;
@@ -215,7 +217,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
   /** The first record that could be delivered now for its last attempt. */
   get lastAttempt(): Offset | undefined {
     const offset = this.#ifReadable(this.#state?.nextLastAttempt(this.#now()));
-    return offset !== undefined && offset < this.#readableEnd ? offset : undefined;
+    return offset !== undefined && offset < this.#readableEnd && !this.#isClosed ? offset : undefined;
   }
 
   /** The limit that keeps newer records from the group: that of its runs, or the broker's memory for delayed records. */
@@ -234,6 +236,16 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     if (this.#queue.size > 0 || this.#answers.length > 0 || this.#isWriting || this.#isReading || this.#isBurying)
       return false;
     return this.#state !== undefined && this.#state.locks === 0 && this.#state.changes() === undefined;
+  }
+
+  /** Whether members hold records, or their acknowledgements are not stored yet. */
+  get isBusy(): boolean {
+    return this.#state === undefined || this.#state.locks > 0 || this.#answers.length > 0 || this.#isWriting;
+  }
+
+  /** Whether the queue moves to another cluster. Members then finish their records, and get no more. */
+  get #isClosed(): boolean {
+    return closesGroup(closedGroups(this.#context.requests.image(), this.partition.topic, 'queues'), this.key.groupId);
   }
 
   /** Resolves when the start offset is stored, or with the reason why it is not yet. */
@@ -315,7 +327,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     }
     this.#state.rules = this.#rules;
     if (stalledMs > 0 && this.#state.locks > 0) this.#state.extendLocks(stalledMs);
-    if (this.#state.tick(now)) this.#context.requests.turn.send(this);
+    if (this.#state.tick(now) || (this.#wasClosed && !this.#isClosed)) this.#context.requests.turn.send(this);
     this.#lastAttempts.review(this.lastAttempt !== undefined, this.#queue, this.config.lockMs);
     const unread = this.partition.highWatermark - this.#state.endOffset;
     this.#noteMemory();
@@ -382,6 +394,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     state.logStartsAt(this.partition.history.startOffset ?? 0);
     // A worker changes the delivery limit of its group just before it reads.
     state.rules = this.#rules;
+    this.#wasClosed = this.#isClosed;
     const { lastAttempt } = this;
     this.#lastAttempts.review(lastAttempt !== undefined, this.#queue, this.config.lockMs);
     for (const [request, sinceMs] of this.#queue) {
@@ -391,6 +404,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
         this.#queue.delete(request);
         continue;
       }
+      if (this.#wasClosed) continue;
       if (!this.partition.servesAsLeader()) {
         // This broker may no longer lead. It is asked again when this is known.
         this.partition.holdConsumers();
@@ -541,7 +555,7 @@ export class LedSharePartition implements PartitionReader, TurnTask {
     for (const [request, sinceMs] of this.#queue) {
       const allowed = this.#lastAttempts.allowed(request, lastAttempt !== undefined);
       if (allowed === 'nothing') continue;
-      if (sinceMs >= this.#leaseEndMs) break;
+      if (sinceMs >= this.#leaseEndMs || this.#isClosed) break;
       const wanted = request.wants();
       if (wanted === undefined) {
         this.#queue.delete(request);

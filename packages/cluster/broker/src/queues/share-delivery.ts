@@ -16,7 +16,7 @@ import {
   shareGroupConfig,
 } from '@moldau/metadata';
 import type { CountsByName } from '@moldau/monitoring';
-import type { ClusterProblem, QueueCounts } from '@moldau/proto';
+import type { ActiveGroup, ClusterProblem, QueueCounts } from '@moldau/proto';
 import type { Access } from '../access/authorization/access.ts';
 import { isLedHere, notLedHere } from '../requests/leadership.ts';
 import { CountMemories } from './count-memory.ts';
@@ -165,6 +165,15 @@ export class ShareDelivery {
     const name = `${partition.leader.leaderEpoch} ${isCommittedOnly} ${coordinatorKey(key)}`;
     const memory = sampleMs === undefined ? undefined : this.#memories.of(name, requests.clock.nowMs());
     return await queueCounts(this.#context, { partition, state, members, isCommittedOnly, memory }, sampleMs ?? readMs);
+  }
+
+  /** Returns the groups that take records of the topics from this broker. */
+  activeIn(topics: ReadonlySet<string>): ActiveGroup[] {
+    const groups = new Map<string, boolean>();
+    for (const { key, partition, members, isBusy } of this.#led.values())
+      if (topics.has(partition.topic) && (isBusy || members.size > 0))
+        groups.set(key.groupId, groups.get(key.groupId) || isBusy);
+    return Array.from(groups, ([groupId, isBusy]) => ({ groupId, isBusy }));
   }
 
   /** Makes the records of a member available for others, after it has left or lost its connection. */

@@ -13,12 +13,14 @@ import {
   allowsTransactions,
   type BrokerState,
   type ClusterDelta,
+  closedGroups,
+  closesGroup,
   isLevelTooLow,
   type TopicImage,
   topicById,
   topicByName,
 } from '@moldau/metadata';
-import type { Coverage } from '@moldau/proto';
+import type { Coverage, OffsetToMirror } from '@moldau/proto';
 import type { MetadataAccess } from '../runtime/broker-access.ts';
 import { ClosedTopics } from '../runtime/closed-topics.ts';
 import type { CoordinatorFault, CoordinatorPorts, TransactionProducer } from '../runtime/coordinator-log.ts';
@@ -339,6 +341,33 @@ export class GroupCoordinator {
     return outcomes.map((outcome) => outcome ?? error);
   }
 
+  /** Commits for a mirror, where nobody else has. Returns the outcomes that `MirrorOffsets` describes, in order. */
+  async commitMirrored(
+    groupId: string,
+    wanted: readonly OffsetToMirror[],
+  ): Promise<readonly (ErrorCode | undefined)[]> {
+    const shard = this.#shardOf(groupId, { mayBeEmpty: true });
+    if (typeof shard === 'string') return wanted.map(() => shard);
+    const stored = shard.offsets.get(groupId);
+    const { state = 'Empty' } = shard.groups.get(groupId) ?? shard.modern.groups.get(groupId) ?? {};
+    const faults = wanted.map(({ topicId, partition, expectedOffset }): ErrorCode | undefined => {
+      const topic = topicById(this.#topic.image, topicId)?.name ?? '';
+      const last = stored?.last({ topic, partition }, topicId);
+      if (last !== undefined && !last.isMirrored) return 'POLICY_VIOLATION';
+      if (state !== 'Empty') return 'NON_EMPTY_GROUP';
+      const isExpected = (last?.offset ?? -1) === expectedOffset && stored?.isPending(topic, partition) !== true;
+      return isExpected ? undefined : 'INVALID_RECORD_STATE';
+    });
+    const offsets = wanted.flatMap((each, index) => (faults[index] ? [] : { ...each, topic: '', leaderEpoch: -1 }));
+    const { accepted, outcomes } = this.#check(groupId, shard, { offsets });
+    const marked = accepted.map((each): CommittedOffset => ({ ...each, entry: { ...each.entry, isMirrored: true } }));
+    const error = await new Promise<ErrorCode | undefined>((resolve) => {
+      shard.commit(groupId, { memberId: '', instanceId: null, generation: -1 }, marked, resolve);
+    });
+    const rest = outcomes.values();
+    return faults.map((fault) => fault ?? rest.next().value ?? error);
+  }
+
   /** Returns the outcomes in the order of the offsets. The offsets are pending until the transaction ends. */
   async commitInTransaction(
     groupId: string,
@@ -514,8 +543,12 @@ export class GroupCoordinator {
     const outcomes = offsets.map((each): ErrorCode | undefined => {
       const topic = this.#topicOf(each);
       if (topic?.partitions[each.partition] === undefined) return unknownTopic(each, topic);
-      // Every client tries again after this code. The deletion may still fail.
-      if (this.closedTopics.has(topic.topicId)) return 'COORDINATOR_LOAD_IN_PROGRESS';
+      // Every client tries again after this code. The deletion or the failover may still fail.
+      if (
+        this.closedTopics.has(topic.topicId) ||
+        closesGroup(closedGroups(this.#topic.image, topic.name, 'groups'), groupId)
+      )
+        return 'COORDINATOR_LOAD_IN_PROGRESS';
       if (utf8LengthAtMost(each.metadata) > metadataBytesMax) return 'OFFSET_METADATA_TOO_LARGE';
       const isNew = shard.offsets.get(groupId)?.has(topic.name, each.partition) !== true;
       if (isNew && --room < 0) return 'INVALID_COMMIT_OFFSET_SIZE';

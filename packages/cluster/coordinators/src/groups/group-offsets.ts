@@ -69,6 +69,26 @@ export class GroupOffsets {
     return this.#topics.get(topic)?.get(partition)?.committed;
   }
 
+  /** Returns the last offset outside of transactions, replicated or not, unless it is of an earlier topic of that name. */
+  last({ topic, partition }: NamedPartition, topicId: string): OffsetEntry | undefined {
+    const place = this.#topics.get(topic)?.get(partition);
+    const entry = place?.appended === undefined ? place?.committed : (place.appended.last ?? undefined);
+    return entry?.topicId === topicId || entry?.topicId === '' ? entry : undefined;
+  }
+
+  /** Returns the partitions with a replicated, an appended or a pending offset. */
+  *places(): Iterable<NamedPartition> {
+    for (const partitions of this.#topics.values()) yield* partitions.values();
+  }
+
+  /** Whether an offset in one of the topics waits for its replication or its transaction. */
+  isChangingIn(topics: ReadonlySet<string>): boolean {
+    return [...this.#topics].some(
+      ([topic, places]) =>
+        topics.has(topic) && [...places.values()].some((it) => (it.appended ?? it.pending) !== undefined),
+    );
+  }
+
   /** Whether an open transaction may still change the offset of the partition. */
   isPending(topic: string, partition: number): boolean {
     return this.#topics.get(topic)?.get(partition)?.pending !== undefined;

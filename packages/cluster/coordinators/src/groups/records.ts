@@ -11,7 +11,7 @@ import { decodeModernRecord, encodeModernRecord, type ModernRecord } from './mod
 //                       2     string group                                     a group
 //   offset i16 version: 3     i64 offset, i32 leader epoch, string metadata, i64 committed at
 //                       1     i64 offset, string metadata, i64 committed at, i64 expires at; optional topic id
-//                       4     as 3, string and tags compact; tag 0: topic id
+//                       4     as 3, string and tags compact; tag 0: topic id; tag 77, empty: a mirror wrote it (level 17)
 //   group  i16 version: 3     string protocol type, i32 generation, string protocol, string leader, i64 state since,
 //                             i32 count; each member: string id, string instance id, string client id,
 //                             string client host, i32 rebalance timeout, i32 session timeout, bytes subscription,
@@ -28,6 +28,8 @@ const OFFSET_EXPIRING = 1;
 const OFFSET_PLAIN = 3;
 const OFFSET_TAGGED = 4;
 const TAG_TOPIC_ID = 0;
+/** Only Moldau has it, so it is far from Kafka's tags. */
+const TAG_MIRRORED = 77;
 const UUID_BYTES = 16;
 const GROUP_VERSION = 3;
 
@@ -43,6 +45,8 @@ export interface OffsetEntry {
   readonly expiresMs: number | undefined;
   /** Id of the topic at the time of the commit, since a new topic may have the same name. Empty if unknown. */
   readonly topicId: string;
+  /** Set if a mirror may overwrite the offset. Such an entry has a topic id and no expiry time. */
+  readonly isMirrored?: true;
 }
 
 export type GroupRecord =
@@ -110,7 +114,9 @@ function encodeOffset(entry: OffsetEntry): Uint8Array {
   unsigned(writer, text.length + 1)
     .bytes(text)
     .int64(committedMs);
-  return writer.uint8(1).uint8(TAG_TOPIC_ID).uint8(UUID_BYTES).bytes(uuidToBytes(topicId)).finish();
+  writer.uint8(entry.isMirrored ? 2 : 1);
+  writer.uint8(TAG_TOPIC_ID).uint8(UUID_BYTES).bytes(uuidToBytes(topicId));
+  return (entry.isMirrored ? writer.uint8(TAG_MIRRORED).uint8(0) : writer).finish();
 }
 
 function decodeOffset(bytes: Uint8Array): OffsetEntry {
@@ -123,7 +129,7 @@ function decodeOffset(bytes: Uint8Array): OffsetEntry {
   if (version === OFFSET_TAGGED) {
     const metadata = decodeText(reader.bytes(readUnsigned(reader) - 1));
     const committedMs = reader.int64();
-    return { offset, leaderEpoch, metadata, committedMs, expiresMs: undefined, topicId: readTopicId(reader) };
+    return { offset, leaderEpoch, metadata, committedMs, expiresMs: undefined, ...readTags(reader) };
   }
   const metadata = readString(reader);
   const committedMs = reader.int64();
@@ -133,14 +139,16 @@ function decodeOffset(bytes: Uint8Array): OffsetEntry {
   return { offset, leaderEpoch, metadata, committedMs, expiresMs, topicId };
 }
 
-function readTopicId(reader: ByteReader): string {
+function readTags(reader: ByteReader): Pick<OffsetEntry, 'topicId' | 'isMirrored'> {
+  let isMirrored = false;
   let topicId = '';
   for (let count = readUnsigned(reader); count > 0; count--) {
     const tag = readUnsigned(reader);
     const value = reader.bytes(readUnsigned(reader));
     if (tag === TAG_TOPIC_ID && value.length === UUID_BYTES) topicId = uuidFromBytes(value);
+    isMirrored ||= tag === TAG_MIRRORED;
   }
-  return topicId;
+  return isMirrored ? { topicId, isMirrored } : { topicId };
 }
 
 function encodeSnapshot(snapshot: GroupSnapshot): Uint8Array {

@@ -22,14 +22,15 @@ import type { StateBatch, StoredState } from './state-batch.ts';
 //
 // A record without a value is a deletion. Each tagged field is an i64:
 //
-//   value     0 sequence of the write; 1 and 2 the totals of records that were given up and deleted
+//   value     0 sequence of the write; 1 and 2 the totals of records that were given up and deleted;
+//             3 is 1 if a mirror wrote it (level 17)
 //   batch     0 Unix time at which it is due; 1 `passedMs`; 2 `waitingCount`
 //
 // Tags 1 and 2 and the state `delayed` need level 12 of `metadata.version`.
 
 const KEYS = ['snapshot', 'update'] as const;
 const VALUE_VERSION = 0;
-const TAG_COUNT = 3;
+const TAG_COUNT = 4;
 const INT64_BYTES = 8;
 const UUID_BYTES = 16;
 const STATES: ReadonlyMap<StoredState, number> = new Map([
@@ -86,7 +87,12 @@ function encodeValue(kind: ShareRecord['kind'], value: ShareStateValue): Uint8Ar
       .int16(deliveryCount);
     writeTaggedFields(writer, [dueMs || undefined, passedMs, waitingCount]);
   }
-  writeTaggedFields(writer, [value.sequence || undefined, value.totals?.givenUp, value.totals?.deleted]);
+  writeTaggedFields(writer, [
+    value.sequence || undefined,
+    value.totals?.givenUp,
+    value.totals?.deleted,
+    value.isMirrored && 1,
+  ]);
   return writer.finish();
 }
 
@@ -120,9 +126,18 @@ function decodeValue(kind: ShareRecord['kind'], bytes: Uint8Array): ShareStateVa
     const [dueMs = 0, passedMs, waitingCount] = readTagged(reader);
     batches.push({ first, end, state, deliveryCount, dueMs, passedMs, waitingCount });
   }
-  const [sequence = 0, givenUp, deleted = 0] = readTagged(reader);
+  const [sequence = 0, givenUp, deleted = 0, mirrored] = readTagged(reader);
   const totals = givenUp === undefined ? undefined : { givenUp, deleted };
-  return { snapshotEpoch, stateEpoch, leaderEpoch, startOffset, batches, sequence, totals };
+  return {
+    snapshotEpoch,
+    stateEpoch,
+    leaderEpoch,
+    startOffset,
+    batches,
+    sequence,
+    totals,
+    ...(mirrored === 1 && { isMirrored: true }),
+  };
 }
 
 /** Writes the tagged fields of a structure. The index of a value is its tag. */

@@ -15,6 +15,8 @@ import {
   ApiService,
   type CountShareRecordsRequest,
   type ListShareStatesResponse,
+  type MirrorQueueRequest,
+  type MirrorQueueResponse,
   type QueueCounts,
   type ResetShareState,
   ShareCoordinationService,
@@ -99,6 +101,11 @@ export class ShareStateClient {
       }),
     );
     return codes;
+  }
+
+  /** Passes the request of a mirror on to the coordinator. @throws RequestError */
+  async mirror(key: SharePartitionKey, request: MirrorQueueRequest): Promise<MirrorQueueResponse> {
+    return await this.#call(await this.#coordinatorOf(key), ShareCoordinationService.mirrorShareState, request);
   }
 
   /** Deletes all states of a group. Returns GROUP_ID_NOT_FOUND if there are none. */

@@ -1,7 +1,19 @@
-import { type ErrorCode, errorNumber, isUuid, NO_ERROR, type RpcHandler, unaryHandler } from '@moldau/base';
-import { allowsShareGroups, isLevelTooLow, topicById } from '@moldau/metadata';
 import {
+  type ErrorCode,
+  errorNumber,
+  isUuid,
+  MalformedBytesError,
+  NO_ERROR,
+  RequestError,
+  type RpcHandler,
+  unaryHandler,
+} from '@moldau/base';
+import { allowsFullMirrors, allowsShareGroups, isLevelTooLow, shareStateWithin, topicById } from '@moldau/metadata';
+import {
+  type ClaimedTopic,
+  KeptShareState,
   ListShareStatesResponse,
+  type MirrorQueueRequest,
   OpenShareStateResponse,
   ShareCoordinationService,
   type ShareStateBatch,
@@ -82,6 +94,12 @@ export class ShareStateCoordinator {
         return { errorCodes: errors.map(toErrorNumber) };
       }),
       unaryHandler(ShareCoordinationService.listShareStates, ({ groupId }) => Promise.resolve(this.#list(groupId))),
+      unaryHandler(ShareCoordinationService.mirrorShareState, async (request) => {
+        const { key, records } = decodeKeptState(request);
+        const shard = isLevelTooLow(this.#topic.image, allowsFullMirrors) ? 'UNSUPPORTED_VERSION' : this.#shardOf(key);
+        if (typeof shard === 'string') throw new RequestError(shard, `the coordinator of the queue answered ${shard}`);
+        return { errorCode: toErrorNumber(await shard.mirror(key, records, request.expectedStateEpoch)) };
+      }),
     ];
   }
 
@@ -90,6 +108,24 @@ export class ShareStateCoordinator {
     const [shard, records] = [this.#shardOf(key), decodeRecords(sent)];
     if (typeof shard === 'string') return shard;
     return records === undefined ? 'INVALID_REQUEST' : await shard.restore(key, records);
+  }
+
+  /** Marks the loaded states in the topics as a mirror's, and cuts them at the ends. Returns the writes. */
+  claim(topics: readonly ClaimedTopic[]): Promise<ErrorCode | undefined>[] {
+    const ends = new Map(topics.map(({ topicId, endOffsets }) => [topicId, endOffsets]));
+    return [...this.shards]
+      .filter(({ fault }) => fault === undefined)
+      .flatMap((shard) =>
+        [...shard.entries()]
+          .filter(({ key }) => ends.has(key.topicId))
+          .map(({ key, state: { value } }) => {
+            const within = shareStateWithin(encodeRecords(value), ends.get(key.topicId)?.[key.partition] ?? 0);
+            const records = decodeRecords(within);
+            return records === undefined
+              ? Promise.resolve('CORRUPT_MESSAGE')
+              : shard.claim(key, records, value.leaderEpoch);
+          }),
+      );
   }
 
   #list(groupId: string): ListShareStatesResponse {
@@ -137,6 +173,22 @@ export function decodeRecords({ startOffset, batches, totals }: SentRecords): St
     from = end;
   }
   return { startOffset, batches: decoded, totals };
+}
+
+/** @throws RequestError INVALID_REQUEST */
+export function decodeKeptState({ topicId, state }: MirrorQueueRequest): {
+  key: SharePartitionKey;
+  records: StoredRecords;
+} {
+  try {
+    const { groupId, partition, ...sent } = KeptShareState.decode(state);
+    const records = decodeRecords(sent);
+    if (records !== undefined && records.startOffset >= 0 && partition >= 0 && groupId !== '')
+      return { key: { groupId, topicId, partition }, records };
+  } catch (error) {
+    if (!(error instanceof MalformedBytesError)) throw error;
+  }
+  throw new RequestError('INVALID_REQUEST', 'the state of the queue is not valid');
 }
 
 function toErrorNumber(error: ErrorCode | undefined): number {

@@ -93,6 +93,23 @@ export class ShareStateShard extends Shard<ShareRecord> {
     return (await this.#write(key, { kind: 'snapshot', value: { ...this.#created(-1, -1), ...records } })) ?? true;
   }
 
+  /** Stores the state of a mirror, unless somebody else has used it. Returns the outcome that `MirrorQueue` describes. */
+  async mirror(key: SharePartitionKey, records: StoredRecords, expectedEpoch: number): Promise<ErrorCode | undefined> {
+    const before = this.#states.get(coordinatorKey(key))?.state.value;
+    if (before !== undefined && !before.isMirrored) return 'POLICY_VIOLATION';
+    if ((before?.stateEpoch ?? -1) !== expectedEpoch) return 'INVALID_RECORD_STATE';
+    if (before === undefined && !this.#context.hasRoom()) return 'COORDINATOR_NOT_AVAILABLE';
+    return await this.claim(key, records, before?.leaderEpoch ?? -1);
+  }
+
+  /** Replaces the state by one that a mirror may replace. Its leader must open it again. */
+  claim(key: SharePartitionKey, records: StoredRecords, leaderEpoch: LeaderEpoch): Promise<ErrorCode | undefined> {
+    return this.#write(key, {
+      kind: 'snapshot',
+      value: { ...this.#created(-1, leaderEpoch), ...records, isMirrored: true },
+    });
+  }
+
   *list(groupId: string): Iterable<{ readonly key: SharePartitionKey; readonly value: ShareStateValue }> {
     for (const { key, state } of this.#states.values()) if (key.groupId === groupId) yield { key, value: state.value };
   }

@@ -27,6 +27,8 @@ export interface ShareStateValue extends Writer, StoredRecords {
   readonly snapshotEpoch: number;
   /** -1: the first leader has not chosen it yet. */
   readonly startOffset: Offset;
+  /** Set on a snapshot that a mirror may replace. The next record of a leader or a tool lacks it. */
+  readonly isMirrored?: true;
 }
 
 /** A record to append. */

@@ -5,6 +5,7 @@ import {
   BACKUP_ORDER_CONFIG,
   BATCH_VALIDATION,
   CLAIM_CONFIG,
+  CLOSED_GROUP_CONFIGS,
   FORMAT_VALIDATION,
   MIRROR_CONFIGS,
   type MirrorState,
@@ -17,6 +18,7 @@ import {
   allowsBackups,
   allowsDeploymentFeatures,
   allowsFormatValidation,
+  allowsFullMirrors,
   allowsSchemaValidation,
   allowsTiering,
   allowsTuningConfigs,
@@ -52,6 +54,8 @@ export function validationConfigProblem(
   if (name === BATCH_VALIDATION) return allowsTuningConfigs(features) ? undefined : needs(10);
   if (name === FORMAT_VALIDATION) return allowsFormatValidation(features) ? undefined : needs(13);
   if (name === CLAIM_CONFIG.name) return noticesCopiedDisks(features) ? undefined : needs(17);
+  if (CLOSED_GROUP_CONFIGS.some((each) => each.name === name))
+    return allowsFullMirrors(features) ? undefined : needs(17);
   const ofBackups = [...BACKUP_CONFIGS, BACKUP_ORDER_CONFIG, UNDELETE_CONFIG].some(
     (each) => each.name === name || each.defaultName === name,
   );

@@ -1,6 +1,6 @@
 import { randomUuid, type TopicId } from '@moldau/base';
 import { ControllerService, NewTopicsEntry } from '@moldau/proto';
-import { MIRROR_CONFIGS, TIERING } from '@moldau/settings';
+import { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS, TIERING } from '@moldau/settings';
 import type { ActiveCoordinator } from '../coordinator/coordinator-task.ts';
 import type { PartitionManifest } from '../formats/partition-manifest.ts';
 import { askAsCoordinator, Proposals } from './proposals.ts';
@@ -12,6 +12,7 @@ import { askAsCoordinator, Proposals } from './proposals.ts';
  */
 const UNPORTABLE: ReadonlySet<string> = new Set([
   ...MIRROR_CONFIGS.map(({ name }) => name),
+  ...CLOSED_GROUP_CONFIGS.map(({ name }) => name),
   'leader.replication.throttled.replicas',
   'follower.replication.throttled.replicas',
 ]);

@@ -26,6 +26,8 @@ export const describeShareGroupOffsets = defineApi({
         },
       },
     },
+    /** A protobuf DescribePositionsRequest, for mirrors. Only Moldau has it, so its tag is far from Kafka's. */
+    positions: { type: 'bytes', nullable: '0+', tag: 19_779, default: null },
   },
   response: {
     /** How long a quota delayed the request, in ms. */
@@ -70,5 +72,7 @@ export const describeShareGroupOffsets = defineApi({
         errorMessage: { type: 'prose', nullable: '0+', default: null },
       },
     },
+    /** A protobuf DescribePositionsResponse, for mirrors. Only Moldau has it, so its tag is far from Kafka's. */
+    positions: { type: 'bytes', nullable: '0+', tag: 19_779, default: null },
   },
 });

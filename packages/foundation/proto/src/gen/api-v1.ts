@@ -7921,6 +7921,429 @@ export const BatchIdentity: MessageCodec<BatchIdentity> = messageCodec<BatchIden
   },
 });
 
+export interface DescribePositionsRequest {
+  readonly topicIds: readonly string[];
+  /** False: consumer groups. */
+  readonly ofQueues: boolean;
+  readonly withStates: boolean;
+  /** `next_page` of the response before; empty for the first page. */
+  readonly page: string;
+}
+export const DescribePositionsRequest: MessageCodec<DescribePositionsRequest> = messageCodec<DescribePositionsRequest>({
+  empty: () => ({ topicIds: [], ofQueues: false, withStates: false, page: '' }),
+  write(w, m) {
+    for (const item of m.topicIds) w.uint32(10).string(item);
+    if (m.ofQueues !== false) w.uint32(16).bool(m.ofQueues);
+    if (m.withStates !== false) w.uint32(24).bool(m.withStates);
+    if (m.page !== '') w.uint32(34).string(m.page);
+  },
+  read(r, end) {
+    const topicIds: string[] = [];
+    let ofQueues: boolean = false;
+    let withStates: boolean = false;
+    let page: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicIds.push(r.string());
+          break;
+        case 16:
+          ofQueues = r.bool();
+          break;
+        case 24:
+          withStates = r.bool();
+          break;
+        case 34:
+          page = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicIds, ofQueues, withStates, page };
+  },
+});
+
+/** Without the groups and topics that the client may not describe. */
+export interface DescribePositionsResponse {
+  readonly errorCode: number;
+  readonly coverage: Coverage | undefined;
+  /** Stopped topics with mirror.closed.groups or mirror.closed.queues, as this broker knows them. */
+  readonly closedTopicIds: readonly string[];
+  readonly active: readonly ActiveGroup[];
+  readonly states: readonly QueueState[];
+  /** Empty after the last states. */
+  readonly nextPage: string;
+}
+export const DescribePositionsResponse: MessageCodec<DescribePositionsResponse> = messageCodec<DescribePositionsResponse>({
+  empty: () => ({ errorCode: 0, coverage: undefined, closedTopicIds: [], active: [], states: [], nextPage: '' }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    if (m.coverage !== undefined) writeNested(w, 18, Coverage, m.coverage);
+    for (const item of m.closedTopicIds) w.uint32(26).string(item);
+    for (const item of m.active) writeNested(w, 34, ActiveGroup, item);
+    for (const item of m.states) writeNested(w, 42, QueueState, item);
+    if (m.nextPage !== '') w.uint32(50).string(m.nextPage);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    let coverage: Coverage | undefined = undefined;
+    const closedTopicIds: string[] = [];
+    const active: ActiveGroup[] = [];
+    const states: QueueState[] = [];
+    let nextPage: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 18:
+          coverage = readNested(r, Coverage);
+          break;
+        case 26:
+          closedTopicIds.push(r.string());
+          break;
+        case 34:
+          active.push(readNested(r, ActiveGroup));
+          break;
+        case 42:
+          states.push(readNested(r, QueueState));
+          break;
+        case 50:
+          nextPage = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, coverage, closedTopicIds, active, states, nextPage };
+  },
+});
+
+/** A queue with workers, or a group whose position is about to change. */
+export interface ActiveGroup {
+  readonly groupId: string;
+  /** Jobs are running, or a commit or an acknowledgement is under way. */
+  readonly isBusy: boolean;
+}
+export const ActiveGroup: MessageCodec<ActiveGroup> = messageCodec<ActiveGroup>({
+  empty: () => ({ groupId: '', isBusy: false }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.isBusy !== false) w.uint32(16).bool(m.isBusy);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let isBusy: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 16:
+          isBusy = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, isBusy };
+  },
+});
+
+export interface QueueState {
+  readonly topicId: string;
+  /** An encoded moldau.tier.v1.KeptShareState, which names the group and the partition. */
+  readonly state: Uint8Array;
+  /** Changes when the state is replaced. */
+  readonly stateEpoch: number;
+  readonly isMirrored: boolean;
+}
+export const QueueState: MessageCodec<QueueState> = messageCodec<QueueState>({
+  empty: () => ({ topicId: '', state: NO_BYTES, stateEpoch: 0, isMirrored: false }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.state.length > 0) w.uint32(18).bytes(m.state);
+    if (m.stateEpoch !== 0) w.uint32(24).int32(m.stateEpoch);
+    if (m.isMirrored !== false) w.uint32(32).bool(m.isMirrored);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let state: Uint8Array = NO_BYTES;
+    let stateEpoch: number = 0;
+    let isMirrored: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 18:
+          state = r.ownBytes();
+          break;
+        case 24:
+          stateEpoch = r.int32();
+          break;
+        case 32:
+          isMirrored = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, state, stateEpoch, isMirrored };
+  },
+});
+
+export interface MirrorOffsetsRequest {
+  readonly groupId: string;
+  readonly offsets: readonly OffsetToMirror[];
+}
+export const MirrorOffsetsRequest: MessageCodec<MirrorOffsetsRequest> = messageCodec<MirrorOffsetsRequest>({
+  empty: () => ({ groupId: '', offsets: [] }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    for (const item of m.offsets) writeNested(w, 18, OffsetToMirror, item);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    const offsets: OffsetToMirror[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          offsets.push(readNested(r, OffsetToMirror));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, offsets };
+  },
+});
+
+export interface OffsetToMirror {
+  readonly topicId: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly metadata: string;
+  /** -1: none is stored. */
+  readonly expectedOffset: number;
+}
+export const OffsetToMirror: MessageCodec<OffsetToMirror> = messageCodec<OffsetToMirror>({
+  empty: () => ({ topicId: '', partition: 0, offset: 0, metadata: '', expectedOffset: 0 }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.partition !== 0) w.uint32(16).int32(m.partition);
+    if (m.offset !== 0) int64Write(w.uint32(24), m.offset);
+    if (m.metadata !== '') w.uint32(34).string(m.metadata);
+    if (m.expectedOffset !== 0) int64Write(w.uint32(40), m.expectedOffset);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let partition: number = 0;
+    let offset: number = 0;
+    let metadata: string = '';
+    let expectedOffset: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          partition = r.int32();
+          break;
+        case 24:
+          offset = int64Read(r);
+          break;
+        case 34:
+          metadata = r.string();
+          break;
+        case 40:
+          expectedOffset = int64Read(r);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, partition, offset, metadata, expectedOffset };
+  },
+});
+
+export interface MirrorQueueRequest {
+  readonly topicId: string;
+  /** As in QueueState. */
+  readonly state: Uint8Array;
+  /** -1: no state is stored. */
+  readonly expectedStateEpoch: number;
+}
+export const MirrorQueueRequest: MessageCodec<MirrorQueueRequest> = messageCodec<MirrorQueueRequest>({
+  empty: () => ({ topicId: '', state: NO_BYTES, expectedStateEpoch: 0 }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.state.length > 0) w.uint32(18).bytes(m.state);
+    if (m.expectedStateEpoch !== 0) w.uint32(24).int32(m.expectedStateEpoch);
+  },
+  read(r, end) {
+    let topicId: string = '';
+    let state: Uint8Array = NO_BYTES;
+    let expectedStateEpoch: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 18:
+          state = r.ownBytes();
+          break;
+        case 24:
+          expectedStateEpoch = r.int32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, state, expectedStateEpoch };
+  },
+});
+
+export interface MirrorQueueResponse {
+  readonly errorCode: number;
+}
+export const MirrorQueueResponse: MessageCodec<MirrorQueueResponse> = messageCodec<MirrorQueueResponse>({
+  empty: () => ({ errorCode: 0 }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode };
+  },
+});
+
+export interface ClaimPositionsRequest {
+  readonly topics: readonly ClaimedTopic[];
+  readonly ofQueues: boolean;
+  /** Marks only offsets without a leader epoch, as mirrors commit them below level 17, and lowers none. */
+  readonly isUpgrade: boolean;
+}
+export const ClaimPositionsRequest: MessageCodec<ClaimPositionsRequest> = messageCodec<ClaimPositionsRequest>({
+  empty: () => ({ topics: [], ofQueues: false, isUpgrade: false }),
+  write(w, m) {
+    for (const item of m.topics) writeNested(w, 10, ClaimedTopic, item);
+    if (m.ofQueues !== false) w.uint32(16).bool(m.ofQueues);
+    if (m.isUpgrade !== false) w.uint32(24).bool(m.isUpgrade);
+  },
+  read(r, end) {
+    const topics: ClaimedTopic[] = [];
+    let ofQueues: boolean = false;
+    let isUpgrade: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topics.push(readNested(r, ClaimedTopic));
+          break;
+        case 16:
+          ofQueues = r.bool();
+          break;
+        case 24:
+          isUpgrade = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topics, ofQueues, isUpgrade };
+  },
+});
+
+export interface ClaimedTopic {
+  readonly topicId: string;
+  /** By partition; 0 for further partitions. Positions are lowered to them. */
+  readonly endOffsets: readonly number[];
+}
+export const ClaimedTopic: MessageCodec<ClaimedTopic> = messageCodec<ClaimedTopic>({
+  empty: () => ({ topicId: '', endOffsets: [] }),
+  write(w, m) {
+    if (m.topicId !== '') w.uint32(10).string(m.topicId);
+    if (m.endOffsets.length > 0) {
+      w.uint32(18).fork();
+      for (const item of m.endOffsets) int64Write(w, item);
+      w.ldelim();
+    }
+  },
+  read(r, end) {
+    let topicId: string = '';
+    const endOffsets: number[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          topicId = r.string();
+          break;
+        case 16:
+          endOffsets.push(int64Read(r));
+          break;
+        case 18:
+          for (const until = lengthDelimitedEnd(r); r.pos < until; ) endOffsets.push(int64Read(r));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { topicId, endOffsets };
+  },
+});
+
+export interface ClaimPositionsResponse {
+  readonly errorCode: number;
+  readonly coverage: Coverage | undefined;
+}
+export const ClaimPositionsResponse: MessageCodec<ClaimPositionsResponse> = messageCodec<ClaimPositionsResponse>({
+  empty: () => ({ errorCode: 0, coverage: undefined }),
+  write(w, m) {
+    if (m.errorCode !== 0) w.uint32(8).int32(m.errorCode);
+    if (m.coverage !== undefined) writeNested(w, 18, Coverage, m.coverage);
+  },
+  read(r, end) {
+    let errorCode: number = 0;
+    let coverage: Coverage | undefined = undefined;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          errorCode = r.int32();
+          break;
+        case 18:
+          coverage = readNested(r, Coverage);
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { errorCode, coverage };
+  },
+});
+
 export interface ListShareStartsRequest {
   readonly groupId: string;
   readonly topicId: string;
@@ -8968,6 +9391,28 @@ export const MirrorApiService: {
   truncateMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/TruncateMirrored', request: TruncateMirroredRequest, response: MirroredResult },
   appendMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/AppendMirrored', request: AppendMirroredRequest, response: MirroredResult },
   promoteMirrored: { kind: 'unary', path: '/moldau.api.v1.MirrorApi/PromoteMirrored', request: MirroredPartition, response: MirroredResult },
+};
+
+export const MirrorGroupsApiService: {
+  /**
+   * Each broker answers for what it coordinates and leads. The Kafka protocol carries the same messages in a tagged field of
+   * DescribeShareGroupOffsets.
+   */
+  readonly describePositions: UnaryMethod<DescribePositionsRequest, DescribePositionsResponse>;
+  /**
+   * Sent to the coordinator of the group. POLICY_VIOLATION: the stored offset has no mark. NON_EMPTY_GROUP: the group has
+   * members. INVALID_RECORD_STATE: the stored offset is not the expected one, or an open transaction may change it.
+   */
+  readonly mirrorOffsets: UnaryMethod<MirrorOffsetsRequest, CommitOffsetsResponse>;
+  /** Any broker answers. POLICY_VIOLATION: the stored state has no mark. INVALID_RECORD_STATE: it is not the expected one. */
+  readonly mirrorQueue: UnaryMethod<MirrorQueueRequest, MirrorQueueResponse>;
+  /** Marks the positions of all groups in the topics. Each broker does it for those that it coordinates. */
+  readonly claimPositions: UnaryMethod<ClaimPositionsRequest, ClaimPositionsResponse>;
+} = {
+  describePositions: { kind: 'unary', path: '/moldau.api.v1.MirrorGroupsApi/DescribePositions', request: DescribePositionsRequest, response: DescribePositionsResponse },
+  mirrorOffsets: { kind: 'unary', path: '/moldau.api.v1.MirrorGroupsApi/MirrorOffsets', request: MirrorOffsetsRequest, response: CommitOffsetsResponse },
+  mirrorQueue: { kind: 'unary', path: '/moldau.api.v1.MirrorGroupsApi/MirrorQueue', request: MirrorQueueRequest, response: MirrorQueueResponse },
+  claimPositions: { kind: 'unary', path: '/moldau.api.v1.MirrorGroupsApi/ClaimPositions', request: ClaimPositionsRequest, response: ClaimPositionsResponse },
 };
 
 export const ShareApiService: {

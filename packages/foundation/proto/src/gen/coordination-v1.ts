@@ -3,7 +3,7 @@ import type { UnaryMethod } from '@moldau/base';
 import { lengthDelimitedEnd, type MessageCodec, messageCodec, readNested, writeNested } from '../codec.ts';
 import { int64Read, int64Write } from '../int64.ts';
 import { type EnumCodec, enumCodec } from '../enum-codec.ts';
-import { AffectedTopic, ClusterEvent, ClusterProblem, CountBacklogsRequest, CountBacklogsResponse, DescribeReportsRequest, MissingBroker, QueueCounts, SendReportsRequest, SendReportsResponse, UncheckedPart } from './api-v1.ts';
+import { AffectedTopic, ClusterEvent, ClusterProblem, CountBacklogsRequest, CountBacklogsResponse, DescribeReportsRequest, MirrorQueueRequest, MirrorQueueResponse, MissingBroker, QueueCounts, SendReportsRequest, SendReportsResponse, UncheckedPart } from './api-v1.ts';
 
 const NO_BYTES = new Uint8Array(0);
 
@@ -2305,12 +2305,15 @@ export const ShareCoordinationService: {
   readonly listShareStates: UnaryMethod<ListShareStatesRequest, ListShareStatesResponse>;
   /** Sent by a coordinator to the leader of the partition. Changes nothing. */
   readonly countShareRecords: UnaryMethod<CountShareRecordsRequest, QueueCounts>;
+  /** Passes MirrorQueue on to the coordinator. The broker that calls has authorized the client. */
+  readonly mirrorShareState: UnaryMethod<MirrorQueueRequest, MirrorQueueResponse>;
 } = {
   openShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/OpenShareState', request: OpenShareStateRequest, response: OpenShareStateResponse },
   writeShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/WriteShareState', request: WriteShareStateRequest, response: WriteShareStateResponse },
   resetShareStates: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ResetShareStates', request: ResetShareStatesRequest, response: ResetShareStatesResponse },
   listShareStates: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/ListShareStates', request: ListShareStatesRequest, response: ListShareStatesResponse },
   countShareRecords: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/CountShareRecords', request: CountShareRecordsRequest, response: QueueCounts },
+  mirrorShareState: { kind: 'unary', path: '/moldau.coordination.v1.ShareCoordination/MirrorShareState', request: MirrorQueueRequest, response: MirrorQueueResponse },
 };
 
 export const TimelineService: {

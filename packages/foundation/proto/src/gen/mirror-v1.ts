@@ -37,9 +37,13 @@ export interface MirrorLink {
   /** Topics for which a failover has created an ACL in the source that denies Write to all. It is not copied. */
   readonly fencedTopics: readonly string[];
   readonly copiesQuotas: boolean;
+  /** The states of queues, and the configs of groups. */
+  readonly copiesQueues: boolean;
+  /** The link began at level 17, so all offsets that it has committed have the mark of a mirror. */
+  readonly marksOffsets: boolean;
 }
 export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
-  empty: () => ({ name: '', state: mirrorLinkStateCodec.empty, sourceAddresses: [], sourceProfile: '', sourceClusterId: '', topics: [], groups: [], copiesAcls: false, bytesPerSecondMax: 0, failoverPoints: [], excludedTopics: [], excludedGroups: [], movingTopics: [], movedGroups: [], fencedTopics: [], copiesQuotas: false }),
+  empty: () => ({ name: '', state: mirrorLinkStateCodec.empty, sourceAddresses: [], sourceProfile: '', sourceClusterId: '', topics: [], groups: [], copiesAcls: false, bytesPerSecondMax: 0, failoverPoints: [], excludedTopics: [], excludedGroups: [], movingTopics: [], movedGroups: [], fencedTopics: [], copiesQuotas: false, copiesQueues: false, marksOffsets: false }),
   write(w, m) {
     if (m.name !== '') w.uint32(10).string(m.name);
     if (m.state !== mirrorLinkStateCodec.empty) w.uint32(16).int32(mirrorLinkStateCodec.number(m.state));
@@ -57,6 +61,8 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
     for (const item of m.movedGroups) w.uint32(114).string(item);
     for (const item of m.fencedTopics) w.uint32(122).string(item);
     if (m.copiesQuotas !== false) w.uint32(128).bool(m.copiesQuotas);
+    if (m.copiesQueues !== false) w.uint32(160).bool(m.copiesQueues);
+    if (m.marksOffsets !== false) w.uint32(168).bool(m.marksOffsets);
   },
   read(r, end) {
     let name: string = '';
@@ -75,6 +81,8 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
     const movedGroups: string[] = [];
     const fencedTopics: string[] = [];
     let copiesQuotas: boolean = false;
+    let copiesQueues: boolean = false;
+    let marksOffsets: boolean = false;
     while (r.pos < end) {
       const tag = r.uint32();
       switch (tag) {
@@ -126,11 +134,17 @@ export const MirrorLink: MessageCodec<MirrorLink> = messageCodec<MirrorLink>({
         case 128:
           copiesQuotas = r.bool();
           break;
+        case 160:
+          copiesQueues = r.bool();
+          break;
+        case 168:
+          marksOffsets = r.bool();
+          break;
         default:
           r.skipType(tag & 7);
       }
     }
-    return { name, state, sourceAddresses, sourceProfile, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax, failoverPoints, excludedTopics, excludedGroups, movingTopics, movedGroups, fencedTopics, copiesQuotas };
+    return { name, state, sourceAddresses, sourceProfile, sourceClusterId, topics, groups, copiesAcls, bytesPerSecondMax, failoverPoints, excludedTopics, excludedGroups, movingTopics, movedGroups, fencedTopics, copiesQuotas, copiesQueues, marksOffsets };
   },
 });
 
@@ -384,6 +398,92 @@ export const MirrorProblem: MessageCodec<MirrorProblem> = messageCodec<MirrorPro
       }
     }
     return { topic, message };
+  },
+});
+
+/** Key offsets/NAME, from level 17: a link from before has marked the offsets that it had committed. */
+export interface MarkedOffsets {
+  readonly isDone: boolean;
+}
+export const MarkedOffsets: MessageCodec<MarkedOffsets> = messageCodec<MarkedOffsets>({
+  empty: () => ({ isDone: false }),
+  write(w, m) {
+    if (m.isDone !== false) w.uint32(8).bool(m.isDone);
+  },
+  read(r, end) {
+    let isDone: boolean = false;
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 8:
+          isDone = r.bool();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { isDone };
+  },
+});
+
+/** Key group-configs/NAME, from level 17: the values that the link has set or is about to set. */
+export interface MirroredGroupConfigs {
+  readonly configs: readonly MirroredGroupConfig[];
+}
+export const MirroredGroupConfigs: MessageCodec<MirroredGroupConfigs> = messageCodec<MirroredGroupConfigs>({
+  empty: () => ({ configs: [] }),
+  write(w, m) {
+    for (const item of m.configs) writeNested(w, 10, MirroredGroupConfig, item);
+  },
+  read(r, end) {
+    const configs: MirroredGroupConfig[] = [];
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          configs.push(readNested(r, MirroredGroupConfig));
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { configs };
+  },
+});
+
+export interface MirroredGroupConfig {
+  readonly groupId: string;
+  readonly name: string;
+  readonly value: string;
+}
+export const MirroredGroupConfig: MessageCodec<MirroredGroupConfig> = messageCodec<MirroredGroupConfig>({
+  empty: () => ({ groupId: '', name: '', value: '' }),
+  write(w, m) {
+    if (m.groupId !== '') w.uint32(10).string(m.groupId);
+    if (m.name !== '') w.uint32(18).string(m.name);
+    if (m.value !== '') w.uint32(26).string(m.value);
+  },
+  read(r, end) {
+    let groupId: string = '';
+    let name: string = '';
+    let value: string = '';
+    while (r.pos < end) {
+      const tag = r.uint32();
+      switch (tag) {
+        case 10:
+          groupId = r.string();
+          break;
+        case 18:
+          name = r.string();
+          break;
+        case 26:
+          value = r.string();
+          break;
+        default:
+          r.skipType(tag & 7);
+      }
+    }
+    return { groupId, name, value };
   },
 });
 

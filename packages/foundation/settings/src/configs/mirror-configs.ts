@@ -29,6 +29,22 @@ export const MIRROR_CONFIGS: readonly ConfigDefinition[] = [
   managedConfig('mirror.error', TEXT, '', 'Why the mirror no longer copies this topic. Set by moldau mirror.'),
 ];
 
+/** What a planned failover notes on the topics of its source. They need level 17 of `metadata.version`. */
+export const CLOSED_GROUP_CONFIGS: readonly ConfigDefinition[] = [
+  managedConfig(
+    'mirror.closed.groups',
+    TEXT,
+    '',
+    'The groups that cannot commit offsets of the topic while it is stopped. Set by moldau mirror.',
+  ),
+  managedConfig(
+    'mirror.closed.queues',
+    TEXT,
+    '',
+    'The queues that get no jobs of the topic while it is stopped. Set by moldau mirror.',
+  ),
+];
+
 export function mirrorStateOf(value: string | undefined): MirrorState {
   return STATES.find((state) => state === value) ?? 'none';
 }

@@ -1,6 +1,6 @@
 import { BACKUP_ORDER_CONFIG, UNDELETE_CONFIG } from './backup-configs.ts';
 import { type ConfigDefinition, INT64_MAX, int, long } from './config-definition.ts';
-import { MIRROR_CONFIGS } from './mirror-configs.ts';
+import { CLOSED_GROUP_CONFIGS, MIRROR_CONFIGS } from './mirror-configs.ts';
 import { TIERING_CONFIGS } from './tiering-configs.ts';
 import { VALIDATION_CONFIGS } from './validation-configs.ts';
 
@@ -306,6 +306,7 @@ export const TOPIC_CONFIGS: readonly ConfigDefinition[] = [
   ...SAFETY,
   ...RECORDS,
   ...VALIDATION_CONFIGS,
+  ...CLOSED_GROUP_CONFIGS,
   ...MIRROR_CONFIGS,
   ...REPLICATION,
   ...DEAD_LETTERS,

@@ -20,7 +20,8 @@ const EXPLANATIONS: Partial<Record<ErrorCode, string>> = {
   NON_EMPTY_GROUP: 'it has members: stop its consumers first',
   GROUP_SUBSCRIBED_TO_TOPIC: 'its members read this topic',
   REBALANCE_IN_PROGRESS: 'it is rebalancing',
-  COORDINATOR_LOAD_IN_PROGRESS: 'its coordinator is loading the committed offsets',
+  COORDINATOR_LOAD_IN_PROGRESS:
+    'its coordinator is loading the committed offsets, or the failover of a mirror has moved it to another cluster',
   COORDINATOR_NOT_AVAILABLE: 'it has no coordinator at the moment',
   NOT_COORDINATOR: 'its coordinator is another broker now',
   OFFSET_METADATA_TOO_LARGE: 'the metadata of a commit is larger than offset.metadata.max.bytes',

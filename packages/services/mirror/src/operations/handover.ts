@@ -1,5 +1,6 @@
 import { type Client, MoldauError } from '@moldau/client';
 import { delay, partitionKey, partsOf } from '@moldau/client/parts';
+import type { GroupKind } from '@moldau/metadata';
 import type { MirrorLink, MirrorProblem } from '@moldau/proto';
 import { type Call, type Clusters, mapConcurrently } from '../cluster/call.ts';
 import { endOffsets } from '../cluster/end-offsets.ts';
@@ -16,6 +17,7 @@ import {
 } from '../cluster/topics.ts';
 import type { LinkStore } from '../link/link-store.ts';
 import { unmoved } from '../link/scope.ts';
+import { fenceGroups } from '../sync/group-fence.ts';
 import type { SyncProblem } from '../sync/state-sync.ts';
 import { STATE_SYNCS } from '../sync/state-syncs.ts';
 import { applyTopicPlan, compareTopics } from '../sync/topic-sync.ts';
@@ -72,7 +74,13 @@ export async function handOver(
   const movesGroup = (groupId: string): boolean => step === undefined || matches(step.groups, groupId);
   const copyState = async (isFinal: boolean): Promise<SyncProblem[]> => {
     const mayChange = (): Promise<boolean> => store.refresh(call).then(() => true);
-    const round = { link: store.link(name), store, copies, mayChange, handover: { isFinal, topics, movesGroup } };
+    const round = {
+      link: store.link(name),
+      store,
+      copies,
+      mayChange,
+      handover: { isFinal, isStep: step !== undefined, topics, movesGroup },
+    };
     const problems = (await mapConcurrently(STATE_SYNCS, (sync) => sync.copy(clusters, round, call))).flat();
     throwFirst(problems.filter(({ severity }) => severity === 'unsafe'));
     const loss = problems.find(({ severity }) => severity === 'loss');
@@ -84,15 +92,21 @@ export async function handOver(
   // A topic that is a copy itself has no producers. One that an interrupted failover has fenced is fenced again.
   const written = originals.filter((topic) => configOf(topic, 'mirror.source.topic.id') === '');
   const fence = { name, store, topics: written, isRequired: options.fences === true, note };
+  const closeGroups = (closed: readonly GroupKind[], limits = call): Promise<void> =>
+    fenceGroups(clusters, { link, closed, note }, limits);
   try {
+    // Queues stop with the producers, since their jobs may write to the topics. Consumers first get time to read to the end.
+    await closeGroups(step === undefined ? ['queues'] : []);
     await closeSource(clusters, fence, call);
     const wait = { ...call, deadlineMs: clock.nowMs() + call.timeoutMs };
     await awaitEqualEnds(clusters, { originals, copies: copies.filter((copy) => moves(copy.name)) }, wait);
+    if (step === undefined) await closeGroups(['groups', 'queues']);
     const problems = await (options.acceptsLoss ? copyState(true) : awaitState(target, () => copyState(true), wait));
     for (const problem of problems) note(problemText(problem));
   } catch (error) {
     // Also after an interruption, so without its signal.
     await reopenSource(clusters, fence, { timeoutMs: call.timeoutMs });
+    if (step === undefined) await closeGroups([], { timeoutMs: call.timeoutMs });
     throw error;
   }
 }

@@ -23,6 +23,7 @@ export type NewLink = Pick<
 /** The kinds of state that a link may copy, each with its flag. */
 const SCOPE_FLAGS = [
   ['copiesAcls', '--acls'],
+  ['copiesQueues', '--queues'],
   ['copiesQuotas', '--quotas'],
 ] as const;
 
@@ -62,7 +63,7 @@ export async function createLink(
 
 /** Returns the link that {@link createLink} would store. @throws MoldauError */
 export async function newLink(clusters: Clusters, wanted: NewLink, call: Call): Promise<MirrorLink> {
-  const link = MirrorLink.create({ copiesQuotas: true, ...wanted, state: 'active' });
+  const link = MirrorLink.create({ copiesQuotas: true, copiesQueues: true, ...wanted, state: 'active' });
   checkLink(link);
   const admitted = await admitLink(clusters, { ...link, sourceClusterId: await checkClusters(clusters, call) }, call);
   checkGranted(wanted, admitted);

@@ -26,7 +26,10 @@ export async function resolveStep(target: Client, link: MirrorLink, step: Step, 
   const topics = [...new Set([...copies, ...movedTopics(link)])];
   const noTopic = step.topics.find((pattern) => !topics.some((name) => matches([pattern], name)));
   if (noTopic !== undefined) throw invalid(`mirror ${link.name} has no copy of ${noTopic}. See moldau mirror status`);
-  const listed = step.groups.length === 0 ? [] : await target.admin().listGroups(call);
+  const listed =
+    step.groups.length === 0
+      ? []
+      : [...(await target.admin().listGroups(call)), ...(await target.admin().describeQueues('all', call))];
   const groups = listed.map(({ groupId }) => groupId).filter((id) => copiesGroup({ ...link, movedGroups: [] }, id));
   const noGroup = step.groups.find((pattern) => !groups.some((id) => matches([pattern], id)));
   if (noGroup !== undefined) throw invalid(`mirror ${link.name} has copied no group ${noGroup}. See moldau group list`);

@@ -1,14 +1,38 @@
+/**
+ * Copies the offsets of groups. A round reads the target, then the source, and commits only where the target is still as it
+ * was read. So a slow copier cannot undo the work of another one, or of a failover.
+ */
 import type { Offset } from '@moldau/base';
-import type { Client, CommittedOffset, GroupOffset } from '@moldau/client';
-import { Coordinator, fetchCommitted, partitionKey, partsOf } from '@moldau/client/parts';
-import type { MirrorProblem } from '@moldau/proto';
+import type { GroupListing } from '@moldau/client';
+import { partitionKey } from '@moldau/client/parts';
+import { MarkedOffsets, type MirrorDifference } from '@moldau/proto';
 import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
-import { endOffsets } from '../cluster/end-offsets.ts';
+import { hasFullMirrors } from '../cluster/level.ts';
 import { matches } from '../cluster/name-patterns.ts';
+import { claimPositions } from '../cluster/position-calls.ts';
 import { someNames } from '../cluster/some-names.ts';
-import { configOf, inSource, sourceTopics } from '../cluster/topics.ts';
+import { partitionsOf } from '../cluster/topics.ts';
+import type { Entry } from '../link/link-store.ts';
 import { copiesGroup } from '../link/scope.ts';
+import {
+  type CommitOutcome,
+  claimUnmarked,
+  commitMarked,
+  commitUnmarked,
+  type OffsetChange,
+  offsetsOf,
+  type StoredOffset,
+} from './group-commits.ts';
+import { awaitStillness, removeGroupFence, type SourceActivity, sourceActivity } from './group-fence.ts';
+import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
+import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
 import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
+
+const MARKED: Entry<MarkedOffsets> = { kind: 'offsets', codec: MarkedOffsets };
+/** Time for which one round waits for the transactions of a group. */
+const STABLE_MS_MAX = 3_000;
+const FOREIGN_REMEDY =
+  'If the group has moved, say so with moldau mirror failover --groups. To follow the source again, run moldau group delete here';
 
 export const GROUP_SYNC: StateSync = {
   name: 'groups',
@@ -16,75 +40,205 @@ export const GROUP_SYNC: StateSync = {
   copy: syncGroups,
 
   async differences({ source }, { link }, call) {
-    const others = (await source.admin().listGroups(call))
-      .filter(({ groupId, protocolType }) => protocolType === 'share' || !copiesGroup(link, groupId))
-      .map(({ groupId }) => groupId)
-      .filter((groupId) => !matches(link.movedGroups, groupId));
-    const message = `the offsets of these groups are not copied: ${someNames(others)}`;
-    return others.length === 0 ? [] : [{ kind: 'groups', message, remedy: 'set their offsets after the failover' }];
+    const groups = (await source.admin().listGroups(call)).filter(
+      ({ groupId, protocolType }) => protocolType !== 'share' && !matches(link.movedGroups, groupId),
+    );
+    const of = (isOne: (group: GroupListing) => boolean, what: string, remedy: string): MirrorDifference[] => {
+      const names = groups.filter(isOne).map(({ groupId }) => groupId);
+      return names.length === 0 ? [] : [{ kind: 'groups', message: `${what}: ${someNames(names)}`, remedy }];
+    };
+    return [
+      ...of(
+        ({ groupId }) => !copiesGroup(link, groupId),
+        'the offsets of these groups are not copied',
+        'add them with moldau mirror edit --groups, or set their offsets after the failover',
+      ),
+      ...of(
+        ({ protocolType }) => protocolType === 'streams',
+        'Moldau does not serve the protocol of these streams groups',
+        'start their applications here with group.protocol=classic',
+      ),
+      ...of(
+        ({ protocolType }) => protocolType === 'connect',
+        'these groups of Kafka Connect keep their state in topics',
+        'mirror the topics of config.storage.topic, offset.storage.topic and status.storage.topic, and move them together',
+      ),
+    ];
+  },
+
+  admit: async ({ target }, link, call) => ({ ...link, marksOffsets: await hasFullMirrors(target, call) }),
+
+  async reverse(clusters, { link, points }, call) {
+    if (!link.marksOffsets) return await claimUnmarked(clusters.target, points, call);
+    await claimPositions(clusters.target, { topics: claimedTopics(points), ofQueues: false, isUpgrade: false }, call);
+    await removeGroupFence(clusters, link, call);
   },
 };
 
-/**
- * Commits the offsets that the groups have in the source. A group with members in the target is left alone: its
- * coordinator rejects the commit.
- */
-async function syncGroups(
-  { source, target }: Clusters,
-  { link, copies, mayChange }: SyncRound,
-  call: Call,
-): Promise<SyncProblem[]> {
-  if (link.groups.length === 0 || copies.length === 0) return [];
-  // Offsets of a topic that was created again, or has lost records, mean other records.
-  const ids = new Set((await sourceTopics(source, link, call)).map(({ topicId }) => topicId));
-  const sound = copies.filter((copy) => ids.has(inSource(copy).topicId) && configOf(copy, 'mirror.error') === '');
-  const unlisted: MirrorProblem[] = [];
+/** One round for all groups. */
+interface Work {
+  readonly clusters: Clusters;
+  readonly round: SyncRound;
+  readonly topics: ReadonlyMap<string, GroupTopic>;
+  readonly call: Call;
+  readonly problems: GroupProblem[];
+}
+
+type OffsetsByGroup = ReadonlyMap<string, readonly StoredOffset[]>;
+
+async function syncGroups(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+  const { source, target } = clusters;
+  const { link, handover } = round;
+  if (link.groups.length === 0) return [];
+  const topics = await groupTopics(clusters, round, call);
+  if (topics.size === 0) return [];
+  const work: Work = { clusters, round, topics, call, problems: [] };
+  const commit = (await marksOffsets(work)) ? commitMarked : commitUnmarked;
+  const activity = handover?.isFinal ? await sourceActivity(clusters, { kind: 'groups', topics }, call) : undefined;
+  const general = [...(activity?.problems ?? [])];
   const onPartial = ({ message }: Error): void =>
-    void unlisted.push({ topic: '', message: `the offsets of some groups are not copied: ${message}` });
+    void general.push({
+      topic: '',
+      message: `the offsets of some groups are not copied: ${message}`,
+      severity: 'pending',
+    });
   const groups = (await source.admin().listGroups({ ...call, onPartial })).filter(
     ({ groupId, protocolType }) => protocolType !== 'share' && copiesGroup(link, groupId),
   );
-  if (groups.length === 0) return unlisted.map(asPending);
-  const { ends } = await endOffsets(target, sound, call);
-  const failures = await mapConcurrently(groups, async ({ groupId }) => {
+  const read = async (groupId: string): Promise<StoredOffset[]> =>
+    (await offsetsOf(source, groupId, call)).filter(({ topic }) => topics.has(topic));
+  // The mirror may have no right in the target on a group that reads none of its topics.
+  const copied = await eachGroup(
+    work,
+    groups.map(({ groupId }) => groupId),
+    read,
+  );
+  const readers = [...copied].flatMap(([groupId, offsets]) => (offsets.length > 0 ? groupId : []));
+  if (readers.length > 0) {
+    const existing = await eachGroup(work, readers, (groupId) => offsetsOf(target, groupId, call));
+    const ends = await copiedEnds(clusters, topics, call);
+    await eachGroup(work, [...existing.keys()], async (groupId) => {
+      const of = { groupId, existing: existing.get(groupId) ?? [], ends };
+      const isEqual =
+        textOf(copied.get(groupId) ?? []) === textOf(of.existing.filter(({ topic }) => topics.has(topic)));
+      if (isEqual) return;
+      const wanted = await read(groupId);
+      copied.set(groupId, wanted);
+      const changes = changesOf(work, { ...of, wanted });
+      if (changes.length === 0 || !(await round.mayChange())) return;
+      const outcomes = await commit(target, groupId, changes, call);
+      for (const [index, change] of changes.entries()) {
+        const problem = problemOf(change, outcomes[index], isLastRound(round, groupId));
+        if (problem !== undefined) work.problems.push({ ...problem, groupId, at: partitionKey(change) });
+      }
+    });
+  }
+  if (activity !== undefined) await checkFinal(work, { activity, groups, copied });
+  return [...general, ...syncProblems('group', work.problems, round)];
+}
+
+/** Whether the target marks the offsets of mirrors. A link from below level 17 first marks those that it has committed. */
+async function marksOffsets({ clusters: { target }, round, topics, call }: Work): Promise<boolean> {
+  const { link, store } = round;
+  if (link.marksOffsets || store.get(MARKED, link.name) !== undefined) return true;
+  if (!(await hasFullMirrors(target, call))) return false;
+  if (!(await round.mayChange()) || store.get(MARKED, link.name) !== undefined) return true;
+  const claimed = [...topics.values()].map(({ topicId }) => ({ topicId, endOffsets: [] }));
+  await claimPositions(target, { topics: claimed, ofQueues: false, isUpgrade: true }, call);
+  await store.put(MARKED, link.name, { isDone: true }, call);
+  return true;
+}
+
+function changesOf(
+  { round, topics, problems }: Work,
+  of: {
+    readonly groupId: string;
+    readonly wanted: readonly StoredOffset[];
+    readonly existing: readonly StoredOffset[];
+    readonly ends: ReadonlyMap<string, Offset>;
+  },
+): OffsetChange[] {
+  const { groupId } = of;
+  const existing = new Map(of.existing.map((each) => [partitionKey(each), each]));
+  return of.wanted.flatMap((each): OffsetChange[] => {
+    const at = partitionKey(each);
+    const [topic, end, before] = [topics.get(each.topic), of.ends.get(at), existing.get(at)];
+    if (isLastRound(round, groupId) && awaitsCopy(round, topic, { position: Number(each.offset), end }))
+      problems.push({
+        groupId,
+        at,
+        text: 'the copy has not reached its offset, or has no leader',
+        severity: 'pending',
+      });
+    if (topic === undefined || end === undefined) return [];
+    const offset = each.offset < end ? each.offset : BigInt(end);
+    if (before?.offset === offset && before.metadata === each.metadata) return [];
+    return [{ ...each, topicId: topic.topicId, offset, before }];
+  });
+}
+
+function problemOf(
+  { offset, before }: OffsetChange,
+  outcome: CommitOutcome | undefined,
+  isLast: boolean,
+): Pick<GroupProblem, 'text' | 'severity'> | undefined {
+  if (outcome === 'members') {
+    const text =
+      'its offsets are not copied while it has members in this cluster. Stop them, or wait until their sessions have expired';
+    return { text, severity: 'pending' };
+  }
+  if (outcome === 'changed' && isLast)
+    return { text: 'a transaction or a copier is changing its offsets in this cluster', severity: 'pending' };
+  if (outcome !== 'foreign' || before?.offset === offset) return undefined;
+  const isAhead = before !== undefined && before.offset > offset;
+  const text = `its offsets were committed in this cluster, and stay ${isAhead ? 'ahead of' : 'behind'} those of the source. ${FOREIGN_REMEDY}`;
+  return { text, severity: isAhead ? 'harmless' : 'loss' };
+}
+
+/** Adds a problem for each group that moves and whose offsets may still change in the source. */
+async function checkFinal(
+  work: Work,
+  of: { readonly activity: SourceActivity; readonly groups: readonly GroupListing[]; readonly copied: OffsetsByGroup },
+): Promise<void> {
+  const { clusters, round, topics, call, problems } = work;
+  const moves = (groupId: string): boolean => copiesGroup(round.link, groupId) && isLastRound(round, groupId);
+  for (const { groupId } of of.activity.active.filter((each) => moves(each.groupId)))
+    problems.push({ groupId, text: 'a commit or a transaction has not ended in the source', severity: 'pending' });
+  const moving = [...of.copied.keys()].filter(moves);
+  if (of.activity.isClosed || moving.length === 0) return;
+  const isStep = round.handover?.isStep === true;
+  for (const { groupId, state } of of.groups) {
+    if (!moves(groupId) || state === 'Empty' || !(isStep || of.copied.get(groupId)?.length)) continue;
+    const text = 'it has members in the source, whose later commits are not copied. Stop them';
+    problems.push({ groupId, text, severity: isStep ? 'pending' : 'harmless' });
+  }
+  await awaitStillness(clusters, call);
+  const partitions = [...topics.values()].flatMap(partitionsOf);
+  const short = { ...call, timeoutMs: Math.min(call.timeoutMs, STABLE_MS_MAX) };
+  await eachGroup(work, moving, async (groupId) => {
+    if (textOf(await offsetsOf(clusters.source, groupId, short, partitions)) !== textOf(of.copied.get(groupId) ?? []))
+      problems.push({ groupId, text: 'it still commits in the source. Stop its consumers', severity: 'pending' });
+  });
+}
+
+/** Returns the results by group. A group that fails gets a problem instead. */
+async function eachGroup<T>(
+  { call, problems }: Work,
+  groupIds: readonly string[],
+  work: (groupId: string) => Promise<T>,
+): Promise<Map<string, T>> {
+  const results = new Map<string, T>();
+  await mapConcurrently(groupIds, async (groupId) => {
     try {
-      const wanted = clampToEnds(await fetchGroupOffsets(source, groupId, call), ends);
-      const changed = wanted.length === 0 ? [] : changedOffsets(wanted, await fetchGroupOffsets(target, groupId, call));
-      if (changed.length > 0 && (await mayChange())) await target.admin().alterGroupOffsets(groupId, changed, call);
-      return [];
+      results.set(groupId, await work(groupId));
     } catch (error) {
-      const { code, message } = failureOf(error, call.signal);
-      if (code === 'NON_EMPTY_GROUP' || code === 'GROUP_ID_NOT_FOUND') return [];
-      return [{ topic: '', message: `the offsets of group ${groupId} are not copied: ${message}` }];
+      const text = `its offsets are not copied: ${failureOf(error, call.signal).message}`;
+      problems.push({ groupId, text, severity: 'pending' });
     }
   });
-  return [...unlisted, ...failures.flat()].map(asPending);
+  return results;
 }
 
-function asPending(problem: MirrorProblem): SyncProblem {
-  return { ...problem, severity: 'pending' };
-}
-
-function fetchGroupOffsets(client: Client, groupId: string, call: Call): Promise<readonly CommittedOffset[]> {
-  return fetchCommitted(new Coordinator(partsOf(client), groupId), undefined, call);
-}
-
-/**
- * Limits the offsets to the ends of the copies. After a failover, an offset beyond the copy would skip the first new
- * records.
- */
-function clampToEnds(offsets: readonly CommittedOffset[], ends: ReadonlyMap<string, Offset>): GroupOffset[] {
-  return offsets.flatMap(({ topic, partition, offset, metadata }) => {
-    const end = ends.get(partitionKey({ topic, partition }));
-    if (end === undefined || offset === undefined) return [];
-    return [{ topic, partition, offset: offset < end ? offset : BigInt(end), metadata }];
-  });
-}
-
-function changedOffsets(wanted: readonly GroupOffset[], existing: readonly CommittedOffset[]): GroupOffset[] {
-  const known = new Map(existing.map((each) => [partitionKey(each), each]));
-  return wanted.filter((each) => {
-    const found = known.get(partitionKey(each));
-    return found?.offset !== each.offset || found.metadata !== each.metadata;
-  });
+function textOf(offsets: readonly StoredOffset[]): string {
+  return JSON.stringify(offsets.map((each) => `${partitionKey(each)} ${each.offset} ${each.metadata}`).sort());
 }

@@ -34,6 +34,8 @@ export interface SyncRound {
 export interface Handover {
   /** False before the source is closed to producers. True when the copies that move have all records. */
   readonly isFinal: boolean;
+  /** Whether only some topics or groups move. */
+  readonly isStep: boolean;
   readonly topics: ReadonlySet<string>;
   readonly movesGroup: (groupId: string) => boolean;
 }

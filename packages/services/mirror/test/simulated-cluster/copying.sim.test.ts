@@ -281,7 +281,9 @@ test('mirror: copies offsets of groups up to the end of the copy, but not over a
     await commit('app-idle', 1n);
     await world.until('a step back is copied', async () => (await offsetOf('app-idle')) === 1n);
     expect([await offsetOf('app-active'), await offsetOf('other')]).toEqual([undefined, undefined]);
-    expect(await world.problems()).toBe('');
+    expect(await world.problems()).toMatch(
+      /^: group app-active in t\/0: its offsets are not copied while it has members.*$/,
+    );
   }));
 
 test('mirror: copies the offsets of a streams group', () =>

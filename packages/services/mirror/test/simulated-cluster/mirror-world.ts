@@ -66,6 +66,7 @@ export class Site {
           kafka: { listeners: [{ name: 'KAFKA', listenAddress: `${host}:9092` }] },
           ...(superUsers && { authorizer: { superUsers: new Set(superUsers[name]), allowsIfNoAclFound: false } }),
           groups: { ...small, initialRebalanceDelayMs: 0 },
+          share: small,
           transactions: { ...small, topicMinIsr: 1 },
           log: { checkpointMs: 1_000, tailBytesMax: 16 * 1024 },
           ...brokerConfig?.({ world, ports, host }),

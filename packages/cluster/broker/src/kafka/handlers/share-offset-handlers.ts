@@ -1,4 +1,4 @@
-import { type ErrorCode, NO_ERROR, RequestError } from '@moldau/base';
+import { type ErrorCode, MalformedBytesError, NO_ERROR, RequestError } from '@moldau/base';
 import {
   alterShareGroupOffsets,
   deleteShareGroupOffsets,
@@ -7,8 +7,10 @@ import {
   ZERO_UUID,
 } from '@moldau/kafka-protocol';
 import { topicByName } from '@moldau/metadata';
+import { DescribePositionsRequest, DescribePositionsResponse } from '@moldau/proto';
 import type { Access } from '../../access/authorization/access.ts';
 import { mapGroups } from '../../requests/map-groups.ts';
+import { describePositions } from '../../requests/mirrored-positions.ts';
 import { Repeats } from '../../requests/repeats.ts';
 import { toErrorFields } from '../administration.ts';
 import type { KafkaContext } from '../kafka-context.ts';
@@ -29,11 +31,12 @@ type DescribedGroup = ResponseInput<typeof describeShareGroupOffsets>['groups'][
 /** Handlers for tools that inspect and change the positions of share groups. */
 export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
   return [
-    kafkaHandler(describeShareGroupOffsets, async ({ groups }, call) => {
+    kafkaHandler(describeShareGroupOffsets, async ({ groups, positions }, call) => {
       const repeats = new Repeats();
       for (const { groupId } of groups) repeats.count(groupId, () => GROUP_BYTES);
       const access = context.authorizer.admit(call);
       return {
+        positions: positions && DescribePositionsResponse.encode(positionsFor(context, access, positions)),
         groups: await mapGroups(groups, ({ groupId, topics }) => describe(context, access, groupId, topics)),
       };
     }),
@@ -83,6 +86,16 @@ export function shareOffsetHandlers(context: KafkaContext): KafkaHandler[] {
       });
     }),
   ];
+}
+
+/** Answers the question of a mirror. */
+function positionsFor(context: KafkaContext, access: Access, request: Uint8Array): DescribePositionsResponse {
+  try {
+    return describePositions(context, access, DescribePositionsRequest.decode(request));
+  } catch (error) {
+    if (!(error instanceof RequestError || error instanceof MalformedBytesError)) throw error;
+    return DescribePositionsResponse.create({ errorCode: outcomeNumber('INVALID_REQUEST') });
+  }
 }
 
 /** Finds the topics whose offsets the client may change. The others are undefined, and `rejectionAt` says why. */

@@ -5,8 +5,11 @@ import {
   BackupApiService,
   ConfigChange,
   FetchSubscribe,
+  KeptShareState,
   MirrorApiService,
+  MirrorGroupsApiService,
   NewTopic,
+  OffsetToMirror,
   ProduceItem,
   ShareApiService,
   ShareSubscribe,
@@ -22,6 +25,7 @@ import {
   joinAsConsumer,
   type Probe,
   produce,
+  queuesIn,
   type Scene,
   setShareOffset,
 } from './probe.ts';
@@ -78,6 +82,40 @@ export const GRPC_PROBES: readonly Probe[] = [
     'AbortInPartition',
     ({ world, topicId }) => world.call(ApiService.abortInPartition, { topicId }),
     { gets: 'INVALID_TXN_STATE' },
+  ],
+  [
+    'DescribePositions',
+    async (scene) =>
+      queuesIn(
+        await scene.world.call(MirrorGroupsApiService.describePositions, {
+          topicIds: [scene.topicId],
+          withStates: true,
+        }),
+        scene,
+      ),
+    { after: setShareOffset },
+  ],
+  [
+    'MirrorOffsets',
+    ({ world, topicId, groupId }) =>
+      world.call(MirrorGroupsApiService.mirrorOffsets, {
+        groupId,
+        offsets: [OffsetToMirror.create({ topicId, expectedOffset: -1 })],
+      }),
+  ],
+  [
+    'MirrorQueue',
+    ({ world, topicId, groupId }) =>
+      world.call(MirrorGroupsApiService.mirrorQueue, {
+        topicId,
+        state: KeptShareState.encode(KeptShareState.create({ groupId })),
+      }),
+    { after: setShareOffset, gets: 'POLICY_VIOLATION' },
+  ],
+  [
+    'ClaimPositions',
+    ({ world, topicId }) =>
+      world.call(MirrorGroupsApiService.claimPositions, { topics: [{ topicId, endOffsets: [] }] }),
   ],
   ['DescribeMirrored', ({ world, topicId }) => world.call(MirrorApiService.describeMirrored, { topicId })],
   [

@@ -1,5 +1,5 @@
 import * as kafka from '@moldau/kafka-protocol';
-import { aclFilterToKafka, aclToKafka } from '@moldau/proto';
+import { aclFilterToKafka, aclToKafka, DescribePositionsRequest, DescribePositionsResponse } from '@moldau/proto';
 import { ANY_ACL, allow } from './acl-world.ts';
 import {
   batch,
@@ -10,6 +10,7 @@ import {
   joinAsConsumer,
   type Probe,
   produce,
+  queuesIn,
   type Scene,
   setShareOffset,
 } from './probe.ts';
@@ -359,6 +360,18 @@ export const KAFKA_PROBES: readonly Probe[] = [
   [
     'DescribeShareGroupOffsets, all topics',
     ({ world, groupId }) => world.ask(kafka.describeShareGroupOffsets, 0, { groups: [{ groupId, topics: null }] }),
+    { after: setShareOffset },
+  ],
+  [
+    'DescribeShareGroupOffsets, positions',
+    async (scene) => {
+      const request = DescribePositionsRequest.create({ topicIds: [scene.topicId], withStates: true });
+      const { positions } = await scene.world.ask(kafka.describeShareGroupOffsets, 0, {
+        groups: [],
+        positions: DescribePositionsRequest.encode(request),
+      });
+      return positions && queuesIn(DescribePositionsResponse.decode(positions), scene);
+    },
     { after: setShareOffset },
   ],
   ['AlterShareGroupOffsets', setShareOffset],

@@ -1,5 +1,6 @@
 import { type ErrorCode, pureChecksum } from '@moldau/base';
 import * as kafka from '@moldau/kafka-protocol';
+import { type DescribePositionsResponse, KeptShareState } from '@moldau/proto';
 import { BatchBuilder } from '@moldau/records';
 import type { AclWorld } from './acl-world.ts';
 
@@ -76,4 +77,9 @@ export function setShareOffset({ world, groupId, topic }: Scene) {
     groupId,
     topics: [{ topicName: topic, partitions: [{ partitionIndex: 0, startOffset: 0 }] }],
   });
+}
+
+/** Returns the queues in a response by their names, as the test looks for them. */
+export function queuesIn({ states }: DescribePositionsResponse, { topic }: Scene): string[] {
+  return states.map(({ state }) => `${KeptShareState.decode(state).groupId} ${topic}`);
 }

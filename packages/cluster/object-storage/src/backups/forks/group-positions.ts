@@ -15,7 +15,7 @@ import {
 } from '@moldau/base';
 import type { BrokerChannels } from '@moldau/coordinators';
 import { coordinatorKey, OFFSETS_TOPIC, partitionForKey, SHARE_STATE_TOPIC } from '@moldau/coordinators';
-import { type ClusterImage, topicByName } from '@moldau/metadata';
+import { type ClusterImage, shareStateWithin, topicByName } from '@moldau/metadata';
 import {
   type ClosePositionsResponse,
   type GroupPositions,
@@ -182,12 +182,6 @@ export function positionsWithin({ offsets, shareStates }: GroupPositions, ends: 
     offsets: offsets.map((each) =>
       each.offset > endOf(each.partition) ? { ...each, offset: endOf(each.partition), leaderEpoch: -1 } : each,
     ),
-    shareStates: shareStates.map((each) => {
-      const end = endOf(each.partition);
-      const batches = each.batches
-        .filter(({ firstOffset }) => firstOffset < end)
-        .map((batch) => ({ ...batch, endOffset: Math.min(batch.endOffset, end) }));
-      return { ...each, startOffset: Math.min(each.startOffset, end), batches };
-    }),
+    shareStates: shareStates.map((each) => shareStateWithin(each, endOf(each.partition))),
   };
 }

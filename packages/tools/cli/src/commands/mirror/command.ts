@@ -26,6 +26,8 @@ export function addMirror(program: Command, act: Act): void {
       .option('--groups <patterns>', "groups whose offsets are copied; '' for none (default: '*')", list)
       .option('--exclude-topics <patterns>', 'topics that are left out', list)
       .option('--exclude-groups <patterns>', 'groups that are left out', list)
+      .option('--queues', 'copy the state of queues and the configs of groups (default from level 17)')
+      .option('--no-queues', 'do not copy queues and the configs of groups')
       .option('--acls', 'copy ACLs (default)')
       .option('--no-acls', 'do not copy ACLs')
       .option('--quotas', 'copy quotas (default, if the rights allow it)')

@@ -8,6 +8,7 @@ export interface ScopeOptions extends SourceOptions {
   readonly excludeTopics?: readonly string[];
   readonly excludeGroups?: readonly string[];
   readonly acls?: boolean;
+  readonly queues?: boolean;
   readonly quotas?: boolean;
 }
 
@@ -26,6 +27,7 @@ export function scopeOf(options: ScopeOptions): Partial<LinkScope> {
     ...(excludeTopics && { excludedTopics: excludeTopics }),
     ...(excludeGroups && { excludedGroups: excludeGroups }),
     ...(acls !== undefined && { copiesAcls: acls }),
+    ...(options.queues !== undefined && { copiesQueues: options.queues }),
     ...(quotas !== undefined && { copiesQuotas: quotas }),
   };
 }

@@ -1,0 +1,137 @@
+/** The broker's side of the groups and queues of a mirror (docs/reference/mirrored-groups.md). */
+import { checkCount, type ErrorCode, enforce, errorNumber, NO_ERROR, RequestError, requiredLevel } from '@moldau/base';
+import { type Coordinators, claimOffsets, coordinatorKey, decodeKeptState, encodeRecords } from '@moldau/coordinators';
+import { allowsFullMirrors, closedGroups, isLevelTooLow, topicById } from '@moldau/metadata';
+import {
+  type ActiveGroup,
+  type ClaimPositionsRequest,
+  type ClaimPositionsResponse,
+  type CommitOffsetsResponse,
+  type DescribePositionsRequest,
+  DescribePositionsResponse,
+  KeptShareState,
+  type MirrorOffsetsRequest,
+  type MirrorQueueRequest,
+  type MirrorQueueResponse,
+  type QueueState,
+} from '@moldau/proto';
+import type { Access } from '../access/authorization/access.ts';
+import { coordinatedQueues } from '../queues/coordinated-queues.ts';
+import type { ShareDelivery } from '../queues/share-delivery.ts';
+import type { RequestContext } from './request-context.ts';
+
+/** Topics or offsets in one request: as many as a cluster may have partitions. */
+const ITEMS_MAX = 100_000;
+/** Size after which a response gets no further state. */
+const PAGE_BYTES_MAX = 512 * 1024;
+
+export interface PositionsContext {
+  readonly requests: RequestContext;
+  readonly coordinators: Coordinators;
+  readonly share: ShareDelivery;
+}
+
+/** @throws RequestError */
+export function describePositions(
+  context: PositionsContext,
+  access: Access,
+  { topicIds, ofQueues, withStates, page }: DescribePositionsRequest,
+): DescribePositionsResponse {
+  checkCount(topicIds.length, ITEMS_MAX, 'topics');
+  const { requests, coordinators } = context;
+  const image = requests.image();
+  const topics = [...new Set(topicIds)]
+    .flatMap((topicId) => topicById(image, topicId) ?? [])
+    .filter(({ name }) => access.allows('describeTopicOffsets', name));
+  const names = new Set(topics.map(({ name }) => name));
+  const sees = ({ groupId }: { readonly groupId: string }): boolean => access.allows('describeGroupOffsets', groupId);
+  const queues = withStates ? coordinatedQueues(coordinators.shareStates, image) : [];
+  return DescribePositionsResponse.create({
+    coverage: (ofQueues ? coordinators.shareStates : coordinators.groups).shards.coverage,
+    closedTopicIds: topics
+      .filter(({ name }) => closedGroups(image, name, ofQueues ? 'queues' : 'groups') !== '')
+      .map(({ topicId }) => topicId),
+    active: (ofQueues ? context.share.activeIn(names) : committingIn(coordinators, names)).filter(sees),
+    ...pageOf(queues.filter(({ key, topic }) => names.has(topic) && coordinatorKey(key) >= page && sees(key))),
+  });
+}
+
+function committingIn({ groups }: Coordinators, topics: ReadonlySet<string>): ActiveGroup[] {
+  return [...groups.shards]
+    .flatMap((shard) => [...shard.offsets])
+    .flatMap(([groupId, offsets]) => (offsets.isChangingIn(topics) ? { groupId, isBusy: true } : []));
+}
+
+function pageOf(queues: ReturnType<typeof coordinatedQueues>): Pick<DescribePositionsResponse, 'states' | 'nextPage'> {
+  const named = queues.map((queue) => ({ ...queue, name: coordinatorKey(queue.key) }));
+  const states: QueueState[] = [];
+  let bytes = 0;
+  for (const { name, key, state } of named.sort((left, right) => (left.name < right.name ? -1 : 1))) {
+    if (bytes >= PAGE_BYTES_MAX) return { states, nextPage: name };
+    const { value } = state;
+    const encoded = KeptShareState.encode({ ...key, ...encodeRecords(value) });
+    const { stateEpoch, isMirrored = false } = value;
+    states.push({ topicId: key.topicId, state: encoded, stateEpoch, isMirrored });
+    bytes += encoded.length + key.topicId.length;
+  }
+  return { states, nextPage: '' };
+}
+
+/** @throws RequestError */
+export async function mirrorOffsets(
+  context: PositionsContext,
+  access: Access,
+  { groupId, offsets }: MirrorOffsetsRequest,
+): Promise<CommitOffsetsResponse> {
+  checkWriter(context, access, offsets);
+  enforce(access.rejection('alterGroupOffsets', groupId));
+  return { errorCodes: (await context.coordinators.groups.commitMirrored(groupId, offsets)).map(numberOf) };
+}
+
+/** @throws RequestError */
+export async function mirrorQueue(
+  context: PositionsContext,
+  access: Access,
+  request: MirrorQueueRequest,
+): Promise<MirrorQueueResponse> {
+  checkWriter(context, access, [request]);
+  const { key } = decodeKeptState(request);
+  enforce(access.rejection('alterGroupOffsets', key.groupId));
+  if (topicById(context.requests.image(), key.topicId)?.partitions[key.partition] === undefined)
+    throw new RequestError('UNKNOWN_TOPIC_OR_PARTITION', 'this broker does not know the partition of the queue');
+  return await context.share.states.mirror(key, request);
+}
+
+/** Needs no right on the groups: a failback must also lower the positions of those that it does not copy. @throws RequestError */
+export async function claimPositions(
+  context: PositionsContext,
+  access: Access,
+  { topics, ofQueues, isUpgrade }: ClaimPositionsRequest,
+): Promise<ClaimPositionsResponse> {
+  checkWriter(context, access, topics);
+  if ((ofQueues && isUpgrade) || topics.some(({ endOffsets }) => endOffsets.some((end) => end < 0)))
+    throw new RequestError('INVALID_REQUEST', 'an end offset is negative, or the request upgrades queues');
+  const { groups, shareStates } = context.coordinators;
+  const { coverage } = (ofQueues ? shareStates : groups).shards;
+  const image = context.requests.image();
+  const named = new Map(topics.map((topic) => [topicById(image, topic.topicId)?.name ?? '', topic]));
+  const serving = [...groups.shards].filter(({ fault }) => fault === undefined);
+  const errors = await Promise.all(
+    ofQueues ? shareStates.claim(topics) : serving.map((shard) => claimOffsets(shard, named, isUpgrade)),
+  );
+  return { errorCode: numberOf(errors.find((error) => error !== undefined)), coverage };
+}
+
+/** @throws RequestError */
+function checkWriter({ requests }: PositionsContext, access: Access, items: readonly { topicId: string }[]): void {
+  checkCount(items.length, ITEMS_MAX, 'topics or offsets');
+  enforce(access.clusterRejection('writeMirrored'));
+  for (const topicId of new Set(items.map((item) => item.topicId)))
+    enforce(access.topicIdRejection('alterTopicOffsets', topicId));
+  if (isLevelTooLow(requests.image(), allowsFullMirrors))
+    throw new RequestError('UNSUPPORTED_VERSION', `the positions of a mirror need ${requiredLevel(17)}`);
+}
+
+function numberOf(error: ErrorCode | undefined): number {
+  return error === undefined ? NO_ERROR : errorNumber(error);
+}

@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest';
+import { GROUP_RECORDS } from '../src/groups/records.ts';
+import { type RecordFormat, SHARE_RECORDS } from '../src/index.ts';
+
+const TOPIC_ID = '01'.repeat(16);
+
+function decodeSample<R>(format: RecordFormat<R>, sample: { key: string; value: string }): R | undefined {
+  const bytes = (hex: string) => Uint8Array.from(Buffer.from(hex.replaceAll(' ', ''), 'hex'));
+  const [key, value] = [bytes(sample.key), bytes(sample.value)];
+  const record = format.decode(key, value);
+  expect(record && format.encode(record)).toEqual({ key, value });
+  return record;
+}
+
+test('records of level 17: an offset with the mark of a mirror', () => {
+  const value = `0004 0000000000000007 ffffffff 01 0000000000000009 02 0010${TOPIC_ID} 4d00`;
+  expect(decodeSample(GROUP_RECORDS, { key: '0001 000167 000174 00000000', value })).toMatchObject({
+    value: { offset: 7, committedMs: 9, isMirrored: true },
+  });
+});
+
+test('records of level 17: the state of a queue with the mark of a mirror', () => {
+  const value = '0000 0000 00000002 ffffffff 0000000000000007 01 02 00080000000000000001 03080000000000000001';
+  expect(decodeSample(SHARE_RECORDS, { key: `0000 000171 ${TOPIC_ID} 00000000`, value })).toMatchObject({
+    value: { startOffset: 7, stateEpoch: 2, isMirrored: true },
+  });
+});

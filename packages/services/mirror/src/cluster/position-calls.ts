@@ -1,0 +1,119 @@
+/** The calls about positions, which are the offsets of groups and the states of queues. All throw MoldauError. */
+import { NO_ERROR, RequestError, type RpcChannel } from '@moldau/base';
+import type { Client } from '@moldau/client';
+import { errorFromWire, listEverywhere, partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
+import type { GroupKind } from '@moldau/metadata';
+import {
+  ApiService,
+  type ClaimPositionsRequest,
+  type Coverage,
+  DescribePositionsRequest,
+  DescribePositionsResponse,
+  MirrorGroupsApiService,
+} from '@moldau/proto';
+import type { Call, Clusters } from './call.ts';
+
+type Limits = Parameters<RpcChannel['call']>[2];
+type Question = Omit<DescribePositionsRequest, 'page'>;
+
+/** What a source offers that cannot describe positions: Apache Kafka from 4.1 on and older Moldau, or older Kafka. */
+export type PlainSource = 'start-offsets' | 'no-queues';
+
+/** Returns the answers of all brokers of the source. */
+export async function sourcePositions(
+  { source }: Clusters,
+  question: Question,
+  call: Call,
+): Promise<DescribePositionsResponse[] | PlainSource> {
+  let plain: PlainSource | undefined;
+  const answers = await describeAll(source, question, call, async (channel, request, limits) => {
+    const answer = await askByKafka(channel, request, limits);
+    if (typeof answer !== 'string') return answer;
+    plain = answer;
+    return DescribePositionsResponse.create({});
+  });
+  return plain ?? answers;
+}
+
+/** Returns the answers of all brokers of the target, which must be at level 17. */
+export function targetPositions(
+  { target }: Clusters,
+  question: Question,
+  call: Call,
+): Promise<DescribePositionsResponse[]> {
+  return describeAll(target, question, call, (channel, request, limits) =>
+    channel.call(MirrorGroupsApiService.describePositions, request, limits),
+  );
+}
+
+export async function claimPositions(target: Client, request: ClaimPositionsRequest, call: Call): Promise<void> {
+  await askAll(target, request.ofQueues ? 'queues' : 'groups', call, (channel, limits) =>
+    channel.call(MirrorGroupsApiService.claimPositions, request, limits),
+  );
+}
+
+export function throwRejection(errorCode: number): void {
+  if (errorCode === NO_ERROR) return;
+  throw errorFromWire(errorCode, `the coordinator answered ${errorFromWire(errorCode, '').code}`);
+}
+
+async function askByKafka(
+  channel: RpcChannel,
+  request: DescribePositionsRequest,
+  limits: Limits,
+): Promise<DescribePositionsResponse | PlainSource> {
+  try {
+    const asked = { groups: [], positions: DescribePositionsRequest.encode(request) };
+    const { positions } = await channel.call(SHARE_OFFSETS, asked, limits);
+    return positions === null ? 'start-offsets' : DescribePositionsResponse.decode(positions);
+  } catch (error) {
+    if (error instanceof RequestError && error.code === 'UNSUPPORTED_VERSION') return 'no-queues';
+    throw error;
+  }
+}
+
+function describeAll(
+  client: Client,
+  question: Question,
+  call: Call,
+  ask: (channel: RpcChannel, request: DescribePositionsRequest, limits: Limits) => Promise<DescribePositionsResponse>,
+): Promise<DescribePositionsResponse[]> {
+  return askAll(client, question.ofQueues ? 'queues' : 'groups', call, async (channel, limits) => {
+    let all = await ask(channel, { ...question, page: '' }, limits);
+    while (all.nextPage !== '') {
+      const next = await ask(channel, { ...question, page: all.nextPage }, limits);
+      // A partition that the broker has gained or lost between two pages is incomplete.
+      const before = new Set(all.coverage?.partitions);
+      const coverage = next.coverage && {
+        ...next.coverage,
+        partitions: next.coverage.partitions.filter((each) => before.has(each)),
+      };
+      all = { ...next, coverage, states: [...all.states, ...next.states] };
+    }
+    return all;
+  });
+}
+
+async function askAll<Response extends { readonly errorCode: number; readonly coverage: Coverage | undefined }>(
+  client: Client,
+  kind: GroupKind,
+  call: Call,
+  ask: (channel: RpcChannel, limits: Limits) => Promise<Response>,
+): Promise<Response[]> {
+  const parts = partsOf(client);
+  const { answers } = await listEverywhere(parts, kind, ask, {
+    ...call,
+    metadataOf: (topics) => {
+      const request = {
+        topics: topics === 'all' ? [] : topics,
+        brokersOnly: topics.length === 0,
+        minMetadataOffset: 0,
+      };
+      return parts.calls.any((channel, limits) => channel.call(ApiService.metadata, request, limits), call);
+    },
+    onPartial: (error) => {
+      throw error;
+    },
+  });
+  return answers.map(({ response }) => response);
+}

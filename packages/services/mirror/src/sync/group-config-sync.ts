@@ -1,0 +1,154 @@
+import { groupBy } from '@moldau/base';
+import type { Client, MoldauError } from '@moldau/client';
+import { type MirrorDifference, type MirroredGroupConfig, MirroredGroupConfigs } from '@moldau/proto';
+import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
+import { someNames } from '../cluster/some-names.ts';
+import { sourceTopics } from '../cluster/topics.ts';
+import type { Entry } from '../link/link-store.ts';
+import { copiesGroup } from '../link/scope.ts';
+import { groupIdsOf, sourceQueues } from './queue-states.ts';
+import type { StateSync, SyncRound } from './state-sync.ts';
+
+const OWNED: Entry<MirroredGroupConfigs> = { kind: 'group-configs', codec: MirroredGroupConfigs };
+const NAME = 'configs of groups';
+
+/** Copies the configs that are set on groups and queues. One that somebody has set in the target stays. */
+export const GROUP_CONFIG_SYNC: StateSync = {
+  name: NAME,
+  everyMs: 5_000,
+
+  async copy(clusters, round, call) {
+    const { link, store, handover } = round;
+    if (!link.copiesQueues || link.groups.length === 0) return [];
+    const { changes, owned, omissions } = await compare(clusters, round, call);
+    // The old and the new value are recorded first, so the config stays the link's wherever this round ends.
+    const configs = [...owned, ...changes.flatMap(({ value, ...it }) => (value === undefined ? [] : { ...it, value }))];
+    const isRecorded = textOf(configs) === textOf(store.get(OWNED, link.name)?.configs ?? []);
+    if ((!isRecorded || changes.length > 0) && (await round.mayChange())) {
+      if (!isRecorded) await store.put(OWNED, link.name, { configs }, call);
+      omissions.push(...(await apply(clusters.target, changes, call)));
+    }
+    // Outside a failover they are differences: a mirror without these rights has no problem.
+    return described(omissions.filter(({ groupId }) => handover?.movesGroup(groupId))).map(({ message, remedy }) => ({
+      topic: '',
+      message: `${message}; ${remedy}`,
+      severity: 'harmless',
+    }));
+  },
+
+  async differences(clusters, of, call) {
+    const { changes, omissions } = await compare(clusters, of, call);
+    const rejected = of.link.copiesQueues
+      ? await apply(clusters.target, changes, { ...call, validateOnly: true })
+      : changes.map(({ groupId }) => ({ groupId, why: 'the mirror lacks --queues' }));
+    return described([...omissions, ...rejected]);
+  },
+
+  async reverse(_, { link, store, oldStore }, call) {
+    const owned = oldStore.get(OWNED, link.name);
+    if (link.copiesQueues && owned !== undefined) await store.put(OWNED, link.name, owned, call);
+  },
+};
+
+/** Without a value, the config is removed. */
+type Change = Omit<MirroredGroupConfig, 'value'> & { readonly value: string | undefined };
+
+/** Why a config of a group is not copied. */
+interface Omission {
+  readonly groupId: string;
+  readonly why: string;
+}
+
+interface Comparison {
+  readonly changes: Change[];
+  /** The values in the target that are the link's. */
+  readonly owned: MirroredGroupConfig[];
+  readonly omissions: Omission[];
+}
+
+async function compare(
+  clusters: Clusters,
+  { link, store }: Pick<SyncRound, 'link' | 'store'>,
+  call: Call,
+): Promise<Comparison> {
+  const { source, target } = clusters;
+  const { offers, queues } = await sourceQueues(clusters, await sourceTopics(source, link, call), call);
+  // Kafka 3 has no configs of groups.
+  const listed = offers === 'no-queues' ? [] : await source.admin().listGroups(call);
+  const recorded = () => groupBy(store.get(OWNED, link.name)?.configs ?? [], ({ groupId }) => groupId);
+  const known = recorded();
+  const groupIds = [...new Set([...listed.map(({ groupId }) => groupId), ...groupIdsOf(queues), ...known.keys()])];
+  const result: Comparison = { changes: [], owned: [], omissions: [] };
+  const found = await mapConcurrently(
+    groupIds.filter((id) => id !== '' && copiesGroup(link, id)),
+    async (groupId) => {
+      try {
+        const wanted = await configsOf(source, groupId, call);
+        if (wanted.size === 0 && !known.has(groupId)) return [];
+        return [{ groupId, wanted, existing: await configsOf(target, groupId, call) }];
+      } catch (error) {
+        result.omissions.push(omissionOf(groupId, failureOf(error, call.signal)));
+        return [];
+      }
+    },
+  );
+  // After the configs: another copier records a value before it sets it.
+  if (found.flat().length > 0) await store.refresh(call);
+  const rest = recorded();
+  for (const { groupId, wanted, existing } of found.flat()) {
+    for (const name of new Set([...wanted.keys(), ...existing.keys()])) {
+      const [value, old] = [wanted.get(name), existing.get(name)];
+      const isOwn =
+        old === undefined || old === value || rest.get(groupId)?.some((it) => it.name === name && it.value === old);
+      if (isOwn && old !== undefined) result.owned.push({ groupId, name, value: old });
+      if (isOwn && old !== value) result.changes.push({ groupId, name, value });
+      if (!isOwn && value !== undefined) result.omissions.push({ groupId, why: `this cluster has its own ${name}` });
+    }
+    rest.delete(groupId);
+  }
+  result.owned.push(...[...rest.values()].flat());
+  return result;
+}
+
+async function apply(
+  target: Client,
+  changes: readonly Change[],
+  call: Call & { validateOnly?: true },
+): Promise<Omission[]> {
+  const omissions: Omission[] = [];
+  await mapConcurrently(changes, async ({ groupId, name, value }) => {
+    try {
+      await target.admin().alterConfigs([{ type: 'group', name: groupId, setting: name, value }], call);
+    } catch (error) {
+      omissions.push(omissionOf(groupId, failureOf(error, call.signal)));
+    }
+  });
+  return omissions;
+}
+
+function described(omissions: readonly Omission[]): MirrorDifference[] {
+  return [...groupBy(omissions, ({ why }) => why)].map(([why, same]) => ({
+    kind: NAME,
+    message: `configs of ${someNames([...new Set(same.map(({ groupId }) => groupId))].sort())} are not copied: ${why}`,
+    remedy: 'compare and set them with moldau group config',
+  }));
+}
+
+/** @throws the error if it may pass, so that a planned failover does not go on without the config */
+function omissionOf(groupId: string, error: MoldauError): Omission {
+  if (error.retriable) throw error;
+  const rights = 'the mirror needs DescribeConfigs on the groups in the source, and AlterConfigs on them here';
+  return { groupId, why: error.code === 'GROUP_AUTHORIZATION_FAILED' ? rights : error.message };
+}
+
+async function configsOf(client: Client, name: string, call: Call): Promise<Map<string, string>> {
+  const [found] = await client.admin().describeConfigs([{ type: 'group', name }], call);
+  return new Map(found?.entries.filter(({ source }) => source === 'group').map((entry) => [entry.name, entry.value]));
+}
+
+function textOf(configs: readonly MirroredGroupConfig[]): string {
+  return configs
+    .map(({ groupId, name, value }) => JSON.stringify([groupId, name, value]))
+    .sort()
+    .join();
+}

@@ -1,0 +1,68 @@
+/** The topics in which a link copies the positions of groups and queues. All calls throw MoldauError. */
+import type { Offset } from '@moldau/base';
+import { partitionKey } from '@moldau/client/parts';
+import type { ClaimedTopic, FailoverPoint } from '@moldau/proto';
+import type { Call, Clusters } from '../cluster/call.ts';
+import { endOffsets } from '../cluster/end-offsets.ts';
+import { configOf, inSource, listCopies, listTopics, sourceTopics, type Topic } from '../cluster/topics.ts';
+import type { SyncRound } from './state-sync.ts';
+
+/** A topic of the target. */
+export interface GroupTopic extends Topic {
+  readonly sourceTopicId: string;
+  /** Present if the topic has moved. */
+  readonly point?: FailoverPoint;
+}
+
+/** Returns the copies and the topics that have moved, by name. */
+export async function groupTopics(
+  { source, target }: Clusters,
+  { link, copies }: SyncRound,
+  call: Call,
+): Promise<ReadonlyMap<string, GroupTopic>> {
+  const { failoverPoints, movingTopics } = link;
+  // Offsets of a topic that was created again, or has lost records, mean other records.
+  const originals = new Set((await sourceTopics(source, link, call)).map(({ topicId }) => topicId));
+  const sound = (movingTopics.length === 0 ? copies : await listCopies(target, link, call))
+    .filter((copy) => configOf(copy, 'mirror.error') === '')
+    .map((copy): GroupTopic => ({ ...copy, sourceTopicId: inSource(copy).topicId }));
+  const points = new Map(failoverPoints.map((point) => [point.topicId, point]));
+  const moved = (points.size === 0 ? [] : (await listTopics(target, call)).topics).flatMap((topic): GroupTopic[] => {
+    const point = points.get(topic.topicId);
+    if (point === undefined) return [];
+    return [{ ...topic, partitionCount: point.endOffsets.length, sourceTopicId: point.sourceTopicId, point }];
+  });
+  const topics = [...sound, ...moved].filter(({ sourceTopicId }) => originals.has(sourceTopicId));
+  return new Map(topics.map((topic) => [topic.name, topic]));
+}
+
+/**
+ * Returns where the records of the source end in the target, by {@link partitionKey}. After a failover, a position beyond that
+ * would skip the first new records. A partition whose leader does not answer is missing.
+ */
+export async function copiedEnds(
+  { target }: Clusters,
+  topics: ReadonlyMap<string, GroupTopic>,
+  call: Call,
+): Promise<ReadonlyMap<string, Offset>> {
+  const copies = [...topics.values()].filter(({ point }) => point === undefined);
+  const ends = new Map(copies.length === 0 ? [] : (await endOffsets(target, copies, call)).ends);
+  for (const { name: topic, point } of topics.values())
+    for (const [partition, end] of point?.endOffsets.entries() ?? []) ends.set(partitionKey({ topic, partition }), end);
+  return ends;
+}
+
+/** Returns the topics of the old source in a failback. */
+export function claimedTopics(points: readonly FailoverPoint[]): ClaimedTopic[] {
+  return points.map((point) => ({ topicId: point.sourceTopicId, endOffsets: point.endOffsets }));
+}
+
+/** Whether a group that moves must wait for the copy. A topic that moves or has moved gets no more records. */
+export function awaitsCopy(
+  { handover }: SyncRound,
+  topic: GroupTopic | undefined,
+  { position, end }: { readonly position: Offset; readonly end: Offset | undefined },
+): boolean {
+  if (topic === undefined || topic.point !== undefined) return false;
+  return end === undefined || (position > end && handover?.topics.has(topic.name) !== true);
+}

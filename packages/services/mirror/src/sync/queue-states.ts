@@ -1,0 +1,106 @@
+/** Reads the states of queues in both clusters. All calls throw MoldauError. */
+import { Coordinator, partitionKey, partsOf, SHARE_OFFSETS } from '@moldau/client/parts';
+import { type DescribePositionsResponse, KeptShareState } from '@moldau/proto';
+import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
+import { type PlainSource, sourcePositions, targetPositions, throwRejection } from '../cluster/position-calls.ts';
+import { listTopics, type Topic, withConfigs } from '../cluster/topics.ts';
+import type { GroupProblem } from './group-problem.ts';
+
+/** The state of a queue in one partition. Its start offset is -1 if none is stored yet. */
+export interface Queue extends KeptShareState {
+  readonly topic: string;
+}
+
+export interface StoredQueue extends Queue {
+  readonly stateEpoch: number;
+  readonly isMirrored: boolean;
+}
+
+export interface SourceQueues {
+  readonly offers: 'states' | PlainSource;
+  readonly queues: readonly Queue[];
+  /** The queues with members, if the source offers only start offsets. */
+  readonly withMembers: readonly string[];
+  readonly problems: readonly GroupProblem[];
+}
+
+export function queueKey(queue: Queue): string {
+  return `${partitionKey(queue)} ${queue.groupId}`;
+}
+
+export function groupIdsOf(queues: readonly Queue[]): string[] {
+  return [...new Set(queues.map(({ groupId }) => groupId))].sort();
+}
+
+export async function targetQueues(clusters: Clusters, topics: readonly Topic[], call: Call): Promise<StoredQueue[]> {
+  return decoded(await targetPositions(clusters, questionFor(topics), call), topics);
+}
+
+/** @param topics with their ids in the source */
+export async function sourceQueues(clusters: Clusters, topics: readonly Topic[], call: Call): Promise<SourceQueues> {
+  const { source } = clusters;
+  const answers = await sourcePositions(clusters, questionFor(topics), call);
+  if (typeof answers !== 'string') {
+    // No worker has got a job, or been told that its queue has started, while there is no start offset.
+    const queues = decoded(answers, topics).filter(({ startOffset }) => startOffset >= 0);
+    return { offers: 'states', queues, withMembers: [], problems: [] };
+  }
+  const listed = answers === 'no-queues' ? [] : await source.admin().listGroups(call);
+  const groups = listed.filter(({ protocolType }) => protocolType === 'share');
+  const names = new Set(topics.map(({ name }) => name));
+  const problems: GroupProblem[] = [];
+  const found = await mapConcurrently(groups, async ({ groupId }) => {
+    try {
+      return await startOffsets(new Coordinator(partsOf(source), groupId), names, call);
+    } catch (error) {
+      const text = `its start offsets cannot be read: ${failureOf(error, call.signal).message}`;
+      problems.push({ groupId, text, severity: 'pending' });
+      return [];
+    }
+  });
+  const withMembers = groups.filter(({ state }) => state !== 'Empty').map(({ groupId }) => groupId);
+  return { offers: answers, queues: found.flat(), withMembers, problems };
+}
+
+/** Whether the source is an older Moldau that has had queues. Its Kafka protocol does not list those of gRPC workers. */
+export async function hidesQueues(
+  { source }: Clusters,
+  { offers }: SourceQueues,
+  topics: readonly Topic[],
+  call: Call,
+): Promise<boolean> {
+  if (offers !== 'start-offsets') return false;
+  const states = (await listTopics(source, call)).topics.filter(({ name }) => name === '__share_group_state');
+  const [other] = states.length === 0 ? [] : await withConfigs(source, topics.slice(0, 1), call);
+  return other?.configs.has('durability') === true;
+}
+
+async function startOffsets(coordinator: Coordinator, topics: ReadonlySet<string>, call: Call): Promise<Queue[]> {
+  const { groupId } = coordinator;
+  const request = { groups: [{ groupId, topics: null }] };
+  const { groups } = await coordinator.askUntil(SHARE_OFFSETS, request, (got) => got.groups[0]?.errorCode, call);
+  for (const { errorCode } of groups) throwRejection(errorCode);
+  return groups
+    .flatMap((group) => group.topics.filter(({ topicName }) => topics.has(topicName)))
+    .flatMap(({ topicName: topic, partitions }) =>
+      partitions.map(({ partitionIndex: partition, startOffset, errorCode }) => {
+        throwRejection(errorCode);
+        return { ...KeptShareState.create({ groupId, partition, startOffset }), topic };
+      }),
+    );
+}
+
+function questionFor(topics: readonly Topic[]) {
+  return { topicIds: topics.map(({ topicId }) => topicId), ofQueues: true, withStates: true };
+}
+
+function decoded(answers: readonly DescribePositionsResponse[], topics: readonly Topic[]): StoredQueue[] {
+  const names = new Map(topics.map(({ topicId, name }) => [topicId, name]));
+  return answers
+    .flatMap(({ states }) => states)
+    .map(({ topicId, state, ...rest }) => ({
+      ...KeptShareState.decode(state),
+      ...rest,
+      topic: names.get(topicId) ?? '',
+    }));
+}

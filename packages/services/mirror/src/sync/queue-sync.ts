@@ -1,0 +1,202 @@
+/** Copies the states of queues. As for offsets, a round reads the target first, and writes only where that has not changed. */
+import { bytesEqual, type Offset } from '@moldau/base';
+import { partitionKey, partsOf } from '@moldau/client/parts';
+import { shareStateWithin } from '@moldau/metadata';
+import { KeptShareState, MirrorGroupsApiService, type MirrorLink } from '@moldau/proto';
+import { type Call, type Clusters, failureOf, mapConcurrently } from '../cluster/call.ts';
+import { hasFullMirrors } from '../cluster/level.ts';
+import { matches } from '../cluster/name-patterns.ts';
+import { claimPositions, throwRejection } from '../cluster/position-calls.ts';
+import { someNames } from '../cluster/some-names.ts';
+import { sourceTopics, type Topic } from '../cluster/topics.ts';
+import { copiesGroup } from '../link/scope.ts';
+import { awaitStillness, type SourceActivity, sourceActivity } from './group-fence.ts';
+import { type GroupProblem, isLastRound, syncProblems } from './group-problem.ts';
+import { awaitsCopy, claimedTopics, copiedEnds, type GroupTopic, groupTopics } from './group-topics.ts';
+import {
+  groupIdsOf,
+  hidesQueues,
+  type Queue,
+  queueKey,
+  type SourceQueues,
+  type StoredQueue,
+  sourceQueues,
+  targetQueues,
+} from './queue-states.ts';
+import type { StateSync, SyncProblem, SyncRound } from './state-sync.ts';
+
+const UNCOPIED = 'these queues are not copied, so their waiting jobs may never run here';
+const UNCOPIED_REMEDY =
+  'add them with moldau mirror edit --queues and --groups, which needs level 17 of metadata.version here';
+const HIDDEN =
+  'the source is an older Moldau, which does not show the queues of its gRPC workers, so they are not copied';
+const HIDDEN_REMEDY = 'upgrade the brokers of the source';
+const REPEATS =
+  'the source tells only the first unfinished job of each partition. Finished jobs after it run again, and attempts are counted from 1';
+
+export const QUEUE_SYNC: StateSync = {
+  name: 'queues',
+  everyMs: 2_000,
+  copy: syncQueues,
+
+  async differences(clusters, { link }, call) {
+    const topics = await sourceTopics(clusters.source, link, call);
+    const found = await sourceQueues(clusters, topics, call);
+    const names = groupIdsOf(found.queues).filter((groupId) => !matches(link.movedGroups, groupId));
+    const uncopied = names.filter((groupId) => !copiesQueue(link, groupId));
+    const coarse = found.offers === 'states' ? [] : names.filter((groupId) => copiesQueue(link, groupId));
+    const when = (applies: boolean, message: string, remedy: string) =>
+      applies ? [{ kind: 'queues', message, remedy }] : [];
+    return [
+      ...when(uncopied.length > 0, `${UNCOPIED}: ${someNames(uncopied)}`, UNCOPIED_REMEDY),
+      ...when(
+        coarse.length > 0,
+        `${someNames(coarse)}: ${REPEATS}`,
+        'let the workers finish all jobs before they move',
+      ),
+      ...when(await hidesQueues(clusters, found, topics, call), HIDDEN, HIDDEN_REMEDY),
+      ...found.problems.flatMap(({ groupId, text }) =>
+        when(true, `queue ${groupId}: ${text}`, 'run moldau mirror check later, as a user who may describe the group'),
+      ),
+    ];
+  },
+
+  async admit({ target }, link, call) {
+    return { ...link, copiesQueues: link.copiesQueues && (await hasFullMirrors(target, call)) };
+  },
+
+  async reverse({ target }, { points }, call) {
+    if (await hasFullMirrors(target, call))
+      await claimPositions(target, { topics: claimedTopics(points), ofQueues: true, isUpgrade: false }, call);
+  },
+};
+
+function copiesQueue(link: MirrorLink, groupId: string): boolean {
+  return link.copiesQueues && copiesGroup(link, groupId);
+}
+
+async function syncQueues(clusters: Clusters, round: SyncRound, call: Call): Promise<SyncProblem[]> {
+  const { link, handover } = round;
+  const isCopying = link.copiesQueues && link.groups.length > 0;
+  if (!isCopying && handover === undefined) return [];
+  const topics = await groupTopics(clusters, round, call);
+  if (topics.size === 0) return [];
+  const originals = [...topics.values()].map((topic) => ({ ...topic, topicId: topic.sourceTopicId }));
+  const isFinal = isCopying && handover?.isFinal === true;
+  const activity = isFinal ? await sourceActivity(clusters, { kind: 'queues', topics }, call) : undefined;
+  const existing = byKey(isCopying ? await targetQueues(clusters, [...topics.values()], call) : []);
+  const found = await sourceQueues(clusters, originals, call);
+  const wanted = found.queues.filter(({ groupId }) => copiesQueue(link, groupId));
+  const problems = found.problems.filter(({ groupId }) => copiesGroup(link, groupId));
+  if (wanted.length > 0) {
+    const ends = await copiedEnds(clusters, topics, call);
+    if (!(await round.mayChange())) return [];
+    await mapConcurrently(wanted, async (queue) => {
+      const at = partitionKey(queue);
+      const of = { queue, before: existing.get(queueKey(queue)), topic: topics.get(queue.topic), end: ends.get(at) };
+      const { groupId } = queue;
+      const position = queue.batches.at(-1)?.endOffset ?? queue.startOffset;
+      if (isLastRound(round, groupId) && awaitsCopy(round, of.topic, { position, end: of.end }))
+        problems.push({ groupId, at, text: 'the copy lacks some of its jobs, or has no leader', severity: 'pending' });
+      const problem = await copyQueue(clusters, round, of, call);
+      if (problem !== undefined) problems.push({ ...problem, groupId, at });
+    });
+  }
+  if (activity !== undefined)
+    problems.push(...(await checkFinal(clusters, round, { activity, found, originals }, call)));
+  const isHiding = handover !== undefined && (await hidesQueues(clusters, found, originals, call));
+  return [
+    ...(isHiding ? [{ topic: '', message: `${HIDDEN}: ${HIDDEN_REMEDY}`, severity: 'loss' } as const] : []),
+    ...leftBehind(round, found.queues),
+    ...(activity?.problems ?? []),
+    ...syncProblems('queue', problems, round),
+  ];
+}
+
+async function copyQueue(
+  { target }: Clusters,
+  round: SyncRound,
+  of: { queue: Queue; before: StoredQueue | undefined; topic: GroupTopic | undefined; end: Offset | undefined },
+  call: Call,
+): Promise<Pick<GroupProblem, 'text' | 'severity'> | undefined> {
+  const { queue, before, topic, end } = of;
+  if (topic === undefined || end === undefined) return undefined;
+  const isLast = isLastRound(round, queue.groupId);
+  if (queue.startOffset < 0 && !(isLast && end === 0)) {
+    const text =
+      'the source has stored no start offset, so workers start here as share.auto.offset.reset says. Let them finish a job there, or set the offset with kafka-share-groups.sh';
+    return end === 0 ? undefined : { text, severity: 'loss' };
+  }
+  const wanted = shareStateWithin({ ...queue, startOffset: Math.max(queue.startOffset, 0) }, end);
+  if (before?.isMirrored === false) {
+    if (isSame(before, wanted)) return undefined;
+    const text =
+      'it was used or reset in this cluster, and keeps its own state. To follow the source again, stop its workers here and run moldau group delete';
+    return { text, severity: Math.min(before.startOffset, wanted.startOffset) >= end ? 'harmless' : 'loss' };
+  }
+  // The target also shows a state that is not replicated yet. So the last round writes it again, and waits for that.
+  if (!isLast && isSame(before, wanted)) return undefined;
+  const state = KeptShareState.encode(wanted);
+  const request = { topicId: topic.topicId, state, expectedStateEpoch: before?.stateEpoch ?? -1 };
+  try {
+    const { errorCode } = await partsOf(target).calls.any(
+      (channel, limits) => channel.call(MirrorGroupsApiService.mirrorQueue, request, limits),
+      call,
+    );
+    throwRejection(errorCode);
+    return undefined;
+  } catch (error) {
+    const { code, message } = failureOf(error, call.signal);
+    // Another copier was faster.
+    if (code === 'INVALID_RECORD_STATE' && !isLast) return undefined;
+    return { text: `its state is not copied: ${message}`, severity: 'pending' };
+  }
+}
+
+/** Returns a problem for each queue that moves and whose state may still change in the source. */
+async function checkFinal(
+  clusters: Clusters,
+  round: SyncRound,
+  { activity, found, originals }: { activity: SourceActivity; found: SourceQueues; originals: readonly Topic[] },
+  call: Call,
+): Promise<GroupProblem[]> {
+  const moving = new Set(
+    groupIdsOf(found.queues).filter((id) => copiesQueue(round.link, id) && isLastRound(round, id)),
+  );
+  const each = (groupIds: readonly string[], text: string, severity: GroupProblem['severity']): GroupProblem[] =>
+    groupIds.filter((groupId) => moving.has(groupId)).map((groupId) => ({ groupId, text, severity }));
+  const busy = activity.active.flatMap(({ groupId, isBusy }) => (isBusy ? groupId : []));
+  const running = each(busy, 'jobs are still running in the source. Allow more time, or stop its workers', 'pending');
+  if (activity.isClosed || moving.size === 0) return running;
+  await awaitStillness(clusters, call);
+  const [copied, again] = [byKey(found.queues), await sourceQueues(clusters, originals, call)];
+  const changed = again.queues.filter((queue) => !isSame(copied.get(queueKey(queue)), queue));
+  return [
+    ...running,
+    ...again.problems.filter(({ groupId }) => moving.has(groupId)),
+    ...each(groupIdsOf(changed), 'it still finishes jobs in the source. Stop its workers', 'pending'),
+    ...each(
+      [...found.withMembers, ...activity.active.map(({ groupId }) => groupId)],
+      'it has workers in the source, whose later jobs also run here. Stop them',
+      round.handover?.isStep ? 'pending' : 'harmless',
+    ),
+    ...(found.offers === 'states' ? [] : each([...moving], REPEATS, 'harmless')),
+  ];
+}
+
+/** Refuses a planned failover that moves a topic without its queue, unless the link excludes that queue by name. */
+function leftBehind({ link, handover }: SyncRound, queues: readonly Queue[]): SyncProblem[] {
+  const names = groupIdsOf(
+    queues.filter(({ topic, groupId }) => handover?.topics.has(topic) || handover?.movesGroup(groupId)),
+  ).filter((id) => !copiesQueue(link, id) && !matches([...link.excludedGroups, ...link.movedGroups], id));
+  const message = `${UNCOPIED}: ${someNames(names)}; ${UNCOPIED_REMEDY}`;
+  return names.length === 0 ? [] : [{ topic: '', message, severity: 'loss' }];
+}
+
+function byKey<T extends Queue>(queues: readonly T[]): Map<string, T> {
+  return new Map(queues.map((queue) => [queueKey(queue), queue]));
+}
+
+function isSame(left: Queue | undefined, right: Queue): boolean {
+  return left !== undefined && bytesEqual(KeptShareState.encode(left), KeptShareState.encode(right));
+}
